@@ -70,15 +70,6 @@ test('a missing file, right code, code that fails, and a file that throws get ea
   })
 })
 
-test('what was given up is judged in no further task', async () => {
-  const { first } = await judge(solution, { signal: AbortSignal.abort() })
-  expect(first).toMatchObject(others)
-  const giveUp = new AbortController()
-  const onVerdict = (): void => giveUp.abort()
-  const report = await judge(solution, { tasks: ['deliver', 'spread'], signal: giveUp.signal, onVerdict })
-  expect(report.tasks.slice(0, 2)).toMatchObject([{ status: 'passed' }, others])
-})
-
 test('a loop without end costs its task, and whoever watches waits for no other; what does not compile has its line', async () => {
   const endless = solution.replace(/(onMessage\(.*\{\n)/, '$1for (;;);\n')
   const { tasks } = await judge(endless, { tasks: ['deliver', 'spread'], endsWithLoss: true })

@@ -40,7 +40,9 @@ test('turns that end are never late, and their time does not add up', () => {
   let now = 0
   const player = { limit, spent: () => now }
   const limits = new TimeLimits({ sandbox: player, judge: player }, () => Infinity)
-  for (; now < 100 * limit; now += 50) expect(limits.late(now, Math.floor(now / (limit - 50)))).toBeUndefined()
+  const said = new Set<Late | undefined>()
+  for (; now < 100 * limit; now += 50) said.add(limits.late(now, Math.floor(now / (limit - 50))))
+  expect([...said]).toEqual([undefined])
 })
 
 describe('a process that bundles', () => {

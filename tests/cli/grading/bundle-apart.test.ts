@@ -1,0 +1,44 @@
+/** A file that breaks the bundler is the student's fault only if the bundler works for a file of ours. */
+import { getEventListeners } from 'node:events'
+import { resolve } from 'node:path'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { CouldNotRun } from '../../../cli/failure.ts'
+import { bundleApart } from '../../../cli/grading/bundle-apart.ts'
+import { LabProblem } from '../../../cli/labs/lab-file.ts'
+import { onFakeMachine, type Reaction } from '../support/fake-machine.ts'
+
+const tooMuch = new LabProblem('a.ts cannot be bundled: that takes too much time or memory')
+
+test.each<[what: string, theirs: Reaction[], ours: Reaction[], result: unknown, attempts: number]>([
+  ['works', [], [], { code: 'the code', map: {} }, 1],
+  ['finds a mistake', [{ problem: 'a typo' }], [], new LabProblem('a typo'), 1],
+  ['dies once', ['dies'], [], { code: 'the code', map: {} }, 3],
+  ['dies twice', ['dies', 'dies'], [], tooMuch, 3],
+  [
+    'dies for every file',
+    ['dies'],
+    ['dies'],
+    new Error('no file can be bundled: its process ended with exit code 1'),
+    2,
+  ],
+])('a bundler that %s leaves no process and no timer', (_, theirs, ours, result, attempts) =>
+  onFakeMachine(async (machine) => {
+    machine.plan = { 'bundle a.ts': theirs, 'bundle lab.ts': ours }
+    const { signal } = new AbortController()
+    expect(await bundleApart('ann', 'a.ts', signal).catch((error: unknown) => error)).toEqual(result)
+    expect(machine.log).toEqual(['bundle a.ts', 'bundle lab.ts', 'bundle a.ts'].slice(0, attempts))
+    expect(machine.orders[0]).toEqual({ folder: resolve('ann'), file: 'a.ts', isCounted: true })
+    expect([machine.alive(), vi.getTimerCount(), getEventListeners(signal, 'abort')]).toEqual([[], 0, []])
+  }),
+)
+
+test.runIf(process.platform === 'linux')('a bundler that hangs is a mark only if it had the processor', () =>
+  onFakeMachine(async (machine) => {
+    machine.plan = { 'bundle a.ts': ['hangs', 'hangs', 'hangs', 'hangs'] }
+    // Linux reports no processor time for a fake process. Other systems use the clock.
+    await expect(bundleApart('ann', 'a.ts')).rejects.toThrow(CouldNotRun)
+    onTestFinished(() => void Object.defineProperty(process, 'platform', { value: 'linux' }))
+    Object.defineProperty(process, 'platform', { value: 'darwin' })
+    await expect(bundleApart('ann', 'a.ts')).rejects.toEqual(tooMuch)
+  }),
+)
