@@ -1,0 +1,29 @@
+/** The starter of a lab is found by its git id, whatever a student wrote into the file. */
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import type { Manifest } from '../../course/labs/manifest.ts'
+import { blobId, findStarter } from '../../course/labs/starter.ts'
+
+const starter = '// Zoë\nexport {}\n'
+
+test('an unchanged file is its own starter, a changed or deleted one comes from git, and without git there is none', () => {
+  const root = mkdtempSync(join(tmpdir(), 'peerlab-starter-'))
+  onTestFinished(() => rmSync(root, { recursive: true, force: true }))
+  const file = join(root, 'labs', 'one', 'a.ts')
+  const manifest = { id: 'one', starter: { 'a.ts': blobId(starter) } } as unknown as Manifest
+  const find = (): string | undefined => findStarter(root, manifest, 'a.ts')
+  const git = (...args: string[]): string => execFileSync('git', args, { cwd: root, input: starter, encoding: 'utf8' })
+  mkdirSync(join(file, '..'), { recursive: true })
+  writeFileSync(file, starter)
+  expect(find()).toBe(starter)
+  writeFileSync(file, 'my work')
+  expect(find()).toBeUndefined()
+  git('init', '--quiet', '--template=')
+  expect(git('hash-object', '-w', '--stdin').trim()).toBe(blobId(starter.replaceAll('\n', '\r\n')))
+  expect(find()).toBe(starter)
+  rmSync(file)
+  expect(find()).toBe(starter)
+})

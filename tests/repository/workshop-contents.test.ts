@@ -1,0 +1,33 @@
+/** Which modules, labs and slides belong to a workshop. */
+import { expect, test } from 'vitest'
+import { hasLab, hasModule, hasSlide, modulesOf, workshops, type Workshop } from '../../course/workshops.ts'
+
+const short: Workshop = {
+  ...{ id: 'short', title: 'Short', minutes: 90, slides: 'core' },
+  agenda: [{ module: '03-gossip' }, { breakMinutes: 5 }, { lab: '00-hello', minutes: 10 }, { module: '01-first' }],
+}
+
+test('a workshop has the modules and the labs of its agenda, and a module is not its lab', () => {
+  expect(modulesOf(short)).toEqual(['03-gossip', '01-first'])
+  expect([hasLab(short, '00-hello'), hasLab(short, '03-gossip')]).toEqual([true, false])
+})
+
+test.each([
+  [{}, true, true],
+  [{ tags: 'demo' }, true, true],
+  [{ tags: 'optional' }, false, true],
+  [{ lab: '00-hello' }, true, true],
+  [{ lab: '03-gossip' }, false, false],
+  [{ lab: ['03-gossip', '00-hello'] }, true, true],
+  [{ lab: '00-hello', tags: 'optional' }, false, true],
+])('a slide with %j is among the core slides: %s; among all slides: %s', (frontmatter, inCore, inAll) => {
+  expect([hasSlide(short, frontmatter), hasSlide({ ...short, slides: 'all' }, frontmatter)]).toEqual([inCore, inAll])
+})
+
+test('only a workshop leaves modules out: the whole course and a single deck may mention all of them', () => {
+  const numbers = Array.from({ length: 15 }, (_, i) => i + 1)
+  const mentioned = (shows: string): number[] => numbers.filter((number) => hasModule(number, shows))
+  expect([mentioned(''), mentioned('03-gossip')]).toEqual([numbers, numbers])
+  for (const workshop of workshops)
+    expect(mentioned(workshop.id)).toEqual(modulesOf(workshop).map((id) => Number.parseInt(id)))
+})
