@@ -7,7 +7,6 @@ import { gradeClass } from '../../../cli/class/grade-class.ts'
 import { mergeClasses } from '../../../cli/class/merge-classes.ts'
 import { readGrading, readLabs } from '../../../cli/class/read-grading.ts'
 import type { GradingRequest } from '../../../cli/class/remembered.ts'
-import { cases, fc } from '../../support/fast-check.ts'
 import { lenientJudge, listening } from '../support/class.ts'
 import { gossipWith, graded, writeClass, type Files } from '../support/graded-class.ts'
 
@@ -110,21 +109,21 @@ it('what the roster names and nobody finds is asked for', () => {
 it('nobody has 0 points while something is open that may be theirs', () => {
   const students = ['Ann Ash', 'Bob Birch', 'Cem Cedar', 'Cem Cedar']
   const roster = `id,name\n${students.map((name, i) => `s${i},${name}\n`).join('')}`
-  const names = fc.subarray(['Ann Ash', 'Bob Birch', 'Cem Cedar', 'who', 'Eve'], { minLength: 1 })
-  fc.assert(
-    fc.property(names, (there) => {
-      const files: Files = Object.fromEntries(there.map((name) => [`${name}/gossip.ts`, ann]))
-      const strangers = there.filter((name) => name === 'who' || name === 'Eve')
-      fc.pre(strangers.length + Number(there.includes('Cem Cedar')) <= there.length / 2)
-      const { scores } = graded(files, roster)
-      for (const name of ['Ann Ash', 'Bob Birch']) {
-        const expected = there.includes(name) ? 25 : strangers.length > 0 ? null : 0
-        expect([name, scores[name]]).toEqual([name, expected])
-      }
-      expect(scores['Cem Cedar']).toBe(strangers.length > 0 || there.includes('Cem Cedar') ? null : 0)
-    }),
-    cases(40),
+  const subsets = ['Ann Ash', 'Bob Birch', 'Cem Cedar', 'who', 'Eve'].reduce<string[][]>(
+    (all, name) => [...all, ...all.map((each) => [...each, name])],
+    [[]],
   )
+  for (const there of subsets.slice(1)) {
+    const strangers = there.filter((name) => name === 'who' || name === 'Eve')
+    if (strangers.length + Number(there.includes('Cem Cedar')) > there.length / 2) continue
+    const files: Files = Object.fromEntries(there.map((name) => [`${name}/gossip.ts`, ann]))
+    const { scores } = graded(files, roster)
+    for (const name of ['Ann Ash', 'Bob Birch']) {
+      const expected = there.includes(name) ? 25 : strangers.length > 0 ? null : 0
+      expect([there, name, scores[name]]).toEqual([there, name, expected])
+    }
+    expect(scores['Cem Cedar']).toBe(strangers.length > 0 || there.includes('Cem Cedar') ? null : 0)
+  }
 })
 
 describe('labs that nobody has named', () => {

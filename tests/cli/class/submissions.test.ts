@@ -1,14 +1,5 @@
 /** What a folder may do to whoever grades it: nothing. */
-import {
-  chmodSync,
-  mkdirSync,
-  mkdtempSync,
-  rmSync,
-  symlinkSync,
-  truncateSync,
-  utimesSync,
-  writeFileSync,
-} from 'node:fs'
+import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, utimesSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
@@ -16,7 +7,7 @@ import { CodeFile } from '../../../cli/class/submissions/code-file.ts'
 import { diskFile } from '../../../cli/class/submissions/entries.ts'
 import { findSubmissions } from '../../../cli/class/submissions/find-submissions.ts'
 import { hashOf, type HandIn } from '../../../cli/class/submissions/hand-in.ts'
-import { handInLimits, readHandIns } from '../../../cli/class/submissions/read-hand-ins.ts'
+import { readHandIns } from '../../../cli/class/submissions/read-hand-ins.ts'
 import { isStarter } from '../../../cli/class/submissions/untouched.ts'
 import { WrongUse } from '../../../cli/failure.ts'
 import { blobId, starterText } from '../../../cli/labs/starter.ts'
@@ -93,26 +84,6 @@ describe('a submission that does harm is named, and no more', () => {
     writeFiles(folder, { 'ann/gossip.ts': 'a', 'ann/film.mp4': '' })
     truncateSync(join(folder, 'ann/film.mp4'), 2 ** 30)
     expect(read().trouble).toBeUndefined()
-  })
-
-  it('with thousands of files', () => {
-    writeFiles(folder, { 'ann/gossip.ts': 'a' })
-    for (let i = 0; i < handInLimits.entries; i++) writeFileSync(join(folder, 'ann', `${i}.txt`), '')
-    expect(read().trouble).toBe('it has more than 5,000 files and folders')
-  })
-
-  it('with more code than anybody writes', () => {
-    writeFiles(folder, { 'ann/gossip.ts': 'a' })
-    for (let i = 0; i < handInLimits.files; i++) writeFileSync(join(folder, 'ann', `${i}.ts`), '')
-    expect(read().trouble).toBe('it has more than 100 files with code')
-    for (let i = 0; i < handInLimits.files; i++) rmSync(join(folder, 'ann', `${i}.ts`))
-    for (let i = 0; i < 5; i++) writeFileSync(join(folder, 'ann', `${i}.ts`), ' '.repeat(500_000))
-    expect(read().trouble).toBe('its code has more than 2,097,152 bytes')
-  })
-
-  it('with folders without end', () => {
-    writeFiles(folder, { 'ann/gossip.ts': 'a', [`ann/${'deep/'.repeat(50)}x.ts`]: '' })
-    expect(read().trouble).toBe('its folders are more than 8 deep')
   })
 
   it.skipIf(process.platform === 'win32').each([

@@ -1,0 +1,42 @@
+/** The picture of the scores says the same as its numbers. */
+import { expect, it } from 'vitest'
+import { histogram } from '../../../cli/class/outputs/histogram.ts'
+import { range } from '../support/class-data.ts'
+
+/** The numbers in the attributes of all such elements, and their text as `text`. */
+function elementsOf(svg: string, start: string): Record<string, number>[] {
+  return Array.from(svg.matchAll(new RegExp(`<${start}([^>]*)>([^<]*)`, 'g')), ([, attributes, text]) => ({
+    ...Object.fromEntries(
+      Array.from(attributes!.matchAll(/(\w+)="([^"]*)"/g), ([, name, value]) => [name!, Number(value)]),
+    ),
+    text: Number.parseInt(text!),
+  }))
+}
+
+it.each([[[4, 0, 1, 0, 0, 2, 0, 0, 0, 3]], [range(10).map(() => 0)]])(
+  'the bars for %j stand side by side on the axis, inside the picture',
+  (counts) => {
+    const svg = histogram(counts.flatMap((count, i) => range(count).map(() => i / 10))).text
+    const [width, height] = /viewBox="0 0 (\d+) (\d+)"/.exec(svg)!.slice(1).map(Number) as [number, number]
+    const [{ x1 = 0, x2 = 0, y1 = 0, y2 } = {}] = elementsOf(svg, 'line')
+    expect([x1 > 0, x1 + x2, y1 < height, y2]).toEqual([true, width, true, y1])
+    const step = (x2 - x1) / 10
+    const bars = elementsOf(svg, 'rect')
+    for (const [i, { x = 0, y = 0, width: own = 0, height: size = 0 }] of bars.entries()) {
+      expect([x + own / 2, y + size, own < step]).toEqual([x1 + (i + 0.5) * step, y1, true])
+      expect(size).toBe((bars[0]!['height']! * counts[i]!) / 4)
+    }
+    // Each count stands above its bar, and each share below the axis.
+    const labels = elementsOf(svg, 'text(?= x)')
+    expect(labels.map(({ x, text }) => [x, text])).toEqual(
+      counts.flatMap((count, i) => (count === 0 ? [] : [[x1 + (i + 0.5) * step, count]])),
+    )
+    const tops = bars.filter((_, i) => counts[i]! > 0).map(({ y }) => y!)
+    expect(labels.every(({ y = 0 }, i) => y > 10 && y < tops[i]!) && tops.every((top) => top < y1 - 20)).toBe(true)
+    const ticks = elementsOf(svg, 'text class="soft"')
+    expect(ticks.map(({ x, y = 0, text }) => [x, y > y1 && y < height, text])).toEqual(
+      range(11).map((i) => [x1 + i * step, true, 10 * i]),
+    )
+    expect(svg).toContain(`80 to 90 %: 0, 90 to 100 %: ${counts[9]}"`)
+  },
+)

@@ -1,0 +1,67 @@
+/** The edges of times, dates and rules for late work. A text that is almost one of them is refused. */
+import { expect, it } from 'vitest'
+import { dayOrderOf, hasOffset, penaltyOf, readLateRule, readMoment } from '../../../cli/class/roster/moments.ts'
+
+const inWords = (moment: number | undefined): string | undefined =>
+  moment === undefined ? undefined : new Date(moment).toISOString().replace(/(?:\.000)?Z$/, '')
+
+it.each([
+  [' 2026-11-30 23:59:59.5 ', '2026-11-30T23:59:59.500'],
+  ['2026-11-30 12:00 AM', '2026-11-30T00:00:00'],
+  ['2026-11-30 12:30 p.m.', '2026-11-30T12:30:00'],
+  ['2026-11-30T10:00-03:30', '2026-11-30T13:30:00'],
+  ['2026-11-30T10:00+0545', '2026-11-30T04:15:00'],
+  ['05/05/2026 10:00', '2026-05-05T10:00:00'],
+  ['13/05/2026 10:00', '2026-05-13T10:00:00'],
+  ['05/13/2026 10:00', '2026-05-13T10:00:00'],
+  ['46356', '2026-11-30T23:59:59.999'],
+  ['46356,75', '2026-11-30T18:00:00'],
+  ['30 Juni 2026 10:00', '2026-06-30T10:00:00'],
+])('%j is %s', (text, moment) => {
+  expect(inWords(readMoment(text))).toBe(moment)
+})
+
+it('a text with one part too many or too large is not a time', () => {
+  const clocks = [' 24:00', ' 10:60', ' 10:00:60', ' 13:00 PM', '10:00', ' 10:00 sharp']
+  const texts = [...clocks.map((clock) => `2026-11-30${clock}`), '146356', '463567', '36356', '13/13/2026']
+  // "Jui" begins both June and July in French.
+  expect([...texts, '3 Jui 2026', '3 Abc 2026'].filter((text) => readMoment(text) !== undefined)).toEqual([])
+})
+
+it.each([
+  ['Asia/Kathmandu', '2026-11-30 10:00', '2026-11-30T04:15:00'],
+  ['America/St_Johns', '2026-11-30 10:00', '2026-11-30T13:30:00'],
+  ['UTC', '2026-11-30 10:00', '2026-11-30T10:00:00'],
+  ['Europe/Berlin', '2026-03-29 01:30', '2026-03-29T00:30:00'],
+  ['America/New_York', '2026-03-08 03:30', '2026-03-08T07:30:00'],
+])('clocks in %s show %s at %s in UTC', (zone, text, moment) => {
+  expect(inWords(readMoment(text, { zone }))).toBe(moment)
+})
+
+it('only an offset at the end of a text is a time zone, and the end of a date is not', () => {
+  const zones = ['10:00Z', '10:00 utc', '10:00  GMT', '10:00+01:00', '10:00 -0330'].map(
+    (clock) => `2026-11-30 ${clock}`,
+  )
+  const others = ['2026-11-30', ' 2026-11-30 ', '2026-11-30 10:00', '10:00Z and later', '30 Mrz']
+  expect([...zones, ...others].filter(hasOffset)).toEqual(zones)
+})
+
+it.each([
+  [['12/12/2026', 'soon'], undefined],
+  [['12/12/2026', ' 13/12/2026'], 'day first'],
+  [['12/12/2026', '12/13/2026'], 'month first'],
+  [['13/12/2026', '12/13/2026'], undefined],
+])('the dates %j have the order %s', (texts, order) => {
+  expect(dayOrderOf(texts)).toBe(order)
+})
+
+it('a rule takes from 0 to 100 %, with any spaces and decimals', () => {
+  expect(readLateRule(' 12.25 % / Hour ', ' 37.75 % ')).toEqual({ share: 0.1225, unit: 3_600_000, most: 0.3775 })
+  expect(readLateRule('0%/day', '100%')).toMatchObject({ share: 0, most: 1 })
+  expect(readLateRule('100%/day', '0%')).toMatchObject({ share: 1, most: 0 })
+  for (const most of ['101%', '50', '-5%', '5%/day'])
+    expect(() => readLateRule('1%/day', most)).toThrow('--late-max cannot be')
+  expect(() => readLateRule('1%/days', undefined)).toThrow('--late cannot be')
+  expect(() => readLateRule(undefined, '50%')).toThrow('--late is not there')
+  expect(penaltyOf(-5, { share: 0.1, unit: 1, most: 1 })).toBe(0)
+})

@@ -1,0 +1,118 @@
+/** What the names of files, folders and people say. */
+import { expect, it } from 'vitest'
+import { fileNameOf } from '../../../cli/class/outputs/file-names.ts'
+import { looseFile } from '../../../cli/class/submissions/loose-files.ts'
+import { pathKey } from '../../../cli/class/submissions/match-students.ts'
+import {
+  germanWordsOf,
+  groupKey,
+  letters,
+  ordersOf,
+  spellings,
+  wordsOf,
+} from '../../../cli/class/submissions/name-keys.ts'
+import {
+  copyNumber,
+  hasCodeEnding,
+  isCompiled,
+  isLabFolder,
+  isNamedAfter,
+  isNearly,
+  namedBefore,
+} from '../../../cli/class/submissions/nearly-named.ts'
+import { endsOf, platformName, readGradescope } from '../../../cli/class/submissions/platform-names.ts'
+import { gossip } from '../support/class.ts'
+
+const manifests = [gossip, { ...gossip, id: '05-eclipse', files: ['address-table.ts'] }]
+
+it.each<[name: string, rule: (name: string) => boolean, yes: string[], no: string[]]>([
+  [
+    'nearly has a name',
+    (name) => isNearly(name, 'address-table.ts'),
+    ['Address_Table (2).js', 'address table'],
+    ['address.ts'],
+  ],
+  [
+    'has a name among its words',
+    (name) => isNamedAfter(name, 'address-table.ts'),
+    ['my2AddressTableFinal.ts', 'address_table_x.ts'],
+    ['myaddress-table.ts', 'table-address.ts'],
+  ],
+  ['ends like code', hasCodeEnding, ['a.MJS', 'a.cts.txt'], ['a.txt', 'a.ts.pdf', 'a.xts']],
+  ['is compiled', (name) => isCompiled(name, ['a.ts', 'js.mts']), ['a.js', 'js.mjs'], ['a.ts', 'b.js']],
+  ['is the folder of a lab', (name) => isLabFolder(name, manifests), ['labs', '05-eclipse'], ['eclipse']],
+])('a rule says whether a file %s', (_, rule, yes, no) => {
+  expect([...yes, ...no].filter(rule)).toEqual(yes)
+})
+
+it('a copy has a number only if a program counted it, and its old name keeps the ending', () => {
+  const names = ['a.ts', 'a (12).ts', 'a-3.ts.txt', 'a - Copy (2).ts', 'Copy of a.ts']
+  expect(names.map(copyNumber)).toEqual([0, 12, 3, undefined, undefined])
+  expect(['x/helper-1.ts', 'helper (2).json'].map(namedBefore)).toEqual(['x/helper.ts', 'helper.json'])
+})
+
+it.each([
+  ['bob - Address_Table (1).js', { who: 'bob', file: 'Address_Table (1).js', before: 'bob - ' }],
+  ['gossip (1) - Ann Ash.ts.txt', { who: 'Ann Ash.ts', file: 'gossip (1).ts', before: '' }],
+  ['Copy of gossip.ts', undefined],
+  ['bob_gossiping.ts', undefined],
+])('the loose file %s is %j', (name, file) => {
+  expect(looseFile(name, manifests)).toEqual(file)
+})
+
+it('names are compared without accents, zeros at the start, words for a group, and signs of a path', () => {
+  expect(wordsOf(" Łukasz  O'Weiß-")).toEqual(['lukasz', 'o', 'weiss'])
+  expect([germanWordsOf('MU\u0308LLER'), germanWordsOf('Miller')]).toEqual([['mueller'], []])
+  expect(['007', '000', '1007', '007a', 'a007'].map(letters)).toEqual(['7', '0', '1007', '007a', 'a007'])
+  expect([spellings('Müller'), spellings('李')]).toEqual([['muller', 'mueller', 'mller'], ['李']])
+  expect(ordersOf('a b c')).toEqual(['a b c', 'b c a', 'c a b'])
+  expect(['The Team 05', 'Team', 'Steam Teams'].map(groupKey)).toEqual(['5', 'team', 'steamteams'])
+  expect(['.\\./Ann//', ' A.zip/./b.ZIP'].map(pathKey)).toEqual(['ann', 'a.zip/./b'])
+  expect([endsOf('a-b_c-'), endsOf('a-b-c', 2)]).toEqual([
+    ['a-b_c-', 'b_c-', 'c-'],
+    ['a-b-c', 'b-c'],
+  ])
+})
+
+it.each([
+  ['ann_ash-2', /^ann_ash-2$/],
+  ['  Zoe & Ann! ', /^zoe-ann-[0-9a-f]{16}$/],
+  [`${'A'.repeat(39)} b`, /^a{39}-[0-9a-f]{16}$/],
+  ['李', /^student-[0-9a-f]{16}$/],
+])('the report of %j has a name that people can read', (id, name) => {
+  expect(fileNameOf(id)).toMatch(name)
+})
+
+it.each([
+  ['Zoe\u0308_51_assignsubmission_file_', 'a.ts', 'Zoë_51', { facts: [], person: 'Zoë', number: '51' }, {}],
+  [
+    'lab_ann_attempt_2026-11-30-17-58-12_',
+    'a.ts',
+    'lab_ann_attempt_2026-11-30-17-58-12',
+    { facts: [['lab_ann', 'ann']] },
+    { handedIn: '2026-11-30 17:58:12' },
+  ],
+  [
+    '1-2 - s7 - Ann - Nov 3, 2026 558 PM - ',
+    'a.ts',
+    '1-2 - s7 - Ann - Nov 3, 2026 558 PM',
+    { facts: [['s7']], person: 'Ann' },
+    { handedIn: 'Nov 3, 2026 558 PM' },
+  ],
+])('a platform writes %j before the name of a file', (before, file, submission, owner, time) => {
+  expect(platformName(before + file)).toStrictEqual({ submission, owner, file, before: before.normalize(), ...time })
+})
+
+it('the metadata of Gradescope has numbers, texts and times in two forms, and any of them may be missing', () => {
+  const text = [
+    'a: { ":submitters": [{ ":sid": 7, ":email": "", ":name": Ann }, { ":sid": [] }], ":created_at": { utc: noon } }',
+    'b: { ":submitters": Bob, ":created_at": night }',
+    'c: { ":created_at": null }',
+    'd:',
+  ].join('\n')
+  expect(Object.fromEntries(readGradescope(text))).toStrictEqual({
+    a: { owners: [{ facts: [['7'], ['Ann']] }, { facts: [] }], handedIn: 'noon' },
+    ...{ b: { owners: [], handedIn: 'night' }, c: { owners: [] }, d: { owners: [] } },
+  })
+  expect(readGradescope('').size).toBe(0)
+})

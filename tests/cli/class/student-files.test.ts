@@ -1,0 +1,85 @@
+/** The parts of the repository for students, without making all of it. */
+import childProcess from 'node:child_process'
+import fs, { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+import { copiedFiles, isWithin, moduleFiles, studentPackage, studentReadme } from '../../../cli/class/student-files.ts'
+import { packagedFiles, packForStudents } from '../../../cli/class/student-package.ts'
+import { projectRoot } from '../../../cli/project.ts'
+import { gossip } from '../support/class.ts'
+import { replaceBuiltin } from '../support/replace-builtin.ts'
+
+it('students get the code and the contracts of their labs, but nothing hidden, built or solved', () => {
+  const paths = copiedFiles([gossip])
+  const own = ['README.md', 'contract/index.ts', 'manifest.json'].map((name) => `labs/03-gossip/${name}`)
+  expect(paths).toEqual(expect.arrayContaining([...own, 'engine/lab.ts', 'cli/bin/peerlab.js', '.npmrc']))
+  expect(paths.filter((path) => /\/\.|\b(?:node_modules|dist|solutions)\/|^labs\/(?!03|LICENSE)/.test(path))).toEqual(
+    [],
+  )
+  expect(paths.filter((path) => !existsSync(join(projectRoot, path)))).toEqual([])
+  expect(paths).toEqual([...new Set(paths)].sort())
+  expect(moduleFiles([gossip]).size).toBe(0)
+})
+
+it('a path is within a folder only if it does not leave it', () => {
+  const inside = ['a', 'a/b', 'a/..b', 'a/b/c:d']
+  expect([...inside, '.', 'ab', 'a/../b'].filter((path) => isWithin('a', path))).toEqual(inside)
+})
+
+it('their package.json has their own commands, and all else stays', () => {
+  const kept = { name: 'x', workspaces: ['a'], devDependencies: { b: '1' } }
+  const { scripts, ...rest } = JSON.parse(studentPackage(JSON.stringify({ ...kept, scripts: { lint: 'a' } }))) as {
+    scripts: object
+  }
+  expect([rest, Object.keys(scripts)]).toEqual([kept, ['start', 'practice', 'test', 'test:labs']])
+})
+
+it('their README names the first lab in its commands, each lab with its files, and what resembles a solution', () => {
+  const readme = studentReadme([{ ...gossip, files: ['a.ts', 'b.ts'] }], [{ lab: 'one', path: 'x.ts', share: 0.256 }])
+  for (const part of [
+    'watch 03-gossip`',
+    'hint 03-gossip`',
+    '| `labs/03-gossip/a.ts`, `labs/03-gossip/b.ts` |',
+    '| one | `x.ts` | 26 % |',
+  ])
+    expect(readme).toContain(part)
+  expect(studentReadme([], [])).toContain('None of its files resembles a solution.')
+})
+
+it('from an installed Peerlab they get a package without solutions, other labs and the key', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'peerlab-packed-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const wanted = ['engine', 'labs/03-gossip', 'stage/dist/grader/contract-03-gossip.js']
+  const secret = [
+    'key',
+    'solutions',
+    'cli/init/new-module/solutions',
+    'labs/00-hello',
+    'stage/dist/grader/contract-00-hello.js',
+  ]
+  let copied: string[] = []
+  const copy = (_from: string, to: string, { filter, recursive }: fs.CopySyncOptions): void => {
+    copied = [...wanted, ...secret].filter((path) => recursive === true && filter!(join(projectRoot, path), ''))
+    mkdirSync(to)
+    writeFileSync(join(to, 'package.json'), '{ "bin": { "a": "b.js" }, "scripts": {} }')
+  }
+  const npm = (_command: string, _args: unknown, { cwd }: { readonly cwd: string }): string => {
+    writeFileSync(join(folder, 'peerlab-1.tgz'), readFileSync(join(cwd, 'package.json')))
+    return 'peerlab-1.tgz\n'
+  }
+  const undo = [replaceBuiltin(fs, 'cpSync', copy), replaceBuiltin(childProcess, 'execFileSync', npm)]
+  try {
+    packForStudents(folder, [gossip, { ...gossip, id: 'own' }], join(projectRoot, 'key'))
+  } finally {
+    for (const each of undo) each()
+  }
+  expect([copied, readdirSync(folder)]).toEqual([wanted, ['peerlab.tgz']])
+  expect(JSON.parse(readFileSync(join(folder, 'peerlab.tgz'), 'utf8'))).toEqual({ bin: { peerlab: 'b.js' } })
+
+  const files = new Map(packagedFiles([gossip]))
+  expect([...files.keys()]).toContain('labs/03-gossip/gossip.ts')
+  expect(JSON.parse(files.get('package.json')!)).toMatchObject({
+    ...{ private: true, scripts: { test: 'peerlab grade' }, dependencies: { peerlab: 'file:peerlab.tgz' } },
+  })
+})

@@ -1,0 +1,67 @@
+/** Small pieces of a class in memory: a test names only what matters to it. */
+import type { ClassTerms } from '../../../cli/class/class-terms.ts'
+import type { Mark } from '../../../cli/class/marks/mark.ts'
+import type { Student } from '../../../cli/class/roster/student.ts'
+import { madeFolder, type Entry } from '../../../cli/class/submissions/entries.ts'
+import type { HandIn } from '../../../cli/class/submissions/hand-in.ts'
+import type { Failure } from '../../../cli/failure.ts'
+
+export const range = (length: number): number[] => Array.from({ length }, (_, i) => i)
+
+export function studentOf(id: string, more: Partial<Student> = {}): Student {
+  return { id, name: '', email: '', group: '', submission: '', ...more }
+}
+
+export function handInOf(submission: string, more: Partial<HandIn> = {}): HandIn {
+  return { submission, lab: '03-gossip', files: [{ path: 'gossip.ts', text: submission }], ...more }
+}
+
+export function markOf(id: string, more: Partial<Mark> = {}): Mark {
+  return {
+    ...{ student: studentOf(id), submission: id, sources: [id], labs: [], parts: [], remarks: [] },
+    ...{ handedIn: null, handedInFrom: '' as const, late: 0, penalty: 0, points: 10, score: 10, max: 100, ...more },
+  }
+}
+
+export function termsOf(more: Partial<ClassTerms> = {}): ClassTerms {
+  return {
+    ...{ labs: ['03-gossip'], roster: null, due: null, late: null, submissions: [] },
+    ...{ shard: '1/1', judgedBy: { grader: 'a', key: null }, ...more },
+  }
+}
+
+/** A file in memory. `time` is in ms since 1970. */
+export function fileOf(name: string, content: string | Uint8Array, time = 0, kind: Entry['kind'] = 'file'): Entry {
+  return { name, kind, entries: () => [], read: () => ({ bytes: Buffer.from(content), time }) }
+}
+
+/** By path: the content of a file, or its entry, whose name is then replaced. */
+export interface Tree {
+  readonly [path: string]: string | Uint8Array | Entry
+}
+
+export function folderOf(tree: Tree, name = ''): Entry {
+  const groups = Map.groupBy(Object.entries(tree), ([path]) => path.split('/')[0]!)
+  const entries = [...groups].map(([first, own]): Entry => {
+    const content = tree[first]
+    if (content === undefined)
+      return folderOf(Object.fromEntries(own.map(([path, each]) => [path.slice(first.length + 1), each])), first)
+    return typeof content === 'object' && 'kind' in content ? { ...content, name: first } : fileOf(first, content)
+  })
+  return madeFolder(name, entries)
+}
+
+/** The message of what is thrown, and the way to fix it, on two lines. Empty if nothing is thrown. */
+export function refusalOf(act: () => unknown): string {
+  try {
+    act()
+    return ''
+  } catch (error) {
+    return inLines(error)
+  }
+}
+
+export function inLines(error: unknown): string {
+  const { message, wayOut = '' } = error as Failure
+  return `${message}\n${wayOut}`
+}
