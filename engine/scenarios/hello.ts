@@ -1,3 +1,4 @@
+import type { Address } from '../core/address.ts'
 import { uniformLatency } from '../core/latency.ts'
 import type { Millis } from '../core/time.ts'
 import { star } from '../core/topologies.ts'
@@ -55,8 +56,10 @@ export const hello = defineScenario({
     })
     return worldOf(simulation, 'answered', {
       on: {
-        welcomed(_greeter, { by }: { readonly by: number }, time) {
-          if (!answers.has(by)) answers.set(by, time)
+        welcomed(_greeter, { by }: { readonly by: Address }, time) {
+          // Where a lab's file runs, addresses are random.
+          const sender = simulation.addresses.nodeOf(by)
+          if (!answers.has(sender)) answers.set(sender, time)
         },
       },
       measures: {
