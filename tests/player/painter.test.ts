@@ -4,78 +4,12 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { record } from '../../recording/record.ts'
 import { fates, Recording, type RecordingData } from '../../recording/recording.ts'
 import { Painter, type Scene } from '../../slides/theme/player/painter.ts'
-import { placesIn } from '../../slides/theme/player/places.ts'
-import { Sprites, type PacketShape, type Palette } from '../../slides/theme/player/sprites.ts'
-
-const tones: readonly Tone[] = ['idle', 'dead', 'a', 'b', 'c', 'd']
-const palette: Palette = {
-  tones: { idle: 'tone idle', dead: 'tone dead', a: 'tone a', b: 'tone b', c: 'tone c', d: 'tone d' },
-  ...{ ink: 'ink', panel: 'panel', link: 'link' },
-}
-
-type Call = readonly [name: string, ...values: unknown[]]
-
-/** A canvas that keeps what it is told. What is set can be read again. */
-class Canvas {
-  calls: Call[] = []
-  width = 0
-  height = 0
-  readonly #context = new Proxy({ canvas: this } as Record<string, unknown>, {
-    get: (own, name: string) => own[name] ?? ((...values: unknown[]) => void this.calls.push([name, ...values])),
-    set: (own, name: string, value) => {
-      own[name] = value
-      return this.calls.push([name, value]) > 0
-    },
-  })
-
-  getContext = () => this.#context
-  transferToImageBitmap = () => this.calls
-
-  /** The values of each call of this name since the last time. */
-  take(name: string): readonly (readonly number[])[] {
-    const found = this.calls.filter((call) => call[0] === name).map(([, ...values]) => values as number[])
-    this.calls = this.calls.filter((call) => call[0] !== name)
-    return found
-  }
-}
+import { footer, margin, placesIn } from '../../slides/theme/player/places.ts'
+import { Sprites, type PacketShape } from '../../slides/theme/player/sprites.ts'
+import { Canvas, paintedOn, palette } from './support/canvas.ts'
 
 beforeEach(() => void vi.stubGlobal('OffscreenCanvas', Canvas))
 afterEach(() => void vi.unstubAllGlobals())
-
-test('each tone and each kind of packet has a shape of its own, whole in its square, and is copied from there', () => {
-  const [radius, scale] = [9, 2]
-  const sprites = new Sprites(radius, scale, palette)
-  const target = new Canvas()
-  const context = target.getContext() as unknown as CanvasRenderingContext2D
-  /** The outline without its colours, and whether one of these is the tone's. */
-  const pictureOf = (tone: Tone, copy: () => void): readonly [outline: string, hasTone: boolean] => {
-    copy()
-    const [[sheet, x, y, edge, , toX, toY]] = target.take('drawImage') as unknown as [[Call[], ...number[]]]
-    expect([toX! + edge! / 2, toY! + edge! / 2]).toEqual([300, 200])
-    const [centerX, centerY] = [x! + edge! / 2, y! + edge! / 2]
-    const from = sheet.findIndex(
-      ([name, ...values]) => name === 'setTransform' && values[4] === centerX && values[5] === centerY,
-    )
-    const next = sheet.findIndex(([name], i) => i > from && name === 'setTransform')
-    const calls = sheet.slice(from + 1, next < 0 ? undefined : next)
-    const outline = calls.filter(([name]) => !name.endsWith('Style'))
-    const reach = outline.flatMap(([name, ...values]) => {
-      if (name === 'arc') return values[2] as number
-      return name === 'rect' || name.endsWith('To') ? (values as number[]).slice(0, 2).map(Math.abs) : []
-    })
-    expect(from).toBeGreaterThanOrEqual(0)
-    expect(Math.max(...reach) * scale).toBeLessThan(edge! / 2)
-    return [JSON.stringify(outline), calls.some(([, value]) => value === palette.tones[tone])]
-  }
-  const nodes = tones.map((tone) => pictureOf(tone, () => sprites.node(context, tone, 300, 200)))
-  expect(new Set(nodes.map(([outline]) => outline)).size).toBe(tones.length)
-  const packets = (['plain', 'marked', 'lost'] satisfies PacketShape[]).map((shape) =>
-    tones.map((tone) => pictureOf(tone, () => sprites.packet(context, tone, shape, 300, 200))),
-  )
-  expect(packets.map((all) => new Set(all.map(([outline]) => outline)).size)).toEqual([1, 1, 1])
-  expect(new Set(packets.flat().map(([outline]) => outline)).size).toBe(3)
-  expect([...nodes, ...packets.flat()].every(([, hasTone]) => hasTone)).toBe(true)
-})
 
 function paint(spec: RunSpec) {
   const recording = new Recording(record(spec))
@@ -197,4 +131,125 @@ test('too many nodes for dots are squares, filled by the share of them that has 
   expect([filledShare(), filledShare()]).toEqual([0, NaN])
   states.fill(1, 0, size / 4)
   expect(filledShare()).toBeCloseTo(0.25, 5)
+})
+
+/** A run that the test makes up: node n stands at (10 n + 10, 50), and all packets are halfway. */
+function madeUp(states: readonly number[] | Uint8Array, packets = {}, more: Partial<Scene> = {}) {
+  const [nodes, moving] = [new Canvas(), new Canvas()]
+  const painter = new Painter(nodes as never, moving as never)
+  const recording = {
+    data: { size: states.length, messageTypes: ['welcome', 'hello', 'unknown'], packets },
+    statesAt: () => states,
+    forEachPacketAt: (_time: number, _most: number, visit: (packet: number, share: number) => void) =>
+      (packets as { from?: number[] }).from?.forEach((_, packet) => visit(packet, 0.5)),
+  } as unknown as Recording
+  const x = Float32Array.from(states, (_, node) => 10 * node + 10)
+  const places = { width: 800, height: 500, x, y: x.map(() => 50), radius: 4 }
+  const scene = {
+    recording,
+    scenario: findScenario('hello'),
+    time: 0,
+    places,
+    width: 800,
+    height: 500,
+    palette,
+    scale: 2,
+  }
+  const draw = (changes: Partial<Scene> = {}): void =>
+    painter.draw({ ...scene, selected: undefined, isStill: false, ...more, ...changes })
+  return { nodes, packets: moving, places, draw }
+}
+
+/** Where the pictures are from and where they go, when the test copies them itself. */
+function copiesBy(copy: (sprites: Sprites, context: never) => void): readonly (readonly number[])[] {
+  const canvas = new Canvas()
+  copy(new Sprites(4, 2, palette), canvas.getContext() as never)
+  return copiesOn(canvas)
+}
+
+const copiesOn = (canvas: Canvas) => canvas.take('drawImage').map((values) => values.slice(1))
+
+test('a node has the tone of its state, and a packet the tone of its type, its mark or its loss', () => {
+  const { delivered, marked, lost } = fates
+  const columns = { type: [0, 1, 2, 1, 1, 1], fate: [delivered, delivered, delivered, marked, marked, lost] }
+  const hello = findScenario('hello')
+  const scenario = { ...hello, presentation: { ...hello.presentation, marks: [{ tone: 'c' }] } } as never
+  const all = { ...columns, mark: [0, 0, 0, 0, 1, 0], from: Array(6).fill(0), to: Array(6).fill(2) }
+  const { nodes, packets, draw } = madeUp([0, 2, 3, 9], all, { scenario, isStill: true })
+  draw()
+  const tones: Tone[] = ['idle', 'd', 'dead', 'a']
+  expect(copiesOn(nodes)).toEqual(
+    copiesBy((sprites, to) => tones.forEach((tone, i) => sprites.node(to, tone, 20 * i + 20, 100))),
+  )
+  const looks: [Tone, PacketShape][] = [
+    ['a', 'plain'],
+    ['d', 'plain'],
+    ['a', 'plain'],
+    ['c', 'marked'],
+    ['b', 'marked'],
+    ['b', 'lost'],
+  ]
+  expect(copiesOn(packets)).toEqual(
+    copiesBy((sprites, to) => looks.forEach((look) => sprites.packet(to, ...look, 40, 100))),
+  )
+  expect(packets.take('clearRect')).toEqual([[0, 0, 1600, 1000]])
+})
+
+test('new places, a new scale and new colors each draw everything again, in device pixels', () => {
+  const { nodes, places, draw } = madeUp([0, 1])
+  for (const change of [{ places: { ...places } }, { scale: 1.5 }, { palette: { ...palette } }] as Partial<Scene>[]) {
+    draw()
+    nodes.calls = []
+    draw(change)
+    const scale = change.scale ?? 2
+    expect([copiesOn(nodes).length, nodes.take('clearRect')]).toEqual([2, [[0, 0, 800 * scale, 500 * scale]]])
+  }
+})
+
+test('the ring of the chosen node is a whole circle of ink around its largest shape', () => {
+  const { nodes, draw } = madeUp([0, 1])
+  draw({ selected: 1 })
+  expect(paintedOn(nodes)).toMatchObject([
+    { how: 'stroke', path: [['arc', 40, 100, 18, 0, 2 * Math.PI]], set: { strokeStyle: 'ink', lineWidth: 5 } },
+  ])
+})
+
+test('up to 2000 nodes may overlap and are all drawn again; of more, a changed one clears only its own square', () => {
+  const clearedOf = (size: number) => {
+    const states = new Uint8Array(size)
+    const { nodes, draw } = madeUp(states)
+    draw()
+    nodes.calls = []
+    states[size - 1] = 1
+    draw()
+    return [nodes.take('clearRect'), copiesOn(nodes).map((values) => values.slice(4))]
+  }
+  expect(clearedOf(2000)[1]).toHaveLength(2000)
+  const [cleared, drawn] = clearedOf(2001)
+  expect([cleared!.length, cleared]).toEqual([1, drawn])
+})
+
+test('from 12,001 nodes on, squares stand in rows inside the margins, 2 px apart, and the last one has the rest', () => {
+  const dots = madeUp(new Uint8Array(12_000))
+  dots.draw()
+  expect(dots.nodes.take('strokeRect')).toEqual([])
+  const states = new Uint8Array(12_001).fill(1, -1)
+  const { nodes, packets, draw } = madeUp(states)
+  draw()
+  const squares = nodes.take('strokeRect')
+  const [[x, y, width, height], right] = squares as [[number, number, number, number], number[]]
+  const below = squares.find((square) => square[1]! > y)!
+  const ends = [0, 1].map((axis) => Math.max(...squares.map((square) => square[axis]! + square[axis + 2]!)))
+  const measures = [x, y, right[0]! - x - width, below[1]! - y - height, below[0]!, ...ends]
+  expect(measures).toEqual(
+    [margin + 1, margin + 1, 2, 2, x, 799 - margin, 499 - margin - footer].map((at) => expect.closeTo(at)),
+  )
+  // 1333 squares of nine nodes, and one of four.
+  expect([squares.length, nodes.take('fillRect').at(-1)![3]]).toEqual([1334, expect.closeTo(height / 4)])
+  expect([nodes.take('fillStyle'), nodes.take('clearRect'), packets.calls]).toEqual([
+    [['tone a']],
+    [[0, 0, 800, 500]],
+    [],
+  ])
+  expect(nodes.take('setTransform').map(([scale]) => scale)).toEqual([2, 1])
 })

@@ -1,0 +1,65 @@
+/** How links look that arise in a run. */
+import type { Tone } from '@peerlab/engine'
+import { expect, test } from 'vitest'
+import { drawLinks } from '../../slides/theme/player/draw-links.ts'
+import { Canvas, paintedOn, palette } from './support/canvas.ts'
+
+type Lists = readonly (readonly number[])[]
+
+/** Node n stands at (n, 0), and a CSS pixel has two device pixels. A tone that is undefined belongs to no state. */
+function linesOf(tones: readonly (Tone | undefined)[], connected: Lists, selected?: number, known?: Lists) {
+  const listsOf = (all: Lists) => ({ at: (node: number) => all[node] ?? [] })
+  const canvas = new Canvas()
+  const recording = { data: { size: tones.length }, statesAt: () => [...tones.keys()] }
+  drawLinks(
+    canvas.getContext() as never,
+    {
+      recording: { ...recording, connected: listsOf(connected), known: known && listsOf(known) },
+      scenario: { states: tones.map((tone) => tone && { tone }) },
+      ...{ places: { x: [...tones.keys()], y: tones.map(() => 0) }, scale: 2, palette, selected },
+    } as never,
+  )
+  // Packets are drawn next, on the same canvas.
+  expect([canvas.getContext()['globalAlpha'], canvas.calls.at(-1)]).toEqual([1, ['setLineDash', []]])
+  return paintedOn(canvas).map(({ path, set }) => ({
+    ends: path.map(([, x]) => Number(x) / 2),
+    look: ['strokeStyle', 'globalAlpha', 'lineWidth', 'setLineDash'].map((name) => set[name]),
+  }))
+}
+
+test('a link that only one end knows is drawn too, and an empty slot is not', () => {
+  expect(linesOf(['a', 'a', 'a'], [[1, -1], [0], [0]]).map(({ ends }) => ends)).toEqual([
+    [0, 1],
+    [2, 0],
+  ])
+})
+
+test.each<[Tone | undefined, Tone, unknown[]]>([
+  [undefined, 'idle', ['tone a', 0.5, 3.2, []]],
+  ['c', 'd', ['tone d', 0.3, 3.2, []]],
+  ['d', 'b', ['tone b', 0.5, 3.2, []]],
+  ['b', 'dead', ['tone dead', 0.5, 3.2, [12, 12]]],
+])('a link between the tones %s and %s looks like its more unusual end', (one, other, look) => {
+  for (const tones of [
+    [one, other],
+    [other, one],
+  ])
+    expect(linesOf(tones, [[1]])).toEqual([{ ends: [0, 1], look }])
+})
+
+test('the chosen node has strong links in ink, and dotted lines to the peers that it only knows', () => {
+  const [tones, connected] = [Array<Tone>(5).fill('a'), [[], [2, 3], [3]]]
+  const [dotted, strong, plain] = [
+    ['ink', undefined, 3.2, [4, 14]],
+    ['ink', 1, 6, []],
+    ['tone a', 0.5, 3.2, []],
+  ]
+  const known = [[4], [], [-1, 0, 3]]
+  expect(linesOf(tones, connected, 2, known)).toEqual([
+    { ends: [2, 0], look: dotted },
+    { ends: [1, 2], look: strong },
+    { ends: [1, 3], look: plain },
+    { ends: [2, 3], look: strong },
+  ])
+  expect([linesOf(tones, connected, 2).length, linesOf(tones, connected, undefined, known).length]).toEqual([3, 3])
+})

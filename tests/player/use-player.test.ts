@@ -1,0 +1,250 @@
+/** What a slide shows of a run, and when a new one is made: with workers that answer when a test wants it. */
+import type { RunSpec } from '@peerlab/engine'
+import { expect, test, vi } from 'vitest'
+import { ref } from 'vue'
+import { whole } from '../../recording/inspections.ts'
+import { record } from '../../recording/record.ts'
+import type { RecordingData } from '../../recording/recording.ts'
+import { strings } from '../../slides/theme/player/strings.ts'
+import { parameterOf, useHistory, useOverview, useStates, valueOf } from '../../slides/theme/player/use-overview.ts'
+import type * as Source from '../../slides/theme/player/use-player.ts'
+import { labEntry } from '../../stage/messages.ts'
+import { load } from './support/load.ts'
+import { joinRoom, mount, pass, settle, stubGlobals } from './support/page.ts'
+import { pageWithWorkers } from './support/workers.ts'
+
+const plain: RunSpec = { scenario: 'hello', seed: 1 }
+const first: RunSpec = { ...plain, actions: [{ time: 5, input: { action: 'crash', with: { node: 2 } } }] }
+const small = record(plain)
+
+/** A player whose first run is not made yet. */
+async function begin(initial = first, isShown = true) {
+  const frames: ((time: number) => void)[] = []
+  stubGlobals({ requestAnimationFrame: frames.push.bind(frames), cancelAnimationFrame: () => undefined })
+  const { workers, client } = await pageWithWorkers()
+  const { state, tell } = await joinRoom()
+  const fetchRecorded = vi.fn<(spec: RunSpec) => Promise<RecordingData>>().mockResolvedValue(small)
+  const prepare = vi.fn<() => void>()
+  const { usePlayer } = await load<typeof Source>('theme/player/use-player.ts', {
+    './run-client.ts': client,
+    './run-place.ts': { sandboxes: { prepare } },
+    '../stage-client/room-state.ts': state,
+    '../recorded/fetch-recorded.ts': { fetchRecorded },
+  })
+  const isActive = ref(isShown)
+  const { used: player, leave } = mount(() => usePlayer(initial, isActive))
+  const answer = (said: object): Promise<void> => workers.at(-1)!.answer(said)
+  return {
+    ...{ player, leave, workers, frames, tell, fetchRecorded, prepare, answer },
+    asked: () => workers.flatMap(({ asked }) => asked.map(({ spec }) => spec as RunSpec)),
+    recorded: (recording: object = small) => answer({ kind: 'recording', recording }),
+    async show(isShownNow: boolean): Promise<void> {
+      isActive.value = isShownNow
+      await settle()
+    },
+  }
+}
+
+/** A player on a slide that is shown, with its first run. */
+async function open(initial = first) {
+  const page = await begin(initial)
+  await page.recorded()
+  return page
+}
+
+test('a drag of a slider makes one run: from the beginning, with the last value, and with what the slide does in each', async () => {
+  const { player, asked, recorded } = await open()
+  player.perform('crash', { node: 3 })
+  await pass(0)
+  await recorded()
+  player.seek(7)
+  for (const size of [4, 5, 6]) player.setParameter('size', size)
+  player.setParameter('latency', 9)
+  await pass(59)
+  expect([asked().length, player.playhead.value, player.isCurrent.value]).toEqual([2, 0, false])
+  // The old run is seen until the new one is there.
+  expect(player.recording.value?.data).toBe(small)
+  await pass(1)
+  expect(asked().slice(2)).toEqual([{ ...first, parameters: { size: 6, latency: 9 } }])
+  await recorded()
+  expect(player.isCurrent.value).toBe(true)
+})
+
+test('what somebody does is done at the playhead, plays on, and is kept with a new seed', async () => {
+  const { player, asked, answer, recorded } = await open()
+  player.seek(3)
+  player.perform('crash', { node: 4 })
+  await pass(0)
+  const spec = { ...first, actions: [{ time: 3, input: { action: 'crash', with: { node: 4 } } }] }
+  expect(asked().at(-1)).toEqual(spec)
+  expect(player.state.value).toEqual({ spec, playhead: 3, isPlaying: true, speed: 1 })
+  await recorded()
+  player.setSeed(8)
+  await pass(60)
+  expect([asked().at(-1), player.playhead.value]).toEqual([{ ...spec, seed: 8 }, 0])
+  await answer({ kind: 'progress', events: 70 })
+  expect(player.eventsSoFar.value).toBe(70)
+  player.stop()
+  await settle()
+  // Given up: the run that is seen counts again.
+  expect([player.spec.value.seed, player.isCurrent.value]).toEqual([1, true])
+  expect([player.eventsSoFar.value, player.problem.value]).toEqual([undefined, undefined])
+})
+
+test('a run that cannot be made says why, and can be tried again', async () => {
+  const { player, answer, recorded } = await open()
+  player.setSeed(2)
+  await pass(60)
+  player.isPlaying.value = true
+  await answer({ kind: 'refused', message: 'no room' })
+  expect([player.problem.value, player.isPlaying.value, player.isCurrent.value]).toEqual(['no room', false, false])
+  player.retry()
+  expect(player.problem.value).toBeUndefined()
+  await recorded()
+  expect(player.isCurrent.value).toBe(true)
+})
+
+test('a first run that is stopped says so', async () => {
+  const { player, workers } = await begin()
+  player.stop()
+  expect([player.problem.value, player.spec.value, workers[0]!.isEnded]).toEqual([strings.stopped, first, true])
+})
+
+test('a slide that is not shown makes no run, and keeps a small one', async () => {
+  const { player, asked, recorded, show } = await begin(first, false)
+  const seeds = (): number[] => asked().map(({ seed }) => seed)
+  player.setSeed(2)
+  await pass(60)
+  expect(seeds()).toEqual([])
+  await show(true)
+  await recorded()
+  await show(false)
+  await show(true)
+  expect(seeds()).toEqual([2])
+  player.setSeed(3)
+  await pass(60)
+  await recorded({ ...small, links: new Int32Array(2 ** 21) })
+  await show(false)
+  expect(player.recording.value === undefined).toBe(true)
+  await show(true)
+  expect(seeds()).toEqual([2, 3, 3])
+})
+
+test.each(['hidden', 'removed'])('a slide that is %s ends its run, and does not begin the next one', async (how) => {
+  const { player, workers, asked, leave, show } = await open()
+  player.setSeed(2)
+  await pass(60)
+  player.setSeed(3)
+  if (how === 'hidden') await show(false)
+  else leave()
+  await pass(60)
+  expect([workers[0]!.isEnded, asked().map(({ seed }) => seed)]).toEqual([true, [1, 2]])
+})
+
+test('an outdated run is never shown, and its end does not hide that a newer one is being made', async () => {
+  const { player, recorded } = await begin()
+  player.setSeed(2)
+  await recorded()
+  expect([player.recording.value, player.isRecorded.value]).toEqual([undefined, false])
+  await pass(60)
+  player.setSeed(3)
+  await pass(60)
+  expect([player.eventsSoFar.value, player.problem.value]).toEqual([0, undefined])
+})
+
+test('a different scenario clears the picture at once, and has a script of its own', async () => {
+  const { player } = await open()
+  player.show({ scenario: 'gossip', seed: 1 })
+  expect([player.recording.value, player.scenario.value.id]).toEqual([undefined, 'gossip'])
+  player.setScript(undefined)
+  player.perform('crash', { node: 1 })
+  player.setParameter('size', 9)
+  expect(player.spec.value).toStrictEqual({ scenario: 'gossip', seed: 1, parameters: { size: 9 } })
+})
+
+test('the playhead stays inside a shorter run, and a step pauses at the next event', async () => {
+  const { player, recorded } = await begin()
+  player.step(1)
+  expect([player.playhead.value, player.end.value]).toEqual([0, 0])
+  await recorded({ ...small, end: 10 * small.end })
+  player.seek(Infinity)
+  player.retry()
+  await recorded()
+  expect(player.playhead.value).toBe(small.end)
+  player.isPlaying.value = true
+  player.step(-1)
+  expect([player.playhead.value, player.isPlaying.value]).toEqual([small.log.time.at(-2), false])
+})
+
+test('a demo that plays waits at its end while the next run is being made', async () => {
+  const { player, frames, recorded } = await open()
+  player.seek(Infinity)
+  player.perform('crash', { node: 3 })
+  await pass(0)
+  frames.shift()!(0)
+  expect(player.isPlaying.value).toBe(true)
+  await recorded()
+  frames.shift()!(0)
+  expect(player.isPlaying.value).toBe(false)
+})
+
+test('the recorded run is the slide’s own: it forgets all changes, plays from the start, and says what it is', async () => {
+  const { player, workers, asked, fetchRecorded, recorded } = await open()
+  fetchRecorded.mockRejectedValueOnce(new Error('no such file'))
+  await player.showRecorded()
+  expect([player.problem.value, player.isRecorded.value]).toEqual(['no such file', false])
+  player.retry()
+  player.setSeed(2)
+  player.seek(9)
+  await player.showRecorded()
+  await pass(60)
+  expect(fetchRecorded).toHaveBeenLastCalledWith(first)
+  expect(player.state.value).toEqual({ spec: first, playhead: 0, isPlaying: true, speed: 1 })
+  expect([player.isRecorded.value, player.isCurrent.value, player.problem.value]).toEqual([true, true, undefined])
+  expect([asked().length, workers[0]!.isEnded]).toEqual([2, true])
+  player.retry()
+  await recorded()
+  expect(player.isRecorded.value).toBe(false)
+})
+
+test('a lab’s file runs again in a new sandbox each time it is saved, once its slide is shown', async () => {
+  const { player, workers, tell, prepare, recorded, show } = await open({ ...plain, lab: '00-hello' })
+  const runsAfter = async (state: string | null): Promise<number> => {
+    await tell(labEntry('00-hello'), state)
+    return workers.length
+  }
+  expect(prepare).toHaveBeenCalledOnce()
+  // The first news of a file, and a lost connection, are not changes.
+  expect([await runsAfter('a'), await runsAfter(null), await runsAfter('a'), await runsAfter('b')]).toEqual([
+    1, 1, 1, 2,
+  ])
+  expect(player.isCurrent.value).toBe(false)
+  await recorded()
+  await show(false)
+  expect(await runsAfter('c')).toBe(2)
+  await show(true)
+  expect(workers).toHaveLength(3)
+})
+
+test('a demo without a lab prepares no sandbox', async () => {
+  expect((await begin()).prepare).not.toHaveBeenCalled()
+})
+
+test('views read overview, history and states at the moment of the player, and nothing before the run is made', async () => {
+  const { player, recorded } = await begin()
+  const [{ now, last }, history, states] = [useOverview(player, 'none'), useHistory(player), useStates(player)]
+  const seen = () => [now.value, last.value, history.value, states.value[1]?.id]
+  expect(seen()).toEqual(['none', 'none', undefined, undefined])
+  const overview = { node: whole, time: Float64Array.of(0, small.end), data: ['early', 'late'] }
+  await recorded({ ...small, inspections: [overview], history: ['all'] })
+  expect(seen()).toEqual(['early', 'late', ['all'], 'silent'])
+  player.seek(small.end)
+  expect(seen()).toEqual(['late', 'late', ['all'], 'answered'])
+})
+
+test('views read a parameter as it was chosen, and otherwise its default', async () => {
+  const { player } = await begin()
+  expect([parameterOf(player, 'latency'), valueOf(player, 'unknown')]).toEqual([50, undefined])
+  player.setParameter('latency', 0)
+  expect([parameterOf(player, 'latency'), parameterOf(player, 'size')]).toEqual([0, 8])
+})
