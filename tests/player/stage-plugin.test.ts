@@ -1,0 +1,70 @@
+/** What Slidev's own server and a build get from the stage. The stage itself has its tests in tests/stage. */
+import { EventEmitter } from 'node:events'
+import { expect, test, vi } from 'vitest'
+import type * as Source from '../../slides/theme/stage-client/stage-plugin.ts'
+import { load } from './support/load.ts'
+import { settle } from './support/page.ts'
+
+type Request = { readonly url: string }
+
+async function open() {
+  const done: string[] = []
+  class Room {
+    constructor(mayLead: () => boolean) {
+      done.push(`everyone leads: ${mayLead()}`)
+    }
+    open = () => () => done.push('room closed')
+  }
+  const { stagePlugin } = await load<typeof Source>('theme/stage-client/stage-plugin.ts', {
+    '../../../stage/room.ts': { Room },
+    '../../../stage/lab-code.ts': {
+      readLabCode: async (workspace: string, lab: string) =>
+        lab === 'notes' ? undefined : { name: `${workspace}/${lab}` },
+    },
+    '../../../stage/workspace.ts': {
+      labsIn: () => ['notes', 'one'],
+      watchWorkspace: (workspace: string) => () => done.push(`${workspace} not watched`),
+      answerLabCode: async (_: string, { url }: Request) => url === '/code',
+    },
+    '../../../recording/make-recordings.ts': {
+      recordingMaker: () => async (file: string) => {
+        if (file.endsWith('broken')) throw new Error('no thread')
+        return undefined
+      },
+    },
+  })
+  return { plugin: stagePlugin('mine'), done }
+}
+
+test('an author’s server has a room and watches the workspace until it closes', async () => {
+  const { plugin, done } = await open()
+  const use = vi.fn()
+  plugin.configureServer({ httpServer: null, middlewares: { use } })
+  expect([done, use.mock.calls]).toEqual([[], []])
+  const server = new EventEmitter()
+  plugin.configureServer({ httpServer: server as never, middlewares: { use } })
+  expect(done.splice(0)).toEqual(['everyone leads: true'])
+  server.emit('close')
+  expect(done).toEqual(['room closed', 'mine not watched'])
+})
+
+test('it answers for lab code and recorded runs, and passes on other requests and errors', async () => {
+  const use = vi.fn()
+  ;(await open()).plugin.configureServer({ httpServer: new EventEmitter() as never, middlewares: { use } })
+  const passedOn = []
+  for (const url of ['/code', '/recorded/a', '/slide', '/recorded/broken']) {
+    const next = vi.fn()
+    use.mock.lastCall![0]({ url }, { writeHead: () => ({ end: () => undefined }) }, next)
+    await settle()
+    passedOn.push(next.mock.calls)
+  }
+  expect(passedOn).toEqual([[], [], [[]], [[new Error('no thread')]]])
+})
+
+test('a built site has the code of each lab, and nothing of other folders', async () => {
+  const emitFile = vi.fn()
+  await (await open()).plugin.generateBundle.call({ emitFile })
+  expect(emitFile.mock.calls).toEqual([
+    [{ type: 'asset', fileName: 'lab-code/one.json', source: '{"name":"mine/one"}' }],
+  ])
+})

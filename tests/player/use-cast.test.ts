@@ -1,0 +1,218 @@
+/** Phones as the nodes of a demo: what they are told, what they may do, and how their owners find them. */
+import { findScenario } from '@peerlab/engine'
+import { expect, test } from 'vitest'
+import { ref, shallowRef, type Ref } from 'vue'
+import type { NodeName } from '../../slides/theme/stage-client/node-names.ts'
+import { markerOf } from '../../slides/theme/stage-client/phone-marker.ts'
+import { storiesOf } from '../../slides/theme/stage-client/stories.ts'
+import { strings } from '../../slides/theme/strings.ts'
+import { actsEntry, seatsEntry, storiesEntry, storyEntry, type Seat, type Stories } from '../../stage/messages.ts'
+import { nodeOf } from '../../stage/node-of.ts'
+import { load } from './support/load.ts'
+import { joinRoom, mount, settle } from './support/page.ts'
+
+interface Cast {
+  readonly attacker: Ref<number | undefined>
+  readonly names: Ref<ReadonlyMap<number, NodeName>>
+  crashRow(row: number): void
+}
+
+const hello = findScenario('hello')
+const scenario = {
+  ...hello,
+  actions: { publish: { label: 'publish it' }, crash: { label: 'crash it' }, restart: { label: 'restart it' } },
+  presentation: { click: 'publish', doubleClick: 'crash' },
+}
+
+type Change = readonly [time: number, node: number, state: number]
+type Packet = readonly [from: number, to: number, sent?: number, arrival?: number]
+
+function runOf(size: number, changes: readonly Change[] = [], packets: readonly Packet[] = []) {
+  const columns = (rows: readonly (Change | Packet)[], ...names: string[]) =>
+    Object.fromEntries(names.map((name, i) => [name, rows.map((row) => row[i] ?? 1)]))
+  return {
+    data: {
+      size,
+      changes: columns(changes, 'time', 'node', 'state'),
+      packets: columns(packets, 'from', 'to', 'sent', 'arrival'),
+    },
+  }
+}
+
+const seat = (name = '', row = 0, isHere = true): Seat => ({ name, row, isHere })
+
+/** In a run of 10 nodes, the phones are the nodes 0, 7, 4, 1 and so on. */
+async function open(seats: readonly Seat[] | null, run: object | null = runOf(10), earlier: readonly object[] = []) {
+  const { state, room, takeSaid, tell } = await joinRoom()
+  await tell(seatsEntry, seats)
+  const acts = [...earlier]
+  if (acts.length > 0) await tell(actsEntry, [...acts])
+  const { useCast } = await load<{ useCast(player: object, isActive: Ref<boolean>, touch: () => void): Cast }>(
+    'theme/stage-client/use-cast.ts',
+    { '@slidev/client': { useSlideContext: () => ({ $page: ref(4) }) }, './room-state.ts': state },
+  )
+  const done: unknown[] = []
+  const player = {
+    ...{ recording: shallowRef(run ?? undefined), scenario: shallowRef<object>(scenario) },
+    ...{ isCurrent: ref(true), isPlaying: ref(false) },
+    perform: (action: string, values: object) => done.push({ action, ...values }),
+  }
+  const isActive = ref(true)
+  const cast = mount(() => useCast(player, isActive, () => done.push('touch'))).used
+  return {
+    ...{ cast, player, isActive, done, tell },
+    stories: () => room.get(storiesEntry) as Stories,
+    namesSaid: async () => (await takeSaid()).map(({ entry: [name] }) => name),
+    /** Returns what the window does for these phones. */
+    async want(...wanted: (readonly [action: string, node: number])[]): Promise<unknown[]> {
+      for (const [action, node] of wanted) acts.push({ id: acts.length + 1, action, node })
+      await tell(actsEntry, [...acts])
+      return done.splice(0)
+    },
+  }
+}
+
+test('each phone in the room gets the story of its node, and later only what has changed', async () => {
+  const { player, stories, namesSaid, tell } = await open([seat(), seat('', 0, false), seat()])
+  expect(await namesSaid()).toEqual([storyEntry(0), storyEntry(4), storiesEntry])
+  expect(stories()).toStrictEqual({
+    ...{ slide: 4, size: 10 },
+    acts: { publish: 'publish it', crash: 'crash it', restart: 'restart it' },
+  })
+  player.recording.value = runOf(10, [[5, 7, 1]])
+  expect(await namesSaid()).toEqual([])
+  player.recording.value = runOf(10, [[5, 4, 1]])
+  expect(await namesSaid()).toEqual([storyEntry(4), storiesEntry])
+  // The window that told them has gone.
+  await tell(storiesEntry, null)
+  expect(await namesSaid()).toEqual([storiesEntry])
+})
+
+test('nothing is told without phones, without a run, of an outdated run, or of a hidden slide', async () => {
+  expect([await (await open(null)).namesSaid(), await (await open([seat()], null)).namesSaid()]).toEqual([[], []])
+  const { player, isActive, namesSaid } = await open([seat()])
+  await namesSaid()
+  for (const [i, condition] of [player.isCurrent, isActive].entries()) {
+    condition.value = false
+    player.recording.value = runOf(10, [[5 + i, 0, 1]])
+    expect(await namesSaid()).toEqual([])
+    condition.value = true
+    expect(await namesSaid()).toEqual([storyEntry(0), storiesEntry])
+  }
+})
+
+test('while the demo plays, phones may only crash and restart; they are never offered an action that it lacks', async () => {
+  const { player, stories, want } = await open([seat()])
+  player.isPlaying.value = true
+  await settle()
+  expect(Object.keys(stories().acts)).toEqual(['crash', 'restart'])
+  expect(await want(['publish', 1], ['crash', 2])).toEqual(['touch', { action: 'crash', node: 2 }])
+  player.scenario.value = { ...scenario, actions: { publish: { label: 'go' } } }
+  player.isPlaying.value = false
+  await settle()
+  expect(stories().acts).toStrictEqual({ publish: 'go' })
+})
+
+test('each wish is done once, and none from before the slide', async () => {
+  const earlier = [1, 2, 3].map((id) => ({ id, action: 'crash', node: 9 }))
+  const { want, tell, done } = await open([seat()], runOf(10), earlier)
+  expect(await want(['publish', 1])).toEqual(['touch', { action: 'publish', node: 1 }])
+  expect(await want()).toEqual([])
+  await tell(actsEntry, null)
+  expect(done).toEqual([])
+})
+
+test('wishes are done only by the window that told the stories, and only while its slide is shown', async () => {
+  const { isActive, stories, tell, want } = await open([seat()])
+  isActive.value = false
+  expect(await want(['crash', 1])).toEqual([])
+  isActive.value = true
+  expect(await want()).toEqual([])
+  await tell(storiesEntry, { ...stories() })
+  expect(await want(['crash', 1])).toEqual([])
+  expect(await (await open([seat()], null)).want(['crash', 1])).toEqual([])
+})
+
+test('an attacker sends forged messages to the first five nodes that its node wrote to', async () => {
+  const packets: Packet[] = [[1, 9], ...[2, 2, 3, 4, 5, 6, 8].map((to) => [7, to] as const)]
+  const { cast, stories, want } = await open([seat(), seat()], runOf(10, [], packets))
+  cast.attacker.value = 2
+  await settle()
+  expect(stories().attacker).toEqual({ phone: 2, acts: { forge: strings.room.forge } })
+  const forged = [2, 3, 4, 5, 6].map((to) => ({ action: 'inject', from: 7, to, message: { type: 'forged' } }))
+  expect(await want(['forge', 7])).toEqual(['touch', ...forged])
+})
+
+test('a row crashes the nodes of its phones that are in the room, each once', async () => {
+  const { cast, done } = await open([seat('', 2), seat('', 1), seat('', 2, false), seat('', 2), seat('', 2)], runOf(3))
+  cast.crashRow(2)
+  expect(done).toEqual([1, 5].map((phone) => ({ action: 'crash', node: nodeOf(phone, 3) })))
+})
+
+test('a node has the marker and name of its phone; phones that share a node stand side by side, without a color', async () => {
+  const { cast, player } = await open([seat('Ada'), seat(), seat('gone', 0, false), seat('Bo')], runOf(3))
+  expect([...cast.names.value]).toEqual([
+    [0, { text: '● Ada ◆ Bo' }],
+    [2, { text: '▲', color: 'var(--person-1)' }],
+  ])
+  player.recording.value = undefined
+  expect(cast.names.value.size).toBe(0)
+})
+
+test.each([
+  [30, 30, 30],
+  [31, 31, 3],
+  [80, 80, 3],
+  [81, 3, 3],
+])('of %i phones, %i have a marker and %i a name: those who acted last keep both', async (phones, markers, named) => {
+  const { cast, want } = await open(Array<Seat>(phones).fill(seat('Ada')), runOf(100))
+  await want(...[1, 2, 3, 4, 5].map((phone) => ['crash', nodeOf(phone, 100)] as const))
+  const withName = [...cast.names.value].flatMap(([node, { text }]) => (text.endsWith(' Ada') ? [node] : []))
+  expect([cast.names.value.size, withName.length]).toEqual([markers, named])
+  expect(withName).toContain(nodeOf(5, 100))
+})
+
+test('forty phones have forty different markers, in the five colors that the palette has', () => {
+  const markers = Array.from({ length: 40 }, (_, i) => markerOf(i + 1))
+  expect(new Set(markers.map(({ shape, color }) => `${shape.length} ${shape} ${color}`)).size).toBe(40)
+  expect(new Set(markers.map(({ color }) => color))).toEqual(new Set([0, 1, 2, 3, 4].map((i) => `var(--person-${i})`)))
+})
+
+const storyOf = (changes: readonly Change[], packets: readonly Packet[] = []) =>
+  storiesOf(runOf(20, changes, packets) as never, hello, [1])[1]!
+
+test('stories name the first sender that changed a node, and whom it then wrote to', () => {
+  const changes: Change[] = [
+    [10, 1, 2],
+    [10, 1, 1],
+    [15, 2, 1],
+    [20, 1, 3],
+  ]
+  const incoming: Packet[] = [
+    [9, 1, 0, 0],
+    [4, 1, 0, 9],
+    [5, 1, 0, 10],
+    [6, 1, 0, 10],
+  ]
+  const outgoing: Packet[] = [
+    [1, 2, 9],
+    [1, 3, 10],
+    [1, 3, 12],
+    [1, 4, 19],
+  ]
+  const state = (number: number) => ({ label: hello.states[number]!.label, tone: hello.states[number]!.tone })
+  expect(storyOf(changes, [...incoming, ...outgoing])).toEqual([
+    { time: 0, ...state(0), to: [2] },
+    { time: 10, ...state(1), from: 5, to: [3, 4] },
+    { time: 20, ...state(3), to: [] },
+  ])
+})
+
+test('stories have at most 60 moments, and a moment at most 6 receivers', () => {
+  const many = Array.from({ length: 70 }, (_, i) => i + 2)
+  const story = storyOf(
+    many.map((time) => [time, 1, time % 2]),
+    many.map((to) => [1, to]),
+  )
+  expect([story.length, story[0]!.to]).toEqual([60, many.slice(0, 6)])
+})
