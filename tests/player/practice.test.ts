@@ -13,6 +13,7 @@ import { starterText } from '../../cli/labs/starter.ts'
 import { actionOf } from '../../slides/practice/commands.ts'
 import { compile } from '../../slides/practice/compile.ts'
 import { pack, unpack, type FilesByLab } from '../../slides/practice/hand-in.ts'
+import { strings } from '../../slides/practice/strings.ts'
 import { keyOf, Shelf, type Work } from '../../slides/practice/work.ts'
 import { cases, fc } from '../support/fast-check.ts'
 
@@ -85,6 +86,21 @@ test('files are found by their name, in labs/ and one folder deeper, and never a
   }
 })
 
+test.each([
+  ['a lab’s folder alone', { '03-gossip/gossip.ts': 1 }, true],
+  ['a lab’s folder inside a different one', { 'mine/03-gossip/gossip.ts': 1, 'notes.txt': 1 }, true],
+  ['the folder of a different lab', { '04-partitions/gossip.ts': 1 }, false],
+  ['a folder that is not around everything', { 'mine/03-gossip/gossip.ts': 1, 'your/a/b.ts': 1 }, false],
+  ['a folder with the name of the file', { 'gossip.ts/a/b.ts': 1, 'c.ts': 1 }, false],
+  ['a file of 512 KiB', { 'gossip.ts': 512 * 1024 }, true],
+  ['a larger file', { 'gossip.ts': 512 * 1024 + 1 }, false],
+  ['nothing', {}, false],
+])('an archive with %s has the file of a lab only where the grader would find it', (_, sizes, isFound) => {
+  const files = Object.entries(sizes).map(([path, size]) => [path, new Uint8Array(size).fill(97)])
+  const archive = zipSync(Object.fromEntries(files), { level: 0 })
+  expect(Object.keys(unpack('a.zip', archive, manifests))).toEqual(isFound ? ['03-gossip'] : [])
+})
+
 describe('work', () => {
   const work: Work = { files: { 'gossip.ts': 'mine' }, passed: ['deliver'], hints: { deliver: 2 } }
 
@@ -127,6 +143,29 @@ describe('work', () => {
     }
   })
 
+  test('keeps its files where the rest is damaged, and each lab has its own', () => {
+    const place = storage()
+    const { files } = work
+    const read = (rest: object) => {
+      place.items.set(keyOf('03-gossip'), JSON.stringify({ files, ...rest }))
+      return new Shelf(() => place).read('03-gossip')
+    }
+    for (const bad of [null, 7, 'a'])
+      expect(read({ passed: bad, hints: bad, before: bad })).toStrictEqual({ files, passed: [], hints: {} })
+    for (const before of [['a'], { a: 'a', b: 7 }])
+      expect(read({ passed: ['a', 7], before })).toStrictEqual({ files, passed: ['a'], hints: {} })
+    expect(new Shelf(() => place).read('04-partitions')).toBeUndefined()
+  })
+
+  test('comes from the storage again once that has room', () => {
+    let place = storage(10)
+    const shelf = new Shelf(() => place)
+    shelf.write('03-gossip', { ...work, passed: [] })
+    place = storage()
+    shelf.write('03-gossip', work)
+    expect(shelf.read('03-gossip')).toEqual(work)
+  })
+
   test('that this page has not written is none', () => {
     const place = storage()
     for (const broken of ['{', 'null', '7', '[]', '{}', '{"files":[]}', '{"files":{}}', '{"files":{"gossip.ts":7}}']) {
@@ -161,6 +200,28 @@ describe('code', () => {
     expect(scripts).toEqual({})
     expect(faults[0]).toMatchObject({ file: 'gossip.ts', line, column })
     expect(faults[0]!.message).toMatch(message)
+    expect(faults[0]!.message).not.toMatch(/\(\d+:\d+\)/)
+    expect(code.slice(0, faults[0]!.at).split('\n').at(-1)).toHaveLength(column - 1)
+  })
+
+  test('may import any type and the files beside it, and all its faults are listed', () => {
+    const allowed = "import type { A } from 'node:fs'\nimport { b } from './b.ts'\nexport { b }\nexport const c = b?.d"
+    expect(compile({ 'a.ts': allowed, 'b.ts': '' })).toMatchObject({
+      scripts: { 'a.ts': expect.stringContaining('?.d') },
+      faults: [],
+    })
+    const { faults } = compile({ 'a.ts': "import 'x/b.ts'", 'b.ts': `${'\n'.repeat(10)}let a, a, ${' '.repeat(10)}a` })
+    expect(faults.map(({ file, message }) => [file, message.at(-1)])).toEqual([
+      ['a.ts', 'r'],
+      ['b.ts', '.'],
+      ['b.ts', '.'],
+    ])
+  })
+
+  test('that is nested too deep for the parser is refused in words', () => {
+    expect(compile({ 'a.ts': '{'.repeat(50_000) }).faults).toMatchObject([
+      { line: 1, message: strings.checks.tooNested },
+    ])
   })
 })
 
@@ -169,4 +230,18 @@ test.each(manifests.map(({ id }) => id))('every command in the text of %s can be
   const commands = [...readme.matchAll(/npx peerlab (?:run|lab) [^`\n]+/g)].map(([command]) => actionOf(command))
   expect(commands.length).toBeGreaterThan(0)
   for (const action of commands) if (action.kind === 'run') expect([lab, undefined]).toContain(action.run.spec.lab)
+})
+
+test.each([
+  ['lab watch 03-gossip', { kind: 'check' }],
+  ['lab hint 03-gossip', { kind: 'hint' }],
+  ['lab questions 03-gossip', { kind: 'questions' }],
+  ['run gossip', { kind: 'run', run: { spec: { scenario: 'gossip', seed: 1 } } }],
+  ['run "peerlab:gossip?seed=4"', { kind: 'run', run: { spec: { scenario: 'gossip', seed: 4 } } }],
+  [
+    'run  gossip --set size=12 --seed 7 --lab 03-gossip --set fanout=2',
+    { kind: 'run', run: { spec: { seed: 7, lab: '03-gossip', parameters: { size: 12, fanout: 2 } } } },
+  ],
+])('the page does the same as npx peerlab %s', (command, action) => {
+  expect(actionOf(`npx peerlab ${command}`)).toMatchObject(action)
 })

@@ -1,0 +1,171 @@
+/** A student's work on the practice page: when it is kept, when it is compiled, and what can be undone. */
+import { expect, test, vi } from 'vitest'
+import type * as Compilers from '../../slides/practice/compiler.ts'
+import type { Files, Lab } from '../../slides/practice/labs.ts'
+import { strings } from '../../slides/practice/strings.ts'
+import type * as Source from '../../slides/practice/use-work.ts'
+import { keyOf, type Work } from '../../slides/practice/work.ts'
+import { load } from './support/load.ts'
+import { FakeWorker, mount, outcomeOf, pass, settle, stopTime, stubGlobals, stubWindow } from './support/page.ts'
+
+const starter = { 'a.ts': 'start', 'b.ts': 'help' }
+const lab = { id: 'one', files: ['a.ts', 'b.ts'], exports: ['A', 'B'], starter } as unknown as Lab
+const filesOf = (text: string): Files => ({ ...starter, 'a.ts': text })
+const compiledOf = (scripts: object) => ({ scripts, faults: [] })
+
+async function compilerWithWorkers() {
+  stopTime()
+  const workers: FakeWorker[] = []
+  class Worker extends FakeWorker {
+    constructor() {
+      super()
+      workers.push(this)
+    }
+  }
+  const source = await load<typeof Compilers>('practice/compiler.ts', {
+    './compile-worker.ts?worker&inline': { default: Worker },
+  })
+  /** Lets the worker answer its last request. */
+  const finish = async (answer?: object): Promise<void> => {
+    await settle()
+    await workers.at(-1)!.say(answer ?? compiledOf(workers.at(-1)!.asked.at(-1)!))
+  }
+  return { source, workers, finish }
+}
+
+async function open(before?: Work) {
+  const window = stubWindow()
+  const items = new Map(before && [[keyOf('one'), JSON.stringify(before)]])
+  const setItem = vi.fn((key: string, value: string) => void items.set(key, value))
+  stubGlobals({ localStorage: { getItem: (key: string) => items.get(key) ?? null, setItem } })
+  const { source, workers, finish } = await compilerWithWorkers()
+  const { useWork } = await load<typeof Source>('practice/use-work.ts', {
+    './compiler.ts': source,
+    './shelf.ts': await load<object>('practice/shelf.ts'),
+  })
+  const { used: page, leave } = mount(() => useWork(lab))
+  expect([page.compiled.value, page.isKept.value]).toEqual([compiledOf({}), true])
+  await finish()
+  const kept = (): Work | undefined => JSON.parse(items.get(keyOf('one')) ?? 'null') ?? undefined
+  return { page, leave, window, items, setItem, workers, finish, kept }
+}
+
+test('a lab begins with its starter, or with the work that was kept', async () => {
+  const { page, kept } = await open()
+  expect([page.work.value, page.isStarter.value, kept()]).toEqual([
+    { files: starter, passed: [], hints: {} },
+    true,
+    undefined,
+  ])
+  const work = { files: filesOf('mine'), passed: ['a'], hints: { a: 1 } }
+  const later = (await open(work)).page
+  expect([later.work.value, later.isStarter.value, later.compiled.value.scripts]).toEqual([work, false, work.files])
+})
+
+test('typing is kept and compiled once, after a pause', async () => {
+  const { page, setItem, finish, kept } = await open()
+  page.change({ passed: ['a'] })
+  for (const text of ['m', 'mine']) {
+    page.change({ files: filesOf(text) })
+    await pass(299)
+  }
+  expect(kept()).toBeUndefined()
+  await pass(1)
+  await finish()
+  page.settle()
+  expect(kept()).toEqual({ files: filesOf('mine'), passed: ['a'], hints: {} })
+  expect([setItem.mock.calls.length, page.compiled.value.scripts]).toEqual([1, filesOf('mine')])
+})
+
+test('files that replace the student’s own are kept at once, and that can be undone once', async () => {
+  const work = { files: filesOf('mine'), passed: ['a'], hints: {} }
+  const { page, kept } = await open(work)
+  page.replace(starter)
+  expect(kept()).toEqual({ ...work, files: starter, before: work.files })
+  page.undo()
+  page.undo()
+  expect([page.work.value, kept()]).toEqual([work, work])
+})
+
+test('a check gets the code as it stands, and nothing if that has a fault or was replaced meanwhile', async () => {
+  const { page, finish } = await open()
+  const codeAfter = (text: string) => {
+    page.change({ files: filesOf(text) })
+    return outcomeOf(page.codeNow())
+  }
+  const [replaced, newest] = [codeAfter('m'), codeAfter('mine')]
+  await settle()
+  expect(page.compiled.value.scripts).toEqual(starter)
+  await finish()
+  const faulty = codeAfter('(')
+  await finish({ scripts: {}, faults: [{}] })
+  expect(newest.value).toEqual({ lab: 'one', scripts: filesOf('mine'), class: 'A', source: 'mine' })
+  expect([replaced, faulty]).toStrictEqual([{ value: undefined }, { value: undefined }])
+})
+
+test('a window follows what a different window keeps of the same lab', async () => {
+  const { page, window, items, finish } = await open()
+  items.set(keyOf('one'), JSON.stringify({ files: filesOf('theirs') }))
+  window.fire('storage', { key: keyOf('two') })
+  expect(page.isStarter.value).toBe(true)
+  window.fire('storage', { key: keyOf('one') })
+  await finish()
+  expect([page.work.value.files, page.compiled.value.scripts]).toEqual([filesOf('theirs'), filesOf('theirs')])
+  items.clear()
+  window.fire('storage', { key: keyOf('one') })
+  expect(page.isStarter.value).toBe(true)
+})
+
+test.each(['pagehide', 'beforeunload', 'a different lab'])('the last keys before %s are not lost', async (how) => {
+  const { page, window, leave, kept } = await open()
+  const preventDefault = vi.fn()
+  page.change({ files: filesOf('mine') })
+  if (how === 'a different lab') leave()
+  else window.fire(how, { preventDefault })
+  expect([kept()?.files, preventDefault.mock.calls]).toEqual([filesOf('mine'), []])
+})
+
+test('a page warns before it is closed if its work could not be kept, and leaves nothing behind', async () => {
+  const { page, window, setItem, leave, workers } = await open()
+  const preventDefault = vi.fn()
+  setItem.mockImplementation(() => {
+    throw new Error('full')
+  })
+  page.change({ files: filesOf('mine') })
+  window.fire('beforeunload', { preventDefault })
+  expect([page.isKept.value, preventDefault.mock.calls.length]).toEqual([false, 1])
+  leave()
+  await settle()
+  expect([window.all, workers.map(({ isEnded }) => isEnded), vi.getTimerCount()]).toEqual([[], [true], 0])
+})
+
+test('the compiler works on one text at a time in one worker, and skips outdated texts', async () => {
+  const { source, workers, finish } = await compilerWithWorkers()
+  const compiler = new source.Compiler()
+  compiler.dispose()
+  const first = outcomeOf(compiler.compile(filesOf('1')))
+  await settle()
+  const later = ['2', '3'].map((text) => outcomeOf(compiler.compile(filesOf(text))))
+  await finish()
+  await finish()
+  expect([first, ...later].map(({ value }) => value?.scripts['a.ts'])).toEqual(['1', undefined, '3'])
+  expect([workers.map(({ asked }) => asked.length), vi.getTimerCount()]).toEqual([[2], 0])
+})
+
+test.each([
+  ['takes 5 s', () => pass(1), strings.checks.tooNested],
+  ['fails', (worker: FakeWorker) => worker.fail(''), strings.checks.noWorker],
+])(
+  'a compiler that %s reports a fault in the first file, and the next text gets a new worker',
+  async (_, happen, message) => {
+    const { source, workers } = await compilerWithWorkers()
+    const compiler = new source.Compiler()
+    const outcome = outcomeOf(compiler.compile(starter))
+    await pass(4999)
+    await happen(workers[0]!)
+    expect(outcome.value).toEqual({ scripts: {}, faults: [{ file: 'a.ts', line: 1, column: 1, at: 0, message }] })
+    void compiler.compile(starter)
+    await settle()
+    expect(workers.map(({ isEnded }) => isEnded)).toEqual([true, false])
+  },
+)
