@@ -51,3 +51,23 @@ test('neighbors are linked, and the message is as many links from its publisher 
     cases(10),
   )
 })
+
+test('peers keep their distance and use the whole area, and packets are in the middle part of their links', () => {
+  const options = { peers: 16, width: 400, height: 300, publisherAt: { x: 200, y: 150 }, hops: 1, deadEvery: 99 }
+  const figures = [1, 2, 3].map((seed) => layOutNetwork({ ...options, seed, inside: () => true }))
+  expect(new Set(figures.map(({ peers }) => JSON.stringify(peers))).size).toBe(3)
+  const shares = figures.flatMap(({ peers, links, packets }) => {
+    expect(Math.min(...peers.flatMap((a, i) => peers.slice(0, i).map((b) => distance(a, b))))).toBeGreaterThan(55)
+    expect(peers.every(({ x, y }) => x >= 0 && x <= 400 && y >= 0 && y <= 300)).toBe(true)
+    const isInformed = (end: Point): boolean => peers.some((peer) => isSame(peer, end) && peer.state === 'informed')
+    return packets.flatMap((packet) => {
+      const link = links.find(([a, b]) => distance(a, packet) + distance(packet, b) < distance(a, b) + 1e-6)!
+      return packet.duplicate ? [] : [distance(link.find(isInformed)!, packet) / distance(...link)]
+    })
+  })
+  expect([Math.min(...shares) >= 0.35, Math.max(...shares) > 0.55, Math.max(...shares) <= 0.7]).toEqual([
+    true,
+    true,
+    true,
+  ])
+})

@@ -23,3 +23,26 @@ test('a slider reaches both ends, never goes back, and stands where its value is
     }
   }
 })
+
+const sliderFor = (type: 'integer' | 'number', min: number, max: number, value = min) =>
+  sliderOf({ type, min, max, default: min, label: '', unit: '' } as Parameter, value)!
+
+test('a narrow range moves in whole numbers, or in a hundred equal steps', () => {
+  const [whole, part] = [sliderFor('integer', 2, 1000, 7), sliderFor('number', 1, 2001, 7)]
+  expect([whole, part]).toMatchObject([
+    { min: 2, max: 1000, step: 1, at: 7 },
+    { min: 1, max: 2001, step: 20, at: 7 },
+  ])
+  expect([whole.valueAt(7.4), part.valueAt(7.400_01)]).toEqual([7, 7.4])
+})
+
+test('whole numbers over more than a factor of 500 move in factors, and are even above 10', () => {
+  const { valueAt, ...slider } = sliderFor('integer', 0, 10_000, 100)
+  expect(slider).toEqual({ min: 0, max: 100, step: 1, at: expect.closeTo(50) })
+  expect([0, 1, 12, 24, 26, 50, 75].map(valueAt)).toEqual([0, 1, 3, 9, 10, 100, 1000])
+  expect([0, 1].map((value) => sliderFor('integer', 0, 10_000, value).at)).toEqual([0, 1])
+  expect([sliderFor('integer', 2, 1001).valueAt(100), sliderFor('integer', 2, 20_000, 200).at]).toEqual([
+    1001,
+    expect.closeTo(50),
+  ])
+})

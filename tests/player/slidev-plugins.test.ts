@@ -76,6 +76,13 @@ test('the notes of the speaker leave the slides, for a file of their own', () =>
   expect(emitted).toEqual([{ type: 'asset', fileName: 'notes.json', source: JSON.stringify(notes) }])
 })
 
+test('what an author’s server sends has the quote escaped too, even if Vite wrote it after all plugins', async () => {
+  const client = { transformRequest: async (url: string) => (url === 'none' ? null : { code: url, etag: 'a' }) }
+  quotedPathsPlugin("/o'brien")[1]!.configureServer!({ environments: { client } })
+  expect(await client.transformRequest("'/o'brien/x'")).toEqual({ code: String.raw`'/o\'brien/x'`, etag: 'a' })
+  expect(await client.transformRequest('none')).toBeNull()
+})
+
 test('one icon is ours, and a folder with a quote in its name ends no text', () => {
   const { resolveId, load } = cursorPlugin()
   const id = resolveId('~icons/ph/cursor-fill')!

@@ -32,3 +32,41 @@ test('the outline is drawn for the size of the view, and names lie inside it', (
   expect(outlineOn(806, 476)).toMatch(/^M[\d.]+,/)
   for (const { x, y } of namesOn(recording(names), 806, 476)) expect(x > 60 && x < 746 && y > 18 && y < 454).toBe(true)
 })
+
+test.each([6, 600])('with %i nodes, each name stands close over or under the nodes of its region', (size) => {
+  const data = recording(Array.from({ length: size }, (_, node) => names[node % names.length]!))
+  const { x, y } = placeOnMap(data, 806, 476)
+  for (const label of namesOn(data, 806, 476)) {
+    const own = [...x.keys()].filter((node) => data.regions![node] === label.name)
+    const [xs, ys] = [own.map((node) => x[node]!), own.map((node) => y[node]!)]
+    const gap = ['North America', 'Europe'].includes(label.name) ? Math.min(...ys) - label.y : label.y - Math.max(...ys)
+    expect([label.name, gap > 14 && gap < 50]).toEqual([label.name, true])
+    expect(Math.max(...xs.map((each) => Math.abs(each - label.x)))).toBeLessThan(0.056 * 806)
+  }
+})
+
+test('a region with many nodes is a round disc, and its nodes are as large as their room', () => {
+  const { x, y, radius } = placeOnMap(recording(Array(100).fill('Europe')), 1000, 600)
+  const spans = [x, y].map((all) => Math.max(...all) - Math.min(...all))
+  expect([...spans.map((span) => span > 100 && span < 112), radius]).toEqual([true, true, expect.closeTo(3.36)])
+  expect([1, 10_000].map((size) => placeOnMap(recording(Array(size).fill('Japan')), 1000, 600).radius)).toEqual([
+    ...[expect.closeTo(11.4), 1.2],
+  ])
+})
+
+test.each([
+  [806, 476],
+  [1600, 400],
+])('on %i × %i px, the land stands in the middle, over the last line and without Antarctica', (width, height) => {
+  const points = Array.from(outlineOn(width, height).matchAll(/(-?[\d.]+),(-?[\d.]+)/g), ([, x, y]) => [
+    Number(x),
+    Number(y),
+  ])
+  const [left, right, top, bottom] = [0, 1].flatMap((axis) => {
+    const all = points.map((point) => point[axis]!)
+    return [Math.min(...all), Math.max(...all)]
+  }) as [number, number, number, number]
+  expect([left >= 0, right <= width, top >= 0, bottom < height - 12]).toEqual([true, true, true, true])
+  expect(Math.max((right - left) / width, (bottom - top) / height)).toBeGreaterThan(0.85)
+  expect(Math.abs(left + right - width)).toBeLessThan(0.1 * width)
+})

@@ -1,0 +1,38 @@
+/** What the tree shows of a lookup at the very moments in which something happens. Real lookups are in xor-tree.test.ts. */
+import { expect, test } from 'vitest'
+import { lookupAt, nextAsk, type LookupRecord } from '../../slides/theme/views/kademlia-lookup.ts'
+
+const ask = (node: number, sent: number, answered: number | null) => ({ node, hops: 1, sent, answered })
+const first = {
+  ...{ node: 0, began: 10, ended: 90, knows: [1, 2, 3], heard: [{ time: 20, node: 4 }] },
+  asked: [ask(1, 10, 30), ask(2, 10, 20), ask(3, 10, null), ask(4, 40, null), ask(5, 60, null)],
+} as unknown as LookupRecord
+const lookups = [first, { ...first, node: 9, began: 100, ended: null, asked: [] }]
+
+test('an answer counts from its moment on, and a request only after its moment', () => {
+  const seenAt = (now: number) => {
+    const { canAsk, asked } = lookupAt(lookups, now)!
+    return [canAsk.size, asked.map(({ hasAnswered }) => hasAnswered)]
+  }
+  expect([10, 19, 20].map(seenAt)).toEqual([
+    [3, []],
+    [3, [false, false, false]],
+    [4, [false, true, false]],
+  ])
+})
+
+test('a lookup is shown until the next one begins, and is over from its end on', () => {
+  const views = [0, 89, 90, 99, 100].map((now) => lookupAt(lookups, now)!)
+  expect(views.map(({ node }) => node)).toEqual([0, 0, 0, 0, 9])
+  expect(views.map(({ isOver }) => isOver)).toEqual([false, false, true, true, false])
+})
+
+test('a guess is settled by the first answer; without one, by the next request or by the end', () => {
+  expect([10, 11, 41, 61].map((now) => nextAsk(lookups, now))).toEqual([
+    { nodes: [1, 2, 3], settled: 20 },
+    { nodes: [4], settled: 60 },
+    { nodes: [5], settled: 90 },
+    undefined,
+  ])
+  expect(nextAsk([], 0)).toBeUndefined()
+})
