@@ -1,23 +1,16 @@
 import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { linkOwnNode } from '../../cli/link-own-node.ts'
 import manifest from '../../cli/package.json' with { type: 'json' }
+import { newFolder } from './support/fakes.ts'
 import { launcher, peerlab, start } from './support/peerlab.ts'
 
-let folder: string
-
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'peer lab '))
-})
-
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
-
-describe.concurrent('the launcher', () => {
+describe('the launcher', () => {
   it('does not depend on the project that the current folder belongs to', async () => {
+    const folder = newFolder()
     writeFileSync(join(folder, 'tsconfig.json'), 'this is no JSON')
     writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs" }')
     const ended = await peerlab(['--version'], { cwd: folder })
@@ -25,7 +18,7 @@ describe.concurrent('the launcher', () => {
   })
 
   it('says "npm ci" and exits with 3 where the packages are not installed', async () => {
-    const bin = join(folder, 'not installed', 'cli', 'bin')
+    const bin = join(newFolder(), 'not installed', 'cli', 'bin')
     mkdirSync(bin, { recursive: true })
     cpSync(dirname(launcher), bin, { recursive: true })
     writeFileSync(join(bin, 'package.json'), '{ "type": "module" }')
@@ -37,7 +30,7 @@ describe.concurrent('the launcher', () => {
 
   const node = olderNode()
   it.skipIf(node === undefined)('says what to install where the packages bring no Node that starts', async () => {
-    const place = join(folder, 'no node')
+    const place = join(newFolder(), 'no node')
     const own = join(place, 'node_modules', 'node-here', 'bin')
     mkdirSync(join(place, 'cli', 'bin'), { recursive: true })
     mkdirSync(own, { recursive: true })
@@ -73,7 +66,7 @@ describe.concurrent('the launcher', () => {
 
   it('leaves its Node to the scripts of npm, also where npm has not linked it', () => {
     const [name] = Object.keys(manifest.optionalDependencies)
-    const place = join(folder, 'not linked')
+    const place = join(newFolder(), 'not linked')
     const own = join(place, 'node_modules', name!)
     mkdirSync(own, { recursive: true })
     writeFileSync(join(own, 'package.json'), JSON.stringify({ name, version: '24.0.0', bin: { node: 'program' } }))

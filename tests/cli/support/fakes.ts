@@ -1,0 +1,161 @@
+/** Stand-ins for what is slow, or outside of the test: threads, processes and ports. */
+import childProcess from 'node:child_process'
+import { EventEmitter } from 'node:events'
+import { mkdtempSync, realpathSync, rmSync } from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
+import { Server, Socket } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { PassThrough } from 'node:stream'
+import threads from 'node:worker_threads'
+import { afterEach, beforeEach, onTestFinished, vi } from 'vitest'
+import type { Failure } from '../../../cli/failure.ts'
+
+const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
+
+/** After each test of the file, the process is as it was: spies, timers, variables, folder, exit code and signals. */
+export function restoreAfterEach(): void {
+  let restore: () => void
+  beforeEach(() => {
+    const [cwd, exitCode] = [process.cwd(), process.exitCode]
+    const listeners = signals.map((name) => process.listeners(name))
+    for (const name of signals) process.removeAllListeners(name)
+    process.exitCode = undefined
+    restore = () => {
+      process.chdir(cwd)
+      process.exitCode = exitCode
+      for (const [i, name] of signals.entries()) {
+        process.removeAllListeners(name)
+        for (const listener of listeners[i]!) process.on(name, listener)
+      }
+    }
+  })
+  afterEach(() => {
+    vi.useRealTimers()
+    vi.restoreAllMocks()
+    vi.unstubAllEnvs()
+    restore()
+  })
+}
+
+/** A new folder, which is removed after the test. */
+export function newFolder(): string {
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'peerlab-test-')))
+  const cwd = process.cwd()
+  onTestFinished(() => {
+    process.chdir(cwd)
+    rmSync(folder, { recursive: true, force: true })
+  })
+  return folder
+}
+
+/** Replaces properties until the test ends. For a module of Node, its named imports follow. */
+export function replace(owner: object, values: { readonly [name: string]: unknown }): void {
+  for (const [name, value] of Object.entries(values)) {
+    const before = Object.getOwnPropertyDescriptor(owner, name)
+    Object.defineProperty(owner, name, { value, configurable: true, writable: true, enumerable: true })
+    onTestFinished(() => {
+      if (before === undefined) Reflect.deleteProperty(owner, name)
+      else Object.defineProperty(owner, name, before)
+      syncBuiltinESMExports()
+    })
+  }
+  syncBuiltinESMExports()
+}
+
+/** What some work is refused with: the exit code, the message, and the way out on a second line. */
+export async function refusalOf(work: () => unknown): Promise<string> {
+  try {
+    await work()
+  } catch (error) {
+    const { exitCode, message, wayOut = '' } = error as Failure
+    return `${exitCode} ${message}\n${wayOut}`
+  }
+  return 'It was not refused.'
+}
+
+export interface FakeThread extends EventEmitter {
+  readonly workerData: unknown
+  /** What it was sent, in order. */
+  readonly got: readonly unknown[]
+  readonly isEnded: boolean
+}
+
+/** New threads run no code: `onMessage` is called with each message to one. Returns them as they are made. */
+export function fakeThreads<T>(onMessage: (message: T, thread: FakeThread) => void = () => {}): readonly FakeThread[] {
+  const made: FakeThread[] = []
+  class Worker extends EventEmitter {
+    readonly workerData: unknown
+    readonly got: T[] = []
+    isEnded = false
+    constructor(_url: URL, { workerData }: { readonly workerData?: unknown }) {
+      super()
+      this.workerData = workerData
+      made.push(this)
+    }
+    postMessage(message: T): void {
+      this.got.push(message)
+      queueMicrotask(() => onMessage(message, this))
+    }
+    terminate = async (): Promise<void> => void (this.isEnded = true)
+    unref = (): void => {}
+  }
+  replace(threads, { Worker })
+  return made
+}
+
+export interface FakeProcess extends EventEmitter {
+  readonly args: readonly string[]
+  readonly options: { readonly cwd?: string }
+  /** Prints this, and ends. */
+  end(stdout?: string, stderr?: string): void
+}
+
+/**
+ * No process starts: `onStart` is called instead, with the first message to it if there is one. They have no id, so no
+ * signal can be sent to a real one.
+ */
+export function fakeProcesses(
+  onStart: (child: FakeProcess, message: unknown) => void = () => {},
+): readonly FakeProcess[] {
+  const made: FakeProcess[] = []
+  const spawn = (_program: string, args: readonly string[], options: FakeProcess['options']): FakeProcess => {
+    const streams = { stdout: new PassThrough(), stderr: new PassThrough() }
+    const end = (stdout = '', stderr = ''): void => {
+      if (streams.stdout.writableEnded) return
+      streams.stdout.end(stdout)
+      streams.stderr.end(stderr)
+      for (const event of ['exit', 'close']) child.emit(event, 0, null)
+    }
+    const sent: unknown[] = []
+    const ways = {
+      end,
+      send: (message: unknown) => sent.push(message),
+      disconnect: () => end(),
+      kill: () => end(),
+      unref: () => {},
+    }
+    const child = Object.assign(new EventEmitter(), { args, options, ...streams, ...ways })
+    made.push(child)
+    queueMicrotask(() => onStart(child, sent[0]))
+    return child
+  }
+  replace(childProcess, { spawn })
+  return made
+}
+
+/** All ports but these seem free, and no real one is asked or taken. */
+export function fakePorts(...taken: readonly number[]): void {
+  replace(Socket.prototype, {
+    connect(this: Socket) {
+      queueMicrotask(() => this.destroy(new Error('ECONNREFUSED')))
+      return this
+    },
+  })
+  replace(Server.prototype, {
+    listen(this: Server, port: number, _host: string, done: () => void) {
+      queueMicrotask(() => (taken.includes(port) ? this.emit('error', new Error('EADDRINUSE')) : done()))
+    },
+    close: (done: () => void) => done(),
+  })
+}
