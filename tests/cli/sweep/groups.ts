@@ -1,0 +1,16 @@
+import type { Measure } from '@peerlab/engine'
+import type { Group, MeasureSummary } from '../../../cli/sweep/statistics.ts'
+
+export const share: Measure = { name: 'coverage', unit: 'share', label: 'informed' }
+export const time: Measure = { name: 'time', unit: 'ms', label: 'time to all' }
+export const count: Measure = { name: 'messages', unit: 'messages', label: 'messages' }
+
+export function summaryOf(mean: number | null, halfWidth: number | null = null, notReached = 0): MeasureSummary {
+  return { n: 9 - notReached, notReached, mean, halfWidth, standardDeviation: null, min: null, max: null }
+}
+
+/** Nine runs, with the same summary for each measure. */
+export function groupOf(values: Group['values'], ...summary: Parameters<typeof summaryOf>): Group {
+  const measures = Object.fromEntries([share, time, count].map(({ name }) => [name, summaryOf(...summary)]))
+  return { values, runs: 9, failed: 0, measures }
+}

@@ -1,0 +1,184 @@
+/** Where the parts of a plot are, and how its lines are told apart. */
+import { findScenario, type Measure } from '@peerlab/engine'
+import { expect, test } from 'vitest'
+import type { Group } from '../../../cli/sweep/statistics.ts'
+import { maxSeries, svgPlot } from '../../../cli/sweep/svg-plot.ts'
+import { element, ticks } from '../../../cli/sweep/svg.ts'
+import { count, groupOf, share, time } from './groups.ts'
+
+type Part = { readonly tag: string; readonly text: string } & { readonly [attribute: string]: string }
+
+function plot(groups: readonly Group[], measures: readonly Measure[] = [time], notes: string[] = []) {
+  const by = Object.keys(groups[0]!.values)
+  const svg = svgPlot(findScenario('gossip'), { by, isOrdered: true, measures }, groups, notes)
+  const parts = [...svg.matchAll(/<(\w+)([^>]*)>([^<\n]*)/g)].map(([, tag, attributes, text]): Part => {
+    const pairs = [...attributes!.matchAll(/([\w-]+)="([^"]*)"/g)].map(([, name, value]) => [name, value])
+    return { ...Object.fromEntries(pairs), tag, text: text!.replaceAll('&#61;', '=') } as Part
+  })
+  const all = (tag: string): Part[] => parts.filter((part) => part.tag === tag)
+  const axes = all('line').filter(({ stroke }) => stroke === '#222222')
+  const xTicks = axes.filter(({ x1, x2 }) => x1 === x2)
+  return {
+    ...{ svg, all, xTicks, axes: axes.filter(({ y1, y2 }) => y1 === y2) },
+    grid: all('line').filter(({ stroke }) => stroke === '#dddddd'),
+    xLabels: xTicks.map((tick) => parts[parts.indexOf(tick) + 1]!),
+    yLabels: all('text').filter((part) => part['text-anchor'] === 'end'),
+    texts: (start: string): Part[] => all('text').filter(({ text }) => text.startsWith(start)),
+  }
+}
+
+const at = (part: Part | undefined, name: string): number => Number(part![name])
+const byFanout = (...means: readonly (number | null)[]): Group[] =>
+  means.map((mean, i) => groupOf({ fanout: i + 1 }, mean))
+const lines = (number: number): Group[] =>
+  Array.from({ length: number }, (_, loss) =>
+    [2, 3].map((fanout) => groupOf({ fanout, loss }, 50 * fanout - 100)),
+  ).flat()
+
+test('panels, legend and notes stand below each other, and fill the picture', () => {
+  const { all, axes, grid, texts, xLabels } = plot(lines(3), [time, count], ['First note.', 'Second note.'])
+  const panels = [time, count].flatMap(({ label }, i) => [
+    at(texts(`Gossip: ${label}`)[0], 'y'),
+    at(grid[(i + 1) * (grid.length / 2) - 1], 'y1'),
+    ...[at(axes[i], 'y1'), at(xLabels[2 * i], 'y'), at(texts('fanout')[i], 'y')],
+  ])
+  const below = ['loss=0', 'loss=1', 'loss=2', 'Mean and', 'First', 'Second'].map((text) => at(texts(text)[0], 'y'))
+  const ys = [0, ...panels, ...below, at(all('svg')[0], 'height')]
+  const gaps = ys.slice(1).map((y, i) => y - ys[i]!)
+  // All but the two panels themselves are lines of text.
+  expect(gaps.filter((gap) => gap < 14 || gap > 55)).toEqual([300, 300])
+  expect(all('rect')).toMatchObject([{ width: all('svg')[0]!['width'], height: String(ys.at(-1)) }])
+  expect(at(all('svg')[0], 'width') - at(axes[0], 'x2')).toBeGreaterThan(0)
+  expect(all('title')[0]!.text).toBe('Gossip: time to all, messages')
+  expect(at(texts('Gossip')[0], 'font-size')).toBeGreaterThan(at(texts('First')[0], 'font-size'))
+})
+
+test('axes have their titles in the middle, and ticks under the points', () => {
+  const { all, axes, grid, texts, xTicks, xLabels } = plot(byFanout(0, 20, 50))
+  const [left, right, bottom] = ['x1', 'x2', 'y1'].map((name) => at(axes[0], name)) as [number, number, number]
+  const xs = all('circle').map((circle) => at(circle, 'cx'))
+  expect([xs[0]! - left, right - xs[2]!]).toEqual([24, 24])
+  expect(xTicks.map((tick) => [at(tick, 'x1'), at(tick, 'y1'), at(tick, 'y2') > bottom])).toEqual(
+    xs.map((x) => [x, bottom, true]),
+  )
+  expect(xLabels.map((label) => [label.text, at(label, 'x'), label['text-anchor']])).toEqual(
+    xs.map((x, i) => [`${i + 1}`, x, 'middle']),
+  )
+  expect(grid.map((each) => [at(each, 'x1'), at(each, 'x2')])).toEqual(grid.map(() => [left, right]))
+  expect(at(grid[0], 'y1')).toBe(bottom)
+  expect(texts('fanout')).toMatchObject([
+    { text: 'fanout (nodes)', x: `${(left + right) / 2}`, 'text-anchor': 'middle' },
+  ])
+  expect(all('g')[0]!['transform']).toContain(` ${(bottom + at(grid.at(-1), 'y1')) / 2}) rotate(-90)`)
+  expect(texts('time to all')).toMatchObject([{ text: 'time to all (ms)', 'text-anchor': 'middle' }])
+  const line = all('polyline')[0]!['points']!
+  expect(line.split(' ').map((point) => point.split(',').map(Number))).toEqual(
+    all('circle').map((circle) => [at(circle, 'cx'), at(circle, 'cy')]),
+  )
+})
+
+test('a title has a unit only where that says something new', () => {
+  const { all } = plot(
+    [0, 0.5].map((loss) => groupOf({ loss }, 0.5)),
+    [share, count],
+  )
+  expect(all('text').map(({ text }) => text)).toEqual(expect.arrayContaining(['informed (%)', 'messages', 'loss']))
+  expect(plot([1, 2].map((latency) => groupOf({ latency }, 1))).texts('latency')[0]!.text).toMatch(
+    /^latency: .+ \(ms\)$/,
+  )
+})
+
+test.each<[means: readonly (number | null)[], from: string, to: string]>([
+  [[20, 50], '0', '50'],
+  [[75, 100], '0', '100'],
+  [[80, 100], '80', '100'],
+  [[-100, -80], '-100', '-80'],
+  [[-100, -75], '-100', '0'],
+  [[-20, 40], '-20', '40'],
+  [[50, 50], '0', '50'],
+  [[-50, -50], '-50', '0'],
+  [[0, 0], '0', '1'],
+  [[null, null], '0', '1'],
+  [[null, 90, 100], '90', '100'],
+])('the axis begins at 0 unless all means are close to each other: %j', (means, from, to) => {
+  const { yLabels, grid, axes, svg } = plot(byFanout(...means))
+  expect([yLabels[0]!.text, yLabels.at(-1)!.text]).toEqual([from, to])
+  expect([grid[0], grid.at(-1)].map((each) => at(axes[0], 'y1') - at(each, 'y1'))).toEqual([0, 300])
+  expect(svg).not.toMatch(/NaN|undefined|null/)
+})
+
+test('up to 13 numbers have a tick each, and more have round ones', () => {
+  const labels = (length: number): string[] =>
+    plot(Array.from({ length }, (_, i) => groupOf({ fanout: length - i }, 1))).xLabels.map(({ text }) => text)
+  expect(labels(13).join(' ')).toBe('1 2 3 4 5 6 7 8 9 10 11 12 13')
+  expect(labels(14).join(' ')).toBe('2 4 6 8 10 12 14')
+})
+
+test('words all have a tick and no line between them; long ones stand in two rows', () => {
+  const rowsOf = (length: number, letters: number): number[] => {
+    const groups = Array.from({ length }, (_, i) => groupOf({ style: i === 0 ? 'x'.repeat(letters) : `${i}` }, 1))
+    const { xLabels, xTicks, all } = plot(groups)
+    expect(all('polyline')).toEqual([])
+    expect(new Set(xLabels.map((label, i) => at(label, 'y') - at(xTicks[i], 'y2'))).size).toBe(1)
+    return xLabels.map((label) => Math.sign(at(label, 'y') - at(xLabels[0], 'y')))
+  }
+  expect(rowsOf(14, 2)).toEqual(Array(14).fill(0))
+  expect(rowsOf(5, 16)).toEqual([0, 0, 0, 0, 0])
+  expect(rowsOf(5, 17)).toEqual([0, 1, 0, 1, 0])
+})
+
+test('a point without a mean is left out, and one point is not a line', () => {
+  const { all } = plot(byFanout(null, 5))
+  expect([all('circle').length, all('polyline').length, all('path').length]).toEqual([1, 0, 0])
+})
+
+test('an interval has its bar on the point, and one panel with missing runs brings the note', () => {
+  const partial = groupOf({ fanout: 2 }, 5, 1)
+  const measures = { ...partial.measures, time: { ...partial.measures['time']!, notReached: 1 } }
+  const { all, texts } = plot([groupOf({ fanout: 1 }, 5), { ...partial, measures }], [time, count])
+  expect(all('path')[0]).toMatchObject({ fill: 'none', stroke: all('circle')[0]!['stroke'] })
+  expect(Number.parseFloat(all('path')[0]!['d']!.slice(1)) + 5).toBe(at(all('circle')[1], 'cx'))
+  expect(texts('Hollow')).toHaveLength(1)
+})
+
+test('no two lines look the same, and the legend shows each with its color, dashes and symbol', () => {
+  const { all, texts, svg } = plot(lines(maxSeries))
+  const look = (part: Part): string => `${part['stroke']} ${part['stroke-dasharray']}`
+  const samples = all('line').filter((part) => part['stroke-width'] === '2')
+  expect(new Set(all('polyline').map(look)).size).toBe(24)
+  expect(samples.map(look)).toEqual(all('polyline').map(look))
+  const symbols = [
+    ...svg.matchAll(/<(?:circle cx="([\d.]+)" cy="([\d.]+)"|path d="M([\d.]+) ([\d.]+)([^"]+)").* fill="(#\w+)"/g),
+  ]
+  const inLegend = symbols.slice(-maxSeries)
+  expect(new Set(inLegend.slice(0, 4).map((found) => found[5])).size).toBe(4)
+  for (const [i, sample] of samples.entries()) {
+    const [, cx, cy, x = cx, y = cy, shape, fill] = inLegend[i]!
+    const middle = (at(sample, 'x1') + at(sample, 'x2')) / 2
+    expect([Number(x), Number(y), shape, fill]).toEqual([
+      middle,
+      at(sample, 'y1'),
+      symbols[2 * i]![5],
+      sample['stroke'],
+    ])
+    const [label] = texts(`loss=${i}`)
+    expect([at(label, 'x') > at(sample, 'x2'), at(label, 'y') - at(sample, 'y2')]).toEqual([true, 5])
+  }
+  const legendLines = (number: number): number => plot(lines(number)).texts('loss=').length
+  expect([1, 2].map(legendLines)).toEqual([0, 2])
+})
+
+test('an element has short numbers, no attribute without a value, and no markup from a text', () => {
+  expect(element('a', { x: 1.236, y: undefined, z: '"' })).toBe('<a x="1.24" z="&#34;"/>')
+  expect(element('a', {}, '<b/>')).toBe('<a><b/></a>')
+})
+
+test.each<[min: number, max: number, count: number, ticks: readonly number[]]>([
+  [3, 3, 5, [3]],
+  [0.1, 0.3, 2, [0.1, 0.2, 0.3]],
+  [1.1, 1.3, 2, [1.1, 1.2, 1.3]],
+  [0.07, 0.09, 2, [0.07, 0.08, 0.09]],
+  [12, 47, 4, [20, 30, 40]],
+])('ticks from %d to %d include an end that is round', (min, max, number, expected) => {
+  expect(ticks(min, max, number)).toEqual(expected)
+})

@@ -1,0 +1,71 @@
+/** The means of a sweep in a table, and in sentences. */
+import { expect, test } from 'vitest'
+import { meanAndHalf, plainNumber } from '../../../cli/sweep/show-numbers.ts'
+import { fitting, tableLines } from '../../../cli/sweep/table.ts'
+import { terminal } from '../support/terminal.ts'
+import { count, groupOf, share, summaryOf, time } from './groups.ts'
+
+const groups = [
+  groupOf({ style: 'push', fanout: 1 }, 1234.56, 12.3),
+  { ...groupOf({ style: 'lazy-push', fanout: 10 }, 7, null, 8), failed: 2 },
+  groupOf({ style: 'pull', fanout: 2 }, null, null, 9),
+]
+const shape = { by: ['style', 'fanout'], isOrdered: false, measures: [time] }
+
+test('words stand on the left, numbers on the right, and means end below each other', () => {
+  expect(tableLines(terminal(), shape, groups)).toEqual([
+    '                                       time',
+    'style      fanout  runs  failed          ms  none',
+    'push            1     9       0  1,235 ± 12     0',
+    'lazy-push      10     9       2      7          8',
+    'pull            2     9       0      -          9',
+  ])
+})
+
+test('failed runs, missing values and intervals take no room where there are none; the header is bold', () => {
+  const context = terminal({ isTTY: true, hasColor: true })
+  expect(tableLines(context, { ...shape, by: [], measures: [count] }, [groupOf({}, 5)])).toEqual([
+    ...['      messages', 'runs'].map(context.out.bold),
+    '   9         5',
+  ])
+})
+
+test('measures that do not fit go into the next table, and each table has at least one', () => {
+  const wide = { ...shape, by: [], measures: [share, time, count] }
+  const one = [groupOf({}, 1)]
+  const fit = (columns: number, plain = false): number => fitting(terminal({ columns, plain }), wide, one).length
+  expect([1, 21, 22, 31, 32].map((columns) => fit(columns))).toEqual([1, 1, 2, 2, 3])
+  expect(fit(1, true)).toBe(3)
+  const tables = tableLines(terminal({ columns: 22 }), wide, one)
+    .join('\n')
+    .split('\n\n')
+  expect(tables.map((table) => table.split('\n')[0]!.trim())).toEqual(['coverage  time', 'messages'])
+})
+
+test('sentences say the same as the table', () => {
+  expect(tableLines(terminal({ plain: true }), shape, groups)).toEqual([
+    ...['With style push, fanout 1: 9 runs.', '  time: mean 1,235 ms, plus or minus 12 ms, of 9 runs.'],
+    ...['With style lazy-push, fanout 10: 9 runs, 2 of them failed.', '  time: mean 7 ms, of 1 run; none in 8 runs.'],
+    ...['With style pull, fanout 2: 9 runs.', '  time: no value; none in 9 runs.'],
+  ])
+  expect(tableLines(terminal({ plain: true }), { ...shape, by: [], measures: [count] }, [groupOf({}, 5)])).toEqual([
+    'All: 9 runs.',
+    '  messages: mean 5, of 9 runs.',
+  ])
+})
+
+test.each<[mean: number, half: number | null, factor: number, shown: readonly (string | null)[]]>([
+  [0.93217, 0.0149, 100, ['93.2', '1.5']],
+  [10, 2, 1, ['10.0', '2.0']],
+  [1.23456, 0, 1, ['1.235', '0']],
+  [-12.3456, null, 1, ['-12.35', null]],
+  [0, null, 1, ['0', null]],
+  [1e-9, 1e-9, 1, ['0.000000', '0.000000']],
+  [54_321.5, 456, 1, ['54,322', '456']],
+])('an interval has two digits, and the mean ends where it ends: %d ± %d', (mean, half, factor, shown) => {
+  expect(meanAndHalf(summaryOf(mean, half), { factor, unit: '' })).toEqual(shown)
+})
+
+test('any other number has four digits', () => {
+  expect([1234.56, 0.0123456, 0, Infinity].map(plainNumber)).toEqual(['1,235', '0.01235', '0', '∞'])
+})

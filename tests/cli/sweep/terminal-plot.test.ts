@@ -1,0 +1,75 @@
+/** The means of a sweep, drawn with letters. */
+import type { Measure } from '@peerlab/engine'
+import { expect, test } from 'vitest'
+import { plotData } from '../../../cli/sweep/series.ts'
+import type { Group } from '../../../cli/sweep/statistics.ts'
+import { terminalPlot } from '../../../cli/sweep/terminal-plot.ts'
+import { terminal } from '../support/terminal.ts'
+import { count, groupOf, share, time } from './groups.ts'
+
+function draw(groups: readonly Group[], measure: Measure = time, columns = 80): string[] {
+  const shape = { by: Object.keys(groups[0]!.values), isOrdered: true, measures: [measure] }
+  return terminalPlot(terminal({ columns }), measure, plotData(shape, groups, measure)!)
+}
+
+const rising = [groupOf({ fanout: 2 }, 0.2, 0.2), groupOf({ fanout: 10 }, 0.6, 0.2)]
+const labelsOf = (lines: readonly string[]): string[] => lines.slice(1, 10).map((row) => row.slice(0, 7).trim())
+
+test('the mean runs between the ends of its interval, on an axis from the lowest to the highest', () => {
+  const lines = draw(rising, share)
+  expect([lines.length, lines[0], labelsOf(lines).join()]).toEqual([12, 'informed (%)', '80,,,,40,,,,0'])
+  const column = (x: number): string =>
+    lines
+      .slice(1, 10)
+      .map((row) => row[x] ?? ' ')
+      .join('')
+  expect([column(10), column(66)]).toEqual(['    · ─ ·', '· ─ ·    '])
+  expect(lines[10]).toMatch(/^ {9}2 +fanout 10$/)
+  expect(lines[11]).toMatch(/^ {9}── mean/)
+})
+
+test.each([
+  [10, 29],
+  [50, 48],
+  [200, 69],
+])('in %i columns it is %i wide', (columns, width) => {
+  const lines = draw(rising, share, columns)
+  expect([lines[10]!.length, lines[1]!.length + 1]).toEqual([width, width])
+})
+
+test.each([
+  [10, '15,10,5'],
+  [0, '0.5,0,-0.5'],
+])('a level line at %d is in the middle', (mean, labels) => {
+  const lines = draw(
+    [1, 2].map((fanout) => groupOf({ fanout }, mean)),
+    count,
+  )
+  expect([lines[0], labelsOf(lines).filter(Boolean).join()]).toEqual(['messages', labels])
+  expect(lines.slice(1, 10).map((row) => /[─·]/.test(row))).toEqual(labelsOf(lines).map((_, row) => row === 4))
+})
+
+test('nothing is drawn of words, or of a single mean', () => {
+  expect(draw(['push', 'pull'].map((style) => groupOf({ style }, 1)))).toEqual([])
+  expect(draw([groupOf({ fanout: 1 }, null), groupOf({ fanout: 2 }, 1)])).toEqual([])
+})
+
+test('three lines get a chart each, and the others are counted', () => {
+  const lines = draw([0, 1, 2, 3, 4].flatMap((loss) => [1, 2].map((fanout) => groupOf({ fanout, loss }, fanout))))
+  expect(lines.filter((line) => line.startsWith('time'))).toEqual(
+    [0, 1, 2].map((loss) => `time to all (ms), loss=${loss}`),
+  )
+  expect(lines.slice(-2)).toEqual(['', '2 more: --plot FILE.svg draws all of them.'])
+})
+
+test('numbers go to the right before words, and more numbers before fewer', () => {
+  const groups = [1, 2, 3, 4].map((i) =>
+    groupOf({ style: `s${i}`, loss: i % 2, fanout: i % 3, mixed: i > 1 ? i : 'x' }, 1),
+  )
+  const across = (...by: readonly string[]) => plotData({ by, isOrdered: false, measures: [] }, groups, time)!
+  expect(
+    [across('style', 'loss'), across('loss', 'fanout'), across('mixed', 'loss')].map((data) => data.across),
+  ).toEqual(['loss', 'fanout', 'loss'])
+  expect(across('mixed').isNumeric).toBe(false)
+  expect(across('fanout', 'loss', 'unknown').series[0]!.label).toBe('loss=1, unknown=not set')
+})
