@@ -3,8 +3,6 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } 
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { forDecks } from '../../cli/init/module-package.ts'
-import slides from '../../slides/package.json' with { type: 'json' }
 import { CommandProcess } from './support/peerlab.ts'
 
 let folder: string
@@ -32,43 +30,23 @@ test('the scenario runs by its name, and its link runs it again', async () => {
   expect((await peerlab('scenarios')).stdout).toContain('two-hops: Two hops')
 })
 
-test('the author’s checks pass, and notice that somebody has worked in the starter', async () => {
+test('the solution gets all points, reset brings the starter back, and the author’s checks pass', async () => {
   const file = inFolder('labs/two-hops/relay.ts')
   const starter = readFileSync(file, 'utf8')
   cpSync(inFolder('solutions/two-hops/relay.ts'), file)
   expect((await peerlab('grade', 'two-hops')).stdout).toContain('100 of 100 points')
-  const check = async () => (await peerlab('course', 'check', 'two-hops')).stdout
-  expect(await check()).toMatch(/npx peerlab lab reset two-hops[^]*\b14 passed, 1 failed/)
   await peerlab('lab', 'reset', 'two-hops')
   expect(readFileSync(file, 'utf8')).toBe(starter)
-  expect(await check()).toContain('15 passed, 0 failed')
+  expect((await peerlab('course', 'check', 'two-hops')).stdout).toContain('15 passed, 0 failed')
 })
 
-test('the lab names the run in which the starter fails', async () => {
+test('the first check keeps the starter without git, and names the run in which it fails', async () => {
+  rmSync(inFolder('.peerlab/starters'), { recursive: true })
   const { code, stdout } = await peerlab('lab', 'check', 'two-hops')
+  expect(existsSync(inFolder('.peerlab/starters'))).toBe(true)
   expect({ code, stdout }).toEqual({ code: 1, stdout: expect.stringContaining('to 0 of 3 subscribers') })
   const replay = /npx peerlab run "([^"]+)"/.exec(stdout)![1]!
   expect(await peerlab('run', replay)).toMatchObject({ code: 0 })
-})
-
-test('the package asks its users for no Peerlab of its own, and keeps what was in its manifest', () => {
-  const manifest = JSON.parse(readFileSync(inFolder('package.json'), 'utf8')) as object
-  expect(manifest).toMatchObject({
-    name: 'mine',
-    dependencies: { other: '1.0.0' },
-    devDependencies: { peerlab: 'file:peerlab.tgz' },
-  })
-  expect(forDecks['@slidev/cli']).toBe(`^${slides.dependencies['@slidev/cli']}`)
-})
-
-test.each([
-  ['two-hops', 'already'],
-  ['gossip', 'already'],
-  ['My Topic!', '--module my-topic'],
-  ['../up', '--module up'],
-])('no module is written as "%s"', async (name, says) => {
-  expect(await peerlab('init', '--module', name)).toMatchObject({ code: 2, stderr: expect.stringContaining(says) })
-  expect(existsSync(inFolder(`slides/${name}/index.ts`))).toBe(false)
 })
 
 test('the deck says in one message how to get Slidev, and changes nothing without it', async () => {
@@ -88,16 +66,6 @@ test('a second module works, whatever was written into the first one', async () 
   await peerlab('init', '--module', 'second')
   expect((await peerlab('run', 'second', '--seed', '7')).stdout).toContain('posts seen by the apps  100 %')
   writeFileSync(protocol, text)
-})
-
-test('what students begin with is known after the first check, without git', async () => {
-  const file = inFolder('labs/two-hops/relay.ts')
-  const starter = readFileSync(file, 'utf8')
-  rmSync(inFolder('.peerlab/starters'), { recursive: true })
-  await peerlab('lab', 'check', 'two-hops')
-  writeFileSync(file, '// my work')
-  expect(await peerlab('lab', 'reset', 'two-hops')).toMatchObject({ code: 0 })
-  expect(readFileSync(file, 'utf8')).toBe(starter)
 })
 
 test('a mistake in the contract is named with its file and line', async () => {

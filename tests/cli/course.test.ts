@@ -1,0 +1,259 @@
+/** What authors use: `course check`, `course starter`, and the lists to which a new module is added. */
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import type * as Check from '../../cli/course/check-course.ts'
+import { listModules } from '../../cli/course/list-modules.ts'
+import type * as Show from '../../cli/course/show-course-check.ts'
+import type * as Write from '../../cli/course/write-starters.ts'
+import type * as Bundle from '../../cli/labs/bundle-contract.ts'
+import type * as Contracts from '../../cli/labs/contract-of.ts'
+import type * as Folders from '../../cli/labs/lab-folders.ts'
+import { findManifest, type Manifest, type ManifestTask } from '../../cli/labs/manifest.ts'
+import type * as Starter from '../../cli/labs/starter.ts'
+import { projectRoot } from '../../cli/project.ts'
+import { filesOf, writeFiles } from './support/class.ts'
+import { fakeGrader } from './support/fake-grader.ts'
+import { newFolder, refusalOf, restoreAfterEach } from './support/fakes.ts'
+import { terminal } from './support/terminal.ts'
+import { beginWithLabs, inWorkspace, namesIn, typed, workspace } from './support/workspace.ts'
+
+const { checkCourse } = await inWorkspace<typeof Check>('course/check-course.ts')
+const { showCourseCheck } = await inWorkspace<typeof Show>('course/show-course-check.ts')
+const { writeStarters } = await inWorkspace<typeof Write>('course/write-starters.ts')
+const { bundleContract } = await inWorkspace<typeof Bundle>('labs/bundle-contract.ts')
+const { contractOf, mistakesOf } = await inWorkspace<typeof Contracts>('labs/contract-of.ts')
+const { foldersOf } = await inWorkspace<typeof Folders>('labs/lab-folders.ts')
+const { blobId, keepStarters, starterText } = await inWorkspace<typeof Starter>('labs/starter.ts')
+
+restoreAfterEach()
+beginWithLabs('00-hello')
+
+const hello = findManifest('00-hello')
+const starter = starterText(hello, 'hello.ts')
+const solution = readFileSync(join(projectRoot, 'solutions', hello.id, 'hello.ts'), 'utf8')
+const hints = ['a', 'b'].map((letter) => letter.repeat(20))
+const answer: ManifestTask = { ...hello.tasks[0]!, points: 60, hints }
+const free: ManifestTask = { id: 'free', title: 'Free', points: 40, tier: 'stretch', hints }
+
+/** The warm-up, and a task that always passes. */
+const contract = readFileSync(join(projectRoot, 'labs', hello.id, 'contract', 'index.ts'), 'utf8').replace(
+  'tasks: (draw) => [',
+  "tasks: (draw) => [{ id: 'free', check: (subject) => judgeCases([], harnessFor(subject)) }, ",
+)
+const mistakes = `const send = "this.#host.send(from, { type: 'welcome' })"
+const silent = { changes: [[send, '']], task: 'answer', says: /sent 0 welcomes/ }
+export const mistakes = [
+  { ...silent, name: 'silent' },
+  { ...silent, name: 'unnamed', says: /twice/ },
+  { ...silent, name: 'harmless', task: 'free' },
+  { ...silent, name: 'lost', task: 'gone' },
+]`
+
+/** Writes a lab of one's own into the workspace. */
+function ownLab(changes: Partial<Manifest> = {}, text = starter): Manifest {
+  const lab = { ...hello, id: 'mine', starter: { 'hello.ts': blobId(text) }, tasks: [free, answer], ...changes }
+  writeFiles(workspace, {
+    'labs/mine/manifest.json': JSON.stringify(lab),
+    'labs/mine/README.md': '| `free` | – |\n| `answer` | – |\n| `answer` | 60 |',
+    'labs/mine/hello.ts': text,
+    'labs/mine/contract/index.ts': contract,
+    'solutions/mine/hello.ts': solution,
+    'solutions/mine/mistakes.ts': mistakes,
+  })
+  return lab
+}
+
+/** What the first check with these words finds. Later checks do not run. */
+async function problemOf(words: string, lab: Manifest): Promise<string> {
+  for await (const { check, problem = 'none' } of checkCourse([lab])) if (check.includes(words)) return problem
+  return 'no such check'
+}
+
+describe('course check', () => {
+  const worth = (points: number): Partial<Manifest> => ({ tasks: [{ ...free, points }, answer] })
+
+  test.each<[check: string, changes: Partial<Manifest>, says: string]>([
+    ['valid', { graded: true }, 'none'],
+    ['valid', worth(1), 'none'],
+    ['valid', { graded: true, ...worth(39) }, 'it has 60 core and 39 stretch points'],
+    ['valid', { graded: true, tasks: [free, answer, answer] }, 'it has 120 core and 40 stretch points'],
+    ...[{ files: [] }, { exports: [] }, { minutes: 0 }, { module: '' }].map((empty): [string, object, string] => [
+      'valid',
+      empty,
+      'is empty',
+    ]),
+    ['valid', { files: ['hello.ts', 'gone.ts'] }, "gone.ts is not in the lab's folder"],
+    ['valid', { starter: {} }, 'hello.ts has changed'],
+    ['hints', {}, 'none'],
+    ['hints', { tasks: [free, { ...answer, hints: hints.slice(1) }] }, 'the task answer has 1 hints'],
+    ['hints', { tasks: [{ ...free, hints: [...hints, 'c'.repeat(19)] }] }, 'the task free has 3 hints'],
+    ['README', {}, 'none'],
+    ['README', { graded: true, tasks: [answer, free] }, 'no row for the task free with 40 points'],
+    ['contract', {}, 'none'],
+    ['contract', { tasks: [answer] }, 'the manifest has answer; the contract has free, answer'],
+    ['enough', {}, 'none'],
+    ['enough', { graded: true }, 'mistakes.ts has 4; at least 8'],
+    ['starter', worth(14), 'none'],
+    ['starter', worth(15), 'it gets 15 points'],
+  ])('of "%s" with %j finds: %s', async (check, changes, says) => {
+    ownLab()
+    await contractOf('mine')
+    expect(await problemOf(check, ownLab(changes))).toContain(says)
+  })
+
+  test.each([
+    [solution, 'every task already passes'],
+    ['export {}', 'the task answer ended as missing'],
+    ['export class Hello { onMessage() { throw 1 } }', 'the task answer ended as crashed'],
+  ])('wants a starter that runs and does nothing (%#)', async (text, says) => {
+    expect(await problemOf('starter', ownLab({}, text))).toContain(says)
+  })
+
+  test('names what is missing in the folder', async () => {
+    const lab = ownLab()
+    await contractOf('mine')
+    for (const name of ['labs/mine/README.md', 'solutions/mine/mistakes.ts']) rmSync(join(workspace, name))
+    expect([await problemOf('README', lab), await problemOf('enough', lab)]).toEqual([
+      'there is no README.md',
+      expect.stringContaining('has 0; at least 1'),
+    ])
+    await expect(problemOf('valid', { ...lab, scenario: 'gone' })).rejects.toThrow('gone')
+    rmSync(join(workspace, 'labs/mine/manifest.json'))
+    expect(await problemOf('valid', lab)).toContain('its folder has a different name')
+  })
+
+  test('fails if the solution loses points, or a mistake is not caught and named', async () => {
+    const grader = fakeGrader(() => ({ verdicts: [{ task: 'answer', status: 'failed', message: 'why' }] }))
+    ownLab(worth(0))
+    const { code, out } = await typed('course check mine', { plain: true })
+    expect([code, out.match(/^mine$/gm)]).toEqual([1, ['mine']])
+    expect(out.match(/^failed: .*\n.*/gm)).toEqual([
+      'failed: the solution gets all points\n    it gets 0 of 60; answer failed: why',
+      expect.stringContaining('unnamed is caught\n    the message of answer does not name the mistake'),
+      'failed: the mistake harmless is caught\n    the task free does not catch it',
+      'failed: the mistake lost is caught\n    the contract has no task gone',
+    ])
+    expect(out).toMatch(/\n7 passed, 4 failed\n$/)
+    expect([grader.grade.mock.lastCall![1], grader.close.mock.calls.length]).toEqual([
+      { folder: join(workspace, 'solutions', 'mine') },
+      1,
+    ])
+    expect(namesIn('.peerlab', 'starters')).toEqual([blobId(starter)])
+  })
+
+  test('without a name checks every lab, and passes if all is well', async () => {
+    fakeGrader()
+    const context = terminal()
+    await showCourseCheck(context)
+    expect([context.said.out, process.exitCode]).toEqual([
+      expect.stringMatching(/^00-hello\n(?:✓ .*\n){12}12 passed, 0 failed\n$/),
+      undefined,
+    ])
+  })
+})
+
+describe('a lab of your own', () => {
+  test('has its contract, solution and mistakes in the workspace; it cannot replace a lab of the course', async () => {
+    ownLab()
+    writeFiles(workspace, { 'labs/00-hello/contract/index.ts': '' })
+    expect(['mine', '00-hello', 'none'].map((lab) => foldersOf(lab).root)).toEqual([
+      workspace,
+      projectRoot,
+      projectRoot,
+    ])
+    expect(await contractOf('mine')).toBe(await contractOf('mine'))
+    expect([(await mistakesOf('mine')).length, await mistakesOf('none')]).toEqual([4, []])
+    const exportsOf = async (): Promise<string[]> =>
+      Object.keys((await import(await bundleContract('mine', 'node'))) as object)
+    expect(await exportsOf()).toEqual(['contract', 'mistakes', 'solution'])
+    rmSync(join(workspace, 'solutions'), { recursive: true })
+    expect(await exportsOf()).toEqual(['contract'])
+  })
+
+  test('is refused without a contract, or with the line of a mistake in it', async () => {
+    for (const load of [contractOf, (lab: string) => bundleContract(lab, 'node')])
+      await expect(load('none')).rejects.toThrow('"none" has no contract')
+    ownLab()
+    writeFiles(workspace, { 'labs/mine/contract/index.ts': '\nconst = 1' })
+    expect(await refusalOf(() => bundleContract('mine', 'node'))).toMatch(
+      /^3 The contract of mine cannot be read\.\n.*index\.ts:2/,
+    )
+  })
+
+  test('keeps its starter without git, but never the work of a student', async () => {
+    const lab = ownLab({ files: ['hello.ts', 'gone.ts'] }, '// the starter')
+    const work = (text: string): void => (writeFileSync(join(workspace, 'labs/mine/hello.ts'), text), keepStarters(lab))
+    work('// my work')
+    expect(await refusalOf(() => starterText(lab, 'hello.ts'))).toMatch(
+      /^3 The starter of labs\/mine\/hello\.ts is lost/,
+    )
+    for (const text of ['// the starter', '// my work']) work(text)
+    keepStarters(hello)
+    expect([starterText(lab, 'hello.ts'), namesIn('.peerlab', 'starters').length]).toEqual(['// the starter', 1])
+    expect(await refusalOf(() => starterText({ ...hello, starter: {} }, 'hello.ts'))).toMatch(/^3 git does not have/)
+  })
+})
+
+describe('course starter', () => {
+  test('writes what the files are now into the manifest, and nothing else', async () => {
+    const before = ownLab({ files: ['hello.ts', 'more.ts'] })
+    writeFiles(workspace, { 'labs/mine/more.ts': '// more' })
+    const path = join(workspace, 'labs/mine/manifest.json')
+    writeFileSync(path, JSON.stringify(before, null, 2))
+    const blob = blobId('// more')
+    expect(await typed('course starter mine')).toMatchObject({
+      code: 0,
+      out: expect.stringMatching(`^more.ts: ${blob}\n.* is changed`),
+    })
+    const text = readFileSync(path, 'utf8')
+    expect(JSON.parse(text)).toEqual({ ...before, starter: { ...before.starter, 'more.ts': blob } })
+    expect(namesIn('.peerlab', 'starters')).toContain(blob)
+    expect([(await typed('course starter mine')).out, readFileSync(path, 'utf8')]).toEqual([
+      expect.stringContaining('as they are'),
+      text,
+    ])
+    writeFileSync(path, JSON.stringify({ ...before, starter: undefined }))
+    expect(await refusalOf(() => writeStarters(terminal(), 'mine'))).toMatch(/^3 .*\nAdd "starter": \{\}/)
+  })
+
+  test('keeps no copy for a lab of the course: git has that', () => {
+    writeStarters(terminal(), 'hello')
+    expect(namesIn()).toEqual(['labs'])
+  })
+})
+
+describe('the lists of the project', () => {
+  const deck = (name: string): string => `// A deck.\nexport const ${name}: CourseModule = {}`
+  const slide = (id: string): string => `---\nsrc: ./${id}/slides.md\n---\n`
+  const imports = (...pairs: readonly string[]): string =>
+    pairs.map((pair) => pair.replace(/(.*) (.*)/, "import { $1 } from './$2'\n")).join('')
+
+  test('get each new protocol, scenario and deck once; decks stay in the order of their folders', () => {
+    const root = newFolder()
+    writeFiles(root, {
+      'engine/protocols/index.ts': "export * from './old.ts'\n",
+      'engine/protocols/old.ts': 'export class Old implements Protocol {}',
+      'engine/protocols/ring.ts': '// A ring.\nexport class Ring<M> extends Base implements Protocol<M> {}',
+      'engine/protocols/helper.ts': '// export class Helper implements Protocol {}',
+      'engine/protocols/notes.md': 'export class Notes implements Protocol {}',
+      'engine/scenarios/registry.ts': 'const known = [\n  old,\n]\n',
+      'engine/scenarios/race/index.ts': 'export const race = defineScenario({',
+      'engine/scenarios/shared/world.ts': '',
+      'slides/modules.ts': `${imports('one 1/index.ts', 'four 4/index.ts')}[\n  one,\n  four,\n]`,
+      'slides/course.md': `${slide('1')}\n${slide('4')}`,
+      ...Object.fromEntries(['one', 'two', 'three', 'four'].map((name, i) => [`slides/${i + 1}/index.ts`, deck(name)])),
+    })
+    const changed = listModules(root)
+    const files = filesOf(root)
+    expect(Object.fromEntries(changed.map((list) => [list, files[list]]))).toEqual({
+      'engine/protocols/index.ts': "export * from './old.ts'\nexport * from './ring.ts'\n",
+      'engine/scenarios/registry.ts': `${imports('race race/index.ts')}const known = [\n  old,\n  race,\n]\n`,
+      'slides/modules.ts': `${imports('one 1/index.ts', 'two 2/index.ts', 'three 3/index.ts', 'four 4/index.ts')}[\n  one,\n  two,\n  three,\n  four,\n]`,
+      'slides/course.md': ['1', '2', '3', '4'].map(slide).join('\n'),
+    })
+    expect([listModules(root), filesOf(root)]).toEqual([[], files])
+  })
+
+  test('may be missing', () => expect(listModules(newFolder())).toEqual([]))
+})

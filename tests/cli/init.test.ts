@@ -1,0 +1,201 @@
+/** What `peerlab init` writes. own-module.test.ts works with a new module from beginning to end. */
+import { addScenario, Run, scenarios, type Scenario } from '@peerlab/engine'
+import { existsSync, readFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import type * as Init from '../../cli/init/init-module.ts'
+import { initWorkspace } from '../../cli/init/init-workspace.ts'
+import { forDecks, writeModulePackage } from '../../cli/init/module-package.ts'
+import { Relay } from '../../cli/init/new-module/protocols/new-module.ts'
+import { scenario } from '../../cli/init/new-module/scenarios/new-module.ts'
+import { Relay as Solution } from '../../cli/init/new-module/solutions/new-module/relay.ts'
+import { tsconfig, workspaceFiles } from '../../cli/init/workspace-files.ts'
+import { findManifest } from '../../cli/labs/manifest.ts'
+import { blobId, starterText } from '../../cli/labs/starter.ts'
+import { projectRoot } from '../../cli/project.ts'
+import slides from '../../slides/package.json' with { type: 'json' }
+import { filesOf, gossip, writeFiles } from './support/class.ts'
+import { newFolder, refusalOf, restoreAfterEach } from './support/fakes.ts'
+import { terminal } from './support/terminal.ts'
+import { beginWithLabs, inWorkspace, namesIn, typed, workspace } from './support/workspace.ts'
+
+const { initModule } = await inWorkspace<typeof Init>('init/init-module.ts')
+
+restoreAfterEach()
+beginWithLabs('00-hello')
+
+const jsonAt = (...path: readonly string[]): unknown => JSON.parse(readFileSync(join(...path), 'utf8'))
+
+describe('a new module', () => {
+  test('has its name in every path and text, and its starter is known', async () => {
+    const folder = newFolder()
+    process.chdir(folder)
+    writeFiles(folder, { '.gitignore': 'mine' })
+    const { code, out } = await typed('init --module my-2-hops')
+    const files = filesOf(folder)
+    expect([code, files['.gitignore'], files['tsconfig.json']]).toEqual([0, 'mine', tsconfig(folder)])
+    expect(JSON.stringify(files)).not.toMatch(/new.module/i)
+    const blob = blobId(files['labs/my-2-hops/relay.ts']!)
+    expect(jsonAt(folder, 'labs/my-2-hops/manifest.json')).toMatchObject({
+      title: expect.stringMatching(/^My 2 hops: /),
+      starter: { 'relay.ts': blob },
+    })
+    expect(namesIn('.peerlab', 'starters')).toEqual([blob])
+    expect(out.match(/(?<=^ {2}).*/gm)).toEqual(
+      Object.keys(files).filter((path) => path.includes('my-2-hops') && !path.includes('contract')),
+    )
+    expect(out).toMatch(
+      /^The module my-2-hops is in [^]*\n\n.*run my-2-hops.*\n.*check my-2-hops\n.*start my-2-hops\n$/,
+    )
+    expect(files).toHaveProperty(['package.json'])
+  })
+
+  test.each([
+    ['taken', 'protocols/taken.ts is there already'],
+    ['gossip', 'a scenario or a lab "gossip" already'],
+    ['mine', 'a scenario or a lab "mine" already'],
+    ['  My  Topic 2!!', '--module my-topic-2'],
+    ['../up', '--module up'],
+    ['a--b', '--module a-b'],
+    ['2nd', '--module relays'],
+  ])('is not written as "%s"', async (name, says) => {
+    const folder = newFolder()
+    writeFiles(folder, { 'protocols/taken.ts': '' })
+    writeFiles(workspace, { 'labs/mine/manifest.json': '{ "id": "mine" }' })
+    const refusal = await refusalOf(() => initModule(terminal(), folder, name))
+    expect([refusal[0], refusal, filesOf(folder)]).toEqual([
+      '2',
+      expect.stringMatching(`${says}(?![\\w-])`),
+      { 'protocols/taken.ts': '' },
+    ])
+  })
+
+  test('is not written into a clone, and neither are the labs', async () => {
+    // With a wrong name and an empty folder, nothing gets into the clone even if this test fails.
+    expect(await refusalOf(() => initModule(terminal(), join(projectRoot, 'labs'), '?'))).toMatch(/^2 This is a clone/)
+    process.chdir(newFolder())
+    expect(await refusalOf(() => initWorkspace(terminal(), '.'))).toMatch(/^2 This is a clone/)
+    expect((await typed('init')).err).toContain('its labs are in')
+  })
+})
+
+describe('the package of a module', () => {
+  test('is complete in an empty folder', () => {
+    const folder = newFolder()
+    writeModulePackage(folder, 'a')
+    expect(jsonAt(folder, 'package.json')).toEqual({
+      ...{ name: 'a', version: '0.1.0', type: 'module', keywords: ['peerlab-module'], devDependencies: forDecks },
+      scripts: { prepack: 'peerlab course check a' },
+      files: ['protocols', 'scenarios', 'labs/a', 'slides/a', 'solutions/a', '!**/node_modules'],
+    })
+    expect(forDecks['@slidev/cli']).toBe(`^${slides.dependencies['@slidev/cli']}`)
+  })
+
+  test('keeps what was there, checks every module, and does not ask its users for a second Peerlab', () => {
+    const folder = newFolder()
+    const there = {
+      name: 'mine',
+      scripts: { test: 't' },
+      dependencies: { peerlab: '1', other: '2' },
+      devDependencies: { '@slidev/cli': '3' },
+    }
+    writeFiles(folder, { 'package.json': JSON.stringify(there) })
+    for (const name of ['a', 'b']) writeModulePackage(folder, name)
+    const { dependencies, ...manifest } = jsonAt(folder, 'package.json') as typeof there
+    expect(dependencies).toEqual({ other: '2' })
+    expect(manifest).toMatchObject({
+      ...{ name: 'mine', keywords: ['peerlab-module'], files: expect.arrayContaining(['labs/a', 'labs/b']) },
+      scripts: { test: 't', prepack: 'peerlab course check a && peerlab course check b' },
+      devDependencies: { peerlab: '1', '@slidev/cli': '3' },
+    })
+  })
+
+  test('is not written over a broken one', async () => {
+    const folder = newFolder()
+    writeFiles(folder, { 'package.json': '{' })
+    expect(await refusalOf(() => writeModulePackage(folder, 'a'))).toMatch(/^3 .*package\.json cannot be read/)
+  })
+})
+
+describe('a workspace', () => {
+  test('gets the task and the starters of new labs, and a README with all labs', () => {
+    const files = Object.fromEntries(workspaceFiles([findManifest('00-hello'), gossip], [gossip], projectRoot))
+    expect(Object.keys(files)).toEqual([
+      'README.md',
+      'tsconfig.json',
+      ...['README.md', 'manifest.json', 'gossip.ts'].map((name) => `labs/03-gossip/${name}`),
+    ])
+    expect([files['labs/03-gossip/gossip.ts'], JSON.parse(files['labs/03-gossip/manifest.json']!)]).toEqual([
+      starterText(gossip, 'gossip.ts'),
+      gossip,
+    ])
+    expect(files['README.md']).toMatch(/\| \[00-hello\].*`hello\.ts` \|\n\| \[03-gossip\].*`gossip\.ts` \|\n/)
+  })
+
+  test.each([projectRoot, join(projectRoot, 'a', 'b')])(
+    'tells an editor where the engine is, and is as strict as Peerlab (%#)',
+    (folder) => {
+      const { compilerOptions, include } = JSON.parse(tsconfig(folder)) as {
+        compilerOptions: { paths: { [name: string]: [string] } }
+        include: string[]
+      }
+      const [path] = compilerOptions.paths['@peerlab/engine/lab']!
+      expect([path, existsSync(resolve(folder, path))]).toEqual([
+        expect.stringMatching(/^(?:\.\/|\.\.\/\.\.\/)engine/),
+        true,
+      ])
+      expect(Object.values(compilerOptions)).not.toContain(false)
+      expect([compilerOptions, include]).toMatchObject([
+        { strict: true, types: [], lib: ['es2024', 'dom'] },
+        expect.arrayContaining(['labs']),
+      ])
+    },
+  )
+})
+
+describe('the example in a new module', () => {
+  /** A relay gets these messages, each from the node in front of it. Returns what it sends and reports. */
+  function relayed(
+    Class: typeof Relay | typeof Solution,
+    messages: readonly (readonly [from: number, message: object])[],
+  ): string[] {
+    const did: string[] = []
+    const host = {
+      send: (to: number, { author, number }: Post) => did.push(`${author}/${number} to ${to}`),
+      report: (...report: unknown[]) => did.push(JSON.stringify(report)),
+    }
+    const relay = new Class(host as never)
+    for (const [from, message] of messages) relay.onMessage(from as never, message as never)
+    return did
+  }
+  type Post = { readonly author: number; readonly number: number }
+  const post = (author: number, number: number, type = 'post') => [9, { type, author, number }] as const
+
+  test.each([Relay, Solution])('passes each new post on once, and reports what is malformed (%#)', (Class) => {
+    const subscribers = [1, 2].map((from) => [from, { type: 'subscribe' }] as const)
+    expect(relayed(Class, [...subscribers, post(0, 2), post(0, 2), post(0, 1), post(5, 1)])).toEqual([
+      '0/2 to 1',
+      '0/2 to 2',
+      '5/1 to 1',
+      '5/1 to 2',
+    ])
+    for (const wrong of [post(-1, 1), post(0.5, 1), post(1, 0), post(1, 1.5), post(1, 1, 'other')])
+      expect(relayed(Class, [...subscribers, wrong])).toEqual([JSON.stringify(['malformed', { type: wrong[1].type }])])
+  })
+
+  test('has servers that post five times through each relay, and apps that count each post once', () => {
+    const parameters = { relays: 2, servers: 3, apps: 2, copies: 2 }
+    addScenario(scenario)
+    onTestFinished(() => void (scenarios as Scenario[]).pop())
+    const run = new Run({ scenario: scenario.id, seed: 1, parameters })
+    const { world } = run
+    const states = (): string =>
+      Array.from({ length: run.session.simulation.size }, (_, node) => world.state(node)).join()
+    run.finish({ until: 4500 })
+    expect(states()).toBe('relay,relay,server,server,server,behind,behind')
+    run.finish({ until: 5700 })
+    expect([states().split(',').slice(5), world.inspect(5)]).toMatchObject([['complete', 'complete'], { seen: 15 }])
+    // Each relay gets 2 subscriptions and 30 posts, and sends 15 posts to each of 2 apps.
+    expect(world.measures()).toEqual({ seen: 1, messages: 2 * (2 + 30 + 30) })
+  })
+})

@@ -1,0 +1,162 @@
+/** The commands that ask the grader for one thing: `lab break`, `lab questions`, and `run` with the name of a task. */
+import { fromLink, toLink } from '@peerlab/engine'
+import { inject, type Question } from '@peerlab/engine/judging'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import readline from 'node:readline/promises'
+import { describe, expect, test, vi } from 'vitest'
+import type * as Questions from '../../../cli/labs/ask-questions.ts'
+import type * as Break from '../../../cli/labs/break-lab.ts'
+import { fuzzerSeed } from '../../../cli/labs/with-fuzzer.ts'
+import type * as TaskRun from '../../../cli/run/task-run.ts'
+import { fakeGrader, type Found } from '../support/fake-grader.ts'
+import { refusalOf, replace, restoreAfterEach } from '../support/fakes.ts'
+import { terminal } from '../support/terminal.ts'
+import { beginWithLabs, inWorkspace, progress, typed, workspace } from '../support/workspace.ts'
+
+const { breakLab } = await inWorkspace<typeof Break>('labs/break-lab.ts')
+const { askQuestions } = await inWorkspace<typeof Questions>('labs/ask-questions.ts')
+const { linkOfTask } = await inWorkspace<typeof TaskRun>('run/task-run.ts')
+
+restoreAfterEach()
+beginWithLabs('00-hello', '03-gossip', '15-design')
+
+describe('lab break', () => {
+  const linkWith = (length: number): string => {
+    const { actions: crash = [] } = fromLink('peerlab:hello?seed=1&do=crash@1~{}')
+    const actions = Array.from({ length }, (_, i) => inject(10 + i, 3, 1, { type: 'a' }))
+    return toLink({ scenario: 'hello', seed: 1, actions: [...crash, ...actions] })
+  }
+
+  test('without a find says how often it tried, and names the next seed', async () => {
+    const grader = fakeGrader(() => ({ measured: [{ name: 'tries', value: 40, limit: 0 }] }))
+    const { code, out } = await typed('lab break hello --seed 12')
+    expect([code, out]).toEqual([
+      0,
+      expect.stringMatching(
+        /your Hello\..*\n\nNothing found in 40 tries with seed 12\.\n.*break 00-hello --seed 13\n$/,
+      ),
+    ])
+    expect(grader.grade.mock.calls).toMatchObject([
+      [{ id: '00-hello', tasks: [{ id: 'fuzzer-12', points: 0 }] }, { folder: join(workspace, 'labs', '00-hello') }],
+    ])
+    expect(grader.close).toHaveBeenCalledOnce()
+  })
+
+  test('keeps the find with the fewest messages, and shows it when there is no better one', async () => {
+    const find = async (messages: number, message = `it broke\nproperty   with ${messages}\nmore`) => {
+      fakeGrader(() => ({ verdicts: [{ task: 'fuzzer-1', status: 'failed', message, replay: linkWith(messages) }] }))
+      const { code, out } = await typed('lab break hello')
+      expect([code, out]).toEqual([
+        1,
+        expect.stringMatching(/\nit broke\n[^]*again: npx peerlab lab break 00-hello --seed 1\n/),
+      ])
+      return [progress.of('00-hello').find?.messages, /best find so far took (.*)\n.*"(.*)"/.exec(out)?.slice(1)]
+    }
+    expect([await find(0), await find(3), await find(2)]).toEqual([
+      [undefined, undefined],
+      [3, undefined],
+      [2, undefined],
+    ])
+    for (const messages of [0, 2, 3]) expect(await find(messages)).toEqual([2, ['2 messages: with 2', linkWith(2)]])
+    await find(1, 'it broke\nno property  here')
+    expect(progress.of('00-hello')).toMatchObject({ passed: [], find: { property: '' } })
+  })
+
+  test('needs a whole number as its seed, and code that gets messages', async () => {
+    const { grade } = fakeGrader()
+    for (const seed of ['-1', '1.5', '', '1'.repeat(16)])
+      expect(await refusalOf(() => breakLab(terminal(), 'hello', seed))).toMatch(/^2 --seed is/)
+    expect([(await typed('lab break design')).out, grade.mock.calls]).toEqual([
+      expect.stringMatching(/^.*nothing to fuzz\.\n$/),
+      [],
+    ])
+  })
+})
+
+describe('lab questions', () => {
+  const questions = ['One?', 'Two?'].map((text): Question => ({
+    id: text,
+    text,
+    answer: '3',
+    because: '',
+    replay: 'LINK',
+  }))
+
+  test('lists them for a pipe, and asks them at a terminal', async () => {
+    const grader = fakeGrader(() => ({ questions }))
+    replace(process, { stdin: {} })
+    expect(await typed('lab questions gossip')).toMatchObject({
+      code: 0,
+      out: expect.stringMatching(/open "LINK"\n.+\n\n1\. One\?\n2\. Two\?\n$/),
+    })
+    expect(grader.grade.mock.lastCall![1]).toEqual({
+      folder: join(workspace, 'labs', '03-gossip'),
+      tasks: [],
+      questions: true,
+    })
+    const close = vi.fn()
+    replace(process, { stdin: { isTTY: true } })
+    replace(readline, {
+      createInterface: ({ input }: { input: unknown }) =>
+        input === process.stdin && { question: async () => '3', close },
+    })
+    const context = terminal()
+    await askQuestions(context, 'gossip')
+    expect([context.said.out, close.mock.calls.length, grader.close.mock.calls.length]).toEqual([
+      expect.stringMatching(/2 of 2 right\.\n$/),
+      1,
+      2,
+    ])
+  })
+
+  test('says if the lab has none, and fails if the code cannot finish a run', async () => {
+    fakeGrader()
+    expect(await typed('lab questions hello')).toMatchObject({
+      code: 0,
+      out: expect.stringMatching(/^00-hello has no questions.*\n$/),
+    })
+    expect(await typed('lab questions gossip')).toMatchObject({
+      code: 1,
+      out: expect.stringMatching(/^There is nothing to ask.*\n.*lab watch 03-gossip\n$/),
+    })
+  })
+})
+
+describe('the name of a task', () => {
+  const failing = (task: string, more: object): Found => ({ verdicts: [{ task, status: 'failed', ...more }] })
+
+  test('stands for the run in which the code fails it, and so does the name of a fuzzer', async () => {
+    const grader = fakeGrader(({ tasks }) => failing(tasks![0]!, { replay: `link of ${tasks![0]}` }))
+    for (const task of ['ttl', 'fuzzer-17', 'stranger-1'])
+      expect(await linkOfTask(`gossip/${task}`)).toBe(`link of ${task}`)
+    for (const what of [undefined, 'gossip', './a/b', 'a/b.ts']) expect(await linkOfTask(what)).toBe(what)
+    expect(grader.close).toHaveBeenCalledTimes(3)
+    expect(['fuzzer-17', 'my-fuzzer-1', 'fuzzer-1a'].map(fuzzerSeed)).toEqual([17, undefined, undefined])
+  })
+
+  test.each<[task: string, found: Found, says: RegExp]>([
+    ['anser', {}, /^2 00-hello has no task "anser"\.\nIts tasks are answer\.$/],
+    ['answer', {}, /^2 Your code passes answer now/],
+    [
+      'answer',
+      { problem: 'no file\nmore' },
+      /^3 Your code fails answer before a run begins: no file\nSee: .*check 00-hello$/,
+    ],
+  ])('is refused where there is no such run: %s, %j', async (task, found, says) => {
+    fakeGrader(() => found)
+    expect(await refusalOf(() => linkOfTask(`hello/${task}`))).toMatch(says)
+  })
+
+  test('runs the file of the student, and is what replays the run', async () => {
+    fakeGrader(() => failing('answer', { replay: 'peerlab:hello?seed=1&lab=00-hello' }))
+    const { out } = await typed('run 00-hello/answer', { plain: true })
+    expect(out).toMatch(
+      /^Hello, seed 1, with your file of lab 00-hello\n\nnodes that answered: 6 nodes\n[^]*\nReplay it: npx peerlab run 00-hello\/answer\n$/,
+    )
+    writeFileSync(join(workspace, 'labs', '00-hello', 'hello.ts'), 'const = 3')
+    expect((await typed('run 00-hello/answer')).err).toMatch(
+      /^Error: The code of lab 00-hello does not load: hello\.ts:1:7: .*\nIt is in labs\/00-hello\.\n$/,
+    )
+  })
+})

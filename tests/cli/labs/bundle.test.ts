@@ -1,0 +1,126 @@
+/** What a lab's file may import, and what is said of a file that cannot be read. */
+import { mkdirSync, symlinkSync } from 'node:fs'
+import { join } from 'node:path'
+import { runInNewContext } from 'node:vm'
+import { expect, test } from 'vitest'
+import { bundleLab, bundleScript } from '../../../cli/labs/bundle.ts'
+import { LabProblem, readLabFile } from '../../../cli/labs/lab-file.ts'
+import { bundleLoader } from '../../../cli/labs/load-bundle.ts'
+import { writeFiles } from '../support/class.ts'
+import { newFolder } from '../support/fakes.ts'
+
+type Files = { readonly [path: string]: string }
+
+/** The folder of a lab, with a file beside it that is not the student's. */
+function labWith(files: Files): string {
+  const parent = newFolder()
+  writeFiles(parent, { 'outside.ts': 'export default 0', 'lab/.keep': '' })
+  writeFiles(join(parent, 'lab'), files)
+  return join(parent, 'lab')
+}
+
+const problemIn = (folder: string): Promise<unknown> =>
+  bundleLab(folder, 'a.ts').then(
+    () => 'none',
+    (error: unknown) => (error instanceof LabProblem ? error.message : error),
+  )
+
+test('a script has the files of its folder, however an editor writes their import', async () => {
+  const imports = ['./b.ts', './c.js', './d', './e', './f', './g.mjs', './h.json', './..i.ts']
+  const names = ['b.ts', 'c.ts', 'd.ts', 'e.js', 'f/index.ts', 'g.mts', '..i.ts']
+  const folder = labWith({
+    ...Object.fromEntries(names.map((name) => [name, `export default '${name}'`])),
+    'f/index.ts': "import b from '../b.ts'\nexport default `f/${b}`",
+    'h.json': '"sourceMappingURL="',
+    'tsconfig.json': 'not JSON',
+    'a.ts': `${imports.map((path, i) => `import v${i} from '${path}'\n`).join('')}export const all = [v0, v1, v2, v3, v4, v5, v6, v7]`,
+  })
+  const { code, map } = await bundleScript(folder, 'a.ts')
+  expect(runInNewContext(`${code}; lab.all.join()`)).toBe('b.ts,c.ts,d.ts,e.js,f/b.ts,g.mts,sourceMappingURL=,..i.ts')
+  expect(map.sources).toEqual(expect.arrayContaining(['a.ts', ...names]))
+  expect(map.sourcesContent).toBeUndefined()
+})
+
+test('a script brings what it uses of the library, and keeps no import for later', async () => {
+  const folder = labWith({ 'a.ts': "export * from '@peerlab/engine/lab'\nexport const later = (name) => import(name)" })
+  const { code, map } = await bundleScript(folder, 'a.ts')
+  expect(code).not.toMatch(/\bimport\(/)
+  expect(
+    map.sources.filter((source) => source !== 'a.ts' && !/^\.\.\/(?:engine|.*node_modules)\//.test(source!)),
+  ).toEqual([])
+})
+
+test('a module shares the library with this process, and starts fresh each time it is loaded', async () => {
+  const text = "export * from '@peerlab/engine/lab'\nlet calls = 0\nexport const count = () => ++calls"
+  const bundle = await bundleLab(labWith({ 'a.ts': text }), 'a.ts')
+  expect(bundle.code).toContain(import.meta.resolve('@peerlab/engine/lab'))
+  const { load, dispose } = bundleLoader(bundle)
+  const [first, second] = [await load(), await load()]
+  expect([first, first, second].map((subject) => subject.call('count', []))).toMatchObject([
+    { value: 1 },
+    { value: 2 },
+    { value: 1 },
+  ])
+  dispose()
+  await expect(load()).rejects.toThrow('lab.mjs')
+})
+
+test.each([
+  "import 'node:fs'",
+  "import '@peerlab/engine'",
+  "import 'b.ts'",
+  "import '../outside.ts'",
+  "import './b.txt'",
+  "import './gone.ts'",
+  "import('./b.ts')",
+])('a file must not say: %s', async (text) => {
+  expect(await problemIn(labWith({ 'a.ts': text, 'b.ts': '', 'b.txt': '' }))).toMatch(
+    /^a\.ts:1:8: imports ".+"; a lab may import only/,
+  )
+})
+
+test.each<[what: string, text: string, says: RegExp]>([
+  ['a syntax error', '\n  const = 3  ', /^a\.ts:2:9: Expected identifier but found "="\n {4}const = 3$/],
+  ['an error in an empty line', 'f(\n', /^a\.ts:2:1: Unexpected end of file$/],
+  ['four errors', "import 'a'\nimport 'b'\nimport 'c'\nimport 'd'", /import 'c'$/],
+  ['line breaks in a path', String.raw`import 'a  \n  b\rc'`, /^a\.ts:1:8: imports "a b c"; .*\n.*$/],
+  ['200 brackets', `${'['.repeat(200)}${']'.repeat(200)};[]`, /^none$/],
+  ['201 brackets', `// ))\n{${'(['.repeat(100)}${'])'.repeat(100)}}`, /^a\.ts nests brackets more than 200 deep/],
+  ['1 MiB', ' '.repeat(2 ** 20), /^none$/],
+  ['more than 1 MiB', ' '.repeat(2 ** 20 + 1), /^a\.ts is too large: it has 1,048,577 bytes, but at most 1,048,576/],
+])('what is said of a file with %s', async (_, text, says) =>
+  expect(await problemIn(labWith({ 'a.ts': text }))).toMatch(says),
+)
+
+test('the file has to exist, and to be a file', async () => {
+  const folder = labWith({})
+  expect(await problemIn(folder)).toMatch(/^there is no a\.ts/)
+  mkdirSync(join(folder, 'a.ts'))
+  if (process.platform !== 'win32') expect(await problemIn(folder)).toBe('a.ts is not a file')
+})
+
+test.skipIf(process.platform === 'win32').each(['../outside.ts', '..', '.'])(
+  'the file must not be a link to %s',
+  async (target) => {
+    const folder = labWith({})
+    symlinkSync(target, join(folder, 'a.ts'))
+    expect(await problemIn(folder)).toMatch(/^a\.ts is a link to a file outside/)
+    expect(() => readLabFile(join(folder, 'a.ts'), 'a.ts', 100)).toThrow('ELOOP')
+  },
+)
+
+test('a source map that the file names is not used', async () => {
+  const map = JSON.stringify({ version: 3, sources: ['forged.ts'], names: [], mappings: 'AAAA' })
+  const folder = labWith({
+    'a.ts': `export const a = 1\n//# sourceMappingURL=data:application/json;base64,${btoa(map)}`,
+  })
+  expect((await bundleScript(folder, 'a.ts')).map.sources).not.toContain('forged.ts')
+})
+
+test('a file is read whole, with its size in bytes', () => {
+  const folder = labWith({ 'a.ts': 'äb', 'b.ts': '' })
+  expect(['a.ts', 'b.ts'].map((name) => readLabFile(join(folder, name), name, 3))).toMatchObject([
+    { text: 'äb', size: 3 },
+    { text: '', size: 0 },
+  ])
+})

@@ -1,0 +1,192 @@
+/** The screen of `peerlab lab watch`, and what there is once a lab is done. */
+import { stripVTControlCharacters } from 'node:util'
+import { expect, test } from 'vitest'
+import type { TaskReport } from '../../../cli/grading/report.ts'
+import { findManifest } from '../../../cli/labs/manifest.ts'
+import { finishedLines } from '../../../cli/labs/watch/finished.ts'
+import { drawScreen, type Screen } from '../../../cli/labs/watch/screen.ts'
+import { sideBySide } from '../../../cli/labs/watch/side-by-side.ts'
+import { Output } from '../../../cli/output.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { terminal, type TerminalOptions } from '../support/terminal.ts'
+
+const manifest = findManifest('03-gossip')
+const output = (columns: number): Output => new Output({ columns, isTTY: true } as NodeJS.WriteStream, false)
+
+const report = (i: number, status: TaskReport['status'], message?: string): TaskReport => {
+  const { id, title, tier, points: max } = manifest.tasks[i]!
+  const score = status === 'passed' ? max : 0
+  return { id, title, tier, status, score, max, seconds: 0, ...(message === undefined ? {} : { message }) }
+}
+
+const screen = (changes: Partial<Screen>): Screen => ({
+  manifest,
+  labs: [[manifest, { passed: ['deliver'], hints: {} }]],
+  tasks: manifest.tasks.map(() => undefined),
+  isJudging: false,
+  printed: '',
+  hints: 0,
+  finished: [],
+  keys: '',
+  ...changes,
+})
+
+test('no line is wider than the terminal, whatever the message and the print-outs are', () => {
+  fc.assert(
+    fc.property(
+      fc.integer({ min: 40, max: 200 }),
+      fc.lorem({ maxCount: 60 }),
+      fc.string({ maxLength: 400 }),
+      (columns, message, printed) => {
+        const tasks = [report(0, 'passed'), report(1, 'failed', `happened  ${message}`)]
+        const drawn = drawScreen(
+          screen({ tasks, printed: printed.replaceAll(/[^\x20-\x7e]/g, 'x'), hints: 3 }),
+          output(columns),
+          false,
+        )
+        for (const line of drawn.split('\n'))
+          expect(stripVTControlCharacters(line).length, line).toBeLessThanOrEqual(columns)
+      },
+    ),
+    cases(100),
+  )
+})
+
+test('a link stays in one line, so that it can be copied', () => {
+  const link = `replay    npx peerlab run "peerlab:gossip?seed=11;${'x'.repeat(200)}"`
+  const tasks = [report(0, 'failed', link)]
+  expect(drawScreen(screen({ tasks }), output(80), false)).toContain(link)
+})
+
+test('one failing task is shown at a time, with its hints as far as they were asked for', () => {
+  const tasks = [
+    report(0, 'passed'),
+    report(1, 'failed', 'happened  this'),
+    report(2, 'failed', 'happened  something else'),
+  ]
+  const drawn = drawScreen(screen({ tasks, hints: 1 }), output(80), false)
+  expect(drawn.match(/✗/g)).toHaveLength(1)
+  expect(drawn).toContain('this')
+  expect(drawn).not.toContain('something else')
+  expect(drawn).toContain('hint 1 of')
+  expect(drawn).not.toContain('hint 2 of')
+})
+
+test('while it is judged, what passed so far is there, and nothing is called failed that was not judged', () => {
+  const drawn = drawScreen(screen({ tasks: [report(0, 'passed')], isJudging: true }), output(80), false)
+  expect(drawn.match(/✓/g)).toHaveLength(1)
+  expect(drawn).not.toContain('✗')
+  expect(drawn).toContain('Checking')
+})
+
+test('--plain has words only', () => {
+  const tasks = [report(0, 'passed'), report(1, 'crashed', 'happened  this')]
+  expect(drawScreen(screen({ tasks }), output(80), true)).not.toMatch(/[✓✗·░█]/)
+})
+
+test('a finished lab says what its efficiency saves, beside the reference', () => {
+  const measure = (value: number) => [{ name: 'Packets per delivery', value, limit: 5 }]
+  const text = finishedLines(manifest, measure(4), measure(4.5), output(80)).join('\n')
+  expect(text).toContain(
+    'Packets per delivery: yours 4.00, the reference 4.50, allowed 5.00: 20 % under what is allowed',
+  )
+  expect(text).toContain('npx peerlab lab questions 03-gossip')
+  expect(text).not.toContain('lab break')
+  expect(finishedLines(manifest, [], [], output(80), true).at(-1)).toContain('npx peerlab lab break 03-gossip')
+})
+
+test('two files side by side lose no character and keep to the width', () => {
+  const line = fc.stringMatching(/^[ -~]{0,120}$/)
+  fc.assert(
+    fc.property(fc.array(line), fc.array(line), fc.integer({ min: 50, max: 160 }), (left, right, columns) => {
+      const rows = sideBySide(left, right, columns).split('\n')
+      for (const row of rows) expect(row.length).toBeLessThanOrEqual(columns)
+      const letters = (text: string): string => text.replaceAll(/\s/g, '')
+      const column = (pick: 0 | 1): string => letters(rows.map((row) => row.split('│')[pick] ?? '').join(''))
+      expect(column(0)).toBe(letters(left.join('')))
+      expect(column(1)).toBe(letters(right.join('')))
+    }),
+    cases(100),
+  )
+})
+
+const linesOf = (changes: Partial<Screen>, options: TerminalOptions = {}): string[] =>
+  drawScreen(screen(changes), terminal(options).out, options.plain ?? false).split('\n')
+/** What stands below the list of tasks. */
+const below = (...args: Parameters<typeof linesOf>): string[] => linesOf(...args).slice(manifest.tasks.length + 4)
+
+test('the bar of a lab is only full when it is done, and only empty before its first task', () => {
+  const labs = [0, 1, 3, 9, 10].map((count, i) => {
+    const passed = manifest.tasks.slice(0, count).map(({ id }) => id)
+    return [
+      { ...manifest, id: i === 2 ? manifest.id : `0${i}x-lab` },
+      { passed, hints: {} },
+    ] as const
+  })
+  expect(linesOf({ labs })[1]).toMatch(
+    /^3 of 10 tasks.* course: 00x ░░░░ {2}01x █░░░ {2}03 ██░░ {2}03x ███░ {2}04x ████$/,
+  )
+  expect(linesOf({ labs }, { plain: true })[1]).toMatch(/; 1 of 5 labs done$/)
+  expect(linesOf({ labs: [] })[1]).toMatch(/^0 of 10 tasks/)
+})
+
+test('the task at hand is bold, and tasks have points only in a graded lab', () => {
+  const tasks = [report(0, 'passed'), report(1, 'failed'), report(2, 'failed')]
+  const colored = { isTTY: true, hasColor: true, columns: 200 }
+  const isBold = (changes: Partial<Screen>): boolean[] =>
+    linesOf(changes, colored)
+      .slice(3, 7)
+      .map((line) => line.includes('\x1b[1m'))
+  expect([isBold({ tasks }), isBold({})]).toEqual([[false, true, false, false], Array(4).fill(false)])
+  const { title, points } = manifest.tasks[0]!
+  expect(linesOf({ isJudging: true }, { plain: true })[3]).toBe(`open: ${title}  ${points} points`)
+  expect(linesOf({ manifest: { ...manifest, graded: false } }, { plain: true })[3]).toBe(`later: ${title}`)
+})
+
+test('below the tasks is what to do, with the hints of that task', () => {
+  const { title, hints } = manifest.tasks[1]!
+  expect(below({ tasks: [undefined, report(1, 'crashed', 'a\nb')], hints: 1 })).toEqual([
+    ...[`To do now: ${title} (crashed)`, '', '  a', '  b', '', `  hint 1 of ${hints.length}  ${hints[0]}`],
+    ...['edit', 'hint', 'read'].map((word) => expect.stringMatching(`^  ${word}  .*03-gossip`) as string),
+  ])
+  expect(below({ finished: ['done'], keys: 'q quit' })).toEqual(['done', '', 'q quit'])
+})
+
+test('five printed lines are shown, and the others are counted', () => {
+  const five = ['', 'Printed', '  1', '  2', '  3', '  4', '  5']
+  expect(below({ printed: '1\n2\n3\n4\n5' })).toEqual(five)
+  expect(below({ printed: '1\n2\n3\n4\n5\n6\n7' })).toEqual([...five, '  … and 2 more lines'])
+})
+
+test('on a terminal a long line goes on below the beginning of its text; in a file it stays whole', () => {
+  const finished = [
+    '  hint 1  one two three four five six seven',
+    '   Plain words that need a second line',
+    'x'.repeat(31),
+  ]
+  expect(linesOf({ finished }, { isTTY: true, columns: 30 }).slice(-6)).toEqual([
+    ...['  hint 1  one two three four', '          five six seven'],
+    ...['   Plain words that need a', '   second line', 'x'.repeat(30), 'x'],
+  ])
+  expect(below({ finished }, { columns: 30 })).toEqual(finished)
+})
+
+test('a finished lab only offers what it has', () => {
+  const { out } = terminal()
+  const own = [{ name: 'Time', value: 1, limit: 4 }]
+  expect(
+    finishedLines({ ...manifest, graded: false, choosesRuns: true }, own, [{ ...own[0]!, name: 'Other' }], out),
+  ).toEqual([
+    ...['All tasks pass.', '', '  Time: yours 1.00, allowed 4.00: 75 % under what is allowed'],
+    expect.stringContaining('lab solution 03-gossip --beside'),
+  ])
+  expect(finishedLines(manifest, [], [], out)[1]).toBe('  npx peerlab run gossip --seed 1 --lab 03-gossip')
+})
+
+test('side by side, lines stay beside each other and keep their indent', () => {
+  expect(sideBySide(['\ta', 'b'], ['x'.repeat(21)], 10).split('\n')).toEqual([
+    `${'  a'.padEnd(20)} │ ${'x'.repeat(20)}`,
+    `${''.padEnd(20)} │ x`,
+    `${'b'.padEnd(20)} │`,
+  ])
+})

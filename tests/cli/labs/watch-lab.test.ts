@@ -1,0 +1,254 @@
+/** `peerlab lab check` and `watch`, with a fake grader and a fake TypeScript: lab.test.ts has the real ones. */
+import childProcess from 'node:child_process'
+import { EventEmitter } from 'node:events'
+import { writeFileSync } from 'node:fs'
+import http from 'node:http'
+import { join } from 'node:path'
+import { PassThrough } from 'node:stream'
+import { setImmediate } from 'node:timers/promises'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { graderPrograms } from '../../../cli/grading/programs/programs.ts'
+import type * as Watch from '../../../cli/labs/watch-lab.ts'
+import { gossip } from '../support/class.ts'
+import { fakeGrader, type Found } from '../support/fake-grader.ts'
+import { replace, restoreAfterEach } from '../support/fakes.ts'
+import { terminal, type TerminalOptions } from '../support/terminal.ts'
+import { beginWithLabs, inWorkspace, progress, typed, workspace } from '../support/workspace.ts'
+
+const { watchLab } = await inWorkspace<typeof Watch>('labs/watch-lab.ts')
+await graderPrograms()
+
+restoreAfterEach()
+beginWithLabs('00-hello', '03-gossip')
+
+const ids = gossip.tasks.map(({ id }) => id)
+const failing = (...places: readonly number[]): Found => ({
+  verdicts: places.map((i) => ({ task: ids[i]!, status: 'failed', message: `wrong in ${i}` })),
+})
+const clear = '\u001b[2J\u001b[3J\u001b[H'
+const complaint = 'gossip.ts(3,1): error TS1: No such name.'
+
+/** What TypeScript prints. Undefined: it only ends when it is stopped. */
+let types: string | undefined
+let keys: PassThrough
+
+beforeEach(() => {
+  types = ''
+  keys = Object.assign(new PassThrough(), { isTTY: true, setRawMode: () => {} })
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] })
+})
+
+function fakeInput(): void {
+  const execFile = (
+    _: string,
+    __: string[],
+    { signal }: { signal: AbortSignal },
+    done: (error: null, said: string) => void,
+  ) => {
+    if (types === undefined) signal.addEventListener('abort', () => done(null, ''))
+    else done(null, types)
+    return {}
+  }
+  replace(childProcess, { execFile })
+  replace(process, { stdin: keys })
+}
+
+/** Starts the watch. `after` does something, and returns the screens that follow from it. */
+function watching(options: TerminalOptions = {}, once = false) {
+  fakeInput()
+  const context = terminal({ plain: options.isTTY !== true, ...options })
+  const ended = watchLab(context, 'gossip', once)
+  const after = async (act: string | (() => unknown) = () => {}): Promise<string[]> => {
+    if (typeof act === 'string') keys.emit('data', Buffer.from(act))
+    else act()
+    await setImmediate()
+    const { out } = context.said
+    context.said.out = ''
+    return out.split(options.isTTY === true ? clear : /^(?=03-gossip {2})/m).slice(out.startsWith('03-gossip') ? 0 : 1)
+  }
+  return { after, ended, quit: () => (keys.emit('data', Buffer.from('q')), ended) }
+}
+
+const marksOf = (screen = ''): string =>
+  (screen.match(/^(?:[✓✗·]|(?:passed|failed|later|open)(?=:))/gm) ?? []).map((mark) => mark[0]).join('')
+
+describe('lab check', () => {
+  test('shows one screen, keeps what passed, and fails unless all tasks pass', async () => {
+    fakeInput()
+    let found: Found = { ...failing(1, 3), output: 'hi\n\n' }
+    const grader = fakeGrader(() => found)
+    const { code, out } = await typed('lab check gossip', { plain: true })
+    expect([code, marksOf(out), progress.of(gossip.id).passed]).toEqual([
+      1,
+      'pfplpppppp',
+      ids.filter((_, i) => i !== 1 && i !== 3),
+    ])
+    expect(out).toMatch(
+      /^Checking \S.*gossip\.ts …\n03-gossip .*\n8 of 10 tasks.*0 of 2 labs done\n[^]*wrong in 1[^]*\nPrinted\n {2}hi\n$/,
+    )
+    expect(grader.reference).not.toHaveBeenCalled()
+    found = { measured: [{ name: 'Packets', value: 4, limit: 5 }] }
+    const passed = await typed('lab check gossip', { isTTY: true })
+    expect([passed.code, marksOf(passed.out)]).toEqual([0, '✓'.repeat(10)])
+    expect(passed.out).toMatch(/^03-gossip [^]*yours 4\.00, the reference 3\.00[^]*lab break 03-gossip\n$/)
+    const folder = join(workspace, 'labs', gossip.id)
+    expect(grader.grade.mock.calls.map(([, submission]) => submission)).toMatchObject(
+      [ids[0], ids[1]].map((first) => ({ folder, first, endsWithLoss: true })),
+    )
+    expect([grader.close.mock.calls.length, grader.getReady.mock.calls.length]).toEqual([2, 0])
+  })
+
+  test('keeps the last result while the file cannot be loaded, and shows no types beside that', async () => {
+    fakeInput()
+    let found = failing(1, 2)
+    fakeGrader(() => found)
+    types = complaint
+    expect((await typed('lab check gossip')).out).toMatch(/\nTypes, .*\n {2}gossip\.ts:3: No such name\.\n$/)
+    found = { problem: 'a bracket is missing' }
+    const { code, out } = await typed('lab check gossip', { plain: true })
+    expect([code, marksOf(out), progress.of(gossip.id).passed.length]).toEqual([1, 'pllppppppp', 8])
+    expect(out).toMatch(/cannot be loaded[^]*\n {2}a bracket is missing\n\n {2}edit .*\n$/)
+  })
+
+  test.each([
+    [{}, 3000],
+    [{ problem: 'broken' }, 0],
+  ])('waits only so long for types: %j, %i ms', async (found, millis) => {
+    fakeGrader(() => found)
+    types = undefined
+    const { after, ended } = watching({}, true)
+    expect(await after()).toEqual([])
+    if (millis > 0) expect(await after(() => vi.advanceTimersByTime(millis - 1))).toEqual([])
+    expect(await after(() => vi.advanceTimersByTime(1))).toHaveLength(1)
+    await ended
+  })
+
+  test('tells the room what passed, but nothing if no task was judged', async () => {
+    fakeInput()
+    const told: unknown[] = []
+    const ways = {
+      flushHeaders: () => {},
+      destroy: () => told.push('nothing'),
+      end: (text: string) => told.push(JSON.parse(text)),
+    }
+    replace(http, { request: () => Object.assign(new EventEmitter(), { socket: { readyState: 'open' }, ...ways }) })
+    let found = failing(0)
+    fakeGrader(() => found)
+    await typed('lab check gossip --room room.invalid --name Ann')
+    found = { problem: 'broken' }
+    await typed('lab check gossip')
+    expect(told).toEqual([{ from: expect.any(String), name: 'Ann', lab: gossip.id, passed: ids.slice(1) }, 'nothing'])
+  })
+})
+
+describe('lab watch', () => {
+  test('checks again on a save and on its keys, and begins with the task that failed', async () => {
+    const grader = fakeGrader(() => failing(2))
+    const { after, quit } = watching()
+    expect(await after()).toEqual([expect.stringMatching(/wrong in 2[^]*\n\nh next hint .*\n$/)])
+    writeFileSync(join(workspace, 'labs', gossip.id, 'gossip.ts'), '// saved')
+    for (const act of [() => vi.advanceTimersByTime(200), 'r', '2', '\r']) expect(await after(act)).toHaveLength(1)
+    expect(await after('x')).toEqual([])
+    await quit()
+    expect(grader.grade.mock.calls.map(([, { first }]) => first)).toEqual([ids[0], ...Array<string>(4).fill(ids[2]!)])
+    expect([grader.getReady.mock.calls.length, grader.close.mock.calls.length, vi.getTimerCount()]).toEqual([5, 1, 0])
+    expect([process.exitCode, keys.listenerCount('keypress')]).toEqual([undefined, 0])
+  })
+
+  test('shows one more hint for each key, and keeps the hints of other tasks', async () => {
+    let found = failing(0)
+    const grader = fakeGrader(() => found)
+    const { after, quit } = watching()
+    const hintsAfter = async (key?: string) =>
+      (await after(key)).map((screen) => screen.match(/hint \d of/g)?.length ?? 0)
+    expect([await hintsAfter(), await hintsAfter('h'), await hintsAfter('1')]).toEqual([[0], [1], [2]])
+    found = failing(1)
+    expect([await hintsAfter('r'), await hintsAfter('h')]).toEqual([[0], [1]])
+    found = {}
+    expect([await hintsAfter('r'), await hintsAfter('r'), await hintsAfter('h')]).toEqual([[0], [0], []])
+    expect(progress.of(gossip.id).hints).toEqual({ [ids[0]!]: 2, [ids[1]!]: 1 })
+    expect(grader.reference).toHaveBeenCalledOnce()
+    await quit()
+  })
+
+  test('on a terminal draws each verdict as it comes, then the result, then the types', async () => {
+    let found: Found = { problem: 'broken' }
+    fakeGrader(() => found)
+    const { after, quit } = watching({ isTTY: true })
+    expect((await after()).map(marksOf)).toEqual(['·'.repeat(10)])
+    found = { output: 'printed' }
+    const first = await after('r')
+    expect(first.map(marksOf)).toEqual(
+      [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 10].map((done) => '✓'.repeat(done).padEnd(10, '·')),
+    )
+    types = complaint
+    await after('r')
+    const parts = (await after('r')).map((screen) =>
+      screen.match(/Checking|All tasks pass|Types|printed|broken/g)!.join(),
+    )
+    expect(parts).toEqual([
+      ...Array<string>(10).fill('Checking'),
+      'All tasks pass,printed',
+      'All tasks pass,Types,printed',
+    ])
+    expect([first[0]!.includes('broken'), marksOf((await after('r'))[0])]).toEqual([false, '✓·········'])
+    await quit()
+  })
+
+  test.each(['judged', 'broken down'])(
+    'gives up a check for a newer one, and shows nothing of it when it is %s',
+    async (end) => {
+      const waiting: PromiseWithResolvers<Found>[] = []
+      const grader = fakeGrader(() => waiting[waiting.push(Promise.withResolvers()) - 1]!.promise)
+      const { after, quit } = watching({ isTTY: true })
+      await after()
+      await after('r')
+      expect(grader.grade.mock.calls.map(([, { signal }]) => signal!.aborted)).toEqual([true])
+      expect(
+        await after(() => (end === 'judged' ? waiting[0]!.resolve({}) : waiting[0]!.reject(new Error('killed')))),
+      ).toEqual([])
+      const ended = quit()
+      expect([await after(), grader.close.mock.calls]).toEqual([[], []])
+      waiting[1]!.resolve({})
+      await ended
+      expect([await after(), progress.of(gossip.id).passed]).toEqual([[], []])
+    },
+  )
+
+  test('shows no old screen when a check is given up while it waits for types', async () => {
+    fakeGrader()
+    types = undefined
+    const { after, quit } = watching()
+    await after()
+    await quit()
+    expect(await after()).toEqual([])
+  })
+
+  test.each(['q', '3', '\u0003', 'SIGINT'])('ends with %j, and not by an exit', async (key) => {
+    fakeGrader()
+    const exit = vi.spyOn(process, 'exit').mockReturnValue(undefined as never)
+    const { after, ended } = watching()
+    await after()
+    await after(key === 'SIGINT' ? () => process.emit(key) : key)
+    await ended
+    process.emit('SIGTERM')
+    expect(exit.mock.calls).toEqual([[143]])
+  })
+
+  test('names no keys where nobody types, and ends with a sentence where progress cannot be kept', async () => {
+    fakeGrader()
+    Object.assign(keys, { isTTY: false })
+    const { after, ended } = watching()
+    expect((await after())[0]).not.toContain('next hint')
+    process.emit('SIGINT')
+    await ended
+    writeFileSync(progress.path, '{}')
+    vi.spyOn(Object.getPrototypeOf(progress) as typeof progress, 'update').mockImplementation(() => {
+      throw new Error("EROFS: read-only file system, open 'progress.json'")
+    })
+    expect(await typed('lab watch gossip')).toMatchObject({
+      code: 3,
+      err: expect.stringMatching(/^Error: .*read-only.*\n.+\n$/),
+    })
+  })
+})
