@@ -9,7 +9,7 @@ import {
   type PlayedSeed,
 } from '@peerlab/engine/judging'
 import { lossOf } from '../grading/loss.ts'
-import { graderPrograms, type GraderPrograms } from '../grading/programs/programs.ts'
+import { graderPrograms } from '../grading/programs/programs.ts'
 import { heapLimit } from '../grading/sandbox/protections.ts'
 import type { LabScript } from '../labs/bundle.ts'
 import { answerLimit, ArenaLane, type Lost } from './arena-lane.ts'
@@ -34,16 +34,21 @@ export interface ArenaOptions {
 /** The second round needs to show a large difference only. */
 const copiesSeeds = 3
 
-/** Plays all seeds, and makes the tables. */
+/** What the arena needs of a lane. */
+export type Lane = Pick<ArenaLane, 'begin' | 'ask' | 'lose' | 'close'>
+type NewLane = (scripts: ReadonlyMap<number, LabScript>) => Lane
+
+/** Plays all seeds, and makes the tables. `newLane` is there for tests. */
 export async function playArena(
   lab: string,
   entries: readonly ArenaEntry[],
   options: ArenaOptions,
+  newLane?: NewLane,
 ): Promise<ArenaResult> {
   const programs = await graderPrograms()
   const contract = await programs.contractOf(lab)
   const { game } = (await import(contract)) as { readonly game: Game }
-  const arena = new Arena(programs, contract, game, entries, options)
+  const arena = new Arena(newLane ?? ((scripts) => new ArenaLane(programs, scripts)), contract, game, entries, options)
   try {
     return await arena.play()
   } finally {
@@ -57,18 +62,12 @@ class Arena {
   readonly #options: ArenaOptions
   readonly #contract: string
   readonly #scripts: ReadonlyMap<number, LabScript>
-  readonly #lanes: readonly ArenaLane[]
+  readonly #lanes: readonly Lane[]
   readonly #roles = new Map<number, string>()
   /** Files that take no part, and why. */
   readonly #problems = new Map<number, string>()
 
-  constructor(
-    programs: GraderPrograms,
-    contract: string,
-    game: Game,
-    entries: readonly ArenaEntry[],
-    options: ArenaOptions,
-  ) {
+  constructor(newLane: NewLane, contract: string, game: Game, entries: readonly ArenaEntry[], options: ArenaOptions) {
     this.#game = game
     this.#entries = entries
     this.#options = options
@@ -80,7 +79,7 @@ class Arena {
     }
     this.#scripts = scripts
     const lanes = Math.min(options.lanes ?? Math.min(2, availableParallelism()), options.seeds.length)
-    this.#lanes = Array.from({ length: lanes }, () => new ArenaLane(programs, scripts))
+    this.#lanes = Array.from({ length: lanes }, () => newLane(scripts))
   }
 
   async play(): Promise<ArenaResult> {
@@ -177,7 +176,7 @@ class Arena {
     return { file: winner.file, measure: together, own: mean(own), copied: mean(copied) }
   }
 
-  async #lose(lane: ArenaLane, lost: Lost): Promise<void> {
+  async #lose(lane: Lane, lost: Lost): Promise<void> {
     const { isLate, ...ending } = await lane.lose(lost.file)
     const late = isLate ? 'sandbox' : undefined
     this.#problems.set(lost.file, lossOf(late, { ...lost, kind: 'lost' }, ending, answerLimit).message)

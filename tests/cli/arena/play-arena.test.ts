@@ -1,0 +1,188 @@
+/** How an arena is played: with fake lanes, with a fake thread, and once for real in a very small game. */
+import type { ArenaResult, MatchResult } from '@peerlab/engine/judging'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { describe, expect, test, vi } from 'vitest'
+import { answerLimit, ArenaLane } from '../../../cli/arena/arena-lane.ts'
+import type { ArenaAnswer, ArenaOrder } from '../../../cli/arena/arena-worker.ts'
+import { playArena, type ArenaEntry, type ArenaOptions, type Lane } from '../../../cli/arena/play-arena.ts'
+import { graderPrograms } from '../../../cli/grading/programs/programs.ts'
+import { Sandbox } from '../../../cli/grading/sandbox/sandbox.ts'
+import { bundleScript, type LabScript } from '../../../cli/labs/bundle.ts'
+import { writeFiles } from '../support/class.ts'
+import { fakeThreads, newFolder, restoreAfterEach } from '../support/fakes.ts'
+
+const programs = await graderPrograms()
+
+restoreAfterEach()
+
+/** Every lab has this game: the score of a file is what its function `score` returns. */
+function useGame(together = true): void {
+  const role = (id: string): string =>
+    `{ id: '${id}', class: '${id}', title: '${id}', score: { better: 'more' }, facts: [] }`
+  const folder = newFolder()
+  writeFiles(folder, {
+    'game.mjs': `export const game = {
+      lab: 'tiny', title: 'Tiny', rule: 'Score.', limits: 'None.', roles: [${role('Peer')}, ${role('Thief')}],
+      ${together ? "together: { label: 'all' }," : ''}
+      play: (seed, entrants) => ({
+        files: entrants.map(({ role, subject }) => ({ score: subject.call('score', [seed, role]).value, facts: {}, breaks: [] })),
+        replay: { nodes: [] },
+      }),
+    }`,
+  })
+  vi.spyOn(programs, 'contractOf').mockResolvedValue(pathToFileURL(join(folder, 'game.mjs')).href)
+}
+
+const rowsOf = ({ tables }: ArenaResult): string[] =>
+  tables.flatMap(({ role, rows }) => rows.map(({ name, score, problem }) => `${role} ${name}: ${score ?? problem}`))
+
+test('each file runs in its sandbox, in the role of the class that it exports', async () => {
+  useGame(false)
+  const folder = newFolder()
+  const files = {
+    peer: 'export class Peer {}\nexport const score = (seed, role) => seed + role.length',
+    thief: 'export class Thief { constructor() { throw 1 } }\nexport const score = (seed, role) => role.length',
+    nothing: 'export const a = 1',
+    throws: "throw new TypeError('early')",
+  }
+  writeFiles(folder, Object.fromEntries(Object.entries(files).map(([name, text]) => [`${name}.ts`, text])))
+  const entries = await Promise.all(
+    Object.keys(files).map(async (name) => ({
+      name,
+      isSample: false,
+      script: await bundleScript(folder, `${name}.ts`),
+    })),
+  )
+  const dispose = vi.spyOn(Sandbox.prototype, 'dispose')
+  expect(rowsOf(await playArena('tiny', entries, { seeds: [10, 20], lanes: 1 }))).toEqual([
+    ...['Peer peer: 19', expect.stringMatching(/^Peer nothing: .*Peer/)],
+    ...['Peer throws: it cannot be loaded: TypeError: early', 'Thief thief: 5'],
+  ])
+  expect(dispose).toHaveBeenCalledTimes(4)
+})
+
+describe('with fake lanes', () => {
+  /** A file scores its number. `loses` says which file loses its sandbox in a network; seed 0 is the beginning. */
+  async function play(
+    options: ArenaOptions,
+    loses: (seed: number, files: readonly number[]) => number | undefined = () => undefined,
+    isLate = false,
+  ) {
+    const asked: string[] = []
+    const lost = (seed: number, files: readonly number[]) => {
+      asked.push(`${seed}: ${files.join('')}`)
+      const file = loses(seed, files)
+      return file !== undefined && files.includes(file)
+        ? ({ kind: 'lost', file, why: 'it lied', place: undefined } as const)
+        : undefined
+    }
+    let open = 0
+    const lane: Lane = {
+      begin: async (_, scripts) =>
+        lost(0, [...scripts.keys()]) ??
+        [...scripts.keys()].map((file) => (file === 4 ? { file, problem: 'no class' } : { file, role: 'Peer' })),
+      async ask(order): Promise<ArenaAnswer> {
+        const { seed, files } = order as Extract<ArenaOrder, { kind: 'play' }>
+        const answer = lost(seed, files)
+        // The first network takes longer than the second.
+        if (seed === options.seeds[0]) for (let i = 0; i < 9; i++) await Promise.resolve()
+        const result = {
+          files: files.map((score) => ({ score, facts: {}, breaks: [] })),
+          replay: { nodes: [] },
+          together: seed + files[0]!,
+        }
+        return answer ?? { kind: 'played', result: result as unknown as MatchResult }
+      },
+      lose: async () => ({ code: null, signal: null, stderr: '', isLate }),
+      close: async () => void open--,
+    }
+    const entries = [...'abcde'].map((name, i): ArenaEntry => ({
+      name,
+      isSample: i === 1,
+      script: i === 0 ? { problem: 'no code' } : ({} as LabScript),
+    }))
+    const result = await playArena('tiny', entries, { lanes: 1, ...options }, () => (open++, lane))
+    expect(open).toBe(0)
+    return { result, asked }
+  }
+
+  test('all seeds are played, and the first three again with copies of the winner', async () => {
+    useGame()
+    const onPlayed = vi.fn()
+    const { result, asked } = await play({ seeds: [9, 2, 4, 1], lanes: 2, onPlayed })
+    expect(asked).toEqual(['0: 1234', '0: 1234', '9: 123', '2: 123', '4: 123', '1: 123', '9: 333', '2: 333', '4: 333'])
+    expect(rowsOf(result)).toEqual(['Peer d: 3', 'Peer c: 2', 'Peer b: 1', 'Peer a: no code', 'Peer e: no class'])
+    expect(result).toMatchObject({
+      lab: 'tiny',
+      title: 'Tiny',
+      seeds: [9, 2, 4, 1],
+      copies: { file: 3, measure: { label: 'all' }, own: 6, copied: 8 },
+    })
+    expect(result.limits).toEqual([
+      'None.',
+      expect.stringMatching(/ 500 million .* 16 MB/),
+      expect.stringContaining(' 10 s '),
+    ])
+    expect(onPlayed.mock.calls).toEqual([1, 2, 3, 4].map((played) => [played, 4]))
+  })
+
+  test('a file that loses its sandbox is out, and all seeds are played again without it', async () => {
+    useGame(false)
+    const { result, asked } = await play({ seeds: [1, 2, 3] }, (seed) => [1, undefined, 3][seed])
+    expect(asked).toEqual(['0: 1234', '0: 234', '1: 23', '2: 23', '1: 2', '2: 2', '3: 2'])
+    expect(rowsOf(result).filter((row) => row.endsWith('was ended: it lied'))).toHaveLength(2)
+    expect(result).not.toHaveProperty('copies')
+  })
+
+  test('there is no second round without a winner, or if the winner cannot play against itself', async () => {
+    useGame()
+    const none = await play({ seeds: [1], lanes: 5 }, (seed, [file]) => (seed === 0 ? undefined : file), true)
+    expect([none.asked, rowsOf(none.result)[1]]).toEqual([
+      ['0: 1234', '1: 123', '1: 23', '1: 3'],
+      expect.stringContaining('did not end within 10 s'),
+    ])
+    const { result, asked } = await play({ seeds: [1, 2, 3] }, (seed, [file]) =>
+      seed === 2 && file === 3 ? 3 : undefined,
+    )
+    expect([result.copies, none.result.copies, asked.slice(-2)]).toEqual([undefined, undefined, ['1: 333', '2: 333']])
+  })
+})
+
+describe('a lane', () => {
+  test('ends the sandbox of a file when one answer takes too much processor time', async () => {
+    const threads = fakeThreads()
+    const lane = new ArenaLane(programs, new Map([[7, { code: '' } as LabScript]]))
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'Date'] })
+    vi.spyOn(Sandbox.prototype, 'processorTime').mockImplementation(() => Date.now())
+    const kill = vi.spyOn(Sandbox.prototype, 'kill')
+    const answer = lane.ask({ kind: 'play', seed: 1, files: [7] })
+    const clock = threads[0]!.workerData as Int32Array
+    const killsAfter = (turn: number, millis: number): number => (
+      clock.set([turn, 7]),
+      vi.advanceTimersByTime(millis),
+      kill.mock.calls.length
+    )
+    // In an even turn the thread itself works. The first two looks only notice that a turn is long.
+    expect([
+      killsAfter(2, 2 * answerLimit),
+      killsAfter(3, answerLimit),
+      killsAfter(5, answerLimit + 250),
+      killsAfter(5, 250),
+    ]).toEqual([0, 0, 0, 1])
+    threads[0]!.emit('message', 'the answer')
+    expect([await answer, vi.getTimerCount(), threads[0]!.listenerCount('error')]).toEqual(['the answer', 0, 0])
+    expect(await lane.lose(7)).toMatchObject({ isLate: true, code: null })
+    await lane.close()
+    expect(threads[0]!.isEnded).toBe(true)
+  })
+
+  test('passes on a loss at the beginning, and an error of its thread', async () => {
+    fakeThreads<ArenaOrder>(({ kind }, thread) =>
+      kind === 'begin' ? thread.emit('message', { kind: 'lost' }) : thread.emit('error', new Error('broken')),
+    )
+    const lane = new ArenaLane(programs, new Map())
+    expect(await lane.begin('', new Map())).toEqual({ kind: 'lost' })
+    await expect(lane.ask({ kind: 'play', seed: 1, files: [] })).rejects.toThrow('broken')
+  })
+})

@@ -1,0 +1,167 @@
+/** `peerlab arena`: who plays, and where the result goes. No file is bundled or runs: each has a problem instead. */
+import type { ArenaResult } from '@peerlab/engine/judging'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { arenaPage } from '../../../cli/arena/arena-page.ts'
+import { bundleFiles } from '../../../cli/arena/bundle-files.ts'
+import { playSent } from '../../../cli/arena/play-sent.ts'
+import type * as Arena from '../../../cli/arena/run-arena.ts'
+import { writeSamples } from '../../../cli/arena/sample-files.ts'
+import { showResult } from '../../../cli/arena/show-result.ts'
+import { graderPrograms } from '../../../cli/grading/programs/programs.ts'
+import { protections } from '../../../cli/grading/sandbox/protections.ts'
+import { findManifest } from '../../../cli/labs/manifest.ts'
+import { projectRoot } from '../../../cli/project.ts'
+import { filesOf, gossip, writeFiles } from '../support/class.ts'
+import { fakeProcesses, fakeThreads, newFolder, refusalOf, restoreAfterEach } from '../support/fakes.ts'
+import { terminal } from '../support/terminal.ts'
+import { beginWithLabs, inWorkspace, typed, workspace } from '../support/workspace.ts'
+
+const { runArena } = await inWorkspace<typeof Arena>('arena/run-arena.ts')
+await graderPrograms()
+protections()
+
+restoreAfterEach()
+beginWithLabs('00-hello', '03-gossip')
+
+/** The bundler answers that each file has a problem: its name. */
+function fakeArena(): void {
+  fakeProcesses((child, order) => child.emit('message', { problem: (order as { file: string }).file }))
+  fakeThreads((_, thread) => thread.emit('message', { kind: 'begun', roles: [] }))
+}
+
+describe('peerlab arena', () => {
+  test.each([
+    ['', 'yours', true],
+    [' --no-samples', 'yours', false],
+    [' --only-samples', '', true],
+    [' five', 'a b c d e', true],
+    [' five f.ts', 'a b c d e f', false],
+    [' five f.ts --samples', 'a b c d e f', true],
+  ])('with "%s" the players are "%s", and samples: %s', async (args, own, hasSamples) => {
+    fakeArena()
+    writeFiles(
+      workspace,
+      Object.fromEntries([...'abcdef'].map((name) => [`${name === 'f' ? '' : 'five/'}${name}.ts`, ''])),
+    )
+    process.chdir(workspace)
+    const { out, err } = await typed(`arena gossip${args} --json --seeds 4,7`)
+    const { tables, seeds } = JSON.parse(out) as ArenaResult
+    const names = (are: boolean): string[] =>
+      tables[0]!.rows.flatMap(({ name, isSample }) => (isSample === are ? [name] : []))
+    expect([names(false).join(' '), names(true).length > 0, seeds, err]).toEqual([own, hasSamples, [4, 7], ''])
+    expect(tables[0]!.rows.filter(({ name, problem }) => problem !== `${name.replace('yours', 'gossip')}.ts`)).toEqual(
+      [],
+    )
+    expect(existsSync('.peerlab')).toBe(false)
+  })
+
+  test('writes a page and names it, but not inside the JSON', async () => {
+    fakeArena()
+    const page = join(workspace, '.peerlab', 'arena', '03-gossip.html')
+    const { out, err } = await typed('arena gossip --no-samples', { isTTY: true })
+    expect([out, err]).toEqual([expect.stringMatching(/yours could not play[^]*03-gossip\.html"\n$/), ''])
+    expect(readFileSync(page, 'utf8')).toContain('20 runs, each in a different network')
+    process.chdir(newFolder())
+    const json = await typed('arena gossip --no-samples --json --seeds 1..1000 --page a.html')
+    expect([(JSON.parse(json.out) as ArenaResult).seeds.length, json.err, readdirSync('.')]).toEqual([
+      1000,
+      expect.stringContaining('a.html'),
+      ['a.html'],
+    ])
+    expect(process.listenerCount('SIGINT')).toBeGreaterThan(0)
+  })
+
+  test.each<[request: Partial<Arena.ArenaRequest>, says: RegExp]>([
+    [{ lab: undefined }, /^2 Which game\?.*\n.*arena 03-gossip\nThe games are 03-gossip\.$/],
+    [{ lab: 'hello' }, /^2 The lab 00-hello has no game/],
+    [{ seeds: '1..1001' }, /^2 --seeds has 1001 seeds/],
+    [{ page: workspace }, /^2 --page names a folder[^]*03-gossip\.html/],
+  ])('refuses before anybody plays (%#)', async (request, says) => {
+    fakeArena()
+    expect(await refusalOf(() => runArena(terminal(), { lab: 'gossip', files: [], seeds: '1', ...request }))).toMatch(
+      says,
+    )
+  })
+})
+
+test('a bundler that is broken is not the problem of a file', async () => {
+  fakeProcesses((child) => child.end())
+  await expect(bundleFiles([{ name: 'a', folder: '.', file: 'a.ts' }])).rejects.toThrow('no file can be bundled')
+})
+
+test('the sample players of a lab all differ, and a lab without a game has none', async () => {
+  const folder = newFolder()
+  const samples = await writeSamples(gossip, folder)
+  expect(new Set(samples.map(({ file }) => readFileSync(join(folder, file), 'utf8'))).size).toBe(
+    Math.max(2, samples.length),
+  )
+  expect(await writeSamples(findManifest('00-hello'), folder)).toEqual([])
+})
+
+const row = (name: string, problem: string | null) => ({ name, problem, score: null, breaks: [], place: 1 })
+const resultWith = (...tables: readonly (readonly object[])[]): ArenaResult =>
+  ({
+    ...{ lab: 'a', title: 'Game', rule: 'Win.', seeds: [1], limits: ['<1 s'] },
+    tables: tables.map((rows, i) => ({ title: `Table ${i}`, certainty: 'Sure.', rows })),
+  }) as unknown as ArenaResult
+
+test('the page has the result and its own script, and no name of a player becomes markup', async () => {
+  const result = resultWith([row('</script><b>', null)])
+  const page = await arenaPage(result)
+  const [, data, script] = /id="result">(.*)<\/script>\n<script>([^]*)<\/script>/.exec(page)!
+  expect([JSON.parse(data!), page.match(/<\/script/g)!.length]).toEqual([result, 2])
+  expect(script).not.toMatch(/^import |\brequire\(|\n {2}/m)
+  for (const part of [/a, one run</, /<li>&\w*#?\d*;1 s<\/li>/, /<style>[^]*\.arena[^]*<\/style>/])
+    expect(page).toMatch(part)
+})
+
+test('several tables have titles, and eight remarks are told before the others are counted', () => {
+  const linesOf = (...tables: readonly (readonly object[])[]): string[] => {
+    const context = terminal({ plain: true })
+    showResult(context, resultWith(...tables))
+    return context.said.out.split('\n')
+  }
+  expect(linesOf([row('a', null)], [row('b', null)]).join('|')).toBe(
+    'Game|Win.||Table 0|a is out.||Sure.||Table 1|b is out.||Sure.||',
+  )
+  const remarks = (length: number): string[] =>
+    linesOf(Array.from({ length }, () => row('a', 'why'))).slice(length + 6, -2)
+  expect([remarks(8), remarks(10)]).toEqual([
+    Array(8).fill('a could not play: why'),
+    [...remarks(8), '… and 2 more: see the page.'],
+  ])
+})
+
+describe('files that a room has sent', () => {
+  const given = readFileSync(join(projectRoot, 'labs', '05-eclipse', 'attacker.ts'), 'utf8')
+
+  test('play under the names of their senders; an attacker only plays if it was changed', async () => {
+    let written: unknown
+    const [players, started] = [
+      [
+        { name: '.a/b.c.', files: { 'table.ts': given, 'attacker.ts': given, '../notes.ts': '' } },
+        { name: 'Bob', files: { 'attacker.ts': 'mine' } },
+      ],
+      fakeProcesses((child) => {
+        written = filesOf(join(child.args.at(-1)!, '..', '..'))
+        child.end('{"the":"result"}')
+      }),
+    ]
+    expect(await playSent('05-eclipse', players as never, 3)).toBe('{"the":"result"}')
+    expect(written).toEqual({ '0/-a-b.c-/table.ts': given, '1/Bob/attacker.ts': 'mine' })
+    const { args, options } = started[0]!
+    expect([args.slice(1, -2).join(' '), args.slice(-2).some(existsSync)]).toEqual([
+      'arena 05-eclipse --json --seeds 1..3',
+      false,
+    ])
+    expect(options).toMatchObject({ stdio: ['ignore', 'pipe', 'pipe'] })
+  })
+
+  test('may be none; an arena that fails says its last line', async () => {
+    const started = fakeProcesses((child) => child.end('not {', 'first\nlast\n'))
+    await expect(playSent('03-gossip', [], 1)).rejects.toThrow(/^last$/)
+    expect(started[0]!.args.at(-1)).toBe('--only-samples')
+  })
+})
