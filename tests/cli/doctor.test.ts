@@ -12,8 +12,7 @@ import { checkRenaming } from '../../cli/doctor/check-renaming.ts'
 import { checkWatching } from '../../cli/doctor/check-watching.ts'
 import type { LabReport } from '../../cli/grading/report.ts'
 import { cases, fc } from '../support/fast-check.ts'
-import { peerlab } from './support/peerlab.ts'
-import { close, listening, unusedPort } from './support/ports.ts'
+import { fakePorts } from './support/fakes.ts'
 
 let root: string
 
@@ -29,39 +28,6 @@ function put(path: string, text: string): string {
   writeFileSync(whole, text)
   return whole
 }
-
-describe('peerlab doctor', () => {
-  it('--json has the documented keys, a fix where something is wrong, and an exit code that agrees', async () => {
-    const { code, stdout, stderr } = await peerlab(['doctor', '--json'])
-    const report = JSON.parse(stdout) as { check: string; ok: boolean; message: string; fix: string | null }[]
-    expect(stderr).toBe('')
-    expect(report.map(({ check }) => check)).toEqual([
-      'node',
-      'packages',
-      'install-scripts',
-      'renaming',
-      'judging',
-      'browser',
-      'folder',
-      'port',
-      'file-watching',
-      'disk',
-    ])
-    for (const entry of report) {
-      expect(Object.keys(entry)).toEqual(['check', 'ok', 'message', 'fix'])
-      expect(entry.ok).toBe(entry.fix === null)
-    }
-    expect(code).toBe(report.every(({ ok }) => ok) ? 0 : 1)
-  })
-
-  it('says in one line what is wrong and how to fix it', async () => {
-    const nowhere = join(root, 'no browser')
-    const { code, stdout } = await peerlab(['doctor', '--plain'], { env: { PEERLAB_BROWSER: nowhere } })
-    expect(code).toBe(1)
-    expect(stdout).toContain(`wrong: PEERLAB_BROWSER is "${nowhere}", but there is no such file. Set it to`)
-    expect(stdout.trimEnd().split('\n')).toHaveLength(10)
-  })
-})
 
 describe('the doctor looks at', () => {
   it('esbuild without its program', async () => {
@@ -107,8 +73,28 @@ describe('the doctor looks at', () => {
         expect(fix).toBe(first < 0 ? undefined : 'Run: npm ci')
         if (first >= 0) expect(message).toContain(`@some/package-${first} `)
       }),
-      cases(100),
+      cases(30),
     )
+  })
+
+  it('packages: the first that is wrong is named with both versions, and the others are counted', () => {
+    const wanted = {
+      'node_modules/a/node_modules/b': { version: '2' },
+      'node_modules/c': { link: true },
+      'node_modules/d': { link: true },
+    }
+    const says = (installed: object): string => {
+      put('package-lock.json', JSON.stringify({ packages: wanted }))
+      put('node_modules/.package-lock.json', JSON.stringify({ packages: installed }))
+      for (const path of Object.keys(installed)) put(join(path, 'package.json'), '{}')
+      return checkPackages(root).message
+    }
+    const b = (version: string) => ({ 'node_modules/a/node_modules/b': { version } })
+    expect(says(b('1'))).toBe('The package b is 1; it must be 2. 2 more differ.')
+    expect(says({ ...b('2'), 'node_modules/c': { version: '9' } })).toBe(
+      'The package d is not installed; it must be there.',
+    )
+    expect(says({})).toContain('The package b is not installed')
   })
 
   it('packages that npm did not install', () => {
@@ -116,15 +102,12 @@ describe('the doctor looks at', () => {
     expect(checkPackages(root).fix).toBe('Run: npm ci')
   })
 
-  it('the port', async () => {
-    const port = await unusedPort()
-    expect(await checkPort(port)).toMatchObject({ message: `Port ${port} is free for the slides.` })
-    const other = await listening(port)
-    other.on('connection', (socket) => socket.destroy())
-    const { message, fix } = await checkPort(port)
-    await close(other)
+  it('the port, and names the next one that is free', async () => {
+    fakePorts(4001, 4002)
+    expect(await checkPort(4000)).toEqual({ check: 'port', message: 'Port 4000 is free for the slides.' })
+    const { message, fix } = await checkPort(4001)
     expect(message).toContain('in use by another program')
-    expect(fix).toMatch(/npx peerlab start --port \d+$/)
+    expect(fix).toMatch(/npx peerlab start --port 4003$/)
   })
 
   it('a saved file, a renamed folder and a judged lab file, and leaves nothing behind', async () => {

@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { OutputFile } from '../../cli/export/output-file.ts'
-import { call, peerlab } from './support/peerlab.ts'
+import { call } from './support/peerlab.ts'
 import { close } from './support/ports.ts'
 
 let folder: string
@@ -104,17 +104,5 @@ describe('peerlab export', () => {
     const { code, stderr } = await call(['export', 'gossip', '--output', '/dev/fd/slides.pdf'])
     expect(code).toBe(3)
     expect(stderr).toMatch(/^Error: \/dev\/fd\/slides\.pdf could not be written: .+\.\n.+ --output\.\n$/)
-  })
-
-  it('names the browser that is not there or does not start, and writes nothing', async () => {
-    for (const [browser, says] of [
-      [join(folder, 'browser'), /^Error: PEERLAB_BROWSER is ".+", but there is no such file\.\n.+\n$/],
-      [process.execPath, /^Error: The browser .+ did not start\.\nInstall Chromium, Chrome or Edge, .+\n$/],
-    ] as const) {
-      const { code, stdout, stderr } = await peerlab(['export'], { cwd: folder, env: { PEERLAB_BROWSER: browser } })
-      expect({ code, stdout }).toEqual({ code: 3, stdout: '' })
-      expect(stderr).toMatch(says)
-      expect(readdirSync(folder)).toEqual([])
-    }
   })
 })

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { foldersOf } from '../../cli/labs/lab-folders.ts'
-import { call, peerlab } from './support/peerlab.ts'
+import { fakePorts } from './support/fakes.ts'
+import { call } from './support/peerlab.ts'
 
 const gossip = ['run', 'gossip', '--seed', '7']
 
@@ -89,6 +90,7 @@ const misuses: readonly (readonly [args: readonly string[], says: readonly strin
 
 describe('wrong use exits with 2 and says in two lines what is wrong and what to do', () => {
   it.each(misuses)('%j', async (args, says) => {
+    fakePorts()
     const { code, stdout, stderr } = await call(args)
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' })
     expect(stderr).toMatch(/^Error: .+\n.+\n$/)
@@ -101,10 +103,5 @@ describe('what could not run exits with 3', () => {
     const { code, stderr } = await call(['run', 'peerlab:gossip?seed=7&do=crash@50+1~{"node":3}'])
     expect(code).toBe(3)
     expect(stderr).toMatch(/^Error: The link does not fit this run: .+\n.+\n$/)
-  })
-
-  it('and shows a stack trace only with PEERLAB_DEBUG=1', async () => {
-    const { stderr } = await peerlab(['run', 'gossip', '--seed', 'x'], { env: { PEERLAB_DEBUG: '1' } })
-    expect(stderr).toMatch(/\n {4}at /)
   })
 })

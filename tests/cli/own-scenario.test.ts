@@ -1,14 +1,18 @@
+import { Run } from '@peerlab/engine'
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
+import { afterAll, describe, expect, it, vi } from 'vitest'
 import { tidyUp } from '../../cli/remove-folder.ts'
+import { placeIn } from '../../cli/scenarios/own-scenario.ts'
+import { fakeThreads, restoreAfterEach } from './support/fakes.ts'
 import { call, start, type Ended } from './support/peerlab.ts'
 
 /** Outside of the project: nothing but the command itself can find the engine. */
 const folder = mkdtempSync(join(tmpdir(), 'peerlab-own-'))
 afterAll(() => tidyUp(folder))
+restoreAfterEach()
 
 const text = (change: (text: string) => string = (same) => same): string =>
   change(`import { defineScenario, ring, worldOf, type Host, type Protocol } from '@peerlab/engine'
@@ -112,11 +116,17 @@ describe('a scenario from a file of the user', () => {
     ['an error in a handler', (it) => it.replace("report('has-token')", 'reprot()'), ['reprot', 'ring.ts, line 11']],
     ['no world', (it) => it.replace('return worldOf', 'worldOf'), ['create returned undefined', 'worldOf(']],
     [
-      'no end',
-      (it) => it.replace('.address !== 0', '.address !== -1').replace('default: 12', 'default: 3'),
-      ['is not over after 10,000,000 events', 'isOver', '--until'],
+      'an error at the top',
+      (it) => `${it}throw new Error('early')`,
+      ['breaks when it is loaded: early', 'ring.ts, line 36'],
+    ],
+    [
+      'an error in a measure',
+      (it) => it.replace('had.size / size', 'had.none.size'),
+      ['ring.ts breaks while it runs: Cannot read', 'ring.ts, line 31'],
     ],
   ])('names file, line and way out for %s', async (_, change, says) => {
+    fakeThreads()
     writeFileSync(join(folder, 'ring.ts'), text(change))
     const { code, stderr } = await run('./ring.ts', '--seed', '7')
     expect(code).toBe(3)
@@ -141,6 +151,58 @@ describe('a scenario from a file of the user', () => {
       child.kill('SIGKILL')
       await ended
     }
+  })
+
+  it('counts as endless after ten million events, unless --until ends it', async () => {
+    const finish = vi.spyOn(Run.prototype, 'finish').mockReturnValue('events')
+    const { code, stderr } = await run('./ring.ts', '--seed', '7')
+    expect([code, stderr]).toEqual([
+      3,
+      expect.stringMatching(/^Error: token-ring is not over after .*\n.*ring\.ts.*isOver.*--until/),
+    ])
+    for (const args of [['./ring.ts', '--until', '5'], ['hello']]) await call(['run', ...args], { cwd: folder })
+    expect(finish.mock.calls.map(([options]) => options?.maxEvents)).toEqual([10_000_000, Infinity, Infinity])
+  })
+
+  it('shows the thread that looks for loops each of its events', async () => {
+    const threads = fakeThreads()
+    const { events } = JSON.parse((await run('./ring.ts', '--json')).stdout) as { events: number }
+    const { beats, typed } = threads[0]!.workerData as { beats: Int32Array; typed: string }
+    const before = beats[0]!
+    await run('./ring.ts')
+    await run('hello')
+    expect([typed, beats[0]! - before]).toEqual(['./ring.ts', events])
+  })
+
+  it.each([
+    ['./gone', /^Error: There is no file \.\/gone\.\nIt was looked for in /],
+    ['./gone/ring.ts', /^Error: There is no file \.\/gone\/ring\.ts\.\n/],
+    ['../', /^Error: \.\.\/ is a folder/],
+    ['C:\\gone', /^Error: There is no file/],
+    ['ring.tsx', /^Error: There is no scenario/],
+    ['peerlab:gone?seed=1', /^Error: There is no scenario "gone"/],
+  ])('is not found at %s', async (what, says) => {
+    expect(await run(what)).toMatchObject({ code: 2, stderr: expect.stringMatching(says) })
+  })
+
+  it('is named by its file in hints, and cannot take the link of a scenario of the kit', async () => {
+    writeFileSync(join(folder, 'hello.ts'), 'not code')
+    expect((await run('peerlab:hello?seed=1')).code).toBe(0)
+    rmSync(join(folder, 'hello.ts'))
+    expect((await run('./ring.ts', '--set', 'a=1')).stderr).toContain('npx peerlab scenarios ./ring.ts\n')
+    expect((await call(['scenarios', './ring.ts'], { cwd: folder })).stdout).toContain(
+      'npx peerlab run ./ring.ts --seed 7',
+    )
+  })
+
+  it('has the line of an error from its first cause, whatever signs its name has', () => {
+    const at = (line: number, cause?: Error): Error =>
+      Object.assign(new Error('', { cause }), { stack: `at /x/a+b.ts:${line}:1` })
+    expect([placeIn(at(12, at(34)), 'a+b.ts'), placeIn(at(12), 'b.ts'), placeIn('text', 'a+b.ts')]).toEqual([
+      'It happened in a+b.ts, line 34.',
+      undefined,
+      undefined,
+    ])
   })
 
   it('is looked for by the name that was probably meant', async () => {

@@ -1,8 +1,10 @@
 /** Networks from files, and runs written to files. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import type { Observer } from '@peerlab/engine'
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { openRunFiles } from '../../cli/run/run-files.ts'
 import { readTopology } from '../../cli/run/topology/read-topology.ts'
 import { call } from './support/peerlab.ts'
 
@@ -118,4 +120,38 @@ test('each packet is written once: arrived, lost, or still on its way', async ()
   )
   expect(new Set(ends)).toEqual(new Set(['arrived', 'lost', 'underway']))
   expect(packets.every(({ sent, arrived = sent }) => arrived >= sent)).toBe(true)
+})
+
+test('a packet keeps its sender and its time until it arrives or is lost, and bytes are written in base64', () => {
+  const path = join(folder, 'some.jsonl')
+  const { observers, close } = openRunFiles('hello', { packets: path })
+  const writer = observers[0] as Required<Observer>
+  const message = { type: 'a', bytes: Uint8Array.of(1, 2) }
+  writer.onSend(1, 2, 3, message, 9, 0, 70)
+  writer.onEvent(1, 4, 'timer', 3, -1, 'tick', 0, 71)
+  writer.onDrop(5, 2, 3, message, 'crashed' as never, 0, 70)
+  writer.onDrop(6, 3, 2, { type: 'b'.repeat(2 ** 20) }, 'loss', 0, 72)
+  const { size } = statSync(path)
+  close()
+  expect(
+    readFileSync(path, 'utf8')
+      .split('\n')
+      .map((line) => JSON.parse(line || 'null') as unknown),
+  ).toMatchObject([
+    { sent: 1, from: 2, to: 3, message: { bytes: 'AQI=' }, lost: 5, reason: 'crashed' },
+    { sent: 6, from: 3, to: 2, lost: 6, reason: 'loss' },
+    null,
+  ])
+  // A long run does not wait for its end to write.
+  expect(size).toBe(statSync(path).size)
+  expect(() => openRunFiles('hello', { packets: folder })).toThrow('cannot be written')
+})
+
+test('--trace writes a run of gossipsub so that peerlab trace reads it', async () => {
+  written('loop.csv', 'a,b\nb,c\nc,a\na,a\n')
+  const run = await call(['run', 'gossipsub', '--seed', '1', '--topology', 'loop.csv', '--trace', 'run.json'], {
+    cwd: folder,
+  })
+  expect(run.stderr).toMatch(/^Note: 1 links? from a node to itself/)
+  expect(JSON.parse((await call(['trace', 'run.json', '--json'], { cwd: folder })).stdout)).toMatchObject({ nodes: 3 })
 })

@@ -1,0 +1,136 @@
+/** Each command gets its words and options: a wrong one is refused by name. And the manners that all commands share. */
+import { homedir } from 'node:os'
+import { describe, expect, test, vi } from 'vitest'
+import { createContext } from '../../cli/context.ts'
+import { WrongUse } from '../../cli/failure.ts'
+import { createProgram, expandHome, main } from '../../cli/main.ts'
+import { printFailure } from '../../cli/print-failure.ts'
+import { writeFiles } from './support/class.ts'
+import { fakePorts, fakeProcesses, replace, restoreAfterEach } from './support/fakes.ts'
+import { terminal } from './support/terminal.ts'
+import { beginWithLabs, typed, workspace } from './support/workspace.ts'
+
+restoreAfterEach()
+beginWithLabs('00-hello', '03-gossip')
+
+test.each([
+  ['build --out labs', 'labs has other files in it'],
+  ['class new labs --key key', 'labs'],
+  ['class grade work --out marks --labs nope', 'no lab "nope"'],
+  ['class set ann gossip 1 --why a --out nowhere', 'nowhere'],
+  ['class regrade nowhere --task a', 'nowhere'],
+  ['class merge one', 'needs a folder'],
+  ['class merge one --out one', 'is one of the shards'],
+  ['export element nope', 'no scenario "nope"'],
+  ['lab join --room ftp://a', '--room cannot be'],
+  ['lab show --room ftp://a', '--room cannot be'],
+  ['lab watch --room ftp://a', '--room cannot be'],
+  ['live gossip more', '"more" is one word too many'],
+  ['live gossip --set fanout=1 --set fanout=2', 'fanout is set twice'],
+  ['live hello --with nobody', 'lab 00-hello cannot meet "nobody"'],
+  ['open peerlab:hello?seed=1 --port high', '--port cannot be'],
+  ['practice --port high', '--port cannot be'],
+  ['rehearse nope', 'no deck "nope"'],
+  ['rehearse --plan nope', 'no plan "nope"'],
+  ['rehearse --room 5 --port high', '--port cannot be'],
+  ['room report', 'No room is saved'],
+  ['run gossip more', '"more" is one word too many'],
+  ['sweep gossip more', '"more" is one word too many'],
+  ['sweep gossip --set fanout=1 --set fanout=2', 'fanout is set twice'],
+  ['sweep merge a --seeds 1', 'merge has no option --seeds'],
+  ['trace a --open --port high', '--port cannot be'],
+  ['trace a --open', 'There is no file a.'],
+])('%s is refused: %s', async (line, says) => {
+  fakePorts()
+  fakeProcesses((child) => child.end())
+  process.chdir(workspace)
+  expect(await typed(line)).toEqual({ code: 2, out: '', err: expect.stringContaining(says) })
+})
+
+test('a room is reported by its date', async () => {
+  writeFiles(workspace, { '.peerlab/rooms/2026-01-02-10-00.jsonl': '' })
+  expect((await typed('room report 1999')).err).toContain('No room began on "1999"')
+})
+
+describe('help', () => {
+  test('names every command but the one for npm, and each has its own', async () => {
+    const names = createProgram(terminal()).commands.map((command) => command.name())
+    const listed = (await typed('--plain')).out.match(/(?<=^ {2})[a-z]+(?= )/gm)!.filter((word) => word !== 'npx')
+    expect(listed).toEqual([...names.filter((name) => name !== 'prepare'), 'help'])
+    for (const name of names)
+      expect(await typed(`${name} -h`)).toEqual({
+        code: 0,
+        out: expect.stringMatching(`^Usage: peerlab ${name}[^]*--plain`),
+        err: '',
+      })
+    expect(names).toHaveLength(21)
+  })
+
+  test('of sweep merge has no options of the sweep', async () => {
+    const { out } = await typed('sweep merge --help')
+    expect(['--plot', '--plain', '--seeds'].map((option) => out.includes(`  ${option}`))).toEqual([true, true, false])
+  })
+
+  test('has bold titles on a terminal', async () => {
+    expect((await typed('lab --help', { isTTY: true, hasColor: true })).out).toMatch(/^\p{Cc}\[1mUsage:/u)
+  })
+})
+
+describe('a failure', () => {
+  test.each([
+    ['lab wach', 'There is no command "wach". Did you mean "watch"?\nSee all commands with: npx peerlab lab --help'],
+    ['hlep', 'There is no command "hlep". Did you mean "help"?\nSee all commands with: npx peerlab --help'],
+    [
+      'course',
+      '"peerlab course" needs one of these after it: check, starter.\nSee what they do with: npx peerlab course --help',
+    ],
+    ['lab reset', "Missing required argument 'lab'.\nSee its options with: npx peerlab lab reset --help"],
+    ['doctor --jsn', "Unknown option '--jsn'. Did you mean --json?\nSee its options with: npx peerlab doctor --help"],
+  ])('of "%s" is told in whole sentences', async (line, says) =>
+    expect((await typed(line)).err).toBe(`Error: ${says}\n`),
+  )
+
+  const missing = (code: string): Error => Object.assign(new Error('no x\nmore'), { code })
+
+  test.each<[error: unknown, code: number, says: RegExp]>([
+    [new WrongUse('Wrong.'), 2, /^Error: Wrong\.\n$/],
+    [missing('ERR_MODULE_NOT_FOUND'), 3, /^Error: The installation is not complete: no x\nRun "npm ci".*\n$/],
+    [missing('MODULE_NOT_FOUND'), 3, /^Error: The installation is not complete/],
+    [missing('OTHER'), 3, /^Error: no x\n.*PEERLAB_DEBUG=1.*\n$/],
+    ['ENOSPC: no space left on device, write', 3, /^Error: The disk is full.*\nDelete something/],
+  ])('has its exit code and a way out: %s', async (error, code, says) => {
+    vi.stubEnv('PEERLAB_DEBUG', '')
+    const context = terminal()
+    expect([await printFailure(error, context), context.said.err]).toEqual([code, expect.stringMatching(says)])
+  })
+
+  test('shows the stack of its cause with PEERLAB_DEBUG=1', async () => {
+    vi.stubEnv('PEERLAB_DEBUG', '1')
+    const context = terminal()
+    await printFailure(new WrongUse('Wrong.', 'Try.', new TypeError('the cause')), context)
+    expect(context.said.err).toMatch(/\nTry\.\nTypeError: the cause\n {4}at /)
+  })
+})
+
+test('a reader that has seen enough ends the command quietly; other errors of the output do not', async () => {
+  const streams = { stdout: { on: vi.fn(), write: vi.fn() }, stderr: { on: vi.fn(), write: vi.fn() } }
+  replace(process, streams)
+  const exit = vi.spyOn(process, 'exit').mockImplementation(() => {
+    throw new Error('exit')
+  })
+  expect([await main(['--version']), streams.stdout.write.mock.calls.length]).toEqual([0, 1])
+  for (const { on } of Object.values(streams)) {
+    const hear = on.mock.lastCall![1] as (error: Error) => void
+    for (const [code, end] of [
+      ['EPIPE', 'exit'],
+      ['EIO', 'broken'],
+    ])
+      expect(() => hear(Object.assign(new Error('broken'), { code }))).toThrow(end)
+  }
+  expect(exit.mock.calls).toEqual([[], []])
+  expect([createContext(['run', '--plain']).plain, createContext(['run']).plain]).toEqual([true, false])
+})
+
+test('only a ~ that begins a path is the home folder', () => {
+  expect(['--out-csv=~/a', 'a~/b', '~ann/b'].map(expandHome)).toEqual([`--out-csv=${homedir()}/a`, 'a~/b', '~ann/b'])
+})

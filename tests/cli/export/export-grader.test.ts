@@ -1,0 +1,185 @@
+/** What the packages for platforms say of a lab, and how they are written. graders/packages.test.ts looks at their content. */
+import { unzipSync } from 'fflate'
+import fs, { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { beforeEach, describe, expect, test } from 'vitest'
+import { classroom50Files } from '../../../cli/export/platforms/classroom50.ts'
+import { exportClassroom50, exportGradescope, exportPrairielearn } from '../../../cli/export/platforms/export-grader.ts'
+import { graderPackage } from '../../../cli/export/platforms/grader-lock.ts'
+import { gradescopeFiles } from '../../../cli/export/platforms/gradescope.ts'
+import { graderFiles, textFile, type PackageFiles } from '../../../cli/export/platforms/package-files.ts'
+import { prairielearnFiles } from '../../../cli/export/platforms/prairielearn.ts'
+import { OutputFolder } from '../../../cli/export/platforms/write-package.ts'
+import { runCommandLine } from '../../../cli/main.ts'
+import { projectRoot } from '../../../cli/project.ts'
+import { filesOf, gossip } from '../support/class.ts'
+import { newFolder, refusalOf, replace, restoreAfterEach } from '../support/fakes.ts'
+import { terminal } from '../support/terminal.ts'
+
+restoreAfterEach()
+beforeEach(() => process.chdir(newFolder()))
+
+const real = { readdirSync, readFileSync }
+
+/** The command and the engine seem to have these entries alone: their hundreds of files take long to pack. */
+function smallProject(...names: readonly string[]): void {
+  const rooms = ['cli', 'engine'].map((room) => join(projectRoot, room))
+  const entries = names.map((name) => ({ name, isDirectory: () => false, isFile: () => name !== 'pipe' }))
+  replace(fs, {
+    readdirSync: (path: string, options: never) =>
+      rooms.includes(path) ? [...entries] : real.readdirSync(path, options),
+    readFileSync: (path: string, options: never) =>
+      names.some((name) => path === join(rooms[0]!, name) || path === join(rooms[1]!, name))
+        ? Buffer.of()
+        : real.readFileSync(path, options),
+  })
+}
+
+const textOf = (files: PackageFiles, path: string): string => new TextDecoder().decode(files.get(path)!.data)
+const key = Uint8Array.of(1)
+
+test('a grader has no hidden files, tests, logs or builds, and its files are in order', () => {
+  smallProject(
+    'z.ts',
+    '.env',
+    'dist',
+    'a.test.ts',
+    'a.log',
+    'a.tsbuildinfo',
+    'coverage',
+    'pipe',
+    'distance.ts',
+    'a.log.ts',
+    'my-dist',
+  )
+  expect([...graderFiles(gossip, 'x').keys()].filter((path) => path.startsWith('x/cli/'))).toEqual(
+    ['a.log.ts', 'distance.ts', 'my-dist', 'z.ts'].map((name) => `x/cli/${name}`),
+  )
+})
+
+test('only the scripts are executable', () => {
+  smallProject()
+  const packages = [gradescopeFiles(gossip, key), prairielearnFiles(gossip, key, 'a'), classroom50Files(gossip)]
+  expect(
+    packages.map((files) => [...files].flatMap(([path, { isExecutable }]) => (isExecutable ? [path] : []))),
+  ).toEqual([['setup.sh', 'run_autograder'], ['image/grade.sh'], []])
+  expect(JSON.parse(textOf(packages[2]!, 'runtime.json'))).toEqual({ 'runs-on': 'ubuntu-latest', node: '24' })
+  expect(textOf(packages[2]!, 'autograders/03-gossip/autograder.py')).toContain('LAB = "03-gossip"\nFILE = "gossip.ts"')
+})
+
+test('a question for PrairieLearn is graded without a network, keeps its id, and has an editor and each task', () => {
+  smallProject()
+  const files = prairielearnFiles(gossip, undefined, 'my/image')
+  expect(JSON.parse(textOf(files, 'question/info.json'))).toMatchObject({
+    // Marks are stored under this id.
+    ...{ uuid: '2d6882c7-89cd-4342-a9c2-974f1f56e2c4', title: gossip.title, tags: ['peerlab'], singleVariant: true },
+    externalGradingOptions: {
+      image: 'my/image',
+      entrypoint: ['/opt/peerlab/grade.sh', gossip.id],
+      enableNetworking: false,
+    },
+  })
+  const page = textOf(files, 'question/question.html')
+  expect(page.match(/\d+(?= points\)<\/li>)/g)!.map(Number)).toEqual(gossip.tasks.map(({ points }) => points))
+  expect([page, textOf(files, 'image/Dockerfile')]).toEqual([
+    expect.stringContaining('<pl-file-editor file-name="gossip.ts"'),
+    expect.stringContaining('--tag my/image'),
+  ])
+})
+
+describe('the command', () => {
+  test.each([
+    ['gradescope gossip --key key', 'gradescope-03-gossip.zip', 'key', /\nUpload it/],
+    ['classroom50 gossip', 'classroom50-03-gossip', 'runtime.json', /\nautograders\/03-gossip goes.*\ntemplate/],
+    [
+      'prairielearn gossip --key key',
+      'prairielearn-03-gossip',
+      'question/tests/key',
+      /--tag peerlab-grader-03-gossip:latest .*\nCopy/,
+    ],
+    ['prairielearn gossip --out q --image a/b:1', 'q', 'image/Dockerfile', /--tag a\/b:1 /],
+  ])('"export %s" writes %s with %s, and says what to do with it', async (args, name, file, says) => {
+    smallProject()
+    writeFileSync('key', 'a'.repeat(64))
+    const context = terminal()
+    await runCommandLine(['export', ...args.split(' ')], context)
+    const paths = Object.keys(
+      name.endsWith('.zip') ? unzipSync(readFileSync(name)) : filesOf(join(process.cwd(), name)),
+    )
+    expect([paths, context.said.out]).toEqual([expect.arrayContaining([file]), expect.stringMatching(says)])
+    expect(context.said.out).toContain(`${name} (${paths.length} files)\n`)
+  })
+
+  test('looks at the place and at the name of the image first', async () => {
+    mkdirSync('empty')
+    writeFileSync('file', '')
+    const request = { lab: 'gossip', out: 'file' }
+    for (const write of [exportClassroom50, exportPrairielearn])
+      expect(await refusalOf(() => write(terminal(), request))).toMatch(/^2 This already exists/)
+    expect(await refusalOf(() => exportGradescope(terminal(), { ...request, out: 'empty' }))).toMatch(
+      /^2 --out names a folder[^]*autograder\.zip/,
+    )
+    for (const image of ['-a', 'a b', 'a;'])
+      expect(await refusalOf(() => exportPrairielearn(terminal(), { ...request, out: 'empty', image }))).toMatch(
+        /^2 --image/,
+      )
+  })
+})
+
+test('a folder may take the place of an empty one, and others can read it and run its scripts', () => {
+  mkdirSync('out')
+  const folder = new OutputFolder('out')
+  folder.check()
+  folder.write(
+    new Map([
+      ['a/b/run', textFile('', true)],
+      ['text', textFile('')],
+    ]),
+  )
+  expect(readdirSync('.')).toEqual(['out'])
+  if (process.platform !== 'win32')
+    expect(['', 'a/b/run', 'text'].map((path) => statSync(join('out', path)).mode & 0o101)).toEqual([0o101, 0o101, 0])
+})
+
+test.each([
+  ["ENOSPC: no space left on device, mkdtemp 'a'", 'the disk is full'],
+  ["EIO: i/o error, mkdtemp 'a'", 'EIO: i/o error'],
+])('a folder that cannot be made is refused before the work: %s', async (message, says) => {
+  replace(fs, {
+    mkdtempSync: () => {
+      throw new Error(message)
+    },
+  })
+  expect(await refusalOf(() => new OutputFolder('out').check())).toContain(`could not be written: ${says}.\n`)
+})
+
+describe('the lock of a grader', () => {
+  function packagesOf(packages: object): readonly string[] {
+    replace(fs, { readFileSync: () => JSON.stringify({ name: 'p', lockfileVersion: 3, packages }) })
+    const { 'package.json': head, 'package-lock.json': lock } = graderPackage()
+    expect([head, lock]).toMatchObject([
+      { name: 'p', private: true },
+      { requires: true, lockfileVersion: 3, packages: { '': { workspaces: ['engine', 'cli'] } } },
+    ])
+    return Object.keys((lock as { readonly packages: object }).packages)
+  }
+
+  test('has what Node would find from the command and the engine, and nothing else', () => {
+    const needed = {
+      engine: {},
+      cli: { dependencies: { a: '1', linked: '1' }, optionalDependencies: { gone: '1' } },
+      'cli/node_modules/a': { dependencies: { b: '1' }, peerDependencies: { c: '1' } },
+      'cli/node_modules/b': { dependencies: { a: '1' } },
+      'node_modules/c': {},
+      'node_modules/linked': { link: true, resolved: 'far' },
+      far: {},
+      'node_modules/@peerlab/cli': { link: true, resolved: 'cli' },
+    }
+    const others = { 'node_modules/a': {}, 'node_modules/b': { resolved: 'b.tgz' }, slides: {} }
+    expect(packagesOf({ ...needed, ...others })).toEqual(['', ...Object.keys(needed)])
+  })
+
+  test('is refused if it lacks a package that is needed', () => {
+    expect(() => packagesOf({ engine: { dependencies: { a: '1' } }, cli: {} })).toThrow('lacks a, which engine needs')
+  })
+})

@@ -1,0 +1,180 @@
+/** Small parts at the top of the command: words, renaming, npm, and what an installed Peerlab puts beside itself. */
+import childProcess from 'node:child_process'
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test, vi } from 'vitest'
+import { excerpt, formatCount, formatMillis, formatShare } from '../../cli/format.ts'
+import { linkEngine } from '../../cli/link-engine.ts'
+import { linkOwnNode } from '../../cli/link-own-node.ts'
+import type * as Roots from '../../cli/module-roots.ts'
+import { Output, type Stream } from '../../cli/output.ts'
+import manifest from '../../cli/package.json' with { type: 'json' }
+import { nameCommand, readPackedManifest } from '../../cli/packed-manifest.ts'
+import { projectRoot } from '../../cli/project.ts'
+import { replacePath } from '../../cli/replace-path.ts'
+import { runNpm } from '../../cli/run-npm.ts'
+import { closest, closestNumbered } from '../../cli/suggest.ts'
+import { systemFailureIn } from '../../cli/system-failure.ts'
+import { filesOf, writeFiles } from './support/class.ts'
+import { replace, restoreAfterEach } from './support/fakes.ts'
+import { terminal } from './support/terminal.ts'
+import { beginWithLabs, inWorkspace, workspace } from './support/workspace.ts'
+
+restoreAfterEach()
+beginWithLabs()
+
+test('numbers change their form exactly at the edges', () => {
+  expect([formatMillis(9999), formatMillis(10_000), formatShare(0.001), formatShare(1.5)]).toEqual([
+    '9,999 ms',
+    '10 s',
+    '0.1 %',
+    '150 %',
+  ])
+  expect([formatCount(1, 'seeds'), formatCount(1, 'ms'), formatCount(3, '')]).toEqual(['1 seed', '1 ms', '3'])
+  expect([0, 5].map((around) => excerpt('0123456789', around, 6))).toEqual(['012345…', '…345678…'])
+})
+
+test.each<[word: string, candidates: readonly string[], found: string | undefined]>([
+  ['sce', ['scenarios'], 'scenarios'],
+  ['sc', ['scenarios'], undefined],
+  ['ios', ['scenarios'], undefined],
+  ['maxevents', ['MaxEvents'], 'MaxEvents'],
+  ['xxxnarios', ['scenarios'], 'scenarios'],
+  ['xxxxarios', ['scenarios'], undefined],
+  ['cat', ['cut', 'car'], 'cut'],
+  ['cat', ['cube', 'cute', 'car'], 'car'],
+  ['a', ['abc'], 'abc'],
+])('"%s" among %j is near to %s', (word, candidates, found) => expect(closest(word, candidates)).toBe(found))
+
+test('a name is near to an id with or without its number', () => {
+  expect(
+    ['06a-multadr', 'multadr', 'other'].map((word) => closestNumbered(word, ['03-gossip', '06a-multiaddr'])),
+  ).toEqual(['06a-multiaddr', '06a-multiaddr', undefined])
+})
+
+test('each color is different, and a dumb terminal is not written over', () => {
+  const { out } = terminal({ isTTY: true, hasColor: true, columns: 0 })
+  const painted = [out.bold, out.dim, out.red, out.green, out.yellow, out.cyan].map((paint) => paint('x'))
+  expect([new Set(painted.filter((text) => text.includes('mx'))).size, out.hasColour, out.columns]).toEqual([
+    6,
+    true,
+    80,
+  ])
+  vi.stubEnv('TERM', 'dumb')
+  expect(new Output({ isTTY: true } as Stream, false)).toMatchObject({ isTerminal: true, isLive: false })
+})
+
+test.each([
+  ['file', 'EBUSY', 1000],
+  ['.', 'EPERM', 10_000],
+  ['gone', 'EACCES', 1000],
+  ['file', 'ENOENT', 0],
+])('renaming "%s" with %s is tried for %i ms', (name, code, millis) => {
+  writeFiles(workspace, { file: '' })
+  let waited = 0
+  vi.spyOn(Atomics, 'wait').mockImplementation((_array, _at, _value, time) => ((waited += time!), 'timed-out'))
+  const refuse = (): never => {
+    throw Object.assign(new Error('refused'), { code })
+  }
+  expect(() => replacePath(join(workspace, name), 'to', refuse)).toThrow('refused')
+  expect(waited).toBe(millis)
+})
+
+test('a refusal of the system is found behind one that is not known', () => {
+  expect(systemFailureIn("ENOENT: no such file, open 'a'\nEDQUOT: quota exceeded")).toMatchObject({
+    reason: 'the disk is full',
+    message: expect.stringMatching(/written\.$/),
+  })
+})
+
+test.each([
+  ['linux', ['a b'], false],
+  ['win32', ['"a b"'], true],
+] as const)('npm on %s gets %j, and does not know who called it', (platform, args, shell) => {
+  const execFileSync = vi.fn((_: string, _args: string[], _options: { env: object }) => 'said')
+  replace(childProcess, { execFileSync })
+  vi.spyOn(process, 'platform', 'get').mockReturnValue(platform)
+  vi.stubEnv('npm_config_local_prefix', 'elsewhere')
+  expect([runNpm('folder', 'a b'), execFileSync.mock.lastCall]).toMatchObject([
+    'said',
+    ['npm', args, { cwd: 'folder', shell, stdio: ['ignore', 'pipe', 'inherit'] }],
+  ])
+  expect(execFileSync.mock.lastCall![2].env).not.toHaveProperty('npm_config_local_prefix')
+})
+
+test('the Node of the packages is only linked if it is installed and has no link yet', () => {
+  const execFileSync = vi.fn()
+  replace(childProcess, { execFileSync })
+  const own = Object.keys(manifest.optionalDependencies).at(-1)!
+  const calls = ['other', own, '.bin/node'].map((name) => {
+    writeFiles(workspace, { [`node_modules/${name}`]: '' })
+    linkOwnNode(workspace)
+    return execFileSync.mock.calls.length
+  })
+  expect([calls, String(execFileSync.mock.lastCall![1])]).toEqual([[0, 1, 1], expect.stringContaining(own)])
+})
+
+test('the link to the engine has code and types for each entry, and is only made among packages', () => {
+  const engine = JSON.stringify({ version: '1.2.3', exports: { '.': './index.ts', './lab': './a.ts/lab.ts' } })
+  writeFiles(workspace, {
+    'node_modules/peerlab/engine/package.json': engine,
+    'node_modules/@peerlab/engine/half': '',
+    'clone/engine/package.json': engine,
+  })
+  for (const root of ['node_modules/peerlab', 'clone']) linkEngine(join(workspace, root))
+  const linked = join(workspace, 'node_modules', '@peerlab', 'engine')
+  const { 'package.json': text, ...files } = filesOf(linked)
+  expect(JSON.parse(text!)).toMatchObject({
+    name: '@peerlab/engine',
+    version: '1.2.3',
+    exports: { '.': { default: './index.js' }, './lab': { types: './lab.d.ts' } },
+  })
+  expect(files).toMatchObject({
+    'index.js': "export * from '../../peerlab/stage/dist/engine/index.js'\n",
+    'lab.d.ts': "export * from '../../peerlab/engine/a.ts/lab.js'\n",
+  })
+  expect(existsSync(join(workspace, '@peerlab'))).toBe(false)
+  writeFiles(linked, { 'index.js': 'as it was' })
+  linkEngine(join(workspace, 'node_modules', 'peerlab'))
+  expect(filesOf(linked)['index.js']).toBe('as it was')
+})
+
+test('a packed manifest has nothing for authors, and one that needs no change is not written', () => {
+  for (const [bin, isPacking] of [
+    [{ other: 'a.js' }, true],
+    [{ 'peerlab-needs-npm-ci': 'a.js' }, false],
+  ] as const) {
+    const text = JSON.stringify({ name: 'a', bin, scripts: {}, workspaces: [] })
+    writeFiles(workspace, { 'package.json': text })
+    nameCommand(workspace, isPacking)
+    expect([readFileSync(join(workspace, 'package.json'), 'utf8'), readPackedManifest(workspace)]).toEqual([
+      text,
+      { name: 'a', bin: { peerlab: 'a.js' } },
+    ])
+  }
+})
+
+let loads = 0
+
+test('modules are in Peerlab, in the named packages that have its keyword, and in the workspace', async () => {
+  const keywords = (value: unknown): string => JSON.stringify({ keywords: value })
+  writeFiles(workspace, {
+    'package.json': JSON.stringify({
+      dependencies: { a: '1', other: '1', text: '1', broken: '1', gone: '1', fs: '1' },
+      devDependencies: { b: '1' },
+    }),
+    ...Object.fromEntries(
+      ['a', 'b', 'unnamed'].map((name) => [`node_modules/${name}/package.json`, keywords(['peerlab-module'])]),
+    ),
+    'node_modules/other/package.json': keywords(['other']),
+    'node_modules/text/package.json': keywords('peerlab-module'),
+    'node_modules/broken/package.json': '{',
+  })
+  // It looks only once, so it is loaded again.
+  const { moduleRoots } = await inWorkspace<typeof Roots>(`module-roots.ts?${loads++}`)
+  expect(moduleRoots()).toEqual([
+    projectRoot,
+    ...['a', 'b'].map((name) => join(workspace, 'node_modules', name)),
+    workspace,
+  ])
+})

@@ -1,0 +1,77 @@
+/** The axes of a chart, and what is drawn over what. */
+import type { Curve } from '@peerlab/engine'
+import { expect, test } from 'vitest'
+import { chartLines, comparedLines, overlay } from '../../../cli/run/chart.ts'
+import { terminal } from '../support/terminal.ts'
+
+const curve = (label: string, ...numbers: readonly number[]): Curve => ({
+  label,
+  points: numbers.flatMap((x, i) => (i % 2 === 0 ? [[x, numbers[i + 1]!] as const] : [])),
+})
+const rising = curve('up', 100, 0, 200, 1)
+const spoken = (measured: Curve, other = curve('none')): string[] =>
+  comparedLines(terminal({ plain: true }), measured, other)
+
+test.each([
+  [10, 20],
+  [50, 39],
+  [200, 60],
+])('in %i columns a chart is %i wide, with its times at both ends', (columns, width) => {
+  const lines = chartLines(terminal({ columns }), { measured: rising, formula: null })
+  expect(
+    lines
+      .slice(0, 9)
+      .map((row) => row.slice(0, 7).trim())
+      .join(),
+  ).toBe('100 %,,,,50 %,,,,0 %')
+  expect(lines.slice(9)).toEqual([`${' '.repeat(9)}100 ms${' '.repeat(width - 12)}200 ms`, `${' '.repeat(9)}── up`])
+  expect([lines[8], lines[0]]).toEqual([
+    expect.stringMatching(/^ {4}0 % ┼─*╯$/),
+    expect.stringMatching(/^ {2}100 % ┼ +╭─*$/),
+  ])
+  expect(lines[0]).toHaveLength(width + 8)
+})
+
+test('a second curve is dotted behind the first, and named in the legend', () => {
+  const lines = comparedLines(terminal(), rising, curve('level', 100, 0.5, 200, 0.5))
+  expect(lines.slice(0, 9).map((row) => row.includes('·'))).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8].map((row) => row === 4))
+  expect([lines[4], lines[10]!.trim()]).toEqual([expect.stringMatching(/·╭─+╯·+$/), '── up   ·· level'])
+  const axis = ' '.repeat(9)
+  expect([
+    overlay(`${axis} ab  c`, `${axis}.. . . ..`, (text) => `<${text}>`),
+    overlay(`${axis} a `, '', String),
+  ]).toEqual(['.<ab>. <c> ..', ' a'])
+})
+
+test('in words both curves are read at five moments, from the first point of either to the last', () => {
+  expect(spoken(curve('up', 100, 0.2, 300, 0.6, 500, 1), curve('other', 0, 0, 250, 0.5))).toEqual(
+    [
+      [100, 20, 20],
+      [200, 40, 40],
+      [300, 60, 50],
+      [400, 80, 50],
+      [500, 100, 50],
+    ].map(([time, up, other]) => `At ${time} ms: up ${up} %; other ${other} %.`),
+  )
+})
+
+test('values are shares only if both curves stay between 0 and 1', () => {
+  expect(spoken(curve('up', 0, -1, 10, 0.5)).at(-1)).toBe('At 10 ms: up 0.5.')
+  expect(spoken(rising, curve('other', 100, 0, 200, 2)).at(-1)).toBe('At 200 ms: up 1; other 2.')
+})
+
+test.each<[points: readonly number[], end: string]>([
+  [[100, 20, 200, 39, 1000, 40], '250 ms'],
+  [[100, 20, 200, 38.9, 1000, 40], '1,000 ms'],
+  [[100, 40, 200, 30, 300, 20, 9000, 20], '400 ms'],
+])('the chart ends soon after the curve is within 5 %% of its end: %j', (points, end) => {
+  expect(spoken(curve('up', ...points)).at(-1)).toContain(`At ${end}:`)
+})
+
+test('a curve that is level early is shown as long as the other one changes', () => {
+  expect(spoken(curve('up', 0, 0, 10, 1, 900, 1), curve('other', 0, 0, 200, 1)).at(-1)).toContain('At 300 ms')
+})
+
+test('there is no chart of nothing, or of one moment', () => {
+  expect([spoken(curve('up')), spoken(curve('up', 5, 0, 5, 1))]).toEqual([[], []])
+})

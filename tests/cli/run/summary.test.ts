@@ -1,0 +1,164 @@
+/** What `peerlab run` prints beside its numbers: progress, the title, the end, and who was left out. */
+import { engineVersion, fromLink, Run, Trace } from '@peerlab/engine'
+import { describe, expect, test, vi } from 'vitest'
+import { finishRun, type Outcome } from '../../../cli/run/outcome.ts'
+import { Progress } from '../../../cli/run/progress.ts'
+import { brokenPromise, otherVersion } from '../../../cli/run/promise.ts'
+import { printSummary } from '../../../cli/run/summary.ts'
+import { printLeftBehind, printWhy, readWhy } from '../../../cli/run/why.ts'
+import { refusalOf, restoreAfterEach } from '../support/fakes.ts'
+import { cellsOf, terminal, type TerminalOptions } from '../support/terminal.ts'
+
+restoreAfterEach()
+
+const clock = (): unknown => vi.useFakeTimers({ toFake: ['performance'] }).advanceTimersByTime(7000)
+
+describe('the summary', () => {
+  function summaryOf(
+    link: string,
+    { until, outcome, lab }: { until?: number; outcome?: Partial<Outcome>; lab?: string } = {},
+    plain = false,
+  ): string[] {
+    const run = new Run(fromLink(`peerlab:${link}`))
+    const context = terminal({ plain })
+    const found = { ...finishRun(run, until, () => {}), ...outcome }
+    if (lab !== undefined) Object.defineProperty(run, 'lab', { value: lab })
+    printSummary(context, run, found, { until, topology: undefined, name: undefined })
+    return context.said.out.split('\n\n')
+  }
+
+  test('has a title with what was changed, then measures, a chart, and how to replay the run', () => {
+    const [title, measures, chart, end, more] = summaryOf('hello?seed=2&size=3&do=crash@900~{}')
+    expect([title, cellsOf(measures!.split('\n')), more]).toEqual([
+      'Hello, seed 2, with size=3, 1 action',
+      [
+        ['nodes that answered', '2 nodes'],
+        ['messages', '4'],
+      ],
+      undefined,
+    ])
+    expect(chart).toMatch(/── answered$/)
+    expect(end).toMatch(
+      /^Ended after 900 ms .* events: nothing is left to do\. .*\nFingerprint \w+:.*\nReplay it: .*seed=2.*crash.*"\n$/,
+    )
+    expect(summaryOf('hello?seed=2', { until: 0 })).toEqual([
+      ...['Hello, seed 2', expect.any(String)],
+      expect.stringMatching(/^Ended .*--until is reached[^]* "peerlab:hello\?seed=2" --until 0\n$/),
+    ])
+  })
+
+  test.each([
+    [undefined, 'none'],
+    ['00-hello', 'not reported'],
+  ])('with the lab %s, messages without a value are "%s"', (lab, word) => {
+    const [, measures] = summaryOf('hello?seed=2', { outcome: { measures: {} }, ...(lab && { lab }) }, true)
+    expect(measures).toBe(`nodes that answered: none\nmessages: ${word}`)
+  })
+
+  test.each([
+    [500, 'its duration of 500 ms is over'],
+    [501, 'the scenario has ended'],
+    ['0', 'the scenario has ended'],
+  ])('with a duration of %j, a run that is over at 500 ms says: %s', (duration, says) => {
+    const run = new Run({ scenario: 'hello', seed: 1 })
+    const outcome = { ...finishRun(run, undefined, () => {}), reason: 'over' as const }
+    Object.defineProperty(run.session.simulation, 'now', { value: 500 })
+    Object.defineProperty(run, 'parameters', { value: { duration } })
+    const context = terminal()
+    printSummary(context, run, outcome, { until: undefined, topology: undefined, name: 'a' })
+    expect(context.said.out).toContain(says)
+  })
+
+  test('has the real time of the run in seconds', () => {
+    clock()
+    const run = new Run({ scenario: 'hello', seed: 1 })
+    vi.spyOn(run, 'finish').mockImplementation(() => (vi.advanceTimersByTime(1500), 'idle'))
+    expect(finishRun(run, undefined, () => {}).wallSeconds).toBe(1.5)
+  })
+})
+
+describe('progress', () => {
+  const run = { session: { simulation: { events: 1234, now: 5 } } } as Run
+  const text = 'Running: 1,234 events, 5 ms of virtual time'
+
+  test.each<[options: TerminalOptions, json: boolean, times: readonly number[], line: string]>([
+    [{ isTTY: true, columns: 50 }, false, [1000, 1200, 1400], `\r\x1b[K${text} (Ctrl`],
+    [{ isTTY: true, plain: true }, false, [5000, 10_000], `${text}.\n`],
+    [{ isTTY: true }, true, [5000, 10_000], `${text}.\n`],
+    [{}, false, [], ''],
+  ])('with %j and JSON %s is shown at %j', (options, json, times, line) => {
+    clock()
+    const context = terminal(options)
+    const progress = new Progress(context, json)
+    progress.clear()
+    const shown: unknown[] = []
+    for (let time = 0; time <= (times.at(-1) ?? 6000); time += 100, vi.advanceTimersByTime(100)) {
+      progress.tick('Running', run)
+      if (context.said.err !== '') shown.push([time, context.said.err])
+      context.said.err = ''
+    }
+    expect(shown).toEqual(times.map((time) => [time, line]))
+    progress.announce('Wait')
+    progress.clear()
+    progress.clear()
+    expect(context.said.err).toBe(line.startsWith('\r') ? '\r\x1b[KWait\r\x1b[K' : '')
+  })
+})
+
+test('a link from a different version, or with code, says what has probably changed', () => {
+  const link = 'peerlab:hello?seed=1'
+  const outcome = { fingerprint: 'b', reason: 'idle' } as Outcome
+  expect(['', `&version=${engineVersion}`, '&version=0.0.1'].map((more) => otherVersion(link + more))).toEqual([
+    undefined,
+    undefined,
+    expect.stringContaining('0.0.1'),
+  ])
+  expect([undefined, 'hello', link].map((what) => brokenPromise(what, outcome))).toEqual([
+    undefined,
+    undefined,
+    undefined,
+  ])
+  expect(brokenPromise(`${link}&fingerprint=a&code=c`, outcome)).toContain('The lab file has probably changed')
+})
+
+describe('nodes without the rumor', () => {
+  const named = (size: number, left: number, scenario: object = {}): string => {
+    const context = terminal()
+    const usual = { states: [{ id: 'new', label: 'has not heard' }], actions: { publish: {} } }
+    const world = { state: (node: number) => (node >= size - left ? 'new' : 'old') }
+    printLeftBehind(context, { scenario: { ...usual, ...scenario }, world, session: { simulation: { size } } } as never)
+    return context.said.out
+  }
+
+  test('are named up to twelve, and the others are counted', () => {
+    const twelve = 'Nodes that have not heard: 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12'
+    expect([named(13, 12), named(15, 14)]).toEqual([
+      `${twelve}. Ask why with --why 1\n`,
+      `${twelve} and 2 more. Ask why with --why 1\n`,
+    ])
+    expect(named(10_000, 1)).toContain('9999')
+  })
+
+  test('are not named if they are none or all, in a huge network, or without rumors', () => {
+    expect(
+      [named(5, 0), named(5, 5), named(10_001, 1), named(5, 1, { actions: {} }), named(5, 1, { states: [] })].join(''),
+    ).toBe('')
+  })
+})
+
+test('--why is about the last rumor unless one is named, and about a node that exists', async () => {
+  const answer = (rumors: number, text: string): string => {
+    const [trace, context] = [new Trace(), terminal()]
+    const run = new Run({ scenario: 'gossip', seed: 3, parameters: { size: 20, rumors } }, { observe: () => [trace] })
+    run.finish()
+    printWhy(context, run, trace, readWhy(text)!)
+    return context.said.out
+  }
+  expect([answer(2, ' 19 '), answer(2, '19:m0')].map((text) => /^\nWhy\? .*\b(m\d)/.exec(text)?.[1])).toEqual([
+    'm1',
+    'm0',
+  ])
+  expect(answer(0, '1')).toMatch(/^\nNothing was published.*\n$/)
+  expect(await refusalOf(() => answer(1, '20'))).toMatch(/^2 .*\nThis network has the nodes 0 to 19\.$/)
+  expect(() => readWhy('1x')).toThrow('--why cannot be')
+})

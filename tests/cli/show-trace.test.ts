@@ -1,0 +1,135 @@
+/** The parts of `peerlab trace`: which files are read, the table, the curve, and who is late. */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { gzipSync, zstdCompressSync } from 'node:zlib'
+import { expect, test, vi } from 'vitest'
+import { readTraces } from '../../cli/trace/read-traces.ts'
+import { showTrace } from '../../cli/trace/show-trace.ts'
+import { newFolder, refusalOf } from './support/fakes.ts'
+import { cellsOf, terminal } from './support/terminal.ts'
+
+const event = (type: number, peer: string, millis: number, detail: object): string =>
+  JSON.stringify({ type, peerID: btoa(peer), timestamp: 1e15 + millis * 1e6, ...detail })
+const published = (id = 'm', topic = 't'): string =>
+  event(0, 'ann', 0, { publishMessage: { messageID: btoa(id), topic } })
+const delivered = (peer: string, millis: number, from?: string, id = 'm'): string =>
+  event(3, peer, millis, { deliverMessage: { messageID: btoa(id), topic: 't', receivedFrom: from && btoa(from) } })
+
+function fileOf(content: readonly string[] | Uint8Array): string {
+  const file = join(newFolder(), 'trace.json')
+  writeFileSync(file, content instanceof Uint8Array ? content : content.join('\n'))
+  return file
+}
+
+async function shown(lines: readonly string[], plain = true) {
+  const context = terminal({ plain })
+  await showTrace(context, [fileOf(lines)], {})
+  return { parts: context.said.out.split('\n\n').map((part) => part.trimEnd().split('\n')), err: context.said.err }
+}
+
+test('the table has counts and delays, and the curve is the share delivered since the publication', async () => {
+  const lines = [published(), delivered('bob', 50), delivered('cid', 100), delivered('bob', 70, 'ann', 'unknown')]
+  const { parts } = await shown(lines, false)
+  expect([parts.length, parts[0], cellsOf(parts[1]!).map((row) => row.join(' '))]).toEqual([
+    ...[3, ['3 nodes, 100 ms, topic t']],
+    [
+      'messages 2',
+      'delivered 3',
+      'duplicates 0',
+      'rejected 0',
+      'RPCs sent 0',
+      'RPCs dropped 0',
+      'half arrived within 50 ms',
+      '99 % within 100 ms',
+      'the last after 100 ms',
+    ],
+  ])
+  expect((await shown(lines)).parts[2]!.map((line) => line.match(/\d+/g)!.join())).toEqual([
+    '20,20',
+    '40,40',
+    '60,60',
+    '80,80',
+    '100,100',
+  ])
+})
+
+test('the curve of a large trace ends with its last delivery', async () => {
+  const lines = Array.from({ length: 2001 }, (_, i) => delivered(`p${i}`, (i + 1) / 20.01))
+  expect(
+    (await shown([published(), ...lines.toReversed()])).parts[2]!.map((line) => line.match(/[\d.]+(?= [m%])/g)!.join()),
+  ).toEqual(['20,20', '40,40', '60,60', '80,80', '100,100'])
+})
+
+test('four topics are named, each in one short line; without deliveries there are no delays', async () => {
+  const titleOf = async (...topics: readonly string[]) =>
+    (await shown(topics.map((topic, i) => published(`${i}`, topic)))).parts[0]![0]
+  expect(await titleOf('a\n', 'b', 'c', 'd'.repeat(81))).toBe(`1 node, 0 ms, topics a\\n, b, c, ${'d'.repeat(80)}`)
+  expect(await titleOf(...'abcdef')).toBe('1 node, 0 ms, topics a, b, c, d, 2 more')
+  const { parts, err } = await shown([event(4, 'ann', 0, { addPeer: { peerID: btoa('bob') } }), '{"type":'])
+  expect([parts[0], parts.length, parts[1]!.length, err]).toEqual([
+    ['1 node, 0 ms'],
+    2,
+    6,
+    expect.stringMatching(/^Note: .+\.\n$/),
+  ])
+})
+
+test.each<[delays: readonly number[], late: readonly string[]]>([
+  [[10, 100], []],
+  [[10, 10, 20], []],
+  [[21, 10, 10], ['21']],
+  [
+    [30, 10, 50, 10, 40, 10, 60, 10, 10],
+    ['60', '50', '40'],
+  ],
+])('of nodes with the delays %j, the three latest of those over twice the median are named', async (delays, late) => {
+  const { parts } = await shown([
+    published(),
+    ...delays.map((delay, i) => delivered(`p${i}`, delay)),
+    delivered('x', 5, 'ann', 'unknown'),
+  ])
+  expect(
+    parts
+      .slice(3)
+      .flat()
+      .map((line) => /took over (\d+) ms$/.exec(line)?.[1]),
+  ).toEqual(late)
+})
+
+test('a late node is named with its median, and with the peer that sent it the most', async () => {
+  const slow = [delivered('eve', 90, 'bob', 'm'), delivered('eve', 100, 'ann', 'n'), delivered('eve', 70, 'ann', 'o')]
+  const { parts } = await shown([
+    ...['m', 'n', 'o'].map((id) => published(id)),
+    delivered('bob', 10),
+    delivered('cid', 10),
+    ...slow,
+  ])
+  const [ann] = (await readTraces([fileOf([published()])])).peers
+  expect(parts[3]).toEqual([expect.stringMatching(`took over 90 ms; 2 of 3 came from ${ann}$`)])
+})
+
+test('a folder stands for its JSON files, however they are compressed and however long they are', async () => {
+  const folder = newFolder()
+  writeFileSync(join(folder, 'a.json'), `${published()}\n${' '.repeat(2 ** 20)}\n${delivered('bob', 1)}`)
+  writeFileSync(join(folder, 'b.json.zst'), zstdCompressSync(delivered('cid', 2)))
+  writeFileSync(join(folder, 'c.json.gz'), gzipSync(delivered('dan', 3)).subarray(0, -8))
+  writeFileSync(join(folder, 'notes.txt'), 'not a trace')
+  const begun = vi.fn()
+  expect([(await readTraces([folder], begun)).nodes, begun.mock.calls.length > 0]).toEqual([4, true])
+  mkdirSync(join(folder, 'empty'))
+  expect(await refusalOf(() => readTraces([join(folder, 'empty')]))).toMatch(/^2 There is no file/)
+})
+
+test.each<[content: Uint8Array, says: string]>([
+  [Uint8Array.of(0x1f, 0x8b, 1, 2, 3, 4), 'cannot be uncompressed'],
+  [Uint8Array.of(0x1f, 0x20, 10), 'is not JSON'],
+  [Uint8Array.of(0x78, 0x8b, 10), 'is not JSON'],
+  [gzipSync('text with \b in it\n'), 'is not JSON'],
+  [zstdCompressSync('a\b\n'), 'is not JSON'],
+])('a file that is not a trace is refused before anything begins (%#)', async (content, says) => {
+  const begun = vi.fn()
+  expect([await refusalOf(() => readTraces([fileOf(content)], begun)), begun.mock.calls]).toEqual([
+    expect.stringMatching(`^2 .*${says}`),
+    [],
+  ])
+})
