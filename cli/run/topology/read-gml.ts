@@ -53,12 +53,13 @@ function listAt(entries: readonly Entry[], key: string, line: number): readonly 
 
 function entriesOf(text: string): readonly Entry[] {
   // Comments stay as empty lines, so that lines keep their numbers.
-  const tokens = text.replace(/^[ \t]*#.*$/gm, '').matchAll(token)
+  const code = text.replace(/^[ \t]*#.*$/gm, '')
+  const tokens = code.matchAll(token)
   let [at, line] = [0, 1]
   const next = (): RegExpExecArray | undefined => {
     const { value, done } = tokens.next()
     if (done === true) return undefined
-    for (; at < value.index; at++) if (text[at] === '\n') line++
+    for (; at < value.index; at++) if (code[at] === '\n') line++
     return value
   }
   const list = (isTop: boolean): readonly Entry[] => {

@@ -57,6 +57,7 @@ test.each([
   ['graph [\n"a" 1 ]', 'line 2: "a" stands where a key is expected'],
   ['graph [ a\n]', 'line 2: a has no value'],
   [`graph [ ${'a'.repeat(90)}`, `line 1: ${'a'.repeat(80)} has no value`],
+  ['# one comment\n  # and a second\ngraph [ node [ ]\n\n\nedge [ ] ]', 'line 3: node has no id'],
   ['graph 1', 'line 1: there is no graph [ … ]'],
   ['other [ ]', 'line 1: there is no graph [ … ]'],
 ])('GML: %j', (text, expected) => expect(found(readGml, text)).toBe(expected))
