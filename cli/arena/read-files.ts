@@ -74,12 +74,15 @@ function nameOfFolder(folder: string): string {
   return resolve(dirname(folder)) === resolve(labsFolder) ? 'yours' : safeLine(basename(folder), 40)
 }
 
-/** Two files of one name get a number. */
+/** Of two files with one name, the second gets a number that no other name has. */
 function withOwnNames(files: readonly EnteredFile[]): readonly EnteredFile[] {
-  const count = new Map<string, number>()
-  return files.map((each) => {
-    const number = (count.get(each.name) ?? 0) + 1
-    count.set(each.name, number)
-    return number === 1 ? each : { ...each, name: `${each.name} ${number}` }
+  const taken = new Set(files.map(({ name }) => name))
+  return files.map((each, i) => {
+    if (files.findIndex(({ name }) => name === each.name) === i) return each
+    let number = 2
+    while (taken.has(`${each.name} ${number}`)) number++
+    const name = `${each.name} ${number}`
+    taken.add(name)
+    return { ...each, name }
   })
 }

@@ -52,6 +52,8 @@ test('each file plays under the name of its file or folder, and no two under the
   expect(
     readFiles(gossip, [join(labsFolder, gossip.id)]).map(({ name, folder: own }) => [name, basename(own)]),
   ).toEqual([['yours', gossip.id]])
+  writeFiles(folder, { 'copies/ann 2.ts': '' })
+  expect(playersIn('all/ann', 'more/ann.ts', 'copies')).toEqual(['ann: gossip.ts', 'ann 3: ann.ts', 'ann 2: ann 2.ts'])
   expect(() => playersIn('empty')).toThrow('has no file of the lab 03-gossip')
   expect(() => playersIn('all/notes.txt')).toThrow('has no file of the lab 03-gossip')
   expect(() => playersIn('nobody')).toThrow('There is no file or folder')
