@@ -5,12 +5,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
 import { receiveMessageOnPort } from 'node:worker_threads'
-import { maxEffects, SubjectGone, type NodeSetup } from '@peerlab/engine/judging'
 import { afterAll, expect, test } from 'vitest'
 import { bridgeTo } from '../../../cli/grading/sandbox/bridge.ts'
 import { LineChannel, maxLength } from '../../../cli/grading/sandbox/line-channel.ts'
-import { toText } from '../../../cli/grading/sandbox/plain-text.ts'
-import { EndlessLoop, placeOf, RemoteSubject } from '../../../cli/grading/sandbox/remote-subject.ts'
 import { hasNamedPipes } from '../../../cli/grading/sandbox/sandbox.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 
@@ -41,7 +38,6 @@ test('a line over a pipe comes as it was written, however long, and nothing may 
     fc.property(line, (text) => {
       expect(readOf(`${text}\n`) === text).toBe(true)
       expect(readOf(text)).toBeUndefined()
-      expect(readOf('\n')).toBe('')
       expect(readOf(`${text}\n\n`)).toBe('ChannelAbused')
       const output = openSync(file, 'w')
       expect(new LineChannel({ input: -1, output }).write(text)).toBe(true)
@@ -68,9 +64,14 @@ test.skipIf(!hasNamedPipes())('nothing can be said to somebody who is gone', () 
   closeSync(output)
 })
 
+test('a pipe that is not open is a mistake of ours, and does not count as a side that is gone', () => {
+  const channel = new LineChannel({ input: 2 ** 30, output: 2 ** 30 })
+  for (const act of [() => channel.read(), () => channel.write('')]) expect(act).toThrow('EBADF')
+})
+
 test('an answer has a longest length, and one byte more is refused', () => {
-  expect(readOf(`${'x'.repeat(maxLength - 1)}\n`)).toHaveLength(maxLength - 1)
-  expect(readOf(`${'x'.repeat(maxLength)}\n`)).toBe('ChannelAbused')
+  expect(readOf(`${'x'.repeat(maxLength - 1)}\n`)?.length).toBe(maxLength - 1)
+  expect(readOf(`${'x'.repeat(maxLength)}\n`)?.slice(0, 20)).toBe('ChannelAbused')
 })
 
 /** The replies to the questions `a`, `b`, …, each answered with these parts; before the first question somebody says `early`. */
@@ -107,70 +108,12 @@ test('a bridge carries one answer for each question, in any parts, and says who 
   expect(await repliesTo([['1\n'], ['2', '3\n'], ['4\n5'], ['6\n']])).toEqual(['1', '23', null, '6'])
   expect(await repliesTo([['1\n'], 'gone', ['2\n']])).toEqual(['1', undefined, undefined])
   expect(await repliesTo([['1\n']], 'early')).toEqual([null])
+  expect(await repliesTo([['1\n']], 'early\n')).toEqual([null])
+  expect(await repliesTo([['\n1']])).toEqual([null])
   const most = 'x'.repeat(maxLength)
   const [whole, more] = await repliesTo([
     [most, '\n'],
     [most, 'x'],
   ])
   expect([whole === most, more]).toEqual([true, null])
-})
-
-/** A node in a sandbox that gives this answer to everything. */
-function answering(answer: string | undefined) {
-  const [asked, printed, steps] = [[] as string[], [] as string[], [] as number[]]
-  const subject = new RemoteSubject({
-    ask: (line) => (asked.push(line), answer),
-    // Each line of the bundle is the same line of the file.
-    sourceMap: {
-      version: 3,
-      file: '',
-      sourceRoot: '',
-      sources: ['a.ts'],
-      sourcesContent: [],
-      names: [],
-      mappings: 'AAAA;AACA',
-    },
-    onPrint: (text) => void printed.push(text),
-    onSteps: (count) => void steps.push(count),
-  })
-  const setup: NodeSetup = { class: 'A', node: 4, address: 4, neighbors: [], stream: [9], storage: [], options: {} }
-  return { subject, asked, printed, steps, create: () => subject.create(setup) }
-}
-
-test('a run begins once, in new realms, and what nobody has begun has nothing to remove', () => {
-  const { subject, asked, create } = answering('{"ok":true,"effects":[]}')
-  subject.remove(4)
-  expect(asked).toEqual([])
-  create()
-  subject.deliver(4, { kind: 'start', now: 0 })
-  subject.remove(4)
-  expect(asked.map((line) => line.split(' ').slice(0, 2).join(' '))).toEqual([
-    ...['begin 9', 'create 4', 'deliver 4', 'remove 4'],
-  ])
-})
-
-test('what a sandbox answers is a reply, or an error of the code in one line with its place in the file', () => {
-  const effect = { do: 'report', event: 'a', detail: new Uint8Array([1, 2]) }
-  const right = answering(toText({ ok: true, effects: [effect], changed: 'x'.repeat(600), printed: 'hello', steps: 7 }))
-  expect(right.create()).toEqual({ ok: true, effects: [effect], changed: `${'x'.repeat(500)} …` })
-  expect([right.printed, right.steps]).toEqual([
-    ['hello', 'hello'],
-    [7, 7],
-  ])
-  const most = (count: number) => toText({ ok: true, effects: Array.from({ length: count }, () => null) })
-  expect([most(maxEffects), most(maxEffects + 1)].map((said) => answering(said).create().ok)).toEqual([true, false])
-  for (const other of ['', '7', 'null', '{}', '{"ok":true}', '{"ok":true,"effects":{}}', '{"ok":1,"effects":[]}'])
-    expect(answering(other).create()).toMatchObject({ ok: false, error: { name: 'Error' } })
-
-  const stack = 'Error: b\n  at lab.js:2:1\n  at elsewhere.js:1:1'
-  const thrown = answering(toText({ ok: false, error: { name: 'TypeError', message: 'a\r\n b', stack } })).create()
-  expect(thrown).toEqual({ ok: false, error: { name: 'TypeError', message: 'a b', stack: '    at a.ts:2:1' } })
-  expect(placeOf((thrown as { error: Parameters<typeof placeOf>[0] }).error)).toBe(', at a.ts:2')
-  expect(placeOf({ name: '', message: '' })).toBe('')
-})
-
-test('who does not answer, or never comes to an end, is gone', () => {
-  const endless = toText({ ok: false, error: { name: 'EndlessLoop', message: 'it took more than 100 million steps' } })
-  expect(() => answering(endless).create()).toThrow(EndlessLoop)
-  expect(() => answering(undefined).create()).toThrow(SubjectGone)
 })

@@ -81,6 +81,15 @@ test.each([
   },
 )
 
+test('JSON and a report without a file are the only text that is printed', async () => {
+  expect(JSON.parse((await grade(['hello', 'gossip'], { json: true })).said)).toMatchObject([
+    { lab: '00-hello' },
+    { score: 100 },
+  ])
+  expect((await grade(['hello', 'gossip'], { format: 'csv' })).said).toMatch(/^id,.*\r\n.*\r\n$/)
+  expect((await grade(['gossip'])).said).not.toContain('Questions')
+})
+
 test('next to a report file, the printed text of a student is not a command for the CI', async () => {
   const out = join(folder, 'report.xml')
   expect((await grade(['gossip'], { failing: '03-gossip' })).said).toMatch(/^ *::error::wrong/m)

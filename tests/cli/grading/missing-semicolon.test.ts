@@ -36,3 +36,23 @@ test.each([
 ])('%j: nothing is said of a semicolon', (source, error) => {
   expect(explain(source, error)).not.toContain('Line')
 })
+
+test.each([
+  ['a = b  // why\r\n \r\n\r\n(c).d()', 4, true],
+  ['a = b\n(c).d()', 2, true],
+  ['a = b; // why\n(c).d()', 2, false],
+  ['a = b\nc(d)', 2, false],
+  ['(c).d()', 1, false],
+])('%j throws in line %i, and only the code before that line decides', (source, line, hasHint) => {
+  writeFileSync(join(folder, 'gossip.ts'), source)
+  const message = `TypeError: b is not a function, at gossip.ts:${line}`
+  const once = withMissingSemicolon(message, folder)
+  expect(once !== message).toBe(hasHint)
+  expect(withMissingSemicolon(once, folder)).toBe(once)
+})
+
+test('a message stays as it is if it is about a different error, or if the file is gone', () => {
+  writeFileSync(join(folder, 'gossip.ts'), 'a = b\n(c).d()')
+  for (const message of ['RangeError: too far, at gossip.ts:1', 'TypeError: b is not a function, at other.ts:1'])
+    expect(withMissingSemicolon(message, folder)).toBe(message)
+})

@@ -90,6 +90,7 @@ test('a lost sandbox is the fault of the code only where that is clear', () => {
     ...{ isClear: true, status: 'timed-out', message: 'a loop in onTimer does not end: x' },
   })
   expect(loss('sandbox')).toMatchObject({ isClear: false, status: 'timed-out' })
+  expect(loss(undefined, {}, { stderr: 'x'.repeat(300) }).message).toMatch(/\(exit code 1\): x{200}$/)
   expect(loss('judge')).toMatchObject({ isClear: false, status: 'timed-out' })
   expect(loss(undefined, { why: 'it said too much' })).toMatchObject({ isClear: true, status: 'crashed' })
   expect(loss(undefined, {}, { stderr: 'JavaScript heap out of memory' })).toMatchObject({
@@ -126,6 +127,7 @@ test('a key has at least 16 bytes, and white space around it does not count', ()
     return readKey(join(folder, 'key'))
   }
   expect(keyOf(' 0123456789abcdef\r\n')).toEqual(keyOf('0123456789abcdef'))
+  expect(keyOf('0123456789abcdef').id).toMatch(/^[0-9a-f]{8}$/)
   expect(keyOf('0123456789abcdeg').id).not.toBe(keyOf('0123456789abcdef').id)
   expect(() => keyOf(`${'x'.repeat(15)}\n\n`)).toThrow('has 15 bytes')
   expect(() => readKey(join(folder, 'none'))).toThrow(/^The key .*none cannot be read: .*no such file/)

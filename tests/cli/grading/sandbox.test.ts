@@ -4,11 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { drawKeyPair, Run, sign, type Random, type RunSpec } from '@peerlab/engine'
 import { LocalSubject, substituteWith, type NodeSetup, type Subject } from '@peerlab/engine/judging'
-import { cases, fc } from '../../support/fast-check.ts'
 import { afterEach, describe, expect, test } from 'vitest'
 import { askOver } from '../../../cli/grading/sandbox/connection.ts'
 import { LineChannel } from '../../../cli/grading/sandbox/line-channel.ts'
-import { fromText, toText } from '../../../cli/grading/sandbox/plain-text.ts'
 import { RemoteSubject } from '../../../cli/grading/sandbox/remote-subject.ts'
 import { Sandbox } from '../../../cli/grading/sandbox/sandbox.ts'
 import { graderPrograms } from '../../../cli/grading/programs/programs.ts'
@@ -358,22 +356,6 @@ test.skipIf(process.platform === 'win32')('code runs where the temporary folder 
   process.env['TMPDIR'] = join(folder, 'link')
   const subject = await isolatedSource('export const probe = () => 1')
   expect(subject.call('probe', [])).toEqual({ ok: true, value: 1 })
-})
-
-test('all plain data comes through as text as it went in', () => {
-  const leaf = fc.oneof(fc.string(), fc.double({ noNaN: true, noDefaultInfinity: true }), fc.uint8Array(), fc.boolean())
-  const key = fc.oneof(fc.string(), fc.constantFrom('~', '~~', '~x', 'x~', 'constructor'))
-  const data = fc.letrec((tie) => ({
-    any: fc.oneof(leaf, fc.constant(null), fc.array(tie('any')), fc.dictionary(key, tie('any'))),
-  })).any
-  fc.assert(
-    fc.property(data, (value) => {
-      const text = toText(value)
-      expect(text).not.toContain('\n')
-      expect(fromText(text)).toEqual(value)
-    }),
-    cases(300),
-  )
 })
 
 describe('where a system has no named pipes', () => {

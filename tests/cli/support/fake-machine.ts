@@ -3,8 +3,9 @@ import childProcess from 'node:child_process'
 import { EventEmitter } from 'node:events'
 import { basename } from 'node:path'
 import { PassThrough } from 'node:stream'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import workerThreads from 'node:worker_threads'
-import { onTestFinished, vi } from 'vitest'
+import { vi } from 'vitest'
 import type { BundleAnswer, BundleOrder } from '../../../cli/grading/bundle-process.ts'
 import type { Answer, Order } from '../../../cli/grading/judge-worker.ts'
 import { graderPrograms } from '../../../cli/grading/programs/programs.ts'
@@ -169,12 +170,17 @@ export async function onFakeMachine(body: (machine: Machine) => Promise<void>): 
     ...spies.map((spy) => () => spy.mockRestore()),
     () => void vi.useRealTimers(),
   ]
-  const restore = (): void => undo.splice(0).forEach((each) => each())
-  onTestFinished(restore) // if the body never ends
+  let isOver = false
+  // Nothing here needs real time, so a test that is still waiting after many turns of the event loop waits forever.
+  const deadlock = async (): Promise<never> => {
+    for (let turn = 0; turn < 1000 && !isOver; turn++) await nextTurn()
+    throw new Error(`the test waits for something that never happens, after: ${machine.log.join(', ')}`)
+  }
   try {
-    await body(machine)
+    await Promise.race([body(machine), deadlock()])
   } finally {
-    restore()
+    isOver = true
+    for (const each of undo) each()
   }
 }
 
