@@ -52,6 +52,8 @@ export class StillDrawer {
       logLevel: 'warn',
       server: { middlewareMode: true, hmr: false, ws: false, watch: null },
       optimizeDeps: { noDiscovery: true, include: [] },
+      // Node loads the engine itself: what Vite makes of a module reaches each import through an object, and simulates slower.
+      ssr: { external: ['@peerlab/engine'] },
       plugins: [
         vue(),
         {
