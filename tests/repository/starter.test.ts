@@ -1,10 +1,10 @@
-/** The starter of a lab is found by its git id, whatever a student wrote into the file. */
+/** A manifest gives the points of a lab, and the git id by which its starter is found. */
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import type { Manifest } from '../../course/labs/manifest.ts'
+import { maxPoints, type Manifest } from '../../course/labs/manifest.ts'
 import { blobId, findStarter } from '../../course/labs/starter.ts'
 
 const starter = '// Zoë\nexport {}\n'
@@ -26,4 +26,8 @@ test('an unchanged file is its own starter, a changed or deleted one comes from 
   expect(find()).toBe(starter)
   rmSync(file)
   expect(find()).toBe(starter)
+})
+
+test('the maximum of a lab is the sum of its tasks', () => {
+  expect(maxPoints({ tasks: [{ points: 60 }, { points: 0 }, { points: 15 }] } as unknown as Manifest)).toBe(75)
 })

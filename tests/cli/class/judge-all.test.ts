@@ -48,6 +48,7 @@ test('a judge that breaks or says nothing costs one part, and the next part has 
   await over
   expect(log.slice(3)).toEqual(['silent: the judge did not respond for 5400 s', 'c'])
   expect(counts).toMatchObject({ judges: 3, closed: 3 })
+  expect(vi.getTimerCount()).toBe(0)
 })
 
 test('so many parts as there are jobs are judged at the same time, by no more judges than there are parts', async () => {
@@ -71,6 +72,17 @@ test('when it is given up, nothing more is answered or begun, and a judge that g
   await vi.advanceTimersByTimeAsync(1)
   expect(await over).toBeUndefined()
   expect([log, counts.closed]).toEqual([['a', 'b'], 2])
+})
+
+test('a judge that cannot be closed is left alone after five seconds', async () => {
+  const judge = { judge: async () => reportOf(gossip, []), close: () => new Promise<void>(() => undefined) }
+  const ended = vi.fn()
+  const options = { makeJudge: () => judge, key: undefined, jobs: 1, signal: new AbortController().signal }
+  void judgeAll(partsOf('a'), options, () => undefined).then(ended)
+  await vi.advanceTimersByTimeAsync(4999)
+  expect(ended).not.toHaveBeenCalled()
+  await vi.advanceTimersByTimeAsync(1)
+  expect(ended).toHaveBeenCalled()
 })
 
 test('where an answer cannot be kept, all judges end with the reason', async () => {

@@ -1,0 +1,126 @@
+/** Single cells and columns of a platform's sheet, on their way in and out. */
+import { expect, it } from 'vitest'
+import type { Mark } from '../../../cli/class/marks/mark.ts'
+import { parseRoster } from '../../../cli/class/roster/roster.ts'
+import { destinationOf, filledSheet } from '../../../cli/class/sheets/fill-sheet.ts'
+import type { ImportSheet } from '../../../cli/class/sheets/import-sheet.ts'
+import { platformOf } from '../../../cli/class/sheets/platform-sheets.ts'
+import { markOf } from '../support/class-data.ts'
+
+const partOf = (lab: string, score: number | null, isGraded = true) => ({
+  lab,
+  points: score,
+  score,
+  max: 100,
+  isGraded,
+})
+const ann = (more: Partial<Mark> = {}): Mark[] => [markOf('ann', { parts: [partOf('03-gossip', 50)], ...more })]
+
+/** With one student, who has these entries. */
+const sheetOf = (
+  platform: ImportSheet['platform'],
+  entries: string[],
+  more: Partial<ImportSheet> = {},
+): ImportSheet => ({
+  ...{ platform, header: ['Id'], rows: [['ann', ['a"1']]], marks: [{ name: 'Gossip', max: 10 }] },
+  ...{ entries: [['ann', entries]], ...more },
+})
+const rowOf = (sheet: ImportSheet, marks: Mark[]): string => filledSheet(sheet, marks).split('\r\n').at(-2)!
+
+it.each([
+  ['Student,ID,Section', 'canvas'],
+  ['ID,Student,Section', undefined],
+  ['Student,Section,ID', undefined],
+  ['Student,Section', undefined],
+  ['Identifier,Grade,Last modified (grade)', 'moodle'],
+  ['Identifier,Grade', undefined],
+  ['OrgDefinedId', 'brightspace'],
+  ['End-of-Line Indicator', 'brightspace'],
+  ['Availability,Username', 'blackboard'],
+  ['Username,Lab [Total Pts: 10] |123', 'blackboard'],
+  ['Username,Lab [Total Pts: 10] |123 old', undefined],
+  ['Availability', undefined],
+])('the header %s is from %s', (header, platform) => {
+  expect(platformOf(header.split(','))).toBe(platform)
+})
+
+it.each<[text: string, sheet: Partial<ImportSheet>]>([
+  [
+    'Student,ID,Section,A (12),B (3) Score,C (4)\nPoints  Possible,,,"7,5",9,-1\nAnn,1,s,-,,8',
+    {
+      header: ['Student', 'ID', 'Section'],
+      marks: [
+        { name: 'A (12)', max: 7.5, isUsed: false },
+        { name: 'C (4)', max: 0, isUsed: true },
+      ],
+    },
+  ],
+  ['Student,ID,Section,A (1)\nAnn,1,s,', { marks: [{ name: 'A (1)', max: 0, isUsed: false }], entries: [['1', ['']]] }],
+  [
+    'Feedback comments,Identifier,,Grade,Maximum grade,Last modified (grade)\nGood,P 1,x,,none,-\n,P 2,,3,20,-',
+    {
+      comments: 'Feedback comments',
+      header: ['Identifier', 'Maximum grade', 'Last modified (grade)'],
+      marks: [{ name: 'Grade', max: 20, isUsed: true }],
+      entries: [
+        ['P 1', ['', 'Good']],
+        ['P 2', ['3', '']],
+      ],
+    },
+  ],
+  [
+    'OrgDefinedId,Old Username,Username 2,A Points Grade\n1,a,b,',
+    { header: ['OrgDefinedId'], marks: [{ name: 'A Points Grade', max: 0, isUsed: false }] },
+  ],
+  [
+    'Username,Old Username,Username 2,A [Total Pts: 12.5 Score]|12,B [Total Pts: 9 up to 10] |3\na,,,,',
+    { header: ['Username'], marks: [{ name: 'A [Total Pts: 12.5 Score]|12', max: 12.5, isUsed: false }] },
+  ],
+])('the sheet %j keeps its own columns, and knows those for marks', (text, sheet) => {
+  expect(parseRoster(text, 'a.csv').sheet).toMatchObject(sheet)
+})
+
+it.each([
+  ['Needs Grading', '5'],
+  ['still ungraded', 'still ungraded'],
+  [' EX', '" EX"'],
+  ['EX ', '"EX "'],
+  ['say "no"', '"say ""no"""'],
+])('the entry %j becomes %s if there is work', (entry, cell) => {
+  expect(rowOf(sheetOf('canvas', [entry]), ann())).toBe(`"a""1",${cell}`)
+  expect(rowOf(sheetOf('blackboard', [entry]), ann())).toBe(`"a""1","${cell.replace(/^"|"$/g, '')}"`)
+})
+
+it('a column for two labs needs work for one of them, and a mark for both', () => {
+  const sheet = sheetOf('canvas', ['1'], { marks: [{ name: 'Gossip and partitions', max: 0 }] })
+  const filled = (score: number | null) =>
+    filledSheet(sheet, ann({ parts: [partOf('03-gossip', 50), partOf('04-partitions', score, false)] }))
+  expect(filled(0)).toMatch(/Points Possible",200\r\n.*,50\r\n$/)
+  expect(filled(null)).toMatch(/,1\r\n$/)
+  expect(filledSheet(sheet, [markOf('bob')])).not.toContain('bob')
+})
+
+it("our remarks replace only our own, after the instructor's, and only if there is work", () => {
+  const comment = (before: string, marks: Mark[]) =>
+    rowOf(sheetOf('moodle', ['', before], { comments: 'C' }), marks)
+      .split(',')
+      .at(-1)
+  const remarks = ['late', 'renamed']
+  expect(comment('[Peerlab: old]', ann({ remarks }))).toBe('[Peerlab: late; renamed]')
+  expect(comment('Good  [Peerlab: old] work', ann())).toBe('Good work')
+  expect(comment('[Peerlab: old]', ann({ remarks, parts: [partOf('03-gossip', 0, false)] }))).toBe('[Peerlab: old]')
+})
+
+it('the instructor is told the column of each lab, and how to choose one if a column is new', () => {
+  const both = ann({ parts: [partOf('03-gossip', 50, false), partOf('04-partitions', 50)] })
+  expect(destinationOf(sheetOf('canvas', ['']), ann())).toEqual([
+    'gradebook-canvas.csv has the marks for "Gossip", out of 10.',
+  ])
+  expect(destinationOf(sheetOf('canvas', ['7']), both)).toEqual([
+    expect.stringMatching(
+      /of 03-gossip for "Gossip", out of 10; .* of 04-partitions for a new column "Peerlab partitions", not scaled\.$/,
+    ),
+    'To choose a column: --columns "03-gossip=Gossip"',
+  ])
+  expect(destinationOf(sheetOf('canvas', [], { marks: [] }), ann())).toHaveLength(1)
+})
