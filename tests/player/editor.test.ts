@@ -51,7 +51,7 @@ test('a fault marks one character, and stays inside a text that has become short
 
 test('a long line in sight continues under its own beginning, and a line that ends in a rule is cut', () => {
   const rule = '─'.repeat(9)
-  const { state, extensions } = open(['a b', '    c', `// ${rule}`, `${rule} d`, '  ', ''].join('\n'))
+  const { state, extensions } = open(['a b', '    c', `// ${rule}`, `${rule} d ─`, '  ', ''].join('\n'))
   // Only a page can make a real view: this is how a view makes its plugins.
   const plugin = (extensions as unknown[]).find((each) => each instanceof ViewPlugin) as unknown as {
     create(view: object): { readonly decorations: DecorationSet; update(update: object): void }

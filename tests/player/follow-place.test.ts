@@ -46,9 +46,9 @@ async function open(leads: boolean, address: string, place?: Place) {
 
 test('the first window of a leader tells the room where it is, and then each step', async () => {
   const { go, placesSaid } = await open(true, '/2?clicks=1')
+  expect(await placesSaid()).toEqual([{ slide: 2, clicks: 1, title: 'Two' }])
   for (const to of ['/presenter/2?clicks=1', '/presenter/3', '/4?clicks=2']) await go(to)
   expect(await placesSaid()).toEqual([
-    { slide: 2, clicks: 1, title: 'Two' },
     { slide: 3, clicks: 0, title: '' },
     { slide: 4, clicks: 2, title: 'Four' },
   ])

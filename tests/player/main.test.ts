@@ -18,7 +18,7 @@ const course = [
   slideOf('Push', {}),
   slideOf('NAT', { module: '07-nat' }, '<p>See slides 1, 2 and 3. Module 3 had it. Module 7 has it.</p>'),
   slideOf('About a different lab', { lab: '03-gossip' }),
-  slideOf('Quiz', { clicks: 6, recalls: [3, 7, 7] }),
+  slideOf('Quiz', { clicks: 6, recalls: [3, 4, 7] }),
 ]
 
 async function startDecks({ shows = '', isServed = true, isAuthor = false, href = 'http://room/1' }) {
@@ -77,9 +77,9 @@ test('a workshop numbers its slides from 1, and fits titles, clicks and notes to
   const { slides } = await startDecks({ shows: 'evening-nat' })
   const titles = ['Welcome', 'NAT', 'Quiz', 'Break', 'Lab 07-nat', 'The end']
   expect(slides).toMatchObject(titles.map((title, i) => ({ no: i + 1, meta: { slide: { no: i + 1, title } } })))
-  expect(slides.map(({ meta }) => meta.clicks)).toEqual([6, 6, 4, 6, 6, 6])
+  expect(slides.map(({ meta }) => meta.clicks)).toEqual([6, 6, 2, 6, 6, 6])
   expect(slides.slice(1).map(({ meta }) => meta.slide.frontmatter)).toMatchObject([
-    ...[{ module: '07-nat' }, { clicks: 4 }],
+    ...[{ module: '07-nat' }, { clicks: 2 }],
     ...[1, 2, 3].map((agenda) => ({ agenda })),
   ])
   expect(slides[1]!.meta.slide.noteHTML).toBe('<p>See slides 2, 2 (left out) and 3. Module 7 has it.</p>')

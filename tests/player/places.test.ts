@@ -91,7 +91,7 @@ test('a column keeps what is added when it grows, and gives it away as it is', (
 })
 
 test('a finger that rests clicks with Shift, once and in the place of its tap; one that moves or leaves does not', () => {
-  vi.useFakeTimers()
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   vi.stubGlobal('MouseEvent', function (this: object, type: string, how: object) {
     Object.assign(this, { type, ...how })
   })

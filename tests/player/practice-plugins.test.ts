@@ -41,7 +41,7 @@ test('each command in a README that the page can do gets a button, in a block an
     ['```', ...block, '```', 'Or `npx peerlab lab hint a` and `npx peerlab lab questions a`.'].join('\n'),
   )
   expect(
-    Array.from(html.matchAll(/<button [^>]*data-command="npx peerlab ([^"]*)"/g), ([, command]) => command),
+    Array.from(html.matchAll(/<button [^>]*data-command="(?:npx peerlab )?([^"]*)"/g), ([, command]) => command),
   ).toEqual([...['lab watch a', 'run &quot;c&quot;', 'lab hint a', 'lab questions a']])
   expect(html).toMatch(/^<pre><code>npx peerlab lab watch a\n[^]*<code>npx peerlab lab hint a<\/code>/)
 })

@@ -92,6 +92,7 @@ test.each([
   ['the folder of a different lab', { '04-partitions/gossip.ts': 1 }, false],
   ['a folder that is not around everything', { 'mine/03-gossip/gossip.ts': 1, 'your/a/b.ts': 1 }, false],
   ['a folder with the name of the file', { 'gossip.ts/a/b.ts': 1, 'c.ts': 1 }, false],
+  ['a folder that ends like the file', { '03-gossip/gossip.ts/b.ts': 1, 'c.ts': 1 }, false],
   ['a file of 512 KiB', { 'gossip.ts': 512 * 1024 }, true],
   ['a larger file', { 'gossip.ts': 512 * 1024 + 1 }, false],
   ['nothing', {}, false],

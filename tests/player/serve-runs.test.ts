@@ -96,7 +96,9 @@ test('a rumor and a packet are explained by what happened until that moment', as
   expect(await ask({ kind: 'why', spec: gossip, node: 3, rumor: 'none', time: 500 })).toMatchObject(
     explained('no node has none'),
   )
-  expect(await ask({ kind: 'why-packet', spec: gossip, packet, time: 500 })).toMatchObject(explained(`node ${to[0]}`))
+  expect(await ask({ kind: 'why-packet', spec: gossip, packet, time: 500 })).toMatchObject(
+    explained(`node ${to[0]} got`),
+  )
 })
 
 test('a function of a lab’s file is called once for each argument', async () => {

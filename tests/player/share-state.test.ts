@@ -4,7 +4,7 @@ import { reactive, ref } from 'vue'
 import { strings } from '../../slides/theme/strings.ts'
 import { strokeEntry } from '../../stage/messages.ts'
 import { load } from './support/load.ts'
-import { inScope, joinRoom, stubGlobals } from './support/page.ts'
+import { joinRoom, mount, stubGlobals } from './support/page.ts'
 
 /** An SVG element that knows its children. */
 const createElementNS = () => ({
@@ -38,7 +38,7 @@ async function open(known: { readonly [name: string]: unknown } = {}) {
     ...standIns,
     './share-drawings.ts': await load<object>('theme/stage-client/share-drawings.ts', standIns),
   })
-  inScope(shareState)
+  mount(shareState)
   return { shared, drawings, updates, confirm, tell, said: async () => (await takeSaid()).map(({ entry }) => entry) }
 }
 

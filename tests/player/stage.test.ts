@@ -22,7 +22,7 @@ test('a follower never stands later than its leader, and close behind it plays o
     cases(300),
   )
   const said: StageState = { specs: [], playhead: 1000, isPlaying: true, speed: 1 }
-  expect(jumpFor(said, 900, pace)).toBeUndefined()
+  for (const own of [650, 1000]) expect(jumpFor(said, own, pace)).toBeUndefined()
   expect(jumpFor(said, 1, pace)).toBe(1000)
 })
 

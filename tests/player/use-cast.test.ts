@@ -144,7 +144,7 @@ test('an attacker sends forged messages to the first five nodes that its node wr
 })
 
 test('a row crashes the nodes of its phones that are in the room, each once', async () => {
-  const { cast, done } = await open([seat('', 2), seat('', 1), seat('', 2, false), seat('', 2), seat('', 2)], runOf(3))
+  const { cast, done } = await open([seat('', 2), seat('', 2, false), seat('', 1), seat('', 2), seat('', 2)], runOf(3))
   cast.crashRow(2)
   expect(done).toEqual([1, 5].map((phone) => ({ action: 'crash', node: nodeOf(phone, 3) })))
 })

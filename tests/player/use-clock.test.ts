@@ -1,5 +1,5 @@
 /** Where the playhead stands while a demo plays. A run of 10,000 ms is shown in real time. */
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { ref } from 'vue'
 import { useClock } from '../../slides/theme/player/use-clock.ts'
 import { mount, settle, stubGlobals } from './support/page.ts'
@@ -11,15 +11,15 @@ async function play(...runs: readonly ReturnType<typeof runOf>[]) {
   const frames = new Map<number, (time: number) => void>()
   let last = 0
   stubGlobals({
-    performance: Object.create(performance, { now: { value: () => 0 } }),
     requestAnimationFrame: (callback: (time: number) => void) => frames.set(++last, callback) && last,
     cancelAnimationFrame: (frame: number) => frames.delete(frame),
   })
   const isActive = ref(true)
   const { used: clock, leave } = mount(() => useClock(isActive))
   const leaves = runs.map(clock.join)
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0)
   clock.togglePlay()
-  await settle()
+  await settle().finally(() => now.mockRestore())
   /** Shows a frame, and returns the playhead. */
   const show = (time: number): number => {
     const due = [...frames.values()]

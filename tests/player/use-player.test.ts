@@ -188,6 +188,24 @@ test('a demo that plays waits at its end while the next run is being made', asyn
   expect(player.isPlaying.value).toBe(false)
 })
 
+test('a demo that begins with a pause skips to its first move, and a removed one leaves its clock', async () => {
+  const { player, frames, recorded, leave } = await begin()
+  player.togglePlay()
+  await settle()
+  frames.shift()!(0)
+  const late = Float64Array.of(900)
+  await recorded({
+    ...small,
+    end: 1000,
+    packets: { ...small.packets, sent: [] },
+    changes: { time: late, node: [1], state: [1] },
+  })
+  frames.shift()!(100)
+  expect(player.playhead.value).toBe(900)
+  leave()
+  expect(player.end.value).toBe(0)
+})
+
 test('the recorded run is the slide’s own: it forgets all changes, plays from the start, and says what it is', async () => {
   const { player, workers, asked, fetchRecorded, recorded } = await open()
   fetchRecorded.mockRejectedValueOnce(new Error('no such file'))

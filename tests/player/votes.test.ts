@@ -1,13 +1,27 @@
 /** What the leader's window asks, types and counts. That it stands in all windows, tests/browser/stage.test.ts shows. */
-import { expect, onTestFinished, test, vi } from 'vitest'
-import { votes } from '../../slides/theme/components/votes.ts'
-import { countdown } from '../../slides/theme/stage-client/countdown.ts'
-import { polls } from '../../slides/theme/stage-client/polls.ts'
-import { room } from '../../slides/theme/stage-client/room-state.ts'
-import { placeEntry, questionEntry, votesEntry } from '../../stage/messages.ts'
+import { expect, test, vi } from 'vitest'
+import type * as Votes from '../../slides/theme/components/votes.ts'
+import type * as Countdown from '../../slides/theme/stage-client/countdown.ts'
+import type * as Polls from '../../slides/theme/stage-client/polls.ts'
+import { countdownEntry, placeEntry, questionEntry, votesEntry } from '../../stage/messages.ts'
 import { cases, fc } from '../support/fast-check.ts'
+import { load } from './support/load.ts'
+import { joinRoom } from './support/page.ts'
 
-test('hands are whole numbers from 0 to 999, whatever is typed, and change no other option', () => {
+/** A leader's window in a new room. */
+async function open() {
+  const { state, ...window } = await joinRoom()
+  const standIns = { './room-state.ts': state, '../stage-client/room-state.ts': state }
+  return {
+    ...window,
+    ...(await load<typeof Votes>('theme/components/votes.ts', standIns)),
+    ...(await load<typeof Countdown>('theme/stage-client/countdown.ts', standIns)),
+    ...(await load<typeof Polls>('theme/stage-client/polls.ts', standIns)),
+  }
+}
+
+test('hands are whole numbers from 0 to 999, whatever is typed, and change no other option', async () => {
+  const { votes } = await open()
   fc.assert(
     fc.property(fc.uuid(), fc.oneof(fc.double(), fc.integer()), (id, typed) => {
       votes.setHands(id, 3, 0, 8)
@@ -21,13 +35,15 @@ test('hands are whole numbers from 0 to 999, whatever is typed, and change no ot
   )
 })
 
-test('they begin anew when the deck has other options than before', () => {
+test('they begin anew when the deck has other options than before', async () => {
+  const { votes } = await open()
   votes.setHands('fanout', 4, 1, 3)
   expect(votes.of('fanout', 4).counts).toEqual([0, 3, 0, 0])
   expect(votes.of('fanout', 3)).toEqual({ counts: [0, 0, 0], isRevealed: false })
 })
 
-test('phones count beside the hands once they are shown, and a shown answer changes neither', () => {
+test('phones count beside the hands once they are shown, and a shown answer changes neither', async () => {
+  const { votes, room } = await open()
   votes.setHands('both', 2, 0, 3)
   expect(votes.all('both', 2)).toEqual([3, 0])
   room.say(votesEntry('both'), [1, 4])
@@ -37,21 +53,32 @@ test('phones count beside the hands once they are shown, and a shown answer chan
   expect(votes.of('both', 2)).toEqual({ counts: [3, 2], isRevealed: true })
 })
 
-test('a countdown ends at 0, and a new one ends the one before it', () => {
-  vi.useFakeTimers()
-  onTestFinished(() => void vi.useRealTimers())
+test('a countdown ends at 0, and a new one ends the one before it', async () => {
+  const { countdown, takeSaid } = await open()
   const after = (seconds: number) => {
     vi.advanceTimersByTime(seconds * 1000)
     return ['one', 'two'].map(countdown.left)
   }
+  expect(countdown.left('one')).toBeUndefined()
   countdown.start('one', 5)
   expect(after(2)).toEqual([3, undefined])
   countdown.start('two', 5)
   expect(after(2)).toEqual([undefined, 3])
-  expect(after(60)).toEqual([undefined, 0])
+  expect([after(60), vi.getTimerCount()]).toEqual([[undefined, 0], 0])
+  // Only a start may replace the countdown of a different window.
+  expect((await takeSaid()).slice(0, 4).map(({ goesOn }) => goesOn)).toEqual([false, true, true, false])
 })
 
-test('a question on the spur of the moment is open at its slide, until the leader ends it', () => {
+test('a window stops counting when a different one counts for a different question', async () => {
+  const { countdown, tell } = await open()
+  countdown.start('one')
+  await tell(countdownEntry, { question: 'two', left: 9 })
+  vi.advanceTimersByTime(3000)
+  expect(countdown.left('two')).toBe(9)
+})
+
+test('a question on the spur of the moment is open at its slide, until the leader ends it', async () => {
+  const { polls, room } = await open()
   const goTo = (slide: number): void => room.say(placeEntry, { slide, clicks: 0 })
   goTo(4)
   polls.start({ text: 'Clear?', options: ['yes', 'no'] })

@@ -65,6 +65,20 @@ test('what one window goes on with does not count where another has begun anew, 
   expect(other.known()).toEqual({ demo: 5 })
 })
 
+test('each window leads, and what it tells a late window changes nothing for the others', async () => {
+  const [first, second] = [await open(), await open()]
+  first.say('demo', 1)
+  const hear = vi.fn<(news: News) => void>()
+  connectWindows(hear)
+  await Promise.resolve()
+  first.say('demo', 2, true)
+  expect(second.known()).toEqual({ demo: 2 })
+  expect(hear.mock.calls.slice(-2).flat()).toMatchObject([
+    { welcome: { leads: true, hasOldKey: false } },
+    { entries: [['demo', 2]] },
+  ])
+})
+
 test('a window that is loaded again is where it was, and one that may keep nothing shows its slides', async () => {
   const before = await open()
   before.say('place', 3)

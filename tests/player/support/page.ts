@@ -1,7 +1,7 @@
 /** The parts of a browser that the slides use, for one test. Each helper undoes its changes when the test ends. */
 import { setImmediate } from 'node:timers/promises'
 import { onTestFinished, vi } from 'vitest'
-import { createRenderer, effectScope, nextTick } from 'vue'
+import { createRenderer, nextTick } from 'vue'
 import type * as RoomState from '../../../slides/theme/stage-client/room-state.ts'
 import type { Change, News } from '../../../stage/messages.ts'
 import { load } from './load.ts'
@@ -26,10 +26,18 @@ export function stopTime(): void {
   onTestFinished(() => void vi.useRealTimers())
 }
 
+/** What components have thrown. If Vue throws it itself, its queue may stay blocked for all later tests. */
+const thrown: unknown[] = []
+
+function rethrow(): void {
+  if (thrown.length > 0) throw thrown.splice(0)[0]
+}
+
 /** Lets watchers and promises do all that they can do without waiting. */
 export async function settle(): Promise<void> {
   await nextTick()
   await setImmediate()
+  rethrow()
 }
 
 export async function pass(millis: number): Promise<void> {
@@ -65,22 +73,27 @@ export function mount<Value>(setup: () => Value): { readonly used: Value; readon
       return nothing
     },
   })
-  app.config.throwUnhandledErrorInProduction = true
+  app.config.errorHandler = (error) => void thrown.push(error)
   app.mount({})
   let isMounted = true
-  const leave = (): void => {
+  const unmount = (): void => {
     if (isMounted) app.unmount()
     isMounted = false
   }
-  onTestFinished(leave)
+  onTestFinished(() => {
+    try {
+      unmount()
+    } catch {
+      // Tests of the end call `leave`. An error here would keep the globals from being restored.
+    }
+    thrown.length = 0
+  })
+  const leave = (): void => {
+    unmount()
+    rethrow()
+  }
+  rethrow()
   return { used: used!, leave }
-}
-
-/** For watchers that live as long as their page. */
-export function inScope<Value>(work: () => Value): Value {
-  const scope = effectScope()
-  onTestFinished(() => scope.stop())
-  return scope.run(work)!
 }
 
 /** An event target that takes plain objects as events. */
