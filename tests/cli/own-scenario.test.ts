@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, describe, expect, it, vi } from 'vitest'
+import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { tidyUp } from '../../cli/remove-folder.ts'
 import { placeIn } from '../../cli/scenarios/own-scenario.ts'
 import { fakeThreads, restoreAfterEach } from './support/fakes.ts'
@@ -13,6 +13,8 @@ import { call, start, type Ended } from './support/peerlab.ts'
 const folder = mkdtempSync(join(tmpdir(), 'peerlab-own-'))
 afterAll(() => tidyUp(folder))
 restoreAfterEach()
+// Each loaded file has a thread that pauses this process when its run seems stuck. Here it would outlive the test.
+beforeEach(() => void vi.stubEnv('PEERLAB_PATIENCE', String(2 ** 30)))
 
 const text = (change: (text: string) => string = (same) => same): string =>
   change(`import { defineScenario, ring, worldOf, type Host, type Protocol } from '@peerlab/engine'
@@ -58,6 +60,7 @@ describe('a scenario from a file of the user', () => {
   writeFileSync(join(folder, 'ring.ts'), text())
 
   it('runs by its path, and again by the link that the run prints', async () => {
+    fakeThreads()
     const first = await run('./ring.ts', '--seed', '7', '--set', 'size=20', '--check')
     expect(first).toMatchObject({ code: 0, stderr: '' })
     const [, link] = /npx peerlab run "(.+)"/.exec(first.stdout)!
@@ -67,12 +70,14 @@ describe('a scenario from a file of the user', () => {
   })
 
   it('is found by the link that its playground shows, if its file has the same name', async () => {
+    fakeThreads()
     writeFileSync(join(folder, 'token-ring.ts'), text())
     const link = 'http://localhost:3030/playground/token-ring?seed=7;size=5'
     expect((await run(link)).stdout).toContain('Token ring, seed 7, with size=5')
   })
 
   it('gets a seed that repeats the run where none was given', async () => {
+    fakeThreads()
     const picked = JSON.parse((await run('ring', '--json')).stdout) as { seed: number; fingerprint: string }
     const again = JSON.parse((await run('ring.ts', '--json', '--seed', `${picked.seed}`)).stdout) as object
     expect(again).toMatchObject({ fingerprint: picked.fingerprint })
@@ -154,6 +159,7 @@ describe('a scenario from a file of the user', () => {
   })
 
   it('counts as endless after ten million events, unless --until ends it', async () => {
+    fakeThreads()
     const finish = vi.spyOn(Run.prototype, 'finish').mockReturnValue('events')
     const { code, stderr } = await run('./ring.ts', '--seed', '7')
     expect([code, stderr]).toEqual([
@@ -186,6 +192,7 @@ describe('a scenario from a file of the user', () => {
   })
 
   it('is named by its file in hints, and cannot take the link of a scenario of the kit', async () => {
+    fakeThreads()
     writeFileSync(join(folder, 'hello.ts'), 'not code')
     expect((await run('peerlab:hello?seed=1')).code).toBe(0)
     rmSync(join(folder, 'hello.ts'))
