@@ -1,4 +1,5 @@
 /** `peerlab doctor` as a whole, on a fake computer: doctor.test.ts has each check on the real one. */
+import fs, { readdirSync } from 'node:fs'
 import files from 'node:fs/promises'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
@@ -10,10 +11,10 @@ import { checkRenaming } from '../../cli/doctor/check-renaming.ts'
 import { checkWatching } from '../../cli/doctor/check-watching.ts'
 import type * as Doctor from '../../cli/doctor/show-doctor.ts'
 import { CouldNotRun } from '../../cli/failure.ts'
+import { projectRoot } from '../../cli/project.ts'
 import { fakeGrader } from './support/fake-grader.ts'
 import { fakePorts, newFolder, replace, restoreAfterEach } from './support/fakes.ts'
 import { beginWithLabs, inWorkspace, namesIn, typed } from './support/workspace.ts'
-import { readdirSync } from 'node:fs'
 
 await inWorkspace<typeof Doctor>('doctor/show-doctor.ts')
 
@@ -27,6 +28,12 @@ async function doctor(line: string, disk?: unknown) {
   const { close } = fakeGrader()
   replace(files, {
     statfs: () => (disk === undefined ? Promise.resolve({ bavail: 1e6, bsize: 1000 }) : Promise.reject(disk as Error)),
+  })
+  // No package is wanted, so none is missing.
+  const { readFileSync } = fs
+  replace(fs, {
+    readFileSync: (path: string, how: never) =>
+      path === join(projectRoot, 'package-lock.json') ? '{"packages":{}}' : readFileSync(path, how),
   })
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
   const ended = typed(line, { plain: line.includes('--plain') })
@@ -67,6 +74,7 @@ test('--json has the documented checks and keys, and a fix only where something 
 test('each check has one line, and the exit code is 0 if all is well', async () => {
   const { code, out } = await doctor('doctor')
   expect([code, out]).toEqual([0, expect.stringMatching(/^(?:✓ .*\n){9}✓ 1,000 MB are free on the disk of \S+\n$/)])
+  expect(process.listenerCount('SIGINT')).toBe(1)
   expect(out).toContain('✓ A lab file was judged in its sandbox.\n')
 })
 
