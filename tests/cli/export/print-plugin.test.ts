@@ -1,0 +1,22 @@
+/** The places in Slidev that printing changes. */
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { dirname, join } from 'node:path'
+import { expect, test } from 'vitest'
+import { printPlugin } from '../../../cli/export/print-plugin.ts'
+import { projectRoot } from '../../../cli/project.ts'
+
+const client = dirname(
+  createRequire(join(projectRoot, 'slides', 'package.json')).resolve('@slidev/client/package.json'),
+)
+
+test.each([
+  ['internals/PrintSlideClick.vue', '<SlideWrapper render-context="print"'],
+  ['setup/root.ts', 'if (true)'],
+  ['composables/useNav.ts', "searchParams.get('range')"],
+])('%s of the installed Slidev is changed, and a Slidev without that place is refused', (file, added) => {
+  const [code, id] = [readFileSync(join(client, file), 'utf8'), `/a/@slidev/client/${file}`]
+  for (const query of ['', '?v=1a2b']) expect(printPlugin.transform(code, id + query)).toContain(added)
+  for (const other of [`/a/${file}`, `${id}?v=1&type=style`]) expect(printPlugin.transform(code, other)).toBeUndefined()
+  expect(() => printPlugin.transform('', id)).toThrow(`${id} has no`)
+})
