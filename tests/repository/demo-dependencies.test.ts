@@ -9,7 +9,7 @@ const isThereBefore = (name: string): boolean =>
 
 test('every package that a demo imports is bundled before the first slide', () => {
   const files = globSync(['engine/**/*.ts', 'slides/{theme,*/components,*/views}/**/*.{ts,vue}'], {
-    exclude: ['**/node_modules/**', 'engine/judging/**'], // no demo judges code
+    exclude: ['**/node_modules/**'],
   })
   // Plugins run where the decks are built.
   const inBrowser = files
