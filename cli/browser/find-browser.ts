@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 
 /** Where Chromium, Chrome and Edge are installed. The variable PEERLAB_BROWSER names another place. */
 const usualPlaces = [
+  '/usr/bin/chromium-headless-shell', // it starts in half the time, and nothing here needs a window
   '/usr/bin/chromium',
   '/usr/bin/chromium-browser',
   '/usr/bin/google-chrome',

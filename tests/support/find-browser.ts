@@ -41,9 +41,9 @@ async function installFromDebian(): Promise<string | undefined> {
     isRoot && (process.env['CI'] !== undefined || existsSync('/.dockerenv') || existsSync('/run/.containerenv'))
   if (!mayInstall || !existsSync('/usr/bin/apt-get')) return undefined
   try {
-    console.log('No browser is installed: installing the Debian package chromium …')
+    console.log('No browser is installed: installing the Debian package chromium-headless-shell …')
     await run('apt-get', ['update', '-q'])
-    await run('apt-get', ['install', '-y', '-q', '--no-install-recommends', 'chromium'], {
+    await run('apt-get', ['install', '-y', '-q', '--no-install-recommends', 'chromium-headless-shell'], {
       maxBuffer: 1 << 26,
       env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' },
     })
