@@ -1,3 +1,5 @@
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { defineConfig } from 'vitest/config'
 import type { InlineConfig } from 'vitest/node'
 import { listModules } from './cli/course/list-modules.ts'
@@ -14,7 +16,11 @@ const project = (name: string, include: string[], testTimeout = 120_000, others:
     isolate: false,
     // Node reads TypeScript itself. What Vite makes of a module reaches each import through an object, and simulates a
     // third slower.
-    experimental: { viteModuleRunner: false },
+    experimental: { viteModuleRunner: false, nodeLoader: false },
+    // Each process would remove the types of the same 600 files again.
+    env: { NODE_COMPILE_CACHE: join(tmpdir(), 'node-compile-cache') },
+    // Simulations make many objects that soon die, and the other processors have tests of their own.
+    execArgv: ['--min-semi-space-size=32', '--single-threaded-gc'],
     ...others,
   },
 })
@@ -38,6 +44,13 @@ const longOfCommand = [
 /** It makes the whole API reference. */
 const longOfRepository = ['tests/repository/api-reference.test.ts']
 
+/** They take turns on the processors. In one project, because a process ends where the next file belongs to a different one. */
+const wholeProduct = [
+  'tests/{attacks,browser,course,package,platforms,slides}/**/*.test.ts',
+  ...longOfCommand,
+  ...longOfRepository,
+]
+
 /** The command finds its workspace once, when it is loaded: here it must not be loaded already. */
 const ownWorkspace = ['tests/stage/lab-command.test.ts']
 
@@ -48,20 +61,17 @@ const projects = [
   project('repository', ['tests/repository/**/*.test.ts'], undefined, { exclude: longOfRepository }),
   project('released', ['tests/released/**/*.test.ts']),
   project('stage', ['tests/stage/**/*.test.ts'], undefined, { exclude: ownWorkspace }),
-  project('workspace', ownWorkspace, undefined, { isolate: true }),
+  project('workspace', ownWorkspace, undefined, {
+    isolate: true,
+    experimental: { viteModuleRunner: false },
+  }),
   project('player', ['tests/player/**/*.test.ts']),
   project('decks', ['tests/decks/**/*.test.ts']),
   project('libp2p', ['tests/libp2p/**/*.test.ts']),
   project('cli', ['tests/cli/**/*.test.ts'], undefined, { exclude: longOfCommand }),
   project('full-engine', longOfEngine, 600_000),
-  project('full-cli', longOfCommand),
-  project('full-repository', longOfRepository),
-  project('full-browser', ['tests/{browser,slides}/**/*.test.ts'], 900_000, withBrowser),
-  project('full-course', ['tests/course/**/*.test.ts'], 300_000),
-  project('full-attacks', ['tests/attacks/**/*.test.ts']),
-  project('full-platforms', ['tests/platforms/**/*.test.ts']),
-  project('full-package', ['tests/package/**/*.test.ts'], 900_000),
   project('full-published', ['tests/published/**/*.test.ts'], 600_000),
+  project('full-product', wholeProduct, 900_000, withBrowser),
 ]
 
 /**

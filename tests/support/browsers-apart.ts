@@ -38,24 +38,29 @@ const seconds: { readonly [file: string]: number } = {
 const secondsOf = ({ moduleId }: TestSpecification): number =>
   seconds[/tests\/(.*)\.test\.ts$/.exec(moduleId)?.[1] ?? ''] ?? 1
 
-const hasBrowser = ({ project }: TestSpecification): boolean => project.name === 'full-browser'
+export const needsBrowser = (file: string): boolean => /tests\/(?:browser|slides)\/[^/]*$/.test(file)
 
 /**
  * The longest files come first, so that no processor is idle while the last one runs, and the browser tests begin one after
- * the other: two browsers at once, which draw without a graphics card, take three times as long.
+ * the other: two browsers at once, which draw without a graphics card, take three times as long. The files of a project stay
+ * together, because each change of the project starts a new process.
  */
 export class BrowsersApart extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const longestFirst = (await super.sort(files)).sort((a, b) => secondsOf(b) - secondsOf(a))
-    // When each would begin if one processor had the browsers, and another all else.
-    const begins = new Map<TestSpecification, number>()
-    for (const row of Map.groupBy(longestFirst, hasBrowser).values()) {
-      let time = 0
-      for (const file of row) {
-        begins.set(file, time)
-        time += secondsOf(file)
-      }
-    }
-    return longestFirst.sort((a, b) => begins.get(a)! - begins.get(b)!)
+    return [...Map.groupBy(longestFirst, ({ project }) => project).values()].flatMap(inTurns)
   }
+}
+
+/** In the order in which they would begin if one processor had the browsers, and a second one all other files. */
+function inTurns(files: readonly TestSpecification[]): TestSpecification[] {
+  const begins = new Map<TestSpecification, number>()
+  for (const row of Map.groupBy(files, ({ moduleId }) => needsBrowser(moduleId)).values()) {
+    let time = 0
+    for (const file of row) {
+      begins.set(file, time)
+      time += secondsOf(file)
+    }
+  }
+  return files.toSorted((a, b) => begins.get(a)! - begins.get(b)!)
 }

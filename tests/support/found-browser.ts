@@ -2,6 +2,7 @@
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { TestProject } from 'vitest/node'
+import { needsBrowser } from './browsers-apart.ts'
 import { findBrowser } from './find-browser.ts'
 
 declare module 'vitest' {
@@ -11,7 +12,8 @@ declare module 'vitest' {
   }
 }
 
-export async function setup({ provide }: TestProject): Promise<() => void> {
+export async function setup({ provide, vitest }: TestProject): Promise<(() => void) | undefined> {
+  if (!vitest.state.getPaths().some(needsBrowser)) return undefined
   const answer = findBrowser().then(
     (path) => [200, path] as const,
     (error: unknown) => [500, String(error)] as const,
