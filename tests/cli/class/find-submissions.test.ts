@@ -163,6 +163,14 @@ it.each<[owners: Owner[], result: string]>([
   expect(said).toBe(result)
 })
 
+it('a name without a number is found by the name, even if other submissions have numbers', () => {
+  const claims = [
+    { name: 'x', owners: [person('Fay')] },
+    { name: 'y', owners: [person('Ann Ash', '51')] },
+  ]
+  expect(Object.fromEntries(matchStudents(claims, students).owners)).toEqual({ x: ['fay'], y: ['ann'] })
+})
+
 it.each([
   ['5176', { 'x 5176': [] }],
   ['x', {}],

@@ -84,6 +84,24 @@ describe('class grade', () => {
     expect(err).toMatch(/\nLabs: 03-gossip\.\nWithout --key, .*\nResults go to .*marks, 1 part at a time\.\n$/)
   })
 
+  it('asks about open marks unless --anyway is given, and has a judge of its own', async () => {
+    const request = writeClass(folder, { 'ann/gossip.ts': 'a', 'bob/notes.md': '' })
+    const dry = (changes: Changes) =>
+      run((context) => gradeClass(context, readGrading(changed(request, { dryRun: true, ...changes }))))
+    expect(await dry({})).toMatchObject({ code: 1, err: '', out: expect.stringContaining('bob: 03-gossip') as string })
+    expect([(await dry({ anyway: true })).code, existsSync(at('marks'))]).toEqual([undefined, false])
+    // Without any file the real judge starts no process.
+    rmSync(at('submissions', 'ann'), { recursive: true })
+    expect((await dry({})).refusal).toMatch(/^No submission has work/)
+    expect(await dry({ anyway: true, dryRun: false })).toMatchObject({
+      code: undefined,
+      refusal: '',
+      out: expect.stringMatching(/^1 part judged/) as string,
+    })
+    const again = await run((context) => regradeClass(context, { folder: at('marks'), task: 'cost' }))
+    expect(again.out).toContain('0 of 1 submission passed')
+  })
+
   it('of a shard writes no reports, and says how to merge', async () => {
     writeFileSync(at('key'), 'x'.repeat(16))
     const { out, err } = await grade(5, { shard: '1/2', key: at('key') })

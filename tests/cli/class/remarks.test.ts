@@ -138,3 +138,9 @@ it('a submission counts for its owners and their groups; one of an older state w
   expect(Object.fromEntries(owned)).toEqual({ ann: ['x'], bob: ['x'], cem: ['x'] })
   expect(strangers).toEqual(['y', 'z'].map((name) => ({ name, perhaps: [] })))
 })
+
+it('in an older state without any owners, a submission is matched by its name', () => {
+  const students = [studentOf('ann', { name: 'Ash' }), studentOf('bob', { name: 'Ash' })]
+  const { owned, strangers } = ownershipOf({}, ['ANN', 'ash'], students)
+  expect([[...owned], strangers]).toEqual([[['ann', ['ANN']]], [{ name: 'ash', perhaps: students }]])
+})

@@ -1,4 +1,6 @@
 /** The limits, the order and the lines of similar pairs, with programs whose blocks share nothing by chance. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { deriveStream } from '@peerlab/engine'
 import { expect, it } from 'vitest'
 import { failureGroups, itemStatistics } from '../../../cli/class/outputs/item-analysis.ts'
@@ -13,6 +15,7 @@ import {
 import { gramsOf, gramTokens, windowGrams, winnow } from '../../../cli/class/similarity/winnowing.ts'
 import type { TaskVerdict } from '../../../cli/grading/report.ts'
 import { starterText } from '../../../cli/labs/starter.ts'
+import { projectRoot } from '../../../cli/project.ts'
 import { gossip, reportOf } from '../support/class.ts'
 import { handInOf, range } from '../support/class-data.ts'
 
@@ -103,13 +106,17 @@ it.each<[what: string, hashes: number[], without: number[], chosen: number[]]>([
   expect(winnow(grams, new Set(without)).map(({ from }) => from)).toEqual(chosen)
 })
 
-it('in a lab, the starter is nobody’s own code, and only own code has a similarity to the reference', () => {
-  const starter = starterText(gossip, 'gossip.ts')
-  const texts = { ann: starter, bob: starter, cem: textOf('abcd'), dan: textOf('abcd') }
-  const handIns = Object.entries(texts).map(([name, text]) => handInOf(name, { files: [{ path: 'gossip.ts', text }] }))
+it('in a lab, copies of the solution or the engine are like the reference but are not a pair, and the starter is neither', () => {
+  const [solution, engine] = ['solutions/03-gossip/gossip.ts', 'engine/protocols/gossip.ts'].map((path) =>
+    readFileSync(join(projectRoot, path), 'utf8'),
+  )
+  const texts = { starter: starterText(gossip, 'gossip.ts'), solution: solution!, engine: engine!, own: textOf('abcd') }
+  const handIns = Object.entries(texts).flatMap(([name, text]) =>
+    [name, `${name} 2`].map((each) => handInOf(each, { files: [{ path: 'gossip.ts', text }] })),
+  )
   const { like, pairs } = similarityOf(gossip, handIns)
-  expect(Object.fromEntries(like)).toEqual({ cem: 0, dan: 0 })
-  expect(pairs).toMatchObject([{ left: { name: 'cem' }, right: { name: 'dan' } }])
+  expect(Object.keys(texts).map((name) => like.get(name))).toEqual([undefined, 1, 1, 0])
+  expect(pairs).toMatchObject([{ left: { name: 'own' }, right: { name: 'own 2' } }])
 })
 
 it('failures are one kind if they differ only in numbers, and "all tasks" needs several tasks with one result', () => {

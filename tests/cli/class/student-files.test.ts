@@ -8,6 +8,7 @@ import { copiedFiles, isWithin, moduleFiles, studentPackage, studentReadme } fro
 import { packagedFiles, packForStudents } from '../../../cli/class/student-package.ts'
 import { projectRoot } from '../../../cli/project.ts'
 import { gossip } from '../support/class.ts'
+import { addModuleRoot } from '../support/module-root.ts'
 import { replaceBuiltin } from '../support/replace-builtin.ts'
 
 it('students get the code and the contracts of their labs, but nothing hidden, built or solved', () => {
@@ -20,6 +21,15 @@ it('students get the code and the contracts of their labs, but nothing hidden, b
   expect(paths.filter((path) => !existsSync(join(projectRoot, path)))).toEqual([])
   expect(paths).toEqual([...new Set(paths)].sort())
   expect(moduleFiles([gossip]).size).toBe(0)
+})
+
+it('of a different module they get contract, protocols and slides, without tests and solutions', () => {
+  const given = ['labs/own/contract/index.ts', 'protocols/deep/a.ts', 'slides/topic/slides.md']
+  const kept = ['protocols/a.test.ts', 'protocols/.secret', 'solutions/own/a.ts', 'slides/other/slides.md']
+  const root = addModuleRoot(Object.fromEntries([...given, ...kept].map((path) => [path, ''])))
+  expect([...moduleFiles([{ ...gossip, id: 'own', module: 'topic' }])]).toEqual(
+    given.map((path) => [path, join(root, path)]),
+  )
 })
 
 it('a path is within a folder only if it does not leave it', () => {

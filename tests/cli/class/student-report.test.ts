@@ -181,4 +181,5 @@ it('the page has 30 similar pairs, 12 stretches of each and 60 lines of a stretc
   for (const rest of ['1 more pairs', '1 more.', '&#10; …']) expect(over).toContain(rest)
   expect(shown(0, 0, 0)).toContain('No two are so similar')
   expect(shown(1, 1, 3)).toMatch(/1 stretch\b/)
+  expect(full).toContain('12 stretches')
 })

@@ -1,0 +1,29 @@
+/** The version of the grader is made from the text of all code that decides marks. */
+import { expect, it } from 'vitest'
+import type * as judge from '../../../cli/class/judge.ts'
+import { writeFiles } from '../support/class.ts'
+import { addModuleRoot } from '../support/module-root.ts'
+
+let loads = 0
+
+/** The module keeps its digest, so it is loaded again. */
+async function digestNow(): Promise<string> {
+  const { graderDigest } = (await import(`../../../cli/class/judge.ts?${++loads}`)) as typeof judge
+  return graderDigest()
+}
+
+it("it changes with a module's contract or protocol, but not with line ends, packages, notes or starters", async () => {
+  const contract = 'labs/own/contract/index.ts'
+  const root = addModuleRoot({ [contract]: 'a\nb' })
+  const digests = [await digestNow()]
+  const ignored = ['protocols/node_modules/a.ts', 'protocols/a.md', 'protocols/folder.ts/a.md', 'labs/own/own.ts']
+  for (const files of [
+    { [contract]: 'a\r\nb', ...Object.fromEntries(ignored.map((path) => [path, 'a'])) },
+    { [contract]: 'a\nc' },
+    { 'protocols/deep/a.ts': 'a' },
+  ]) {
+    writeFiles(root, files)
+    digests.push(await digestNow())
+  }
+  expect(digests.map((digest) => digests.indexOf(digest))).toEqual([0, 0, 2, 3])
+})
