@@ -1,2 +1,17 @@
-export { sha256 } from '@noble/hashes/sha2.js'
+import { sha256 as general } from '@noble/hashes/sha2.js'
+
 export { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js'
+
+/** SHA-256 of some bytes: 32 bytes. `sha256.create()` hashes piece by piece. */
+export const sha256: typeof general = /* @__PURE__ */ withOneHasher(general)
+
+/** Runs hash many short inputs, and for those a new hasher with its buffers costs more than the hash. */
+function withOneHasher(hash: typeof general): typeof general {
+  const [blank, hasher] = [hash.create(), hash.create()]
+  const digest = new Uint8Array(hash.outputLen)
+  const hashOnce = (bytes: Uint8Array): Uint8Array => {
+    blank._cloneInto(hasher).update(bytes).digestInto(digest)
+    return new Uint8Array(digest)
+  }
+  return Object.freeze(Object.assign(hashOnce as typeof general, hash))
+}

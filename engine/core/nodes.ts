@@ -129,5 +129,5 @@ export class Nodes {
 
 /** Seeds the stream of one incarnation of one node, the same whoever runs the node. */
 export function nodeWords(seed: number, node: number, incarnation: number): Uint32Array {
-  return deriveWords(seed, 'node', node, incarnation).subarray(0, 4)
+  return deriveWords(seed, 'node', node, incarnation).slice(0, 4)
 }

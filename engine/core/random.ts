@@ -36,9 +36,8 @@ export function checkSeed(seed: unknown): number {
  */
 export function deriveWords(seed: number, ...path: readonly (string | number)[]): Uint32Array {
   const digest = sha256(utf8ToBytes(`peerlab/1/${seed}/${path.join('/')}`))
-  const view = new DataView(digest.buffer, digest.byteOffset, digest.byteLength)
   const words = new Uint32Array(8)
-  for (let i = 0; i < 8; i++) words[i] = view.getUint32(4 * i, true)
+  for (let i = 0; i < 32; i++) words[i >> 2]! |= digest[i]! << (8 * (i & 3))
   return words
 }
 

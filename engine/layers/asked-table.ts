@@ -79,12 +79,19 @@ export function answerQuestion(table: AskedTable, question: TableQuestion, host:
   }
 }
 
+/** The input of {@link keyedHash}, by the number of its parts: a new buffer costs more than its hash. */
+const inputs: { readonly bytes: Uint8Array; readonly view: DataView }[] = []
+
 /** A whole number from 0 to 2^32 - 1 that nobody can foresee who does not know the key. */
 export function keyedHash(key: number, ...parts: readonly number[]): number {
-  const text = new Uint8Array(8 * (parts.length + 1))
-  const view = new DataView(text.buffer)
+  const { bytes, view } = (inputs[parts.length] ??= newInput(8 * (parts.length + 1)))
   view.setFloat64(0, key)
   for (let i = 0; i < parts.length; i++) view.setFloat64(8 * (i + 1), parts[i]!)
-  const digest = sha256(text)
+  const digest = sha256(bytes)
   return digest[0]! * 2 ** 24 + ((digest[1]! << 16) | (digest[2]! << 8) | digest[3]!)
+}
+
+function newInput(length: number): (typeof inputs)[number] {
+  const bytes = new Uint8Array(length)
+  return { bytes, view: new DataView(bytes.buffer) }
 }
