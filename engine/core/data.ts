@@ -29,7 +29,7 @@ export class NotPlainData extends TypeError {
 
 /** A deep copy of plain data. Throws {@link NotPlainData} for anything else; runs no code of the value's. */
 export function copyData<T>(value: T, name: string): T {
-  return copy(value, name, 0, { left: maxDataSize }) as T
+  return copy(value, { name, keys: [], left: maxDataSize }) as T
 }
 
 /** Like {@link copyData}, for a message or a command: an object that a string `type` tells apart. */
@@ -41,18 +41,36 @@ export function copyTyped<T extends Message | Command>(value: T, name: string): 
 
 /** The path of the first difference between two plain values (`.ttl: 4 → 3`), or undefined when they are equal. */
 export function firstDifference(before: unknown, after: unknown, path = ''): string | undefined {
+  const found = differenceBelow(before, after)
+  return found && `${path + found.path || 'the value'}: ${describe(found.before)} → ${describe(found.after)}`
+}
+
+interface Difference {
+  readonly path: string
+  readonly before: unknown
+  readonly after: unknown
+}
+
+/** Nearly always there is none, so its path is put together only on the way back. */
+function differenceBelow(before: unknown, after: unknown): Difference | undefined {
   if (Object.is(before, after)) return undefined
   const bothObjects = typeof before === 'object' && before !== null && typeof after === 'object' && after !== null
-  if (!bothObjects || shapeOf(before) !== shapeOf(after)) {
-    return `${path || 'the value'}: ${describe(before)} → ${describe(after)}`
-  }
+  if (!bothObjects || shapeOf(before) !== shapeOf(after)) return { path: '', before, after }
   if (isBytes(before) && areSameBytes(before, after as Uint8Array)) return undefined
-  for (const key of new Set([...Object.keys(before), ...Object.keys(after)])) {
-    const step = Array.isArray(before) ? `[${key}]` : `.${key}`
-    const found = firstDifference(fieldOf(before, key), fieldOf(after, key), path + step)
-    if (found !== undefined) return found
+  const keys = keysOfBoth(before, after)
+  for (let i = 0; i < keys.length; i++) {
+    const key = keys[i]!
+    const found = differenceBelow(fieldOf(before, key), fieldOf(after, key))
+    if (found !== undefined) return { ...found, path: (Array.isArray(before) ? `[${key}]` : `.${key}`) + found.path }
   }
   return undefined
+}
+
+function keysOfBoth(before: object, after: object): readonly string[] {
+  const keys = Object.keys(before)
+  const others = Object.keys(after)
+  const areSame = keys.length === others.length && keys.every((key, i) => key === others[i])
+  return areSame ? keys : [...new Set([...keys, ...others])]
 }
 
 function shapeOf(value: object): 'array' | 'bytes' | 'object' {
@@ -64,64 +82,80 @@ function fieldOf(value: object, key: string): unknown {
   return (value as Record<string, unknown>)[key]
 }
 
-function copy(value: unknown, path: string, depth: number, budget: { left: number }): Data {
-  spend(budget, 1, path)
+/** A copy while it is made. */
+interface Copying {
+  /** Of the whole value. */
+  readonly name: string
+  /** Lead from there to the value at hand: numbers in arrays, strings in objects. */
+  readonly keys: (string | number)[]
+  /** How many values and bytes may still come. */
+  left: number
+}
+
+function refuse({ name, keys }: Copying, problem: string): never {
+  const path = keys.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key}`)).join('')
+  throw new NotPlainData(`${name}${path} ${problem}`)
+}
+
+function copy(value: unknown, at: Copying): Data {
+  spend(at, 1)
   switch (typeof value) {
     case 'boolean':
       return value
     case 'string':
-      spend(budget, value.length, path)
+      spend(at, value.length)
       return value
     case 'number':
-      if (!Number.isFinite(value)) throw new NotPlainData(`${path} is ${value}; numbers must be finite`)
-      return value
+      return Number.isFinite(value) ? value : refuse(at, `is ${value}; numbers must be finite`)
     case 'object':
       if (value === null) return null
-      if (depth >= maxDepth) throw new NotPlainData(`${path} is nested deeper than ${maxDepth} levels, or in a cycle`)
-      if (isBytes(value)) return copyBytes(value, path, budget)
-      return Array.isArray(value) ? copyArray(value, path, depth, budget) : copyObject(value, path, depth, budget)
+      if (at.keys.length >= maxDepth) refuse(at, `is nested deeper than ${maxDepth} levels, or in a cycle`)
+      if (Array.isArray(value)) return copyArray(value, at)
+      return isBytes(value) ? copyBytes(value, at) : copyObject(value, at)
     case 'undefined':
-      throw new NotPlainData(`${path} is undefined; leave the field out, or use null`)
+      return refuse(at, 'is undefined; leave the field out, or use null')
     default:
-      throw new NotPlainData(`${path} is ${describe(value)}; only plain data can be sent`)
+      return refuse(at, `is ${describe(value)}; only plain data can be sent`)
   }
 }
 
-function spend(budget: { left: number }, amount: number, path: string): void {
-  budget.left -= amount
-  if (budget.left < 0) throw new NotPlainData(`${path} is past the limit of ${maxDataSize} values and bytes in all`)
+function spend(at: Copying, amount: number): void {
+  at.left -= amount
+  if (at.left < 0) refuse(at, `is past the limit of ${maxDataSize} values and bytes in all`)
 }
 
-function copyArray(value: readonly unknown[], path: string, depth: number, budget: { left: number }): Data {
-  if (value.length > budget.left) throw new NotPlainData(`${path} has ${value.length} items, over the limit`)
+function copyArray(value: readonly unknown[], at: Copying): Data {
+  if (value.length > at.left) refuse(at, `has ${value.length} items, over the limit`)
   const result: Data[] = []
-  for (let i = 0; i < value.length; i++) {
-    result.push(copy(ownValue(value, String(i), `${path}[${i}]`), `${path}[${i}]`, depth + 1, budget))
-  }
+  for (let i = 0; i < value.length; i++) result.push(copyField(value, i, at))
   return result
 }
 
-function copyObject(value: object, path: string, depth: number, budget: { left: number }): Data {
+function copyObject(value: object, at: Copying): Data {
   const prototype: unknown = Object.getPrototypeOf(value)
   // An object of another realm has that realm's Object.prototype, whose own prototype is null too.
-  if (prototype !== null && Object.getPrototypeOf(prototype) !== null) {
-    throw new NotPlainData(`${path} is ${kindOf(value)}; send a plain object or an array instead`)
-  }
+  if (prototype !== null && Object.getPrototypeOf(prototype) !== null)
+    refuse(at, `is ${kindOf(value)}; send a plain object or an array instead`)
   const result: Record<string, Data> = {}
-  for (const key of Reflect.ownKeys(value)) {
-    if (typeof key === 'symbol') throw new NotPlainData(`${path} has a symbol as a key; keys must be strings`)
-    if (key === '__proto__') throw new NotPlainData(`${path} has a key named __proto__`)
-    result[key] = copy(ownValue(value, key, `${path}.${key}`), `${path}.${key}`, depth + 1, budget)
+  const keys = Reflect.ownKeys(value)
+  for (let i = 0; i < keys.length; i++) {
+    const key = keys[i]!
+    if (typeof key === 'symbol') refuse(at, 'has a symbol as a key; keys must be strings')
+    if (key === '__proto__') refuse(at, 'has a key named __proto__')
+    result[key] = copyField(value, key, at)
   }
   return result
 }
 
 /** Reads a field without running a getter, so that a value cannot change between two reads. */
-function ownValue(value: object, key: string, path: string): unknown {
+function copyField(value: object, key: string | number, at: Copying): Data {
+  at.keys.push(key)
   const property = Object.getOwnPropertyDescriptor(value, key)
-  if (property === undefined) throw new NotPlainData(`${path} is a hole in an array`)
-  if (!('value' in property)) throw new NotPlainData(`${path} is a getter; only plain values can be sent`)
-  return property.value
+  if (property === undefined) refuse(at, 'is a hole in an array')
+  if (!('value' in property)) refuse(at, 'is a getter; only plain values can be sent')
+  const copied = copy(property.value, at)
+  at.keys.pop()
+  return copied
 }
 
 // Of the typed arrays themselves, so that neither a subclass nor an own property can put its code in between.
@@ -141,9 +175,9 @@ function areSameBytes(a: Uint8Array, b: Uint8Array): boolean {
   return true
 }
 
-function copyBytes(value: Uint8Array, path: string, budget: { left: number }): Uint8Array {
+function copyBytes(value: Uint8Array, at: Copying): Uint8Array {
   const length = lengthOf.call(value) as number
-  spend(budget, length, path)
+  spend(at, length)
   const bytes = new Uint8Array(length)
   bytes.set(value)
   return bytes
