@@ -4,34 +4,52 @@ const minusZero = '-0'
 
 /** Plain data as one line of text: JSON, with marks for byte arrays and for -0. */
 export function toText(data: unknown): string {
-  return JSON.stringify(data, (_key, value: unknown) => {
-    if (Object.is(value, -0)) return { [mark]: minusZero }
-    if (typeof value !== 'object' || value === null) return value
-    if (value instanceof Uint8Array) return { [mark]: lettersOf(value) }
-    if (Array.isArray(value) || !Object.keys(value).some((key) => key.startsWith(mark))) return value
-    return Object.fromEntries(
-      Object.entries(value).map(([key, field]) => [key.startsWith(mark) ? mark + key : key, field as unknown]),
-    )
-  })
+  return JSON.stringify(marked(data))
 }
 
 /** Makes the data again. Throws for whatever {@link toText} never writes; the text may come from anybody. */
 export function fromText(text: string): unknown {
-  return text.includes(`"${mark}`) ? JSON.parse(text, unmark) : JSON.parse(text)
+  const data: unknown = JSON.parse(text)
+  return text.includes(`"${mark}`) ? unmarked(data) : data
 }
 
-function unmark(_key: string, value: unknown): unknown {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value
-  const entries = Object.entries(value)
-  if (!entries.some(([key]) => key.startsWith(mark))) return value
-  const [[key, field] = ['', undefined]] = entries
-  if (key === mark && entries.length === 1) {
-    if (field === minusZero) return -0
-    return bytesOf(field as string)
+// A replacer and a reviver would do the same, but JSON takes several times as long with them.
+
+function marked(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return Object.is(value, -0) ? { [mark]: minusZero } : value
+  if (value instanceof Uint8Array) return { [mark]: lettersOf(value) }
+  return converted(value, marked, (key) => mark + key)
+}
+
+function unmarked(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value
+  if (!Object.hasOwn(value, mark) || Object.keys(value).length > 1)
+    return converted(value, unmarked, (key) => key.slice(mark.length))
+  const field = (value as { readonly [mark]: string })[mark]
+  return field === minusZero ? -0 : bytesOf(field)
+}
+
+/** An array or an object with each field converted, and with keys renamed that begin with the mark. Itself if nothing changes. */
+function converted(value: object, convert: (field: unknown) => unknown, rename: (key: string) => string): unknown {
+  if (Array.isArray(value)) {
+    let items: unknown[] | undefined
+    for (let i = 0; i < value.length; i++) {
+      const item = convert(value[i])
+      if (item !== value[i]) (items ??= Array.from(value))[i] = item
+    }
+    return items ?? value
   }
-  return Object.fromEntries(
-    entries.map(([name, each]) => [name.startsWith(mark) ? name.slice(mark.length) : name, each]),
-  )
+  const entries = Object.entries(value) as [string, unknown][]
+  let isChanged = false
+  for (let i = 0; i < entries.length; i++) {
+    const entry = entries[i]!
+    const field = convert(entry[1])
+    const key = entry[0][0] === mark ? rename(entry[0]) : entry[0]
+    if (field === entry[1] && key === entry[0]) continue
+    entries[i] = [key, field]
+    isChanged = true
+  }
+  return isChanged ? Object.fromEntries(entries) : value
 }
 
 /** A call can have this many arguments on every system. */
@@ -42,10 +60,14 @@ const flipped = 0x80
 
 /** One letter per byte. Hexadecimal digits would be twice as long, and slower to write and to read. */
 function lettersOf(bytes: Uint8Array): string {
-  const codes = new Uint8Array(bytes)
-  for (let i = 0; i < codes.length; i++) codes[i]! ^= flipped
+  const { length } = bytes
+  // Four bytes per step: in a new realm this loop is not compiled yet.
+  const words = new Int32Array(Math.ceil(length / 4))
+  const codes = new Uint8Array(words.buffer, 0, length)
+  codes.set(bytes)
+  for (let i = words.length; i-- > 0;) words[i]! ^= flipped * 0x01010101
   let letters = ''
-  for (let at = 0; at < codes.length; at += maxArguments)
+  for (let at = 0; at < length; at += maxArguments)
     letters += String.fromCharCode.apply(null, codes.subarray(at, at + maxArguments) as never)
   return letters
 }
