@@ -4,7 +4,7 @@ import { BatchProgress, formatSeconds, progressText } from '../../cli/batch/prog
 import { readCount } from '../../cli/batch/read-count.ts'
 import { readShard, shardOf } from '../../cli/batch/shard.ts'
 import { exitCodeOf, exitOnSignals, StopSignals } from '../../cli/batch/stop-signals.ts'
-import { restoreAfterEach } from './support/fakes.ts'
+import { restoreAfterEach, withClock } from './support/fakes.ts'
 import { terminal } from './support/terminal.ts'
 
 restoreAfterEach()
@@ -26,26 +26,27 @@ test('a time has the next unit from 100 on', () => {
   expect([98.1, 100, 5940, 6000].map(formatSeconds)).toEqual(['99 s', '2 min', '99 min', '1 h 40 min'])
 })
 
-test('on a terminal progress is one line that fits, gives way to other text, and is gone in the end', () => {
-  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] })
-  vi.advanceTimersByTime(5000)
-  const context = terminal({ isTTY: true, columns: 34 })
-  const progress = new BatchProgress(context, 'runs', () => ({ parts: 4, done: 1, before: 0, failed: 0 }))
-  progress.tell('first')
-  vi.advanceTimersByTime(200)
-  progress.tell('second')
-  progress.tell('third')
-  vi.advanceTimersByTime(200)
-  progress.end()
-  vi.advanceTimersByTime(1000)
-  expect(context.said.err.split(clear)).toEqual([
-    'first\n',
-    '1 of 4 runs (25 %), 5 per second,',
-    'second\nthird\n',
-    '1 of 4 runs (25 %), 2.5 per secon',
-    '',
-  ])
-})
+test(
+  'on a terminal progress is one line that fits, gives way to other text, and is gone in the end',
+  withClock(() => {
+    const context = terminal({ isTTY: true, columns: 34 })
+    const progress = new BatchProgress(context, 'runs', () => ({ parts: 4, done: 1, before: 0, failed: 0 }))
+    progress.tell('first')
+    vi.advanceTimersByTime(200)
+    progress.tell('second')
+    progress.tell('third')
+    vi.advanceTimersByTime(200)
+    progress.end()
+    vi.advanceTimersByTime(1000)
+    expect(context.said.err.split(clear)).toEqual([
+      'first\n',
+      '1 of 4 runs (25 %), 5 per second,',
+      'second\nthird\n',
+      '1 of 4 runs (25 %), 2.5 per secon',
+      '',
+    ])
+  }),
+)
 
 test('a count is a whole number from 1, and at most 1,024 for jobs', () => {
   expect([undefined, '1', ' 1024 '].map((text) => readCount('--jobs', text))).toEqual([undefined, 1, 1024])

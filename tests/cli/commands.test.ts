@@ -22,6 +22,8 @@ test.each([
   ['class merge one', 'needs a folder'],
   ['class merge one --out one', 'is one of the shards'],
   ['export element nope', 'no scenario "nope"'],
+  ['grade nope', 'no lab "nope"'],
+  ['systems nope', 'no system "nope"'],
   ['lab join --room ftp://a', '--room cannot be'],
   ['lab show --room ftp://a', '--room cannot be'],
   ['lab watch --room ftp://a', '--room cannot be'],

@@ -13,18 +13,18 @@ import { gossip } from './support/class.ts'
 let folder: string
 let progress: ProgressFile
 beforeEach(() => {
-  vi.useFakeTimers({ toFake: ['Date'], now: Date.UTC(2026, 11, 21) })
+  let minute = 10
+  vi.spyOn(Date.prototype, 'toISOString').mockImplementation(() => `2026-12-21T10:${minute++}:00.000Z`)
   folder = mkdtempSync(join(tmpdir(), 'peerlab-progress-'))
   progress = new ProgressFile(join(folder, 'new', 'progress.json'))
 })
 afterEach(() => {
-  vi.useRealTimers()
+  vi.restoreAllMocks()
   rmSync(folder, { recursive: true, force: true })
 })
 
 /** All tasks of the lab pass, or all but the last, one minute after what was done before. */
 function work({ id, tasks }: Manifest, isComplete: boolean): void {
-  vi.setSystemTime(Date.now() + 60_000)
   const passed = tasks.slice(0, isComplete ? undefined : -1).map((task) => task.id)
   progress.update(id, (before) => ({ ...before, passed }))
 }

@@ -22,7 +22,7 @@ const write = (text: string, name = 'hello.ts'): void => writeFileSync(join(fold
 const setTime = (seconds: number): void => utimesSync(join(folder, 'hello.ts'), seconds, seconds)
 
 beforeEach(() => {
-  vi.useFakeTimers()
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
   folder = mkdtempSync(join(tmpdir(), 'peerlab saves '))
   write('first')
   setTime(1000)

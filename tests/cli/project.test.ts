@@ -1,15 +1,19 @@
 /** Small parts at the top of the command: words, renaming, npm, and what an installed Peerlab puts beside itself. */
+import { transformSync } from 'esbuild'
 import childProcess from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { expect, test, vi } from 'vitest'
 import { excerpt, formatCount, formatMillis, formatShare } from '../../cli/format.ts'
+import type * as Keep from '../../cli/keep-module.ts'
 import { linkEngine } from '../../cli/link-engine.ts'
 import { linkOwnNode } from '../../cli/link-own-node.ts'
 import type * as Roots from '../../cli/module-roots.ts'
 import { Output, type Stream } from '../../cli/output.ts'
 import manifest from '../../cli/package.json' with { type: 'json' }
 import { nameCommand, readPackedManifest } from '../../cli/packed-manifest.ts'
+import type * as Project from '../../cli/project.ts'
 import { projectRoot } from '../../cli/project.ts'
 import { replacePath } from '../../cli/replace-path.ts'
 import { runNpm } from '../../cli/run-npm.ts'
@@ -177,4 +181,41 @@ test('modules are in Peerlab, in the named packages that have its keyword, and i
     ...['a', 'b'].map((name) => join(workspace, 'node_modules', name)),
     workspace,
   ])
+})
+
+test('an installed Peerlab works in the nearest folder with labs, or else where it is called', async () => {
+  // Node reads no TypeScript in node_modules.
+  const { code } = transformSync(readFileSync(join(projectRoot, 'cli', 'project.ts'), 'utf8'), { loader: 'ts' })
+  const installed = 'node_modules/peerlab/cli/project.mjs'
+  writeFiles(workspace, {
+    [installed]: code,
+    'a/labs/one/manifest.json': '',
+    'a/labs/notes': '',
+    'a/b/labs/two/notes': '',
+    'a/b/c/labs': '',
+    'other/notes': '',
+  })
+  vi.stubEnv('PEERLAB_WORKSPACE', undefined)
+  const calledIn = async (folder: string): Promise<typeof Project> => {
+    process.chdir(join(workspace, folder))
+    return (await import(`${pathToFileURL(join(workspace, installed)).href}?${loads++}`)) as typeof Project
+  }
+  expect(await calledIn('a/b/c')).toMatchObject({
+    isInstalled: true,
+    workspaceRoot: join(workspace, 'a'),
+    howToRepair: expect.stringContaining('npm install'),
+  })
+  expect((await calledIn('other')).workspaceRoot).toBe(join(workspace, 'other'))
+})
+
+test('modules are kept until the process ends', async () => {
+  const once = vi.spyOn(process, 'once').mockReturnValue(process)
+  const { keepModule } = await inWorkspace<typeof Keep>(`keep-module.ts?${loads++}`)
+  const files = ['a', 'b'].map((code) => new URL(keepModule(code)))
+  expect([files.map((file) => readFileSync(file, 'utf8')), once.mock.calls]).toEqual([
+    ['a', 'b'],
+    [['exit', expect.any(Function)]],
+  ])
+  ;(once.mock.lastCall![1] as () => void)()
+  expect(files.filter(existsSync)).toEqual([])
 })

@@ -153,8 +153,10 @@ describe('a lane', () => {
   test('ends the sandbox of a file when one answer takes too much processor time', async () => {
     const threads = fakeThreads()
     const lane = new ArenaLane(programs, new Map([[7, { code: '' } as LabScript]]))
-    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'Date'] })
-    vi.spyOn(Sandbox.prototype, 'processorTime').mockImplementation(() => Date.now())
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+    let spent = 0
+    const working = setInterval(() => (spent += 50), 50)
+    vi.spyOn(Sandbox.prototype, 'processorTime').mockImplementation(() => spent)
     const kill = vi.spyOn(Sandbox.prototype, 'kill')
     const answer = lane.ask({ kind: 'play', seed: 1, files: [7] })
     const clock = threads[0]!.workerData as Int32Array
@@ -170,6 +172,7 @@ describe('a lane', () => {
       killsAfter(5, answerLimit + 250),
       killsAfter(5, 250),
     ]).toEqual([0, 0, 0, 1])
+    clearInterval(working)
     threads[0]!.emit('message', 'the answer')
     expect([await answer, vi.getTimerCount(), threads[0]!.listenerCount('error')]).toEqual(['the answer', 0, 0])
     expect(await lane.lose(7)).toMatchObject({ isLate: true, code: null })

@@ -6,12 +6,10 @@ import { Progress } from '../../../cli/run/progress.ts'
 import { brokenPromise, otherVersion } from '../../../cli/run/promise.ts'
 import { printSummary } from '../../../cli/run/summary.ts'
 import { printLeftBehind, printWhy, readWhy } from '../../../cli/run/why.ts'
-import { refusalOf, restoreAfterEach } from '../support/fakes.ts'
+import { refusalOf, restoreAfterEach, withClock } from '../support/fakes.ts'
 import { cellsOf, terminal, type TerminalOptions } from '../support/terminal.ts'
 
 restoreAfterEach()
-
-const clock = (): unknown => vi.useFakeTimers({ toFake: ['performance'] }).advanceTimersByTime(7000)
 
 describe('the summary', () => {
   function summaryOf(
@@ -69,12 +67,14 @@ describe('the summary', () => {
     expect(context.said.out).toContain(says)
   })
 
-  test('has the real time of the run in seconds', () => {
-    clock()
-    const run = new Run({ scenario: 'hello', seed: 1 })
-    vi.spyOn(run, 'finish').mockImplementation(() => (vi.advanceTimersByTime(1500), 'idle'))
-    expect(finishRun(run, undefined, () => {}).wallSeconds).toBe(1.5)
-  })
+  test(
+    'has the real time of the run in seconds',
+    withClock(() => {
+      const run = new Run({ scenario: 'hello', seed: 1 })
+      vi.spyOn(run, 'finish').mockImplementation(() => (vi.advanceTimersByTime(1500), 'idle'))
+      expect(finishRun(run, undefined, () => {}).wallSeconds).toBe(1.5)
+    }),
+  )
 })
 
 describe('progress', () => {
@@ -86,23 +86,25 @@ describe('progress', () => {
     [{ isTTY: true, plain: true }, false, [5000, 10_000], `${text}.\n`],
     [{ isTTY: true }, true, [5000, 10_000], `${text}.\n`],
     [{}, false, [], ''],
-  ])('with %j and JSON %s is shown at %j', (options, json, times, line) => {
-    clock()
-    const context = terminal(options)
-    const progress = new Progress(context, json)
-    progress.clear()
-    const shown: unknown[] = []
-    for (let time = 0; time <= (times.at(-1) ?? 6000); time += 100, vi.advanceTimersByTime(100)) {
-      progress.tick('Running', run)
-      if (context.said.err !== '') shown.push([time, context.said.err])
-      context.said.err = ''
-    }
-    expect(shown).toEqual(times.map((time) => [time, line]))
-    progress.announce('Wait')
-    progress.clear()
-    progress.clear()
-    expect(context.said.err).toBe(line.startsWith('\r') ? '\r\x1b[KWait\r\x1b[K' : '')
-  })
+  ])(
+    'with %j and JSON %s is shown at %j',
+    withClock((options, json, times, line) => {
+      const context = terminal(options)
+      const progress = new Progress(context, json)
+      progress.clear()
+      const shown: unknown[] = []
+      for (let time = 0; time <= (times.at(-1) ?? 6000); time += 100, vi.advanceTimersByTime(100)) {
+        progress.tick('Running', run)
+        if (context.said.err !== '') shown.push([time, context.said.err])
+        context.said.err = ''
+      }
+      expect(shown).toEqual(times.map((time) => [time, line]))
+      progress.announce('Wait')
+      progress.clear()
+      progress.clear()
+      expect(context.said.err).toBe(line.startsWith('\r') ? '\r\x1b[KWait\r\x1b[K' : '')
+    }),
+  )
 })
 
 test('a link from a different version, or with code, says what has probably changed', () => {

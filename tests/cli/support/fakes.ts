@@ -1,4 +1,6 @@
 /** Stand-ins for what is slow, or outside of the test: threads, processes and ports. */
+// It remembers the folder in which it is loaded, and cannot start once a test has removed that folder.
+import 'esbuild'
 import childProcess from 'node:child_process'
 import { EventEmitter } from 'node:events'
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs'
@@ -36,6 +38,21 @@ export function restoreAfterEach(): void {
     vi.unstubAllEnvs()
     restore()
   })
+}
+
+/**
+ * The body of a test in which intervals and `performance.now()` only move with `vi.advanceTimersByTime`, from 7 s on. The
+ * real clock is back before any hook runs: the mutation tester reads it there.
+ */
+export function withClock<Args extends unknown[]>(body: (...args: Args) => unknown): (...args: Args) => Promise<void> {
+  return async (...args) => {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] }).advanceTimersByTime(7000)
+    try {
+      await body(...args)
+    } finally {
+      vi.useRealTimers()
+    }
+  }
 }
 
 /** A new folder, which is removed after the test. */

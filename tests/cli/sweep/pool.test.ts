@@ -75,7 +75,7 @@ describe('the pool', () => {
   })
 
   test.each([true, false])('names a run without events once, if the scenario is one of your own: %s', async (isOwn) => {
-    vi.useFakeTimers()
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
     vi.stubEnv('PEERLAB_PATIENCE', '1000')
     const made = fakeThreads()
     const silent: number[] = []

@@ -9,7 +9,7 @@ import { failedLine, finishedLine } from '../../../cli/sweep/record.ts'
 import { runSweep } from '../../../cli/sweep/run-sweep.ts'
 import { Troubles } from '../../../cli/sweep/troubles.ts'
 import type { WorkerData } from '../../../cli/sweep/worker.ts'
-import { fakeThreads, newFolder, refusalOf, restoreAfterEach } from '../support/fakes.ts'
+import { fakeThreads, newFolder, refusalOf, restoreAfterEach, withClock } from '../support/fakes.ts'
 import { terminal } from '../support/terminal.ts'
 
 restoreAfterEach()
@@ -148,16 +148,18 @@ test('a sweep that loses its lock stops, and says so', async () => {
   expect(await refusalOf(() => sweep({ seeds: '1' }))).toMatch(/^3 Another process has taken over/)
 })
 
-test('progress counts the runs of before, and those that failed or were lost', async () => {
-  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] })
-  const { sweep } = sweeping((seed) => {
-    if (seed === 5) vi.advanceTimersByTime(10_000)
-    return [{}, {}, {}, { error: 'a' }, { lost: 'b' }][seed]
-  })
-  await sweep({ seeds: '1' })
-  expect((await sweep({ seeds: '1..5' })).err).toContain('3 of 5 runs (60 %), 12 per minute, 10 s left, 2 failed.')
-  expect(vi.getTimerCount()).toBe(0)
-})
+test(
+  'progress counts the runs of before, and those that failed or were lost',
+  withClock(async () => {
+    const { sweep } = sweeping((seed) => {
+      if (seed === 5) vi.advanceTimersByTime(10_000)
+      return [{}, {}, {}, { error: 'a' }, { lost: 'b' }][seed]
+    })
+    await sweep({ seeds: '1' })
+    expect((await sweep({ seeds: '1..5' })).err).toContain('3 of 5 runs (60 %), 12 per minute, 10 s left, 2 failed.')
+    expect(vi.getTimerCount()).toBe(0)
+  }),
+)
 
 test('values that do not work together are named before the first run, if the networks are small', async () => {
   const request = { scenario: 'gossip', excess: [], seeds: '1', out: 'a' }
