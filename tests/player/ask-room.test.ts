@@ -1,11 +1,12 @@
 /** Questions to the room and its answers, on the slide itself. */
 import { expect, test, vi } from 'vitest'
 import { ref, type Ref } from 'vue'
+import type * as Progress from '../../slides/theme/progress/use-progress.ts'
 import type * as Polls from '../../slides/theme/stage-client/polls.ts'
 import type * as Ballot from '../../slides/theme/stage-client/use-ballot.ts'
 import type * as Volunteers from '../../slides/theme/stage-client/use-volunteers.ts'
 import { strings } from '../../slides/theme/strings.ts'
-import { placeEntry, questionEntry, shownCodeEntry, volunteersEntry } from '../../stage/messages.ts'
+import { placeEntry, progressEntry, questionEntry, shownCodeEntry, volunteersEntry } from '../../stage/messages.ts'
 import { load } from './support/load.ts'
 import { joinRoom, mount } from './support/page.ts'
 
@@ -87,6 +88,17 @@ test.each([
     expect([say.mock.calls, own.value]).toEqual([[[{ vote: { question: 'fanout', option: 1 } }]], 1])
   },
 )
+
+test('the overview has no progress until the server tells it, and then follows it', async () => {
+  const { state, tell } = await joinRoom()
+  const { useProgress } = await load<typeof Progress>('theme/progress/use-progress.ts', {
+    '../stage-client/room-state.ts': state,
+  })
+  const progress = useProgress()
+  expect(progress.value).toBeUndefined()
+  await tell(progressEntry, { isReadable: true, labs: {} })
+  expect(progress.value).toEqual({ isReadable: true, labs: {} })
+})
 
 test('the leader chooses among the volunteers of a lab, and the choice for other labs stays', async () => {
   const { state, room, tell } = await joinRoom()

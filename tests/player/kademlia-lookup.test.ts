@@ -1,6 +1,6 @@
 /** What the tree shows of a lookup at the very moments in which something happens. Real lookups are in xor-tree.test.ts. */
 import { expect, test } from 'vitest'
-import { lookupAt, nextAsk, type LookupRecord } from '../../slides/theme/views/kademlia-lookup.ts'
+import { judge, lookupAt, nextAsk, type LookupRecord } from '../../slides/theme/views/kademlia-lookup.ts'
 
 const ask = (node: number, sent: number, answered: number | null) => ({ node, hops: 1, sent, answered })
 const first = {
@@ -12,12 +12,12 @@ const lookups = [first, { ...first, node: 9, began: 100, ended: null, asked: [] 
 test('an answer counts from its moment on, and a request only after its moment', () => {
   const seenAt = (now: number) => {
     const { canAsk, asked } = lookupAt(lookups, now)!
-    return [canAsk.size, asked.map(({ hasAnswered }) => hasAnswered)]
+    return [canAsk.has(4), asked.map(({ hasAnswered }) => hasAnswered)]
   }
   expect([10, 19, 20].map(seenAt)).toEqual([
-    [3, []],
-    [3, [false, false, false]],
-    [4, [false, true, false]],
+    [false, []],
+    [false, [false, false, false]],
+    [true, [false, true, false]],
   ])
 })
 
@@ -35,4 +35,9 @@ test('a guess is settled by the first answer; without one, by the next request o
     undefined,
   ])
   expect(nextAsk([], 0)).toBeUndefined()
+})
+
+test('a guess of any node that was already asked is told so', () => {
+  const verdicts = [1, 2, 3].map((guess) => judge(lookupAt(lookups, 30)!, nextAsk(lookups, 30)!, guess))
+  expect(verdicts).toEqual(['asked', 'asked', 'asked'])
 })

@@ -39,6 +39,7 @@ describe('a shortcut is found', () => {
     ['by a digit of the number block', '3', 'Numpad3', '3'],
     ['by the place of a dead key', 'Dead', 'Backquote', '`'],
     ['by the place of the point, which a remote sends on a French computer as well', ':', 'Period', '.'],
+    ['with Caps Lock, wherever the layout has it', 'A', 'KeyQ', 'a'],
     ['by its name', 'Enter', 'Enter', 'Enter'],
   ])('%s: %s', (_how, key, code, shortcut) => {
     expect(meant(press(key, code))).toBe(shortcut)

@@ -35,6 +35,7 @@ describe('a link of a player', () => {
   test('says nothing when the run has the fingerprint that was expected', () => {
     expect(differenceFrom(readLink(toLink(spec, { fingerprint: '00ff' })), data('00ff'))).toBeUndefined()
     expect(differenceFrom(readLink(toLink(spec)), data('00ff'))).toBeUndefined()
+    expect(differenceFrom(undefined, data('00ff'))).toBeUndefined()
   })
 
   test('names the reason when the run has another fingerprint: the code, or the version', () => {

@@ -49,6 +49,7 @@ async function startDecks({ shows = '', isServed = true, isAuthor = false, href 
     '#slidev/slides': { slides },
     '@slidev/types': { defineAppSetup: (own: unknown) => own },
     '../components/Demo.vue': {},
+    '../stage-client/shown-slides.ts': await load<object>('theme/stage-client/shown-slides.ts'),
     '../notes/load-notes.ts': { loadNotes: note('notes') },
     '../player/idle-worker.ts': { prepareWorker: note('worker') },
     '../player/own-scenarios.ts': { loadServedScenario: note('scenario') },

@@ -117,7 +117,7 @@ test('a finger that rests clicks with Shift, once and in the place of its tap; o
     return clicks.length
   }
   expect(rest(() => finger.onPointermove(touch(20)))).toBe(1)
-  expect(clicks).toMatchObject([{ type: 'click', shiftKey: true, clientX: 10, clientY: 5 }])
+  expect(clicks).toMatchObject([{ type: 'click', bubbles: true, shiftKey: true, clientX: 10, clientY: 5 }])
   expect([isStopped(finger.onClickCapture), isStopped(finger.onContextmenu)]).toEqual([true, true])
   expect(rest(() => finger.onPointermove(touch(21)))).toBe(0)
   expect(isStopped(finger.onClickCapture)).toBe(false)
@@ -126,7 +126,14 @@ test('a finger that rests clicks with Shift, once and in the place of its tap; o
     finger.onPointerup()
   }
   expect(rest(tap)).toBe(0)
-  expect(rest(() => undefined, 'mouse')).toBe(0)
+  // A second finger begins the time again.
+  const second = (): void => {
+    vi.advanceTimersByTime(300)
+    finger.onPointerdown(touch())
+    tap()
+  }
+  expect(rest(second)).toBe(0)
+  expect(rest(() => finger.onPointermove(touch(50)), 'mouse')).toBe(0)
   expect(isStopped(finger.onContextmenu)).toBe(false)
   expect(rest(() => scope.stop())).toBe(0)
 })

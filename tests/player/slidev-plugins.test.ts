@@ -44,7 +44,10 @@ test('the first page asks at once for all files of the first slide and its fonts
     'atkinson-hyperlegible-next-latin-wght-normal-2.woff2',
   ]
   const files = [
-    file('slide.js', { moduleIds: ['/a/slides.md__slidev_1.md'], imports: ['layout.js', 'index.js', 'elsewhere.js'] }),
+    file('slide.js', {
+      moduleIds: ['/a/b.ts', '/a/slides.md__slidev_1.md'],
+      imports: ['layout.js', 'index.js', 'elsewhere.js'],
+    }),
     file('later.js', { moduleIds: ['/a/slides.md__slidev_11.md'] }),
     file('layout.js', { imports: ['words.js', 'slide.js'] }),
     ...[file('words.js'), file('index.js'), file('other.woff2'), ...fonts.map((name) => file(name))],
@@ -69,8 +72,9 @@ test('the notes of the speaker leave the slides, for a file of their own', () =>
     plugin.transform(`{"title":"a","noteHTML":${JSON.stringify(note)},"x":"y"}`, `/s.md__slidev_${number}.frontmatter`)
   const notes = ['<p>Say "hello" \\</p>', '']
   expect([slide(2, notes[1]!), slide(1, notes[0]!)]).toEqual(Array(2).fill('{"title":"a","noteHTML":"","x":"y"}'))
-  expect(plugin.transform('"noteHTML":"a"', '/s.md__slidev_1.md')).toBeUndefined()
-  expect(() => plugin.transform('{}', '/s.md__slidev_3.frontmatter')).toThrow('has no notes')
+  for (const end of ['md', 'frontmatter.map'])
+    expect(plugin.transform('"noteHTML":"a"', `/s.md__slidev_1.${end}`)).toBeUndefined()
+  expect(() => plugin.transform('{}', '/s.md__slidev_13.frontmatter')).toThrow('has no notes')
   const emitted: object[] = []
   plugin.generateBundle.call({ emitFile: (file) => void emitted.push(file) })
   expect(emitted).toEqual([{ type: 'asset', fileName: 'notes.json', source: JSON.stringify(notes) }])

@@ -1,0 +1,11 @@
+import type { RunSpec } from '@peerlab/engine'
+import { expect, test } from 'vitest'
+import { branchAt } from '../../slides/theme/player/player-state.ts'
+
+test('a branch keeps what was done until its moment, and begins at the next whole microsecond', () => {
+  const timesAfter = (...playheads: number[]) =>
+    playheads
+      .reduce((spec, playhead) => branchAt(spec, playhead, 'crash', {}), { scenario: 'hello', seed: 1 } as RunSpec)
+      .actions!.map(({ time }) => time)
+  expect(timesAfter(5, 10, 10, 10.0001)).toEqual([5, 10, 10, 10.001])
+})
