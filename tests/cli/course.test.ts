@@ -96,10 +96,8 @@ describe('course check', () => {
     ['enough', { graded: true }, 'mistakes.ts has 4; at least 8'],
     ['starter', worth(14), 'none'],
     ['starter', worth(15), 'it gets 15 points'],
-  ])('of "%s" with %j finds: %s', async (check, changes, says) => {
-    ownLab()
-    await contractOf('mine')
-    expect(await problemOf(check, ownLab(changes))).toContain(says)
+  ])('finds what is wrong, and only that: %s (%#)', async (check, changes, says) => {
+    expect(await problemOf(check, { ...ownLab(), ...changes })).toContain(says)
   })
 
   test.each([

@@ -5,9 +5,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { tidyUp } from '../../cli/remove-folder.ts'
+import { runScenario } from '../../cli/run/run-scenario.ts'
 import { placeIn } from '../../cli/scenarios/own-scenario.ts'
-import { fakeThreads, restoreAfterEach } from './support/fakes.ts'
+import { fakeThreads, refusalOf, restoreAfterEach } from './support/fakes.ts'
 import { call, start, type Ended } from './support/peerlab.ts'
+import { terminal } from './support/terminal.ts'
 
 /** Outside of the project: nothing but the command itself can find the engine. */
 const folder = mkdtempSync(join(tmpdir(), 'peerlab-own-'))
@@ -161,11 +163,8 @@ describe('a scenario from a file of the user', () => {
   it('counts as endless after ten million events, unless --until ends it', async () => {
     fakeThreads()
     const finish = vi.spyOn(Run.prototype, 'finish').mockReturnValue('events')
-    const { code, stderr } = await run('./ring.ts', '--seed', '7')
-    expect([code, stderr]).toEqual([
-      3,
-      expect.stringMatching(/^Error: token-ring is not over after .*\n.*ring\.ts.*isOver.*--until/),
-    ])
+    const refusal = await refusalOf(() => runScenario(terminal(), { what: join(folder, 'ring.ts'), excess: [] }))
+    expect(refusal).toMatch(/^3 token-ring is not over after .*\n.*ring\.ts.*isOver.*--until/)
     for (const args of [['./ring.ts', '--until', '5'], ['hello']]) await call(['run', ...args], { cwd: folder })
     expect(finish.mock.calls.map(([options]) => options?.maxEvents)).toEqual([10_000_000, Infinity, Infinity])
   })

@@ -130,6 +130,7 @@ test('a packet keeps its sender and its time until it arrives or is lost, and by
   writer.onSend(1, 2, 3, message, 9, 0, 70)
   writer.onEvent(1, 4, 'timer', 3, -1, 'tick', 0, 71)
   writer.onDrop(5, 2, 3, message, 'crashed' as never, 0, 70)
+  expect(statSync(path).size).toBe(0)
   writer.onDrop(6, 3, 2, { type: 'b'.repeat(2 ** 20) }, 'loss', 0, 72)
   const { size } = statSync(path)
   close()

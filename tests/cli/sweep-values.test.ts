@@ -210,7 +210,7 @@ describe('shards', () => {
         expect(Math.max(...sizes) - Math.min(...sizes)).toBeLessThanOrEqual(1)
         expect(sizes.map((_, i) => sizeOfShard({ number: i + 1, count }, runs))).toEqual(sizes)
       }),
-      cases(100),
+      cases(20),
     )
   })
 

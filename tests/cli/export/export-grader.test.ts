@@ -67,6 +67,15 @@ test('only the scripts are executable', () => {
   expect(textOf(packages[2]!, 'autograders/03-gossip/autograder.py')).toContain('LAB = "03-gossip"\nFILE = "gossip.ts"')
 })
 
+test('Gradescope has no key unless one is given, and Classroom 50 has the starter for students', () => {
+  smallProject()
+  expect(gradescopeFiles(gossip, undefined).has('key')).toBe(false)
+  expect([...classroom50Files(gossip).keys()].filter((path) => path.startsWith('template/'))).toEqual([
+    'template/README.md',
+    'template/gossip.ts',
+  ])
+})
+
 test('a question for PrairieLearn is graded without a network, keeps its id, and has an editor and each task', () => {
   smallProject()
   const files = prairielearnFiles(gossip, undefined, 'my/image')
@@ -139,6 +148,12 @@ test('a folder may take the place of an empty one, and others can read it and ru
   expect(readdirSync('.')).toEqual(['out'])
   if (process.platform !== 'win32')
     expect(['', 'a/b/run', 'text'].map((path) => statSync(join('out', path)).mode & 0o101)).toEqual([0o101, 0o101, 0])
+})
+
+test('a folder that cannot be finished leaves nothing behind', () => {
+  const files = new Map(['a', 'a/b'].map((path) => [path, textFile('')]))
+  expect(() => new OutputFolder('out').write(files)).toThrow('could not be written')
+  expect(readdirSync('.')).toEqual([])
 })
 
 test.each([

@@ -187,7 +187,11 @@ describe('what is written', () => {
   })
 
   it('is the same zip for the same project', () => {
-    expect(Buffer.from(zipOf(gradescopeFiles(lab, key))).equals(zipOf(gradescopeFiles(lab, key)))).toBe(true)
+    const [before, now] = [packages[0]![1], gradescopeFiles(lab, key)]
+    expect([...now.keys()]).toEqual([...before.keys()])
+    expect([...now].filter(([path, { data }]) => Buffer.compare(data, before.get(path)!.data) !== 0)).toEqual([])
+    // The date of a file is at byte 10 of its header: 1 January 1980, whatever today is.
+    expect([...zipOf(new Map([['a', textFile('')]])).subarray(10, 14)]).toEqual([0, 0, 33, 0])
   })
 
   it('is a whole folder, or nothing', () => {

@@ -1,8 +1,8 @@
 /** How the runs of a sweep are given to threads, and what a thread answers. */
-import { engineVersion, Run } from '@peerlab/engine'
+import { engineVersion, Run, scenarios, type Scenario } from '@peerlab/engine'
 import { EventEmitter } from 'node:events'
 import threads from 'node:worker_threads'
-import { describe, expect, test, vi } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { resultOf } from '../../../cli/run/outcome.ts'
 import type { SweepSpec } from '../../../cli/sweep/plan.ts'
 import { runInPool, type PoolOptions } from '../../../cli/sweep/pool.ts'
@@ -100,10 +100,10 @@ describe('a thread', () => {
   let loads = 0
 
   /** Loads the program of the thread here, and asks it for the second run. */
-  async function ask(changes: Partial<SweepSpec> = {}): Promise<WorkerAnswer> {
+  async function ask(changes: Partial<SweepSpec> = {}, beats = new Int32Array(1)): Promise<WorkerAnswer> {
     const postMessage = vi.fn<(answer: WorkerAnswer) => void>()
     const parentPort = Object.assign(new EventEmitter(), { postMessage })
-    replace(threads, { parentPort, workerData: { spec: { ...spec, ...changes }, beats: new Int32Array(1) } })
+    replace(threads, { parentPort, workerData: { spec: { ...spec, ...changes }, beats } })
     await import(new URL(`../../../cli/sweep/worker.ts?${loads++}`, import.meta.url).href)
     parentPort.emit('message', 1)
     return postMessage.mock.lastCall![0]
@@ -116,6 +116,18 @@ describe('a thread', () => {
     const found = await ask()
     expect(found).toMatchObject({ run: 1, error: undefined })
     expect(lineOf(found)).toEqual({ ...resultOf(run), version: engineVersion })
+  })
+
+  test('loads a scenario of your own, counts its events, and writes its version', async () => {
+    const known = scenarios.length
+    onTestFinished(() => void (scenarios as Scenario[]).splice(known))
+    const code = `import { findScenario } from '${import.meta.resolve('@peerlab/engine')}'; export default { ...findScenario('hello'), id: 'mine' }`
+    const beats = new Int32Array(1)
+    const found = await ask(
+      { scenario: 'mine', own: { module: `data:text/javascript,${encodeURIComponent(code)}`, version: '1+a' } },
+      beats,
+    )
+    expect(lineOf(found)).toMatchObject({ scenario: 'mine', version: '1+a', events: beats[0] })
   })
 
   test('writes down a run that does not end, with all of its parameters', async () => {

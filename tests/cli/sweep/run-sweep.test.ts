@@ -1,9 +1,11 @@
 /** What `peerlab sweep` says and writes. Its threads are fakes: sweep-run.test.ts has real ones. */
+import { findScenario } from '@peerlab/engine'
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { Lock } from '../../../cli/batch/lock.ts'
 import { Plan } from '../../../cli/sweep/plan.ts'
+import { readAxes } from '../../../cli/sweep/ranges.ts'
 import { readSweep, type SweepRequest } from '../../../cli/sweep/read-sweep.ts'
 import { failedLine, finishedLine } from '../../../cli/sweep/record.ts'
 import { runSweep } from '../../../cli/sweep/run-sweep.ts'
@@ -169,4 +171,37 @@ test('values that do not work together are named before the first run, if the ne
   expect(readSweep({ ...request, set: ['size=200001,4', 'degree=9'] }).runs).toBe(2)
   expect(readSweep(request).plan.spec.maxEvents).toBe(1e9)
   expect(await refusalOf(() => readSweep({ ...request, out: '' }))).toContain('needs a file')
+})
+
+test.each([
+  ['size=3', '--set size=3'],
+  ['gossip', 'one scenario at a time'],
+  ['more', 'sweep --help'],
+])('the word %s behind the scenario gets a hint: %s', async (word, hint) => {
+  expect(await refusalOf(() => readSweep({ scenario: 'hello', excess: [word] }))).toContain(hint)
+})
+
+test('ranges may have signs and exponents, and say what is wrong with them', async () => {
+  const valuesOf = (text: string) => readAxes(findScenario('hello'), [`latency=${text}`])[0]!.values
+  expect(['+1e1..3E+1:1e1', '.5..150e-2:.5', '1.0..2.', '5..5'].map(valuesOf)).toEqual([
+    [10, 20, 30],
+    [0.5, 1, 1.5],
+    [1, 2],
+    [5],
+  ])
+  for (const [text, says] of [
+    ...['x1..2', '1..2x', '1..2:', '1..2:.', '1..2:e1', '..2'].map((each) => [each, 'not a range']),
+    ...[
+      ['1..2.5', 'needs a step'],
+      ['0.5..2', 'needs a step'],
+      ['1..1:0', 'has the step 0'],
+      ['1..2:-1', 'has the step -1'],
+    ],
+    ...[
+      ['3..1:-1', 'latency=1..3:1'],
+      ['1..10001:9999.5', 'cannot be "10001"'],
+      ['0..10000:0.001', '10,000,001 runs'],
+    ],
+  ])
+    expect(await refusalOf(() => valuesOf(text!))).toContain(says)
 })
