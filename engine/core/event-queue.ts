@@ -82,6 +82,8 @@ export class EventQueue {
   readAhead = 0
 
   #size = 0
+  /** The fields above hold the next event, which is in no bucket. */
+  #isNextAtHand = false
   #nextSequence = 1
   // The time from which digits differ, in its two parts; the second as the time at which the first is 0.
   #lastLow = 0
@@ -123,11 +125,25 @@ export class EventQueue {
 
   /** The time of the next event; Infinity when there is none. */
   get nextTime(): Micros {
+    if (this.#isNextAtHand) return this.time
     return this.#size === 0 ? Infinity : this.#timeOf(this.#nextBucket())
   }
 
   /** Adds an event, not before the time of the last pop, and returns its sequence number. */
   push(time: Micros, kind: number, node: number, peer: number, cause: number, subject: unknown): number {
+    if (time !== this.time || this.#isNextAtHand || this.#first[this.#lastLow & (radix - 1)] !== none)
+      return this.#store(time, kind, node, peer, cause, subject)
+    this.#isNextAtHand = true
+    this.#size++
+    this.kind = kind
+    this.node = node
+    this.peer = peer
+    this.cause = cause
+    this.subject = subject
+    return (this.sequence = this.#nextSequence++)
+  }
+
+  #store(time: Micros, kind: number, node: number, peer: number, cause: number, subject: unknown): number {
     if (time < this.time) throw new RangeError(`an event at ${time} µs: it is ${this.time} µs already`)
     const bucket = this.#bucketOf(time)
     const entry = bucket < radix ? this.#takeLoose() : this.#append(bucket, time)
@@ -147,6 +163,7 @@ export class EventQueue {
 
   /** Puts the next event into this object's fields and leaves it in the queue. There must be one. */
   peek(): void {
+    if (this.#isNextAtHand) return
     const bucket = this.#nextBucket()
     const earliest = this.#timeOf(bucket)
     let entry = this.#first[bucket]!
@@ -161,6 +178,14 @@ export class EventQueue {
 
   /** Takes out the next event, if it is due before or at `end`, and puts it into this object's fields. */
   pop(end: Micros = Infinity): boolean {
+    if (!this.#isNextAtHand) return this.#take(end)
+    if (this.time > end) return false
+    this.#isNextAtHand = false
+    this.#size--
+    return true
+  }
+
+  #take(end: Micros): boolean {
     if (this.#size === 0) return false
     let bucket = this.#nextBucket()
     let time = this.#timeOf(bucket)
