@@ -106,6 +106,7 @@ it("our remarks replace only our own, after the instructor's, and only if there 
       .split(',')
       .at(-1)
   const remarks = ['late', 'renamed']
+  expect(filledSheet(sheetOf('moodle', [], { comments: 'C' }), ann())).toMatch(/^Id,Gossip,C\r\n/)
   expect(comment('[Peerlab: old]', ann({ remarks }))).toBe('[Peerlab: late; renamed]')
   expect(comment('Good  [Peerlab: old] work', ann())).toBe('Good work')
   expect(comment('[Peerlab: old]', ann({ remarks, parts: [partOf('03-gossip', 0, false)] }))).toBe('[Peerlab: old]')

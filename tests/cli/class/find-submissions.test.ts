@@ -23,6 +23,7 @@ function find(paths: readonly string[], hasRoster: boolean): Found {
 }
 
 it.each<[what: string, paths: string[], withRoster: string[], without: string[]]>([
+  ['a file next to the folder around all', ['index.html', 'x/ann/a', 'x/bob/a'], ['ann', 'bob'], ['x']],
   ['one student', ['ann/labs/a'], ['ann'], ['ann']],
   [
     'four folders around all',
@@ -111,6 +112,14 @@ it.each([
   expect(submissions[0]!.owners).toEqual([{ facts: [spellings] }])
 })
 
+it('an archive or a platform says whose a submission is, and a receipt is not one of its files', () => {
+  const attempt = 'ann_attempt_2026-11-30-17-58-12'
+  const [ann, bob] = find([`${attempt}.txt`, `${attempt}_a.ts`, 'bob.zip'], true).submissions
+  expect(ann).toMatchObject({ owners: [{ facts: [['ann']] }], handedIn: '2026-11-30 17:58:12' })
+  expect(ann!.root.entries().map(({ name }) => name)).toEqual(['a.ts'])
+  expect(bob).toMatchObject({ owners: [{ facts: [['bob']] }], root: { kind: 'file' } })
+})
+
 const students: readonly Student[] = [
   studentOf('ann', { name: 'Ann Ash', email: 'aa@uni.example', also: ['123', '4567'], number: '51' }),
   studentOf('Ann', { name: 'Ann Ash Birch', number: '52' }),
@@ -142,6 +151,9 @@ it.each<[owners: Owner[], result: string]>([
   [[person('Elm Eve')], 'Eve Elm'],
   [[person('lab 3 Elm Eve')], 'Eve Elm'],
   [[person('dan')], ''],
+  [[person('Dan Otto')], ''],
+  [[person('TEAM-5')], 'li and dan'],
+  [[called('')], ''],
   [[called('ANN', '4567', 'nobody')], 'ann'],
   [[called('4567', 'fay')], 'ann or fay'],
   [[called('li', 'dan')], 'li'],
@@ -161,6 +173,11 @@ it.each<[owners: Owner[], result: string]>([
       ? matches.owners.get('x')!.join(' and ')
       : `${unsure.length === 1 ? 'perhaps ' : ''}${unsure.join(' or ')}`
   expect(said).toBe(result)
+})
+
+it('a student whose submission the roster names gets no other one by name', () => {
+  const claims = ['x', 'ann'].map((name) => ({ name, owners: [called(name)] }))
+  expect([...matchStudents(claims, [studentOf('ann', { submission: 'x' })]).owners]).toEqual([['x', ['ann']]])
 })
 
 it('a name without a number is found by the name, even if other submissions have numbers', () => {

@@ -144,3 +144,16 @@ it('in an older state without any owners, a submission is matched by its name', 
   const { owned, strangers } = ownershipOf({}, ['ANN', 'ash'], students)
   expect([[...owned], strangers]).toEqual([[['ann', ['ANN']]], [{ name: 'ash', perhaps: students }]])
 })
+
+it('the newest submission with work counts, and each lab has its source and its score after the penalty', () => {
+  const markOf = (...handIns: HandIn[]) => {
+    const owners = handIns.map(({ submission }) => [submission, ['ann']] as const)
+    const terms = termsOf({ roster: [studentOf('ann')], owners, anyway: true, ...late, ...two })
+    return marksOf({ terms, handIns, report: () => reportOf(gossip, passes), maxOf: () => 100 }).all[0]!
+  }
+  const newer = handInOf('b', { ...absent, lab: 'next', handedInAt: onDay(3) })
+  expect(markOf(handInOf('a', { handedInAt: onDay(1) }), newer)).toMatchObject({
+    ...{ submission: 'a', sources: ['a', 'b'], parts: [{ points: 10, score: 9 }, { score: 0 }] },
+  })
+  expect([markOf(newer).submission, markOf(ann(untouched)).submission]).toEqual(['b', null])
+})

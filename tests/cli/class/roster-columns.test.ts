@@ -20,6 +20,17 @@ describe('what the instructor says', () => {
     expect(first(text, ' id = Team , group=')).toEqual({ id: 'red', name: 'Ash' })
   })
 
+  it('gives a column only one meaning, even the first column, and settles two columns with one name', () => {
+    expect(first('week 1,id,week-1,name\na,1,b,c\n', 'group=week 1,submission=name')).toEqual({
+      id: '1',
+      group: 'a',
+      submission: 'c',
+    })
+    expect(first('id,group,Group\n1,a,b\n', 'group=Group').group).toBe('b')
+    expect(first('Your name,ID,Start time\nAnn,7,\n')).toEqual({ id: '7', name: 'Ann' })
+    expect(first('id,first name,Name of your cat\n1,Ann,Tom\n').name).toBe('Ann')
+  })
+
   it('is exact where two names differ only in their signs', () => {
     expect(first('id,week-1,week 1\n1,a,b\n', 'group=week 1')).toEqual({ id: '1', group: 'b' })
   })
@@ -82,14 +93,6 @@ describe('a name that is nearly ours', () => {
   })
 })
 
-it('what the other columns say of one student alone may find the work, and dates, points and shared words do not', () => {
-  const long = 'x'.repeat(81)
-  const text = `id,a,b,c,d,e,f
-1,ann-ash,12345,30/11/2026 noon,same,17,${long}
-2,bob-b,1234,Monday 10:30,SAME,18,${long.slice(1)}
-`
-  expect([...read(text).clues]).toEqual([
-    ['1', ['ann-ash', '12345']],
-    ['2', ['bob-b', long.slice(1)]],
-  ])
+it('only columns without a meaning give clues', () => {
+  expect([...read('id,name,other\n1,Ann Ash,ann-a\n').clues]).toEqual([['1', ['ann-a']]])
 })

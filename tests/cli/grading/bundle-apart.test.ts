@@ -3,9 +3,9 @@ import { getEventListeners } from 'node:events'
 import { resolve } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { CouldNotRun } from '../../../cli/failure.ts'
-import { bundleApart } from '../../../cli/grading/bundle-apart.ts'
+import { bundleApart, startBundler } from '../../../cli/grading/bundle-apart.ts'
 import { LabProblem } from '../../../cli/labs/lab-file.ts'
-import { onFakeMachine, type Reaction } from '../support/fake-machine.ts'
+import { onFakeMachine, programs, type Reaction } from '../support/fake-machine.ts'
 
 const tooMuch = new LabProblem('a.ts cannot be bundled: that takes too much time or memory')
 
@@ -31,6 +31,12 @@ test.each<[what: string, theirs: Reaction[], ours: Reaction[], result: unknown, 
     expect([machine.alive(), vi.getTimerCount(), getEventListeners(signal, 'abort')]).toEqual([[], 0, []])
   }),
 )
+
+test('a bundler that is ready gets the order, and no other is started', () =>
+  onFakeMachine(async (machine) => {
+    await bundleApart('ann', 'a.ts', undefined, startBundler(programs))
+    expect([machine.started, machine.alive()]).toEqual([['bundler'], []])
+  }))
 
 test.runIf(process.platform === 'linux')('a bundler that hangs is a mark only if it had the processor', () =>
   onFakeMachine(async (machine) => {

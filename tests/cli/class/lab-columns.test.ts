@@ -1,0 +1,56 @@
+/** Which column of a sheet belongs to a lab, and when its entry stays as the mark. */
+import { expect, it } from 'vitest'
+import { fixedMarks } from '../../../cli/class/marks/fixed-marks.ts'
+import type { ImportSheet, MarkColumn } from '../../../cli/class/sheets/import-sheet.ts'
+import { enteredIn, targetsOf } from '../../../cli/class/sheets/lab-columns.ts'
+import { studentOf } from '../support/class-data.ts'
+
+const [gossip, swarm] = ['03-gossip', '10-swarm']
+const column = (name: string, isUsed = false): MarkColumn => ({ name, max: 10, isUsed })
+const sheetOf = (platform: ImportSheet['platform'], ...marks: MarkColumn[]): ImportSheet => ({
+  platform,
+  header: [],
+  rows: [],
+  marks,
+})
+
+it.each<[what: string, sheet: ImportSheet, targets: string[]]>([
+  ['the only column, if it is free', sheetOf('canvas', column('Task')), ['Task']],
+  ["Moodle's only column, even if it has marks", sheetOf('moodle', column('Grade', true)), ['Grade']],
+  ['a new column, if the only one has marks', sheetOf('canvas', column('Task', true)), ['new Peerlab gossip, swarm']],
+  ['a new column, if two are free', sheetOf('canvas', column('A'), column('B')), ['new Peerlab gossip, swarm']],
+  ['a new column in the form of Brightspace', sheetOf('brightspace'), ['new Peerlab gossip, swarm Points Grade']],
+  ['a new column, if a lab has the only one', sheetOf('moodle', column('Lab 10')), ['Lab 10', 'new Peerlab gossip']],
+  [
+    'no column whose id is the number of a lab',
+    sheetOf('canvas', column('Lab(10)'), column('Lab 3 (77)')),
+    ['Lab 3 (77)', 'new Peerlab swarm'],
+  ],
+  [
+    'no column whose category names a lab',
+    sheetOf('canvas', column('A Points Grade <Category:Gossip>'), column('B [Total Pts: 9 swarm]')),
+    ['new Peerlab gossip, swarm'],
+  ],
+])('marks go to %s', (_, sheet, targets) => {
+  expect(
+    targetsOf(sheet, [gossip, swarm]).map(({ column: { name }, isNew }) => (isNew ? `new ${name}` : name)),
+  ).toEqual(targets)
+})
+
+it('an entry stays only if none of its labs has work or a mark by hand', () => {
+  const sheet = sheetOf('canvas', column('Quiz'), column('Gossip and swarm'))
+  const entries = [
+    ['ann', ['1', 'EX']],
+    ['bob', ['1', '']],
+  ] as const
+  const entered = enteredIn({ ...sheet, entries }, [gossip, swarm])
+  expect([entered.get('bob'), enteredIn(sheet, [gossip]).size]).toEqual([[], 0])
+  const byHand = { student: 'ann', lab: swarm, points: 5, why: '', at: '' }
+  const fixed = (isWork: boolean, setMarks: (typeof byHand)[] = []) => {
+    const work = [{ lab: gossip, handIn: undefined, isWork }]
+    return Object.fromEntries(fixedMarks({ student: studentOf('ann'), work, setMarks, entered: entered.get('ann')! }))
+  }
+  const stays = { points: null, score: null, isGraded: false, entered: 'EX' }
+  expect([fixed(false), fixed(true)]).toEqual([{ [gossip]: stays, [swarm]: stays }, {}])
+  expect(fixed(false, [byHand])).toEqual({ [swarm]: { points: 5, score: 5, isGraded: true, byHand } })
+})
