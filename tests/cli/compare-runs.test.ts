@@ -2,6 +2,9 @@ import { Run, type Host, type Message, type Protocol, type SubstituteProtocol } 
 import { describe, expect, it } from 'vitest'
 import { compareRuns, type Comparison } from '../../cli/run/compare-runs.ts'
 import { RunLog } from '../../cli/run/run-log.ts'
+import { restoreAfterEach } from './support/fakes.ts'
+
+restoreAfterEach()
 
 interface Talk extends Message {
   readonly type: 'talk'

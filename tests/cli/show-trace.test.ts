@@ -77,7 +77,7 @@ test('four topics are named, each in one short line; without deliveries there ar
 test.each<[delays: readonly number[], late: readonly string[]]>([
   [[10, 100], []],
   [[10, 10, 20], []],
-  [[21, 10, 10], ['21']],
+  [[10, 21, 10], ['21']],
   [
     [30, 10, 50, 10, 40, 10, 60, 10, 10],
     ['60', '50', '40'],

@@ -70,6 +70,9 @@ test('only the scripts are executable', () => {
 test('Gradescope has no key unless one is given, and Classroom 50 has the starter for students', () => {
   smallProject()
   expect(gradescopeFiles(gossip, undefined).has('key')).toBe(false)
+  expect(textOf(gradescopeFiles(gossip, undefined), 'run_autograder')).toMatch(
+    /grade 03-gossip [^]*--format gradescope\n$/,
+  )
   expect([...classroom50Files(gossip).keys()].filter((path) => path.startsWith('template/'))).toEqual([
     'template/README.md',
     'template/gossip.ts',

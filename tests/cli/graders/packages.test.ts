@@ -4,7 +4,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, 
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { build, type BuildFailure } from 'esbuild'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { classroom50Files } from '../../../cli/export/platforms/classroom50.ts'
 import { graderPackage } from '../../../cli/export/platforms/grader-lock.ts'
 import { gradescopeFiles } from '../../../cli/export/platforms/gradescope.ts'
@@ -35,10 +35,10 @@ const holding = (files: PackageFiles, data: Uint8Array): string[] =>
   [...files].filter(([, file]) => Buffer.from(file.data).includes(Buffer.from(data))).map(([path]) => path)
 
 let folder = ''
-beforeAll(() => {
+beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'peerlab packages '))
 })
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 describe.each(packages)('the package for %s', (_platform, files) => {
   it('has no slides, solutions, mistakes, tests, other labs or installed packages', () => {
@@ -112,7 +112,7 @@ describe('the key', () => {
 
 describe('what students get', () => {
   const workspace = (): string => join(folder, 'workspace')
-  beforeAll(() => {
+  beforeEach(() => {
     mkdirSync(workspace())
     cpSync(join(projectRoot, 'labs'), join(workspace(), 'labs'), { recursive: true })
     // An instructor has solved the lab in this folder.

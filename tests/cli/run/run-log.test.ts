@@ -4,6 +4,9 @@ import { expect, test, vi } from 'vitest'
 import { compareRuns, type MakeRun } from '../../../cli/run/compare-runs.ts'
 import { RunLog } from '../../../cli/run/run-log.ts'
 import { AmbientWatch } from '../../../cli/run/watch-ambient.ts'
+import { restoreAfterEach } from '../support/fakes.ts'
+
+restoreAfterEach()
 
 type Report = readonly [event: number, time: number, node: number, name: string]
 

@@ -122,4 +122,7 @@ test('a lab has to belong to the scenario', async () => {
     lab: '00-hello',
   })
   expect(await refusalOf(() => withLab({ scenario: 'hello', seed: 1, lab: 'design' }))).toMatch(/^2 .* it chooses runs/)
+  expect(await refusalOf(() => withLab({ scenario: 'gossip', seed: 1, lab: 'hello' }))).toMatch(
+    /^2 .*\nIt runs in hello/,
+  )
 })

@@ -15,6 +15,14 @@ import type { Failure } from '../../../cli/failure.ts'
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
+/** `run --check` replaces these for a while. If it fails to put one back, only its own test should fail. */
+const ambient = (
+  [
+    [Math, 'random'],
+    [globalThis, 'Date'],
+  ] as const
+).map(([owner, name]) => [owner, name, Object.getOwnPropertyDescriptor(owner, name)!] as const)
+
 /** After each test of the file, the process is as it was: spies, timers, variables, folder, exit code and signals. */
 export function restoreAfterEach(): void {
   let restore: () => void
@@ -36,6 +44,7 @@ export function restoreAfterEach(): void {
     vi.useRealTimers()
     vi.restoreAllMocks()
     vi.unstubAllEnvs()
+    for (const [owner, name, property] of ambient) Object.defineProperty(owner, name, property)
     restore()
   })
 }
