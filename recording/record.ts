@@ -4,7 +4,7 @@ import { Recorder } from './recorder.ts'
 import type { RecordingData } from './recording.ts'
 
 /** Events between two signs of life, at most: few, since a busy machine needs seconds for 20,000 of a lab's. */
-const slice = 4000
+export const slice = 4000
 
 /**
  * Makes a run from its beginning to its end, and keeps what a player draws.

@@ -52,18 +52,13 @@ test('a worker says that it is ready, that it begins, and then hands over the ru
 
 test('a long run gives signs of life while it is recorded, and while it is made for a question', async () => {
   // Here five events are long.
-  class Run extends engine.Run {
-    override finish(options: Parameters<engine.Run['finish']>[0]) {
-      return super.finish({ ...options, slice: 5 })
-    }
-  }
   const slowly: typeof record = (wanted, options) => {
-    const run = new Run(wanted)
-    run.finish({ onSlice: () => options!.onSlice!(run) })
+    const run = new engine.Run(wanted)
+    run.finish({ slice: 5, onSlice: () => options!.onSlice!(run) })
     return record(wanted)
   }
   for (const kind of ['run', 'inspect']) {
-    const standIns = { '@peerlab/engine': { ...engine, Run }, '../../../recording/record.ts': { record: slowly } }
+    const standIns = { '../../../recording/record.ts': { record: slowly, slice: 5 } }
     const { ask, told } = await start({}, standIns)
     await ask({ kind, spec, node: 1, time: 1000 })
     expect(told.at(-2)).toEqual({ kind: 'progress', id: 7, events: 20, time: expect.toSatisfy((time) => time > 0) })

@@ -4,7 +4,7 @@ import { explainPacket, explainRumor } from '@peerlab/engine/measures'
 import { scenarioIn } from '../../../course/scenarios/scenario-in.ts'
 import type { LoadedLab } from '../../../recording/loaded-lab.ts'
 import type { Answer, LabCalls, PacketQuestion, Question, Request } from './messages.ts'
-import { record } from '../../../recording/record.ts'
+import { record, slice } from '../../../recording/record.ts'
 import { buffersOf } from '../../../recording/recording.ts'
 import type { Channel } from '../sandbox/inside.ts'
 
@@ -98,7 +98,7 @@ async function runTo(id: number, spec: RunSpec, time: number): Promise<NonNullab
   }
   if (time < asked.run.session.simulation.now) asked.run.session.seek(0)
   const { run } = asked
-  run.finish({ until: time, onSlice: () => tellProgress(id, run) })
+  run.finish({ until: time, slice, onSlice: () => tellProgress(id, run) })
   return asked
 }
 
