@@ -41,12 +41,12 @@ export function sourcesIn(place: string): readonly string[] {
   return list('ls-files', '--cached', '--others', '--exclude-standard', '--', place).filter(isSource)
 }
 
-/** Those of `npm run test:full`, those that judge all solutions, and one that needs a process of its own. */
+/** Those of `npm run test:full`, those that judge all solutions, one that needs a process of its own, and one that reads source. */
 const long = [
   'tests/engine/scenarios/expected.test.ts',
   'tests/stage/lab-command.test.ts',
   ...['fuzz', 'hidden-draws'].map((name) => `tests/judging/${name}.test.ts`),
-  'tests/repository/api-reference.test.ts',
+  ...['api-reference', 'house-style'].map((name) => `tests/repository/${name}.test.ts`),
   ...['class/breakdown', 'class/docs', 'class/new', 'grading/grader', 'open', 'start', 'sweep-run'].map(
     (name) => `tests/cli/${name}.test.ts`,
   ),

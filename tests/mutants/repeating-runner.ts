@@ -1,5 +1,6 @@
 /** Runs tests as they are, and then again for each change that they reach, in the same process: no module loads anew. */
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
+import { clearTimeout, setTimeout } from 'node:timers'
 import { runInThisContext } from 'node:vm'
 import { Worker } from 'node:worker_threads'
 import { TestRunner, type RunnerTestCase, type RunnerTestSuite } from 'vitest'
@@ -75,11 +76,11 @@ export default class RepeatingRunner extends TestRunner {
     if (Date.now() > until) return
     await TestRunner.getTestFn(test)()
     if (!hasSharedState(file)) {
-      await this.#repeat(file, async () => {
-        await end(test, test)
-        await begin(test)
-        await run(test)
-      })
+      if (this.#reachedIn(file).length === 0) return this.#listen()
+      // A change is active from before a test until it has tidied up, and no fake of the test is left in between.
+      await end(test, test)
+      await this.#repeat(file, () => runWhole(test, test))
+      await begin(test)
       return this.#listen()
     }
     if (test !== testsIn(file).at(-1)) return
@@ -115,15 +116,21 @@ export default class RepeatingRunner extends TestRunner {
     switches.currentTestId = 'first'
   }
 
-  async #repeat({ name }: RunnerTestSuite, work: () => Promise<void>): Promise<void> {
-    const usual = performance.now() - this.#began
+  /** The changes that were reached since then, and for which this file is asked. */
+  #reachedIn({ name }: RunnerTestSuite): readonly string[] {
     const { static: loading, perTest } = switches.mutantCoverage
-    const reached = perTest['first'] ?? {}
     // What counts while a module loads has done so here already: a test that would notice it may not be one with a process.
     const apart = readFileSync(reachedApart, 'utf8')
       .split('\n')
       .filter((id) => !Object.hasOwn(loading, id))
-    const ids = [...new Set([...Object.keys(reached), ...apart])].filter((id) => open.get(id)?.includes(name))
+    return [...new Set([...Object.keys(perTest['first'] ?? {}), ...apart])].filter((id) => open.get(id)?.includes(name))
+  }
+
+  async #repeat(file: RunnerTestSuite, work: () => Promise<void>): Promise<void> {
+    const { name } = file
+    const usual = performance.now() - this.#began
+    const reached = switches.mutantCoverage.perTest['first'] ?? {}
+    const ids = this.#reachedIn(file)
     if (ids.length === 0) return
 
     const passes = async (id?: string): Promise<boolean> => {

@@ -62,6 +62,9 @@ try {
     const open = count('open') === 0 ? '' : ` at least: the time was over for ${count('open')} others`
     console.log(`${folder}: ${count('noticed')} of ${own.length} changes noticed, ${share}${open}`)
   }
+  const leftOut = mutants.length - judged.length
+  if (leftOut > 0)
+    console.log(`${leftOut} more were left out: they act while a module loads, or their test cannot be repeated.`)
 } finally {
   rmSync(copy, { recursive: true, force: true })
 }
