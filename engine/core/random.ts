@@ -1,6 +1,5 @@
-import { utf8ToBytes } from '@noble/hashes/utils.js'
 import { checkInteger, checkNumber } from './errors.ts'
-import { sha256 } from './hash.ts'
+import { sha256, utf8ToBytes } from './hash.ts'
 
 /** A stream of random values. The same seed gives the same stream on every machine. */
 export interface Random {

@@ -1,6 +1,6 @@
 import { maxAddress, type Address } from '../core/address.ts'
 import { describe } from '../core/errors.ts'
-import { sha256 } from '../core/hash.ts'
+import { sha256, utf8ToBytes } from '../core/hash.ts'
 
 /**
  * The place of a node or of a key in the key space of a distributed hash table: bytes, the most significant first. All
@@ -16,7 +16,7 @@ export interface Contact {
 
 /** The id of a key, or of a node whose name this is: SHA-256 of its UTF-8 bytes. Shorter ids are its first bytes. */
 export function idOf(name: string | Uint8Array, bytes = 32): Id {
-  return sha256(typeof name === 'string' ? utf8(name) : name).subarray(0, bytes)
+  return sha256(typeof name === 'string' ? utf8ToBytes(name) : name).subarray(0, bytes)
 }
 
 export function sameId(a: Id, b: Id): boolean {
@@ -60,11 +60,4 @@ export function isContact(value: unknown, bytes: number): value is Contact {
 /** @param max how many a message may carry */
 export function isContactList(value: unknown, bytes: number, max: number): value is readonly Contact[] {
   return Array.isArray(value) && value.length <= max && value.every((each) => isContact(each, bytes))
-}
-
-/** TextEncoder belongs to the platform, not to the language; encodeURIComponent does the same. */
-function utf8(text: string): Uint8Array {
-  const escaped = encodeURIComponent(text.toWellFormed())
-  const bytes = escaped.replace(/%(..)/g, (_, digits: string) => String.fromCharCode(parseInt(digits, 16)))
-  return Uint8Array.from(bytes, (byte) => byte.charCodeAt(0))
 }

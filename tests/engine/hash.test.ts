@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
-import { sha256 } from '../../engine/core/hash.ts'
+import { sha256, utf8ToBytes } from '../../engine/core/hash.ts'
 
 const ofNode = (bytes: Uint8Array) => new Uint8Array(createHash('sha256').update(bytes).digest())
 const inputs = [0, 130, 1, 64, 55, 56, 63, 5000, 3].map((length) => Uint8Array.from({ length }, (_, i) => 7 * i + 1))
@@ -19,3 +19,10 @@ test('a hash that is made piece by piece is not disturbed by others in between',
   sha256(inputs[3]!)
   expect(hasher.update(inputs[1]!.subarray(70)).digest()).toEqual(ofNode(inputs[1]!))
 })
+
+test.each(['', 'node/7', '\x7f', '\x80', 'Zoë', 'a 🌍', '\ud800'])(
+  '%j becomes the bytes that TextEncoder makes',
+  (text) => {
+    expect(utf8ToBytes(text)).toEqual(new TextEncoder().encode(text))
+  },
+)

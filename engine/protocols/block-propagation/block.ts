@@ -1,4 +1,4 @@
-import { sha256 } from '../../core/hash.ts'
+import { bytesToHex, sha256, utf8ToBytes } from '../../core/hash.ts'
 
 /** What identifies a block. All of it is hashed, so nobody can give a known block another content. */
 export interface BlockHeader {
@@ -27,8 +27,7 @@ export const genesis: BlockHeader = { parent: '', height: 0, miner: 0, nonce: 0,
 /** 128 bits in hexadecimal: 32 characters, so that an id takes as much room in a message as Bitcoin's 32-byte hash. */
 export function blockId({ parent, height, miner, nonce, size, transactions }: BlockHeader): string {
   const text = [parent, height, miner, nonce, size, transactions].join('/')
-  const digest = sha256(Uint8Array.from(text, (character) => character.charCodeAt(0)))
-  return Array.from(digest.subarray(0, 16), (byte) => byte.toString(16).padStart(2, '0')).join('')
+  return bytesToHex(sha256(utf8ToBytes(text)).slice(0, 16))
 }
 
 export function isBlockHeader(value: unknown): value is BlockHeader {

@@ -1,5 +1,5 @@
 import type { Command } from '../../core/data.ts'
-import { sha256 } from '../../core/hash.ts'
+import { bytesToHex, sha256, utf8ToBytes } from '../../core/hash.ts'
 import { listOf, messages, record, reply, request, whole, type MessageOf, type Shape } from '../../layers/shapes.ts'
 
 /** A coin goes to somebody. Each coin can be spent once: two payments with one coin exclude each other. */
@@ -48,8 +48,7 @@ export function paymentBlockId(block: PaymentBlock): string {
 function hashOf({ parent, height, miner, nonce, payments }: PaymentBlock): string {
   // JSON, so that no two lists of payments look the same.
   const text = JSON.stringify([parent, height, miner, nonce, payments.map(({ id, coin, to }) => [id, coin, to])])
-  const digest = sha256(Uint8Array.from(text, (character) => character.charCodeAt(0)))
-  return Array.from(digest.subarray(0, 16), (byte) => byte.toString(16).padStart(2, '0')).join('')
+  return bytesToHex(sha256(utf8ToBytes(text)).slice(0, 16))
 }
 
 /** Plain characters only: a name is hashed byte by byte. */
