@@ -34,7 +34,7 @@ export function setMark({ out: output }: Context, request: SetMarkRequest, now =
   const stop = new StopSignals()
   const lock = Lock.take(path, {
     work: 'grading',
-    instead: 'wait until it has finished',
+    instead: 'stop it first',
     onLost: () => stop.now('lock'),
   })
   try {

@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { Lock } from '../../../cli/batch/lock.ts'
 import type { ClassTerms } from '../../../cli/class/class-terms.ts'
 import { gradeClass } from '../../../cli/class/grade-class.ts'
 import { HandInJudge, type Judge } from '../../../cli/class/judge.ts'
@@ -268,6 +269,16 @@ describe('class set', () => {
     )
     expect(readFileSync(at('marks', 'reports', 'bob.json'), 'utf8')).toContain('"why": "shown"')
     expect((await set('bob', 'none')).out).toMatch(/^bob: 03-gossip has the judged points again\. In all: 10 of 100/)
+  })
+
+  it('is refused while the class is being graded', () => {
+    const out = keep('marks', {}, { ann: 'failed' })
+    const lock = Lock.take(join(out, stateFile), { work: 'grading', onLost: () => undefined })
+    const signals = vi.spyOn(process, 'on').mockReturnValue(process)
+    const refusal = refusalOf(() => setMark(listening().context, { student: 'ann', lab: 'gossip', points: '1', out }))
+    signals.mockRestore()
+    lock.release()
+    expect(refusal).toMatch(/^Another grading writes to .*\nWait until it has finished, or stop it first\./)
   })
 
   it('lists the students that a name may mean, and an exact id always counts', async () => {
