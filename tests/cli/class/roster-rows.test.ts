@@ -66,6 +66,10 @@ describe('a row', () => {
     ['id,extension\na,1day', { extension: { by: dayMillis } }],
     ['id,extension,x\na,01/02/2026 00:00,\nb,13/02/2026,02/13/2026', { extension: { until: Date.UTC(2026, 1, 1) } }],
     ['id\nx1.5E+11\n1.5E+11x', { id: 'x1.5E+11' }],
+    [
+      'Identifier,Status,Grade,Last modified (grade)\nP 1,Late - Until: 2026-11-01 00:00,,',
+      { extension: { until: Date.UTC(2026, 10, 1) } },
+    ],
     ['id,name\na,Total', { name: 'Total' }],
   ])('of %j is %j', (text, student) => {
     expect(roster(text).students[0]).toMatchObject(student)

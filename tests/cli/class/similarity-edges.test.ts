@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { deriveStream } from '@peerlab/engine'
 import { expect, it } from 'vitest'
-import { failureGroups, itemStatistics } from '../../../cli/class/outputs/item-analysis.ts'
+import { correlation, failureGroups, itemStatistics } from '../../../cli/class/outputs/item-analysis.ts'
 import { similarityOf } from '../../../cli/class/similarity/lab-similarity.ts'
 import {
   hashesOf,
@@ -140,4 +140,8 @@ it('failures are one kind if they differ only in numbers, and "all tasks" needs 
   expect(kinds([failed('a'), failed('a'), failed('b')])).toHaveLength(3)
   expect(kinds([failed('a'), { status: 'crashed', message: 'a' }])).toHaveLength(2)
   expect(itemStatistics([])).toEqual([])
+})
+
+it('a task has no discrimination if everyone has the same points in the other tasks', () => {
+  expect(correlation([0, 1], [5, 5])).toBeNull()
 })
