@@ -141,6 +141,7 @@ test('runs wait for the user’s own scenarios, even behind a broken one, and on
         },
       },
       '../../../recording/record.ts': {
+        slice: 5,
         record: (_: unknown, { maxEvents }: { maxEvents: number }) => done.push(maxEvents) && record(spec),
       },
     },
