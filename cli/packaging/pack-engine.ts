@@ -14,7 +14,7 @@ import { runNpm } from '../run-npm.ts'
 const source = join(projectRoot, 'engine')
 const folder = mkdtempSync(join(tmpdir(), 'peerlab-engine-'))
 try {
-  const compiler = join(dirname(createRequire(import.meta.url).resolve('typescript/package.json')), 'bin', 'tsc')
+  const compiler = join(dirname(createRequire(import.meta.url).resolve('typescript-7/package.json')), 'bin', 'tsc')
   // `npm run types` checks them.
   const emit = ['--noCheck', '--noEmit', 'false', '--incremental', 'false', '--declaration', '--outDir', folder]
   const options = ['-p', source, '--rewriteRelativeImportExtensions', ...emit]
