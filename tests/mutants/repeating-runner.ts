@@ -30,6 +30,9 @@ const open = new Map(
 /** What processes reach that a test starts. */
 const reachedApart = process.env['PEERLAB_MUTANTS_REACHED']!
 
+/** The real clock, even while a test fakes it. */
+const { now } = Date
+
 /** When to come to an end, in ms since 1970. */
 const until = Number(process.env['PEERLAB_MUTANTS_UNTIL'] ?? Infinity)
 
@@ -68,12 +71,12 @@ export default class RepeatingRunner extends TestRunner {
   /** Leaves out a file whose changes have all been noticed by others before. */
   override importFile(path: string, source: Parameters<TestRunner['importFile']>[1]): unknown {
     const isAsked = [...open.values()].some((tests) => tests.some((test) => path.endsWith(test)))
-    return source === 'collect' && (Date.now() > until || !isAsked) ? undefined : super.importFile(path, source)
+    return source === 'collect' && (now() > until || !isAsked) ? undefined : super.importFile(path, source)
   }
 
   async runTask(test: RunnerTestCase): Promise<void> {
     const { file, suite } = test
-    if (Date.now() > until) return
+    if (now() > until) return
     await TestRunner.getTestFn(test)()
     if (!hasSharedState(file)) {
       if (this.#reachedIn(file).length === 0) return this.#listen()
@@ -100,7 +103,7 @@ export default class RepeatingRunner extends TestRunner {
     switches.currentTestId = undefined
     say('failing', failuresIn(suite), suite.name)
     const ids = [...open].flatMap(([id, tests]) => (tests.includes(suite.name) ? [id] : []))
-    if (Date.now() < until) say('asked', ids, suite.name)
+    if (now() < until) say('asked', ids, suite.name)
   }
 
   override onAfterRunFiles(files: Parameters<TestRunner['onAfterRunFiles']>[0]): void {
@@ -110,7 +113,7 @@ export default class RepeatingRunner extends TestRunner {
 
   /** From now on it counts which changes are reached. */
   #listen(): void {
-    this.#began = performance.now()
+    this.#began = now()
     delete switches.mutantCoverage.perTest['first']
     writeFileSync(reachedApart, '')
     switches.currentTestId = 'first'
@@ -128,7 +131,7 @@ export default class RepeatingRunner extends TestRunner {
 
   async #repeat(file: RunnerTestSuite, work: () => Promise<void>): Promise<void> {
     const { name } = file
-    const usual = performance.now() - this.#began
+    const usual = now() - this.#began
     const reached = switches.mutantCoverage.perTest['first'] ?? {}
     const ids = this.#reachedIn(file)
     if (ids.length === 0) return
@@ -139,7 +142,7 @@ export default class RepeatingRunner extends TestRunner {
       if (id !== undefined) process.env['__STRYKER_ACTIVE_MUTANT__'] = id
       const most = 10 * usual + 3000
       if (id !== undefined) say('trying', [id], name)
-      deadline[0] = (Date.now() + 2 * most) / 1000
+      deadline[0] = (now() + 2 * most) / 1000
       try {
         await interruptible(work, most)
         return true
@@ -154,7 +157,7 @@ export default class RepeatingRunner extends TestRunner {
     if (!(await passes())) return say('unrepeatable', ids, name)
     const failed: string[] = []
     for (const id of ids) {
-      if (Date.now() > until) break
+      if (now() > until) break
       const from = process.cpuUsage()
       if (!(await passes(id))) {
         failed.push(id)
