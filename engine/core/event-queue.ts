@@ -409,5 +409,5 @@ export class EventQueue {
 
 /** The place of the lowest bit that is set; there must be one. */
 function lowestBit(word: number): number {
-  return 31 - Math.clz32(word & -word)
+  return 31 - Math.clz32(word & (-word | 0))
 }

@@ -27,7 +27,7 @@ export class Fingerprint {
    * @param type of the message, name of the timer, label of the control
    */
   event(time: number, sequence: number, kind: number, node: number, peer: number, type: string): void {
-    const letter = type.charCodeAt(0) & 15
+    const letter = type === '' ? 0 : type.charCodeAt(0) & 15
     if (type !== this.#lastNames[letter]) {
       this.#lastNames[letter] = type
       this.#lastHashes[letter] = this.#hashOf(type)

@@ -167,7 +167,7 @@ export class Streams extends Xoshiro {
 
   select(index: number): void {
     this.selected = index
-    this.at = this.#isSeeded[index] === 0 ? -1 : 4 * index
+    this.at = -1
   }
 
   /** From now on nobody may draw. */
@@ -185,10 +185,13 @@ export class Streams extends Xoshiro {
   protected override begin(): number {
     const { selected } = this
     if (selected < 0) return super.begin()
-    this.#isSeeded[selected] = 1
-    this.at = 4 * selected
-    this.words.set(checkState(this.#seedOf(selected)), this.at)
-    return this.at
+    if (this.#isSeeded[selected] === 0) this.#seed(selected)
+    return (this.at = 4 * selected)
+  }
+
+  #seed(index: number): void {
+    this.#isSeeded[index] = 1
+    this.words.set(checkState(this.#seedOf(index)), 4 * index)
   }
 }
 
