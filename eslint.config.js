@@ -94,7 +94,7 @@ export default defineConfig(
       'no-restricted-syntax': ['error', ...everywhere],
       'max-lines': ['error', 400],
       eqeqeq: 'error',
-      // Prettier sets the layout; these two show what it would change most. They leave ESLint with version 11.
+      // Oxfmt sets the layout; these two show what it would change most. They leave ESLint with version 11.
       semi: ['error', 'never'],
       quotes: ['error', 'single', { avoidEscape: true, allowTemplateLiterals: true }],
     },

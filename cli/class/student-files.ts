@@ -10,7 +10,7 @@ const topFiles = [
   '.editorconfig',
   '.gitattributes',
   '.npmrc',
-  '.prettierrc.json',
+  '.oxfmtrc.json',
   'LICENSE',
   'labs/LICENSE',
   'package-lock.json',

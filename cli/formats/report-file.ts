@@ -26,7 +26,8 @@ export function askedReport({
   json,
   ...rest
 }: Omit<ReportRequest, 'format'> & { readonly format: string | undefined; readonly json: boolean }):
-  ReportFile | undefined {
+  | ReportFile
+  | undefined {
   if (format === undefined) {
     if (out === undefined) return undefined
     throw new WrongUse('--out needs a format.', 'Name one, for example: --format junit --out report.xml')

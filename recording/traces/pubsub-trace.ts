@@ -2,7 +2,16 @@ import type { Millis } from '@peerlab/engine'
 
 /** What a node of a pubsub network can note. */
 export type PubsubEventKind =
-  'publish' | 'deliver' | 'duplicate' | 'reject' | 'join' | 'leave' | 'graft' | 'prune' | 'connect' | 'disconnect'
+  | 'publish'
+  | 'deliver'
+  | 'duplicate'
+  | 'reject'
+  | 'join'
+  | 'leave'
+  | 'graft'
+  | 'prune'
+  | 'connect'
+  | 'disconnect'
 
 /** One thing that a node noted, on its own clock. */
 export interface PubsubEvent {

@@ -50,14 +50,13 @@ const summary = computed(() => {
 
 <template>
   <div class="check-list">
-    <p>
-      <span>{{ summary }}</span> <span v-if="isOutdated" class="soft">{{ strings.checks.changed }}</span>
-    </p>
+    <p><span>{{ summary }}</span> <span v-if="isOutdated" class="soft">{{ strings.checks.changed }}</span></p>
     <div v-if="faults.length > 0" class="trouble">
       <b>{{ strings.checks.doesNotCompile }}</b>
       <p v-for="(fault, index) of faults.slice(0, 3)" :key="index">
         <button type="button" class="place" @click="$emit('fault', fault)">
-          {{ strings.checks.place(fault.file, fault.line, fault.column) }}</button><span>: {{ fault.message }}</span>
+          {{ strings.checks.place(fault.file, fault.line, fault.column) }}</button
+        ><span>: {{ fault.message }}</span>
       </p>
     </div>
     <p v-if="checks.trouble.value" class="trouble" role="alert">{{ checks.trouble.value }}</p>

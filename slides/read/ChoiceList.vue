@@ -28,9 +28,7 @@ function choose(option: number): void {
 
 <template>
   <fieldset class="choices">
-    <legend>
-      <small v-if="about">{{ about }}</small> <span>{{ question }}</span>
-    </legend>
+    <legend><small v-if="about">{{ about }}</small> <span>{{ question }}</span></legend>
     <button
       v-for="(option, index) of options"
       :key="option"

@@ -40,7 +40,8 @@ export interface SwarmSetup {
   /** The nodes that begin with the whole file. Default: node 0. */
   readonly seeds?: readonly number[]
   readonly options?:
-    Partial<PieceExchangeOptions> | ((node: number, file: GivenPieces) => Partial<PieceExchangeOptions>)
+    | Partial<PieceExchangeOptions>
+    | ((node: number, file: GivenPieces) => Partial<PieceExchangeOptions>)
   /** Default: 10 ms on every link. */
   readonly latency?: LatencyModel
   readonly bandwidth?: (node: number) => Bandwidth

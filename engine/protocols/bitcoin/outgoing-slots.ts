@@ -138,8 +138,7 @@ export class OutgoingSlots {
   #feel(): void {
     if (this.#lacking() !== undefined) return
     const test = this.#table.drawTest()
-    if (test !== undefined && this.#links.to(test) !== undefined)
-      this.#table.good(test) // it answers all the time
+    if (test !== undefined && this.#links.to(test) !== undefined) this.#table.good(test) // it answers all the time
     else if (test !== undefined && this.#isFree(test)) return this.#dialFeeler(test)
     if (this.#parameters.feelerInterval === 0) return
     const peer = this.#table.select({ newOnly: true })

@@ -61,7 +61,13 @@ export interface BlockTransactions extends Message {
 }
 
 export type BlockMessage =
-  Inv | GetData | FullBlock | SendCompact | CompactBlock | GetBlockTransactions | BlockTransactions
+  | Inv
+  | GetData
+  | FullBlock
+  | SendCompact
+  | CompactBlock
+  | GetBlockTransactions
+  | BlockTransactions
 
 /** An inv names no more blocks than this: it is about new ones. Bitcoin's limit, for all things, is 50,000. */
 const maxInv = 500

@@ -13,7 +13,7 @@ export type SybilLimitMessage = Message &
         readonly key: string
         readonly owner: Address
       }
-      /** The route ended with the edge from this node to the sender. */
+    /** The route ended with the edge from this node to the sender. */
     | { readonly type: 'tail'; readonly instance: number; readonly key: string; readonly from: Address }
     /** The owner of this key asks to be accepted, and says where the key is registered. */
     | { readonly type: 'suspect'; readonly key: string; readonly tails: readonly Edge[] }

@@ -72,9 +72,7 @@ function inShort(hex: string): string {
           <th scope="col">
             <div>{{ strings.node(dialer) }}</div>
             <span :class="ends[0]!.state">{{ ends[0]!.text }}</span>
-            <span v-if="ends[0]!.code"
-              >{{ strings.code }} <b>{{ ends[0]!.code }}</b></span
-            >
+            <span v-if="ends[0]!.code">{{ strings.code }} <b>{{ ends[0]!.code }}</b></span>
           </th>
           <td />
           <th scope="col" class="router" :class="{ reads: isImpostor }">
@@ -84,22 +82,16 @@ function inShort(hex: string): string {
           <th scope="col">
             <div>{{ strings.node(listener) }}</div>
             <span :class="ends[1]!.state">{{ ends[1]!.text }}</span>
-            <span v-if="ends[1]!.code"
-              >{{ strings.code }} <b>{{ ends[1]!.code }}</b></span
-            >
+            <span v-if="ends[1]!.code">{{ strings.code }} <b>{{ ends[1]!.code }}</b></span>
           </th>
         </tr>
       </thead>
       <tbody>
         <tr v-for="row of rows" :key="row.key">
           <td :class="{ said: row.isFromLeft, changed: row.isChanged && !row.isFromLeft }">{{ row.left }}</td>
-          <td class="wire">
-            <span>{{ row.wires[0] }}</span><b>{{ row.isFromLeft ? '→' : '←' }}</b>
-          </td>
+          <td class="wire"><span>{{ row.wires[0] }}</span><b>{{ row.isFromLeft ? '→' : '←' }}</b></td>
           <td class="router" :class="{ reads: row.read !== null }">{{ row.read ?? '?' }}</td>
-          <td class="wire">
-            <b>{{ row.isFromLeft ? '→' : '←' }}</b><span>{{ row.wires[1] }}</span>
-          </td>
+          <td class="wire"><b>{{ row.isFromLeft ? '→' : '←' }}</b><span>{{ row.wires[1] }}</span></td>
           <td :class="{ said: !row.isFromLeft, changed: row.isChanged && row.isFromLeft }">{{ row.right }}</td>
         </tr>
       </tbody>

@@ -122,9 +122,7 @@ const short = (hash: string): string => `${hash.slice(0, 8)}…`
       </li>
     </ol>
     <p class="ledger-foot">
-      <span
-        ><b>{{ ledger.tries.toLocaleString('en') }}</b> numbers tried</span
-      >
+      <span><b>{{ ledger.tries.toLocaleString('en') }}</b> numbers tried</span>
       <button v-if="!isPrinted" class="theme-button" type="button" @click="(stop(), change(beginning))">
         Start again
       </button>

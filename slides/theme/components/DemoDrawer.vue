@@ -112,9 +112,7 @@ onMounted(() => void nextTick(() => panel.value?.querySelector<HTMLElement>('[ro
         <li v-for="mark in player.scenario.value.presentation.marks" :key="mark.report">
           <i :class="`packet marked ${mark.tone}`" /><span>{{ mark.label }}</span>
         </li>
-        <li>
-          <i class="packet lost" /><span>{{ strings.lostOnTheWay }}</span>
-        </li>
+        <li><i class="packet lost" /><span>{{ strings.lostOnTheWay }}</span></li>
       </ul>
       <p v-for="remark in player.recording.value?.data.remarks ?? []" :key="remark" class="remark">{{ remark }}</p>
     </div>

@@ -44,9 +44,7 @@ const curve = computed(() => {
 <template>
   <table>
     <caption>
-      {{
-        strings.numbers.measures
-      }}
+      {{ strings.numbers.measures }}
     </caption>
     <thead>
       <tr>
@@ -65,9 +63,7 @@ const curve = computed(() => {
   </table>
   <table v-if="headline">
     <caption>
-      {{
-        strings.numbers.curve
-      }}
+      {{ strings.numbers.curve }}
     </caption>
     <thead>
       <tr>

@@ -28,13 +28,12 @@ const address = computed(() => room.get(addressEntry) as string | undefined)
     <LabRoom :lab="lab" />
     <TerminalCommand :line="`npx peerlab lab watch ${lab}`">
       <p>
-        {{ strings.lab.watches }} <code>{{ fileOf(lab) }}</code><template v-if="isBuilt"
+        {{ strings.lab.watches }} <code>{{ fileOf(lab) }}</code
+        ><template v-if="isBuilt"
           >. <a :href="`./practice/index.html#${lab}`" target="_blank">{{ strings.lab.inBrowser }}</a></template
         >
       </p>
-      <p v-if="address">
-        {{ strings.lab.inRoom }} <code>--room {{ address.replace(/^http:\/\/|\/$/g, '') }}</code>
-      </p>
+      <p v-if="address">{{ strings.lab.inRoom }} <code>--room {{ address.replace(/^http:\/\/|\/$/g, '') }}</code></p>
     </TerminalCommand>
   </template>
 </template>

@@ -48,14 +48,10 @@ function matches(text: string): boolean {
   >
     <dl>
       <div v-for="each of terms" :key="each.term" class="entry">
-        <dt>
-          <span>{{ each.term }}</span><span v-if="each.also" class="also">, {{ each.also.join(', ') }}</span>
-        </dt>
+        <dt><span>{{ each.term }}</span><span v-if="each.also" class="also">, {{ each.also.join(', ') }}</span></dt>
         <dd>
           <span>{{ each.meaning }}</span>
-          <small
-            ><a :href="`./read/${each.id}/`">{{ each.module }}</a></small
-          >
+          <small><a :href="`./read/${each.id}/`">{{ each.module }}</a></small>
         </dd>
       </div>
     </dl>
