@@ -12,6 +12,7 @@ const project = (name: string, include: string[], testTimeout = 120_000, others:
     name,
     include,
     testTimeout,
+    hookTimeout: testTimeout,
     // Files of a project share a process: nothing here keeps state in a module, and loading the engine anew costs a second.
     isolate: false,
     // Node reads TypeScript itself. What Vite makes of a module reaches each import through an object, and simulates a
