@@ -99,8 +99,7 @@ export class Nodes {
    * Reads what these nodes' events will need, for no other reason than to have it in the processor's cache when they
    * come: here many reads wait for memory at once, and there each would wait alone.
    *
-   * Without it the averaging of bench/engine with 150 000 nodes takes 29 % more processor time, and without the reading of
-   * neighbors 10 %: medians of three and of seven runs with and without in turns, by process.cpuUsage().
+   * Without it the averaging of bench/engine with 10,000 nodes takes a fifth longer: both ran in turns in one process.
    */
   prefetch(nodes: Int32Array, count: number): number {
     const { hosts, protocols } = this

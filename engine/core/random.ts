@@ -143,7 +143,8 @@ export abstract class Xoshiro implements Random {
 export class Stream extends Xoshiro {
   /** Takes the first four words as its state; at least one must not be 0. */
   constructor(words: ArrayLike<number>) {
-    super(checkState(words), 0)
+    super(new Int32Array(4), 0)
+    copyState(words, this.words, 0)
   }
 }
 
@@ -191,12 +192,12 @@ export class Streams extends Xoshiro {
 
   #seed(index: number): void {
     this.#isSeeded[index] = 1
-    this.words.set(checkState(this.#seedOf(index)), 4 * index)
+    copyState(this.#seedOf(index), this.words, 4 * index)
   }
 }
 
-function checkState(words: ArrayLike<number>): Int32Array {
-  const state = Int32Array.of(words[0]!, words[1]!, words[2]!, words[3]!)
-  if (state.every((word) => word === 0)) throw new RangeError('a random stream cannot start from all zeros')
-  return state
+function copyState(from: ArrayLike<number>, to: Int32Array, at: number): void {
+  let bits = 0
+  for (let i = 0; i < 4; i++) bits |= to[at + i] = from[i]!
+  if (bits === 0) throw new RangeError('a random stream cannot start from all zeros')
 }

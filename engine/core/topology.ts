@@ -51,7 +51,8 @@ class Rows implements Topology {
     const start = this.#starts[node]!
     const degree = this.#starts[node + 1]! - start
     const list = new Array<number>(degree)
-    for (let i = 0; i < degree; i++) list[i] = this.#targets[start + i]!
+    const targets = this.#targets
+    for (let i = 0; i < degree; i++) list[i] = targets[start + i]!
     return list
   }
 

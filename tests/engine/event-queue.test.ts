@@ -108,6 +108,36 @@ describe('the event queue', () => {
     expect(nodes).toEqual(Array.from({ length: 5000 }, (_, i) => i))
   })
 
+  test('keeps events with one delay in order while their number grows, and announces the next ones in time', () => {
+    const announced = new Set<number>()
+    let [pushed, popped] = [0, 0]
+    const queue = new EventQueue((nodes, count) => {
+      for (const node of nodes.subarray(0, count)) {
+        expect(node >= popped && node < pushed, `node ${node} waits`).toBe(true)
+        announced.add(node)
+      }
+      return 0
+    })
+    const push = () => queue.push(queue.time + 10, pushed % 7, pushed, pushed + 1, pushed + 2, `subject ${pushed++}`)
+    push()
+    while (queue.pop()) {
+      const { sequence, kind, node, peer, cause, subject } = queue
+      const i = popped++
+      expect([sequence, kind, node, peer, cause, subject]).toEqual([i + 1, i % 7, i, i + 1, i + 2, `subject ${i}`])
+      if (i >= 200 && i < 900) expect(announced).toContain(node)
+      for (let more = pushed < 1000 ? 2 : 0; more > 0; more--) push()
+    }
+    expect(popped).toBe(1001)
+  })
+
+  test('refuses an event before the last one that it has handed out', () => {
+    const queue = new EventQueue()
+    queue.push(5, 1, 0, -1, 0, undefined)
+    queue.pop()
+    expect(() => queue.push(4, 1, 0, -1, 0, undefined)).toThrow('an event at 4 µs: it is 5 µs already')
+    expect(queue.size).toBe(0)
+  })
+
   test('numbers events that never wait in the same sequence', () => {
     const queue = new EventQueue()
     const first = queue.push(1, 0, 0, -1, 0, undefined)
