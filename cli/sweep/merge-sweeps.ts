@@ -177,7 +177,7 @@ function tellRemarks({ err }: Context, findings: Findings, by: readonly string[]
     err.line(`${path} ends in the middle of a line, which is ignored: is its sweep still running, or was it stopped?`)
   }
   if (collection.duplicates > 0) {
-    err.line(`${formatCount(collection.duplicates, 'runs')} are duplicates, and count once.`)
+    err.line(`Left out ${formatCount(collection.duplicates, 'duplicates')}: each run counts once.`)
   }
   const failed = groups.reduce((sum, group) => sum + group.failed, 0)
   if (failed > 0) err.line(`${formatCount(failed, 'runs')} failed, and are not in the means.`)

@@ -14,6 +14,7 @@ import {
 } from '@peerlab/engine'
 import { decodeText } from '../../../stage/decode-text.ts'
 import { WrongUse } from '../../failure.ts'
+import { formatCount } from '../../format.ts'
 import { fromFile } from './from-file.ts'
 import { GraphProblem, type GraphFile } from './graph-file.ts'
 import { readCsv } from './read-csv.ts'
@@ -114,7 +115,7 @@ function networkOf({ nodes, links }: GraphFile): FileNetwork {
   return {
     topology: topologyFromEdges(numbers.size, edges, { directed: true }),
     latencies: [...latencies.values()],
-    remarks: loops === 0 ? [] : [`${loops} links from a node to itself were left out`],
+    remarks: loops === 0 ? [] : [`left out ${formatCount(loops, 'links')} from a node to itself`],
   }
 }
 

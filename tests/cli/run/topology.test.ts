@@ -110,7 +110,7 @@ test('a directed link has one direction, a loop is left out with a remark, and m
   expect(neighborsIn(network)).toEqual([[1], [2], [1]])
   expect([network.latencies, network.remarks]).toMatchObject([
     [{ from: 0, to: 1 }],
-    ['2 links from a node to itself were left out'],
+    ['left out 2 links from a node to itself'],
   ])
   expect([neighborsIn(networkOf('9,1\n1,+2')), networkOf('a,b').remarks]).toEqual([[[1], [0, 2], [1]], []])
 })

@@ -41,7 +41,7 @@ describe('remarks', () => {
 
   test.each<[what: string, records: readonly object[], says: readonly unknown[]]>([
     ['nothing', runs([1, 2]), []],
-    ['duplicates', runs([1, 2, 1, 2]), ['2 runs are duplicates, and count once.']],
+    ['duplicates', runs([1, 2, 1, 2]), ['Left out 2 duplicates: each run counts once.']],
     [
       'failed runs',
       [run(1), run(2, {}, { error: 'a' }), run(3, {}, { error: 'a' })],
