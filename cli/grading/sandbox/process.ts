@@ -14,8 +14,12 @@ import { ownRealms, realmOf, together } from './realms.ts'
 type Handle = (what: string, text: string, thrown?: unknown) => unknown
 
 closeNetwork()
-// V8 would compile a function after 400 calls, again in each realm. Older versions may not know this flag.
-if (Number.parseInt(process.versions.v8) >= 13) setFlagsFromString('--invocation-count-for-maglev=4000')
+// V8 compiles a function again in each realm, so it waits ten to twenty times as long as usual. Older versions may not know
+// these flags.
+if (Number.parseInt(process.versions.v8) >= 13) {
+  for (const after of ['maglev=4000', 'turbofan=30000', 'osr=10000'])
+    setFlagsFromString(`--invocation-count-for-${after}`)
+}
 
 const [folder = '', input = '', output = ''] = process.argv.slice(2)
 const script = (name: string): Script => new Script(readFileSync(join(folder, name), 'utf8'), { filename: name })

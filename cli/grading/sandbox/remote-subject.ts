@@ -40,12 +40,10 @@ const handlers = { start: 'onStart', command: 'onCommand', message: 'onMessage',
 /** A subject in another process. Its answers may be anything: what is no answer counts as an error of the code. */
 export class RemoteSubject implements Subject {
   readonly #options: RemoteOptions
-  readonly #map: SourceMap
   #isBegun = false
 
   constructor(options: RemoteOptions) {
     this.#options = options
-    this.#map = new SourceMap(options.sourceMap)
   }
 
   /** Has the code loaded once: whether it can be at all. */
@@ -130,8 +128,9 @@ export class RemoteSubject implements Subject {
 
   /** The places of a stack, where the student wrote them: `gossip.ts:31:7`. All else in it is a text of anybody's. */
   #inSources(stack: string): string {
+    const map = new SourceMap(this.#options.sourceMap)
     return [...stack.matchAll(/lab\.js:(\d+):(\d+)/g)]
-      .map(([, line, column]) => this.#map.findEntry(Number(line) - 1, Number(column) - 1))
+      .map(([, line, column]) => map.findEntry(Number(line) - 1, Number(column) - 1))
       .filter((entry) => 'originalSource' in entry)
       .map((entry) => `    at ${entry.originalSource}:${entry.originalLine + 1}:${entry.originalColumn + 1}`)
       .join('\n')

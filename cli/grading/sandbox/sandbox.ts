@@ -140,6 +140,7 @@ function nodeFlags(folder: string): string[] {
     // A regular expression that goes back too often is run in linear time: counted, so that no clock has to end it.
     '--enable-experimental-regexp-engine-on-excessive-backtracks',
     '--no-flush-bytecode', // each realm runs the same functions anew
+    '--single-threaded', // the other processors have sandboxes of their own
     `--max-old-space-size=${heapLimit}`,
   ]
 }
