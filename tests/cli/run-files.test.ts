@@ -153,6 +153,6 @@ test('--trace writes a run of gossipsub so that peerlab trace reads it', async (
   const run = await call(['run', 'gossipsub', '--seed', '1', '--topology', 'loop.csv', '--trace', 'run.json'], {
     cwd: folder,
   })
-  expect(run.stderr).toMatch(/^Note: 1 links? from a node to itself/)
+  expect(run.stderr).toMatch(/^Note: left out 1 link from a node to itself/)
   expect(JSON.parse((await call(['trace', 'run.json', '--json'], { cwd: folder })).stdout)).toMatchObject({ nodes: 3 })
 })
