@@ -33,12 +33,14 @@ export function prepareCommand(context: Context): Command {
     linkOwnNode(projectRoot)
     if (process.env['CI'] !== undefined && !all) return
     const { builtDecks, builtDemos, builtPhonePage, builtPractice, builtRead } = await import('../start/build-decks.ts')
-    const parts = [builtPhonePage, builtDecks, builtRead, ...(all ? [builtPractice, builtDemos] : [])]
-    try {
-      for (const built of parts) await built(context)
-    } catch {
-      context.err.line('The decks could not be built now; the first start does it.')
+    const others = async (): Promise<void> => {
+      for (const built of [builtPhonePage, builtDecks, ...(all ? [builtPractice, builtDemos] : [])])
+        await built(context)
     }
+    // The pages to read run every demo, which takes one processor as long as all other parts together.
+    const ends = await Promise.allSettled([builtRead(context), others()])
+    if (ends.some(({ status }) => status === 'rejected'))
+      context.err.line('The decks could not be built now; the first start does it.')
   })
 }
 
