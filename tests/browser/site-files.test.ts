@@ -45,6 +45,11 @@ test('have the speaker’s notes in one file, which whoever serves them can leav
   expect(having('Welcome the room.')).toEqual([notesPath])
 })
 
+test('have the fonts of formulas, in one format', () => {
+  const formats = files.filter((name) => name.includes('KaTeX_Main-Regular')).map((name) => name.split('.').at(-1))
+  expect(formats).toEqual(['woff2'])
+})
+
 test('have no source maps', () => {
   expect(files.filter((name) => name.endsWith('.map'))).toEqual([])
   expect(having('sourceMappingURL=')).toEqual([])

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { cursorPlugin } from '../../slides/theme/cursor-plugin.ts'
 import { firstSlidePlugin } from '../../slides/theme/first-slide-plugin.ts'
+import { mathFontsPlugin } from '../../slides/theme/math-fonts-plugin.ts'
 import { nearbySlidesPlugin } from '../../slides/theme/nearby-slides-plugin.ts'
 import { notesPlugin } from '../../slides/theme/notes/notes-plugin.ts'
 import { quotedPathsPlugin } from '../../slides/theme/quoted-paths-plugin.ts'
@@ -101,4 +102,13 @@ test('one icon is ours, and a folder with a quote in its name ends no text', () 
   expect(before!.transform(code, '/@slidev/slides')).toBe(written)
   expect(before!.transform(code, '/src/own.ts')).toBeUndefined()
   expect(after!.transform(code, '/src/own.ts')).toBe(written)
+})
+
+test('each font of formulas keeps its WOFF2 file and no other, and other style sheets stay as they are', () => {
+  const path = fileURLToPath(import.meta.resolve('katex/dist/katex.min.css'))
+  const css = readFileSync(path, 'utf8')
+  const fontsIn = (text = ''): string[] => text.match(/fonts\/[^)]*/g) ?? []
+  const { transform } = mathFontsPlugin()
+  expect(fontsIn(transform(css, '/katex.min.css'))).toEqual(fontsIn(css).filter((name) => name.endsWith('.woff2')))
+  expect(transform(css, '/other.css')).toBeUndefined()
 })

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { defineVitePluginsSetup } from '@slidev/types'
 import { cursorPlugin } from '../cursor-plugin.ts'
 import { firstSlidePlugin } from '../first-slide-plugin.ts'
+import { mathFontsPlugin } from '../math-fonts-plugin.ts'
 import { nearbySlidesPlugin } from '../nearby-slides-plugin.ts'
 import { notesPlugin } from '../notes/notes-plugin.ts'
 import { quotedPathsPlugin } from '../quoted-paths-plugin.ts'
@@ -17,6 +18,7 @@ export default defineVitePluginsSetup(() => [
   firstSlidePlugin(),
   nearbySlidesPlugin(),
   cursorPlugin(),
+  mathFontsPlugin(),
   quotedPathsPlugin(project),
   scriptPlugin(),
 ])
