@@ -130,6 +130,17 @@ describe('the event queue', () => {
     expect(popped).toBe(1001)
   })
 
+  test.each([
+    ['in order', [5, 5]],
+    ['out of order', [9, 5, 5]],
+  ])('an event that is due at once waits for an older one of the same time, added %s', (_, times) => {
+    const queue = new EventQueue()
+    const older = times.map((time) => queue.push(time, 1, 0, -1, 0, undefined)).at(-1)
+    queue.pop()
+    const newer = queue.push(5, 1, 0, -1, 0, undefined)
+    expect([older, newer].map(() => (queue.pop(), queue.sequence))).toEqual([older, newer])
+  })
+
   test('refuses an event before the last one that it has handed out', () => {
     const queue = new EventQueue()
     queue.push(5, 1, 0, -1, 0, undefined)
