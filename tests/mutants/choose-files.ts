@@ -100,6 +100,7 @@ export function testsFor(file: string): readonly string[] {
   const found = ranked.sort((a, b) => b.weight - a.weight || (a.test < b.test ? -1 : 1))
   const chosen = found.slice(0, mostTests).map(({ test }) => test)
   if (isCore) return [...new Set([...forCore, ...chosen, forProtocols[0]!])]
+  if (file.startsWith('stage/')) return [...new Set([...chosen, ...forStage])]
   const others = /^engine\/(?:protocols|layers|scenarios)\//.test(file) ? forProtocols : []
   return [...new Set([...chosen, ...(file.startsWith('engine/measures/') ? forMeasures : others)])]
 }
@@ -108,6 +109,9 @@ const wordsIn = (text: string): ReadonlySet<string> => new Set(text.match(/[a-z]
 
 const quick = 'tests/{engine,judging,decks,stage,player,repository,cli}/**/*.test.ts'
 const wordsByTest = new Map(globSync(quick, { cwd: root, exclude: long }).map((test) => [test, wordsIn(read(test))]))
+
+/** They speak to a whole server, so their imports do not tell which files they reach. */
+const forStage = [...wordsByTest.keys()].filter((test) => matchesGlob(test, 'tests/stage/*')).sort()
 
 /** In how many tests a word is. */
 const usesOf = new Map<string, number>()

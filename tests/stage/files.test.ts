@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { readLabCode } from '../../stage/lab-code.ts'
 import { hasKey, hasSomeKey, keepLeaderKey, leaderKey } from '../../stage/leader-key.ts'
 import { labEntry, progressEntry } from '../../stage/messages.ts'
 import { Room } from '../../stage/room.ts'
@@ -104,4 +105,39 @@ test('a file is read again for some looks after it was saved, and then has to ha
   const [first, second] = [save('one', 25), save('two', 30)]
   expect(second).not.toBe(first)
   expect(save('six', 1)).toBe(second)
+})
+
+test.skipIf(process.platform === 'win32')(
+  'a file that cannot be read for a moment has not changed, unless it was gone before',
+  () => {
+    const lab = join(folder, 'lab')
+    const file = join(lab, 'gossip.ts')
+    const files = new SavedFiles()
+    const none = files.stateOf([file])
+    mkdirSync(lab)
+    writeFileSync(file, 'one')
+    const saved = files.stateOf([file])
+    rmSync(lab, { recursive: true })
+    // With a file instead of its folder, the error is ENOTDIR.
+    const whileUnreadable = (): string => {
+      writeFileSync(lab, '')
+      const state = files.stateOf([file])
+      rmSync(lab)
+      return state
+    }
+    expect([whileUnreadable(), files.stateOf([file]), whileUnreadable()]).toEqual([saved, none, none])
+  },
+)
+
+test('a slide gets the code of a lab file, or the place of its first error, or only its name where it is missing', async () => {
+  const lab = join(folder, 'labs', 'one')
+  mkdirSync(lab, { recursive: true })
+  expect(await readLabCode(folder, 'one')).toBeUndefined()
+  writeFileSync(join(lab, 'manifest.json'), JSON.stringify({ files: ['node.ts'], exports: ['Node'] }))
+  const named = { name: 'labs/one/node.ts', className: 'Node' }
+  expect(await readLabCode(folder, 'one')).toEqual(named)
+  const read = (source: string) => (writeFileSync(join(lab, 'node.ts'), source), readLabCode(folder, 'one'))
+  expect(await read('export class Node {}')).toMatchObject({ ...named, code: expect.stringMatching(/^var lab=/) })
+  const source = 'export class Node {}\nlet x = )'
+  expect(await read(source)).toEqual({ ...named, source, problem: 'node.ts:2:9: Unexpected ")"' })
 })

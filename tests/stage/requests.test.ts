@@ -117,6 +117,7 @@ test('the leader runs nodes on real connections, one run at a time, and no other
     await expect.poll(() => live).toBe(run)
     await ask('/')
     endLive()
+    expect((await both[0]!).headers.get('content-type')).toBe('application/json')
     expect(await Promise.all(both.map(async (answer) => (await answer).json()))).toEqual([{ run }, { run }])
   }
 })

@@ -70,6 +70,17 @@ test('the room votes on what it is shown, and on nothing that comes later or was
   expect(await room.phone().say(vote(0))).toMatchObject({ status: 409, text: expect.stringContaining('moved on') })
 })
 
+test('a second question on the same slide closes the first one', async () => {
+  const own = await openRoom()
+  onTestFinished(own.close)
+  const [window, other] = [await own.leader(), await own.window()]
+  window.say(placeEntry, { slide: 8, clicks: 0 })
+  for (const id of ['fanout', 'second']) window.say(questionEntry, { ...question, id })
+  await other.until((shown) => shown?.id === 'second', questionEntry)
+  const phone = own.phone()
+  expect([(await phone.say(vote(0))).status, (await phone.say(vote(0, 'second'))).status]).toEqual([409, 200])
+})
+
 test('a name stands in the results as one short line of text', async () => {
   const phone = room.phone()
   await phone.say({ name: '  <b>Zoë</b>\n\u202Etxt\u0000 and a name that is far too long for a slide' })
