@@ -29,6 +29,11 @@ test('the key of a leader holds for twelve hours after somebody led with it', ()
   expect(leaderKey(folder)).not.toBe(key)
 })
 
+test('the key of a leader is kept in a workspace that already has its folder, and in one that does not exist yet', () => {
+  mkdirSync(join(folder, '.peerlab'))
+  for (const workspace of [folder, join(folder, 'new')]) expect(leaderKey(workspace)).toBe(leaderKey(workspace))
+})
+
 test('the room hears of each change to a lab file and to the progress, and of nothing else', () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
   onTestFinished(() => void vi.useRealTimers())

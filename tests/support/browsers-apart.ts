@@ -2,8 +2,8 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
 /** The long ones, with about as many seconds as each takes. Any other takes about one. */
 const seconds: { readonly [file: string]: number } = {
-  'attacks/arena': 55,
-  'attacks/attacks': 60,
+  'attacks/arena': 45,
+  'attacks/attacks': 40,
   'attacks/submissions': 26,
   'browser/compare': 10,
   'browser/demo': 24,
@@ -14,10 +14,9 @@ const seconds: { readonly [file: string]: number } = {
   'cli/class/docs': 15,
   'cli/class/new': 30,
   'cli/grading/grader': 22,
-  'cli/lab': 48,
   'cli/sweep-run': 17,
-  'course/even-labs': 80,
-  'course/odd-labs': 65,
+  'course/even-labs': 60,
+  'course/odd-labs': 95,
   'decks/05-eclipse': 10,
   'engine/scenarios/every-scenario': 20,
   'engine/scenarios/expected': 40,
@@ -25,7 +24,7 @@ const seconds: { readonly [file: string]: number } = {
   'judging/hidden-draws': 20,
   'package/every-npm': 30,
   'package/installed': 160,
-  'platforms/grading': 60,
+  'platforms/grading': 25,
   'released/released': 13,
   'slides/every-slide': 205,
   'slides/export': 38,
