@@ -17,7 +17,7 @@ export function utf8ToBytes(text: string): Uint8Array {
   return bytes
 }
 
-/** Runs hash many short inputs, and for those a new hasher with its buffers costs more than the hash. */
+/** Most inputs are short, and for those a new hasher with its buffers costs more than the hash. */
 function withOneHasher(hash: typeof general): typeof general {
   const [blank, hasher] = [hash.create(), hash.create()]
   const digest = new Uint8Array(hash.outputLen)
