@@ -65,7 +65,13 @@ test('Slidev gets all our plugins, and the labs of the user’s workspace if the
     '../quoted-paths-plugin.ts': { quotedPathsPlugin: (project: string) => ({ project }) },
   })
   onTestFinished(() => void vi.unstubAllEnvs())
-  const others = named('peerlab:notes', 'peerlab:first-slide', 'peerlab:nearby-slides', 'peerlab:cursor')
+  const others = named(
+    'peerlab:notes',
+    'peerlab:first-slide',
+    'peerlab:nearby-slides',
+    'peerlab:cursor',
+    'peerlab:math-fonts',
+  )
   for (const workspace of [undefined, 'mine']) {
     vi.stubEnv('PEERLAB_WORKSPACE', workspace)
     expect(setUp()).toMatchObject([{ workspace: workspace ?? root }, ...others, { project: root }, { name: 'script' }])
