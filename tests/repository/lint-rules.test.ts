@@ -2,16 +2,12 @@ import { spawnSync } from 'node:child_process'
 import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { ESLint } from 'eslint'
-import { describe, expect, it } from 'vitest'
+import { afterAll, describe, expect, it } from 'vitest'
+import { startLinter } from '../support/linter.ts'
 
 const cwd = path.join(import.meta.dirname, '..', '..')
-const eslint = new ESLint({ cwd })
-
-async function complaints(file: string, code: string): Promise<string[]> {
-  const [result] = await eslint.lintText(`${code}\n`, { filePath: path.join(cwd, file) })
-  return result!.messages.map(({ message }) => message)
-}
+const { complaints, close } = await startLinter()
+afterAll(close)
 
 const virtualTime = [
   'engine/core/x.ts',
@@ -215,7 +211,7 @@ describe('imports', () => {
     expect(await complaints('cli/x.ts', code)).toEqual([expect.stringContaining(says)])
   })
 
-  it('components keep to this as well, which ESLint does not read', async () => {
+  it('components keep to this as well, which oxlint does not read', async () => {
     const imports = /^import ((?:type )?\{[^}]*\} from '@peerlab\/engine')$/gm
     const files = globSync('{slides,cli/init}/**/*.vue', { cwd, exclude: ['**/node_modules/**'] })
     const code = files.flatMap((file) =>
@@ -248,16 +244,27 @@ describe('everywhere', () => {
     expect(await said(401)).toEqual([expect.stringContaining('too many lines')])
   })
 
-  it('lines end without a semicolon, and strings have single quotes', async () => {
-    expect(await complaints('cli/x.ts', 'export const x = 1;')).toEqual([expect.stringContaining('semicolon')])
-    expect(await complaints('cli/x.ts', 'export const x = "a"')).toEqual([expect.stringContaining('singlequote')])
+  it('lines end without a semicolon, and strings have single quotes', () => {
+    const args = ['node_modules/oxfmt/bin/oxfmt', '--stdin-filepath', 'cli/x.ts']
+    const { stdout } = spawnSync(process.execPath, args, { cwd, input: 'export const x = "a";\n', encoding: 'utf8' })
+    expect(stdout).toBe("export const x = 'a'\n")
+  })
+
+  it.each([
+    ['const x = 1\nexport {}', 'never used'],
+    ['export const x: any = 1', '`any`'],
+    ['let x = 1\nexport const y = x', 'never reassigned'],
+    ['export const x = (y: number) => y == 1', 'Expected ==='],
+    ['// oxlint-disable-next-line no-debugger\nexport {}', 'Unused'],
+  ])('%j is refused by a standard rule', async (code, says) => {
+    expect(await complaints('cli/x.ts', code)).toEqual([expect.stringContaining(says)])
   })
 
   it('a promise that nobody waits for is refused, and numbers that are sorted as text', () => {
     const place = mkdtempSync(path.join(tmpdir(), 'peerlab-lint-'))
     try {
       writeFileSync(path.join(place, 'x.ts'), 'export const f = async () => [3, 1].sort()\nf()\n')
-      const args = ['node_modules/oxlint/bin/oxlint', '--config', '.oxlintrc.json', '--format', 'json', place]
+      const args = ['node_modules/oxlint/bin/oxlint', '--config', 'oxlint.config.ts', '--format', 'json', place]
       const { stdout } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' })
       const { diagnostics } = JSON.parse(stdout) as { diagnostics: { code: string }[] }
       expect(new Set(diagnostics.map(({ code }) => code))).toEqual(

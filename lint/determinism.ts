@@ -2,13 +2,21 @@
  * What code in virtual time may not touch: clocks, unseeded randomness, the machine, and functions whose last bit
  * differs between JavaScript engines. Each message names what to use instead.
  */
+import type { DummyRuleMap } from 'oxlint'
+import type { Syntax } from './rule.ts'
+
+/** What some files may not use: by rules of oxlint, and by selectors. */
+export interface Bans {
+  readonly rules: DummyRuleMap
+  readonly syntax: readonly Syntax[]
+}
 
 const wallClock = 'The wall clock differs in every run.'
 const synchronous = 'Handlers are synchronous.'
 const lastBit = 'Its last bit differs between JavaScript engines'
 
-/** @param place `engine` or `lab`: a lab file has its host and nothing else, and the messages know that. */
-export function determinism(place) {
+/** @param place a lab file has its host and nothing else, and the messages know that. */
+export function determinism(place: 'engine' | 'lab'): Bans {
   const inEngine = place === 'engine'
   const now = inEngine ? 'host.now (in the core: simulation.now)' : 'host.now'
   const random = inEngine ? 'host.random (in the core: deriveStream or CounterHash)' : 'host.random'
@@ -24,7 +32,7 @@ export function determinism(place) {
   const memory = 'When memory is freed differs in every run. Delete entries yourself: at a bound, or on a timer.'
   const language = 'It depends on the language of the machine.'
 
-  return {
+  const rules: DummyRuleMap = {
     'no-restricted-globals': [
       'error',
       {
@@ -77,35 +85,34 @@ export function determinism(place) {
       })),
       { property: 'localeCompare', message: `${language} Compare with a < b, or code unit by code unit.` },
     ],
-    'no-restricted-syntax': ['error', ...syntax(next)],
   }
+  return { rules, syntax: syntax(next) }
 }
 
 const noSleep = `${wallClock} A test has no sleeps and no wall clock: run virtual time on, to a moment that you name.`
 const noLuck = 'A test that fails must fail again: use deriveStream(seed, …), or fast-check, which prints its seed.'
 
 /** Tests wait in virtual time. Processes and browsers are another matter, so this is not for their tests. */
-export const noWallClock = {
-  'no-restricted-globals': [
-    'error',
-    {
-      checkGlobalObject: true,
-      globals: ['performance', 'setTimeout', 'setInterval', 'setImmediate'].map((name) => ({ name, message: noSleep })),
-    },
-  ],
-  'no-restricted-properties': [
-    'error',
-    { object: 'Date', property: 'now', message: noSleep },
-    { object: 'Math', property: 'random', message: noLuck },
-  ],
+export const noWallClock: Bans = {
+  rules: {
+    'no-restricted-globals': [
+      'error',
+      {
+        checkGlobalObject: true,
+        globals: ['performance', 'setTimeout', 'setInterval', 'setImmediate'].map((name) => ({
+          name,
+          message: noSleep,
+        })),
+      },
+    ],
+    'no-restricted-properties': [
+      'error',
+      { object: 'Date', property: 'now', message: noSleep },
+      { object: 'Math', property: 'random', message: noLuck },
+    ],
+  },
   // A date that is written down, new Date(0), is a value like any other.
-  'no-restricted-syntax': [
-    'error',
-    {
-      selector: "NewExpression[callee.name='Date'][arguments.length=0]",
-      message: noSleep,
-    },
-  ],
+  syntax: [{ selector: "NewExpression[callee.name='Date'][arguments.length=0]", message: noSleep }],
 }
 
 /** The functions of Math that ECMA-262 leaves to the implementation; sqrt is exact wherever IEEE 754 is. */
@@ -134,7 +141,7 @@ const inexact = [
   'tanh',
 ]
 
-function syntax(next) {
+function syntax(next: string): Syntax[] {
   const wait = `${synchronous} Instead of async and await, ${next}`
   const power = `${lastBit}, unless both sides are written as whole numbers: 2 ** 32. Otherwise multiply in a loop.`
   const digits = String.raw`/^\d[\d_]*n?$/`
@@ -151,6 +158,6 @@ function syntax(next) {
   ]
 }
 
-function named(messages) {
+function named(messages: { readonly [name: string]: string }): { name: string; message: string }[] {
   return Object.entries(messages).map(([name, message]) => ({ name, message }))
 }

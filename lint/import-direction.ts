@@ -4,6 +4,7 @@
  */
 import { isBuiltin } from 'node:module'
 import path from 'node:path'
+import type { Node, Rule } from './rule.ts'
 
 const direction = 'Imports in engine/ go one way: core ← layers ← protocols, measures ← scenarios.'
 const lower = 'Move what both need to a lower room, or take it as an argument.'
@@ -58,7 +59,7 @@ const shared = 'What the command and the slides both need is in course/ or recor
 const engineInside = /^(?:@peerlab\/)?engine\/(?!(?:judging|measures|protocols|scenarios)$)./
 
 /** Rooms that may import all but this. */
-const open = [
+const open: readonly { room: string; but?: RegExp; not: RegExp; instead: string }[] = [
   {
     room: 'tests/engine/',
     not: /^@peerlab\/engine\/(?!(?:judging|measures|protocols|scenarios)$)./,
@@ -85,12 +86,12 @@ const open = [
   },
 ]
 
-export const importDirection = {
+export const importDirection: Rule = {
   meta: { type: 'problem', schema: [], docs: { description: 'imports between rooms go one way' } },
   create(context) {
     const file = path.relative(context.cwd, context.physicalFilename).replaceAll(path.sep, '/')
-    const check = (source) => {
-      if (source?.type !== 'Literal' || typeof source.value !== 'string') return
+    const check = (source: (Node & { readonly value?: unknown }) | null): void => {
+      if (typeof source?.value !== 'string') return
       const message = complaint(file, targetOf(file, source.value), source.value)
       if (message !== undefined) context.report({ node: source, message })
     }
@@ -106,14 +107,15 @@ export const importDirection = {
 }
 
 /** What is wrong with this import in this file, and what to do instead; undefined = nothing. */
-function complaint(file, target, written) {
+function complaint(file: string, target: string, written: string): string | undefined {
   for (const { room, but, not, instead } of open) {
     if (!file.startsWith(room) || but?.test(file) || !not.test(target)) continue
     return `'${written}' is not for ${room}. ${instead}`
   }
-  const { room, may } = closed.find((candidate) => held(file, candidate.room) !== undefined) ?? {}
-  if (room === undefined) return file.startsWith('engine/') ? noRoom(file) : undefined
-  if (may.some((allowed) => isIn(target, allowed === 'own/' ? held(file, room) : allowed))) return undefined
+  const found = closed.find((candidate) => held(file, candidate.room) !== undefined)
+  if (found === undefined) return file.startsWith('engine/') ? noRoom(file) : undefined
+  const { room, may } = found
+  if (may.some((allowed) => isIn(target, allowed === 'own/' ? held(file, room)! : allowed))) return undefined
   if (room === 'labs/*/contract/')
     return `A contract may not import '${written}', only ${may.join(', ')}. ${forContracts}`
   if (!file.startsWith('engine/')) {
@@ -122,32 +124,32 @@ function complaint(file, target, written) {
   return `${room} may not import '${written}', only ${may.join(', ')}. ${adviceInEngine(target)}`
 }
 
-function adviceInEngine(target) {
+function adviceInEngine(target: string): string {
   if (target.startsWith('node:')) return 'The engine runs in browsers too: take the value as an argument from cli/.'
   if (target.startsWith('@peerlab/engine')) return 'Inside the engine, import the file itself, by its relative path.'
   if (target.startsWith('engine/')) return `${direction} ${lower}`
   return `The engine needs no more packages and knows nothing of slides, commands, labs and tests. ${lower}`
 }
 
-function noRoom(file) {
+function noRoom(file: string): string {
   return (
     `${file} is in no room of the engine. Put it in core, layers, protocols, measures, scenarios or judging, ` +
-    'or add its room to eslint/import-direction.js.'
+    'or add its room to lint/import-direction.ts.'
   )
 }
 
 // The room's own path where it holds the file: labs/03-gossip/ for labs/*/.
-function held(file, room) {
+function held(file: string, room: string): string | undefined {
   const pattern = `^${room.replace('.', '\\.').replace('*', '[^/]+')}${room.endsWith('/') ? '' : '$'}`
   return new RegExp(pattern).exec(file)?.[0]
 }
 
-function isIn(target, allowed) {
+function isIn(target: string, allowed: string): boolean {
   return target === allowed || target.startsWith(allowed.endsWith('/') ? allowed : `${allowed}/`)
 }
 
 /** What an import leads to: a path in the repository, a package, or `node:…`. */
-function targetOf(file, written) {
+function targetOf(file: string, written: string): string {
   if (written.startsWith('.')) return path.posix.join(path.posix.dirname(file), written)
   return isBuiltin(written) && !written.startsWith('node:') ? `node:${written}` : written
 }
