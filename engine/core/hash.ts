@@ -1,7 +1,10 @@
-import { sha256 as general } from '@noble/hashes/sha2.js'
-import { utf8ToBytes as encode } from '@noble/hashes/utils.js'
+import { _SHA256, sha256 as general } from '@noble/hashes/sha2.js'
+import { abytes, utf8ToBytes as encode } from '@noble/hashes/utils.js'
 
 export { bytesToHex, concatBytes } from '@noble/hashes/utils.js'
+
+/** So many bytes fit into one block beside its padding. */
+const oneBlock = 55
 
 /** SHA-256 of some bytes: 32 bytes. `sha256.create()` hashes piece by piece. */
 export const sha256: typeof general = /* @__PURE__ */ withOneHasher(general)
@@ -17,13 +20,32 @@ export function utf8ToBytes(text: string): Uint8Array {
   return bytes
 }
 
-/** Most inputs are short, and for those a new hasher with its buffers costs more than the hash. */
+/** Most inputs are short, and for those a new hasher with its buffers and checks costs more than the hash. */
 function withOneHasher(hash: typeof general): typeof general {
-  const [blank, hasher] = [hash.create(), hash.create()]
-  const digest = new Uint8Array(hash.outputLen)
-  const hashOnce = (bytes: Uint8Array): Uint8Array => {
-    blank._cloneInto(hasher).update(bytes).digestInto(digest)
-    return new Uint8Array(digest)
+  class ReusedHasher extends _SHA256 {
+    readonly #blank = this.get()
+
+    hash(bytes: Uint8Array): Uint8Array {
+      const { buffer, view } = this
+      const { length } = abytes(bytes)
+      const blank = this.#blank
+      this.set(blank[0], blank[1], blank[2], blank[3], blank[4], blank[5], blank[6], blank[7])
+      if (length > oneBlock) {
+        this.length = this.pos = 0
+        this.finished = false
+        this.update(bytes).digestInto(buffer)
+      } else {
+        // FIPS 180-4, 5.1.1: one bit, zeros, and the number of bits.
+        buffer.fill(0).set(bytes)
+        buffer[length] = 0x80
+        view.setUint32(60, 8 * length)
+        this.process(view, 0)
+        const state = this.get()
+        for (let i = 0; i < 8; i++) view.setInt32(4 * i, state[i]!)
+      }
+      return buffer.slice(0, 32)
+    }
   }
-  return Object.freeze(Object.assign(hashOnce as typeof general, hash))
+  const hasher = new ReusedHasher()
+  return Object.freeze(Object.assign(((bytes) => hasher.hash(bytes)) as typeof general, hash))
 }

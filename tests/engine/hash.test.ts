@@ -3,7 +3,9 @@ import { expect, test } from 'vitest'
 import { sha256, utf8ToBytes } from '../../engine/core/hash.ts'
 
 const ofNode = (bytes: Uint8Array) => new Uint8Array(createHash('sha256').update(bytes).digest())
-const inputs = [0, 130, 1, 64, 55, 56, 63, 5000, 3].map((length) => Uint8Array.from({ length }, (_, i) => 7 * i + 1))
+const inputs = [0, 130, 1, 64, 55, 54, 56, 63, 5000, 70, 3].map((length) =>
+  Uint8Array.from({ length }, (_, i) => 7 * i + 1),
+)
 
 test('each hash is SHA-256 of its own input, and later ones leave it as it is', () => {
   expect(inputs.map((bytes) => sha256(bytes))).toEqual(inputs.map(ofNode))
