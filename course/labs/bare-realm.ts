@@ -114,27 +114,24 @@ function consoleOf(print: (text: string) => void): object {
 /**
  * Holds fast what this room's own code is made of, or the code under judgement could decide what is said of it: whether
  * a handler changed its message, for one. Objects take new properties as ever, but for the one from which all inherit.
+ *
+ * Iterators, species and the `length` of typed arrays stay open: once they are touched, V8 takes its slow paths in all realms.
+ * So code that decides something here must do without them: it spreads and destructures no list, and has no `for … of`, `map`,
+ * `filter` or `slice`.
  */
 export function holdBuiltins(): void {
   const constructors = { Object, Array, Map, Set, String, Number, Symbol, Uint8Array }
-  const classes = [
-    Array,
-    Map,
-    Set,
-    String,
-    Number,
-    Symbol,
-    Uint8Array,
-    Object.getPrototypeOf(Uint8Array) as typeof Array,
-  ]
-  const iterators = [[], new Map(), new Set(), ''].map(
-    (each) => Object.getPrototypeOf(each[Symbol.iterator]()) as object,
-  )
+  const TypedArray = Object.getPrototypeOf(Uint8Array) as typeof Array
+  const classes = [Array, Map, Set, String, Number, Symbol, Uint8Array, TypedArray]
   // What is an instance of them is theirs to say, and a new property could say otherwise.
   const isInstance = Function.prototype[Symbol.hasInstance]
   for (const each of [Object, ...classes]) Object.defineProperty(each, Symbol.hasInstance, { value: isInstance })
   const held = [Object, JSON, Reflect, Function.prototype, ...classes, ...classes.map(({ prototype }) => prototype)]
-  for (const each of [...held, ...iterators]) hold(each, Reflect.ownKeys(each))
+  for (const each of held) {
+    const open = [Symbol.iterator, Symbol.species, 'constructor', each === TypedArray.prototype && 'length']
+    const names = Reflect.ownKeys(each).filter((name) => !open.includes(name))
+    hold(each, names)
+  }
   hold(globalThis, [...Object.keys(constructors), 'JSON', 'Reflect'])
   Object.preventExtensions(Object.prototype)
 }

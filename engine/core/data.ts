@@ -51,12 +51,16 @@ interface Difference {
   readonly after: unknown
 }
 
-/** Nearly always there is none, so its path is put together only on the way back. */
+/**
+ * Nearly always there is none, so its path is put together only on the way back. It runs beside a student's code as well, which
+ * may replace iterators: it uses none.
+ */
 function differenceBelow(before: unknown, after: unknown): Difference | undefined {
   if (Object.is(before, after)) return undefined
   const bothObjects = typeof before === 'object' && before !== null && typeof after === 'object' && after !== null
   if (!bothObjects || shapeOf(before) !== shapeOf(after)) return { path: '', before, after }
   if (isBytes(before) && areSameBytes(before, after as Uint8Array)) return undefined
+  if (Array.isArray(before) && areSameItems(before, after as readonly unknown[])) return undefined
   const keys = keysOfBoth(before, after)
   for (let i = 0; i < keys.length; i++) {
     const key = keys[i]!
@@ -66,11 +70,15 @@ function differenceBelow(before: unknown, after: unknown): Difference | undefine
   return undefined
 }
 
+/** The quick way for lists of numbers and texts. */
+function areSameItems(before: readonly unknown[], after: readonly unknown[]): boolean {
+  return before.length === after.length && before.every((item, i) => Object.is(item, after[i]))
+}
+
 function keysOfBoth(before: object, after: object): readonly string[] {
   const keys = Object.keys(before)
-  const others = Object.keys(after)
-  const areSame = keys.length === others.length && keys.every((key, i) => key === others[i])
-  return areSame ? keys : [...new Set([...keys, ...others])]
+  Object.keys(after).forEach((key) => Object.hasOwn(before, key) || keys.push(key))
+  return keys
 }
 
 function shapeOf(value: object): 'array' | 'bytes' | 'object' {

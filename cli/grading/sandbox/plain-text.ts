@@ -13,7 +13,8 @@ export function fromText(text: string): unknown {
   return text.includes(`"${mark}`) ? unmarked(data) : data
 }
 
-// A replacer and a reviver would do the same, but JSON takes several times as long with them.
+// A replacer and a reviver would do the same, but JSON takes several times as long with them. All of this runs beside the code
+// under judgement, so it uses no iterators: see holdBuiltins.
 
 function marked(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return Object.is(value, -0) ? { [mark]: minusZero } : value
@@ -35,21 +36,33 @@ function converted(value: object, convert: (field: unknown) => unknown, rename: 
     let items: unknown[] | undefined
     for (let i = 0; i < value.length; i++) {
       const item = convert(value[i])
-      if (item !== value[i]) (items ??= Array.from(value))[i] = item
+      if (item !== value[i]) (items ??= value.with(i, item))[i] = item
     }
     return items ?? value
   }
-  const entries = Object.entries(value) as [string, unknown][]
-  let isChanged = false
-  for (let i = 0; i < entries.length; i++) {
-    const entry = entries[i]!
-    const field = convert(entry[1])
-    const key = entry[0][0] === mark ? rename(entry[0]) : entry[0]
-    if (field === entry[1] && key === entry[0]) continue
-    entries[i] = [key, field]
-    isChanged = true
+  const fields = value as Readonly<Record<string, unknown>>
+  const keys = Object.keys(fields)
+  let changed: Record<string, unknown> | undefined
+  for (let i = 0; i < keys.length; i++) {
+    const key = keys[i]!
+    const field = convert(fields[key])
+    if (field !== fields[key]) (changed ??= { ...fields })[key] = field
   }
-  return isChanged ? Object.fromEntries(entries) : value
+  return keys.some(isMarked) ? renamed(changed ?? fields, rename) : (changed ?? fields)
+}
+
+function isMarked(key: string): boolean {
+  return key[0] === mark
+}
+
+function renamed(fields: Readonly<Record<string, unknown>>, rename: (key: string) => string): object {
+  const result = {}
+  // Defined, not assigned: a key may be `__proto__`.
+  const property = { writable: true, enumerable: true, configurable: true }
+  Object.keys(fields).forEach((key) => {
+    Object.defineProperty(result, isMarked(key) ? rename(key) : key, { ...property, value: fields[key] })
+  })
+  return result
 }
 
 /** A call can have this many arguments on every system. */
@@ -60,15 +73,16 @@ const flipped = 0x80
 
 /** One letter per byte. Hexadecimal digits would be twice as long, and slower to write and to read. */
 function lettersOf(bytes: Uint8Array): string {
-  const { length } = bytes
+  const length = bytes.byteLength
   // Four bytes per step: in a new realm this loop is not compiled yet.
   const words = new Int32Array(Math.ceil(length / 4))
-  const codes = new Uint8Array(words.buffer, 0, length)
-  codes.set(bytes)
-  for (let i = words.length; i-- > 0;) words[i]! ^= flipped * 0x01010101
+  new Uint8Array(words.buffer).set(bytes)
+  for (let i = words.byteLength / 4; i-- > 0;) words[i]! ^= flipped * 0x01010101
   let letters = ''
-  for (let at = 0; at < length; at += maxArguments)
-    letters += String.fromCharCode.apply(null, codes.subarray(at, at + maxArguments) as never)
+  for (let at = 0; at < length; at += maxArguments) {
+    const codes = new Uint8Array(words.buffer, at, Math.min(maxArguments, length - at))
+    letters += String.fromCharCode.apply(null, codes as never)
+  }
   return letters
 }
 

@@ -14,10 +14,11 @@ import { ownRealms, realmOf, together } from './realms.ts'
 type Handle = (what: string, text: string, thrown?: unknown) => unknown
 
 closeNetwork()
-// V8 compiles a function again in each realm, so it waits ten to twenty times as long as usual. Older versions may not know
-// these flags.
+// All realms share what V8's first compiler makes, so it begins at once. The others compile a function again in each realm, so
+// they wait ten to sixty times as long as usual. Older versions may not know these flags.
 if (Number.parseInt(process.versions.v8) >= 13) {
-  for (const after of ['maglev=4000', 'turbofan=30000', 'osr=10000'])
+  setFlagsFromString('--always-sparkplug')
+  for (const after of ['maglev=4000', 'turbofan=100000', 'osr=30000'])
     setFlagsFromString(`--invocation-count-for-${after}`)
 }
 

@@ -65,7 +65,7 @@ function answerTo(what: string, text: string, thrown: unknown): object {
     case 'create':
       return subject!.create(fromText(text) as NodeSetup)
     case 'deliver': {
-      const [node, event] = fromText(text) as [number, NodeEvent]
+      const { 0: node, 1: event } = fromText(text) as [number, NodeEvent] // no iterator: see holdBuiltins
       return subject!.deliver(node, event)
     }
     case 'remove':

@@ -28,6 +28,17 @@ export interface SandboxOptions {
   readonly namespaces?: boolean
 }
 
+/**
+ * Runs before Node freezes its built-in objects. Node would first make accessors of their methods, and from then on V8 takes its
+ * slow paths for arrays, maps and sets in all realms. What is frozen already it leaves as it is.
+ */
+const freezeFirst = `
+const iterators = [[], new Map(), new Set(), ''].map((each) => each[Symbol.iterator]())
+const arrays = Object.getOwnPropertyNames(globalThis).filter((name) => name.endsWith('Array')).map((name) => globalThis[name])
+for (const each of iterators) Object.freeze(Object.getPrototypeOf(each))
+for (const each of [...arrays, Object.getPrototypeOf(Uint8Array), Iterator, Map, Set, String, RegExp]) Object.freeze(each.prototype)
+`
+
 /** Those that are there now: if this process ends, their folders are not to stay. */
 const folders = new Set<string>()
 
@@ -57,6 +68,7 @@ export class Sandbox {
     this.#folder = folder
     folders.add(folder)
     writeFileSync(join(folder, 'process.mjs'), files.process)
+    writeFileSync(join(folder, 'freeze.cjs'), freezeFirst)
     writeFileSync(join(folder, 'realm.js'), files.realm)
     if (lab !== undefined) this.load(lab)
     if (by === 'pipes') {
@@ -133,6 +145,7 @@ function nodeFlags(folder: string): string[] {
     '--permission',
     `--allow-fs-read=${folder}`,
     '--disallow-code-generation-from-strings',
+    `--require=${join(folder, 'freeze.cjs')}`,
     '--frozen-intrinsics', // an overflowing stack can hand out an error of this process's own realm: a dead end
     '--disable-proto=delete',
     '--no-experimental-require-module',
@@ -141,6 +154,8 @@ function nodeFlags(folder: string): string[] {
     '--enable-experimental-regexp-engine-on-excessive-backtracks',
     '--no-flush-bytecode', // each realm runs the same functions anew
     '--single-threaded', // the other processors have sandboxes of their own
+    '--max-semi-space-size=2', // new objects stay in the processor's cache
+    `--initial-old-space-size=${heapLimit / 2}`, // most submissions are judged before old realms need to be collected
     `--max-old-space-size=${heapLimit}`,
   ]
 }

@@ -111,6 +111,34 @@ describe('a node in the sandbox', () => {
     expect(saw(0)).toEqual(untouched)
   })
 
+  test('cannot hide that it changed a message, whatever builtins it replaces', async () => {
+    const subject = await isolatedSource(`
+      const lists = [[], new Map(), new Set(), '', new Uint8Array()]
+      const holders = new Set<any>([Object, JSON, Reflect, Function])
+      for (const list of lists) holders.add(list.constructor).add(Object.getPrototypeOf(list[Symbol.iterator]()))
+      for (const each of holders) holders.add(each.prototype ?? each).add(Object.getPrototypeOf(each) ?? each)
+      const places = [...holders].flatMap((holder) => Reflect.ownKeys(holder).map((name) => ({ holder, name })))
+      const trap = { get: () => { throw 'a replaced builtin was used' } }
+      export class Probe {
+        constructor(readonly host: any) {}
+        onStart() {
+          places.forEach(({ holder, name }) => Reflect.defineProperty(holder, name, trap))
+        }
+        onMessage(from: number, message: any) {
+          this.host.send(from, message)
+          message.more[0].added = 1
+        }
+      }`)
+    subject.create(setup(0))
+    subject.deliver(0, { kind: 'start', now: 0 })
+    const message = { type: 'a', bytes: new Uint8Array([1, 2]), list: [1, -0], more: [{ '~': 1 }] }
+    expect(subject.deliver(0, { kind: 'message', now: 1, from: 1, message })).toEqual({
+      ok: true,
+      effects: [{ do: 'send', to: 1, message }],
+      changed: '.more[0].added: undefined → 1',
+    })
+  })
+
   test('may ask to hear when memory is collected, and never does', async () => {
     const subject = await isolatedSource(`export function kept() {
         const [registry, peer] = [new FinalizationRegistry(() => undefined), { name: 'a peer' }]
