@@ -95,6 +95,25 @@ test('a computer that sends again is the same one, and people with two computers
   expect(await day.json()).toMatchObject({ labs: [{ lab, passed: 2 }] })
 })
 
+test('a phone is told the progress of its own name only, and of nobody’s as long as it has no name', async () => {
+  await tell({ from: 'five', name: 'Dee', passed: ['spread'] })
+  const progressOf = async (name?: string) => {
+    const phone = room.phone()
+    await phone.say(name === undefined ? {} : { name })
+    const day = await fetch(room.url + dayPath, { headers: { cookie: phone.cookie() } })
+    return ((await day.json()) as { labs: unknown }).labs
+  }
+  expect(await progressOf('Dee')).toEqual([{ lab, passed: 1 }])
+  expect(await progressOf()).toEqual([{ lab, passed: 0 }])
+})
+
+test('a folder without a lab in it has no code to show', async () => {
+  const empty = await openRoom({ files: { 'labs/notes/todo.txt': '' } })
+  onTestFinished(empty.close)
+  const response = await fetch(`${empty.url}/${labCodePath('notes')}`)
+  expect([response.status, await response.json()]).toEqual([404, null])
+})
+
 test('when the room has as many computers as it takes, those that are in it go on', async () => {
   const store = new Store()
   const computers = store.table('computers')
