@@ -176,7 +176,8 @@ function isBytes(value: object): value is Uint8Array {
 }
 
 /** Quickly: messages may carry many bytes, and nearly always nothing has changed. */
-function areSameBytes(a: Uint8Array, b: Uint8Array): boolean {
+/** Runs no code of theirs. */
+export function areSameBytes(a: Uint8Array, b: Uint8Array): boolean {
   const length = lengthOf.call(a) as number
   if (length !== lengthOf.call(b)) return false
   for (let i = 0; i < length; i++) if (a[i] !== b[i]) return false

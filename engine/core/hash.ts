@@ -1,7 +1,7 @@
 import { _SHA256, sha256 as general } from '@noble/hashes/sha2.js'
 import { abytes, utf8ToBytes as encode } from '@noble/hashes/utils.js'
 
-export { bytesToHex, concatBytes } from '@noble/hashes/utils.js'
+export { bytesToHex, concatBytes, hexToBytes } from '@noble/hashes/utils.js'
 
 /** So many bytes fit into one block beside its padding. */
 const oneBlock = 55

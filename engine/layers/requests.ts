@@ -25,6 +25,8 @@ export interface RequestsOptions {
 interface Pending {
   readonly to: Address
   readonly request: RequestMessage
+  /** The name of its timer. */
+  readonly timer: string
   readonly isReply: (message: Message) => boolean
   readonly onDone: (reply: Message | undefined) => void
   attemptsLeft: number
@@ -72,6 +74,7 @@ export class Requests {
     this.#pending.set(requestId, {
       to,
       request: { ...message, requestId },
+      timer: timerPrefix + String(requestId),
       isReply,
       onDone: onDone as (reply: Message | undefined) => void,
       attemptsLeft: this.#attempts,
@@ -96,7 +99,7 @@ export class Requests {
     } else if (!pending.isReply(message)) {
       this.#host.report('malformed', { type: typeof message.type === 'string' ? message.type : '?' })
     } else {
-      this.#host.cancelTimer(timerName(replyTo))
+      this.#host.cancelTimer(pending.timer)
       this.#pending.delete(replyTo)
       pending.onDone(message)
     }
@@ -122,7 +125,7 @@ export class Requests {
     const pending = this.#pending.get(requestId)!
     pending.attemptsLeft--
     this.#host.send(pending.to, pending.request)
-    this.#host.setTimer(timerName(requestId), this.#timeout)
+    this.#host.setTimer(pending.timer, this.#timeout)
   }
 
   #drawId(): number {
@@ -137,7 +140,3 @@ export function isRequest(message: Message): message is RequestMessage {
 }
 
 const timerPrefix = 'request/'
-
-function timerName(requestId: number): string {
-  return timerPrefix + String(requestId)
-}

@@ -118,7 +118,9 @@ export class Cyclon implements Protocol<Shuffle> {
   }
 
   #entries(): ViewEntry[] {
-    return Array.from(this.#view, ([address, age]) => ({ address, age }))
+    const entries: ViewEntry[] = []
+    this.#view.forEach((age, address) => entries.push({ address, age }))
+    return entries
   }
 }
 

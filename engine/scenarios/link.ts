@@ -1,5 +1,6 @@
 import type { Data } from '../core/data.ts'
 import { describe } from '../core/errors.ts'
+import { hexToBytes as fromHex } from '../core/hash.ts'
 import type { Recorded } from '../core/session.ts'
 import { engineVersion } from '../core/version.ts'
 import { idToHex } from '../protocols/contact.ts'
@@ -148,8 +149,8 @@ function bytesToHex(_name: string, value: unknown): unknown {
 
 function hexToBytes(_name: string, value: unknown): unknown {
   const { $hex } = (value ?? {}) as { readonly $hex?: unknown }
-  if (typeof $hex !== 'string' || !/^([\da-f]{2})*$/.test($hex)) return value
-  return Uint8Array.from($hex.match(/../g) ?? [], (digits) => parseInt(digits, 16))
+  if (typeof $hex !== 'string' || $hex.length % 2 !== 0 || /[^\da-f]/.test($hex)) return value
+  return fromHex($hex)
 }
 
 /** Leaves readable what neither a URL nor a shell takes for something else, in double quotes, nor a reader for its end. */

@@ -12,9 +12,14 @@ export type Ipv4Endpoint = Address
 export function parseEndpoint(text: unknown): Ipv4Endpoint | undefined {
   const parts = typeof text === 'string' ? pattern.exec(text) : null
   if (parts === null) return undefined
-  const [a, b, c, d, port] = parts.slice(1).map(Number) as [number, number, number, number, number]
-  if (Math.max(a, b, c, d) > 255 || port > 0xffff) return undefined
-  return pack(((a * 256 + b) * 256 + c) * 256 + d, port)
+  let host = 0
+  for (let i = 1; i <= 4; i++) {
+    const value = Number(parts[i])
+    if (value > 255) return undefined
+    host = host * 256 + value
+  }
+  const port = Number(parts[5])
+  return port > 0xffff ? undefined : pack(host, port)
 }
 
 /** As {@link parseEndpoint}, for code: throws for what is no endpoint. */

@@ -58,13 +58,17 @@ export function isCount(value: unknown, most: number): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0 && (value as number) <= most
 }
 
-let lastBlank = new Uint8Array(0)
+/** By their lengths. A run has few: the whole block, and the two parts of a compact one. */
+const blanks = new Map<number, Uint8Array>()
 
 /**
  * Zeros in place of a block's bytes: the engine counts them, nobody reads or writes them. All blocks of one size share
  * one array, or a run would spend its time on clearing megabytes.
  */
 export function blankBytes(length: number): Uint8Array {
-  if (lastBlank.length !== length) lastBlank = new Uint8Array(length)
-  return lastBlank
+  if (!blanks.has(length)) {
+    if (blanks.size === 8) blanks.clear()
+    blanks.set(length, new Uint8Array(length))
+  }
+  return blanks.get(length)!
 }

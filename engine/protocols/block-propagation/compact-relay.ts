@@ -2,7 +2,7 @@ import type { Address } from '../../core/address.ts'
 import type { Random } from '../../core/random.ts'
 import type { Host } from '../../core/host.ts'
 import type { Announcements } from './announcements.ts'
-import { transactionSize, type BlockHeader } from './block.ts'
+import { blankBytes, transactionSize, type BlockHeader } from './block.ts'
 import type { Block } from './block-tree.ts'
 import { shortIdLength, type BlockMessage, type BlockTransactions, type GetBlockTransactions } from './messages.ts'
 
@@ -73,8 +73,8 @@ export class CompactRelay {
   }
 
   send(to: Address, { header }: Block): void {
-    const shortIds = new Uint8Array(shortIdLength * (header.transactions - 1))
-    const prefilled = new Uint8Array(transactionSize(header))
+    const shortIds = blankBytes(shortIdLength * (header.transactions - 1))
+    const prefilled = blankBytes(transactionSize(header))
     this.#host.send(to, { type: 'cmpctblock', header, shortIds, prefilled })
   }
 

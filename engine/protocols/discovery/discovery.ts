@@ -188,7 +188,7 @@ export class Discovery implements Protocol<DiscoveryMessage> {
   }
 
   get #outgoing(): Address[] {
-    return [...this.#connections].flatMap(([peer, { isOutgoing }]) => (isOutgoing ? [peer] : []))
+    return [...this.#connections.keys()].filter((peer) => this.#connections.get(peer)!.isOutgoing)
   }
 
   #somePeers(except: Address): Address[] {

@@ -1,3 +1,4 @@
+import { areSameBytes } from '../../core/data.ts'
 import { checkInteger, describe } from '../../core/errors.ts'
 import { sha256 } from '../../core/hash.ts'
 import { deriveStream } from '../../core/random.ts'
@@ -52,12 +53,18 @@ export function randomFile({ seed, pieceLength, pieces }: FileOptions): Uint8Arr
   })
 }
 
+/** For each hash a copy of the bytes that have it. All nodes of a run check the same pieces, and comparing is faster than hashing. */
+const checked = new WeakMap<Uint8Array, Uint8Array>()
+
 /** Whether these are the bytes of that piece. */
 export function isPiece({ hashes }: Metainfo, piece: number, data: Uint8Array): boolean {
   const expected = hashes[piece]
   if (expected === undefined) throw new RangeError(`piece ${piece}: the file has pieces 0 to ${hashes.length - 1}`)
-  const hash = sha256(data)
-  return hash.every((byte, i) => byte === expected[i])
+  const known = checked.get(expected)
+  if (known !== undefined) return areSameBytes(known, data)
+  const isRight = areSameBytes(sha256(data), expected)
+  if (isRight) checked.set(expected, new Uint8Array(data))
+  return isRight
 }
 
 /** Throws a RangeError for what is no metainfo. */
