@@ -21,7 +21,7 @@ const project = (name: string, include: string[], testTimeout = 120_000, others:
     // Each process would remove the types of the same 600 files again.
     env: { NODE_COMPILE_CACHE: join(tmpdir(), 'node-compile-cache') },
     // Simulations make many objects that soon die, and the other processors have tests of their own.
-    execArgv: ['--min-semi-space-size=32', '--single-threaded-gc'],
+    execArgv: ['--min-semi-space-size=32', '--initial-old-space-size=1024', '--single-threaded-gc'],
     ...others,
   },
 })
@@ -31,19 +31,20 @@ const withBrowser = { globalSetup: ['tests/support/found-browser.ts', 'tests/sup
 /** Hundreds of runs for each scenario with a formula. */
 const longOfEngine = ['tests/engine/scenarios/expected.test.ts']
 
-/** Tests of the command that judge or sweep a lot, install for real, or need the decks, which take a minute to build. */
+/** Tests of the command that judge or sweep a lot, install or connect for real, or need the decks, which take a minute to build. */
 const longOfCommand = [
   'tests/cli/class/breakdown.test.ts',
   'tests/cli/class/docs.test.ts',
   'tests/cli/class/new.test.ts',
   'tests/cli/grading/grader.test.ts',
+  'tests/cli/live/command.test.ts',
   'tests/cli/open.test.ts',
   'tests/cli/start.test.ts',
   'tests/cli/sweep-run.test.ts',
 ]
 
-/** It makes the whole API reference. */
-const longOfRepository = ['tests/repository/api-reference.test.ts']
+/** One makes the whole API reference, and one runs tests in a copy of the project. */
+const longOfRepository = ['tests/repository/api-reference.test.ts', 'tests/repository/new-module.test.ts']
 
 /** They take turns on the processors. In one project, because a process ends where the next file belongs to a different one. */
 const wholeProduct = [

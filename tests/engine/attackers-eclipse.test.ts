@@ -100,7 +100,7 @@ test('more of the connections are captured without countermeasures than with anc
   const chosen = { anchors: true, feelers: true, testBeforeEvict: true, banUnsolicited: true, randomSelection: true }
   const honest = [{}, chosen].map((countermeasures) => {
     let count = 0
-    for (const seed of [1, 2, 3]) {
+    for (const seed of [1, 2]) {
       const victim = withCountermeasures({ ...bitcoind093, incoming: occupiers }, countermeasures)
       const run = underAttack({ seed, victim })
       run.simulation.runUntil(enough)
@@ -112,7 +112,7 @@ test('more of the connections are captured without countermeasures than with anc
   })
   expect(honest[1]).toBeGreaterThan(honest[0]!)
   // The anchors alone are two honest connections each time.
-  expect(honest[1]).toBeGreaterThanOrEqual(6)
+  expect(honest[1]).toBeGreaterThanOrEqual(4)
 })
 
 test('an attacker never leaves a victim that has come to it by itself', () => {

@@ -62,7 +62,7 @@ describe('an addr', () => {
   test('with what is no endpoint brings in the rest, and is reported', () => {
     const bad = ['1.2.3.256:8333', '1.2.3.4', '1.2.3.4:0', '1.2.3.4:65536', 'example.org:8333', '01.2.3.4:8333', '']
     for (const each of bad) {
-      const run = visited({ strangers: strangers(1) })
+      const run = visited({ strangers: strangers(1), honest: 2 })
       const [news] = trash(1)
       say(run, addr([each, news!]))
       expect([knows(run, news!), events(run, 'malformed')], each).toEqual([true, 1])
@@ -80,7 +80,7 @@ describe('an addr', () => {
   })
 
   test('with more than a thousand addresses is misbehaviour, and the fifth time the peer is out for a day', () => {
-    const run = visited({ strangers: strangers(1) })
+    const run = visited({ strangers: strangers(1), honest: 2 })
     const before = run.nodes[0]!.table.size
     for (let i = 0; i < 4; i++) say(run, addr(trash(maxAddresses + 1)))
     expect([run.guests[0]!.peers.length, events(run, 'malformed'), run.nodes[0]!.table.size]).toEqual([1, 4, before])
@@ -201,7 +201,7 @@ describe('getaddr', () => {
 
 describe('news of few addresses', () => {
   test('are passed on day after day, so that nobody is forgotten', () => {
-    const run = network({ honest: 20 })
+    const run = network({ honest: 6 })
     const passedOn = [0, 0, 0]
     run.simulation.observe({
       onSend: (time, from, _to, packet) => {

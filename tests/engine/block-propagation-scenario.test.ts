@@ -3,7 +3,7 @@ import type { Message, RunSpec } from '@peerlab/engine'
 import { isBlockMessage } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { lineSpeeds } from '../../engine/scenarios/shared/block-network.ts'
-import { act, finished, measured } from '../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun } from '../support/scenario-runs.ts'
 
 const seeds = [1, 2, 3]
 /** Long enough for a hundred blocks or so. */
@@ -11,16 +11,9 @@ const duration = 600_000
 
 const id = 'block-propagation'
 
-const known = new Map<string, { readonly [name: string]: number | null }>()
-
-/** The mean of a measure over all seeds. Each run is made once. */
+/** The mean of a measure over all seeds. */
 function mean(name: string, parameters: RunSpec['parameters']): number {
-  const values = seeds.map((seed) => {
-    const key = JSON.stringify([seed, parameters])
-    const measures = known.get(key) ?? finished(id, seed, { duration, ...parameters }).world.measures()
-    known.set(key, measures)
-    return measures[name]!
-  })
+  const values = seeds.map((seed) => measured(sharedRun(id, seed, { duration, ...parameters }), name))
   return values.reduce((sum, value) => sum + value, 0) / values.length
 }
 
@@ -114,8 +107,8 @@ test('a miner that is down for a while does not stop the count', () => {
 test('a cut lets both sides mine on, and the heal throws the chain of one of them away', () => {
   for (const seed of seeds) {
     const actions = [act(60_000, 'cut', { share: 0.25 }), act(160_000, 'heal')]
-    const depth = measured(finished(id, seed, { duration: 300_000 }, actions), 'depth')
-    expect(depth).toBeGreaterThan(measured(finished(id, seed, { duration: 300_000 }), 'depth'))
+    const depth = measured(sharedRun(id, seed, { duration: 300_000 }, actions), 'depth')
+    expect(depth).toBeGreaterThan(measured(sharedRun(id, seed, { duration: 300_000 }), 'depth'))
   }
 })
 

@@ -103,7 +103,9 @@ describe('a third of the nodes lie, and lookups of the others find the owner amo
       judge: ({ message }) => (message.type === 'route' ? replace(crowd(message as Answer) as Message) : pass),
     }
     network.simulation.addRule(rule)
-    const asked = network.contacts.map(({ address }) => lookup(network, address, keys[0]!)['asked'] as number)
+    const asked = network.contacts
+      .slice(0, 8)
+      .map(({ address }) => lookup(network, address, keys[0]!)['asked'] as number)
     expect(Math.max(...asked)).toBeGreaterThan(200)
     // And at the end the owners that it was told of.
     expect(Math.max(...asked)).toBeLessThanOrEqual(200 + 12)

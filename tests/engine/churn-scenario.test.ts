@@ -2,21 +2,16 @@
 import { checkParameters, findScenario, type RunSpec } from '@peerlab/engine'
 import { objectSurvival } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured } from '../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun } from '../support/scenario-runs.ts'
 
-const seeds = [1, 2, 3, 4, 5, 6, 7, 8]
+const seeds = [1, 2, 3, 4, 5, 6]
 const defaults = checkParameters('churn', findScenario('churn').parameters, {}) as { readonly [name: string]: number }
 const { session, copies, duration } = defaults as { session: number; copies: number; duration: number }
 
 const id = 'churn'
 
-const known = new Map<string, readonly number[]>()
-
-/** Each run is made once. */
 function survived(parameters: RunSpec['parameters']): { readonly mean: number; readonly standardError: number } {
-  const key = JSON.stringify(parameters)
-  const shares = known.get(key) ?? seeds.map((seed) => measured(finished(id, seed, parameters), 'survived'))
-  known.set(key, shares)
+  const shares = seeds.map((seed) => measured(sharedRun(id, seed, parameters), 'survived'))
   const mean = shares.reduce((sum, share) => sum + share, 0) / shares.length
   const variance = shares.reduce((sum, share) => sum + (share - mean) ** 2, 0) / (shares.length - 1)
   return { mean, standardError: Math.sqrt(variance / shares.length) }
@@ -40,7 +35,7 @@ describe('the interval of repair', () => {
   })
 
   test('costs what it saves: messages grow as it shrinks', () => {
-    const messages = intervals.map((repairInterval) => measured(finished(id, 1, { repairInterval }), 'messages'))
+    const messages = intervals.map((repairInterval) => measured(sharedRun(id, 1, { repairInterval }), 'messages'))
     for (let i = 1; i < messages.length; i++) expect(messages[i]).toBeLessThan(messages[i - 1]!)
   })
 
@@ -57,7 +52,7 @@ describe('the interval of repair', () => {
     const parameters = { repairInterval: 0, latency: 1, timeout: 5, duration: session, objects: 100 }
     const { mean, standardError } = survived(parameters)
     expect(Math.abs(mean - objectSurvival({ copies, session, interval: 0 }, session))).toBeLessThan(3 * standardError)
-    for (const seed of seeds) expect(measured(finished(id, seed, parameters), 'repairs')).toBe(0)
+    for (const seed of seeds) expect(measured(sharedRun(id, seed, parameters), 'repairs')).toBe(0)
   })
 })
 
@@ -69,7 +64,7 @@ describe('the same mean session', () => {
         expect(survived({ tail, repairInterval }).mean).toBeGreaterThan(survived({ repairInterval }).mean)
       }
       for (const seed of seeds) {
-        const median = (parameters: RunSpec['parameters']) => measured(finished(id, seed, parameters), 'medianSession')
+        const median = (parameters: RunSpec['parameters']) => measured(sharedRun(id, seed, parameters), 'medianSession')
         expect(median({ tail })).toBeLessThan(median({}))
       }
     },

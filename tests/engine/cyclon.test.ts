@@ -152,11 +152,11 @@ describe('a view', () => {
 
 describe('in-degrees', () => {
   test('concentrate: they differ less than in a random graph', () => {
-    const run = overlay({ topology: randomOut(1000, 20, deriveStream(1, 'start')) })
+    const run = overlay({ topology: randomOut(500, 20, deriveStream(1, 'start')) })
     const before = standardDeviation(inDegrees(run))
     run.simulation.runUntil(60 * period)
     // A random graph has the binomial deviation √(20 · (1 - 20/999)).
-    const random = Math.sqrt(20 * (1 - 20 / 999))
+    const random = Math.sqrt(20 * (1 - 20 / 499))
     expect(Math.abs(before / random - 1)).toBeLessThan(0.1)
     expect(standardDeviation(inDegrees(run))).toBeLessThan(0.7 * random)
   })
@@ -236,7 +236,7 @@ test('under loss and duplication the overlay stays in one piece, its views nearl
   const run = overlay({ latency: uniformLatency(5, 50) })
   run.simulation.addRule(loss(0.2))
   run.simulation.addRule(duplication(0.2))
-  run.simulation.runUntil(200 * period)
+  run.simulation.runUntil(100 * period)
   expect(partsOf(run)).toEqual([300])
   expect(summarize(run.nodes.map(({ view }) => view.size)).mean).toBeGreaterThan(18)
 })

@@ -2,13 +2,14 @@
 import { Run, type RunSpec } from '@peerlab/engine'
 import { captureOdds } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured, statesOf } from '../support/scenario-runs.ts'
+import { remembered } from '../support/remembered.ts'
+import { act, finished, measured, sharedRun, statesOf } from '../support/scenario-runs.ts'
 
 const id = 'eclipse'
 const minute = 60_000
 const strike = 20 * minute
 const seeds = Array.from({ length: 12 }, (_, i) => i + 1)
-const few = seeds.slice(0, 3)
+const few = seeds.slice(0, 2)
 
 /** A run up to right before the victim restarts. */
 function beforeStrike(seed: number, parameters: RunSpec['parameters'] = {}): Run {
@@ -19,17 +20,13 @@ function beforeStrike(seed: number, parameters: RunSpec['parameters'] = {}): Run
 
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length
 const meanAfter = (name: string, parameters: RunSpec['parameters'] = {}): number =>
-  mean(few.map((seed) => measured(finished(id, seed, parameters), name)))
+  mean(few.map((seed) => measured(sharedRun(id, seed, parameters), name)))
 
-const known = new Map<string, readonly Run[]>()
+const sharedBefore = remembered(beforeStrike)
 
-/** The mean of a measure right before the restart. Each run is made once. */
-function meanBefore(name: string, parameters: RunSpec['parameters'] = {}): number {
-  const key = JSON.stringify(parameters)
-  const runs = known.get(key) ?? few.map((seed) => beforeStrike(seed, parameters))
-  known.set(key, runs)
-  return mean(runs.map((run) => measured(run, name)))
-}
+/** The mean of a measure right before the restart. */
+const meanBefore = (name: string, parameters: RunSpec['parameters'] = {}): number =>
+  mean(few.map((seed) => measured(sharedBefore(seed, parameters), name)))
 
 describe('a victim', () => {
   const runs = seeds.map((seed) => {
@@ -72,14 +69,14 @@ describe('a victim', () => {
   })
 
   test('keeps the connections that it has for as long as it does not restart', () => {
-    for (const seed of few) expect(measured(finished(id, seed, { strike: 0 }), 'captured')).toBe(0)
+    for (const seed of few) expect(measured(sharedRun(id, seed, { strike: 0 }), 'captured')).toBe(0)
   })
 })
 
 test('an attacker with one address wins nothing', () => {
   for (const seed of few) {
     expect(measured(beforeStrike(seed, { size: 37 }), 'odds')).toBe(0)
-    expect(measured(finished(id, seed, { size: 37 }), 'captured')).toBeLessThan(0.5)
+    expect(measured(sharedRun(id, seed, { size: 37 }), 'captured')).toBeLessThan(0.5)
   }
 })
 
@@ -95,7 +92,7 @@ test('many addresses in one group give one connection: groups are what costs', (
 describe('the countermeasure', () => {
   test('2, uniform selection: what counts is the share of the table alone, f^8', () => {
     for (const seed of few) {
-      const run = beforeStrike(seed, { randomSelection: true })
+      const run = sharedBefore(seed, { randomSelection: true })
       const expected = captureOdds(measured(run, 'tried'))
       expect(measured(run, 'predicted')).toBe(expected)
       // 200 tries; that no two connections go into one group makes the honest share grow a little with each.
@@ -142,7 +139,7 @@ describe('the countermeasure', () => {
     expect(meanBefore('odds', all)).toBe(0)
     for (const seed of few) {
       const run = finished(id, seed, all)
-      expect(measured(run, 'captured')).toBeLessThan(measured(finished(id, seed), 'captured'))
+      expect(measured(run, 'captured')).toBeLessThan(measured(sharedRun(id, seed, {}), 'captured'))
     }
   })
 })

@@ -2,12 +2,12 @@
 import type { Address, Host } from '@peerlab/engine'
 import { GuardedServer } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured, statesOf } from '../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun, statesOf } from '../support/scenario-runs.ts'
 
 const id = 'flood'
 const seeds = [1, 2, 3, 4, 5]
 const served = (seed: number, parameters: Readonly<Record<string, unknown>>): number =>
-  measured(finished(id, seed, parameters), 'served')
+  measured(sharedRun(id, seed, parameters), 'served')
 
 describe('a flood', () => {
   test('starves the honest where there is no limit', () => {
@@ -30,7 +30,7 @@ describe('a flood', () => {
   test('harms only who floods under a limit for each peer', () => {
     for (const seed of seeds) {
       expect(served(seed, { limit: 'per-peer' })).toBeGreaterThan(0.95)
-      expect(measured(finished(id, seed, { limit: 'per-peer' }), 'refused')).toBeGreaterThan(1000)
+      expect(measured(sharedRun(id, seed, { limit: 'per-peer' }), 'refused')).toBeGreaterThan(1000)
     }
   })
 
@@ -41,7 +41,7 @@ describe('a flood', () => {
   })
 
   test('under made-up addresses leaves an account for each packet that is remembered', () => {
-    const accounts = (source: string) => measured(finished(id, 7, { limit: 'per-peer', source }), 'accounts')
+    const accounts = (source: string) => measured(sharedRun(id, 7, { limit: 'per-peer', source }), 'accounts')
     expect(accounts('made-up')).toBeGreaterThan(10 * accounts('own'))
   })
 

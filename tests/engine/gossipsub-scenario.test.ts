@@ -2,7 +2,7 @@
 import type { RunSpec } from '@peerlab/engine'
 import { gossipSubDefaults } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured } from '../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun } from '../support/scenario-runs.ts'
 
 const seeds = [1, 2, 3, 4, 5, 6]
 
@@ -60,7 +60,7 @@ describe('with most mesh links cut', () => {
       const run = finished(id, seed, broken)
       expect(run.world.measures()).toMatchObject({ coverage: 1, holes: 0 })
       expect(measured(run, 'repaired')).toBeGreaterThan(0)
-      expect(measured(run, 'time100')).toBeGreaterThan(measured(finished(id, seed, { messages: 1 }), 'time100'))
+      expect(measured(run, 'time100')).toBeGreaterThan(measured(sharedRun(id, seed, { messages: 1 }), 'time100'))
     }
   })
 
@@ -85,7 +85,7 @@ describe('with most mesh links cut', () => {
 test('flood publishing hides a cut from the peers of the publisher', () => {
   const holes = (floodPublish: boolean): number => {
     const parameters = { gossip: false, broken: 1, messages: 1, floodPublish, topology: 'complete', size: 20 }
-    return seeds.reduce((sum, seed) => sum + measured(finished(id, seed, parameters), 'holes'), 0)
+    return seeds.reduce((sum, seed) => sum + measured(sharedRun(id, seed, parameters), 'holes'), 0)
   }
   expect(holes(true)).toBeLessThan(holes(false))
 })

@@ -2,13 +2,13 @@
 import { deriveStream, keyExchanges, signatureSchemes } from '@peerlab/engine'
 import { slowStartRoundTrips } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { finished, measured, statesOf } from '../support/scenario-runs.ts'
+import { finished, measured, sharedRun, statesOf } from '../support/scenario-runs.ts'
 
 const light = { scheme: 'ed25519', exchange: 'X25519' }
 
 test('a window that is large enough saves the round trip', () => {
-  expect(measured(finished('handshake', 1), 'roundTrips')).toBe(3)
-  expect(measured(finished('handshake', 1, { window: 11 }), 'roundTrips')).toBe(2)
+  expect(measured(sharedRun('handshake', 1), 'roundTrips')).toBe(3)
+  expect(measured(sharedRun('handshake', 1, { window: 11 }), 'roundTrips')).toBe(2)
 })
 
 test('what is lost comes again, and both ends have the same secret at last', () => {

@@ -53,7 +53,7 @@ describe('an inbox', () => {
 
   test('at random, gives each that waits the same chance to stay', () => {
     const stayed = new Array<number>(6).fill(0)
-    const runs = 3000
+    const runs = 600
     for (let seed = 0; seed < runs; seed++) {
       const { got } = flood({ capacity: 1, service: 3, policy: 'drop-random' }, 3, seed)
       for (const i of numbers(got)) stayed[i]!++

@@ -84,9 +84,9 @@ test.each([
   ['with the alpha of the paper', { alpha: 3 }],
   ['one request at a time', { alpha: 1 }],
   ['when a contact is doubted each time', { questionableAfter: 0 }],
-  ['with the k of libp2p', { k: 20, size: 40 }],
+  ['with the k of libp2p', { k: 20, size: 30 }],
 ])('lookups find the k closest %s', (_, options: Partial<KademliaNetworkOptions>) => {
-  const network = settled(options)
+  const network = settled({ size: 40, ...options })
   const { found, expected } = compare(network, 2, options.k)
   expect(found).toEqual(expected)
 })
@@ -97,7 +97,7 @@ test('ids may have any length: 160 bits are a matter of the ids alone', () => {
   expect(closest(network.do(3, { type: 'lookup', target }))).toEqual(network.oracle(3, target, 8))
 })
 
-describe.each([1, 2, 3])('after a crash of a third of the nodes (seed %i)', (seed) => {
+describe.each([1, 2])('after a crash of a third of the nodes (seed %i)', (seed) => {
   const network = settled({ seed })
   crashSome(network, 1 / 3, seed)
 

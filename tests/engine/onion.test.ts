@@ -2,7 +2,7 @@
 import { Run, type Message } from '@peerlab/engine'
 import { bothEndsOdds } from '@peerlab/engine/measures'
 import { expect, test } from 'vitest'
-import { act, finished, measured, statesOf } from '../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun, statesOf } from '../support/scenario-runs.ts'
 
 interface Seen {
   readonly journeys: readonly {
@@ -55,7 +55,7 @@ test('all cells have 514 bytes, and no two links have anything in common that wo
 test('a cell that comes again goes no further', () => {
   const plan = [act(3000, 'replay', { node: 4 }), act(3000, 'replay', { node: 4 })]
   const run = finished('onion', 3, { ...small, relays: 5 }, plan)
-  expect(measured(run, 'questions')).toBe(measured(finished('onion', 3, small), 'questions'))
+  expect(measured(run, 'questions')).toBe(measured(sharedRun('onion', 3, small), 'questions'))
 })
 
 test('a relay that sends a client’s own question back has not answered it', () => {
@@ -78,8 +78,8 @@ test('a VPN is one relay that knows everything: whoever owns it does, too', () =
 })
 
 test('somebody who listens at both ends needs no relay and no key', () => {
-  expect(measured(finished('onion', 3, { owned: 0, listens: true }), 'linked')).toBeGreaterThan(0.7)
-  expect(measured(finished('onion', 3, small), 'linked')).toBe(0)
+  expect(measured(sharedRun('onion', 3, { owned: 0, listens: true }), 'linked')).toBeGreaterThan(0.7)
+  expect(measured(sharedRun('onion', 3, small), 'linked')).toBe(0)
 })
 
 test('the odds to own both ends are those of drawing two of the owned relays', () => {

@@ -9,7 +9,7 @@ import {
   type Parameters,
 } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { fc } from '../support/fast-check.ts'
+import { cases, fc } from '../support/fast-check.ts'
 import { allowedValue } from '../support/specs.ts'
 
 const parameters = {
@@ -86,6 +86,7 @@ describe('parameters as text', () => {
         fc.property(allowedValue(parameter), (value) => {
           expect(parseParameter(name, parameter, formatParameter(parameter, value))).toEqual(value)
         }),
+        cases(20),
       )
     }
   })

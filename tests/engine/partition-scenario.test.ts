@@ -3,7 +3,7 @@ import { Run, type RunSpec } from '@peerlab/engine'
 import { expectedForkDepth } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
 import { cases, fc } from '../support/fast-check.ts'
-import { act, finished, measured, statesOf } from '../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun, statesOf } from '../support/scenario-runs.ts'
 
 const seeds = [1, 2, 3, 4, 5, 6, 7, 8]
 const size = 20
@@ -104,7 +104,7 @@ describe('what a heal undoes', () => {
     for (const seed of seeds) {
       const parameters = { healAfter: 40_000, spend: 'none', duration: 100_000, farShare: 0.5, latency: 1 }
       // Until the news is everywhere both sides may find more.
-      expect(measured(finished(id, seed, parameters), 'depth')).toBeGreaterThanOrEqual(atRisk(seed, 40_000))
+      expect(measured(sharedRun(id, seed, parameters), 'depth')).toBeGreaterThanOrEqual(atRisk(seed, 40_000))
     }
   })
 })

@@ -3,12 +3,12 @@ import type { Address, Host } from '@peerlab/engine'
 import { expectedScores } from '@peerlab/engine/measures'
 import { ShareGiver, ShareJudge } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured } from '../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun } from '../support/scenario-runs.ts'
 
 const id = 'peer-scoring'
 const seeds = [1, 2, 3, 4, 5]
 const total = (name: string, parameters: Readonly<Record<string, unknown>>): number =>
-  seeds.reduce((sum, seed) => sum + measured(finished(id, seed, parameters), name), 0)
+  seeds.reduce((sum, seed) => sum + measured(sharedRun(id, seed, parameters), name), 0)
 
 describe('a traitor', () => {
   test('is trusted like anybody until it betrays, and caught soon after', () => {
@@ -30,7 +30,7 @@ describe('a traitor', () => {
     const rests = { rests: 20, accidents: 0 }
     for (const seed of seeds) {
       expect(finished(id, seed, { ...rests, decay: 0.8 }).world.measures()).toMatchObject({ caughtAfter: null })
-      expect(measured(finished(id, seed, { ...rests, decay: 0.99 }), 'caughtAfter')).toBeGreaterThan(0)
+      expect(measured(sharedRun(id, seed, { ...rests, decay: 0.99 }), 'caughtAfter')).toBeGreaterThan(0)
     }
     expect(total('harm', { ...rests, decay: 0.8 })).toBeGreaterThan(total('harm', { ...rests, decay: 0.99 }))
   })

@@ -157,13 +157,13 @@ describe('a node', () => {
       bandwidth: () => ({ up: 500, down: Infinity }),
       options: (node) => ({ uploadRate: 500, ...(node === 0 ? {} : { slots }) }),
     })
-    let most = 0
+    const most = { seed: 0, others: 0 }
     watchSlots(swarm, (unchoked, node) => {
-      expect(unchoked).toBeLessThanOrEqual(node === 0 ? 4 : slots)
-      if (node !== 0) most = Math.max(most, unchoked)
+      const who = node === 0 ? 'seed' : 'others'
+      most[who] = Math.max(most[who], unchoked)
     })
     swarm.runUntil(10 * minute)
-    expect(most).toBe(slots)
+    expect(most).toEqual({ seed: 4, others: slots })
     expect(swarm.isDone).toBe(true)
   })
 

@@ -1,3 +1,5 @@
+// For what is checked at every event: `expect` takes many times as long.
+import assert from 'node:assert/strict'
 import type { Simulation } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
 import type { Chat, Ledger } from '../support/chatter.ts'
@@ -30,9 +32,9 @@ class Account {
       },
       onSend: (time, from, to, message, arrival, _cause, sequence) => {
         this.#pass(time)
-        expect(this.ways.has(sequence), 'two packets have one sequence number').toBe(false)
+        assert(!this.ways.has(sequence), 'two packets have one sequence number')
         this.ways.set(sequence, `${from}→${to}`)
-        expect(arrival).toBeGreaterThanOrEqual(time)
+        assert(arrival >= time, 'a packet arrives before it is sent')
         this.#checkSent(time, from, to, message as Chat)
         const key = `${(message as Chat).id} ${from}→${to} at ${arrival}`
         this.onTheirWay.set(key, (this.onTheirWay.get(key) ?? 0) + 1)
@@ -41,11 +43,11 @@ class Account {
         this.#pass(time)
         this.dropped++
         if (reason === 'receiver down') {
-          expect(simulation.isUp(to)).toBe(false)
+          assert.equal(simulation.isUp(to), false)
           this.#close(sequence, `${from}→${to}`)
           this.#arrive(time, from, to, message as Chat)
         } else {
-          expect(sequence).toBe(0)
+          assert.equal(sequence, 0)
           this.#checkSent(time, from, to, message as Chat)
           this.#end(message as Chat)
         }
@@ -59,12 +61,12 @@ class Account {
 
   /** A packet ends under the number that it was sent under. */
   #close(sequence: number, way: string): void {
-    expect(this.ways.get(sequence)).toBe(way)
+    assert.equal(this.ways.get(sequence), way)
     this.ways.delete(sequence)
   }
 
   #pass(time: number): void {
-    expect(time, 'virtual time went back').toBeGreaterThanOrEqual(this.lastTime)
+    assert(time >= this.lastTime, 'virtual time went back')
     this.lastTime = time
   }
 
@@ -72,14 +74,14 @@ class Account {
   #checkSent(time: number, from: number, to: number, { id }: Chat): void {
     const { addresses } = this.#simulation
     const sent = this.#ledger.get(id)
-    expect(sent, `${id} from nowhere`).toBeDefined()
-    expect([sent!.time, addresses.nodeOf(sent!.from), addresses.nodeOf(sent!.to)]).toEqual([time, from, to])
+    assert(sent !== undefined, `${id} from nowhere`)
+    assert.deepEqual([sent.time, addresses.nodeOf(sent.from), addresses.nodeOf(sent.to)], [time, from, to])
   }
 
   #arrive(time: number, from: number, to: number, chat: Chat): void {
     const key = `${chat.id} ${from}→${to} at ${time}`
-    expect(this.onTheirWay.get(key) ?? 0, `${key} from nowhere`).toBeGreaterThan(0)
-    expect(this.#ledger.get(chat.id)!.time, `${key} before it was sent`).toBeLessThanOrEqual(time)
+    assert((this.onTheirWay.get(key) ?? 0) > 0, `${key} from nowhere`)
+    assert(this.#ledger.get(chat.id)!.time <= time, `${key} before it was sent`)
     this.onTheirWay.set(key, this.onTheirWay.get(key)! - 1)
     this.#end(chat)
   }
@@ -110,9 +112,9 @@ describe('in any run', () => {
         const account = new Account(run)
         const check = (): void => {
           const { sent, copied, delivered, dropped, inFlight } = simulation.packets
-          expect([delivered, dropped, inFlight]).toEqual([account.delivered, account.dropped, account.inFlight])
-          expect(sent).toBe(run.ledger.size)
-          expect(sent + copied).toBe(delivered + dropped + inFlight)
+          assert.deepEqual([delivered, dropped, inFlight], [account.delivered, account.dropped, account.inFlight])
+          assert.equal(sent, run.ledger.size)
+          assert.equal(sent + copied, delivered + dropped + inFlight)
         }
         for (const { time, input } of plan.inputs) {
           while (simulation.run({ until: time, maxEvents: 1 }) === 'events') check()
@@ -149,8 +151,8 @@ describe('in any run', () => {
         let last = 0
         simulation.observe({
           onEvent: (_number, time) => {
-            expect(simulation.now).toBe(time)
-            expect(time).toBeGreaterThanOrEqual(last)
+            assert.equal(simulation.now, time)
+            assert(time >= last, 'the clock went back')
             last = time
           },
         })

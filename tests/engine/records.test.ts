@@ -11,7 +11,7 @@ import {
   type SignedRecord,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured, statesOf } from '../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun, statesOf } from '../support/scenario-runs.ts'
 
 const hour = 3_600_000
 const keys = drawKeyPair(deriveStream(1, 'owner'))
@@ -86,7 +86,7 @@ describe('a node that keeps records', () => {
 
 describe('the scenario', () => {
   const share = (parameters: { readonly [name: string]: number | string }): number =>
-    measured(finished('records', 1, parameters), 'newest')
+    measured(sharedRun('records', 1, parameters), 'newest')
 
   test('half of the answers are old, and whoever waits for all of them finds the newest version', () => {
     const run = finished('records', 1)

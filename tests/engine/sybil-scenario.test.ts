@@ -2,7 +2,7 @@
 import type { Address, Host, Message } from '@peerlab/engine'
 import { GethDiscovery, gethLimits, idOf, SybilHost, type Id } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured, statesOf } from '../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun, statesOf } from '../support/scenario-runs.ts'
 
 const id = 'sybil'
 const seeds = [1, 2, 3, 4, 5]
@@ -13,20 +13,20 @@ describe('one host with a thousand keys', () => {
       const run = finished(id, seed)
       expect(measured(run, 'share')).toBeGreaterThan(0.75)
       expect(run.world.measures()).toMatchObject({ keys: 1000, subnets: 1, refused: 0 })
-      expect(measured(run, 'bill')).toBe(measured(finished(id, seed, { keys: 1 }), 'bill'))
+      expect(measured(run, 'bill')).toBe(measured(sharedRun(id, seed, { keys: 1 }), 'bill'))
     }
   })
 
   test('has no more than ten places where subnets are counted, however many keys it makes', () => {
     for (const seed of seeds) {
-      const places = [100, 1000, 3000].map((keys) => measured(finished(id, seed, { limits: true, keys }), 'places'))
+      const places = [100, 1000, 3000].map((keys) => measured(sharedRun(id, seed, { limits: true, keys }), 'places'))
       expect(places).toEqual(Array(3).fill(gethLimits.perSubnetInTable))
     }
   })
 })
 
 test('more keys are more places only where nothing is counted', () => {
-  const places = (parameters: Readonly<Record<string, unknown>>) => measured(finished(id, 7, parameters), 'places')
+  const places = (parameters: Readonly<Record<string, unknown>>) => measured(sharedRun(id, 7, parameters), 'places')
   expect(places({ keys: 200 })).toBeGreaterThan(places({ keys: 20 }))
   expect(places({ keys: 200, limits: true })).toBe(places({ keys: 1000, limits: true }))
 })

@@ -46,8 +46,8 @@ const long = [
   'tests/engine/scenarios/expected.test.ts',
   'tests/stage/lab-command.test.ts',
   ...['fuzz', 'hidden-draws'].map((name) => `tests/judging/${name}.test.ts`),
-  ...['api-reference', 'house-style'].map((name) => `tests/repository/${name}.test.ts`),
-  ...['class/breakdown', 'class/docs', 'class/new', 'grading/grader', 'open', 'start', 'sweep-run'].map(
+  ...['api-reference', 'house-style', 'new-module'].map((name) => `tests/repository/${name}.test.ts`),
+  ...['class/breakdown', 'class/docs', 'class/new', 'grading/grader', 'live/command', 'open', 'start', 'sweep-run'].map(
     (name) => `tests/cli/${name}.test.ts`,
   ),
 ]

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { InspectionLog, whole } from '../../recording/inspections.ts'
 import { Recorder } from '../../recording/recorder.ts'
 import { Recording } from '../../recording/recording.ts'
+import { settings } from '../support/scenario-variants.ts'
 
 function record(spec: RunSpec, watched: readonly number[]): Recording {
   const recorder = new Recorder(spec, undefined, watched)
@@ -35,7 +36,7 @@ test('the whole network can be watched as well, where the scenario has an overvi
 })
 
 test('watching a node changes nothing in the run', () => {
-  const spec: RunSpec = { scenario: 'eclipse', seed: 3 }
+  const spec: RunSpec = { scenario: 'eclipse', seed: 3, parameters: settings['eclipse']! }
   expect(record(spec, [0]).data.fingerprint).toBe(record(spec, []).data.fingerprint)
 })
 

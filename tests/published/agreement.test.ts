@@ -2,7 +2,7 @@
 import { deriveStream } from '@peerlab/engine'
 import { runSnowball } from '@peerlab/engine/measures'
 import { expect, test } from 'vitest'
-import { finished, measured } from '../support/scenario-runs.ts'
+import { measured, sharedRun } from '../support/scenario-runs.ts'
 import { expectPublished, isFull, onlyInFull, seeds } from './results.ts'
 
 test.each([
@@ -22,7 +22,7 @@ test.each([
 })
 
 test('payments of half a channel over four channels arrive once in sixteen times', () => {
-  const shares = seeds(200, 12).map((seed) => measured(finished('payment-channels', seed, { attempts: 1 }), 'first'))
+  const shares = seeds(200, 12).map((seed) => measured(sharedRun('payment-channels', seed, { attempts: 1 }), 'first'))
   const quantity = 'payments of half a channel that arrive over 4 channels'
   const source = '(1 − 1/2)⁴; uniform balances as in Pickhardt and Richter 2021'
   expectPublished({ quantity, source, published: 1 / 16, tolerance: 0.01 }, shares)

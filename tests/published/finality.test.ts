@@ -5,7 +5,7 @@
  */
 import { Run } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { finished, measured } from '../support/scenario-runs.ts'
+import { measured, sharedRun } from '../support/scenario-runs.ts'
 import { expectPublished } from './results.ts'
 
 const source = 'consensus-specs'
@@ -35,6 +35,6 @@ test.each([
 ])('with $away of the stake away, finality is back after $published days', ({ away, size, published }) => {
   const quantity = `Ethereum: days without finality when ${100 * away} % are away`
   const parameters = { away, size, duration: 86_400_000 * (published + 0.5) }
-  const days = measured(finished('finality', 1, parameters), 'returned')
+  const days = measured(sharedRun('finality', 1, parameters), 'returned')
   expectPublished({ quantity, source, published, tolerance: 0.01 * published }, [days])
 })

@@ -5,14 +5,14 @@
  * their own, and that of members who spy on a flood is p / (1 - p) · ln(1 / p).
  */
 import { test } from 'vitest'
-import { finished, measured } from '../support/scenario-runs.ts'
+import { measured, sharedRun } from '../support/scenario-runs.ts'
 import { expectPublished, isFull, onlyInFull, seeds } from './results.ts'
 
 /** With more messages in a run, the floods of the first ones would cost more than new networks do. */
 function authorsFound(parameters: { readonly [name: string]: unknown }, sampled: number): number[] {
   const isStem = parameters['spreading'] === 'dandelion'
   const given = { interval: 0, messages: isStem ? 2 : 10, latency: 100, embargo: 10_000, ...parameters }
-  return seeds(isStem ? 1500 : 600, sampled).map((seed) => measured(finished('first-spy', seed, given), 'named'))
+  return seeds(isStem ? 1500 : 600, sampled).map((seed) => measured(sharedRun('first-spy', seed, given), 'named'))
 }
 
 test.each([

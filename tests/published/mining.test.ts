@@ -5,7 +5,7 @@
  */
 import { doubleSpendOdds, whitePaperOdds } from '@peerlab/engine/measures'
 import { test } from 'vitest'
-import { finished, measured } from '../support/scenario-runs.ts'
+import { finished, measured, sharedRun } from '../support/scenario-runs.ts'
 import { expectProbability, expectPublished, seeds } from './results.ts'
 
 test.each([
@@ -44,7 +44,7 @@ test.each([
     // Two others: the one that has found the rival block stays with it, the other one follows the pool, so γ is a half.
     const parameters = { size: follow === 0 ? 2 : 3, share, reach: follow === 0 ? 0 : 1, latency: 1, duration: 2e7 }
     const quantity = `selfish mining: rewards of a pool with ${100 * share} %, γ = ${follow}`
-    const shares = seeds(100, 2).map((seed) => measured(finished('selfish-mining', seed, parameters), 'revenue'))
+    const shares = seeds(100, 2).map((seed) => measured(sharedRun('selfish-mining', seed, parameters), 'revenue'))
     expectPublished({ quantity, source: 'Eyal, Sirer 2014', published, tolerance: 0.005 }, shares)
   },
 )

@@ -4,7 +4,7 @@
  * such titles in Kazaa; the urn is a model of its own, computed by Monte Carlo.
  */
 import { test } from 'vitest'
-import { finished, measured } from '../support/scenario-runs.ts'
+import { measured, sharedRun } from '../support/scenario-runs.ts'
 import { expectPublished, seeds } from './results.ts'
 
 const parameters = { size: 10_101, copies: 100, downloads: 10_000, latency: 1, interval: 100, duration: 36_000_000 }
@@ -17,7 +17,7 @@ test.each([
 ])('if $notices of the people check, $published of the copies are decoys', ({ notices, published, tolerance }) => {
   const quantity = `pollution: decoys after 10,000 downloads, ${100 * notices} % check`
   const shares = seeds(200, 3).map((seed) =>
-    measured(finished('pollution', seed, { ...parameters, notices }), 'polluted'),
+    measured(sharedRun('pollution', seed, { ...parameters, notices }), 'polluted'),
   )
   expectPublished({ quantity, source: 'Monte Carlo on an urn', published, tolerance }, shares)
 })

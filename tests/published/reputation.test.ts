@@ -4,14 +4,14 @@
  * another does not count. Nothing here is random.
  */
 import { test } from 'vitest'
-import { finished, measured } from '../support/scenario-runs.ts'
+import { measured, sharedRun } from '../support/scenario-runs.ts'
 import { expectPublished } from './results.ts'
 
 const source = 'Kamvar et al. 2003: t = (1 - a) Cᵀt + ap'
 
 function shareOf(restart: number, rounds: number): number {
   const parameters = { size: 100, clique: 10, restart, duration: rounds * 1000 }
-  return measured(finished('reputation', 1, parameters), 'clique')
+  return measured(sharedRun('reputation', 1, parameters), 'clique')
 }
 
 test.each([

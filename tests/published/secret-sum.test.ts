@@ -3,7 +3,7 @@
  * drops out between the two takes the sum along. Counted, and 1 - 0.99^n.
  */
 import { test } from 'vitest'
-import { finished, measured } from '../support/scenario-runs.ts'
+import { finished, measured, sharedRun } from '../support/scenario-runs.ts'
 import { expectExact, expectProbability, isFull } from './results.ts'
 
 test('ten members find the sum of their secrets with 90 shares and 90 partial sums', () => {
@@ -20,7 +20,7 @@ test('ten members find the sum of their secrets with 90 shares and 90 partial su
 test('of 100 members somebody is missing in most rounds, and the sum with them', () => {
   const rounds = isFull ? 3000 : 15
   const parameters = { size: 100, dropout: 0.01, rounds }
-  const lost = Math.round(rounds * measured(finished('secret-sum', 1, parameters), 'lost'))
+  const lost = Math.round(rounds * measured(sharedRun('secret-sum', 1, parameters), 'lost'))
   expectProbability(
     {
       quantity: 'sum over secrets, 100 members, 1 % drop out: rounds without a sum',

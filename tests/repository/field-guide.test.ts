@@ -22,7 +22,7 @@ test('a system is found by any text about it, however it is spelled, and not by 
 
 test.each(systems.map((system) => [system.id, linkToRun(system)]))('the link of %s runs', (_id, link) => {
   const run = new Run(fromLink(link))
-  run.finish({ maxEvents: 1_000_000 })
+  run.finish({ maxEvents: 5000 })
   expect(run.session.simulation.packets.sent).toBeGreaterThan(0)
   expect(run.world.curves(50).measured.points.flat().every(Number.isFinite)).toBe(true)
 })

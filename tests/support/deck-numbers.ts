@@ -2,28 +2,26 @@
 import { Run, type RunSpec } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
 import { readModules } from './decks.ts'
+import { remembered } from './remembered.ts'
 
 const modules = await readModules()
-const finished = new Map<string, Run>()
 
 /** A run that has come to its end. The same spec is run once for a whole file of tests. */
-export function runOf(spec: RunSpec): Run {
-  const key = JSON.stringify(spec)
-  const known = finished.get(key)
-  if (known !== undefined) return known
+export const runOf = remembered((spec: RunSpec): Run => {
   const run = new Run(spec)
   run.finish()
-  finished.set(key, run)
   return run
-}
+})
+
+const runUntil = remembered((spec: RunSpec, until: number): Run => {
+  const run = new Run(spec)
+  run.finish({ until })
+  return run
+})
 
 /** A measure at the end of a run, or at `until` ms. Throws for one that the run does not reach: no slide can quote it. */
 export function measureOf(spec: RunSpec, name: string, until?: number): number {
-  let run = runOf(spec)
-  if (until !== undefined) {
-    run = new Run(spec)
-    run.finish({ until })
-  }
+  const run = until === undefined ? runOf(spec) : runUntil(spec, until)
   const value = run.world.measures()[name]
   if (typeof value === 'number') return value
   throw new RangeError(`${spec.scenario} has no ${name} in this run`)

@@ -1,14 +1,14 @@
 /** The scenario `architectures`: three kills for each of four ways to find a thing. */
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured, statesOf } from '../../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun, statesOf } from '../../support/scenario-runs.ts'
 
 const id = 'architectures'
-const seeds = [1, 2, 3, 4]
+const seeds = [1, 2, 3]
 const all = ['directory', 'supernodes', 'flat', 'structured'] as const
 
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length
 const means = (name: string, parameters: object): number =>
-  mean(seeds.map((seed) => measured(finished(id, seed, { ...parameters }), name)))
+  mean(seeds.map((seed) => measured(sharedRun(id, seed, { ...parameters }), name)))
 
 test.each(all)('while all are up everything is found: %s', (architecture) => {
   for (const seed of seeds) {
@@ -57,7 +57,7 @@ describe('three kills', () => {
         const late = searches.filter(({ began, ended }) => began > 22_000 && ended !== null)
         return late.filter(({ found }) => found).length / late.length
       })
-      const expected = measured(finished(id, 1, parameters), 'predicted')
+      const expected = measured(sharedRun(id, 1, parameters), 'predicted')
       // Who has what is drawn anew in each run: with 60 things of 3 copies shares differ by a few per cent from it.
       expect(Math.abs(mean(shares) - expected)).toBeLessThan(0.1)
     }

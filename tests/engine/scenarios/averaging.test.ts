@@ -1,13 +1,13 @@
 /** The scenario `averaging`: all learn the mean without a center, unless somebody crashes too early. */
 import { expect, test } from 'vitest'
-import { finished, measured, statesOf } from '../../support/scenario-runs.ts'
+import { finished, measured, sharedRun, statesOf } from '../../support/scenario-runs.ts'
 
 const id = 'averaging'
 const seeds = [1, 2, 3, 4, 5]
 
 test('a cycle leaves 1/(2√e) of the variance, whatever is averaged', () => {
   for (const wanted of ['size', 'load']) {
-    const factors = seeds.map((seed) => measured(finished(id, seed, { wanted, size: 300, latency: 0 }), 'factor'))
+    const factors = seeds.map((seed) => measured(sharedRun(id, seed, { wanted, size: 300, latency: 0 }), 'factor'))
     const mean = factors.reduce((product, factor) => product * factor, 1) ** (1 / seeds.length)
     expect(Math.abs(mean - 1 / (2 * Math.sqrt(Math.E))), wanted).toBeLessThan(0.02)
   }

@@ -1,6 +1,6 @@
 /** The scenario `coding`: the same bytes as whole copies and as pieces. */
 import { expect, test } from 'vitest'
-import { act, finished, measured } from '../../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun } from '../../support/scenario-runs.ts'
 
 const id = 'coding'
 
@@ -20,7 +20,7 @@ test('a file is read while just enough disks are there, and not with one less', 
   // A round begins at 1100 ms with all disks: these leave before its first question has come.
   const failed = (...gone: readonly number[]): number => {
     const actions = gone.map((node) => act(1101, 'crash', { node }))
-    return measured(finished(id, 1, one, actions), 'pieces')
+    return measured(sharedRun(id, 1, one, actions), 'pieces')
   }
   expect(failed(2, 3)).toBe(0)
   expect(failed(2, 3, 4)).toBe(1)

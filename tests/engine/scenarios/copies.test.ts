@@ -1,12 +1,12 @@
 /** The scenario `copies`: what a search costs, by who has how many copies. */
 import { expect, test } from 'vitest'
-import { finished, measured } from '../../support/scenario-runs.ts'
+import { finished, measured, sharedRun } from '../../support/scenario-runs.ts'
 
 const id = 'copies'
 
 test('copies of what is popular cost the same as copies of everything; the square root costs half', () => {
   const large = { size: 10_000, items: 1000, searches: 0 }
-  const expected = (rule: string): number => measured(finished(id, 1, { ...large, rule }), 'expected')
+  const expected = (rule: string): number => measured(sharedRun(id, 1, { ...large, rule }), 'expected')
   expect(expected('equal')).toBeCloseTo(1000, 6)
   expect(Math.abs(expected('demand') / 1000 - 1)).toBeLessThan(0.03) // whole copies
   expect(Math.abs(expected('root') / 510 - 1)).toBeLessThan(0.01)

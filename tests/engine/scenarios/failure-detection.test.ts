@@ -1,6 +1,6 @@
 /** The scenario `failure-detection`: who notices that a node is silent, and who is declared dead that is not. */
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured, statesOf } from '../../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun, statesOf } from '../../support/scenario-runs.ts'
 
 const id = 'failure-detection'
 
@@ -21,13 +21,13 @@ test('all know of a crash soon, nobody else is declared dead, and a node sends t
     const run = finished(id, seed)
     expect(run.world.measures()).toMatchObject({ aware: 1, falseAlarms: 0 })
     expect(statesOf(run).filter((state) => state !== 'alive')).toEqual(['down'])
-    expect(measured(finished(id, seed, { failure: 'none' }), 'load')).toBeCloseTo(2, 1)
+    expect(measured(sharedRun(id, seed, { failure: 'none' }), 'load')).toBeCloseTo(2, 1)
   }
 })
 
 describe('a node that is slow', () => {
   const alarms = (seed: number, suspicion: number) =>
-    measured(finished(id, seed, { failure: 'slow', suspicion }), 'falseAlarms')
+    measured(sharedRun(id, seed, { failure: 'slow', suspicion }), 'falseAlarms')
 
   test('brings false alarms, unless a suspect has time to deny it', () => {
     for (const seed of [1, 2, 3]) {

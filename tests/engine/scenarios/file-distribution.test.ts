@@ -2,7 +2,7 @@
 import { Run, type Host, type RunSpec } from '@peerlab/engine'
 import { Hello } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured, statesOf } from '../../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun, statesOf } from '../../support/scenario-runs.ts'
 
 const id = 'file-distribution'
 const seeds = [1, 2, 3]
@@ -47,7 +47,7 @@ describe('without uploads', () => {
   test('of some, all wait longer, and the more of them ride for free the longer', () => {
     for (const seed of seeds) {
       const times = [0, 0.5, 1].map((freeRiders) =>
-        measured(finished(id, seed, { ...small, size: 21, freeRiders }), 'time'),
+        measured(sharedRun(id, seed, { ...small, size: 21, freeRiders }), 'time'),
       )
       expect(times).toEqual([...times].sort((a, b) => a - b))
       expect(times[2]).toBeGreaterThan(times[0]!)

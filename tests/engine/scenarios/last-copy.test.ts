@@ -1,6 +1,6 @@
 /** The scenario `last-copy`: the union of the pieces is enough, and nothing less is. */
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured, statesOf } from '../../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun, statesOf } from '../../support/scenario-runs.ts'
 
 const id = 'last-copy'
 const seeds = [1, 2]
@@ -51,7 +51,7 @@ test('however gaps are, peers come as far as their union, and no farther', () =>
   for (const seed of seeds) {
     for (const missing of [4, 16, 24]) {
       const parameters = { gaps: 'random', missing, size: 5, upload: 64 }
-      const start = measured(finished(id, seed, { ...parameters, duration: 1 }), 'union')
+      const start = measured(sharedRun(id, seed, { ...parameters, duration: 1 }), 'union')
       const end = finished(id, seed, parameters)
       expect(measured(end, 'union')).toBe(start)
       expect(measured(end, 'held')).toBe(start)

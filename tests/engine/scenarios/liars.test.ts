@@ -1,6 +1,6 @@
 /** The scenario `liars`: what nodes believe beside the truth. */
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured, statesOf } from '../../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun, statesOf } from '../../support/scenario-runs.ts'
 
 const id = 'liars'
 const seeds = [1, 2, 3, 4, 5]
@@ -40,7 +40,7 @@ describe('few liars', () => {
 
   test('fill more of the tables the more they are', () => {
     for (const seed of seeds) {
-      const shares = [0, 0.1, 0.2, 0.4].map((liars) => measured(finished(id, seed, { liars }), 'falseEntries'))
+      const shares = [0, 0.1, 0.2, 0.4].map((liars) => measured(sharedRun(id, seed, { liars }), 'falseEntries'))
       for (let i = 1; i < shares.length; i++) expect(shares[i]!).toBeGreaterThan(shares[i - 1]!)
     }
   })

@@ -1,6 +1,6 @@
 /** The scenario `missing-piece`: whoever gets the last piece takes it away, unless it stays for one more upload. */
 import { expect, test } from 'vitest'
-import { act, finished, measured } from '../../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun } from '../../support/scenario-runs.ts'
 
 const id = 'missing-piece'
 
@@ -20,7 +20,7 @@ test('the swarm grows while all wait for the same piece, and one more upload eac
 test('a piece that is given is gone at once, or goes from hand to hand', () => {
   const given = [act(1000, 'give', { node: 5 })]
   const finishedWith = (stays: number): number =>
-    measured(finished(id, 1, { stays, arrivals: 0, seedRate: 0.1, duration: 8000 }, given), 'finished')
+    measured(sharedRun(id, 1, { stays, arrivals: 0, seedRate: 0.1, duration: 8000 }, given), 'finished')
   expect(finishedWith(0)).toBeLessThan(6)
   expect(finishedWith(2)).toBeGreaterThan(10)
 })

@@ -1,7 +1,7 @@
 /** The scenario `overlay`: ways over links that know no map, against the direct ones. */
 import { bitcoinRegions2019 } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured, statesOf } from '../../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun, statesOf } from '../../support/scenario-runs.ts'
 
 const id = 'overlay'
 const seeds = [1, 2, 3, 4, 5]
@@ -40,7 +40,7 @@ describe('with the nearest peers', () => {
   })
 
   test('alone, the network falls into islands', () => {
-    for (const seed of seeds) expect(measured(finished(id, seed, { nearest: 1 }), 'coverage')).toBeLessThan(1)
+    for (const seed of seeds) expect(measured(sharedRun(id, seed, { nearest: 1 }), 'coverage')).toBeLessThan(1)
   })
 
   test('every node has its nearest among its neighbors', () => {
@@ -106,7 +106,7 @@ test('a message that nobody sent counts for nothing', () => {
   const run = finished(id, 7, { rumors: 1 }, [act(2000, 'inject', { from: 0, to: 1, message: forged })])
   expect(run.world.measures()).toMatchObject({
     coverage: 1,
-    stretch: measured(finished(id, 7, { rumors: 1 }), 'stretch'),
+    stretch: measured(sharedRun(id, 7, { rumors: 1 }), 'stretch'),
   })
 })
 

@@ -1,6 +1,6 @@
 /** The scenario `repair`: what it costs to keep a file on disks that die. */
 import { expect, test } from 'vitest'
-import { act, finished, measured } from '../../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun } from '../../support/scenario-runs.ts'
 
 const id = 'repair'
 
@@ -13,6 +13,6 @@ test('pieces that are mended together cost less than one at a time, and without 
 
 test('a fire at one site takes no more pieces than its share', () => {
   const cut = { lifetime: 600_000, duration: 2000 }
-  const left = (site: number) => measured(finished(id, 1, cut, [act(1000, 'fire', { site })]), 'left')
+  const left = (site: number) => measured(sharedRun(id, 1, cut, [act(1000, 'fire', { site })]), 'left')
   for (let site = 0; site < 12; site++) expect(left(site)).toBeGreaterThanOrEqual(36)
 })

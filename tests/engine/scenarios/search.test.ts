@@ -1,11 +1,11 @@
 /** The scenario `search`: one network, one question, and the price of each way to ask. */
 import { expect, test } from 'vitest'
-import { act, finished, measured } from '../../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun } from '../../support/scenario-runs.ts'
 
 const id = 'search'
 const seeds = [1, 2, 3]
 const of = (name: string, parameters: object): number =>
-  seeds.reduce((sum, seed) => sum + measured(finished(id, seed, { searches: 20, ...parameters }), name), 0) / 3
+  seeds.reduce((sum, seed) => sum + measured(sharedRun(id, seed, { searches: 20, ...parameters }), name), 0) / 3
 
 interface Search {
   readonly node: number
