@@ -145,10 +145,11 @@ function copyObject(value: object, at: Copying): Data {
   if (prototype !== null && Object.getPrototypeOf(prototype) !== null)
     refuse(at, `is ${kindOf(value)}; send a plain object or an array instead`)
   const result: Record<string, Data> = {}
-  const keys = Reflect.ownKeys(value)
+  // Reflect.ownKeys would give both kinds of keys, and take five times as long.
+  if (Object.getOwnPropertySymbols(value).length > 0) refuse(at, 'has a symbol as a key; keys must be strings')
+  const keys = Object.getOwnPropertyNames(value)
   for (let i = 0; i < keys.length; i++) {
     const key = keys[i]!
-    if (typeof key === 'symbol') refuse(at, 'has a symbol as a key; keys must be strings')
     if (key === '__proto__') refuse(at, 'has a key named __proto__')
     result[key] = copyField(value, key, at)
   }
