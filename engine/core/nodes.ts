@@ -21,12 +21,10 @@ const shortList = 32
  * side by side: a million small objects are slower than one large array, and take more room.
  */
 export class Nodes {
-  /** The host of each node's present incarnation; undefined before its start. */
-  readonly hosts: (SimulatedHost | undefined)[]
-  /** The instance that runs on each node; undefined while it is being made, and while the node is down. */
-  readonly protocols: (Protocol | undefined)[]
   /** Each node's own stream; the one that is selected belongs to the node whose code runs, its constructor included. */
   readonly streams: Streams
+  /** Each node's instance, and then its host. V8 moves objects in this order, so the two stay side by side in memory. */
+  readonly #running: (Protocol | SimulatedHost | undefined)[]
   /** The last of the nodes that are there from the beginning; -1 = none. */
   readonly #lastFounder: number
   /** How often each node has restarted; -1 before its start. */
@@ -39,8 +37,7 @@ export class Nodes {
   readonly #longLists = new Map<number, ArrayLike<Address>>()
 
   constructor(size: number, options: SimulationOptions, addresses: AddressBook) {
-    this.hosts = new Array<undefined>(size).fill(undefined)
-    this.protocols = new Array<undefined>(size).fill(undefined)
+    this.#running = new Array<undefined>(2 * size).fill(undefined)
     this.streams = new Streams(size, (node) => nodeWords(options.seed, node, this.#incarnations[node]!))
     this.#lists = new Array<undefined>(size < uncachedSize ? size : 0).fill(undefined)
     this.#incarnations = new Int32Array(size).fill(-1)
@@ -51,17 +48,32 @@ export class Nodes {
     this.#lastFounder = last
   }
 
+  /** The instance that runs on a node; undefined while it is being made, and while the node is down. */
+  protocolOf(node: number): Protocol | undefined {
+    return this.#running[2 * node] as Protocol | undefined
+  }
+
+  /** The host of a node's present incarnation; undefined before its start. */
+  hostOf(node: number): SimulatedHost | undefined {
+    return this.#running[2 * node + 1] as SimulatedHost | undefined
+  }
+
+  /** @deprecated Use {@link hostOf}: this list is made for each call. */
+  get hosts(): readonly (SimulatedHost | undefined)[] {
+    return Array.from(this.#incarnations, (_, node) => this.hostOf(node))
+  }
+
   joinsAt(node: number): Millis {
     return this.#options.joinsAt?.(node) ?? 0
   }
 
   /** Those that are there from the beginning start in the order of their numbers. */
   get haveFoundersStarted(): boolean {
-    return this.#lastFounder < 0 || this.hosts[this.#lastFounder] !== undefined
+    return this.#lastFounder < 0 || this.hostOf(this.#lastFounder) !== undefined
   }
 
   isUp(node: number): boolean {
-    return this.protocols[node] !== undefined
+    return this.protocolOf(node) !== undefined
   }
 
   /** How often the node has restarted. */
@@ -102,27 +114,26 @@ export class Nodes {
    * Without it the averaging of bench/engine with 10,000 nodes takes a fifth longer: both ran in turns in one process.
    */
   prefetch(nodes: Int32Array, count: number): number {
-    const { hosts, protocols } = this
     let sum = this.#lists.length === 0 ? (this.#options.topology.prefetch?.(nodes, count) ?? 0) : 0
     // To ask what an instance is is to read it: its own code does not run.
-    for (let i = 0; i < count; i++) if (typeof protocols[nodes[i]!] === 'object') sum++
-    for (let i = 0; i < count; i++) sum += hosts[nodes[i]!]?.node ?? 0
-    return sum
+    for (let i = 0; i < count; i++) if (typeof this.protocolOf(nodes[i]!) === 'object') sum++
+    for (let i = 0; i < count; i++) sum += this.hostOf(nodes[i]!)?.node ?? 0
+    return sum + this.streams.prefetch(nodes, count)
   }
 
   /** A new incarnation, on what the one before has stored. */
   start(simulation: HostEnvironment, node: number): void {
     const incarnation = ++this.#incarnations[node]!
     this.streams.renew(node)
-    const host = new SimulatedHost(simulation, node, this.hosts[node]?.packetsSent ?? 0)
-    this.hosts[node] = host
-    this.protocols[node] = this.#options.protocol(host, node, incarnation)
+    const host = new SimulatedHost(simulation, node, this.hostOf(node)?.packetsSent ?? 0)
+    this.#running[2 * node + 1] = host
+    this.#running[2 * node] = this.#options.protocol(host, node, incarnation)
   }
 
   /** The instance and its memory are gone. */
   stop(node: number): void {
-    this.protocols[node] = undefined
-    this.hosts[node]!.retire()
+    this.#running[2 * node] = undefined
+    this.hostOf(node)!.retire()
   }
 }
 

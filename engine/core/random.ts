@@ -157,13 +157,11 @@ export class Streams extends Xoshiro {
   /** Whose stream is drawn from; -1 = nobody's. */
   selected = -1
   readonly #seedOf: (index: number) => ArrayLike<number>
-  readonly #isSeeded: Uint8Array
 
   /** @param seedOf the four words from which a stream begins */
   constructor(count: number, seedOf: (index: number) => ArrayLike<number>) {
     super(new Int32Array(4 * count), -1)
     this.#seedOf = seedOf
-    this.#isSeeded = new Uint8Array(count)
   }
 
   select(index: number): void {
@@ -179,20 +177,25 @@ export class Streams extends Xoshiro {
 
   /** Selects a stream that begins anew, from what `seedOf` then says. */
   renew(index: number): void {
-    this.#isSeeded[index] = 0
+    for (let i = 0; i < 4; i++) this.words[4 * index + i] = 0
     this.select(index)
   }
 
-  protected override begin(): number {
-    const { selected } = this
-    if (selected < 0) return super.begin()
-    if (this.#isSeeded[selected] === 0) this.#seed(selected)
-    return (this.at = 4 * selected)
+  /** Reads the streams of the first `count` of these nodes; see `Nodes.prefetch`. */
+  prefetch(nodes: Int32Array, count: number): number {
+    let sum = 0
+    for (let i = 0; i < count; i++) sum ^= this.words[4 * nodes[i]!]!
+    return sum
   }
 
-  #seed(index: number): void {
-    this.#isSeeded[index] = 1
-    copyState(this.#seedOf(index), this.words, 4 * index)
+  protected override begin(): number {
+    const { selected, words } = this
+    if (selected < 0) return super.begin()
+    const at = 4 * selected
+    // The state of a stream that has begun is never all zeros.
+    if ((words[at]! | words[at + 1]! | words[at + 2]! | words[at + 3]!) === 0)
+      copyState(this.#seedOf(selected), words, at)
+    return (this.at = at)
   }
 }
 

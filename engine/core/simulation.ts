@@ -10,7 +10,6 @@ import { constantLatency } from './latency.ts'
 import { Links } from './links.ts'
 import { Network } from './network.ts'
 import { Nodes, uncachedSize } from './nodes.ts'
-import type { SimulatedHost } from './simulated-host.ts'
 import type { PacketCounts, RunBounds, SimulationOptions, StopReason } from './simulation-options.ts'
 import type { Observer } from './observer.ts'
 import { ProtocolError } from './protocol-error.ts'
@@ -35,9 +34,7 @@ export class Simulation {
   readonly #observers: Observer[] = []
   /** For hosts. */
   readonly nodes: Nodes
-  // The same as in nodes: one step less for each event. The stream selected is that of the node whose code runs.
-  readonly #hosts: readonly (SimulatedHost | undefined)[]
-  readonly #protocols: readonly (Protocol | undefined)[]
+  /** The one that is selected belongs to the node whose code runs. */
   readonly #streams: Streams
   #now: Micros = 0
   #events = 0
@@ -53,8 +50,6 @@ export class Simulation {
     this.addresses = options.underlay ?? options.addresses ?? denseAddresses(this.size)
     this.#links = options.bandwidth && new Links(this.size, options.bandwidth)
     this.nodes = new Nodes(this.size, options, this.addresses)
-    this.#hosts = this.nodes.hosts
-    this.#protocols = this.nodes.protocols
     this.#streams = this.nodes.streams
     this.#queue = new EventQueue(
       this.size < uncachedSize ? undefined : (nodes, count) => this.nodes.prefetch(nodes, count),
@@ -75,7 +70,8 @@ export class Simulation {
     for (let node = 0; node < this.size; node++) {
       const time = this.nodes.joinsAt(node)
       if (time === 0) this.#queue.push(0, kindCode.start, node, -1, 0, undefined)
-      else this.schedule(time, 'join', () => this.#hosts[node] ?? this.#dispatchNow(kindCode.start, node, undefined))
+      else
+        this.schedule(time, 'join', () => this.nodes.hostOf(node) ?? this.#dispatchNow(kindCode.start, node, undefined))
     }
   }
 
@@ -267,12 +263,12 @@ export class Simulation {
   /** Whether the event in the queue's fields has lost its meaning: its receiver is down, its timer was stopped. */
   #isNextVoid(): boolean {
     const { kind, node, subject, sequence } = this.#queue
-    const isDown = this.#protocols[node] === undefined
+    const isDown = this.nodes.protocolOf(node) === undefined
     if (kind === kindCode.message) return isDown
     if (kind === kindCode.transit) return true
     if (kind === kindCode.delivery) return isDown || !this.#network.isExpected(subject as Transit)
     if (kind !== kindCode.timer) return false
-    return isDown || !this.#hosts[node]!.hasTimer(subject as string, sequence)
+    return isDown || !this.nodes.hostOf(node)!.hasTimer(subject as string, sequence)
   }
 
   /** Dispatches what the queue has just taken out, unless it has become void meanwhile. */
@@ -294,8 +290,8 @@ export class Simulation {
       }
       case kindCode.timer: {
         const name = subject as string
-        const protocol = this.#protocols[node]
-        if (protocol === undefined || !this.#hosts[node]!.takeTimer(name, sequence)) return
+        const protocol = this.nodes.protocolOf(node)
+        if (protocol === undefined || !this.nodes.hostOf(node)!.takeTimer(name, sequence)) return
         this.#note(kind, node, peer, sequence, name, name, cause)
         this.#streams.select(node)
         this.#running = node
@@ -318,7 +314,7 @@ export class Simulation {
   }
 
   #deliver(from: number, to: number, source: Address, message: Message, cause: number, sequence: number): void {
-    const protocol = this.#protocols[to]
+    const protocol = this.nodes.protocolOf(to)
     if (!this.#network.arrive(from, to, message, this.#now, cause, sequence, protocol !== undefined)) return
     this.#note(kindCode.message, to, from, sequence, message.type, message, cause)
     this.#streams.select(to)
@@ -336,7 +332,7 @@ export class Simulation {
     }
     this.#streams.select(node)
     if (command === undefined) this.nodes.start(this, node)
-    const protocol = this.#protocols[node]!
+    const protocol = this.nodes.protocolOf(node)!
     this.#running = node
     if (command === undefined) checkSynchronous('onStart', protocol.onStart?.())
     else if (protocol.onCommand === undefined) throw new Error(`the protocol has no onCommand for "${command.type}"`)

@@ -303,7 +303,7 @@ export const comesBack: DiscoveryProperty = {
   check({ trace, run, books, roles, nodeAt, sent, isCounted }) {
     for (const { kind, node, number, time } of trace.events()) {
       if (kind !== 'crash' || time === 0 || !isCounted(node) || books.get(node)!.held.size > 1) continue
-      const { storage } = run.session.simulation.nodes.hosts[node]!
+      const { storage } = run.session.simulation.nodes.hostOf(node)!
       const stored = storage.get('peers')
       const calls = sent.filter(({ from, time: at, message }) => from === node && at > time && message.type === 'hello')
       const others = calls.filter(({ to }) => roles[to] !== 'bootnode')
