@@ -161,7 +161,7 @@ export default defineConfig({
       },
     },
     {
-      // Only vue-tsc knows the types of the components that the decks import.
+      // oxlint does not know the types of the components that the decks import.
       files: ['**/*.ts'],
       excludeFiles: ['slides/**', 'tests/slides/**'],
       rules: {
