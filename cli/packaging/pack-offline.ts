@@ -3,7 +3,8 @@
  * without a network. `--to` names another folder than the one from which the stage serves it; `--with-node` puts a Node for
  * each system beside it, for those whose own is too old.
  */
-import { mkdirSync } from 'node:fs'
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import cli from '../package.json' with { type: 'json' }
@@ -25,15 +26,24 @@ const file = join(target, basename(offlinePackage))
 mkdirSync(target, { recursive: true })
 
 withUnpacked(positionals[0], (folder, manifest) => {
-  const { name, version, dependencies } = manifest
+  const { dependencies } = manifest
   const programs = Object.fromEntries(systems.map((each) => [`@esbuild/${each}`, dependencies['esbuild']!]))
   // npm leaves out what is optional and for another system; what is needed it takes by force.
   writeManifest(folder, { ...manifest, dependencies: { ...dependencies, ...programs } })
-  runNpm(folder, 'install', '--force', '--ignore-scripts', '--omit=dev', '--no-package-lock', '--no-audit', '--silent')
+  const onlyFiles = ['--ignore-scripts', '--no-bin-links', '--no-package-lock']
+  runNpm(folder, 'install', '--force', '--omit=dev', ...onlyFiles, '--no-audit', '--silent')
+  rmSync(join(folder, 'node_modules', '.package-lock.json'), { force: true })
   const bundleDependencies = Object.keys({ ...dependencies, ...programs })
   writeManifest(folder, { ...manifest, optionalDependencies: programs, bundleDependencies })
-  runNpm(folder, 'pack', '--ignore-scripts', '--silent', '--pack-destination', target)
-  replacePath(join(target, `${name}-${version}.tgz`), file)
+  // The folder has only what belongs in the package. `npm pack` takes three times as long to find that out and compress it.
+  const packed = execFileSync('tar', ['-czf', '-', basename(folder)], {
+    cwd: dirname(folder),
+    env: { ...process.env, COPYFILE_DISABLE: '1' }, // macOS would add a hidden file beside each file
+    maxBuffer: Infinity,
+  })
+  const unfinished = `${file}.${process.pid}`
+  writeFileSync(unfinished, packed)
+  replacePath(unfinished, file)
 })
 if (values['with-node'] === true) {
   const nodes = Object.entries(cli.optionalDependencies).map(([name, version]) => `${name}@${version}`)

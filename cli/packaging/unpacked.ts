@@ -20,8 +20,8 @@ export function withUnpacked(
   try {
     if (file === undefined) runNpm(projectRoot, 'pack', '--pack-destination', place)
     const input = readFileSync(file ?? join(place, readdirSync(place)[0]!))
-    const folder = mkdtempSync(join(place, 'unpacked-'))
-    execFileSync('tar', ['-xzf', '-', '--strip-components=1'], { cwd: folder, input })
+    const folder = join(place, 'package')
+    execFileSync('tar', ['-xzf', '-'], { cwd: place, input })
     const manifest = readPackedManifest(folder)
     writeManifest(folder, manifest)
     work(folder, manifest)
