@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import * as nodeModule from 'node:module'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { threadId } from 'node:worker_threads'
 import type { BuildOptions } from 'esbuild'
 import { engineEntries } from '../course/engine-entries.ts'
 import { folderOf, forgetOld, type BuiltPart } from './built-part.ts'
@@ -63,7 +64,7 @@ function builtEngine(): string {
   const folder = folderOf(part)
   if (existsSync(folder)) return folder
   if (isInstalled) return ''
-  const unfinished = `${folder}.${process.pid}`
+  const unfinished = `${folder}.${process.pid}-${threadId}`
   try {
     buildEngine(unfinished)
     // Another process may have built the same meanwhile.

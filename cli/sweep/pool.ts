@@ -27,7 +27,7 @@ export async function runInPool({ spec, runs, jobs, onAnswer, signal, onSilence 
         if (first.done === true) return
         const beats = new Int32Array(new SharedArrayBuffer(4))
         const workerData: WorkerData = { spec, beats }
-        const worker = new Worker(new URL('worker.ts', import.meta.url), { workerData })
+        const worker = new Worker(new URL('thread.ts', import.meta.url), { workerData })
         workers.add(worker)
         let current = first.value
         if (spec.own !== undefined) {
