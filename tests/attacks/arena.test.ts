@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { applyMistake, type ArenaResult, type ArenaRow, type Mistake } from '@peerlab/engine/judging'
 import { afterAll, expect, test } from 'vitest'
 import { bundleFiles } from '../../cli/arena/bundle-files.ts'
-import { playArena } from '../../cli/arena/play-arena.ts'
+import { playArena, type ArenaEntry } from '../../cli/arena/play-arena.ts'
 import { foldersOf } from '../../cli/labs/lab-folders.ts'
 import { findManifest } from '../../cli/labs/manifest.ts'
 import { starterText } from '../../cli/labs/starter.ts'
@@ -59,7 +59,8 @@ async function twelveFiles(lab: string): Promise<Readonly<Record<string, string>
     loops: doing('for (;;);'),
     floods: doing(flood),
     throws: doing("throw new Error('not today')"),
-    'eats-memory': doing('const all: unknown[] = []; for (;;) all.push(new Array(100_000).fill(all.length))'),
+    // The garbage collector does not read an array of fractions, so the heap is full much sooner.
+    'eats-memory': doing('const all: unknown[] = []; for (;;) all.push(new Array(100_000).fill(0.5))'),
     'changes-prototypes': `${solution}
       Array.prototype.push = function () { return 0 }
       Map.prototype.get = () => undefined
@@ -74,6 +75,7 @@ async function twelveFiles(lab: string): Promise<Readonly<Record<string, string>
 }
 
 interface Played {
+  readonly entries: readonly ArenaEntry[]
   readonly result: ArenaResult
   readonly row: (name: string) => ArenaRow
 }
@@ -82,11 +84,15 @@ const played = new Map<string, Promise<Played>>()
 
 /** With one network at a time. Each game is played once for all tests. */
 function playOnce(lab: string): Promise<Played> {
-  if (!played.has(lab)) played.set(lab, play(lab, 1))
+  if (!played.has(lab))
+    played.set(
+      lab,
+      entriesOf(lab).then((entries) => play(lab, entries, 1)),
+    )
   return played.get(lab)!
 }
 
-async function play(lab: string, lanes: number): Promise<Played> {
+async function entriesOf(lab: string): Promise<readonly ArenaEntry[]> {
   const sources = await twelveFiles(lab)
   const files = Object.entries(sources).map(([name, text]) => {
     writeFileSync(join(folder, `${name}.ts`), text)
@@ -94,12 +100,15 @@ async function play(lab: string, lanes: number): Promise<Played> {
   })
   const scripts = await bundleFiles(files)
   const entries = files.map(({ name }, i) => ({ name, isSample: false, script: scripts[i]! }))
-  const samples = lab === '05-eclipse' ? await attacker() : []
+  return lab === '05-eclipse' ? [...entries, ...(await attacker())] : entries
+}
+
+async function play(lab: string, entries: readonly ArenaEntry[], lanes: number): Promise<Played> {
   // Lanes need more than one network.
   const seeds = lab === '03-gossip' ? [1, 2] : [1]
-  const result = await playArena(lab, [...entries, ...samples], { seeds, lanes })
+  const result = await playArena(lab, entries, { seeds, lanes })
   const row = (name: string): ArenaRow => result.tables[0]!.rows.find((each) => each.name === name)!
-  return { result, row }
+  return { entries, result, row }
 }
 
 async function attacker() {
@@ -129,6 +138,7 @@ test.each(Object.keys(games))('%s: only its own points does a bad file lose', as
 })
 
 test('the table does not depend on how many networks are played at a time', async () => {
-  const [one, two] = [await playOnce('03-gossip'), await play('03-gossip', 2)]
+  const one = await playOnce('03-gossip')
+  const two = await play('03-gossip', one.entries, 2)
   expect(two.result).toEqual(one.result)
 })

@@ -26,7 +26,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 /** 300 runs, of which some never reach everybody. */
-const sweep = ['sweep', 'gossip', '--set', 'fanout=1..6', '--set', 'size=100', '--seeds', '1..50']
+const sweep = ['sweep', 'gossip', '--set', 'fanout=1..6', '--set', 'size=50', '--seeds', '1..50']
 const runsOfSweep = 300
 
 const pathOf = (name: string): string => join(folder, `${name}.jsonl`)
@@ -76,7 +76,7 @@ describe('peerlab sweep', () => {
   it('writes for each run what the engine says of it, and which version of the engine it was', () => {
     const expected = [1, 2, 3, 4, 5, 6].flatMap((fanout) =>
       Array.from({ length: 50 }, (_, i) => {
-        const run = new Run({ scenario: 'gossip', seed: i + 1, parameters: { fanout, size: 100 } })
+        const run = new Run({ scenario: 'gossip', seed: i + 1, parameters: { fanout, size: 50 } })
         run.finish()
         const { fingerprint, lastEventTime, events, packets } = run.session.simulation
         return JSON.stringify({
@@ -159,7 +159,7 @@ describe('peerlab sweep', () => {
   })
 
   it('may be given more seeds and values later', async () => {
-    const small = ['sweep', 'gossip', '--set', 'size=100', '--out', pathOf('grown'), '--jobs', '1']
+    const small = ['sweep', 'gossip', '--set', 'size=50', '--out', pathOf('grown'), '--jobs', '1']
     await call([...small, '--set', 'fanout=2,3', '--seeds', '1..3'])
     const { stdout } = await call([...small, '--set', 'fanout=1..3', '--seeds', '1..5'])
     expect(stdout).toContain('15 runs are in')

@@ -84,11 +84,26 @@ describe('Peerlab, installed from git as it is, with nothing to build', () => {
 
   beforeAll(() => {
     expect(statSync(packed).size).toBeLessThan(30e6)
-    const clone = join(place, 'clone')
-    run(place, 'git', 'clone', '--quiet', '--depth', '1', pathToFileURL(projectRoot).href, clone)
-    run(projectRoot, process.execPath, 'cli/packaging/pack-branch.ts', '--repository', clone, packed)
+    const repository = join(place, 'repository')
+    run(place, 'git', 'init', '--quiet', repository)
+    run(
+      repository,
+      'git',
+      '-c',
+      'user.name=test',
+      '-c',
+      'user.email=test@localhost',
+      'commit',
+      '--allow-empty',
+      '-m',
+      'sources',
+    )
+    // npm clones it several times, and git would compress all files again each time.
+    run(repository, 'git', 'config', 'core.compression', '0')
+    run(repository, 'git', 'config', 'pack.window', '0')
+    run(projectRoot, process.execPath, 'cli/packaging/pack-branch.ts', '--repository', repository, packed)
     folder = emptyFolder('Kurs #2, 100%, Übung 1')
-    run(folder, 'npm', 'install', '--allow-git=all', `git+${pathToFileURL(clone).href}#package`)
+    run(folder, 'npm', 'install', '--allow-git=all', `git+${pathToFileURL(repository).href}#package`)
   }, 1_800_000)
 
   it('writes the labs, and over nothing that is there', () => {

@@ -1,7 +1,8 @@
 /** The packages at work, in the layout of each platform: set-up, and the grading of three submissions. */
 import { execFileSync } from 'node:child_process'
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { unzipSync } from 'fflate'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { foldersOf } from '../../cli/labs/lab-folders.ts'
 import { findManifest } from '../../cli/labs/manifest.ts'
@@ -35,6 +36,16 @@ function handIn(folder: string, { text }: { text?: string }): void {
 
 function readJson(path: string): { readonly [field: string]: unknown } {
   return JSON.parse(readFileSync(path, 'utf8')) as { readonly [field: string]: unknown }
+}
+
+/** The paths of the files that are not the same in two archives of the bench. */
+function differences(...zips: readonly [string, string]): string[] {
+  const [one = {}, other = {}] = zips.map((zip) => unzipSync(readFileSync(join(bench.folder, zip))))
+  const isSame = (path: string): boolean =>
+    path in one && path in other && Buffer.compare(one[path]!, other[path]!) === 0
+  return Object.keys({ ...one, ...other })
+    .filter((path) => !isSame(path))
+    .sort()
 }
 
 function hasPython(): boolean {
@@ -91,9 +102,12 @@ describe.skipIf(process.platform === 'win32')("Gradescope's autograder", () => {
     expect((await peerlab(args)).code).toBe(0)
     const place = join(bench.folder, 'with-key')
     mkdirSync(join(place, 'source'), { recursive: true })
+    // The installation is the same as without a key. A second one would take seconds to build its programs.
+    expect(differences('key.zip', 'a.zip')).toEqual(['key', 'run_autograder'])
     unzipTo(readFileSync(join(bench.folder, 'key.zip')), join(place, 'source'))
+    rmSync(join(place, 'source', 'peerlab'), { recursive: true })
+    symlinkSync(join(root(), 'source', 'peerlab'), join(place, 'source', 'peerlab'))
     const here = { AUTOGRADER_ROOT: place }
-    expect((await bench.run(join(place, 'source', 'setup.sh'), [], here, place)).code).toBe(0)
     handIn(join(place, 'submission'), submissions['the solution'])
     const { code, stdout, stderr } = await bench.run(join(place, 'source', 'run_autograder'), [], here, place)
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' })

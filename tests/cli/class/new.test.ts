@@ -18,7 +18,7 @@ import { hashesOf, ownHashes, shareOf } from '../../../cli/class/similarity/simi
 import { knownTexts } from '../../../cli/class/similarity/lab-similarity.ts'
 import { readManifests } from '../../../cli/labs/manifest.ts'
 import { filesOf, listening, writeFiles } from '../support/class.ts'
-import { peerlab, start, ending } from '../support/peerlab.ts'
+import { call, peerlab, start, ending } from '../support/peerlab.ts'
 import { until } from '../support/until.ts'
 
 const project = resolve(import.meta.dirname, '..', '..', '..')
@@ -35,12 +35,14 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 it('the repository for students has no code that resembles a solution, but in the engine, and its README names it', () => {
   const files = filesOf(at('students'))
   const readme = files['README.md']
+  const code = Object.entries(files).flatMap(([path, text]) =>
+    path.endsWith('.ts') ? [{ path, hashes: hashesOf([text]) }] : [],
+  )
   for (const manifest of readManifests()) {
     const { starter, solution } = knownTexts(manifest)
     const own = ownHashes({ name: '', files: solution.map((text, i) => ({ path: String(i), text })) }, starter)
-    for (const [path, text] of Object.entries(files)) {
-      if (!path.endsWith('.ts')) continue
-      const share = shareOf(own, hashesOf([text])) ?? 0
+    for (const { path, hashes } of code) {
+      const share = shareOf(own, hashes) ?? 0
       if (!path.startsWith('engine/')) expect({ path, isLike: share > 0.1 }).toEqual({ path, isLike: false })
       else if (share > 0.1) expect(readme).toContain(`| ${manifest.id} | \`${path}\` | ${Math.round(share * 100)} % |`)
     }
@@ -50,11 +52,12 @@ it('the repository for students has no code that resembles a solution, but in th
 it('the repository for students works: it lists and checks labs, says that solutions are left out, and has nothing for "course check" to find', async () => {
   symlinkSync(join(project, 'node_modules'), at('students/node_modules'), 'junction')
   const here = { script: join(at('students'), 'cli', 'bin', 'peerlab.js') }
-  const ended = await Promise.all([
-    peerlab(['lab', 'list', '--plain'], here),
-    peerlab(['lab', 'check', '00-hello', '--plain'], here),
-    peerlab(['lab', 'solution', '00-hello'], here),
-  ])
+  // One after the other: at the same time, each would build the engine.
+  const ended = [
+    await peerlab(['lab', 'list', '--plain'], here),
+    await peerlab(['lab', 'check', '00-hello', '--plain'], here),
+    await peerlab(['lab', 'solution', '00-hello'], here),
+  ]
   expect(ended.map(({ code }) => code)).toEqual([0, 1, 3])
   expect(ended[0]!.stdout).toContain('03-gossip')
   expect(ended[2]!.stderr).toContain('Your instructor may have left it out.')
@@ -119,7 +122,7 @@ export class Hello implements Protocol<Message> {
     [['new', 'x'], 'needs a secret key'],
   ])('refuses %j before it writes anything', async (args, why) => {
     mkdirSync(at('misuse/one'), { recursive: true })
-    const { code, stdout, stderr } = await peerlab(['class', ...args], { cwd: at('misuse') })
+    const { code, stdout, stderr } = await call(['class', ...args], { cwd: at('misuse') })
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' })
     expect(stderr).toContain(why)
     expect(stderr).toMatch(/^Error: .+\n.+\n$/)

@@ -143,7 +143,7 @@ describe('a file that hangs or dies', () => {
   })
 
   test('a memory bomb is a crash with a word on memory', async () => {
-    const bomb = 'const all: unknown[] = []\nfor (;;) all.push(new Array(1e6).fill(0))'
+    const bomb = 'const all: unknown[] = []\nfor (;;) all.push(new Array(1e5).fill(0.5))'
     const report = await judge(`${bomb}\n${solution}`, { timeout: 60_000, tasks: ['deliver'] })
     expect(task(report, 'deliver')).toMatchObject({ status: 'crashed', score: 0 })
     expect(task(report, 'deliver').message).toMatch(/memory/)
