@@ -116,7 +116,7 @@ test('a table that answers nothing is told so, and no breakdown', async () => {
 test('right code that is slow has its points, by whatever clock', async () => {
   const solution = readFileSync(join(foldersOf('03-gossip').solution, 'gossip.ts'), 'utf8')
   const head = 'onMessage(from: Address, message: GossipMessage): void {'
-  const slow = solution.replace(head, () => `${head}\n    for (let i = 0, x = 1; i < 2e5; i++) x ^= i`)
+  const slow = solution.replace(head, () => `${head}\n    for (let i = 0, x = 1; i < 3e5; i++) x = Math.sqrt(x + i)`)
   expect(slow).not.toBe(solution)
   const { tasks } = await judge('03-gossip', slow, { tasks: ['once'], totalTimeout: 300_000 })
   expect(tasks.find(({ id }) => id === 'once')?.status).toBe('passed')
