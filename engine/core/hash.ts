@@ -22,7 +22,9 @@ export function utf8ToBytes(text: string): Uint8Array {
 
 /** Most inputs are short, and for those a new hasher with its buffers and checks costs more than the hash. */
 function withOneHasher(hash: typeof general): typeof general {
-  class ReusedHasher extends _SHA256 {
+  // Vite's module runner reads an imported base class only where this function stands, which is after its first call.
+  const Hasher = _SHA256
+  class ReusedHasher extends Hasher {
     readonly #blank = this.get()
 
     hash(bytes: Uint8Array): Uint8Array {
