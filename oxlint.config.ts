@@ -178,8 +178,6 @@ export default defineConfig({
       excludeFiles: ['labs/*/contract/**', 'solutions/*/mistakes.ts', 'solutions/*/opponents.ts'],
       rules: inVirtualTime('lab'),
     },
-    // The line before the `?.` there makes sure that the value exists, which oxlint does not see.
-    { files: ['labs/07-nat/contract/properties.ts'], rules: { 'no-unsafe-optional-chaining': 'off' } },
     // A starter has parameters and fields that the student has yet to use.
     { files: ['labs/**/*.ts'], rules: all(['no-unused-vars', 'no-unused-private-class-members'], 'off') },
     {

@@ -48,6 +48,7 @@ export function tsconfig(folder: string): string {
     exactOptionalPropertyTypes: true,
     allowImportingTsExtensions: true,
     noEmit: true,
+    skipLibCheck: true, // the types of some packages do not pass in every version of TypeScript
   }
   return `${JSON.stringify({ compilerOptions, include: ['labs', 'protocols', 'scenarios', 'solutions', '*.ts'] }, null, 2)}\n`
 }

@@ -35,7 +35,7 @@ const refused: readonly (readonly [name: string, make: () => unknown, message: s
     }),
     'message.ttl is a getter',
   ],
-  ['a hole in an array', () => ({ list: [1, , 3] }), 'message.list[1] is a hole in an array'], // eslint-disable-line no-sparse-arrays
+  ['a hole in an array', () => ({ list: [1, , 3] }), 'message.list[1] is a hole in an array'], // oxlint-disable-line no-sparse-arrays
   [
     'a key named __proto__',
     () => JSON.parse('{"a":{"__proto__":{"isAdmin":true}}}') as unknown,

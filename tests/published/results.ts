@@ -37,7 +37,7 @@ const rows: Row[] = []
 /** Rows that only the full run has, as they take too long for a sample. */
 const inFullOnly: string[] = []
 
-// eslint-disable-next-line no-empty-pattern -- Vitest takes nothing else for a context that is not used
+// oxlint-disable-next-line no-empty-pattern -- Vitest takes nothing else for a context that is not used
 afterAll(({}, { file }) => {
   console.log(rows.map(inWords).join('\n'))
   const name = path.basename(file.filepath)

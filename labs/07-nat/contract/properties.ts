@@ -238,7 +238,7 @@ export const probesEachAddress: PunchProperty = {
       if (isHonest) continue
       if (message.type === 'punch-connect') last = message
       if (message.type !== 'punch-sync' || message.nonce !== last?.nonce) continue
-      const named = (last?.addresses as readonly Address[]).length
+      const named = (last!.addresses as readonly Address[]).length
       const probes = sentBy(event.number).filter((packet) => packet.message.type === 'probe').length
       if (probes === named) continue
       return {

@@ -32,7 +32,7 @@ describe('HTML', () => {
         const [, title, content] = /^<p title="([^]*)">([^]*)<\/p>$/.exec(page)!
         for (const part of [title!, content!]) {
           expect(part).not.toMatch(/[<>"'`=]|&(?!#\d+;)/)
-          // eslint-disable-next-line no-control-regex
+          // oxlint-disable-next-line no-control-regex
           expect(part).not.toMatch(/[\u0000-\u0008\u000b-\u001f\u007f\u202a-\u202e\u2066-\u2069]/)
         }
       }),

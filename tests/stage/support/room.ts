@@ -88,7 +88,7 @@ export async function openRoom({ labs = [], files = {}, ...options }: RoomOption
         await once(socket, 'close')
       },
       /** Resolves when something holds, and never by time alone. */
-      // eslint-disable-next-line @typescript-eslint/no-explicit-any -- each entry has a shape of its own
+      // oxlint-disable-next-line typescript/no-explicit-any -- each entry has a shape of its own
       until: (holds: (value: any) => boolean, name: string) =>
         new Promise<unknown>((done) => {
           const look = () => {
