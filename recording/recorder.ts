@@ -246,8 +246,11 @@ export class Recorder implements Observer {
     // Any event can change the state of any node, unless the world says otherwise: a greeter's, that of who has answered.
     const isThorough =
       this.#touchedAll || (this.run.world.hasOwnStates !== true && ++this.#sinceLook >= this.#lookEvery)
-    for (const node of isThorough ? this.#states.keys() : this.#touched) this.#noteState(node)
-    if (!isThorough) return
+    if (!isThorough) {
+      for (const node of this.#touched) this.#noteState(node)
+      return
+    }
+    for (let node = 0; node < length; node++) this.#noteState(node)
     this.#sinceLook = 0
     this.#looks += length
     if (this.#looks < maxLooks) return
@@ -256,8 +259,10 @@ export class Recorder implements Observer {
   }
 
   #noteState(node: number): void {
-    const state = this.#stateIds.indexOf(this.run.world.state(node))
-    if (state < 0 || state === this.#states[node]) return
+    const id = this.run.world.state(node)
+    if (id === this.#stateIds[this.#states[node]!]) return
+    const state = this.#stateIds.indexOf(id)
+    if (state < 0) return
     this.#states[node] = state
     this.#changes.time.push(this.#time)
     this.#changes.node.push(node)

@@ -100,7 +100,8 @@ export async function runBuilder(what: string, program: readonly string[], cwd: 
   const endWithParent = new URL('./end-with-parent.ts', import.meta.url).href
   const child = spawn(
     process.execPath,
-    ['--import', endWithParent, ...program],
+    // Compilers and simulations make many short-lived objects: with more room for them, fewer are copied.
+    ['--min-semi-space-size=64', '--import', endWithParent, ...program],
     // Vue writes down where each component was, unless it is told that this is for production.
     { cwd, env: { ...process.env, NODE_ENV: 'production' }, stdio: ['ignore', 'pipe', 'pipe', 'ipc'] },
   )

@@ -34,6 +34,10 @@ const shared = [
   )
   .join('\n')
 
+/** The latest runs, by their specs: slides that follow each other often show the same run. */
+const recordings = new Map<string, Recording>()
+const maxRecordings = 10
+
 /** A drawn picture: its SVG as a file of its own, and what is said of it. */
 export type DrawnStill = Omit<Still, 'pictures'> & {
   readonly pictures: readonly (Omit<StillPicture, 'path'> & { readonly svg: string })[]
@@ -49,7 +53,7 @@ export async function drawStill(demo: ShownDemo, styles: ReadonlyMap<string, str
   const pictures = []
   let moment = 0
   for (const [i, spec] of demo.specs.entries()) {
-    const recording = new Recording(record(spec))
+    const recording = recordingOf(spec)
     const time = Math.min(demo.at ?? 0, recording.data.end)
     moment = Math.max(moment, time)
     const html = await pictureOf(spec, recording, time, demo.view, size)
@@ -60,6 +64,14 @@ export async function drawStill(demo: ShownDemo, styles: ReadonlyMap<string, str
     })
   }
   return { time: clock(moment), pictures, isSolution: demo.isLab }
+}
+
+function recordingOf(spec: RunSpec): Recording {
+  const key = JSON.stringify(spec)
+  const recording = recordings.get(key) ?? new Recording(record(spec))
+  recordings.set(key, recording)
+  if (recordings.size > maxRecordings) recordings.delete(recordings.keys().next().value!)
+  return recording
 }
 
 async function pictureOf(
