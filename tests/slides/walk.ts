@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core'
 import { byWcag, seriousFaults } from '../browser/support/axe.ts'
+import type { Scheme } from '../browser/support/visitor.ts'
 
 /** What was found on a slide of the built course. */
 export interface Walked {
@@ -25,19 +26,28 @@ export interface WalkedDemo {
  * Goes to a slide, looks at it, and plays, pauses and scrubs its demo. All of it happens in the page: hundreds of slides
  * would otherwise wait for thousands of messages. It is text because the types of a page are not those of the tests.
  */
-const script = (slide: number): string => `(async () => {
+const script = (slide: number, scheme: Scheme): string => `(async () => {
   const frame = () => new Promise((done) => requestAnimationFrame(done))
-  const until = async (isSo) => { while (!isSo()) await frame() }
+  // Not frame by frame: each frame takes processor time from the run that is being computed.
+  const until = async (isSo) => {
+    let wake
+    const observer = new MutationObserver(() => wake())
+    observer.observe(document, { subtree: true, childList: true, attributes: true })
+    while (!isSo()) await new Promise((done) => (wake = done))
+    observer.disconnect()
+  }
   location.hash = '#/${slide}'
   const own = () => document.querySelector('.slidev-page-${slide}')
   const layout = () => own()?.querySelector('.slidev-layout')
-  await until(() => layout()?.checkVisibility())
+  await until(() => layout()?.checkVisibility() && document.documentElement.classList.contains('${scheme}'))
+  await frame()
   await document.fonts.ready
   const demo = layout().querySelector('.demo, .compare')
   let played
   if (demo !== null) {
     const problem = () => demo.querySelector('[role=alert]')?.textContent?.trim()
     await until(() => demo.getAttribute('aria-busy') === 'false' || problem() !== undefined)
+    await frame()
     const scrubber = demo.querySelector('.scrubber')
     const [play, end, time] = [demo.querySelector('.play'), () => Number(scrubber.max), () => Number(scrubber.value)]
     played = { problem: problem(), plays: true, pauses: true, scrubs: true }
@@ -59,6 +69,8 @@ const script = (slide: number): string => `(async () => {
       played.scrubs = Math.abs(time() - end() / 2) <= end() / 1000
     }
   }
+  // Vue removes a far slide some frames later. If it were put aside then, it would come back and stay for ever.
+  await until(() => document.querySelector('#slideshow > [class*=leave-active]') === null)
   const [frameBox, box] = [own(), layout()]
   // axe reads the whole page for each slide: its neighbors, which are ready but hidden, step aside meanwhile.
   const back = [...document.querySelectorAll('[class*=slidev-page-]')]
@@ -68,6 +80,8 @@ const script = (slide: number): string => `(async () => {
       other.replaceWith(place)
       return () => place.replaceWith(other)
     })
+  // It would also read the hundreds of links to scripts, which have done their work.
+  for (const link of document.querySelectorAll('link[rel=modulepreload]')) link.remove()
   const faults = await (${seriousFaults(byWcag)})(box)
   back.forEach((put) => put())
   return {
@@ -78,6 +92,7 @@ const script = (slide: number): string => `(async () => {
   }
 })()`
 
-export async function walk(page: Page, slide: number): Promise<Walked> {
-  return await page.evaluate<Walked>(script(slide))
+/** @param scheme the one that the page was told to have: it follows a moment later */
+export async function walk(page: Page, slide: number, scheme: Scheme): Promise<Walked> {
+  return await page.evaluate<Walked>(script(slide, scheme))
 }

@@ -13,7 +13,7 @@ export const byWcag = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa']
  * @param runOnly tags of axe's rules; default: all of them
  */
 export const seriousFaults = (runOnly?: readonly string[]): string => `(element) =>
-  axe.run(element, ${JSON.stringify({ resultTypes: ['violations'], runOnly })}).then(({ violations }) => violations
+  axe.run(element, ${JSON.stringify({ resultTypes: ['violations'], selectors: false, preload: false, runOnly })}).then(({ violations }) => violations
   .filter(({ impact }) => impact === 'serious' || impact === 'critical')
   .map(({ id, nodes }) => id + ': ' + nodes.map(({ html }) => html.slice(0, 160)).join(' | ')))`
 
