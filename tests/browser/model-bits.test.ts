@@ -9,7 +9,7 @@ import { launchBrowser } from './support/launch-browser.ts'
 let browser: Browser
 
 beforeAll(async () => {
-  browser = await launchBrowser()
+  browser = await launchBrowser({ isOptimizing: true })
 }, 300_000)
 
 afterAll(() => browser?.close())

@@ -53,7 +53,7 @@ beforeAll(async () => {
     target: 'es2024',
   })
   engine = bundle.outputFiles[0]!.text
-  browser = await launchBrowser()
+  browser = await launchBrowser({ isOptimizing: true })
   page = await browser.newPage()
 }, 300_000)
 

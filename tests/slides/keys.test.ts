@@ -100,7 +100,9 @@ describe('the pointer leaves the keyboard to the deck', () => {
 
 /** Goes on with the Tab key until the control has the focus. */
 async function tabTo(page: Page, control: Locator): Promise<void> {
-  const isThere = (): Promise<boolean> => control.evaluate((element) => element === element.ownerDocument.activeElement)
+  // A search by role reads the whole page, so it is done only once.
+  const found = await control.elementHandle()
+  const isThere = (): Promise<boolean> => found.evaluate((element) => element === element.ownerDocument.activeElement)
   for (let key = 0; !(await isThere()); key++) {
     if (key > 60) throw new Error(`the Tab key does not come to ${String(control)}`)
     await page.keyboard.press('Tab')

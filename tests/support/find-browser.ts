@@ -25,8 +25,8 @@ export async function launchBrowser(): Promise<Browser> {
 }
 
 /** Starts the browser at a path. */
-export function launch(executablePath: string): Promise<Browser> {
-  return chromium.launch({ executablePath, args: quietFlags })
+export function launch(executablePath: string, flags: readonly string[] = []): Promise<Browser> {
+  return chromium.launch({ executablePath, args: [...quietFlags, ...flags] })
 }
 
 /** The path of a browser. Installs one where there is none and that may be done; one caller at a time. */
