@@ -73,7 +73,8 @@ const script = (slide: number, scheme: Scheme): string => `(async () => {
   await until(() => document.querySelector('#slideshow > [class*=leave-active]') === null)
   const [frameBox, box] = [own(), layout()]
   // axe reads the whole page for each slide: its neighbors, which are ready but hidden, step aside meanwhile.
-  const back = [...document.querySelectorAll('[class*=slidev-page-]')]
+  // So does the empty layer for drawings: axe does not judge the contrast of text that something covers.
+  const back = [...document.querySelectorAll('[class*=slidev-page-], #slide-content > svg')]
     .filter((other) => other !== frameBox)
     .map((other) => {
       const place = document.createComment('')
