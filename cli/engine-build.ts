@@ -1,9 +1,9 @@
-import { existsSync } from 'node:fs'
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import * as nodeModule from 'node:module'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { threadId } from 'node:worker_threads'
-import type { BuildOptions } from 'esbuild'
+import type { BuildOptions, BuildResult } from 'esbuild'
 import { engineEntries } from '../course/engine-entries.ts'
 import { folderOf, forgetOld, type BuiltPart } from './built-part.ts'
 import { isInstalled, projectRoot } from './project.ts'
@@ -38,9 +38,9 @@ export function loadBuiltEngine(): void {
 /** Writes the engine as JavaScript into a folder. */
 export function buildEngine(folder: string): void {
   const { buildSync } = nodeModule.createRequire(import.meta.url)('esbuild') as {
-    readonly buildSync: (options: BuildOptions) => void
+    readonly buildSync: (options: BuildOptions) => BuildResult
   }
-  buildSync({
+  const { outputFiles = [] } = buildSync({
     entryPoints: Object.values(engineEntries).map((entry) => join(source, entry)),
     absWorkingDir: source, // the current folder may be gone
     outbase: source,
@@ -53,8 +53,21 @@ export function buildEngine(folder: string): void {
     keepNames: true, // messages name classes
     sourcemap: true, // and errors the lines of protocols
     sourcesContent: false,
+    write: false,
     logLevel: 'silent',
   })
+  for (const { path, text } of outputFiles) {
+    mkdirSync(dirname(path), { recursive: true })
+    writeFileSync(path, path.endsWith('.js') ? withConstants(text) : text)
+  }
+}
+
+/**
+ * A bundle of the engine that V8 compiles as well as its sources. esbuild declares constants and classes with `var`, which
+ * V8 reads anew at each use. A `let` that is never assigned again counts as a constant, and keeps all columns for the source map.
+ */
+export function withConstants(bundle: string): string {
+  return bundle.replace(/^var /gm, 'let ')
 }
 
 /** The folder with the engine as it is now; '' where it cannot be built. */

@@ -7,14 +7,14 @@ import type { SimulationOptions } from './simulation-options.ts'
 import { MemoryStorage } from './storage.ts'
 import type { Millis } from './time.ts'
 
-/**
- * From this many nodes on, what they hold is too much for a processor's cache, and memory is the slowest part: what comes
- * next is read ahead, and what can be made anew is not kept.
- */
+/** From this many nodes on, what they hold is too much for a processor's cache: what comes next is read ahead. */
 export const uncachedSize = 5000
 
 /** Lists of neighbors up to this length are cheap to make anew; longer ones are kept in any case. */
 const shortList = 32
+
+/** With more nodes than this, their short lists would take too much memory: 200 bytes each for 20 neighbors. */
+const mostKept = 250_000
 
 /**
  * The nodes of a simulation: what runs on each, and what it keeps over a restart. What every node has stands in arrays,
@@ -32,14 +32,13 @@ export class Nodes {
   readonly #options: SimulationOptions
   readonly #addresses: AddressBook
   readonly #storages: (MemoryStorage | undefined)[] = []
-  /** Each node's neighbors, once it has asked for them; of many nodes only the long lists. */
-  readonly #lists: (ArrayLike<Address> | undefined)[]
-  readonly #longLists = new Map<number, ArrayLike<Address>>()
+  /** Each node's neighbors; null where it has asked for them, but they are not kept. */
+  readonly #lists: (ArrayLike<Address> | null | undefined)[]
 
   constructor(size: number, options: SimulationOptions, addresses: AddressBook) {
     this.#running = new Array<undefined>(2 * size).fill(undefined)
     this.streams = new Streams(size, (node) => nodeWords(options.seed, node, this.#incarnations[node]!))
-    this.#lists = new Array<undefined>(size < uncachedSize ? size : 0).fill(undefined)
+    this.#lists = new Array<undefined>(size).fill(undefined)
     this.#incarnations = new Int32Array(size).fill(-1)
     this.#options = options
     this.#addresses = addresses
@@ -96,14 +95,16 @@ export class Nodes {
   }
 
   neighborsOf(node: number): ArrayLike<Address> {
-    const kept = this.#lists[node]
-    if (kept !== undefined) return kept
+    return this.#lists[node] ?? this.#makeList(node)
+  }
+
+  #makeList(node: number): ArrayLike<Address> {
     const { topology } = this.#options
     const isShort = topology.degree(node) <= shortList
-    let list = isShort ? undefined : this.#longLists.get(node)
-    list ??= this.#addresses.addressesOf(isShort ? topology.neighborList(node) : topology.neighbors(node))
-    if (this.#lists.length > 0) this.#lists[node] = list
-    else if (!isShort) this.#longLists.set(node, list)
+    const list = this.#addresses.addressesOf(isShort ? topology.neighborList(node) : topology.neighbors(node))
+    // In a large network most nodes may ask only once, as in a flood.
+    const isNeededAgain = topology.size < uncachedSize || (this.#lists[node] === null && topology.size <= mostKept)
+    this.#lists[node] = isNeededAgain || !isShort ? list : null
     return list
   }
 
@@ -114,7 +115,15 @@ export class Nodes {
    * Without it the averaging of bench/engine with 10,000 nodes takes a fifth longer: both ran in turns in one process.
    */
   prefetch(nodes: Int32Array, count: number): number {
-    let sum = this.#lists.length === 0 ? (this.#options.topology.prefetch?.(nodes, count) ?? 0) : 0
+    let sum = 0
+    let kept = 0
+    for (let i = 0; i < count; i++) {
+      const list = this.#lists[nodes[i]!]
+      if (!list?.length) continue
+      sum ^= list[0]! ^ list[list.length >> 1]! ^ list[list.length - 1]!
+      kept++
+    }
+    if (kept < count / 2) sum += this.#options.topology.prefetch?.(nodes, count) ?? 0
     // To ask what an instance is is to read it: its own code does not run.
     for (let i = 0; i < count; i++) if (typeof this.protocolOf(nodes[i]!) === 'object') sum++
     for (let i = 0; i < count; i++) sum += this.hostOf(nodes[i]!)?.node ?? 0
