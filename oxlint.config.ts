@@ -163,7 +163,7 @@ export default defineConfig({
     {
       // oxlint does not know the types of the components that the decks import.
       files: ['**/*.ts'],
-      excludeFiles: ['slides/**', 'tests/slides/**'],
+      excludeFiles: ['slides/**'],
       rules: {
         ...all(withTypes, 'error'),
         'typescript/switch-exhaustiveness-check': ['error', { considerDefaultExhaustiveForUnions: true }],

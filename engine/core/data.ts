@@ -176,8 +176,7 @@ function isBytes(value: object): value is Uint8Array {
   return tagOf.call(value) === 'Uint8Array'
 }
 
-/** Quickly: messages may carry many bytes, and nearly always nothing has changed. */
-/** Runs no code of theirs. */
+/** Quickly, because messages may carry many bytes. Runs no code of theirs. */
 export function areSameBytes(a: Uint8Array, b: Uint8Array): boolean {
   const length = lengthOf.call(a) as number
   if (length !== lengthOf.call(b)) return false

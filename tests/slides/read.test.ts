@@ -101,7 +101,10 @@ test('on a phone nothing has to be moved sideways, and a picture with small word
   // Where no demo has come near yet, the pictures that keep their places stay there, and not at the top of the page.
   const places = page.locator('.is-empty [aria-busy="true"] .demo-picture')
   expect(await places.count()).toBeGreaterThan(0)
-  expect(await places.evaluateAll((all) => all.map((each) => getComputedStyle(each).position))).not.toContain('static')
+  const positions = await places.evaluateAll((all) =>
+    all.map((each) => each.ownerDocument.defaultView.getComputedStyle(each).position),
+  )
+  expect(positions).not.toContain('static')
   const section = page.locator('[id="7"]')
   await section.getByRole('button', { name: strings.enlarge }).click()
   const words = page.locator('dialog text').first()

@@ -28,5 +28,7 @@ export async function bringAxe(page: Page): Promise<void> {
  */
 export async function faultsOf(page: Page): Promise<string[]> {
   await bringAxe(page)
+  // axe does not judge the contrast of text that something covers, and Slidev's empty layer for drawings covers each slide.
+  await page.addStyleTag({ content: '#slide-content > svg { display: none }' })
   return await page.evaluate(`(${seriousFaults()})({ exclude: ['nav'] })`)
 }
