@@ -13,6 +13,7 @@ const project = (name: string, include: string[], testTimeout = 120_000, others:
     include,
     testTimeout,
     hookTimeout: testTimeout,
+    setupFiles: ['tests/support/load-esbuild.ts'],
     // Files of a project share a process: nothing here keeps state in a module, and loading the engine anew costs a second.
     isolate: false,
     // Node reads TypeScript itself. What Vite makes of a module reaches each import through an object, and simulates a

@@ -13,7 +13,7 @@ address with #package at its end takes seconds.
 /**
  * Called by npm: when it packs, to build what a package holds, and once more when it has packed; after `npm ci`, so that the
  * first start of the slides does not wait for their build. Installing never fails by it. The CI calls it with `--all`, for
- * its tests.
+ * its tests: then it fails if a part cannot be built.
  */
 export function prepareCommand(context: Context): Command {
   const command = new Command('prepare').description('build the decks now')
@@ -39,8 +39,10 @@ export function prepareCommand(context: Context): Command {
     }
     // The pages to read run every demo, which takes one processor as long as all other parts together.
     const ends = await Promise.allSettled([builtRead(context), others()])
-    if (ends.some(({ status }) => status === 'rejected'))
-      context.err.line('The decks could not be built now; the first start does it.')
+    const failed = ends.find((end) => end.status === 'rejected')
+    if (failed === undefined) return
+    if (all) throw failed.reason
+    context.err.line('The decks could not be built now; the first start does it.')
   })
 }
 

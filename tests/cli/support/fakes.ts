@@ -1,6 +1,4 @@
 /** Stand-ins for what is slow, or outside of the test: threads, processes and ports. */
-// It remembers the folder in which it is loaded, and cannot start once a test has removed that folder.
-import 'esbuild'
 import childProcess from 'node:child_process'
 import { EventEmitter } from 'node:events'
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs'
