@@ -4,11 +4,11 @@
  */
 import { join } from 'node:path'
 import { createServer, resolveOptions } from '@slidev/cli'
+import { engineEntries } from '../../course/engine-entries.ts'
 import { projectRoot } from '../project.ts'
 import { printPlugin } from './print-plugin.ts'
 
 const [entry, , port] = process.argv.slice(2)
-const engine = ['', '/judging', '/lab', '/measures', '/protocols', '/scenarios'].map((path) => `@peerlab/engine${path}`)
 const options = await resolveOptions({ entry: entry! }, 'export')
 const server = await createServer(options, {
   plugins: [printPlugin],
@@ -16,7 +16,7 @@ const server = await createServer(options, {
   server: { port: Number(port), strictPort: true, watch: null },
   // The page and the worker of each demo would each load the engine's 600 files. Vite does not notice when they change,
   // so it bundles them for each export.
-  optimizeDeps: { include: engine, force: true },
+  optimizeDeps: { include: Object.keys(engineEntries), force: true },
   // Otherwise slides that are presented meanwhile would be made anew.
   cacheDir: join(projectRoot, 'node_modules', '.vite-print'),
 })
