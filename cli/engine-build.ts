@@ -63,8 +63,8 @@ export function buildEngine(folder: string): void {
 }
 
 /**
- * A bundle of the engine that V8 compiles as well as its sources. esbuild declares constants and classes with `var`, which
- * V8 reads anew at each use. A `let` that is never assigned again counts as a constant, and keeps all columns for the source map.
+ * Replaces `var` at the top level of a bundle with `let`. esbuild declares constants and classes with `var`, which V8 reads at
+ * each use. V8 treats a `let` that is never reassigned as a constant. Both words have three letters, so the source map still fits.
  */
 export function withConstants(bundle: string): string {
   return bundle.replace(/^var /gm, 'let ')

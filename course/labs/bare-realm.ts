@@ -116,8 +116,8 @@ function consoleOf(print: (text: string) => void): object {
  * a handler changed its message, for one. Objects take new properties as ever, but for the one from which all inherit.
  *
  * Iterators, species and the `length` of typed arrays stay open: once they are touched, V8 takes its slow paths in all realms.
- * So code that decides something here must do without them: it spreads and destructures no list, and has no `for … of`, `map`,
- * `filter` or `slice`.
+ * So code that decides something here must do without them: it must not spread or destructure a list, or use `for … of`,
+ * `map`, `filter` or `slice`.
  */
 export function holdBuiltins(): void {
   const constructors = { Object, Array, Map, Set, String, Number, Symbol, Uint8Array }
@@ -128,7 +128,8 @@ export function holdBuiltins(): void {
   for (const each of [Object, ...classes]) Object.defineProperty(each, Symbol.hasInstance, { value: isInstance })
   const held = [Object, JSON, Reflect, Function.prototype, ...classes, ...classes.map(({ prototype }) => prototype)]
   for (const each of held) {
-    const open = [Symbol.iterator, Symbol.species, 'constructor', each === TypedArray.prototype && 'length']
+    const open: PropertyKey[] = [Symbol.iterator, Symbol.species, 'constructor']
+    if (each === TypedArray.prototype) open.push('length')
     const names = Reflect.ownKeys(each).filter((name) => !open.includes(name))
     hold(each, names)
   }

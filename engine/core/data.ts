@@ -52,15 +52,14 @@ interface Difference {
 }
 
 /**
- * Nearly always there is none, so its path is put together only on the way back. It runs beside a student's code as well, which
- * may replace iterators: it uses none.
+ * Nearly always there is none, so its path is put together only on the way back. It uses no iterators, because a student's
+ * code in the same realm can replace them.
  */
 function differenceBelow(before: unknown, after: unknown): Difference | undefined {
   if (Object.is(before, after)) return undefined
   const bothObjects = typeof before === 'object' && before !== null && typeof after === 'object' && after !== null
   if (!bothObjects || shapeOf(before) !== shapeOf(after)) return { path: '', before, after }
   if (isBytes(before) && areSameBytes(before, after as Uint8Array)) return undefined
-  if (Array.isArray(before) && areSameItems(before, after as readonly unknown[])) return undefined
   const keys = keysOfBoth(before, after)
   for (let i = 0; i < keys.length; i++) {
     const key = keys[i]!
@@ -68,11 +67,6 @@ function differenceBelow(before: unknown, after: unknown): Difference | undefine
     if (found !== undefined) return { ...found, path: (Array.isArray(before) ? `[${key}]` : `.${key}`) + found.path }
   }
   return undefined
-}
-
-/** The quick way for lists of numbers and texts. */
-function areSameItems(before: readonly unknown[], after: readonly unknown[]): boolean {
-  return before.length === after.length && before.every((item, i) => Object.is(item, after[i]))
 }
 
 function keysOfBoth(before: object, after: object): readonly string[] {
@@ -176,7 +170,7 @@ function isBytes(value: object): value is Uint8Array {
   return tagOf.call(value) === 'Uint8Array'
 }
 
-/** Quickly, because messages may carry many bytes. Runs no code of theirs. */
+/** Whether two arrays have the same bytes. It calls no getter or method that a subclass could replace. */
 export function areSameBytes(a: Uint8Array, b: Uint8Array): boolean {
   const length = lengthOf.call(a) as number
   if (length !== lengthOf.call(b)) return false

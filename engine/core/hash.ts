@@ -3,7 +3,7 @@ import { abytes, utf8ToBytes as encode } from '@noble/hashes/utils.js'
 
 export { bytesToHex, concatBytes, hexToBytes } from '@noble/hashes/utils.js'
 
-/** So many bytes fit into one block beside its padding. */
+/** The most bytes that fit into one block together with the padding. */
 const oneBlock = 55
 
 /** SHA-256 of some bytes: 32 bytes. `sha256.create()` hashes piece by piece. */

@@ -24,7 +24,7 @@ export class Nodes {
   /** Each node's own stream; the one that is selected belongs to the node whose code runs, its constructor included. */
   readonly streams: Streams
   /** Each node's instance, and then its host. V8 moves objects in this order, so the two stay side by side in memory. */
-  readonly #running: (Protocol | SimulatedHost | undefined)[]
+  readonly #instancesAndHosts: (Protocol | SimulatedHost | undefined)[]
   /** The last of the nodes that are there from the beginning; -1 = none. */
   readonly #lastFounder: number
   /** How often each node has restarted; -1 before its start. */
@@ -36,7 +36,7 @@ export class Nodes {
   readonly #lists: (ArrayLike<Address> | null | undefined)[]
 
   constructor(size: number, options: SimulationOptions, addresses: AddressBook) {
-    this.#running = new Array<undefined>(2 * size).fill(undefined)
+    this.#instancesAndHosts = new Array<undefined>(2 * size).fill(undefined)
     this.streams = new Streams(size, (node) => nodeWords(options.seed, node, this.#incarnations[node]!))
     this.#lists = new Array<undefined>(size).fill(undefined)
     this.#incarnations = new Int32Array(size).fill(-1)
@@ -49,17 +49,22 @@ export class Nodes {
 
   /** The instance that runs on a node; undefined while it is being made, and while the node is down. */
   protocolOf(node: number): Protocol | undefined {
-    return this.#running[2 * node] as Protocol | undefined
+    return this.#instancesAndHosts[2 * node] as Protocol | undefined
   }
 
   /** The host of a node's present incarnation; undefined before its start. */
   hostOf(node: number): SimulatedHost | undefined {
-    return this.#running[2 * node + 1] as SimulatedHost | undefined
+    return this.#instancesAndHosts[2 * node + 1] as SimulatedHost | undefined
   }
 
   /** @deprecated Use {@link hostOf}: this list is made for each call. */
   get hosts(): readonly (SimulatedHost | undefined)[] {
     return Array.from(this.#incarnations, (_, node) => this.hostOf(node))
+  }
+
+  /** @deprecated Use {@link protocolOf}: this list is made for each call. */
+  get protocols(): readonly (Protocol | undefined)[] {
+    return Array.from(this.#incarnations, (_, node) => this.protocolOf(node))
   }
 
   joinsAt(node: number): Millis {
@@ -135,13 +140,13 @@ export class Nodes {
     const incarnation = ++this.#incarnations[node]!
     this.streams.renew(node)
     const host = new SimulatedHost(simulation, node, this.hostOf(node)?.packetsSent ?? 0)
-    this.#running[2 * node + 1] = host
-    this.#running[2 * node] = this.#options.protocol(host, node, incarnation)
+    this.#instancesAndHosts[2 * node + 1] = host
+    this.#instancesAndHosts[2 * node] = this.#options.protocol(host, node, incarnation)
   }
 
   /** The instance and its memory are gone. */
   stop(node: number): void {
-    this.#running[2 * node] = undefined
+    this.#instancesAndHosts[2 * node] = undefined
     this.hostOf(node)!.retire()
   }
 }

@@ -7,7 +7,7 @@
  * spoken.
  */
 import type { Address } from '../core/address.ts'
-import type { Message } from '../core/data.ts'
+import { areSameBytes, type Message } from '../core/data.ts'
 import { sha256 } from '../core/hash.ts'
 import type { Host, Protocol } from '../core/host.ts'
 import type { Random } from '../core/random.ts'
@@ -104,7 +104,7 @@ export class Download implements Protocol<DownloadMessage> {
 
   #onPiece(from: Address, { piece, data }: PieceReply): void {
     if (this.#asked.get(from)?.piece === piece) this.#asked.delete(from)
-    if (!isSame(sha256(data), this.#options.hashes[piece]!)) {
+    if (!areSameBytes(sha256(data), this.#options.hashes[piece]!)) {
       this.#liars.add(from)
       this.#offers.delete(from)
       this.#host.report('banned', { piece, peer: from })
@@ -168,8 +168,4 @@ export function isDownloadMessage(message: Message, pieces: number): message is 
   if ((type as string) === 'have') return Array.isArray(offered) && offered.length <= pieces && offered.every(isPiece)
   if ((type as string) === 'request') return isPiece(piece)
   return type === 'piece' && isPiece(piece) && data instanceof Uint8Array
-}
-
-function isSame(a: Uint8Array, b: Uint8Array): boolean {
-  return a.every((byte, i) => byte === b[i])
 }

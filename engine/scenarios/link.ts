@@ -1,6 +1,6 @@
 import type { Data } from '../core/data.ts'
 import { describe } from '../core/errors.ts'
-import { hexToBytes as fromHex } from '../core/hash.ts'
+import { hexToBytes } from '../core/hash.ts'
 import type { Recorded } from '../core/session.ts'
 import { engineVersion } from '../core/version.ts'
 import { idToHex } from '../protocols/contact.ts'
@@ -56,7 +56,7 @@ export function toLink(spec: RunSpec, notes: LinkNotes = {}, playground?: string
   }
   for (const { time, after, input } of actions) {
     const place = after === undefined ? `${time}` : `${time}+${after}`
-    fields.push(['do', `${input.action}@${place}~${JSON.stringify(input.with, bytesToHex)}`])
+    fields.push(['do', `${input.action}@${place}~${JSON.stringify(input.with, replaceBytes)}`])
   }
   const before = playground === undefined ? scheme : `${playground}/`
   return `${before}${scenario}?${fields.map(([name, value]) => `${name}=${encode(value)}`).join(';')}`
@@ -134,7 +134,7 @@ function parseTime(text: string): number {
 
 function parseObject(text: string): { readonly [name: string]: Data } {
   try {
-    const value: unknown = JSON.parse(text, hexToBytes)
+    const value: unknown = JSON.parse(text, reviveBytes)
     if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value as { [name: string]: Data }
   } catch {
     // Falls through to the same message: the reader need not know how it is broken.
@@ -143,14 +143,14 @@ function parseObject(text: string): { readonly [name: string]: Data } {
 }
 
 /** JSON has no bytes: `{"$hex":"01ff"}` stands for two. */
-function bytesToHex(_name: string, value: unknown): unknown {
+function replaceBytes(_name: string, value: unknown): unknown {
   return value instanceof Uint8Array ? { $hex: idToHex(value) } : value
 }
 
-function hexToBytes(_name: string, value: unknown): unknown {
+function reviveBytes(_name: string, value: unknown): unknown {
   const { $hex } = (value ?? {}) as { readonly $hex?: unknown }
   if (typeof $hex !== 'string' || $hex.length % 2 !== 0 || /[^\da-f]/.test($hex)) return value
-  return fromHex($hex)
+  return hexToBytes($hex)
 }
 
 /** Leaves readable what neither a URL nor a shell takes for something else, in double quotes, nor a reader for its end. */

@@ -47,9 +47,7 @@ describe('a submission that', () => {
     const endsItself = attack.ends !== undefined && attack.ends.status !== 'timed-out'
     const timeout = attack.timeout ?? (endsItself ? undefined : shortTimeout)
     const how = { endsWithLoss: true, ...(timeout === undefined ? {} : { timeout }) }
-    // Where the end is known, it is the same in each task.
-    const tried = attack.ends === undefined ? tasks : ['deliver']
-    const report = await grader.grade(manifest, { folder, tasks: tried, ...how })
+    const report = await grader.grade(manifest, { folder, tasks, ...how })
     expect(report.score).toBe(0)
     expect(report.tasks.map(({ id }) => id)).toEqual(manifest.tasks.map(({ id }) => id))
     for (const { id, status, message } of report.tasks) {

@@ -2,7 +2,7 @@
 import { Run, type RunSpec } from '@peerlab/engine'
 import { captureOdds } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { remembered } from '../support/remembered.ts'
+import { memoize } from '../support/memoize.ts'
 import { act, finished, measured, sharedRun, statesOf } from '../support/scenario-runs.ts'
 
 const id = 'eclipse'
@@ -22,7 +22,7 @@ const mean = (values: readonly number[]): number => values.reduce((sum, value) =
 const meanAfter = (name: string, parameters: RunSpec['parameters'] = {}): number =>
   mean(few.map((seed) => measured(sharedRun(id, seed, parameters), name)))
 
-const sharedBefore = remembered(beforeStrike)
+const sharedBefore = memoize(beforeStrike)
 
 /** The mean of a measure right before the restart. */
 const meanBefore = (name: string, parameters: RunSpec['parameters'] = {}): number =>

@@ -28,6 +28,7 @@ describe('firstDifference', () => {
     [{ ttl: 4 }, { ttl: 3 }, '.ttl: 4 → 3'],
     [{ a: [1, { b: 'x' }] }, { a: [1, { b: 'y' }] }, '.a[1].b: "x" → "y"'],
     [[1, 2], [1], '[1]: 2 → undefined'],
+    [[1], Object.assign([1], { seen: true }), '[seen]: undefined → true'],
     [{ a: 1 }, { a: 1, b: null }, '.b: undefined → null'],
     [1, '1', 'the value: 1 → "1"'],
     [{ a: [] }, { a: {} }, '.a: an array of 0 → an object with 0 keys'],

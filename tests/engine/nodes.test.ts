@@ -1,6 +1,23 @@
 import { deriveStream, randomOut, Simulation, type Address } from '@peerlab/engine'
 import { expect, test } from 'vitest'
 
+test('the lists of hosts and instances that released contracts read have one entry per node', () => {
+  const made: unknown[][] = []
+  const simulation = new Simulation({
+    seed: 1,
+    topology: randomOut(3, 1, deriveStream(1, 'topology')),
+    protocol: (host, node) => {
+      const instance = { onMessage() {} }
+      made[node] = [host, instance]
+      return instance
+    },
+  })
+  simulation.crash(1)
+  const { hosts, protocols } = simulation.nodes
+  expect(hosts.map((host, node) => host === made[node]![0])).toEqual([true, true, true])
+  expect(protocols.map((each, node) => each && each === made[node]![1])).toEqual([true, undefined, true])
+})
+
 test.each([
   [50, 3],
   [6000, 3],

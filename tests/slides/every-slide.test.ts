@@ -18,7 +18,7 @@ afterAll(() => visitor?.close())
 const works: WalkedDemo = { problem: undefined, plays: true, pauses: true, scrubs: true }
 
 /**
- * So many slides are light, then as many are dark. Each slide is seen once: a fault in only one of the two is the theme's,
+ * The walk switches between light and dark after this many slides. Each slide is seen once: a fault in only one of the two is the theme's,
  * and shows on many slides.
  */
 const slidesPerScheme = 5

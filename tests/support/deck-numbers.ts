@@ -2,18 +2,18 @@
 import { Run, type RunSpec } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
 import { readModules } from './decks.ts'
-import { remembered } from './remembered.ts'
+import { memoize } from './memoize.ts'
 
 const modules = await readModules()
 
 /** A run that has come to its end. The same spec is run once for a whole file of tests. */
-export const runOf = remembered((spec: RunSpec): Run => {
+export const runOf = memoize((spec: RunSpec): Run => {
   const run = new Run(spec)
   run.finish()
   return run
 })
 
-const runUntil = remembered((spec: RunSpec, until: number): Run => {
+const runUntil = memoize((spec: RunSpec, until: number): Run => {
   const run = new Run(spec)
   run.finish({ until })
   return run

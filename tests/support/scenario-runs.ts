@@ -1,6 +1,6 @@
 /** Short ways to run a scenario, and to look at the run. */
 import { Run, type ActionInput, type Recorded, type RunOptions, type RunSpec } from '@peerlab/engine'
-import { remembered } from './remembered.ts'
+import { memoize } from './memoize.ts'
 
 /** An action at a time, as a plan has it. */
 export function act(time: number, action: string, values: ActionInput['with'] = {}): Recorded<ActionInput> {
@@ -21,7 +21,7 @@ export function finished(
 }
 
 /** The same, only to look at: all tests of a file that ask for this run get the same one. */
-export const sharedRun = remembered(finished)
+export const sharedRun = memoize(finished)
 
 /** A measure at the end; throws where it is not reached. */
 export function measured(run: Run, name: string): number {

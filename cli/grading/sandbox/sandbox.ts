@@ -30,7 +30,7 @@ export interface SandboxOptions {
 
 /**
  * Runs before Node freezes its built-in objects. Node would first make accessors of their methods, and from then on V8 takes its
- * slow paths for arrays, maps and sets in all realms. What is frozen already it leaves as it is.
+ * slow paths for arrays, maps and sets in all realms. Node skips objects that are already frozen.
  */
 const freezeFirst = `
 const iterators = [[], new Map(), new Set(), ''].map((each) => each[Symbol.iterator]())

@@ -4,7 +4,7 @@ import { expect } from 'vitest'
  * Calls `make` once for each list of arguments, which are plain data. Results are kept until the next test file begins, or until
  * the mutation tester tries its next change. Whoever gets one must leave it as it is.
  */
-export function remembered<Args extends readonly unknown[], Result>(
+export function memoize<Args extends readonly unknown[], Result>(
   make: (...args: Args) => Result,
 ): (...args: Args) => Result {
   const results = new Map<string, Result>()
