@@ -17,3 +17,6 @@ export interface QueuedEvent {
  * on all that it reads.
  */
 export type Announce = (nodes: Int32Array, count: number) => number
+
+/** So many events at most are announced at once: more would not stay in a processor's cache until they come. */
+export const maxAnnounced = 8192

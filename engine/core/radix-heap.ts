@@ -1,4 +1,4 @@
-import type { Announce, QueuedEvent } from './queued-event.ts'
+import { maxAnnounced, type Announce, type QueuedEvent } from './queued-event.ts'
 import type { Micros } from './time.ts'
 
 /** A digit of a time is 11 bits, the highest 6; 50 bits are over 31 years of microseconds. */
@@ -29,9 +29,6 @@ interface Segment {
   readonly int32: Int32Array
   readonly subjects: unknown[]
 }
-
-/** So many events at most are announced at once: more would not stay in a processor's cache until they come. */
-const maxAnnounced = 8192
 
 /** The end of a list. */
 const none = -1

@@ -61,15 +61,13 @@ export abstract class Xoshiro implements Random {
     const { words } = this
     const at = this.at < 0 ? this.begin() : this.at
     const b = words[at + 1]!
-    const product = Math.imul(b, 5)
-    const result = Math.imul((product << 7) | (product >>> 25), 9)
     const c = words[at + 2]! ^ words[at]!
     const d = words[at + 3]! ^ b
     words[at + 1] = b ^ c
     words[at] = words[at]! ^ d
     words[at + 2] = c ^ (b << 9)
     words[at + 3] = (d << 11) | (d >>> 21)
-    return result >>> 0
+    return scramble(b)
   }
 
   /** Where there is no state yet: makes one, and says where it stands. */
@@ -188,6 +186,11 @@ export class Streams extends Xoshiro {
     return sum
   }
 
+  /** What `integer(bound)` of a stream that has begun almost surely gives next. Nothing is drawn. */
+  peek(index: number, bound: number): number {
+    return (scramble(this.words[4 * index + 1]!) % (bound >>> 0)) >>> 0
+  }
+
   protected override begin(): number {
     const { selected, words } = this
     if (selected < 0) return super.begin()
@@ -197,6 +200,12 @@ export class Streams extends Xoshiro {
       copyState(this.#seedOf(selected), words, at)
     return (this.at = at)
   }
+}
+
+/** The `**` of xoshiro128**: makes the output from the second word of the state. */
+function scramble(word: number): number {
+  const product = Math.imul(word, 5)
+  return Math.imul((product << 7) | (product >>> 25), 9) >>> 0
 }
 
 function copyState(from: ArrayLike<number>, to: Int32Array, at: number): void {

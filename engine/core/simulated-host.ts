@@ -48,7 +48,7 @@ export class SimulatedHost implements AttackerHost {
   }
 
   get address(): Address {
-    return this.#simulation.addresses.addressOf(this.#index)
+    return this.#simulation.addresses.addressOf(this.#index())
   }
 
   get now(): Millis {
@@ -60,11 +60,11 @@ export class SimulatedHost implements AttackerHost {
   }
 
   get neighbors(): ArrayLike<Address> {
-    return this.#simulation.nodes.neighborsOf(this.#index)
+    return this.#simulation.nodes.neighborsOf(this.#index())
   }
 
   get storage(): Storage {
-    return this.#simulation.nodes.storageOf(this.#index)
+    return this.#simulation.nodes.storageOf(this.#index())
   }
 
   send(to: Address, message: Message, options?: SendOptions): void {
@@ -123,7 +123,12 @@ export class SimulatedHost implements AttackerHost {
     return this.#otherTimers?.get(name) === sequence && this.#otherTimers.delete(name)
   }
 
-  get #index(): number {
+  /** For the simulation: reads the first field and the last one; see `Nodes.prefetch`. */
+  prefetch(): number {
+    return this.#otherTimers === undefined ? this.node : 0
+  }
+
+  #index(): number {
     return this.node < 0 ? -2 - this.node : this.node
   }
 
@@ -135,7 +140,7 @@ export class SimulatedHost implements AttackerHost {
   /** A host works only inside its own node's handlers: not in constructors, not later, not for another node. */
   #refuse(what: string): never {
     const { running } = this.#simulation
-    const who = this.node < 0 ? `node ${this.#index}, which has crashed since,` : `node ${this.node}`
+    const who = this.node < 0 ? `node ${this.#index()}, which has crashed since,` : `node ${this.node}`
     throw new Error(
       running < 0
         ? `host.${what} of ${who} was called outside of a handler; begin work in onStart, and never later by a promise`

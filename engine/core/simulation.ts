@@ -51,9 +51,7 @@ export class Simulation {
     this.#links = options.bandwidth && new Links(this.size, options.bandwidth)
     this.nodes = new Nodes(this.size, options, this.addresses)
     this.#streams = this.nodes.streams
-    this.#queue = new EventQueue(
-      this.size < uncachedSize ? undefined : (nodes, count) => this.nodes.prefetch(nodes, count),
-    )
+    this.#queue = new EventQueue(this.size < uncachedSize ? undefined : this.nodes.prefetch.bind(this.nodes))
     this.#strict = options.strict ?? false
     this.#foldPayloads = options.foldPayloads ?? false
     this.#network = new Network({

@@ -1,5 +1,14 @@
-import { deriveStream, randomOut, Simulation, type Address } from '@peerlab/engine'
+import {
+  constantLatency,
+  deriveStream,
+  randomOut,
+  Simulation,
+  unguessableAddresses,
+  type Address,
+} from '@peerlab/engine'
 import { expect, test } from 'vitest'
+import { nodeWords } from '../../engine/core/nodes.ts'
+import { Stream, Streams } from '../../engine/core/random.ts'
 
 test('the lists of hosts and instances that released contracts read have one entry per node', () => {
   const made: unknown[][] = []
@@ -41,4 +50,46 @@ test.each([
   expect(wrong).toBe(-1)
   // A node that keeps asking does not get a new list each time.
   expect(answers.every(([, second, third]) => third !== undefined && second === third)).toBe(true)
+})
+
+test.each([
+  ['dense', undefined],
+  ['unguessable', unguessableAddresses(6000, 1)],
+])(
+  'reading ahead draws nothing, with %s addresses, nodes that are down and packets that arrive at once',
+  (_, addresses) => {
+    const topology = randomOut(6000, 3, deriveStream(1, 'topology'))
+    const picks = Array.from({ length: 6000 }, (): number[] => [])
+    const simulation: Simulation = new Simulation({
+      seed: 1,
+      topology,
+      latency: constantLatency(0),
+      ...(addresses && { addresses }),
+      protocol: (host, node) => ({
+        onStart: () => host.setTimer('round', node),
+        onTimer() {
+          const to = host.random.pick(host.neighbors)
+          host.send(to, { type: 'hello' })
+          if (picks[node]!.push(simulation.addresses.nodeOf(to)) < 4) host.setTimer('round', 6000)
+        },
+        onMessage() {},
+      }),
+    })
+    simulation.crash(7)
+    simulation.run()
+    const wrong = picks.flatMap((picked, node) => {
+      const own = new Stream(nodeWords(1, node, 0))
+      return picked.join() === [1, 2, 3, 4].map(() => own.pick(topology.neighbors(node))).join() ? [] : [node]
+    })
+    expect(wrong).toEqual([7])
+  },
+)
+
+test('a peek at a stream shows its next draw, and leaves it there', () => {
+  const streams = new Streams(3, (node) => nodeWords(1, node, 0))
+  for (let i = 0; i < 100; i++) {
+    streams.select(i % 3)
+    streams.next()
+    expect(streams.peek(i % 3, 20 + i)).toBe(streams.integer(20 + i))
+  }
 })
