@@ -165,6 +165,12 @@ function copyField(value: object, key: string | number, at: Copying): Data {
 const typedArray = Object.getPrototypeOf(Uint8Array.prototype) as object
 const tagOf = Object.getOwnPropertyDescriptor(typedArray, Symbol.toStringTag)!.get!
 const lengthOf = Object.getOwnPropertyDescriptor(typedArray, 'length')!.get!
+const bufferOf = Object.getOwnPropertyDescriptor(typedArray, 'buffer')!.get!
+const offsetOf = Object.getOwnPropertyDescriptor(typedArray, 'byteOffset')!.get!
+const Words = Int32Array
+
+/** From this length on, a view costs less than it saves. */
+const longBytes = 256
 
 function isBytes(value: object): value is Uint8Array {
   return tagOf.call(value) === 'Uint8Array'
@@ -174,7 +180,17 @@ function isBytes(value: object): value is Uint8Array {
 export function areSameBytes(a: Uint8Array, b: Uint8Array): boolean {
   const length = lengthOf.call(a) as number
   if (length !== lengthOf.call(b)) return false
-  for (let i = 0; i < length; i++) if (a[i] !== b[i]) return false
+  const words = length >= longBytes && offsetOf.call(a) === 0 && offsetOf.call(b) === 0 ? length >> 2 : 0
+  if (words > 0 && !haveSameItems(wordsOf(a, words), wordsOf(b, words), 0, words)) return false
+  return haveSameItems(a, b, 4 * words, length)
+}
+
+function wordsOf(bytes: Uint8Array, count: number): Int32Array {
+  return new Words(bufferOf.call(bytes) as ArrayBuffer, 0, count)
+}
+
+function haveSameItems(a: ArrayLike<number>, b: ArrayLike<number>, from: number, to: number): boolean {
+  for (let i = from; i < to; i++) if (a[i] !== b[i]) return false
   return true
 }
 

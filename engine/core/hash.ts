@@ -1,5 +1,6 @@
 import { _SHA256, sha256 as general } from '@noble/hashes/sha2.js'
 import { abytes, utf8ToBytes as encode } from '@noble/hashes/utils.js'
+import { nativeSha256 } from './native-sha256.ts'
 
 export { bytesToHex, concatBytes, hexToBytes } from '@noble/hashes/utils.js'
 
@@ -49,5 +50,8 @@ function withOneHasher(hash: typeof general): typeof general {
     }
   }
   const hasher = new ReusedHasher()
-  return Object.freeze(Object.assign(((bytes) => hasher.hash(bytes)) as typeof general, hash))
+  // oxlint-disable-next-line no-restricted-globals -- it gives the same hashes
+  const native = (globalThis as { readonly [nativeSha256]?: (bytes: Uint8Array) => Uint8Array })[nativeSha256]
+  const quick = (bytes: Uint8Array): Uint8Array => (native === undefined ? hasher.hash(bytes) : native(abytes(bytes)))
+  return Object.freeze(Object.assign(quick as typeof general, hash))
 }

@@ -40,3 +40,12 @@ describe('firstDifference', () => {
     expect(firstDifference(before, after)).toBe(expected)
   })
 })
+
+test('one changed byte is found at every place of a long array, also in a view that begins at an odd place', () => {
+  for (const offset of [0, 1]) {
+    const before = Uint8Array.from({ length: 259 + offset }, (_, i) => i % 100).subarray(offset)
+    expect(firstDifference(before, before.slice())).toBeUndefined()
+    for (const [i, byte] of before.entries())
+      expect(firstDifference(before, before.with(i, 200))).toBe(`.${i}: ${byte} → 200`)
+  }
+})

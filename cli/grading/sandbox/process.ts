@@ -1,11 +1,12 @@
 /**
  * The process in which the code under judgement runs: it makes realms, lends them its ear and its mouth, and touches
- * nothing of what comes out of them but text. Started with `--permission`; nothing that it says is trusted.
+ * nothing of what comes out of them but text and bytes. Started with `--permission`; nothing that it says is trusted.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { constants, createContext, Script } from 'node:vm'
+import { byteWork, type ByteWork } from './byte-work.ts'
 import { closeNetwork } from './close-network.ts'
 import { LineChannel } from './line-channel.ts'
 import { ownRealms, realmOf, together } from './realms.ts'
@@ -75,7 +76,7 @@ function makeRealm(): { readonly handle: Handle; readonly said: string; readonly
     // Of a promise nobody waits for nothing ever runs.
     microtaskMode: 'afterEvaluate',
   })
-  const handle = realmScript.runInContext(context) as Handle
+  const handle = (realmScript.runInContext(context) as (work: ByteWork) => Handle)(byteWork)
   let said: string
   try {
     lab.runInContext(context)

@@ -1,13 +1,15 @@
 /**
  * What runs beside the code under judgement, in a realm that has nothing but the language: no process, no files, no
- * clock, no chance. Bundled to one script; its last value is {@link handle}. Whatever the code does to this realm, it
- * does to itself: only text goes in and out.
+ * clock, no chance. Bundled to one script; its last value is {@link begin}. Whatever the code does to this realm, it
+ * does to itself: only text and bytes go in and out.
  */
 import 'fast-text-encoding'
 import type { Data } from '@peerlab/engine'
-import { LocalSubject, type NodeEvent, type NodeSetup } from '@peerlab/engine/judging'
+import { LocalSubject, nativeSha256, type NodeEvent, type NodeSetup } from '@peerlab/engine/judging'
 import { stepName } from '../step-name.ts'
 import { holdBuiltins, leaveOnlyTheLanguage } from '../../../course/labs/bare-realm.ts'
+import type { ByteWork } from './byte-work.ts'
+import type { Letters } from './letters.ts'
 import { fromText, toText } from './plain-text.ts'
 
 /** So much of what is printed goes on, in characters a realm. */
@@ -26,8 +28,41 @@ let printed = ''
 let steps = 0
 let endless: EndlessLoop | undefined
 
+let work: ByteWork
+
+/** Is called once, before the code under judgement is loaded. */
+export function begin(ofProcess: ByteWork): typeof handle {
+  work = ofProcess
+  Object.defineProperty(globalThis, nativeSha256, { value: sha256 })
+  return handle
+}
+
+const letters: Letters = {
+  lettersOf: (bytes) => outside(() => work.lettersOf(bytes)),
+  bytesOf(text) {
+    const bytes = new Uint8Array(text.length)
+    outside(() => work.readLetters(text, bytes))
+    return bytes
+  },
+}
+
+function sha256(bytes: Uint8Array): Uint8Array {
+  const digest = new Uint8Array(32)
+  outside(() => work.sha256(bytes, digest))
+  return digest
+}
+
+/** What the process throws is an object of its own realm, so it ends here. */
+function outside<T>(call: () => T): T {
+  try {
+    return call()
+  } catch {
+    throw new RangeError('the bytes cannot be read, or the stack is full')
+  }
+}
+
 /** Does what it is told and answers, both as text. */
-export function handle(what: string, text: string, thrown?: unknown): string {
+function handle(what: string, text: string, thrown?: unknown): string {
   try {
     const answer = answerTo(what, text, thrown)
     return endless === undefined ? written(answer) : written({ ok: false, error: failureOf(endless) })
@@ -43,7 +78,7 @@ export function handle(what: string, text: string, thrown?: unknown): string {
 }
 
 function written(answer: object): string {
-  return toText({ ...answer, steps, ...(printed === '' ? {} : { printed }) })
+  return toText({ ...answer, steps, ...(printed === '' ? {} : { printed }) }, letters)
 }
 
 /** Once there are too many, no loop and no function goes on. */
@@ -63,16 +98,16 @@ function answerTo(what: string, text: string, thrown: unknown): object {
     case 'threw':
       return { ok: false, error: failureOf(thrown) }
     case 'create':
-      return subject!.create(fromText(text) as NodeSetup)
+      return subject!.create(fromText(text, letters) as NodeSetup)
     case 'deliver': {
-      const { 0: node, 1: event } = fromText(text) as [number, NodeEvent] // no iterator: see holdBuiltins
+      const { 0: node, 1: event } = fromText(text, letters) as [number, NodeEvent] // no iterator: see holdBuiltins
       return subject!.deliver(node, event)
     }
     case 'remove':
       subject!.remove(Number(text))
       return { ok: true, effects: [] }
     case 'call': {
-      const [name, args] = fromText(text) as [string, readonly Data[]]
+      const [name, args] = fromText(text, letters) as [string, readonly Data[]]
       return subject!.call(name, args)
     }
     default:

@@ -6,7 +6,7 @@ import { projectRoot } from '../../project.ts'
 export interface SandboxFiles {
   /** ESM: what runs in the process. */
   readonly process: string
-  /** A script: what runs in each realm. Its last value is the function that answers. */
+  /** A script: what runs in each realm. Its last value is its function `begin`. */
   readonly realm: string
 }
 
@@ -17,7 +17,7 @@ export async function bundleSandboxFiles(): Promise<SandboxFiles> {
       format: 'iife',
       platform: 'neutral',
       globalName: 'realm',
-      footer: { js: 'realm.handle' },
+      footer: { js: 'realm.begin' },
       define: { window: 'globalThis' }, // where a library looks for a place for its names
     }),
   ])

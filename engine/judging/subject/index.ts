@@ -10,3 +10,4 @@ export {
   type Subject,
   type SubjectFailure,
 } from './subject.ts'
+export { nativeSha256 } from '../../core/native-sha256.ts'

@@ -5,16 +5,14 @@ import { join } from 'node:path'
 import { drawKeyPair, Run, sign, type Random, type RunSpec } from '@peerlab/engine'
 import { LocalSubject, substituteWith, type NodeSetup, type Subject } from '@peerlab/engine/judging'
 import { afterEach, describe, expect, test } from 'vitest'
-import { askOver } from '../../../cli/grading/sandbox/connection.ts'
 import { LineChannel } from '../../../cli/grading/sandbox/line-channel.ts'
-import { RemoteSubject } from '../../../cli/grading/sandbox/remote-subject.ts'
 import { Sandbox } from '../../../cli/grading/sandbox/sandbox.ts'
 import { graderPrograms } from '../../../cli/grading/programs/programs.ts'
 import { Grader } from '../../../cli/grading/grader.ts'
-import { bundleScript } from '../../../cli/labs/bundle.ts'
 import { foldersOf } from '../../../cli/labs/lab-folders.ts'
 import { findManifest } from '../../../cli/labs/manifest.ts'
 import { close, listening } from '../support/ports.ts'
+import { folderWith, isolated, isolatedSource, printed } from './isolated.ts'
 import * as gossipSolution from '../../../solutions/03-gossip/gossip.ts'
 
 const solution = join(foldersOf('03-gossip').solution, 'gossip.ts')
@@ -22,25 +20,6 @@ const undo: (() => unknown)[] = []
 afterEach(async () => {
   for (const act of undo.splice(0).reverse()) await act()
 })
-
-let printed = ''
-
-async function isolated(folder: string, file: string): Promise<Subject> {
-  const { code, map } = await bundleScript(folder, file)
-  const sandbox = new Sandbox((await graderPrograms()).sandbox, code)
-  undo.push(() => sandbox.dispose())
-  printed = ''
-  return new RemoteSubject({ ask: askOver(sandbox.connection), sourceMap: map, onPrint: (text) => (printed += text) })
-}
-
-const isolatedSource = (source: string): Promise<Subject> => isolated(folderWith('lab.ts', source), 'lab.ts')
-
-function folderWith(file: string, source: string): string {
-  const folder = mkdtempSync(join(tmpdir(), 'peerlab lab '))
-  undo.push(() => rmSync(folder, { recursive: true, force: true }))
-  writeFileSync(join(folder, file), source)
-  return folder
-}
 
 const setup = (node: number): NodeSetup => ({
   class: 'Probe',
@@ -114,7 +93,7 @@ describe('a node in the sandbox', () => {
   test('cannot hide that it changed a message, whatever builtins it replaces', async () => {
     const subject = await isolatedSource(`
       const lists = [[], new Map(), new Set(), '', new Uint8Array()]
-      const holders = new Set<any>([Object, JSON, Reflect, Function])
+      const holders = new Set<any>([Object, JSON, Reflect, Function, ArrayBuffer, Int32Array, globalThis])
       for (const list of lists) holders.add(list.constructor).add(Object.getPrototypeOf(list[Symbol.iterator]()))
       for (const each of holders) holders.add(each.prototype ?? each).add(Object.getPrototypeOf(each) ?? each)
       const places = [...holders].flatMap((holder) => Reflect.ownKeys(holder).map((name) => ({ holder, name })))
@@ -131,7 +110,7 @@ describe('a node in the sandbox', () => {
       }`)
     subject.create(setup(0))
     subject.deliver(0, { kind: 'start', now: 0 })
-    const message = { type: 'a', bytes: new Uint8Array([1, 2]), list: [1, -0], more: [{ '~': 1 }] }
+    const message = { type: 'a', bytes: new Uint8Array(301), list: [1, -0], more: [{ '~': 1 }] }
     expect(subject.deliver(0, { kind: 'message', now: 1, from: 1, message })).toEqual({
       ok: true,
       effects: [{ do: 'send', to: 1, message }],

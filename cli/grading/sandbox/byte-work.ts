@@ -1,0 +1,38 @@
+/**
+ * Work on bytes that the process does for its realms. Each realm is new, and its own loops would run many times slower, before V8
+ * compiles them.
+ *
+ * These functions keep nothing, return only text, and use an array of a realm only through V8's own slots: no code of the realm runs
+ * while they do, and it never gets an object of this one.
+ */
+import { hash } from 'node:crypto'
+import { isUint8Array } from 'node:util/types'
+import { nodeLetters } from './letters.ts'
+
+export interface ByteWork {
+  readonly lettersOf: (bytes: Uint8Array) => string
+  /** @param into as long as the letters */
+  readonly readLetters: (letters: string, into: Uint8Array) => void
+  /** @param into 32 bytes */
+  readonly sha256: (bytes: Uint8Array, into: Uint8Array) => void
+}
+
+export const byteWork: ByteWork = Object.freeze({
+  lettersOf: (bytes: Uint8Array) => nodeLetters.lettersOf(checked(bytes)),
+  readLetters(letters: string, into: Uint8Array) {
+    if (typeof letters !== 'string') throw new TypeError('letters must be a string')
+    write(nodeLetters.bytesOf(letters), into)
+  },
+  sha256: (bytes: Uint8Array, into: Uint8Array) =>
+    write(hash('sha256', new Uint8Array(checked(bytes)), 'buffer'), into),
+})
+
+function write(bytes: Uint8Array, into: Uint8Array): void {
+  Uint8Array.prototype.set.call(checked(into), bytes)
+}
+
+/** Anything else could be a proxy, or have an iterator. */
+function checked(bytes: Uint8Array): Uint8Array {
+  if (!isUint8Array(bytes)) throw new TypeError('bytes must be a Uint8Array')
+  return bytes
+}

@@ -1,0 +1,31 @@
+/** Code in a real sandbox, until the test ends. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { Subject } from '@peerlab/engine/judging'
+import { onTestFinished } from 'vitest'
+import { graderPrograms } from '../../../cli/grading/programs/programs.ts'
+import { askOver } from '../../../cli/grading/sandbox/connection.ts'
+import { RemoteSubject } from '../../../cli/grading/sandbox/remote-subject.ts'
+import { Sandbox } from '../../../cli/grading/sandbox/sandbox.ts'
+import { bundleScript } from '../../../cli/labs/bundle.ts'
+
+/** What the code of the latest sandbox has printed. */
+export let printed = ''
+
+export async function isolated(folder: string, file: string): Promise<Subject> {
+  const { code, map } = await bundleScript(folder, file)
+  const sandbox = new Sandbox((await graderPrograms()).sandbox, code)
+  onTestFinished(async () => void (await sandbox.dispose()))
+  printed = ''
+  return new RemoteSubject({ ask: askOver(sandbox.connection), sourceMap: map, onPrint: (text) => (printed += text) })
+}
+
+export const isolatedSource = (source: string): Promise<Subject> => isolated(folderWith('lab.ts', source), 'lab.ts')
+
+export function folderWith(file: string, source: string): string {
+  const folder = mkdtempSync(join(tmpdir(), 'peerlab lab '))
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+  writeFileSync(join(folder, file), source)
+  return folder
+}
