@@ -6,6 +6,8 @@ interface Bucket {
   count: number
   /** Where it stands in the list of buckets that have something. */
   at: number
+  /** What {@link BucketGrid.entries} has given since the last change. */
+  entries: readonly TableEntry[] | undefined
 }
 
 /** Buckets with a fixed number of positions. Only those with something in them take memory. */
@@ -36,17 +38,22 @@ export class BucketGrid {
     return this.#buckets.get(bucket)?.slots[position]
   }
 
-  /** What is in a bucket, by position. */
+  /** What is in a bucket, by position: the same list until the bucket changes. */
   entries(bucket: number): readonly TableEntry[] {
-    const { slots, count } = this.#buckets.get(bucket) ?? nothing
-    return count === this.#bucketSize ? (slots as TableEntry[]) : slots.filter((entry) => entry !== undefined)
+    const found = this.#buckets.get(bucket)
+    return found === undefined ? nothing : (found.entries ??= found.slots.filter((entry) => entry !== undefined))
   }
 
   /** Puts an entry at a position, or at the first that is free. It must be free. */
   put(entry: TableEntry, bucket: number, position?: number): void {
     let found = this.#buckets.get(bucket)
     if (found === undefined) {
-      found = { slots: new Array<undefined>(this.#bucketSize).fill(undefined), count: 0, at: this.#occupied.length }
+      found = {
+        slots: new Array<undefined>(this.#bucketSize).fill(undefined),
+        count: 0,
+        at: this.#occupied.length,
+        entries: undefined,
+      }
       this.#buckets.set(bucket, found)
       this.#occupied.push(bucket)
     }
@@ -55,6 +62,7 @@ export class BucketGrid {
       throw new Error(`bucket ${bucket} has no room at position ${free}; remove what is there first`)
     }
     found.slots[free] = entry
+    found.entries = undefined
     found.count++
   }
 
@@ -63,6 +71,7 @@ export class BucketGrid {
     const position = found?.slots.indexOf(entry) ?? -1
     if (found === undefined || position < 0) throw new Error(`bucket ${bucket} has no such entry to remove`)
     found.slots[position] = undefined
+    found.entries = undefined
     if (--found.count > 0) return
     this.#buckets.delete(bucket)
     const last = this.#occupied.pop()!
@@ -79,4 +88,4 @@ export class BucketGrid {
   }
 }
 
-const nothing: Bucket = { slots: [], count: 0, at: -1 }
+const nothing: readonly TableEntry[] = []

@@ -54,7 +54,7 @@ export function bucketsOf(
   bucketSize: number,
 ): {
   readonly tried: readonly (readonly [bucket: number, endpoint: Ipv4Endpoint])[]
-  readonly newIn: (bucket: number) => readonly Ipv4Endpoint[]
+  readonly newIn: (bucket: number) => readonly Pick<TableEntry, 'endpoint'>[]
   readonly newCount: number
 } {
   if (table instanceof AddressTable) {
@@ -62,7 +62,7 @@ export function bucketsOf(
     const tried = [...store.entries].filter(({ inTried }) => inTried)
     return {
       tried: tried.map(({ endpoint }) => [store.placement.triedBucket(endpoint), endpoint]),
-      newIn: (bucket) => store.new.entries(bucket).map(({ endpoint }) => endpoint),
+      newIn: (bucket) => store.new.entries(bucket),
       newCount,
     }
   }
@@ -70,7 +70,7 @@ export function bucketsOf(
   const heardIn = groupBy(heard, ([place]) => Math.floor(place / bucketSize))
   return {
     tried: tried.map(([place, endpoint]) => [Math.floor(place / bucketSize), endpoint]),
-    newIn: (bucket) => (heardIn.get(bucket) ?? []).map(([, endpoint]) => endpoint),
+    newIn: (bucket) => (heardIn.get(bucket) ?? []).map(([, endpoint]) => ({ endpoint })),
     newCount: heard.length,
   }
 }

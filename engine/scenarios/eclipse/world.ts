@@ -69,6 +69,7 @@ export type EclipseLook = {
 }
 type Who = EclipseLook['is']
 type Peer = Pick<EclipseLook, 'node' | 'endpoint' | 'group' | 'is'>
+type Entries = readonly { readonly endpoint: Ipv4Endpoint }[]
 type Tried = NonNullable<EclipseLook['tried']>[number]
 
 export class EclipseWorld implements World, Observer {
@@ -86,6 +87,9 @@ export class EclipseWorld implements World, Observer {
   /** What {@link inspect} last said of the victim; forgotten with each event that can change it. */
   #shown: EclipseLook | undefined
   readonly #entries = new Map<Ipv4Endpoint, Tried>()
+  /** For each bucket of the new table: its entries at the last look, and their letter. */
+  readonly #lettered: Entries[] = []
+  readonly #letters: string[] = []
   #nextLook: Millis = 0
   #restarted: Millis = 0
   #waitsSince: Millis | undefined
@@ -168,7 +172,7 @@ export class EclipseWorld implements World, Observer {
       bucketSize,
       tried: tried.slice(0, 500).map(([bucket, endpoint]) => this.#describeTried(endpoint, bucket)),
       new: newCount,
-      newBuckets: Array.from({ length: newBuckets }, (_, bucket) => this.#mostOf(newIn(bucket))).join(''),
+      newBuckets: this.#lettersOf(newBuckets, newIn),
     }
   }
 
@@ -277,10 +281,22 @@ export class EclipseWorld implements World, Observer {
     return node < 0 ? 'nobody' : node >= this.#values.honest ? 'attacker' : 'honest'
   }
 
-  #mostOf(endpoints: readonly Ipv4Endpoint[]): string {
+  /** A table has up to 65,536 entries, and few of its buckets change between two looks. */
+  #lettersOf(buckets: number, entriesIn: (bucket: number) => Entries): string {
+    const letters = this.#letters
+    for (let bucket = 0; bucket < buckets; bucket++) {
+      const entries = entriesIn(bucket)
+      if (entries === this.#lettered[bucket]) continue
+      this.#lettered[bucket] = entries
+      letters[bucket] = this.#mostOf(entries)
+    }
+    return letters.slice(0, buckets).join('')
+  }
+
+  #mostOf(entries: Entries): string {
     const count = { n: 0, a: 0, h: 0 }
-    for (const endpoint of endpoints) count[this.#whoIs(endpoint)[0] as keyof typeof count]++
-    if (endpoints.length === 0) return '-'
+    for (const { endpoint } of entries) count[this.#whoIs(endpoint)[0] as keyof typeof count]++
+    if (entries.length === 0) return '-'
     return count.n >= count.a && count.n >= count.h ? 'n' : count.a >= count.h ? 'a' : 'h'
   }
 

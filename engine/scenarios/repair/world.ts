@@ -168,7 +168,7 @@ export function repairWorld({ parameters: values, seed, substitute, simulate }: 
     },
     state(node) {
       if (node < owners) return held.left(files[node]!) < needed ? 'lost' : 'safe'
-      if (held.at(node).length === 0) return 'empty'
+      if (!held.hasAny(node)) return 'empty'
       return mended.has(node) ? 'mended' : 'first'
     },
     stateWhenDown: () => 'gone',

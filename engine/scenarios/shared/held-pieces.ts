@@ -20,6 +20,10 @@ export class HeldPieces implements Observer {
     return [...(this.#nodes.get(node)?.values() ?? [])].flatMap((pieces) => [...pieces])
   }
 
+  hasAny(node: number): boolean {
+    return this.#nodes.has(node)
+  }
+
   onEvent(_number: number, _time: Millis, kind: EventKind, node: number): void {
     if (kind !== 'crash') return
     for (const [file, pieces] of this.#nodes.get(node) ?? []) {

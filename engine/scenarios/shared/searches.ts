@@ -22,6 +22,8 @@ export class Searches {
   readonly all: TrackedSearch[] = []
   readonly #open = new Map<string, TrackedSearch>()
   readonly #ended: TrackedSearch[] = []
+  /** By node. */
+  readonly #lastEnded = new Map<number, TrackedSearch>()
   readonly #isThere: (node: number, item: number) => boolean
 
   /** @param isThere whether the node is up and has the item; it is asked of any number that a peer names */
@@ -55,6 +57,7 @@ export class Searches {
     search.named.push(...named)
     search.found = named.some((each) => this.#isThere(each, search.item))
     this.#ended.push(search)
+    this.#lastEnded.set(node, search)
   }
 
   /** Who crashes will never say how its searches ended: they count for nothing. */
@@ -65,7 +68,7 @@ export class Searches {
   /** `searching` while one is open; else how the last one ended; null where there was none. */
   stateOf(node: number): 'searching' | 'found' | 'failed' | null {
     for (const search of this.#open.values()) if (search.node === node) return 'searching'
-    const last = this.#ended.findLast((search) => search.node === node)
+    const last = this.#lastEnded.get(node)
     return last === undefined ? null : last.found ? 'found' : 'failed'
   }
 
