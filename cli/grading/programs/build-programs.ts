@@ -47,7 +47,7 @@ export async function buildPrograms(folder: string, labs: readonly string[]): Pr
       bundleSandboxFiles(),
     ])
     mkdirSync(folder, { recursive: true })
-    writeFileSync(join(folder, 'process.mjs'), process)
+    writeFileSync(join(folder, 'process.cjs'), process)
     writeFileSync(join(folder, 'realm.js'), realm)
     writeFileSync(join(folder, 'globals.d.ts'), labGlobals)
     writeFileSync(join(folder, 'package.json'), '{ "type": "module" }\n')

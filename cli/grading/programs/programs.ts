@@ -78,7 +78,7 @@ async function readPrograms(): Promise<GraderPrograms> {
     bundler: join(folder, 'bundler.js'),
     types: join(folder, 'types.js'),
     globals: join(folder, 'globals.d.ts'),
-    sandbox: { process: text('process.mjs'), realm: text('realm.js') },
+    sandbox: { process: text('process.cjs'), realm: text('realm.js') },
     async contractOf(lab) {
       const path = join(folder, contractFile(lab))
       if (existsSync(path)) return pathToFileURL(path).href

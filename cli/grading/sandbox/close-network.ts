@@ -19,7 +19,9 @@ export function closeNetwork(): void {
   const udp = dgram.createSocket('udp4')
   const state = Object.getOwnPropertySymbols(udp).find(({ description }) => description === 'state symbol')!
   const { handle } = (udp as unknown as Record<symbol, { readonly handle: object }>)[state]!
-  for (const each of [handleOf(tcp), handle, handleOf(process.stdout), handleOf(new dns.Resolver())]) {
+  // Node opens its standard streams when they are first asked for, and could not do so afterwards.
+  const streams = [process.stdout, process.stderr].map(handleOf)
+  for (const each of [handleOf(tcp), handle, ...streams, handleOf(new dns.Resolver())]) {
     const methods = Object.getPrototypeOf(each) as Record<string, unknown>
     for (const name of Object.getOwnPropertyNames(methods)) if (reachesOut.test(name)) methods[name] = () => denied
   }

@@ -4,7 +4,7 @@ import { projectRoot } from '../../project.ts'
 
 /** The scripts of a sandbox, each as one file that needs nothing beside it. */
 export interface SandboxFiles {
-  /** ESM: what runs in the process. */
+  /** What runs in the process. CommonJS, because Node starts with it a third sooner than with ESM. */
   readonly process: string
   /** A script: what runs in each realm. Its last value is its function `begin`. */
   readonly realm: string
@@ -12,7 +12,8 @@ export interface SandboxFiles {
 
 export async function bundleSandboxFiles(): Promise<SandboxFiles> {
   const [process, realm] = await Promise.all([
-    bundleOne('process.ts', { format: 'esm', platform: 'node' }),
+    // Strict, or a stack trace would hand its functions to the code in a realm.
+    bundleOne('process.ts', { format: 'cjs', platform: 'node', banner: { js: "'use strict'" } }),
     bundleOne('realm.ts', {
       format: 'iife',
       platform: 'neutral',

@@ -67,7 +67,7 @@ export class Sandbox {
     const folder = mkdtempSync(join(realpathSync(tmpdir()), `peerlab-sandbox-${process.pid}-`))
     this.#folder = folder
     folders.add(folder)
-    writeFileSync(join(folder, 'process.mjs'), files.process)
+    writeFileSync(join(folder, 'process.cjs'), files.process)
     writeFileSync(join(folder, 'freeze.cjs'), freezeFirst)
     writeFileSync(join(folder, 'realm.js'), files.realm)
     if (lab !== undefined) this.load(lab)
@@ -115,7 +115,7 @@ export class Sandbox {
   #start(ends: readonly [IOType | number, IOType | number]): ChildProcess {
     const folder = this.#folder
     const node = [...this.#before, process.execPath, ...nodeFlags(folder)]
-    return startGroup([...node, join(folder, 'process.mjs'), folder, '3', '4'], {
+    return startGroup([...node, join(folder, 'process.cjs'), folder, '3', '4'], {
       cwd: folder,
       env: {},
       stdio: ['ignore', 'pipe', 'pipe', ...ends],

@@ -29,7 +29,7 @@ test('all programs are built, with one engine, and from no file whose change wou
     'arena.js',
     'bundler.js',
     'types.js',
-    'process.mjs',
+    'process.cjs',
     'realm.js',
     'globals.d.ts',
     'package.json',

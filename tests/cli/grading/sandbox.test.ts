@@ -277,8 +277,8 @@ describe('a node in the sandbox', () => {
  * an empty file: it makes all its preparations and ends, and what stands behind it runs.
  */
 async function outside(code: string, namespaces: boolean): Promise<unknown> {
-  const head = "import fs from 'node:fs'\nprocess.argv[3] = fs.openSync(process.argv[2] + '/lab.js')"
-  const behind = `await import('data:text/javascript;base64,${Buffer.from(code).toString('base64')}')`
+  const head = "process.argv[3] = require('node:fs').openSync(process.argv[2] + '/lab.js')"
+  const behind = `import('data:text/javascript;base64,${Buffer.from(code).toString('base64')}')`
   const files = (await graderPrograms()).sandbox
   const sandbox = new Sandbox({ ...files, process: `${head}\n${files.process}\n${behind}` }, '', { namespaces })
   undo.push(() => sandbox.dispose())
