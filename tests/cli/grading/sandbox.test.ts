@@ -331,6 +331,8 @@ test('even code that gets out of its realm finds no network, where there are no 
     /** What comes first. */
     const first = (emitter, good) => new Promise((resolve) => {
       emitter.on(good, () => resolve('open'))
+      // From Node 25 on, the permissions throw where nobody can catch it.
+      process.once('uncaughtException', ({ code }) => resolve(code === 'ERR_ACCESS_DENIED' ? 'closed' : code))
       for (const bad of ['error', 'close']) emitter.on(bad, () => resolve('closed'))
     })
     const tries = {
