@@ -111,41 +111,6 @@ function consoleOf(print: (text: string) => void): object {
   }
 }
 
-/**
- * Holds fast what this room's own code is made of, or the code under judgement could decide what is said of it: whether
- * a handler changed its message, for one. Objects take new properties as ever, but for the one from which all inherit.
- *
- * Iterators, species and the `length` of typed arrays stay open: once they are touched, V8 takes its slow paths in all realms.
- * So code that decides something here must do without them: it must not spread or destructure a list, or use `for … of`,
- * `map`, `filter` or `slice`.
- */
-export function holdBuiltins(): void {
-  const constructors = { Object, Array, Map, Set, String, Number, Symbol, Uint8Array }
-  const TypedArray = Object.getPrototypeOf(Uint8Array) as typeof Array
-  const classes = [Array, Map, Set, String, Number, Symbol, Uint8Array, TypedArray]
-  // What is an instance of them is theirs to say, and a new property could say otherwise.
-  const isInstance = Function.prototype[Symbol.hasInstance]
-  for (const each of [Object, ...classes]) Object.defineProperty(each, Symbol.hasInstance, { value: isInstance })
-  const held = [Object, JSON, Reflect, Function.prototype, ...classes, ...classes.map(({ prototype }) => prototype)]
-  for (const each of held) {
-    const open: PropertyKey[] = [Symbol.iterator, Symbol.species, 'constructor']
-    if (each === TypedArray.prototype) open.push('length')
-    const names = Reflect.ownKeys(each).filter((name) => !open.includes(name))
-    hold(each, names)
-  }
-  hold(globalThis, [...Object.keys(constructors), 'JSON', 'Reflect'])
-  Object.preventExtensions(Object.prototype)
-}
-
-const fixed = { configurable: false }
-const fixedValue = { configurable: false, writable: false }
-
-function hold(holder: object, names: readonly PropertyKey[]): void {
-  for (const name of names) {
-    Object.defineProperty(holder, name, 'value' in Object.getOwnPropertyDescriptor(holder, name)! ? fixedValue : fixed)
-  }
-}
-
 function inWords(value: unknown): string {
   if (typeof value === 'string') return value
   if (value instanceof Error) return `${value.name}: ${value.message}`

@@ -93,18 +93,22 @@ describe('a node in the sandbox', () => {
   test('cannot hide that it changed a message, whatever builtins it replaces', async () => {
     const subject = await isolatedSource(`
       const lists = [[], new Map(), new Set(), '', new Uint8Array()]
-      const holders = new Set<any>([Object, JSON, Reflect, Function, ArrayBuffer, Int32Array, globalThis])
+      const holders = new Set<any>([Object, JSON, Reflect, Function, Number, Math, Symbol, RegExp, ArrayBuffer, Int32Array, globalThis])
       for (const list of lists) holders.add(list.constructor).add(Object.getPrototypeOf(list[Symbol.iterator]()))
       for (const each of holders) holders.add(each.prototype ?? each).add(Object.getPrototypeOf(each) ?? each)
       const places = [...holders].flatMap((holder) => Reflect.ownKeys(holder).map((name) => ({ holder, name })))
+      // What is inherited can also be hidden.
+      for (const name of Reflect.ownKeys(Object.getPrototypeOf(Uint8Array.prototype))) places.push({ holder: Uint8Array.prototype, name })
+      const { defineProperty } = Reflect
       const trap = { get: () => { throw 'a replaced builtin was used' } }
       export class Probe {
         constructor(readonly host: any) {}
         onStart() {
-          places.forEach(({ holder, name }) => Reflect.defineProperty(holder, name, trap))
+          places.forEach(({ holder, name }) => defineProperty(holder, name, trap))
         }
         onMessage(from: number, message: any) {
           this.host.send(from, message)
+          this.host.storage.set('last', message.list)
           message.more[0].added = 1
         }
       }`)
@@ -113,7 +117,10 @@ describe('a node in the sandbox', () => {
     const message = { type: 'a', bytes: new Uint8Array(301), list: [1, -0], more: [{ '~': 1 }] }
     expect(subject.deliver(0, { kind: 'message', now: 1, from: 1, message })).toEqual({
       ok: true,
-      effects: [{ do: 'send', to: 1, message }],
+      effects: [
+        { do: 'send', to: 1, message },
+        { do: 'store', key: 'last', value: message.list },
+      ],
       changed: '.more[0].added: undefined → 1',
     })
   })
