@@ -121,7 +121,7 @@ export class Nodes {
    * Reads what these nodes' events will need, for no other reason than to have it in the processor's cache when they
    * come: here many reads wait for memory at once, and there each would wait alone.
    *
-   * Without it the averaging of bench/engine with 10,000 nodes takes a third longer: both ran in turns in one process.
+   * Without it the averaging of bench/engine with 10,000 nodes takes 1.5 times as long: both ran in turns in one process.
    *
    * @param isInstant packets arrive at once, so nobody announces their receivers. The guess is then that each node sends to
    *   `random.pick(neighbors)`, as gossip does, if addresses are indexes. A wrong guess only wastes a read.
