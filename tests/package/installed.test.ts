@@ -79,10 +79,8 @@ beforeAll(() => {
   packed = packedIn(folder)
 }, 1_800_000)
 
-const fromGit = emptyFolder('Kurs #2, 100%, Übung 1')
-
 describe('Peerlab, installed from git as it is, with nothing to build', () => {
-  const folder = fromGit
+  let folder: string
 
   beforeAll(() => {
     expect(statSync(packed).size).toBeLessThan(30e6)
@@ -104,6 +102,7 @@ describe('Peerlab, installed from git as it is, with nothing to build', () => {
     run(repository, 'git', 'config', 'core.compression', '0')
     run(repository, 'git', 'config', 'pack.window', '0')
     run(projectRoot, process.execPath, 'cli/packaging/pack-branch.ts', '--repository', repository, packed)
+    folder = emptyFolder('Kurs #2, 100%, Übung 1')
     run(folder, 'npm', 'install', '--allow-git=all', `git+${pathToFileURL(repository).href}#package`)
   }, 1_800_000)
 
@@ -164,59 +163,53 @@ describe('Peerlab, installed from git as it is, with nothing to build', () => {
     expect(paths.filter((path) => /^package\/(?:solutions|labs\/(?!03-gossip\/|LICENSE$))/.test(path))).toEqual([])
   })
 
+  it('writes a module that others install as a package, and find beside the labs', () => {
+    peerlab(folder, 'init', '--module', 'relays')
+    run(folder, 'npm', 'pack', '--silent')
+    const other = emptyFolder('with a module')
+    run(other, 'npm', 'install', packed, join(folder, 'relays-0.1.0.tgz'))
+    peerlab(other, 'init')
+    expect(readdirSync(join(other, 'labs', 'relays'))).toEqual(['README.md', 'manifest.json', 'relay.ts'])
+    cpSync(join(folder, 'solutions', 'relays', 'relay.ts'), join(other, 'labs', 'relays', 'relay.ts'))
+    expect(peerlab(other, 'grade', 'relays')).toContain('100 of 100 points')
+    expect(peerlab(other, 'run', 'relays', '--seed', '7')).toContain('Fingerprint')
+  })
+
   it('has no package that only authors need', () => {
     const names = readdirSync(join(folder, 'node_modules'))
     expect(names.filter((name) => /^(?:@slidev|vite|vue|libp2p|@libp2p|node-.*)$/.test(name))).toEqual([])
   })
 })
 
-describe("Peerlab, installed without a network by the commands that the leader's computer shows", () => {
-  let folder: string
+it("is installed without a network, by the commands that the leader's computer shows", async () => {
+  run(projectRoot, process.execPath, 'cli/packaging/pack-offline.ts', '--to', place, packed)
   /** What npm would want from a registry. */
   const missing: string[] = []
-
-  beforeAll(async () => {
-    run(projectRoot, process.execPath, 'cli/packaging/pack-offline.ts', '--to', place, packed)
-    const server = createServer((request, response) => {
-      if (answerInstall(join(place, 'peerlab.tgz'), request, response)) return
-      missing.push(request.url!)
-      response.writeHead(404).end()
+  const server = createServer((request, response) => {
+    if (answerInstall(join(place, 'peerlab.tgz'), request, response)) return
+    missing.push(request.url!)
+    response.writeHead(404).end()
+  })
+  await once(server.listen(0, 'localhost'), 'listening')
+  const address = `http://localhost:${(server.address() as AddressInfo).port}`
+  const folder = emptyFolder('from the room')
+  try {
+    const page = await (await fetch(`${address}/install`)).text()
+    const [, install = ''] = /<pre>npm (install [^\n]*)\nnpx peerlab init</.exec(page) ?? []
+    const nowhere = [`--registry=${address}/registry/`, `--cache=${join(place, 'empty cache')}`]
+    // This process answers meanwhile.
+    await promisify(execFile)('npm', [...install.split(' '), ...nowhere], {
+      cwd: folder,
+      env,
+      shell: process.platform === 'win32',
     })
-    await once(server.listen(0, 'localhost'), 'listening')
-    const address = `http://localhost:${(server.address() as AddressInfo).port}`
-    folder = emptyFolder('from the room')
-    try {
-      const page = await (await fetch(`${address}/install`)).text()
-      const [, install = ''] = /<pre>npm (install [^\n]*)\nnpx peerlab init</.exec(page) ?? []
-      const nowhere = [`--registry=${address}/registry/`, `--cache=${join(place, 'empty cache')}`]
-      // This process answers meanwhile.
-      await promisify(execFile)('npm', [...install.split(' '), ...nowhere], {
-        cwd: folder,
-        env,
-        shell: process.platform === 'win32',
-      })
-    } finally {
-      server.close()
-    }
-  }, 1_800_000)
-
-  it('asks no registry, and checks a lab', () => {
-    expect(missing).toEqual([])
-    expect(run(folder, 'npx', '--no', 'peerlab', 'init')).toContain('Next: npx peerlab lab next')
-    cpSync(join(projectRoot, 'solutions', '00-hello'), join(folder, 'labs', '00-hello'), { recursive: true })
-    peerlab(folder, 'lab', 'check', '00-hello') // fails where a task does
-  })
-
-  it('finds a module that somebody else has written and packed beside the labs', () => {
-    peerlab(fromGit, 'init', '--module', 'relays')
-    run(fromGit, 'npm', 'pack', '--silent')
-    run(folder, 'npm', 'install', join(fromGit, 'relays-0.1.0.tgz'))
-    peerlab(folder, 'init')
-    expect(readdirSync(join(folder, 'labs', 'relays'))).toEqual(['README.md', 'manifest.json', 'relay.ts'])
-    cpSync(join(fromGit, 'solutions', 'relays', 'relay.ts'), join(folder, 'labs', 'relays', 'relay.ts'))
-    expect(peerlab(folder, 'grade', 'relays')).toContain('100 of 100 points')
-    expect(peerlab(folder, 'run', 'relays', '--seed', '7')).toContain('Fingerprint')
-  })
+  } finally {
+    server.close()
+  }
+  expect(missing).toEqual([])
+  expect(run(folder, 'npx', '--no', 'peerlab', 'init')).toContain('Next: npx peerlab lab next')
+  cpSync(join(projectRoot, 'solutions', '00-hello'), join(folder, 'labs', '00-hello'), { recursive: true })
+  peerlab(folder, 'lab', 'check', '00-hello') // fails where a task does
 })
 
 describe('The engine alone', () => {

@@ -2,8 +2,8 @@
  * Work on bytes that the process does for its realms. Each realm is new, and its own loops would run many times slower, before V8
  * compiles them.
  *
- * These functions keep nothing, return only text, and use an array of a realm only through V8's own slots: no code of the realm runs
- * while they do, and it never gets an object of this one.
+ * These functions keep no state, return only text, and read a realm's arrays through V8's internal slots. So they run none of the
+ * realm's code, and give it no object of the process.
  */
 import { hash } from 'node:crypto'
 import { isUint8Array } from 'node:util/types'

@@ -3,7 +3,7 @@
  * decide what is said about it, such as whether a handler changed its message. Objects still take new properties, except for the
  * one from which all inherit.
  *
- * Locking all builtins would take almost as long as making the realm. A test replaces every other one, and fails if it is used.
+ * Locking all builtins would take almost as long as making the realm. A test replaces all unlocked ones, and fails if one is used.
  * Iterators, species and the `length` of typed arrays must stay open: once they are touched, V8 takes its slow paths in all realms.
  * So the realm's own code must not spread or destructure a list, or use `for … of`, `map`, `filter` or `slice` on one.
  */

@@ -4,7 +4,7 @@ export interface Letters {
   bytesOf(letters: string): Uint8Array
 }
 
-/** Needs Node. Reads an array without running code of its own, such as a getter or a subclass. */
+/** Needs Node. It calls none of an array's getters or methods, which a subclass could replace. */
 export const nodeLetters: Letters = {
   lettersOf: (bytes) => Buffer.from(flip(new Uint8Array(bytes)).buffer).toString('latin1'),
   bytesOf(letters) {
