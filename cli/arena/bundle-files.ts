@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os'
-import { bundleApart } from '../grading/bundle-apart.ts'
+import { Bundler } from '../grading/bundle-apart.ts'
 import { LabProblem } from '../labs/lab-file.ts'
 import type { ArenaEntry } from './play-arena.ts'
 import type { EnteredFile } from './read-files.ts'
@@ -9,18 +9,23 @@ export async function bundleFiles(files: readonly EnteredFile[]): Promise<readon
   const scripts: ArenaEntry['script'][] = []
   const left = [...files.entries()]
   const work = async (): Promise<void> => {
-    for (let next = left.shift(); next !== undefined; next = left.shift()) {
-      const [i, { folder, file }] = next
-      scripts[i] = await bundleOne(folder, file)
+    const bundler = new Bundler()
+    try {
+      for (let next = left.shift(); next !== undefined; next = left.shift()) {
+        const [i, { folder, file }] = next
+        scripts[i] = await bundleOne(bundler, folder, file)
+      }
+    } finally {
+      bundler.close()
     }
   }
   await Promise.all(Array.from({ length: availableParallelism() }, work))
   return scripts
 }
 
-async function bundleOne(folder: string, file: string): Promise<ArenaEntry['script']> {
+async function bundleOne(bundler: Bundler, folder: string, file: string): Promise<ArenaEntry['script']> {
   try {
-    return (await bundleApart(folder, file))!
+    return (await bundler.bundle(folder, file))!
   } catch (error) {
     if (error instanceof LabProblem) return { problem: error.message }
     throw error

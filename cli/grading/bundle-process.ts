@@ -1,6 +1,6 @@
 /**
- * Bundles a submission for whoever started this process: no file that breaks the bundler, or never lets it end, harms
- * another submission. Says nothing where the bundler breaks down.
+ * Bundles submissions for whoever started this process, one at a time. A file that breaks the bundler, or never lets it end,
+ * gets no answer, and the next file gets a new process.
  */
 import { SourceMap } from 'node:module'
 import { transform } from 'esbuild'
@@ -20,7 +20,7 @@ export interface BundleOrder {
   readonly isCounted: boolean
 }
 
-process.once('message', (order: BundleOrder) => {
+process.on('message', (order: BundleOrder) => {
   process.send!('begun' satisfies BundleMessage)
   void answer(order).then((said) => process.send!(said))
 })

@@ -1,4 +1,3 @@
-import type { ChildProcess } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
@@ -8,7 +7,7 @@ import type { LabScript } from '../labs/bundle.ts'
 import { LabProblem } from '../labs/lab-file.ts'
 import type { Manifest } from '../labs/manifest.ts'
 import packageJson from '../package.json' with { type: 'json' }
-import { bundleApart, startBundler } from './bundle-apart.ts'
+import { Bundler } from './bundle-apart.ts'
 import type { Reference } from './judge-worker.ts'
 import { Judging, missingFile, type Submission } from './judging.ts'
 import type { Key } from './key.ts'
@@ -16,7 +15,6 @@ import { Lane, type Outcome, type Patience } from './lane.ts'
 import { knownReference } from './known-reference.ts'
 import { lossOf } from './loss.ts'
 import { withMissingSemicolon } from './missing-semicolon.ts'
-import { endGroup } from './process-group.ts'
 import { graderPrograms, type GraderPrograms } from './programs/programs.ts'
 import { makeReport, type LabReport, type TaskVerdict } from './report.ts'
 import { protections } from './sandbox/protections.ts'
@@ -49,8 +47,7 @@ const gradeAgain = 'Grade again when the machine is less busy.'
 export class Grader {
   readonly #key: Key | undefined
   readonly #lanes: readonly Lane[]
-  /** Waits for the next submission. */
-  #bundler: ChildProcess | undefined
+  readonly #bundler = new Bundler()
 
   constructor({ key, lanes = Math.min(2, availableParallelism()), ...options }: GraderOptions = {}) {
     this.#key = key
@@ -58,7 +55,7 @@ export class Grader {
   }
 
   /**
-   * Comes back with a whole report after all processes of the submission are gone. Rejects where the grader itself breaks
+   * Comes back with a whole report after all processes that ran the submission are gone. Rejects where the grader itself breaks
    * down, or its clock ends the code, twice: that is never a mark.
    */
   async grade(manifest: Manifest, submission: Submission): Promise<LabReport> {
@@ -74,7 +71,7 @@ export class Grader {
   /** Starts now what the next submission needs, so that its first verdict comes at once. */
   async getReady(): Promise<void> {
     const programs = await graderPrograms()
-    this.#bundler ??= startBundler(programs)
+    this.#bundler.getReady(programs)
     for (const lane of this.#lanes) lane.getReady(programs)
   }
 
@@ -91,8 +88,7 @@ export class Grader {
 
   /** Must be called in the end: its threads and processes would stay. */
   async close(): Promise<void> {
-    if (this.#bundler !== undefined) endGroup(this.#bundler)
-    this.#bundler = undefined
+    this.#bundler.close()
     await Promise.all(this.#lanes.map((lane) => lane.close()))
   }
 
@@ -124,10 +120,8 @@ export class Grader {
     const lanes = this.#lanes.slice(0, Math.max(1, tasks.length))
     // Threads and sandboxes start while the files are bundled.
     for (const lane of lanes) lane.getReady(programs)
-    const bundler = this.#bundler
-    this.#bundler = undefined
     try {
-      const script = await bundleApart(folder, file, submission.signal, bundler)
+      const script = await this.#bundler.bundle(folder, file, submission.signal)
       return script === undefined ? undefined : await this.#judgeScript({ judging, programs, script }, lanes)
     } catch (error) {
       if (error instanceof LabProblem) return { status: 'crashed', message: error.message }

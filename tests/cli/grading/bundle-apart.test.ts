@@ -3,7 +3,7 @@ import { getEventListeners } from 'node:events'
 import { resolve } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { CouldNotRun } from '../../../cli/failure.ts'
-import { bundleApart, startBundler } from '../../../cli/grading/bundle-apart.ts'
+import { Bundler } from '../../../cli/grading/bundle-apart.ts'
 import { LabProblem } from '../../../cli/labs/lab-file.ts'
 import { onFakeMachine, programs, type Reaction } from '../support/fake-machine.ts'
 
@@ -25,26 +25,49 @@ test.each<[what: string, theirs: Reaction[], ours: Reaction[], result: unknown, 
   onFakeMachine(async (machine) => {
     machine.plan = { 'bundle a.ts': theirs, 'bundle lab.ts': ours }
     const { signal } = new AbortController()
-    expect(await bundleApart('ann', 'a.ts', signal).catch((error: unknown) => error)).toEqual(result)
+    const bundler = new Bundler()
+    expect(await bundler.bundle('ann', 'a.ts', signal).catch((error: unknown) => error)).toEqual(result)
+    bundler.close()
     expect(machine.log).toEqual(['bundle a.ts', 'bundle lab.ts', 'bundle a.ts'].slice(0, attempts))
     expect(machine.orders[0]).toEqual({ folder: resolve('ann'), file: 'a.ts', isCounted: true })
     expect([machine.alive(), vi.getTimerCount(), getEventListeners(signal, 'abort')]).toEqual([[], 0, []])
   }),
 )
 
-test('a bundler that is ready gets the order, and no other is started', () =>
+test('a process that answers gets the next file too, and one that does not is replaced', () =>
   onFakeMachine(async (machine) => {
-    await bundleApart('ann', 'a.ts', undefined, startBundler(programs))
-    expect([machine.started, machine.alive()]).toEqual([['bundler'], []])
+    machine.plan = { 'bundle b.ts': [{ problem: 'a typo' }], 'bundle c.ts': ['dies', 'dies'] }
+    const bundler = new Bundler()
+    bundler.getReady(programs)
+    for (let i = 0; i < 3; i++) await bundler.bundle('ann', 'a.ts')
+    await expect(bundler.bundle('ben', 'b.ts')).rejects.toThrow('a typo')
+    bundler.getReady(programs)
+    expect([machine.started.splice(0), machine.alive(), vi.getTimerCount()]).toEqual([['bundler'], ['bundler'], 0])
+    await expect(bundler.bundle('cem', 'c.ts')).rejects.toThrow('too much time or memory')
+    expect(machine.alive()).toEqual([])
+    expect(await bundler.bundle('ann', 'a.ts')).toEqual({ code: 'the code', map: {} })
+    expect([machine.started, machine.alive()]).toEqual([['bundler', 'bundler'], ['bundler']])
+    bundler.close()
+    expect(machine.alive()).toEqual([])
+  }))
+
+test('a process that was started while another one worked is not left behind', () =>
+  onFakeMachine(async (machine) => {
+    const bundler = new Bundler()
+    const bundling = bundler.bundle('ann', 'a.ts')
+    bundler.getReady(programs)
+    await bundling
+    bundler.close()
+    expect([machine.started, machine.alive()]).toEqual([['bundler', 'bundler'], []])
   }))
 
 test.runIf(process.platform === 'linux')('a bundler that hangs is a mark only if it had the processor', () =>
   onFakeMachine(async (machine) => {
     machine.plan = { 'bundle a.ts': ['hangs', 'hangs', 'hangs', 'hangs'] }
     // Linux reports no processor time for a fake process. Other systems use the clock.
-    await expect(bundleApart('ann', 'a.ts')).rejects.toThrow(CouldNotRun)
+    await expect(new Bundler().bundle('ann', 'a.ts')).rejects.toThrow(CouldNotRun)
     onTestFinished(() => void Object.defineProperty(process, 'platform', { value: 'linux' }))
     Object.defineProperty(process, 'platform', { value: 'darwin' })
-    await expect(bundleApart('ann', 'a.ts')).rejects.toEqual(tooMuch)
+    await expect(new Bundler().bundle('ann', 'a.ts')).rejects.toEqual(tooMuch)
   }),
 )

@@ -8,10 +8,10 @@ import { stepName } from '../../../cli/grading/step-name.ts'
 import { writeFiles } from '../support/class.ts'
 
 // The messages of this process belong to the test runner.
-const once = vi.spyOn(process, 'once').mockReturnValue(process)
+const on = vi.spyOn(process, 'on').mockReturnValue(process)
 await import('../../../cli/grading/bundle-process.ts')
-const take = once.mock.calls.find(([event]) => event === 'message')![1] as (order: BundleOrder) => void
-once.mockRestore()
+const take = on.mock.calls.find(([event]) => event === 'message')![1] as (order: BundleOrder) => void
+on.mockRestore()
 
 async function bundle(source: string, isCounted: boolean): Promise<BundleMessage> {
   const folder = mkdtempSync(join(tmpdir(), 'peerlab-bundle-'))

@@ -20,7 +20,7 @@ async function grade(machine: Machine, how: Partial<Submission> = {}, options: G
   try {
     return await grader.grade(gossip, { folder, tasks, ...how })
   } finally {
-    const left = machine.alive().filter((kind) => kind !== 'thread')
+    const left = machine.alive().filter((kind) => kind === 'sandbox')
     await grader.close()
     expect([left, machine.alive(), vi.getTimerCount()]).toEqual([[], [], 0])
   }
@@ -226,14 +226,14 @@ describe('lanes', () => {
     }))
 })
 
-test('a grader that is ready starts nothing more for the next submission, and uses no process twice', () =>
+test('a grader that is ready starts nothing more for the next submission, and uses no sandbox twice', () =>
   onFakeMachine(async (machine) => {
     const grader = new Grader({ by: 'bridge', lanes: 1 })
     await Promise.all([grader.getReady(), grader.getReady()])
     expect(machine.started.splice(0).sort()).toEqual(['bundler', 'sandbox', 'thread'])
     const controller = new AbortController()
     await grader.grade(gossip, { folder, tasks, signal: controller.signal })
-    expect([machine.started, machine.alive()]).toEqual([[], ['thread']])
+    expect([machine.started, machine.alive()]).toEqual([[], ['bundler', 'thread']])
     await grader.getReady()
     controller.abort() // too late: it concerns only the first submission
     expect(machine.alive()).toEqual(['bundler', 'sandbox', 'thread'])
