@@ -56,10 +56,12 @@ export class PeerLinks implements Observer {
   /** The nodes that hold a connection with this one, of which both say so. */
   peersOf(node: number): number[] {
     const own = this.#addresses.addressOf(node)
-    return [...this.#links[node]!.keys()].flatMap((address) => {
+    const peers: number[] = []
+    for (const address of this.#links[node]!.keys()) {
       const peer = this.#addresses.nodeOf(address)
-      return peer >= 0 && peer !== node && this.#links[peer]!.has(own) ? [peer] : []
-    })
+      if (peer >= 0 && peer !== node && this.#links[peer]!.has(own)) peers.push(peer)
+    }
+    return peers
   }
 
   /** The sizes of the parts that connections make of these nodes, the largest first. */

@@ -23,8 +23,13 @@ export const byteWork: ByteWork = Object.freeze({
     if (typeof letters !== 'string') throw new TypeError('letters must be a string')
     write(nodeLetters.bytesOf(letters), into)
   },
-  sha256: (bytes: Uint8Array, into: Uint8Array) =>
-    write(hash('sha256', new Uint8Array(checked(bytes)), 'buffer'), into),
+  sha256(bytes: Uint8Array, into: Uint8Array) {
+    // As text, because Node takes longer to make a Buffer than a short hash.
+    const text = hash('sha256', new Uint8Array(checked(bytes)), 'binary')
+    const digest = new Uint8Array(32)
+    for (let i = 0; i < 32; i++) digest[i] = text.charCodeAt(i)
+    write(digest, into)
+  },
 })
 
 function write(bytes: Uint8Array, into: Uint8Array): void {

@@ -6,7 +6,7 @@ const minusZero = '-0'
 
 /** Plain data as one line of text: JSON, with marks for byte arrays and for -0. */
 export function toText(data: unknown, letters = nodeLetters): string {
-  return JSON.stringify(marked(data, letters))
+  return JSON.stringify(needsMarks(data) ? marked(data, letters) : data)
 }
 
 /** Makes the data again. Throws for whatever {@link toText} never writes; the text may come from anybody. */
@@ -17,6 +17,18 @@ export function fromText(text: string, letters = nodeLetters): unknown {
 
 // A replacer and a reviver would do the same, but JSON takes several times as long with them. All of this runs beside the code
 // under judgement, so it uses no iterators: see holdBuiltins.
+
+/** Most data needs none, and this finds out without making a list of keys. */
+function needsMarks(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return Object.is(value, -0)
+  if (Array.isArray(value)) return value.some(needsMarks)
+  if (value instanceof Uint8Array) return true
+  for (const key in value) {
+    const field = (value as Readonly<Record<string, unknown>>)[key]
+    if (key[0] === mark || ((typeof field === 'object' || field === 0) && needsMarks(field))) return true
+  }
+  return false
+}
 
 function marked(value: unknown, letters: Letters): unknown {
   if (typeof value !== 'object' || value === null) return Object.is(value, -0) ? { [mark]: minusZero } : value

@@ -66,11 +66,11 @@ function outside<T>(call: () => T): T {
 function handle(what: string, text: string, thrown?: unknown): string {
   try {
     const answer = answerTo(what, text, thrown)
-    return endless === undefined ? written(answer) : written({ ok: false, error: failureOf(endless) })
+    return written(endless === undefined ? answer : failed(failureOf(endless)))
   } catch (error) {
     // Also what is read of an error may loop.
     if (endless === undefined) throw error
-    return written({ ok: false, error: { name: endless.name, message: endless.message } })
+    return written(failed({ name: endless.name, message: endless.message }))
   } finally {
     printed = ''
     steps = 0
@@ -78,8 +78,11 @@ function handle(what: string, text: string, thrown?: unknown): string {
   }
 }
 
-function written(answer: object): string {
-  return toText({ ...answer, steps, ...(printed === '' ? {} : { printed }) }, letters)
+/** @param answer is changed: in a new realm, spreading it into another object is slow */
+function written(answer: { steps?: number; printed?: string }): string {
+  answer.steps = steps
+  if (printed !== '') answer.printed = printed
+  return toText(answer, letters)
 }
 
 /** Once there are too many, no loop and no function goes on. */
@@ -97,7 +100,7 @@ function answerTo(what: string, text: string, thrown: unknown): object {
     case 'load':
       return { ok: true, value: null }
     case 'threw':
-      return { ok: false, error: failureOf(thrown) }
+      return failed(failureOf(thrown))
     case 'create':
       return subject!.create(fromText(text, letters) as NodeSetup)
     case 'deliver': {
@@ -114,6 +117,10 @@ function answerTo(what: string, text: string, thrown: unknown): object {
     default:
       throw new RangeError(`unknown order ${what}`)
   }
+}
+
+function failed(error: object): object {
+  return { ok: false, error }
 }
 
 function failureOf(error: unknown): object {

@@ -1,6 +1,8 @@
 import { SourceMap, type SourceMapPayload } from 'node:module'
 import { copyData, type Data } from '@peerlab/engine'
 import {
+  maxDataSize,
+  maxDepth,
   maxEffects,
   SubjectGone,
   type CallReply,
@@ -41,6 +43,8 @@ const handlers = { start: 'onStart', command: 'onCommand', message: 'onMessage',
 export class RemoteSubject implements Subject {
   readonly #options: RemoteOptions
   #isBegun = false
+  /** The nodes that the process has heard of: for the others, there is nothing to remove. */
+  readonly #nodes = new Set<number>()
 
   constructor(options: RemoteOptions) {
     this.#options = options
@@ -54,6 +58,7 @@ export class RemoteSubject implements Subject {
 
   create(setup: NodeSetup): Reply {
     this.#begin(setup.stream[0] ?? 0)
+    this.#nodes.add(setup.node)
     return this.#attempt('create', setup.node, toText(setup), replyOf, 'in the constructor')
   }
 
@@ -62,7 +67,7 @@ export class RemoteSubject implements Subject {
   }
 
   remove(node: number): void {
-    if (this.#isBegun) this.#attempt('remove', node, String(node), () => nothing)
+    if (this.#nodes.delete(node)) this.#attempt('remove', node, String(node), () => nothing)
   }
 
   call(name: string, args: readonly Data[]): CallReply {
@@ -85,7 +90,7 @@ export class RemoteSubject implements Subject {
     what: string,
     node: number,
     text: string,
-    read: (answer: Readonly<Record<string, unknown>>) => R,
+    read: (answer: Readonly<Record<string, unknown>>, length: number) => R,
     place = 'at the top of the file',
   ): R | { readonly ok: false; readonly error: SubjectFailure } {
     const said = this.#ask(`${what} ${node} ${text}`, place)
@@ -93,7 +98,7 @@ export class RemoteSubject implements Subject {
       const answer = fromText(said) as Readonly<Record<string, unknown>>
       if (typeof answer['printed'] === 'string') this.#options.onPrint(answer['printed'])
       if (typeof answer['steps'] === 'number') this.#options.onSteps?.(answer['steps'])
-      if (answer['ok'] === true) return read(answer)
+      if (answer['ok'] === true) return read(answer, said.length)
       const error = this.#failureOf(answer['error'])
       if (error.name === 'EndlessLoop') throw new EndlessLoop(`${error.message}${placeOf(error)}`, place)
       return { ok: false, error }
@@ -137,14 +142,27 @@ export class RemoteSubject implements Subject {
   }
 }
 
-function replyOf({ effects, changed }: Readonly<Record<string, unknown>>): Reply {
+/** @param length of the answer's text */
+function replyOf({ effects, changed }: Readonly<Record<string, unknown>>, length: number): Reply {
   if (!Array.isArray(effects)) throw new TypeError('it answered without effects')
   if (effects.length > maxEffects) throw new RangeError(`${effects.length} effects, over the limit of ${maxEffects}`)
-  return {
-    ok: true,
-    effects: effects.map((effect, i) => copyData(effect as Data, `effect ${i}`) as unknown as Effect),
-    ...(typeof changed === 'string' ? { changed: shortened(changed, 500) } : {}),
+  // The copy is only made for its error, which says what is wrong and where.
+  if (length > maxDataSize || !isPlain(effects, maxDepth))
+    effects.forEach((effect, i) => copyData(effect, `effect ${i}`))
+  const reply = { ok: true, effects: effects as readonly Effect[] } as const
+  return typeof changed === 'string' ? { ...reply, changed: shortened(changed, 500) } : reply
+}
+
+/** Looks for what JSON can say and plain data cannot be: infinite, too deep, or with a key `__proto__`. */
+function isPlain(value: unknown, depth: number): boolean {
+  if (typeof value !== 'object' || value === null) return value !== Infinity && value !== -Infinity
+  if (depth === 0) return false
+  if (Array.isArray(value)) return value.every((item) => isPlain(item, depth - 1))
+  if (value instanceof Uint8Array) return true
+  for (const key in value) {
+    if (key === '__proto__' || !isPlain((value as Readonly<Record<string, unknown>>)[key], depth - 1)) return false
   }
+  return true
 }
 
 /** The student's line at which it was thrown: `, at gossip.ts:31`. */

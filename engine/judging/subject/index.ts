@@ -11,3 +11,4 @@ export {
   type SubjectFailure,
 } from './subject.ts'
 export { nativeSha256 } from '../../core/native-sha256.ts'
+export { maxDataSize, maxDepth } from '../../core/data.ts'

@@ -37,18 +37,15 @@ export class LocalSubject implements Subject {
   }
 
   deliver(node: number, event: NodeEvent): Reply {
-    return attempt(
-      () => {
-        const { host, protocol } = this.#nodes.get(node)!
-        // A copy of its own: what a handler does to the message reaches nobody else, and shows.
-        const given = event.kind === 'message' ? { ...event, message: copyData(event.message, 'message') } : event
-        const effects = host.collect(event.now, () => handle(protocol, given))
-        const changed =
-          event.kind === 'message' ? firstDifference(event.message, (given as typeof event).message) : undefined
-        return { ok: true, effects, ...(changed === undefined ? {} : { changed }) }
-      },
-      event.kind === 'message' ? event.message : undefined,
-    )
+    const came = event.kind === 'message' ? event.message : undefined
+    return attempt(() => {
+      const { host, protocol } = this.#nodes.get(node)!
+      // A copy of its own: what a handler does to the message reaches nobody else, and shows.
+      const given = came === undefined ? undefined : copyData(came, 'message')
+      const effects = host.collect(event.now, () => handle(protocol, event, given))
+      const changed = firstDifference(came, given)
+      return changed === undefined ? { ok: true, effects } : { ok: true, effects, changed }
+    }, came)
   }
 
   remove(node: number): void {
@@ -71,14 +68,15 @@ export class LocalSubject implements Subject {
   }
 }
 
-function handle(protocol: Partial<Protocol<Message, Command>>, event: NodeEvent): unknown {
+/** @param message what the handler gets in place of the event's own */
+function handle(protocol: Partial<Protocol<Message, Command>>, event: NodeEvent, message?: Message): unknown {
   switch (event.kind) {
     case 'start':
       return protocol.onStart?.()
     case 'command':
       return required(protocol, 'onCommand')(event.command)
     case 'message':
-      return required(protocol, 'onMessage')(event.from as Address, event.message)
+      return required(protocol, 'onMessage')(event.from as Address, message!)
     case 'timer':
       return required(protocol, 'onTimer')(event.name)
   }

@@ -107,9 +107,11 @@ export class AddressExchange {
       return true
     }
     const allowed = this.#withinBudget(exchange, addresses)
-    const news = allowed.filter((record) => this.#learn(record, exchange)).length
+    const endpoints = allowed.map(({ endpoint }) => parseEndpoint(endpoint))
+    const news = allowed.filter(({ seen }, i) => this.#learn(endpoints[i], seen, exchange)).length
     this.#host.report('addresses', { from: formatEndpoint(from), count: addresses.length, news })
     if (!isAnswer && addresses.length <= largeAddr) this.#relay(from, allowed)
+    if (allowed === addresses) return !endpoints.includes(undefined)
     return addresses.every(({ endpoint }) => parseEndpoint(endpoint) !== undefined)
   }
 
@@ -121,12 +123,11 @@ export class AddressExchange {
     return this.#host.random.sample(addresses, count)
   }
 
-  #learn({ endpoint, seen }: AddressRecord, { link, known }: Exchange): boolean {
+  #learn(endpoint: Ipv4Endpoint | undefined, seen: Millis, { link, known }: Exchange): boolean {
     const { address, now } = this.#host
-    const parsed = parseEndpoint(endpoint)
-    if (parsed === undefined || parsed === address) return false
-    note(known, parsed)
-    return this.#table.add(parsed, link.peer, seen > now + addressAges.future ? now - implausible : seen)
+    if (endpoint === undefined || endpoint === address) return false
+    note(known, endpoint)
+    return this.#table.add(endpoint, link.peer, seen > now + addressAges.future ? now - implausible : seen)
   }
 
   /**

@@ -109,7 +109,7 @@ export class BootstrapMeasures implements Observer {
   }
 
   #counted(): number[] {
-    return this.#roles.flatMap((_, node) => (this.#isCounted(node) ? [node] : []))
+    return this.#roles.map((_, node) => node).filter((node) => this.#isCounted(node))
   }
 
   #isCounted(node: number): boolean {

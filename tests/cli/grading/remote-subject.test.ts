@@ -1,5 +1,5 @@
 /** Whatever a sandbox answers, the judge gets a reply, an error of the code, or the news that it is gone. */
-import { maxEffects, SubjectGone, type NodeSetup } from '@peerlab/engine/judging'
+import { maxDataSize, maxDepth, maxEffects, SubjectGone, type NodeSetup } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
 import { toText } from '../../../cli/grading/sandbox/plain-text.ts'
 import { EndlessLoop, placeOf, RemoteSubject } from '../../../cli/grading/sandbox/remote-subject.ts'
@@ -26,13 +26,13 @@ function answering(answer: string | undefined) {
   return { subject, asked, printed, steps, create: () => subject.create(setup) }
 }
 
-test('a run begins once, in new realms, and what nobody has begun has nothing to remove', () => {
+test('a run begins once, in new realms, and only a node that is there is removed', () => {
   const { subject, asked, create } = answering('{"ok":true,"effects":[]}')
   subject.remove(4)
   expect(asked).toEqual([])
   create()
   subject.deliver(4, { kind: 'start', now: 0 })
-  subject.remove(4)
+  for (const node of [5, 4, 4]) subject.remove(node)
   expect(asked.map((line) => line.split(' ').slice(0, 2).join(' '))).toEqual([
     ...['begin 9', 'create 4', 'deliver 4', 'remove 4'],
   ])
@@ -89,4 +89,23 @@ test('a function gets its arguments and returns plain data, and fields of a wron
   expect(answering('{"ok":true,"effects":"no"}').create()).toMatchObject({
     error: { message: expect.stringContaining('without effects') as string },
   })
+})
+
+test('an effect that JSON can say, but that is no plain data, is an error of the code', () => {
+  const replyTo = (detail: string) =>
+    answering(`{"ok":true,"effects":[{"do":"report","event":"a","detail":${detail}}]}`).create()
+  const nested = (depth: number): string => '['.repeat(depth) + ']'.repeat(depth)
+  for (const [detail, problem] of [
+    ['[1,1e999]', 'effect 0.detail[1] is Infinity'],
+    ['{"a":-1e999}', 'effect 0.detail.a is -Infinity'],
+    ['{"__proto__":1}', 'has a key named __proto__'],
+    ['{"\\u005f_proto__":1,"bytes":{"~":"a"}}', 'has a key named __proto__'],
+    [nested(maxDepth), 'is nested deeper'],
+    [`"${'x'.repeat(maxDataSize)}"`, 'is past the limit'],
+  ] as const)
+    expect(replyTo(detail)).toMatchObject({ ok: false, error: { message: expect.stringContaining(problem) as string } })
+  expect([nested(maxDepth - 1), `"${'x'.repeat(maxDataSize - 20)}"`].map((detail) => replyTo(detail).ok)).toEqual([
+    true,
+    true,
+  ])
 })
