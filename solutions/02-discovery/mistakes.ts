@@ -252,7 +252,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'gives-up-after-one-ping',
     changes: [['if (quiet >= silence) {', 'if (quiet >= silence / 2) {']],
     task: 'silence',
-    says: /dropped node \d+ after \d+ ms without a packet from it, and 1 ping/,
+    says: /dropped node \d+ after [\d.]+ ms without a packet from it, and 1 ping/,
   },
   {
     name: 'stores-hearsay',

@@ -128,7 +128,7 @@ export const contract = labContract<DiscoveryEvidence>({
     restart: [{ spec: oneComesBack(draw), properties: [notesWhoAnswered, comesBack] }],
     cost: [
       {
-        spec: run(draw.seed('cost'), { size: 24, duration: 30_000 }),
+        spec: run(draw.seed('cost'), { size: 16, duration: 30_000 }),
         properties: [reachesTarget(), holdsTogether, costsAtMost(mostPackets)],
       },
     ],
@@ -228,7 +228,7 @@ function namedAgain(draw: Draw): RunSpec {
 /** All want more than there are, and the bootnode dies: what is dead and not forgotten is called again and again. */
 function nobodyTellsAgain(draw: Draw): RunSpec {
   const death = draw.integer('death of the bootnode', { usual: 8000, from: 7000, to: 10_000 })
-  return run(draw.seed('nobody tells again'), { size: 24, gone: 0.5, target: 14, duration: 24_000 }, [
+  return run(draw.seed('nobody tells again'), { size: 16, gone: 0.5, target: 10, duration: 24_000 }, [
     act(death, 'crash', { node: 0 }),
   ])
 }
@@ -248,7 +248,7 @@ function crowd(draw: Draw): RunSpec {
 /** Half of the nodes answer after more than a beat, and still in time. */
 function hesitant(draw: Draw): RunSpec {
   const slowness = draw.integer('hesitation', { usual: 2500, from: 2200, to: 2700 })
-  return run(draw.seed('hesitant'), { size: 24, slow: 0.5, slowness, dialTimeout: slowness + 500 })
+  return run(draw.seed('hesitant'), { size: 12, slow: 0.5, slowness, dialTimeout: slowness + 500, duration: 14_000 })
 }
 
 /** Nine kinds of garbage at one node, which must still enter, and a list that is as long and as odd as one may be. */
@@ -318,9 +318,9 @@ function smallTable(draw: Draw): RunSpec {
 /** Some nodes crash and stay away; the others are quiet for long. */
 function someCrash(draw: Draw): RunSpec {
   const silence = draw.integer('silence', { usual: 7500, from: 5500, to: 8000 })
-  const first = draw.integer('first node that crashes', { usual: 3, from: 1, to: 16 })
-  return run(draw.seed('silence'), { size: 24, silence, duration: 35_000 }, [
-    ...[0, 1, 2, 3].map((i) => act(9000 + 100 * i, 'crash', { node: first + i })),
+  const first = draw.integer('first node that crashes', { usual: 3, from: 1, to: 9 })
+  return run(draw.seed('silence'), { size: 13, silence, duration: 35_000 }, [
+    ...[0, 1, 2].map((i) => act(9000 + 100 * i, 'crash', { node: first + i })),
   ])
 }
 

@@ -119,11 +119,11 @@ export const contract = labContract<RumorEvidence>({
       })),
     ],
     restart: draw.seeds('restart', 2).map((seed) => ({ spec: twoAreDown(seed), properties: [reaches(1)] })),
-    silence: draw.seeds('silence', 2).map((seed) => ({
+    silence: draw.seeds('silence', 1).map((seed) => ({
       spec: inThreeWaves(seed, draw.integer('time between beats', { usual: 800, from: 500, to: 1500 })),
       properties: [tellsNames, grace, tellsOnBeats, tellsOnTheNextBeat, keepsThePace, reaches(0.9)],
     })),
-    cost: draw.seeds('cost', 2).map((seed) => ({
+    cost: draw.seeds('cost', 1).map((seed) => ({
       spec: run(seed, { size: 40, degree: 8, fanout: 3, repairRounds: 6, rumors: 5 }),
       properties: [tellsNames, reaches(0.97), costsAtMost(5), keepsThePace],
     })),

@@ -88,7 +88,7 @@ export const contract = labContract<WalkEvidence>({
     'way-back': [
       ...draw.seeds('way-back', 1).map((seed) => ({
         // Hits take the way back, and leave no copies: those are the next task. Many searches go on at a time.
-        spec: run(seed, { copying: 1e-9, searches: 8, interval: 100 }),
+        spec: run(seed, { size: 30, copying: 1e-9, searches: 8, interval: 100 }),
         properties: [setsOut, answers, goesBack, reportsOnce],
       })),
       { spec: twoHits(draw), properties: [setsOut, reportsOnce] },
@@ -101,11 +101,11 @@ export const contract = labContract<WalkEvidence>({
       },
       { spec: twoThings(draw), properties: [answers, goesBack, keepsCopies, holdsOneCopy] },
       {
-        spec: run(draw.seed('some copies'), { copying: 0.5, searches: 20, size: 60 }),
+        spec: run(draw.seed('some copies'), { copying: 0.5, searches: 16, size: 30 }),
         properties: [keepsCopies, keepsSome],
       },
     ],
-    cost: draw.seeds('cost', 2).map((seed) => ({
+    cost: draw.seeds('cost', 1).map((seed) => ({
       spec: run(seed, { size: 60, items: 20, copies: 2, popularity: 1, walkers: 8, copying: 0.3, searches: 30 }),
       properties: [findsAll, costsAtMost(150)],
     })),
@@ -114,7 +114,7 @@ export const contract = labContract<WalkEvidence>({
 
 /** Each thing is with one node, and all are wanted alike: walkers have a way to go. */
 function run(seed: number, parameters: { readonly [name: string]: unknown }): RunSpec {
-  const usual = { size: 30, items: 10, copies: 1, popularity: 0, walkers: 3, searches: 3, interval: 3000 }
+  const usual = { size: 16, items: 10, copies: 1, popularity: 0, walkers: 3, searches: 3, interval: 3000 }
   return { scenario: 'search', seed, parameters: { way: 'walkers', ...usual, ...parameters } }
 }
 

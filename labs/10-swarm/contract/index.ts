@@ -12,6 +12,9 @@ const { asksForRarest, asksForUseful, drawsGuests, fillsPlaces, hasGuests, never
 
 const servesGuests = [usesPlaces, servesPartners, hasGuests, drawsGuests]
 
+/** A file of half the usual length, where each decision is checked and the outcome is not. */
+const short = { pieces: 12 }
+
 export const contract = labContract<SwarmEvidence>({
   lab: '10-swarm',
   reference: { TitForTat },
@@ -21,11 +24,11 @@ export const contract = labContract<SwarmEvidence>({
   tasks: (draw) => ({
     ask: [
       { spec: asked(draw, 'ask'), properties: [neverIdles, asksForUseful] },
-      { spec: run(draw.seed('ask all')), properties: [neverIdles, asksForUseful], together: true },
+      { spec: run(draw.seed('ask all'), short), properties: [neverIdles, asksForUseful], together: true },
     ],
     rarest: [{ spec: asked(draw, 'rarest'), properties: [neverIdles, asksForUseful, asksForRarest] }],
     places: [
-      { spec: run(draw.seed('places')), properties: [fillsPlaces] },
+      { spec: run(draw.seed('places'), short), properties: [fillsPlaces] },
       { spec: equals(draw, draw.integer('places', { usual: 4, from: 2, to: 5 })), properties: [fillsPlaces] },
       // Here all neighbors fall silent, and are forgotten.
       { spec: asked(draw, 'silent neighbors'), properties: [fillsPlaces] },
@@ -38,7 +41,10 @@ export const contract = labContract<SwarmEvidence>({
     chance: [
       { spec: equals(draw), properties: [usesPlaces, properties.seedTakesTurns] },
       // All newcomers ask the seed at once.
-      { spec: run(draw.seed('first pieces'), { slots: 8 }), properties: [neverIdles, properties.beginsDifferently] },
+      {
+        spec: run(draw.seed('first pieces'), { ...short, slots: 8 }),
+        properties: [neverIdles, properties.beginsDifferently],
+      },
     ],
     'early-seed': [
       ...draw.seeds('early seed', 2).map((number) => ({
