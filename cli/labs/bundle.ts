@@ -36,6 +36,9 @@ const allowed = '@peerlab/engine/lab'
 /** How esbuild marks the files that {@link labFiles} reads. */
 const own = 'lab'
 
+/** Stands for the lab's file in what esbuild is told. */
+const entry = 'lab-entry'
+
 /**
  * Makes one module of the lab file in `folder`, for this process: it imports {@link allowed} as it is here, which is loaded
  * once for all runs. Refuses imports of anything else but files in the folder; so a lab cannot hand in the engine's own
@@ -78,7 +81,7 @@ async function bundleWith(
   try {
     const result = await build({
       ...options,
-      entryPoints: [file],
+      entryPoints: [entry],
       bundle: true,
       write: false,
       target: 'es2024',
@@ -87,7 +90,7 @@ async function bundleWith(
       absWorkingDir: workingDir,
       outdir: workingDir,
       tsconfigRaw: {},
-      plugins: [labFiles(root, library)],
+      plugins: [labFiles(root, file, library)],
     })
     return result.outputFiles!.map(({ text }) => text)
   } catch (error) {
@@ -98,14 +101,15 @@ async function bundleWith(
 }
 
 /** Finds and reads the student's files, so that esbuild opens none beside them: no package.json, no map, no pipe. */
-function labFiles(root: string, library: OnResolveResult): Plugin {
+function labFiles(root: string, file: string, library: OnResolveResult): Plugin {
   return {
     name: 'lab-files',
     setup(build) {
-      build.onResolve({ filter: /.*/ }, ({ path, kind, importer, namespace }) => {
-        if (kind === 'entry-point') return { path, namespace: own }
-        // What the allowed module itself imports is the engine's business.
-        if (namespace !== own) return undefined
+      build.onResolve({ filter: new RegExp(`^${entry}$`) }, ({ kind }) =>
+        kind === 'entry-point' ? { path: file, namespace: own } : undefined,
+      )
+      // Only for the student's files: esbuild would wait for us at each of the engine's imports.
+      build.onResolve({ filter: /.*/, namespace: own }, ({ path, kind, importer }) => {
         if (path === allowed) return library
         const target = path.startsWith('.') ? ownFile(root, join(root, dirname(importer), path)) : undefined
         if (target !== undefined && kind !== 'dynamic-import') {
