@@ -11,7 +11,7 @@ import { nodeLetters } from './letters.ts'
 
 export interface ByteWork {
   readonly lettersOf: (bytes: Uint8Array) => string
-  /** @param into as long as the letters */
+  /** @param into has room for the bytes */
   readonly readLetters: (letters: string, into: Uint8Array) => void
   /** @param into 32 bytes */
   readonly sha256: (bytes: Uint8Array, into: Uint8Array) => void

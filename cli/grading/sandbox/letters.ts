@@ -1,4 +1,4 @@
-/** Bytes as text, one letter per byte. Hexadecimal digits would be twice as long, and slower to write and to read. */
+/** Bytes as text: base64url without padding. JSON escapes none of its letters, so it writes and reads them fastest. */
 export interface Letters {
   lettersOf(bytes: Uint8Array): string
   bytesOf(letters: string): Uint8Array
@@ -6,18 +6,15 @@ export interface Letters {
 
 /** Needs Node. It calls none of an array's getters or methods, which a subclass could replace. */
 export const nodeLetters: Letters = {
-  lettersOf: (bytes) => Buffer.from(flip(new Uint8Array(bytes)).buffer).toString('latin1'),
+  lettersOf: (bytes) => Buffer.from(new Uint8Array(bytes).buffer).toString('base64url'),
   bytesOf(letters) {
-    const bytes = new Uint8Array(letters.length)
-    Buffer.from(bytes.buffer).write(letters, 'latin1')
-    return flip(bytes)
+    const bytes = roomFor(letters)
+    Buffer.from(bytes.buffer).write(letters, 'base64url')
+    return bytes
   },
 }
 
-/** Flips the highest bit of each byte. JSON needs six letters for each of the lowest codes, and zeros are frequent. */
-function flip(bytes: Uint8Array<ArrayBuffer>): Uint8Array<ArrayBuffer> {
-  const words = new Int32Array(bytes.buffer, 0, bytes.length >> 2)
-  for (let i = 0; i < words.length; i++) words[i]! ^= 0x80808080
-  for (let i = 4 * words.length; i < bytes.length; i++) bytes[i]! ^= 0x80
-  return bytes
+/** As many zeros as the letters stand for bytes. */
+export function roomFor(letters: string): Uint8Array {
+  return new Uint8Array((3 * letters.length) >>> 2)
 }

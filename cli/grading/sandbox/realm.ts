@@ -10,7 +10,7 @@ import { stepName } from '../step-name.ts'
 import { leaveOnlyTheLanguage } from '../../../course/labs/bare-realm.ts'
 import type { ByteWork } from './byte-work.ts'
 import { holdBuiltins } from './hold-builtins.ts'
-import type { Letters } from './letters.ts'
+import { roomFor, type Letters } from './letters.ts'
 import { fromText, toText } from './plain-text.ts'
 
 /** So much of what is printed goes on, in characters a realm. */
@@ -41,7 +41,7 @@ export function begin(ofProcess: ByteWork): typeof handle {
 const letters: Letters = {
   lettersOf: (bytes) => outside(() => work.lettersOf(bytes)),
   bytesOf(text) {
-    const bytes = new Uint8Array(text.length)
+    const bytes = roomFor(text)
     outside(() => work.readLetters(text, bytes))
     return bytes
   },

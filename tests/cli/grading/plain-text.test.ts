@@ -26,7 +26,10 @@ test('-0, long byte arrays, and data that looks like their marks also come throu
   expect(bytes[1]).toBe(1)
 })
 
-test('a zero byte takes one letter, and data without bytes is plain JSON', () => {
-  expect(toText(new Uint8Array(100)).length - toText(new Uint8Array()).length).toBe(100)
+test('three bytes take four letters, whatever they are, and data without bytes is plain JSON', () => {
+  const all = Uint8Array.from({ length: 768 }, (_, i) => i)
+  expect(toText(all).length - toText(new Uint8Array()).length).toBe(1024)
+  // One byte takes two letters, as the mark of -0 does.
+  for (const byte of all) expect(fromText(toText(Uint8Array.of(byte)))).toEqual(Uint8Array.of(byte))
   expect(toText({ a: [1, '~'] })).toBe('{"a":[1,"~"]}')
 })
