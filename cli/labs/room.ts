@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto'
 import { mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { Agent, request } from 'node:http'
 import { dirname, join } from 'node:path'
 import { labWorkPath, type LabWork } from '../../stage/messages.ts'
 import { WrongUse } from '../failure.ts'
@@ -51,6 +50,8 @@ export function roomOf({ room: address, name }: RoomOptions): LabRoom | undefine
 export function tellRoom(lab: string, passed: Promise<readonly string[] | undefined>): void {
   const room = roomOf({})
   if (room === undefined) return void passed.catch(() => undefined) // whoever asked for the check hears of it
+  // An import would also load all of Node's fetch, for every check.
+  const { Agent, request } = process.getBuiltinModule('node:http')
   const asked = request(new URL(labWorkPath, room.address), { method: 'POST', agent: new Agent() })
   asked.on('error', () => {}).on('response', (response) => response.resume())
   // Whoever waits for the check does not wait for the answer.

@@ -8,6 +8,12 @@ import { projectRoot } from '../../project.ts'
 import { contractFile, engineFile } from './programs.ts'
 import { bundleSandboxFiles } from '../sandbox/sandbox-files.ts'
 
+/** A thread does not inherit the command's compile cache, and must turn it on before it loads the engine. */
+const thread = `import { enableCompileCache } from 'node:module'
+enableCompileCache()
+await import('./judge.js')
+`
+
 /** Bundles all programs of the grader into a folder. Returns the sources, as paths in the project. */
 export async function buildPrograms(folder: string, labs: readonly string[]): Promise<readonly string[]> {
   try {
@@ -15,7 +21,7 @@ export async function buildPrograms(folder: string, labs: readonly string[]): Pr
     const [{ metafile }, { process, realm }] = await Promise.all([
       build({
         entryPoints: {
-          thread: source('cli', 'grading', 'judge-worker.ts'),
+          judge: source('cli', 'grading', 'judge-worker.ts'),
           arena: source('cli', 'arena', 'arena-worker.ts'),
           bundler: source('cli', 'grading', 'bundle-process.ts'),
           types: source('cli', 'labs', 'types-process.ts'),
@@ -47,6 +53,7 @@ export async function buildPrograms(folder: string, labs: readonly string[]): Pr
       bundleSandboxFiles(),
     ])
     mkdirSync(folder, { recursive: true })
+    writeFileSync(join(folder, 'thread.js'), thread)
     writeFileSync(join(folder, 'process.cjs'), process)
     writeFileSync(join(folder, 'realm.js'), realm)
     writeFileSync(join(folder, 'globals.d.ts'), labGlobals)

@@ -25,6 +25,7 @@ test('all programs are built, with one engine, and from no file whose change wou
 
   const names = readdirSync(folder)
   const programs = [
+    'judge.js',
     'thread.js',
     'arena.js',
     'bundler.js',
@@ -40,7 +41,7 @@ test('all programs are built, with one engine, and from no file whose change wou
   expect(texts.filter((text) => text.includes('// engine/core/simulation.ts\n')).length).toBe(1)
   // A module finds the project by the place of its source.
   const [, place] = /new URL\("([^"]*project\.ts)", import\.meta\.url\)/.exec(texts.join())!
-  expect(fileURLToPath(new URL(place!, pathToFileURL(join(folder, 'thread.js'))))).toBe(
+  expect(fileURLToPath(new URL(place!, pathToFileURL(join(folder, 'judge.js'))))).toBe(
     join(projectRoot, 'cli', 'project.ts'),
   )
 })
