@@ -72,9 +72,10 @@ export function discoveryEvidence(evidence: Evidence): DiscoveryEvidence {
     typeof address === 'number' ? simulation.addresses.nodeOf(address as Address) : -1
   const isJudged = (node: number): boolean => ['honest', 'slow', 'gone'].includes(roles[node] ?? '')
   const arrivals = drawArrivals(roles, run.parameters as unknown as RoleValues, run.seed)
-  const context: Context = { evidence, options, nodeAt, isJudged, arrivals }
+  const context: Context = { options, nodeAt }
+  const steps = stepsOf(evidence, context, isJudged, arrivals)
   const books = new Map<number, Book>()
-  walk(context, books, () => undefined)
+  walk(context, steps, books, () => undefined)
   return {
     ...evidence,
     roles,
@@ -82,39 +83,68 @@ export function discoveryEvidence(evidence: Evidence): DiscoveryEvidence {
     nodeAt,
     isJudged,
     isCounted: (node) => roles[node] === 'honest' && simulation.isUp(node) && books.has(node),
-    walk: (visit) => walk(context, new Map(), visit),
+    walk: (visit) => walk(context, steps, new Map(), visit),
     books,
   }
 }
 
 interface Context {
-  readonly evidence: Evidence
   readonly options: Required<DiscoveryOptions>
   readonly nodeAt: (address: unknown) => number
-  readonly isJudged: (node: number) => boolean
-  /** When each node's code under judgement starts, in ms. */
-  readonly arrivals: readonly number[]
+}
+
+/** What is the same in a moment each time that a property walks through the run. */
+interface Step extends Omit<Moment, 'book'> {
+  /** The code under judgement starts here, or restarts. */
+  readonly isStart: boolean
+  /** The sender of a message, and the nodes that it lists. */
+  readonly named: readonly number[]
+}
+
+/** @param arrivals when each node's code under judgement starts, in ms */
+function stepsOf(
+  evidence: Evidence,
+  { options, nodeAt }: Context,
+  isJudged: (node: number) => boolean,
+  arrivals: readonly number[],
+): Step[] {
+  const steps: Step[] = []
+  const started = new Set<number>()
+  for (const event of evidence.trace.events()) {
+    const { node, kind, number, peer } = event
+    if (!isJudged(node)) continue
+    // A newcomer's code starts when its time comes, in a timer of the scenario.
+    const isStart =
+      kind === 'start' ? arrivals[node] === 0 : kind === 'restart' || (kind === 'timer' && !started.has(node))
+    if (isStart) started.add(node)
+    if (!started.has(node) || kind === 'crash') continue
+    const given = event.subject as Message
+    const isMessage = kind === 'message' && isDiscoveryMessage(given, options.maxShared)
+    const message = isMessage ? (given as Moment['message']) : undefined
+    const named = message === undefined ? [] : [peer, ...(message.peers ?? []).map(nodeAt)]
+    steps.push({
+      event,
+      node,
+      message,
+      sent: evidence.sentBy(number),
+      reports: evidence.reportedBy(number),
+      isStart,
+      named,
+    })
+  }
+  return steps
 }
 
 function walk(
   context: Context,
+  steps: readonly Step[],
   books: Map<number, Book>,
   visit: (moment: Moment) => Violation | undefined,
 ): Violation | undefined {
-  const { evidence, options, isJudged } = context
-  for (const event of evidence.trace.events()) {
-    const { node, kind, number } = event
-    if (!isJudged(node)) continue
-    // A newcomer's code starts when its time comes, in a timer of the scenario.
-    const isStart = kind === 'start' ? context.arrivals[node] === 0 : kind === 'timer' && !books.has(node)
-    if (isStart || kind === 'restart') books.set(node, newBook(event.time, books.get(node)))
-    const book = books.get(node)
-    if (book === undefined || kind === 'crash') continue
-    const given = event.subject as Message
-    const isMessage = kind === 'message' && isDiscoveryMessage(given, options.maxShared)
-    const message = isMessage ? (given as Moment['message']) : undefined
-    const moment = { event, node, book, message, sent: evidence.sentBy(number), reports: evidence.reportedBy(number) }
-    hear(context, moment)
+  for (const { event, node, message, sent, reports, isStart, named } of steps) {
+    if (isStart) books.set(node, newBook(event.time, books.get(node)))
+    const moment = { event, node, book: books.get(node)!, message, sent, reports }
+    hear(moment, named)
     const violation = visit(moment)
     if (violation !== undefined) return violation
     enter(context, moment)
@@ -140,15 +170,13 @@ function newBook(started: number, before: Book | undefined): Book {
 }
 
 /** Writes into the node's book what it learned from a message: its handler may use it at once. */
-function hear({ nodeAt }: Context, { event: { peer, time }, book, message }: Moment): void {
+function hear({ event: { peer, time }, book, message }: Moment, named: Step['named']): void {
   if (message === undefined) return
-  const tell = (about: number): void => {
-    book.told.set(about, (book.told.get(about) ?? new Set()).add(peer))
-  }
-  const listed = (message.peers ?? []).map(nodeAt)
   book.heard.set(peer, time)
-  for (const each of [peer, ...listed]) book.named.add(each)
-  for (const each of isWanted(book, message, peer) ? [peer, ...listed] : [peer]) tell(each)
+  for (const each of named) book.named.add(each)
+  for (const each of isWanted(book, message, peer) ? named : [peer]) {
+    if (book.told.get(each)?.add(peer) === undefined) book.told.set(each, new Set([peer]))
+  }
   if (!['hello', 'welcome', 'bye'].includes(message.type)) book.spoke.add(peer)
 }
 

@@ -267,7 +267,7 @@ function noise(draw: Draw): RunSpec {
   const node = draw.integer('node that gets garbage', { usual: 2, from: 1, to: 6 })
   return run(
     draw.seed('noise'),
-    { size: 14, joining: 0, duration: 15_000 },
+    { size: 10, joining: 0, duration: 15_000 },
     [...garbage, { type: 'peers', peers: [0, 1, 2, 3, 4, 5, 6, 2 ** 48 - 1] }].map((message, i) =>
       inject(1500 + 150 * i, 0, node, message),
     ),
