@@ -66,7 +66,18 @@ function answer(line: string): string {
     // What the top of the file prints is told once, and not for each node.
     if (what === 'load') return made.said
   }
-  return textOf(() => handle(what, text))
+  return what === 'quietly' ? quietly(handle, text.split('\t')) : textOf(() => handle(what, text))
+}
+
+/** One answer for several events, with the steps of all. It ends at the first whose answer says more than that. */
+function quietly(handle: Handle, events: readonly string[]): string {
+  let steps = 0
+  for (const event of events) {
+    const [, own] = /^\{"ok":true,"effects":\[\],"steps":(\d+)\}$/.exec(textOf(() => handle('deliver', event))) ?? []
+    if (own === undefined) return '{"ok":false,"error":{}}'
+    steps += Number(own)
+  }
+  return `{"ok":true,"steps":${steps}}`
 }
 
 function makeRealm(): { readonly handle: Handle; readonly said: string; readonly trouble: string | undefined } {

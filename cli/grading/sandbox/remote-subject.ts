@@ -66,6 +66,11 @@ export class RemoteSubject implements Subject {
     return this.#attempt('deliver', node, toText([node, event]), replyOf, `in ${handlers[event.kind]}`)
   }
 
+  deliverQuietly(node: number, events: readonly NodeEvent[]): boolean {
+    const texts = events.map((event) => toText([node, event])).join('\t')
+    return this.#attempt('quietly', node, texts, () => nothing, `in ${handlers[events[0]?.kind ?? 'command']}`).ok
+  }
+
   remove(node: number): void {
     if (this.#nodes.delete(node)) this.#attempt('remove', node, String(node), () => nothing)
   }
@@ -148,7 +153,7 @@ function replyOf({ effects, changed }: Readonly<Record<string, unknown>>, length
   if (effects.length > maxEffects) throw new RangeError(`${effects.length} effects, over the limit of ${maxEffects}`)
   // The copy is only made for its error, which says what is wrong and where.
   if (length > maxDataSize || !isPlain(effects, maxDepth))
-    effects.forEach((effect, i) => copyData(effect, `effect ${i}`))
+    effects.forEach((effect, i) => copyData(effect as Data, `effect ${i}`))
   const reply = { ok: true, effects: effects as readonly Effect[] } as const
   return typeof changed === 'string' ? { ...reply, changed: shortened(changed, 500) } : reply
 }

@@ -11,6 +11,11 @@ export interface Subject {
   create(setup: NodeSetup): Reply
   /** Lets a node handle one event, to the end. */
   deliver(node: number, event: NodeEvent): Reply
+  /**
+   * Only where each question takes long: lets a node handle several events in one. False if a handler threw, printed or had an
+   * effect. That is lost, so the subject must not be used any more.
+   */
+  deliverQuietly?(node: number, events: readonly NodeEvent[]): boolean
   /** Forgets a node: it has crashed. */
   remove(node: number): void
   /** Calls an exported function. */
