@@ -23,29 +23,33 @@ export class LineChannel {
 
   /** Waits for the next line. Undefined when the other side is gone. */
   read(): string | undefined {
+    const chunk = this.#chunk
     const parts: Buffer[] = []
     for (let length = 0; ;) {
       const count = this.#readChunk()
       if (count === 0) return undefined
       length += count
-      const part = this.#chunk.subarray(0, count)
-      const end = part.indexOf(newline)
+      // A line end at `count` or beyond is left from an earlier read.
+      const end = chunk.indexOf(newline)
       if (end >= 0 && end < count - 1) throw new ChannelAbused('it said more than it was asked for')
       if (length > maxLength) throw new ChannelAbused(`it said more than ${maxLength} bytes at once`)
-      if (end < 0) {
-        parts.push(Buffer.from(part))
+      if (end !== count - 1) {
+        parts.push(Buffer.from(chunk.subarray(0, count)))
         continue
       }
-      if (parts.length === 0) return part.toString('utf8', 0, end)
-      return Buffer.concat([...parts, part.subarray(0, end)]).toString()
+      if (parts.length === 0) return chunk.toString('utf8', 0, end)
+      return Buffer.concat([...parts, chunk.subarray(0, end)]).toString()
     }
   }
 
   /** False when the other side is gone. */
   write(line: string): boolean {
-    const bytes = Buffer.from(`${line}\n`)
+    const text = `${line}\n`
     try {
-      for (let at = 0; at < bytes.length;) at += writeSync(this.#output, bytes, at)
+      // Nearly always one call writes all, and then no Buffer is needed.
+      let at = writeSync(this.#output, text)
+      if (at === Buffer.byteLength(text)) return true
+      for (const bytes = Buffer.from(text); at < bytes.length;) at += writeSync(this.#output, bytes, at)
       return true
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'EPIPE') return false

@@ -1,15 +1,16 @@
 /** One question and one answer at a time: whoever says more, or goes on without end, is told from who is gone. */
 import { execFileSync } from 'node:child_process'
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import fs, { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
 import { receiveMessageOnPort } from 'node:worker_threads'
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, expect, onTestFinished, test } from 'vitest'
 import { bridgeTo } from '../../../cli/grading/sandbox/bridge.ts'
 import { LineChannel, maxLength } from '../../../cli/grading/sandbox/line-channel.ts'
 import { hasNamedPipes } from '../../../cli/grading/sandbox/sandbox.ts'
 import { cases, fc } from '../../support/fast-check.ts'
+import { replaceBuiltin } from '../support/replace-builtin.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'peerlab-channel-'))
 const file = join(folder, 'said')
@@ -46,6 +47,23 @@ test('a line over a pipe comes as it was written, however long, and nothing may 
     }),
     cases(20),
   )
+})
+
+test('a line end that is left from an earlier line does not end the next one', () => {
+  const parts = ['a long line\n', 'sh', 'ort\n']
+  const read = (_: number, into: Buffer): number => into.write(parts.shift()!)
+  onTestFinished(replaceBuiltin(fs, 'readSync', read))
+  const channel = new LineChannel({ input: -1, output: -1 })
+  expect([channel.read(), channel.read()]).toEqual(['a long line', 'short'])
+})
+
+test('a line is written whole where each call takes only some of its bytes', () => {
+  const taken: number[] = []
+  const write = (_: number, data: string | Buffer, at = 0): number => (taken.push(Buffer.from(data)[at]!), 1)
+  const undo = replaceBuiltin(fs, 'writeSync', write)
+  const isWritten = new LineChannel({ input: -1, output: -1 }).write('äb')
+  undo()
+  expect([isWritten, Buffer.from(taken).toString()]).toEqual([true, 'äb\n'])
 })
 
 test('an answer may be an empty line', () => {
