@@ -136,8 +136,8 @@ export interface FakeProcess extends EventEmitter {
 }
 
 /**
- * No process starts: `onStart` is called instead, with the first message to it if there is one. They have no id, so no
- * signal can be sent to a real one.
+ * No process starts: `onStart` is called instead, with the first message to it if there is one, and again with each later
+ * one. They have no id, so no signal can be sent to a real one.
  */
 export function fakeProcesses(
   onStart: (child: FakeProcess, message: unknown) => void = () => {},
@@ -154,7 +154,7 @@ export function fakeProcesses(
     const sent: unknown[] = []
     const ways = {
       end,
-      send: (message: unknown) => sent.push(message),
+      send: (message: unknown) => sent.push(message) > 1 && queueMicrotask(() => onStart(child, message)),
       disconnect: () => end(),
       kill: () => end(),
       unref: () => {},
