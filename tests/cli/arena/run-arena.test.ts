@@ -2,6 +2,7 @@
 import type { ArenaResult } from '@peerlab/engine/judging'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { transform } from 'esbuild'
 import { describe, expect, test } from 'vitest'
 import { arenaPage } from '../../../cli/arena/arena-page.ts'
 import { bundleFiles } from '../../../cli/arena/bundle-files.ts'
@@ -19,8 +20,10 @@ import { terminal } from '../support/terminal.ts'
 import { beginWithLabs, inWorkspace, typed, workspace } from '../support/workspace.ts'
 
 const { runArena } = await inWorkspace<typeof Arena>('arena/run-arena.ts')
+// These start real processes the first time, and the page needs esbuild's.
 await graderPrograms()
 protections()
+await transform('')
 
 restoreAfterEach()
 beginWithLabs('00-hello', '03-gossip')
