@@ -21,7 +21,15 @@ test('all plain data comes through as text as it went in', () => {
 
 test('-0, long byte arrays, and data that looks like their marks also come through', () => {
   const bytes = Uint8Array.from({ length: 10_000 }, (_, i) => i % 251)
-  for (const value of [-0, { a: [-0, 0, null] }, { '~': '-0' }, { '~': '', a: 1 }, ['~'], { a: bytes.subarray(1) }])
+  for (const value of [
+    -0,
+    { a: -0 },
+    { a: [-0, 0, null] },
+    { '~': '-0' },
+    { '~': '', a: 1 },
+    ['~'],
+    { a: bytes.subarray(1) },
+  ])
     expect(fromText(toText(value))).toEqual(value)
   expect(bytes[1]).toBe(1)
 })

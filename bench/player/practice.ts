@@ -1,0 +1,47 @@
+/**
+ * How long the practice site takes to check each lab's solution, from the key to the last verdict: `npm run bench:practice`.
+ * Nothing else should run meanwhile.
+ */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Page } from 'playwright-core'
+import { createContext } from '../../cli/context.ts'
+import { foldersOf } from '../../cli/labs/lab-folders.ts'
+import { readManifests, type Manifest } from '../../cli/labs/manifest.ts'
+import { builtPractice } from '../../cli/start/build-decks.ts'
+import { strings } from '../../slides/practice/strings.ts'
+import { launchBrowser } from '../../tests/support/find-browser.ts'
+import { serveStatic } from '../../tests/support/static-server.ts'
+
+const { url, server } = await serveStatic(await builtPractice(createContext([])), '/')
+const browser = await launchBrowser()
+try {
+  for (const lab of readManifests()) {
+    const page = await browser.newPage({ viewport: { width: 1280, height: 720 } })
+    await page.goto(url)
+    console.log(`${lab.id.padEnd(14)} ${(await timeCheck(page, lab)).toFixed(2)} s`)
+    await page.close()
+  }
+} finally {
+  await browser.close()
+  server.close()
+}
+
+/** In seconds. */
+async function timeCheck(page: Page, { id, title, files, tasks }: Manifest): Promise<number> {
+  await page.getByRole('link', { name: title }).first().click()
+  const editor = page.locator('.cm-content')
+  // The page has only the lines near the cursor: what is not there would stay.
+  await editor.press('Control+A')
+  await editor.press('Delete')
+  await editor.fill(readFileSync(join(foldersOf(id).solution, files[0]!), 'utf8'))
+  await page.waitForTimeout(1000)
+  const start = performance.now()
+  await editor.press('Control+Enter')
+  await page.waitForFunction(
+    (summary) => document.body.textContent.includes(summary),
+    strings.checks.summary(tasks.length, tasks.length),
+    { polling: 20 },
+  )
+  return (performance.now() - start) / 1000
+}
