@@ -36,7 +36,7 @@ const allowed = '@peerlab/engine/lab'
 /** How esbuild marks the files that {@link labFiles} reads. */
 const own = 'lab'
 
-/** Stands for the lab's file in what esbuild is told. */
+/** The entry point that esbuild gets. {@link labFiles} resolves it to the lab's file. */
 const entry = 'lab-entry'
 
 /**

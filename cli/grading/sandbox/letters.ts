@@ -14,7 +14,7 @@ export const nodeLetters: Letters = {
   },
 }
 
-/** As many zeros as the letters stand for bytes. */
+/** An array of zeros, with the length of the decoded bytes. */
 export function roomFor(letters: string): Uint8Array {
   return new Uint8Array((3 * letters.length) >>> 2)
 }

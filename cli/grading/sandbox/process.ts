@@ -69,7 +69,7 @@ function answer(line: string): string {
   return what === 'quietly' ? quietly(handle, text.split('\t')) : textOf(() => handle(what, text))
 }
 
-/** One answer for several events, with the steps of all. It ends at the first whose answer says more than that. */
+/** Handles several events and adds up their steps. Fails at the first handler that throws, prints or has an effect. */
 function quietly(handle: Handle, events: readonly string[]): string {
   let steps = 0
   for (const event of events) {

@@ -43,7 +43,7 @@ const handlers = { start: 'onStart', command: 'onCommand', message: 'onMessage',
 export class RemoteSubject implements Subject {
   readonly #options: RemoteOptions
   #isBegun = false
-  /** The nodes that the process has heard of: for the others, there is nothing to remove. */
+  /** The nodes that were created. Removing any other node needs no round trip. */
   readonly #nodes = new Set<number>()
 
   constructor(options: RemoteOptions) {
@@ -158,7 +158,7 @@ function replyOf({ effects, changed }: Readonly<Record<string, unknown>>, length
   return typeof changed === 'string' ? { ...reply, changed: shortened(changed, 500) } : reply
 }
 
-/** Looks for what JSON can say and plain data cannot be: infinite, too deep, or with a key `__proto__`. */
+/** Parsed JSON is plain data, unless it has an infinite number, too many levels, or a key `__proto__`. */
 function isPlain(value: unknown, depth: number): boolean {
   if (typeof value !== 'object' || value === null) return value !== Infinity && value !== -Infinity
   if (depth === 0) return false

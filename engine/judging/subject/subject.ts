@@ -12,8 +12,8 @@ export interface Subject {
   /** Lets a node handle one event, to the end. */
   deliver(node: number, event: NodeEvent): Reply
   /**
-   * Only where each question takes long: lets a node handle several events in one. False if a handler threw, printed or had an
-   * effect. That is lost, so the subject must not be used any more.
+   * Lets a node handle several events in one round trip. Only subjects in a different process have it. Returns false if a handler
+   * threw, printed or had an effect. The caller does not learn which, and must start again with a new subject.
    */
   deliverQuietly?(node: number, events: readonly NodeEvent[]): boolean
   /** Forgets a node: it has crashed. */

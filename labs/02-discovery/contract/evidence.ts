@@ -93,7 +93,7 @@ interface Context {
   readonly nodeAt: (address: unknown) => number
 }
 
-/** What is the same in a moment each time that a property walks through the run. */
+/** The part of a moment that is the same for all properties, so it is computed once. */
 interface Step extends Omit<Moment, 'book'> {
   /** The code under judgement starts here, or restarts. */
   readonly isStart: boolean

@@ -1,10 +1,10 @@
 import type { Data, TableQuestion } from '@peerlab/engine'
 import type { CallReply, NodeEvent, NodeSetup, Reply, Subject } from '@peerlab/engine/judging'
 
-/** So many events go in one batch at most: the time limit of one answer must be enough for all of them. */
+/** The most events in one batch. They share the time limit of one answer. */
 const longestBatch = 16
 
-/** The node does not wait for an answer to these. They are nine of ten questions in an attack. */
+/** The node does not wait for an answer to these. They are nine in ten questions in an attack. */
 const news: readonly TableQuestion['type'][] = ['hear', 'answered', 'failed']
 
 /** A table has printed, stored, reported or thrown while it took news, and the run has already gone on without that. */
@@ -44,7 +44,7 @@ class BatchedSubject implements Subject {
     return this.upToDate().call(name, args)
   }
 
-  /** The subject, after it has had all news. */
+  /** Sends the waiting news, and returns the subject. */
   upToDate(): Subject {
     const batch = this.#batch
     this.#batch = []
