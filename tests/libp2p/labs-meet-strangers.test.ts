@@ -1,8 +1,11 @@
 /** Files of labs among nodes that others wrote: the solutions here, and code that breaks. */
-import type { Protocol, SubstituteProtocol } from '@peerlab/engine'
+import type { Address, Message, Protocol, SubstituteProtocol } from '@peerlab/engine'
 import { LocalSubject, substituteWith } from '@peerlab/engine/judging'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { messageOf, WireReader } from '../../cli/live/strangers/bittorrent-messages.ts'
+import { bytesOfAnswer, questionOf } from '../../cli/live/strangers/kad-messages.ts'
+import { KademliaNode, kadProtocol, startDhtNode } from '../../cli/live/strangers/kademlia-node.ts'
+import { PeerBook } from '../../cli/live/strangers/peer-book.ts'
 import { meetBittorrent } from '../../cli/live/strangers/lab-with-bittorrent.ts'
 import { meetGossipsub } from '../../cli/live/strangers/lab-with-gossipsub.ts'
 import { meetKademlia } from '../../cli/live/strangers/lab-with-kademlia.ts'
@@ -36,6 +39,39 @@ test('the Kademlia lab finds a node of js-libp2p, and leads another one there', 
     true,
   )
   expect(lines.some((line) => /^…\w{6} asked your node, which named \d+ peers$/.test(line))).toBe(true)
+})
+
+test("a lab's ping reaches a peer without using the DHT protocol, whose PING message is forbidden", async () => {
+  const stack = new NodeStack()
+  onTestFinished(() => stack.stop())
+  const peer = stack.use(await startDhtNode())
+  await peer.unhandle(kadProtocol)
+  const reply = Promise.withResolvers<Message>()
+  const substitute: SubstituteProtocol = (host) => ({
+    onStart: () => host.send(1 as Address, { type: 'ping', requestId: 7 } as Message),
+    onMessage: (_from, message) => reply.resolve(message),
+  })
+  const addresses = peer.getMultiaddrs().map((address) => address.decapsulate('/p2p').bytes)
+  const contacts = [{ id: peer.peerId.toMultihash().bytes, addresses }]
+  const onLine = (line: string) => line.endsWith('did not answer') && reply.reject(new Error(line))
+  stack.use(await KademliaNode.start({ substitute, contacts, onLine, onFailure: reply.reject }))
+  expect(await reply.promise).toMatchObject({ type: 'pong', replyTo: 7 })
+})
+
+test.each([
+  ['GET_VALUE', 1],
+  ['GET_PROVIDERS', 3],
+  ['FIND_NODE', 4],
+])('answers %s with closer peers, in a message of the same type', (_, type) => {
+  const [peers, peer] = [new PeerBook(), { id: Uint8Array.of(1), addresses: [] }]
+  const request = encodeFields([
+    [1, type],
+    [2, 'key'],
+  ])
+  expect(questionOf(request, peer, 0)).toMatchObject({ type: 'find-node' })
+  const answer = { type: 'nodes', contacts: [{ address: peers.addressOf(peer) }] } as Message
+  const response = new Fields(bytesOfAnswer(request, answer, peers))
+  expect({ type: response.number(1), closerPeers: response.all(8).length }).toEqual({ type, closerPeers: 1 })
 })
 
 test('the gossip lab tells nodes of js-libp2p, and hears them', async () => {

@@ -1,11 +1,11 @@
 import { kadDHT, passthroughMapper } from '@libp2p/kad-dht'
 import { identify } from '@libp2p/identify'
 import type { Connection, Stream } from '@libp2p/interface'
-import { ping } from '@libp2p/ping'
+import { ping, type Ping } from '@libp2p/ping'
 import { lpStream } from '@libp2p/utils'
 import type { Data, Message, SubstituteProtocol } from '@peerlab/engine'
 import { createLibp2p, type Libp2p } from 'libp2p'
-import { answerOf, bytesOfAnswer, bytesOfQuestion, inWords, questionOf, shortName } from './kad-messages.ts'
+import { answerOf, bytesOfAnswer, findNodeRequest, questionOf, shortName } from './kad-messages.ts'
 import { LabNode } from './lab-node.ts'
 import { layers } from './layers.ts'
 import { PeerBook, placeOf, type Peer } from './peer-book.ts'
@@ -14,6 +14,8 @@ export const kadProtocol = '/ipfs/kad/1.0.0'
 
 /** In ms. A lab's request waits for two attempts of so long. */
 const timeout = 5000
+
+type PingingNode = Libp2p<{ ping: Ping }>
 
 /** A node of js-libp2p with its own DHT, which answers others. */
 export function startDhtNode() {
@@ -32,7 +34,7 @@ export interface KademliaNodeOptions {
 
 /** A node of libp2p whose DHT is the file of the Kademlia lab. */
 export class KademliaNode {
-  readonly libp2p: Libp2p
+  readonly libp2p: PingingNode
   readonly #options: KademliaNodeOptions
   readonly #peers = new PeerBook()
   readonly #node: LabNode
@@ -50,7 +52,7 @@ export class KademliaNode {
     return node
   }
 
-  private constructor(libp2p: Libp2p, options: KademliaNodeOptions) {
+  private constructor(libp2p: PingingNode, options: KademliaNodeOptions) {
     const { substitute, contacts, onFailure } = options
     this.libp2p = libp2p
     this.#options = options
@@ -116,15 +118,16 @@ export class KademliaNode {
         })
         const { contacts = [] } = answer as Message & { readonly contacts?: readonly Data[] }
         this.#options.onLine(`${shortName(peer)} asked your node, which named ${contacts.length} peers`)
-        await frames.write(bytesOfAnswer(answer, this.#peers))
+        await frames.write(bytesOfAnswer(bytes, answer, this.#peers))
       }
     } catch {
-      // The other one has said all that it wanted.
+      // The requester has no more requests, or sent an invalid one. Either way, we close our side of the stream.
+      await stream.close().catch((error: Error) => stream.abort(error))
     }
   }
 
   async #send(to: number, message: Message): Promise<void> {
-    const { replyTo } = message as Message & { readonly replyTo?: number }
+    const { replyTo, requestId } = message as Message & { readonly replyTo?: number; readonly requestId: number }
     if (replyTo !== undefined) {
       this.#waiting.get(replyTo)?.(message)
       this.#waiting.delete(replyTo)
@@ -132,21 +135,42 @@ export class KademliaNode {
     }
     const peer = this.#peers.at(to)
     const key = this.#keyOf(message)
-    if (peer === undefined || (message.type === 'find-node' && key === undefined)) return
-    const signal = AbortSignal.timeout(timeout)
+    if (peer === undefined) return
     try {
-      const stream = await this.libp2p.dialProtocol(this.#peers.dialsOf(to), kadProtocol, { signal })
-      const frames = lpStream(stream)
-      await frames.write(bytesOfQuestion(message, key), { signal })
-      const answer = answerOf((await frames.read({ signal })).subarray(), peer, message, this.#peers)
-      await stream.close({ signal })
-      const { contacts = [] } = answer as Message & { readonly contacts?: readonly Data[] }
-      this.#options.onLine(
-        `your node asked ${shortName(peer)}: ${inWords(message, key)} It named ${contacts.length} peers`,
-      )
-      this.#node.receive(to, answer)
+      const answer =
+        message.type === 'ping'
+          ? await this.#ping(to, peer, requestId)
+          : key && (await this.#findNode(to, peer, requestId, key))
+      if (answer !== undefined) this.#node.receive(to, answer)
     } catch {
       this.#options.onLine(`your node asked ${shortName(peer)}, which did not answer`)
+    }
+  }
+
+  /** Uses `/ipfs/ping/1.0.0`, because the kad-dht spec says that implementations must not send its PING message. */
+  async #ping(to: number, peer: Peer, replyTo: number): Promise<Message> {
+    await this.libp2p.services.ping.ping(this.#peers.dialsOf(to), { signal: AbortSignal.timeout(timeout) })
+    this.#options.onLine(`your node pinged ${shortName(peer)}, which answered`)
+    return { type: 'pong', replyTo, sender: placeOf(peer.id) } as Message
+  }
+
+  async #findNode(to: number, peer: Peer, replyTo: number, key: Uint8Array): Promise<Message> {
+    const signal = AbortSignal.timeout(timeout)
+    const stream = await this.libp2p.dialProtocol(this.#peers.dialsOf(to), kadProtocol, { signal })
+    try {
+      const frames = lpStream(stream)
+      await frames.write(findNodeRequest(key), { signal })
+      const answer = answerOf((await frames.read({ signal })).subarray(), peer, replyTo, this.#peers)
+      await stream.close({ signal })
+      const { contacts } = answer as Message & { readonly contacts: readonly Data[] }
+      this.#options.onLine(
+        `your node asked ${shortName(peer)}: who is close to ${shortName({ id: key })}? It named ${contacts.length} peers`,
+      )
+      return answer
+    } catch (error) {
+      // The spec requires resetting the stream on any error.
+      stream.abort(error as Error)
+      throw error
     }
   }
 
