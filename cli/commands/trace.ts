@@ -5,15 +5,15 @@ import type { TraceRequest } from '../trace/show-trace.ts'
 export function traceCommand(context: Context): Command {
   return new Command('trace')
     .description('show what happened in a real gossipsub network, from the traces of its nodes')
-    .argument('<file...>', 'files from JSONTracer of go-libp2p-pubsub, usually one per node; gzip works too')
+    .argument('<file...>', 'JSON or protobuf traces from go-libp2p-pubsub (plain or gzipped), or directories of them')
     .option('--json', 'print an object for programs')
     .option('--open', 'also show it in the browser: the mesh as it changed, and the way of each message')
     .option('--port <number>', 'the port for --open; without it 3030')
     .addHelpText(
       'after',
       `
-Give it the files of all nodes at once. It skips incomplete lines and corrects clocks that disagree, and says
-so.
+Pass the files of all nodes at once. Peerlab skips empty files and incomplete events, corrects clock skew,
+and reports what it read and skipped on stderr.
 
 The JSON is {nodes, messages, delivered, duplicates, rejected, delay}:
   nodes        peers that traced something

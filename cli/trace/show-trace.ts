@@ -29,6 +29,7 @@ function print(context: Context, trace: PubsubTrace, json: boolean): void {
   const deliveries = deliveriesOf(trace)
   const summary = summaryOf(trace, deliveries)
   const { out, err } = context
+  err.line(`${trace.source}.`)
   for (const remark of trace.remarks) err.line(`Note: ${remark}.`)
   if (json) {
     out.line(JSON.stringify(summary))

@@ -23,7 +23,7 @@ export function correctClocks(
   const range = Math.max(...errors) - Math.min(...errors)
   return {
     events: corrected,
-    remark: `the clocks disagreed by up to ${range.toFixed(1)} ms and were corrected: some messages arrived before they were sent`,
+    remark: `The clocks disagreed by up to ${range.toFixed(1)} ms and were corrected: some messages arrived before they were sent`,
   }
 }
 

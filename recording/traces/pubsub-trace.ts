@@ -40,11 +40,18 @@ export interface PubsubTrace {
   readonly rpcs: { readonly sent: number; readonly received: number; readonly dropped: number }
   /** From the first line to the last, in ms, by the clocks of the nodes. */
   readonly duration: Millis
-  /** What a reader should know: lines that were left out, clocks that were corrected. */
+  /** Says how many events were read from which kinds of files. Like the remarks, it's a sentence without a period. */
+  readonly source: string
+  /** Says what was skipped, corrected, or missing. */
   readonly remarks: readonly string[]
 }
 
-/** A file cannot be read as a trace. The message names it, and the line. */
+/** None of the files contains a trace event. The message says what's wrong with them. */
 export class TraceProblem extends Error {
   override readonly name = 'TraceProblem'
+}
+
+/** Formats a count for a remark, as in "1 event" or "1,200 events". */
+export function countOf(count: number, singular: string, plural = `${singular}s`): string {
+  return `${count.toLocaleString('en-US')} ${count === 1 ? singular : plural}`
 }

@@ -18,9 +18,13 @@ const types = {
   recvRPC: 6,
   sendRPC: 7,
   join: 9,
+  leave: 10,
   graft: 11,
   prune: 12,
 } as const
+
+/** `RejectValidationFailed` and `RejectValidationIgnored` in go-libp2p-pubsub's `tracer.go`. */
+const rejectReasons = { reject: 'validation failed', ignore: 'validation ignored' } as const
 
 /** Virtual time begins in 2026, in seconds since 1970. */
 const epoch = 1_767_225_600
@@ -32,12 +36,10 @@ interface Fields {
   readonly ids?: readonly string[]
   readonly topic?: string
   readonly topics?: readonly string[]
+  readonly peers?: readonly number[]
 }
 
-/**
- * Writes a run of GossipSub as its nodes would trace it with `NewJSONTracer` of go-libp2p-pubsub, all of them in one file:
- * so tools for real networks can read it.
- */
+/** Writes a GossipSub run in the format of go-libp2p-pubsub's `JSONTracer`, with the events of all nodes in one file. */
 export class PubsubTraceWriter implements Observer {
   readonly #write: (line: string) => void
   readonly #topic: string
@@ -62,6 +64,8 @@ export class PubsubTraceWriter implements Observer {
     if (kind !== 'command') return
     const { type, id = '', topic = this.#topic } = subject as Command as Fields
     if (type === 'publish') this.#note(time, node, 'publishMessage', { messageID: messageID(id), topic })
+    else if (type === 'subscribe') this.#note(time, node, 'join', { topic })
+    else if (type === 'unsubscribe') this.#note(time, node, 'leave', { topic })
   }
 
   onSend(time: Millis, from: number, to: number, message: Message): void {
@@ -73,18 +77,18 @@ export class PubsubTraceWriter implements Observer {
       id = '',
       topic = this.#topic,
       peer = -1,
-      validity,
+      validity = 'reject',
     } = (detail ?? {}) as {
       readonly id?: string
       readonly topic?: string
       readonly peer?: number
-      readonly validity?: string
+      readonly validity?: keyof typeof rejectReasons
     }
     const message = { messageID: messageID(id), topic, receivedFrom: this.#idOf(this.#from) }
     if (event === 'delivered') this.#note(time, node, 'deliverMessage', message)
     else if (event === 'duplicate') this.#note(time, node, 'duplicateMessage', message)
     else if (event === 'refused')
-      this.#note(time, node, 'rejectMessage', { ...message, reason: `validation ${validity}` })
+      this.#note(time, node, 'rejectMessage', { ...message, reason: rejectReasons[validity] })
     else if (event === 'grafted') this.#note(time, node, 'graft', { peerID: this.#idOf(peer), topic })
     else if (event === 'pruned') this.#note(time, node, 'prune', { peerID: this.#idOf(peer), topic })
     else if (event === 'disconnected') this.#note(time, node, 'onClosedOutboundStream', { peerID: this.#idOf(peer) })
@@ -104,12 +108,14 @@ export class PubsubTraceWriter implements Observer {
   }
 
   #metaOf(message: Message): unknown {
-    const { type, id = '', ids = [], topic, topics = [] } = message as Fields
+    const { type, id = '', ids = [], topic, topics = [], peers = [] } = message as Fields
     const messageIDs = ids.map(messageID)
     if (type === 'publish') return { messages: [{ messageID: messageID(id), topic }] }
     if (type === 'subscribe') return { subscription: topics.map((each) => ({ subscribe: true, topic: each })) }
     if (type === 'ihave') return { control: { ihave: [{ topic, messageIDs }] } }
     if (type === 'iwant') return { control: { iwant: [{ messageIDs }] } }
+    if (type === 'prune' && peers.length > 0)
+      return { control: { prune: [{ topic, peers: peers.map((peer) => this.#idOf(peer)) }] } }
     if (type === 'graft' || type === 'prune') return { control: { [type]: [{ topic }] } }
     return {}
   }

@@ -13,6 +13,8 @@ export const demoDependencies = [
   '@noble/post-quantum/ml-kem.js',
   'cborg/length',
   'd3-geo',
+  'fflate',
+  'protons-runtime',
   'topojson-client',
   'vis-network/standalone',
 ]

@@ -29,7 +29,8 @@ test.skipIf(process.platform === 'win32')('a trace is on the screen until its se
   expect(visitor.troubles).toEqual([])
   command.kill('SIGINT')
   const { code, stdout, stderr } = await ended
-  expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
+  expect(code).toBe(0)
+  expect(stderr).toMatch(/^Read [\d,]+ events from 1 JSON file\.\n$/)
   expect(stdout).toMatch(
     /^20 nodes, [^]+\nThe trace is at http:\/\/localhost:\d+\/playground\/replay \(Ctrl\+C stops it\)\n$/,
   )

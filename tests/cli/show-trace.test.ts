@@ -70,7 +70,7 @@ test('four topics are named, each in one short line; without deliveries there ar
     ['1 node, 0 ms'],
     2,
     6,
-    expect.stringMatching(/^Note: .+\.\n$/),
+    expect.stringMatching(/^Read 1 event from 1 JSON file\.\nNote: .+ on line 2\.\n$/),
   ])
 })
 
@@ -108,24 +108,28 @@ test('a late node is named with its median, and with the peer that sent it the m
   expect(parts[3]).toEqual([expect.stringMatching(`took over 90 ms; 2 of 3 came from ${ann}$`)])
 })
 
-test('a folder stands for its JSON files, however they are compressed and however long they are', async () => {
+test('reads every trace in a directory once, regardless of its name, depth, compression, and size', async () => {
   const folder = newFolder()
   writeFileSync(join(folder, 'a.json'), `${published()}\n${' '.repeat(2 ** 20)}\n${delivered('bob', 1)}`)
   writeFileSync(join(folder, 'b.json.zst'), zstdCompressSync(delivered('cid', 2)))
-  writeFileSync(join(folder, 'c.json.gz'), gzipSync(delivered('dan', 3)).subarray(0, -8))
+  mkdirSync(join(folder, 'dan [1]'))
+  writeFileSync(join(folder, 'dan [1]', 'trace'), gzipSync(delivered('dan', 3)).subarray(0, -8))
   writeFileSync(join(folder, 'notes.txt'), 'not a trace')
   const begun = vi.fn()
-  expect([(await readTraces([folder], begun)).nodes, begun.mock.calls.length > 0]).toEqual([4, true])
+  expect((await readTraces([folder, join(folder, 'a.json')], begun)).source).toBe(
+    'Read 4 events from 1 JSON file, 1 zstd-compressed JSON file, and 1 gzip-compressed JSON file; skipped 1 file',
+  )
+  expect(begun).toHaveBeenCalled()
   mkdirSync(join(folder, 'empty'))
-  expect(await refusalOf(() => readTraces([join(folder, 'empty')]))).toMatch(/^2 There is no file/)
+  expect(await refusalOf(() => readTraces([join(folder, 'empty')]))).toMatch(/^2 No files found/)
 })
 
 test.each<[content: Uint8Array, says: string]>([
-  [Uint8Array.of(0x1f, 0x8b, 1, 2, 3, 4), 'cannot be uncompressed'],
-  [Uint8Array.of(0x1f, 0x20, 10), 'is not JSON'],
-  [Uint8Array.of(0x78, 0x8b, 10), 'is not JSON'],
-  [gzipSync('text with \b in it\n'), 'is not JSON'],
-  [zstdCompressSync('a\b\n'), 'is not JSON'],
+  [Uint8Array.of(0x1f, 0x8b, 1, 2, 3, 4), 'gzip data'],
+  [Uint8Array.of(0x1f, 0x20, 10), 'invalid JSON'],
+  [Uint8Array.of(0x78, 0x8b, 10), 'invalid JSON'],
+  [gzipSync('text with \b in it\n'), 'invalid JSON'],
+  [zstdCompressSync('a\b\n'), 'invalid JSON'],
 ])('a file that is not a trace is refused before anything begins (%#)', async (content, says) => {
   const begun = vi.fn()
   expect([await refusalOf(() => readTraces([fileOf(content)], begun)), begun.mock.calls]).toEqual([

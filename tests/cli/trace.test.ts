@@ -36,7 +36,7 @@ test('counts deliveries to others, from plain and compressed files that a patter
   const { code, stdout, stderr } = await call(['trace', 'node-*', '--json'], { cwd: folder })
   expect({ code, stderr, found: JSON.parse(stdout) as unknown }).toEqual({
     code: 0,
-    stderr: '',
+    stderr: expect.stringMatching(/^Read \d+ events from 2 JSON files and 1 gzip-compressed JSON file\.\n$/) as unknown,
     found: { nodes: 3, messages: 1, delivered: 2, duplicates: 1, rejected: 1, delay: { p50: 40, p99: 100, max: 100 } },
   })
   const spoken = await call(['trace', 'node-*', '--plain'], { cwd: folder })
@@ -55,9 +55,14 @@ test('names who gets messages much later than most, and from whom', async () => 
 })
 
 test.each([
-  ['a file that is not there', 'gone.json', undefined, /There is no file gone\.json\./],
-  ['a line that is no event', 'log.json', 'started\n', /log\.json:1 is not JSON\./],
-  ['what traced stores', 'trace.gz', gzipSync(Uint8Array.of(40, 0x08, 0, 0x12, 3, 1, 2, 3)), /trace2json trace\.gz/],
+  ['a file that is not there', 'gone.json', undefined, /No files found at gone\.json\./],
+  ['a line that is no event', 'log.json', 'started\n', /log\.json has invalid JSON on line 1\./],
+  [
+    'a file with only half an event',
+    'trace.gz',
+    gzipSync(Uint8Array.of(40, 0x08, 0, 0x12, 3, 1, 2, 3)),
+    /trace\.gz ends with an incomplete event/,
+  ],
   ['half a compressed file', 'half.gz', gzipSync('x'.repeat(99)).subarray(0, 4), /half\.gz/],
 ])('names %s', async (_, name, content, says) => {
   if (content !== undefined) writeFileSync(join(folder, name), content)

@@ -3,7 +3,7 @@ import { replayOf, Run, type RunSpec } from '@peerlab/engine'
 import { defaultTopic } from '@peerlab/engine/protocols'
 import { beforeAll, expect, test } from 'vitest'
 import { Transfers } from '../../engine/scenarios/replay/transfers.ts'
-import { PubsubTraceReader } from '../../recording/traces/read-pubsub-trace.ts'
+import { readPubsubTrace } from '../../recording/traces/read-pubsub-trace.ts'
 import { PubsubTraceWriter } from '../../recording/traces/write-pubsub-trace.ts'
 
 const spec: RunSpec = {
@@ -14,15 +14,11 @@ const spec: RunSpec = {
 let original: Run
 let replay: () => Run
 
-beforeAll(() => {
+beforeAll(async () => {
   const lines: string[] = []
   original = new Run(spec, { observe: () => [new PubsubTraceWriter((line) => lines.push(line), defaultTopic)] })
   original.finish()
-  const reader = new PubsubTraceReader()
-  const file = reader.file('run')
-  file.write(new TextEncoder().encode(lines.join('\n')))
-  file.end()
-  const scenario = replayOf(reader.finish())
+  const scenario = replayOf(await readPubsubTrace([{ name: 'run', chunks: () => [Buffer.from(lines.join('\n'))] }]))
   replay = () => new Run({ scenario, seed: 0 } as never)
 })
 

@@ -2,8 +2,10 @@
 import { deriveStream, Run, type Message } from '@peerlab/engine'
 import { defaultTopic } from '@peerlab/engine/protocols'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { EventLineReader } from '../../recording/traces/event-line.ts'
-import { PubsubTraceReader } from '../../recording/traces/read-pubsub-trace.ts'
+import { readEventLine } from '../../recording/traces/event-line.ts'
+import { EventLog } from '../../recording/traces/event-log.ts'
+import type { PubsubTrace } from '../../recording/traces/pubsub-trace.ts'
+import { readPubsubTrace } from '../../recording/traces/read-pubsub-trace.ts'
 import { replayModule } from '../../recording/traces/replay-module.ts'
 import { deliveriesOf, summaryOf } from '../../recording/traces/trace-summary.ts'
 import { PubsubTraceWriter } from '../../recording/traces/write-pubsub-trace.ts'
@@ -27,25 +29,18 @@ beforeAll(() => {
   files = [...Map.groupBy(lines, nodeOf).values()].map((own) => own.join('\n'))
 })
 
-function read(texts: readonly (string | Uint8Array)[]) {
-  const reader = new PubsubTraceReader()
-  texts.forEach((text, i) => {
-    const file = reader.file(`node${i}.json`)
-    const bytes = typeof text === 'string' ? new TextEncoder().encode(text) : text
-    // Pieces end anywhere, in the middle of a line or of a character, and all come in the same memory.
-    const piece = Buffer.alloc(997)
-    for (let from = 0; from < bytes.length; from += piece.length) {
-      const part = bytes.subarray(from, from + piece.length)
-      piece.set(part)
-      file.write(piece.subarray(0, part.length))
-    }
-    file.end()
-  })
-  return reader.finish()
+function read(texts: readonly (string | Uint8Array)[]): Promise<PubsubTrace> {
+  return readPubsubTrace(texts.map((text, i) => ({ name: `node${i}.json`, chunks: () => chunksOf(Buffer.from(text)) })))
+}
+
+/** The chunks can end in the middle of a line or a character, and they all share the same memory. */
+function* chunksOf(bytes: Buffer): Generator<Uint8Array> {
+  const chunk = Buffer.alloc(997)
+  for (let at = 0; at < bytes.length; at += chunk.length) yield chunk.subarray(0, bytes.copy(chunk, 0, at))
 }
 
 /** How many lines were understood. */
-function linesIn({ events, rpcs }: ReturnType<typeof read>): number {
+function linesIn({ events, rpcs }: PubsubTrace): number {
   return events.length + rpcs.sent + rpcs.received + rpcs.dropped
 }
 
@@ -54,8 +49,8 @@ function later(line: string, millis: number): string {
   return line.replace(/(?<="timestamp":)\d+/, (time) => String(BigInt(time) + BigInt(Math.round(millis * 1e6))))
 }
 
-test('a run that was written is read as what the simulator measured', () => {
-  const trace = read(files)
+test('a run that was written is read as what the simulator measured', async () => {
+  const trace = await read(files)
   const { delivered, duplicates, messages, nodes, rejected } = summaryOf(trace)
   expect({ delivered, duplicates, messages, nodes, rejected }).toEqual({
     delivered: 12 * 19,
@@ -85,11 +80,11 @@ test('a run that was written is read as what the simulator measured', () => {
   expect(trace.peers[0]).toMatch(/^12D3KooW\w{44}$/)
 })
 
-test('files and lines may come in any order, and twice', () => {
+test('files and lines may come in any order, and twice', async () => {
   const shuffled = deriveStream(1, 'order').sample(files, files.length)
   const backwards = [...shuffled, shuffled[0]!].map((text) => text.split('\n').reverse().join('\r\n'))
-  expect(summaryOf(read(backwards))).toEqual(summaryOf(read(files)))
-  expect(read([...files, files[0]!]).events).toEqual(read(files).events)
+  expect(summaryOf(await read(backwards))).toEqual(summaryOf(await read(files)))
+  expect((await read([...files, files[0]!])).events).toEqual((await read(files)).events)
 })
 
 test('what a node notes of an RPC is what its peer noted when it sent it', () => {
@@ -130,20 +125,18 @@ test('an RPC says what it carried: messages, subscriptions, and each kind of con
 })
 
 test('the most frequent lines are read without parsing them, and say the same', () => {
-  const names: string[] = []
-  const numberOf = (name: string): number => (names.includes(name) ? names.indexOf(name) : names.push(name) - 1)
-  const reader = new EventLineReader({ peer: numberOf, message: numberOf, topic: numberOf })
-  const read = (line: string) => reader.read(new TextEncoder().encode(line))
+  const log = new EventLog()
+  const parse = (line: string) => readEventLine(new TextEncoder().encode(line), log)
   const counts = new Map<string, number>()
   for (const line of files.flatMap((text) => text.split('\n'))) {
     const event = JSON.parse(line) as { peerID: string; timestamp: number; [field: string]: unknown }
     const field = Object.keys(event).at(-1)!
     const { messageID, receivedFrom, sendTo } = event[field] as Record<string, string>
-    const found = read(line)
+    const found = parse(line)
     counts.set(field, (counts.get(field) ?? 0) + Number(found !== undefined))
     if (found === undefined) continue
-    const nameOf = (number: number): string | undefined => names[number]
-    expect([found.field, ...[found.node, found.peer, found.message].map(nameOf)]).toEqual([
+    const { peers, messages } = log
+    expect([found.field, peers.names[found.node], peers.names[found.peer], messages.names[found.message]]).toEqual([
       ...[field, event.peerID, receivedFrom ?? sendTo, messageID],
     ])
     const time = /"timestamp":(\d+)/.exec(line)![1]!
@@ -151,7 +144,7 @@ test('the most frequent lines are read without parsing them, and say the same', 
     if (counts.get(field) !== 1) continue
     // What is cut off, or written in another way, is left to others. What an RPC carried does not count.
     const others = [line.slice(0, -2), line.slice(0, 60), line.replace(',', ', '), line.replace('":"', '":"\\u0041')]
-    for (const other of others) if (!field.endsWith('RPC') || other !== others[0]) expect(read(other)).toBeUndefined()
+    for (const other of others) if (!field.endsWith('RPC') || other !== others[0]) expect(parse(other)).toBeUndefined()
   }
   const quick = ['sendRPC', 'recvRPC', 'deliverMessage', 'duplicateMessage']
   expect(
@@ -162,28 +155,28 @@ test('the most frequent lines are read without parsing them, and say the same', 
   ).toEqual(quick.sort())
 })
 
-test('the same thing counts once at one moment, and again at a later one', () => {
+test('the same thing counts once at one moment, and again at a later one', async () => {
   const line = (second: number, field: string) =>
     `{"type":11,"peerID":"AA==","timestamp":${second}000000000,"${field}":{"peerID":"AQ==","topic":"t"}}`
   const lines = [line(1, 'graft'), line(1, 'prune'), line(1, 'graft'), line(2, 'graft'), line(2, 'graft')]
-  expect(read([lines.join('\n')]).events.map(({ time, kind }) => [time, kind])).toEqual([
+  expect((await read([lines.join('\n')])).events.map(({ time, kind }) => [time, kind])).toEqual([
     [0, 'graft'],
     [0, 'prune'],
     [1000, 'graft'],
   ])
 })
 
-test('older versions name no sender and no topic, and call connections something else', () => {
+test('older versions name no sender and no topic, and call connections something else', async () => {
   const old = files.map((text) =>
     text
       .replace(/("deliverMessage":\{[^}]*),"receivedFrom":"[^"]*"/g, '$1')
       .replace(/("duplicateMessage":\{[^}]*),"topic":"[^"]*"/g, '$1')
       .replaceAll('onClosedOutboundStream', 'removePeer'),
   )
-  expect(summaryOf(read(old))).toEqual(summaryOf(read(files)))
+  expect(summaryOf(await read(old))).toEqual(summaryOf(await read(files)))
 })
 
-test('clocks that disagree are corrected, and delays are nearly what they were', () => {
+test('clocks that disagree are corrected, and delays are nearly what they were', async () => {
   const random = deriveStream(1, 'clocks')
   const wrong = files.map((text) => {
     const error = random.integer(400)
@@ -192,57 +185,57 @@ test('clocks that disagree are corrected, and delays are nearly what they were',
       .map((line) => later(line, error))
       .join('\n')
   })
-  const trace = read(wrong)
-  expect(trace.remarks).toEqual([expect.stringMatching(/^the clocks disagreed by up to \d+\.\d ms and were corrected/)])
-  const [found, real] = [summaryOf(trace).delay!, summaryOf(read(files)).delay!]
+  const trace = await read(wrong)
+  expect(trace.remarks).toEqual([expect.stringMatching(/^The clocks disagreed by up to \d+\.\d ms and were corrected/)])
+  const [found, real] = [summaryOf(trace).delay!, summaryOf(await read(files)).delay!]
   expect(Math.abs(found.p50 - real.p50)).toBeLessThan(15)
   expect(Math.abs(found.p99 - real.p99)).toBeLessThan(30)
 })
 
-test('a trace is the same however its lines are written', () => {
-  const trace = read(files)
+test('a trace is the same however its lines are written', async () => {
+  const trace = await read(files)
   expect(trace.rpcs.sent).toBeGreaterThan(100)
   const spaced = files.map((text) => text.replaceAll(',"peerID"', ', "peerID"'))
-  expect(read(spaced)).toEqual(trace)
-  expect(read([Buffer.from(`\ufeff${files.join('\n')}`, 'utf16le')])).toEqual(read([files.join('\n')]))
+  expect(await read(spaced)).toEqual(trace)
+  expect(await read([Buffer.from(`\ufeff${files.join('\n')}`, 'utf16le')])).toEqual(await read([files.join('\n')]))
   // Go escapes &, < and > in names.
   const [topic, escaped] = [`"topic":"${defaultTopic} & more"`, `"topic":"${defaultTopic} \\u0026 more"`]
   const named = files.map((text) => text.replaceAll(`"topic":"${defaultTopic}"`, topic))
-  expect(read(named.map((text) => text.replaceAll(topic, escaped)))).toEqual(read(named))
-  expect(read(named).topics).toEqual([`${defaultTopic} & more`])
+  expect(await read(named.map((text) => text.replaceAll(topic, escaped)))).toEqual(await read(named))
+  expect((await read(named)).topics).toEqual([`${defaultTopic} & more`])
 })
 
 describe('what cannot be read', () => {
-  test('half a line at the end is left out, and named', () => {
+  test('half a line at the end is left out, and named', async () => {
     const [first = '', ...others] = files
-    const trace = read([first.slice(0, -20), ...others])
+    const trace = await read([first.slice(0, -20), ...others])
     expect(trace.remarks).toEqual([
-      `node0.json ends in the middle of line ${first.split('\n').length}, which was left out`,
+      `Skipped part of node0.json, which ends with an incomplete event on line ${first.split('\n').length}`,
     ])
-    expect(linesIn(trace)).toBe(linesIn(read(files)) - 1)
+    expect(linesIn(trace)).toBe(linesIn(await read(files)) - 1)
   })
 
-  test('a process that was started again goes on behind half a line, and nothing else is lost', () => {
+  test('a process that was started again goes on behind half a line, and nothing else is lost', async () => {
     const lines = files[0]!.split('\n')
     const half = [...lines.slice(0, 9), lines[9]!.slice(0, 50) + lines[10]!, ...lines.slice(11)].join('\n')
-    const trace = read([half, ...files.slice(1)])
-    expect(trace.remarks).toEqual(['node0.json:10 starts with half an event, and was left out'])
-    expect(linesIn(trace)).toBe(linesIn(read(files)) - 1)
+    const trace = await read([half, ...files.slice(1)])
+    expect(trace.remarks).toEqual(['Skipped part of node0.json, which has an incomplete event on line 10'])
+    expect(linesIn(trace)).toBe(linesIn(await read(files)) - 1)
   })
 
   test.each([
-    ['', /^node0\.json is empty$/],
-    ['2026-12-01 started\n', /^node0\.json:1 is not JSON$/],
-    ['{"level":"info"}', /^node0\.json:1 has no peerID$/],
-    ['{"type":9,"peerID":"AA==","timestamp":"soon","join":{}}', /^node0\.json:1 has no timestamp in nanoseconds$/],
-  ])('a file without an event: %j', (text, message) => {
-    expect(() => read([text])).toThrow(message)
+    ['', 'No trace events found: node0.json is empty'],
+    ['2026-12-01 started\n', 'node0.json has invalid JSON on line 1'],
+    ['{"level":"info"}', 'node0.json has no peerID on line 1'],
+    ['{"type":9,"peerID":"AA==","timestamp":"soon","join":{}}', 'node0.json has no timestamp in nanoseconds on line 1'],
+  ])('a file without an event: %j', async (text, message) => {
+    await expect(read([text])).rejects.toThrow(message)
   })
 })
 
 test('the module of a replay has the mesh and the way of each message, to the microsecond', async () => {
-  const { peers, messages, events } = read(files)
-  const module = replayModule({ ...read(files), peers: peers.map((peer) => `${peer} "\\\u2028`) })
+  const { peers, messages, events } = await read(files)
+  const module = replayModule({ ...(await read(files)), peers: peers.map((peer) => `${peer} "\\\u2028`) })
   const { noted } = await import(`data:text/javascript,${encodeURIComponent(module)}`)
   expect(noted.peers).toEqual(peers.map((peer) => `${peer} "\\\u2028`))
   expect(noted.messages).toEqual(messages)

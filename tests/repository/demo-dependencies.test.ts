@@ -8,9 +8,12 @@ const isThereBefore = (name: string): boolean =>
   /^(vue|vue-router|@vueuse\/.*|[@#]slidev\/.*|@peerlab\/.*|.*\.json)$/.test(name)
 
 test('every package that a demo imports is bundled before the first slide', () => {
-  const files = globSync(['engine/**/*.ts', 'slides/{theme,*/components,*/views}/**/*.{ts,vue}'], {
-    exclude: ['**/node_modules/**'],
-  })
+  const files = globSync(
+    ['engine/**/*.ts', 'recording/traces/*.ts', 'slides/{theme,*/components,*/views}/**/*.{ts,vue}'],
+    {
+      exclude: ['**/node_modules/**'],
+    },
+  )
   // Plugins run where the decks are built.
   const inBrowser = files
     .map((file) => readFileSync(file, 'utf8'))

@@ -124,7 +124,7 @@ export const strings = {
   pasteLink: 'Paste a link to a run',
   open: 'Open',
   readingTrace: 'Reading the trace …',
-  unreadableTrace: (why: string) => `These files are no trace of gossipsub: ${why}.`,
+  unreadableTrace: (why: string) => `${why}. Drop JSON or protobuf trace files from go-libp2p-pubsub.`,
   unreadableLink: (why: string) =>
     `The link cannot be read: ${why}. Copy all of it again, fix it above, or choose a scenario.`,
   labChanged: 'your file changed: running it again',
