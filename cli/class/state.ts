@@ -41,6 +41,8 @@ const schema = `
 /** What is known of a class: class.sqlite. Each result is there whole, or not at all, whenever the process ends. */
 export class ClassState {
   readonly #database: DatabaseSync
+  /** The database's own `isOpen` needs Node 22.15. */
+  #isOpen = true
 
   private constructor(database: DatabaseSync) {
     this.#database = database
@@ -168,7 +170,8 @@ export class ClassState {
   }
 
   close(): void {
-    if (this.#database.isOpen) this.#database.close()
+    if (this.#isOpen) this.#database.close()
+    this.#isOpen = false
   }
 
   #atOnce(act: () => void): void {
