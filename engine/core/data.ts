@@ -1,4 +1,5 @@
 import { describe } from './errors.ts'
+import { areSameBytes, isBytes, lengthOf } from './typed-array.ts'
 
 /**
  * What may cross a boundary (a message, a command, a report, a stored value): what JSON can say, plus byte arrays.
@@ -161,45 +162,9 @@ function copyField(value: object, key: string | number, at: Copying): Data {
   return copied
 }
 
-// Of the typed arrays themselves, so that neither a subclass nor an own property can put its code in between.
-const typedArray = Object.getPrototypeOf(Uint8Array.prototype) as object
-const tagOf = Object.getOwnPropertyDescriptor(typedArray, Symbol.toStringTag)!.get!
-const lengthOf = Object.getOwnPropertyDescriptor(typedArray, 'length')!.get!
-const bufferOf = Object.getOwnPropertyDescriptor(typedArray, 'buffer')!.get!
-const offsetOf = Object.getOwnPropertyDescriptor(typedArray, 'byteOffset')!.get!
-const Words = Int32Array
-
-/** From this length on, a view costs less than it saves. */
-const longBytes = 256
-
-function isBytes(value: object): value is Uint8Array {
-  return tagOf.call(value) === 'Uint8Array'
-}
-
-/** Whether two arrays have the same bytes. It calls no getter or method that a subclass could replace. */
-export function areSameBytes(a: Uint8Array, b: Uint8Array): boolean {
-  const length = lengthOf.call(a) as number
-  if (length !== lengthOf.call(b)) return false
-  const words = length >= longBytes && offsetOf.call(a) === 0 && offsetOf.call(b) === 0 ? length >> 2 : 0
-  if (words > 0 && !haveSameItems(wordsOf(a, words), wordsOf(b, words), 0, words)) return false
-  return haveSameItems(a, b, 4 * words, length)
-}
-
-function wordsOf(bytes: Uint8Array, count: number): Int32Array {
-  return new Words(bufferOf.call(bytes) as ArrayBuffer, 0, count)
-}
-
-function haveSameItems(a: ArrayLike<number>, b: ArrayLike<number>, from: number, to: number): boolean {
-  for (let i = from; i < to; i++) if (a[i] !== b[i]) return false
-  return true
-}
-
 function copyBytes(value: Uint8Array, at: Copying): Uint8Array {
-  const length = lengthOf.call(value) as number
-  spend(at, length)
-  const bytes = new Uint8Array(length)
-  bytes.set(value)
-  return bytes
+  spend(at, lengthOf(value))
+  return new Uint8Array(value)
 }
 
 /** `a Map`, as far as that is known without running code of the value's. */

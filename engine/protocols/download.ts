@@ -7,11 +7,12 @@
  * spoken.
  */
 import type { Address } from '../core/address.ts'
-import { areSameBytes, type Message } from '../core/data.ts'
+import type { Message } from '../core/data.ts'
 import { sha256 } from '../core/hash.ts'
 import type { Host, Protocol } from '../core/host.ts'
 import type { Random } from '../core/random.ts'
 import type { Millis } from '../core/time.ts'
+import { areSameBytes } from '../core/typed-array.ts'
 
 /** "I have these pieces." */
 export interface Offer extends Message {

@@ -16,7 +16,7 @@ export function fromText(text: string, letters = nodeLetters): unknown {
 }
 
 // A replacer and a reviver would do the same, but JSON takes several times as long with them. All of this runs beside the code
-// under judgement, so it uses no iterators: see holdBuiltins.
+// under judgement, so it uses no iterators: see lockBuiltins.
 
 /** Most data needs none, and this finds out without making a list of keys. */
 function needsMarks(value: unknown): boolean {

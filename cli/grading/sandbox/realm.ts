@@ -9,8 +9,8 @@ import { LocalSubject, nativeSha256, type NodeEvent, type NodeSetup } from '@pee
 import { stepName } from '../step-name.ts'
 import { leaveOnlyTheLanguage } from '../../../course/labs/bare-realm.ts'
 import type { ByteWork } from './byte-work.ts'
-import { holdBuiltins } from './hold-builtins.ts'
 import { roomFor, type Letters } from './letters.ts'
+import { lockBuiltins } from './lock-builtins.ts'
 import { fromText, toText } from './plain-text.ts'
 
 /** So much of what is printed goes on, in characters a realm. */
@@ -104,14 +104,14 @@ function answerTo(what: string, text: string, thrown: unknown): object {
     case 'create':
       return subject!.create(fromText(text, letters) as NodeSetup)
     case 'deliver': {
-      const { 0: node, 1: event } = fromText(text, letters) as [number, NodeEvent] // no iterator: see holdBuiltins
+      const { 0: node, 1: event } = fromText(text, letters) as [number, NodeEvent] // no iterator: see lockBuiltins
       return subject!.deliver(node, event)
     }
     case 'remove':
       subject!.remove(Number(text))
       return { ok: true, effects: [] }
     case 'call': {
-      const [name, args] = fromText(text, letters) as [string, readonly Data[]]
+      const { 0: name, 1: args } = fromText(text, letters) as [string, readonly Data[]]
       return subject!.call(name, args)
     }
     default:
@@ -132,5 +132,5 @@ function failureOf(error: unknown): object {
 leaveOnlyTheLanguage((text) => {
   if (printed.length < maxPrinted) printed += `${text.slice(0, maxPrinted)}\n`
 })
-holdBuiltins()
+lockBuiltins()
 Object.defineProperty(globalThis, stepName, { value: step })

@@ -18,7 +18,9 @@ export async function bundleSandboxFiles(): Promise<SandboxFiles> {
       format: 'iife',
       platform: 'neutral',
       globalName: 'realm',
-      footer: { js: 'realm.begin' },
+      // The wrapper keeps `realm` out of the global scope, where a submission could use it to take over the runtime.
+      banner: { js: "(() => { 'use strict'" },
+      footer: { js: 'return realm.begin })()' },
       define: { window: 'globalThis' }, // where a library looks for a place for its names
     }),
   ])

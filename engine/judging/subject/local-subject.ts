@@ -1,6 +1,7 @@
 import type { Address } from '../../core/address.ts'
-import { copyData, firstDifference, type Command, type Data, type Message } from '../../core/data.ts'
+import { copyData, type Command, type Data, type Message } from '../../core/data.ts'
 import type { Host, Protocol } from '../../core/host.ts'
+import { findMutation } from './find-mutation.ts'
 import { withLikelyCause } from './likely-cause.ts'
 import { SubjectHost } from './subject-host.ts'
 import type { CallReply, NodeEvent, NodeSetup, Reply, Subject, SubjectFailure } from './subject.ts'
@@ -43,7 +44,7 @@ export class LocalSubject implements Subject {
       // A copy of its own: what a handler does to the message reaches nobody else, and shows.
       const given = came === undefined ? undefined : copyData(came, 'message')
       const effects = host.collect(event.now, () => handle(protocol, event, given))
-      const changed = firstDifference(came, given)
+      const changed = findMutation(came, given)
       return changed === undefined ? { ok: true, effects } : { ok: true, effects, changed }
     }, came)
   }

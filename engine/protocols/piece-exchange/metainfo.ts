@@ -1,7 +1,7 @@
-import { areSameBytes } from '../../core/data.ts'
 import { checkInteger, describe } from '../../core/errors.ts'
 import { sha256 } from '../../core/hash.ts'
 import { deriveStream } from '../../core/random.ts'
+import { areSameBytes } from '../../core/typed-array.ts'
 
 /** What a downloader knows of a file before it has any of it, from a place that it trusts: BEP 3's metainfo. */
 export interface Metainfo {
