@@ -1,6 +1,8 @@
 import { randomBytes } from 'node:crypto'
-import { appendFileSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
+import { messageOf } from './contain.ts'
+import { isValidRow } from './valid-row.ts'
 
 /** The first line of a file. */
 export interface Header {
@@ -24,27 +26,46 @@ const maxGrowth = 4_000_000
  */
 export class Store {
   readonly header: Header
+  /** Why an existing file couldn't be loaded. The store then stays in memory and never touches that file. */
+  readonly problem: string | undefined
+  /** Lines that we couldn't load. They stay in the file, because somebody may want to repair them. */
+  readonly skippedLines: string[] = []
   readonly #tables = new Map<string, Table<unknown>>()
-  readonly #file: string | undefined
+  #file: string | undefined
   readonly #onTrouble: (error: Error) => void
-  /** Characters since the file was written as a whole. Infinity: there is no file yet. */
+  /** Characters since the file was written as a whole. Infinity: the file is missing or incomplete. */
   #growth = Infinity
   #isTroubled = false
 
   /**
    * @param file is continued where it has a room, and otherwise made with the first change
-   * @param onTrouble is called once, with the first error of the disk: from then on the file may lack something
+   * @param onTrouble is called once, with the first error of the disk: the file is incomplete until a later change can be saved
    */
   constructor(file?: string, onTrouble: (error: Error) => void = () => {}) {
-    this.#file = file
     this.#onTrouble = onTrouble
-    const [header, ...lines] = file === undefined ? [] : linesOf(file)
-    this.header = isHeader(header)
-      ? header
-      : { peerlab: 'room', version: 1, id: randomBytes(9).toString('base64url'), began: new Date().toISOString() }
-    if (!isHeader(header)) return
-    for (const line of lines) if (isLine(line)) this.#read(line)
+    const { header, lines = [], problem } = file === undefined ? {} : readSaved(file)
+    this.problem = problem
+    this.#file = problem === undefined ? file : undefined
+    this.header = header ?? {
+      peerlab: 'room',
+      version: 1,
+      id: randomBytes(9).toString('base64url'),
+      began: new Date().toISOString(),
+    }
+    if (header === undefined) return
+    for (const text of lines) {
+      const line = parseLine(text)
+      if (isLine(line) && isValidRow(...line)) this.#read(line)
+      else if (text.trim() !== '') this.skippedLines.push(text)
+    }
     this.#growth = 0
+  }
+
+  /** Loads a file without ever writing to it, which is safe while a server is using it. */
+  static snapshot(file: string): Store {
+    const store = new Store(file)
+    store.#file = undefined
+    return store
   }
 
   /** Its values are plain data: they are replaced, and never changed in place. */
@@ -65,7 +86,7 @@ export class Store {
   #write(line: Line): void {
     if (this.#file === undefined) return
     try {
-      if (this.#growth === Infinity) return this.#writeAll(this.#file)
+      if (this.#growth === Infinity || !existsSync(this.#file)) return this.#writeAll(this.#file)
       // The line end comes first: after a line that was cut off, the next one is whole again.
       const text = `\n${JSON.stringify(line)}`
       appendFileSync(this.#file, text)
@@ -73,6 +94,7 @@ export class Store {
     } catch (error) {
       if (!this.#isTroubled) this.#onTrouble(error as Error)
       this.#isTroubled = true
+      this.#growth = Infinity
       return
     }
     if (this.#growth > maxGrowth) this.#compact(this.#file)
@@ -91,7 +113,8 @@ export class Store {
   #writeAll(file: string): void {
     const rows = [...this.#tables].flatMap(([name, table]) => Array.from(table, (row): Line => [name, ...row]))
     mkdirSync(dirname(file), { recursive: true })
-    writeFileSync(`${file}.new`, [this.header, ...rows].map((row) => JSON.stringify(row)).join('\n'), { mode: 0o600 })
+    const lines = [this.header, ...rows].map((row) => JSON.stringify(row))
+    writeFileSync(`${file}.new`, [...lines, ...this.skippedLines].join('\n'), { mode: 0o600 })
     renameSync(`${file}.new`, file)
     this.#growth = 0
   }
@@ -128,20 +151,34 @@ class Table<Value> extends Map<string, Value> {
   }
 }
 
-/** The JSON in each line of a file; undefined for a line that is cut off. None where there is no such file. */
-function linesOf(file: string): readonly unknown[] {
+interface Saved {
+  readonly header?: Header
+  readonly lines?: readonly string[]
+  readonly problem?: string
+}
+
+/** Empty if the file doesn't exist yet. */
+function readSaved(file: string): Saved {
+  if (!existsSync(file)) return {}
   try {
-    return readFileSync(file, 'utf8')
-      .split('\n')
-      .map((line) => {
-        try {
-          return JSON.parse(line) as unknown
-        } catch {
-          return undefined
-        }
-      })
+    // TextDecoder drops the byte order mark that some editors add.
+    const [first = '', ...lines] = new TextDecoder().decode(readFileSync(file)).split('\n')
+    const header = parseLine(first)
+    if (isHeader(header)) return { header, lines }
+    const { peerlab, version } = (header ?? {}) as { readonly peerlab?: unknown; readonly version?: unknown }
+    const isNewer = peerlab === 'room' && typeof version === 'number' && version > 1
+    return { problem: isNewer ? `a newer Peerlab saved it (format ${version})` : 'its first line is damaged' }
+  } catch (error) {
+    return { problem: messageOf(error) }
+  }
+}
+
+/** Undefined for a line that isn't JSON, such as one that a crash cut off. */
+function parseLine(text: string): unknown {
+  try {
+    return JSON.parse(text)
   } catch {
-    return []
+    return undefined
   }
 }
 

@@ -27,8 +27,10 @@ import {
 /** In characters, as JSON. The largest that a deck says has about 20,000. */
 const maxEntry = 1_000_000
 const maxName = 200
+/** Far more than a deck needs, and far less than makes `JSON.stringify` overflow the stack here or in a browser. */
+const maxDepth = 64
 
-const whole = v.pipe(v.number(), v.integer(), v.minValue(0))
+export const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
 const texts = v.array(v.string())
 const byName = v.record(v.string(), v.string())
 
@@ -36,7 +38,7 @@ const place = v.object({ slide: v.pipe(whole, v.minValue(1)), clicks: whole, tit
 const run = v.looseObject({ scenario: v.string(), seed: v.number() })
 const demo = v.object({ specs: v.array(run), playhead: v.number(), isPlaying: v.boolean(), speed: v.number() })
 const hands = v.object({ counts: v.array(whole), isRevealed: v.boolean() })
-const question = v.object({
+export const question = v.object({
   id: v.string(),
   slide: whole,
   title: v.string(),
@@ -85,7 +87,19 @@ const shapes: readonly (readonly [name: string | ((id: never) => string), shape:
 
 /** Null ends what held under the name. */
 export function isValidEntry([name, value]: Entry): boolean {
-  if (name.length > maxName || JSON.stringify(value).length > maxEntry) return false
-  const known = shapes.find(([each]) => (typeof each === 'string' ? each === name : name.startsWith(each('' as never))))
-  return value === null || known === undefined || v.is(known[1], value)
+  if (name.length > maxName || !isPlainData(value) || JSON.stringify(value).length > maxEntry) return false
+  const shape = shapeOfEntry(name)
+  return value === null || shape === undefined || v.is(shape, value)
+}
+
+/** Undefined if the entry may hold any plain data. */
+export function shapeOfEntry(name: string): v.GenericSchema | undefined {
+  return shapes.find(([each]) => (typeof each === 'string' ? each === name : name.startsWith(each('' as never))))?.[1]
+}
+
+/** Whether a parsed value can be serialized again unchanged. JSON can express more than that, such as `1e999`. */
+export function isPlainData(value: unknown, depth = 0): boolean {
+  if (typeof value === 'number') return Number.isFinite(value)
+  if (typeof value !== 'object' || value === null) return true
+  return depth < maxDepth && Object.values(value).every((each) => isPlainData(each, depth + 1))
 }

@@ -58,7 +58,7 @@ test('where nothing can be written, the room goes on and its leader hears of it 
   expect(troubles).toHaveLength(1)
 })
 
-test('a file is a room only if its first line is whole, and any other stays as it is until something is saved', () => {
+test('a file is a room only if its first line is whole, and any other is never overwritten', () => {
   const file = newFile()
   mkdirSync(join(file, '..'), { recursive: true })
   const header = { peerlab: 'room', version: 1, id: 'a', began: '2026-12-21' }
@@ -67,11 +67,36 @@ test('a file is a room only if its first line is whole, and any other stays as i
   const votesOf = (first: unknown): number => {
     const text = `${JSON.stringify(first)}\n["votes","ann",1]`
     writeFileSync(file, text)
-    const { size } = new Store(file).table('votes')
+    const store = new Store(file)
+    const { size } = store.table('votes')
+    if (first !== header) store.table('votes').set('bo', 2)
     expect(readFileSync(file, 'utf8')).toBe(text)
     return size
   }
   expect([header, ...others].map(votesOf)).toEqual([1, ...others.map(() => 0)])
+})
+
+test('a row of the wrong shape is skipped, and stays in the file when the file is rewritten', () => {
+  const file = newFile()
+  new Store(file).table('votes').set('ann', 1)
+  const damaged = [
+    '["phones","a",7]',
+    '["entries",".removed",[7]]',
+    `["entries","x",${'['.repeat(5000)}${']'.repeat(5000)}]`,
+  ]
+  appendFileSync(file, `\n${damaged.join('\n')}`)
+  const store = new Store(file)
+  expect([...store.table('phones'), ...store.table('entries')]).toEqual([])
+  store.table('large').set('1', 'x'.repeat(5_000_000))
+  expect(new Store(file).skippedLines).toEqual(damaged)
+})
+
+test('saves the whole room again if its file is deleted during the session', () => {
+  const file = newFile()
+  const votes = new Store(file).table('votes').set('ann', 1)
+  rmSync(file)
+  votes.set('bo', 2)
+  expect([...new Store(file).table('votes').keys()]).toEqual(['ann', 'bo'])
 })
 
 test('a change is added to the file, which is not written anew for it', () => {
