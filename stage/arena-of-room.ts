@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import { contain, messageOf } from './contain.ts'
 import type { SentFiles } from './lab-code.ts'
 import { arenaEntry, arenaPath, type ArenaState } from './messages.ts'
 import type { Room } from './room.ts'
@@ -78,7 +79,7 @@ export class ArenaOfRoom {
     this.#games.set(lab, game)
     game.isStale = true
     if (game.isPlaying) this.#tell(lab, game)
-    else void this.#playOn(lab, game)
+    else contain('run the arena', () => this.#playOn(lab, game))()
     return game
   }
 
@@ -95,7 +96,7 @@ export class ArenaOfRoom {
           game.version++
           delete game.problem
         } catch (error) {
-          game.problem = error instanceof Error ? error.message : String(error)
+          game.problem = messageOf(error)
         }
         if (game.isStale) break
       }

@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import * as v from 'valibot'
 import { Ballots } from './ballots.ts'
+import { contain } from './contain.ts'
 import type { LabsOfRoom } from './labs-of-room.ts'
 import {
   dayPath,
@@ -20,6 +21,7 @@ import { isOwnPage, type Room } from './room.ts'
 import { bodyOf, maxName, readJson, readLine, refuse, Refused } from './said.ts'
 import { SlidesSeen } from './slides-seen.ts'
 import type { Store } from './store.ts'
+import { whole } from './valid-entry.ts'
 
 /** Of what a phone says, in bytes. */
 const maxSay = 2000
@@ -28,8 +30,7 @@ const tellAfter = 100
 const bestShown = 5
 const maxRow = 99
 
-const whole = v.pipe(v.number(), v.integer(), v.minValue(0))
-const sayShape = v.object({
+export const sayShape = v.object({
   name: v.exactOptional(v.string()),
   row: v.exactOptional(v.pipe(whole, v.maxValue(maxRow))),
   vote: v.exactOptional(v.object({ question: v.string(), option: v.union([whole, v.string()]) })),
@@ -127,10 +128,11 @@ export class Audience {
 
   #tellSoon(): void {
     if (this.#timer !== undefined) return
-    this.#timer = setTimeout(() => {
+    const tell = contain('update the audience', () => {
       this.#timer = undefined
       this.#tell()
-    }, tellAfter).unref()
+    })
+    this.#timer = setTimeout(tell, tellAfter).unref()
   }
 
   #tell(): void {

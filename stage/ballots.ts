@@ -24,6 +24,14 @@ import type { Store } from './store.ts'
 /** Of a typed answer, in characters. */
 const maxAnswer = 60
 
+/** As on the slide and on the phones. */
+export const letterOf = (option: number): string => String.fromCharCode(65 + option)
+
+/** Falls back to the option's letter, because an author can remove an option after people have voted for it. */
+export function answerText(options: readonly string[], answer: number | string): string {
+  return typeof answer === 'number' ? (options[answer] ?? letterOf(answer)) : answer
+}
+
 /** What phones answer to the questions of the slides, and what was right. The room sees it when the leader shows it. */
 export class Ballots {
   readonly #room: Room
@@ -82,8 +90,7 @@ export class Ballots {
   inWords(phone: Phone): OwnDay['votes'] {
     return Object.entries(this.of(phone)).map(([id, answer]) => {
       const { text, options, right } = this.#asked.get(id)!
-      const own = typeof answer === 'number' ? options[answer]! : answer
-      return { text, own, right: right === undefined ? '' : options[right]! }
+      return { text, own: answerText(options, answer), right: right === undefined ? '' : answerText(options, right) }
     })
   }
 
@@ -94,13 +101,13 @@ export class Ballots {
 
   tell(): void {
     for (const id of this.#changed) {
+      this.#changed.delete(id)
       const question = this.#asked.get(id)!
       const votes = this.#count(question)
       this.#room.say(answeredEntry(id), this.#votes(id).size)
       this.#room.say(privateVotesEntry(id), votes)
       this.#room.say(votesEntry(id), this.#isShown(question) ? votes : null)
     }
-    this.#changed.clear()
   }
 
   #isShown({ id, right }: Question): boolean {

@@ -28,7 +28,7 @@ const maxWork = 100_000
 /** More than any lab has. */
 const maxTasks = 50
 
-const workShape = v.object({
+export const workShape = v.object({
   from: v.pipe(v.string(), v.maxLength(100)),
   name: v.exactOptional(v.string()),
   lab: v.string(),

@@ -1,6 +1,8 @@
 import type { IncomingMessage, Server } from 'node:http'
 import type { Duplex } from 'node:stream'
+import * as v from 'valibot'
 import { WebSocketServer, type WebSocket } from 'ws'
+import { contain } from './contain.ts'
 import { hasSomeKey } from './leader-key.ts'
 import { beatMillis, isForLeaders, isOfWindow, roomPath, type Change, type Entry, type News } from './messages.ts'
 import { Store } from './store.ts'
@@ -16,6 +18,11 @@ const maxEntries = 20_000
 const maxSilentBeats = 30
 /** In bytes: a window for which so much is waiting does not read any more. It comes back when it wakes up. */
 const maxWaiting = 8_000_000
+
+const changeShape = v.object({
+  entry: v.pipe(v.array(v.unknown()), v.length(2), v.strictTuple([v.string(), v.unknown()])),
+  goesOn: v.exactOptional(v.boolean()),
+})
 
 /**
  * Where the room is: slide, click, demos, hands. It holds what was said last under each name, in the order in which the
@@ -52,15 +59,24 @@ export class Room {
 
   /** Takes the windows' connections from a server, and leaves it all others. Returns what ends that, and all connections. */
   open(server: Server): () => void {
-    const take = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
-      if (request.url !== roomPath) return
-      // A page of another site could otherwise speak with the leader's cookie.
-      if (!isOwnPage(request)) return refuseUpgrade(socket)
-      const windows = this.#mayLead(request) ? this.#leaders : this.#followers
-      windows.handleUpgrade(request, socket, head, (window) => this.#welcome(window, request))
-    }
+    const take = contain(
+      'accept a connection',
+      (request: IncomingMessage, socket: Duplex, head: Buffer) => {
+        // Node removes its own error listener from every socket that asks for an upgrade, whatever the path.
+        socket.on('error', () => socket.destroy())
+        if (request.url !== roomPath) return
+        // A page of another site could otherwise speak with the leader's cookie.
+        if (!isOwnPage(request)) return refuseUpgrade(socket)
+        const windows = this.#mayLead(request) ? this.#leaders : this.#followers
+        windows.handleUpgrade(request, socket, head, (window) => this.#welcome(window, request))
+      },
+      (_error, _request, socket) => socket.destroy(),
+    )
     server.on('upgrade', take)
-    const beat = setInterval(() => this.#beat(), beatMillis)
+    const beat = setInterval(
+      contain('send a heartbeat', () => this.#beat()),
+      beatMillis,
+    )
     return () => {
       server.off('upgrade', take)
       clearInterval(beat)
@@ -91,6 +107,8 @@ export class Room {
   /** Says something for the server, where it is new: each word goes to hundreds of phones. */
   say(name: string, value: unknown): void {
     this.#own.add(name)
+    // A window may have used the name first, and its value would hide the server's.
+    this.#saved.delete(name)
     if (JSON.stringify(value) !== JSON.stringify(this.get(name) ?? null)) this.#set([name, value])
   }
 
@@ -110,6 +128,7 @@ export class Room {
   }
 
   #welcome(window: WebSocket, request: IncomingMessage): void {
+    window.on('error', () => window.terminate())
     const leads = this.#leaders.clients.has(window)
     const entries = [...this.#saved, ...this.#passing].filter(([name]) => leads || !isForLeaders(name))
     const news: News = {
@@ -117,25 +136,33 @@ export class Room {
       welcome: { leads, hasOldKey: !leads && hasSomeKey(request), room: this.#store.header.id },
     }
     window.send(JSON.stringify(news))
-    window.on('error', () => window.terminate())
     window.on('pong', () => this.#silentBeats.set(window, 0))
-    const goodbyes = this.#greeters.map((onCome) => onCome(request))
-    window.on('close', () => goodbyes.forEach((onGone) => onGone()))
+    for (const onCome of this.#greeters) window.on('close', contain('close a connection', onCome(request)))
     if (!leads) return
-    window.on('message', (data) => this.#hear(window, readChange((data as Buffer).toString())))
-    window.on('close', () => this.#leave(window))
+    window.on(
+      'message',
+      contain('handle a message', (data) => this.#hear(window, (data as Buffer).toString())),
+    )
+    window.on(
+      'close',
+      contain('close a connection', () => this.#leave(window)),
+    )
   }
 
-  #hear(window: WebSocket, change: Change | undefined): void {
-    if (change === undefined) return
+  #hear(window: WebSocket, text: string): void {
+    const change = v.parse(changeShape, JSON.parse(text))
     const [name] = change.entry
-    const counts = this.#counts(window, change)
-    if (counts) {
-      this.#authors.set(name, window)
+    let isAccepted = false
+    try {
+      if (!this.#counts(window, change)) return
       this.#set(change.entry, window)
+      this.#authors.set(name, window)
+      isAccepted = true
+    } finally {
+      // The window ignores all updates to this entry until it gets an answer, so a failed change needs one too.
+      const entries: Entry[] = isAccepted ? [] : [[name, this.get(name) ?? null]]
+      window.send(JSON.stringify({ entries, answers: name } satisfies News))
     }
-    const entries: Entry[] = counts ? [] : [[name, this.get(name) ?? null]]
-    window.send(JSON.stringify({ entries, answers: name } satisfies News))
   }
 
   #counts(window: WebSocket, { entry, goesOn }: Change): boolean {
@@ -156,14 +183,25 @@ export class Room {
     }
   }
 
+  /** If this throws, the entry has its previous value again and no window has seen the new one. */
   #set(entry: Entry, from?: WebSocket): void {
-    const [name, value] = entry
+    const [name] = entry
+    const previous = this.get(name) ?? null
+    try {
+      this.#apply(entry)
+      this.#tell({ entries: [entry] }, from)
+    } catch (error) {
+      this.#apply([name, previous])
+      throw error
+    }
+  }
+
+  #apply([name, value]: Entry): void {
     const entries = this.#own.has(name) || isOfWindow(name) ? this.#passing : this.#saved
     if (value === null) entries.delete(name)
     else entries.set(name, value)
     for (const [watched, onSaid] of this.#watchers)
       if (watched === name || (watched.endsWith(' ') && name.startsWith(watched))) onSaid(value)
-    this.#tell({ entries: [entry] }, from)
   }
 
   #tell(news: News, except?: WebSocket): void {
@@ -177,9 +215,8 @@ export class Room {
   }
 }
 
-/** Answers a client that is no window of ours. It may be gone already, and must not take the server with it. */
+/** Answers a client that is no window of ours. */
 export function refuseUpgrade(socket: Duplex): void {
-  socket.on('error', () => socket.destroy())
   socket.end('HTTP/1.1 403 Forbidden\r\nConnection: close\r\n\r\n')
 }
 
@@ -189,14 +226,3 @@ export function isOwnPage({ headers: { origin, host } }: IncomingMessage): boole
 
 const isPlaying = (value: unknown): value is { readonly isPlaying: true } =>
   typeof value === 'object' && value !== null && 'isPlaying' in value && value.isPlaying === true
-
-/** Undefined for what is no change. */
-function readChange(text: string): Change | undefined {
-  try {
-    const { entry, goesOn } = JSON.parse(text) as Partial<Change>
-    if (!Array.isArray(entry) || entry.length !== 2 || typeof entry[0] !== 'string') return undefined
-    return { entry: entry as unknown as Entry, goesOn: goesOn === true }
-  } catch {
-    return undefined
-  }
-}

@@ -43,5 +43,7 @@ export function readLine(room: Room, text: string, most: number): string {
 
 export function isRemoved(room: Room, text: string): boolean {
   const removed = room.get(removedEntry)
-  return Array.isArray(removed) && removed.some((each) => String(each).toLowerCase() === text.toLowerCase())
+  return (
+    text !== '' && Array.isArray(removed) && removed.some((each) => String(each).toLowerCase() === text.toLowerCase())
+  )
 }

@@ -6,6 +6,7 @@ import sirv from 'sirv'
 import { renderSVG } from 'uqr'
 import type { PlayArena } from './arena-of-room.ts'
 import { Audience } from './audience.ts'
+import { contain, messageOf, reportFailure } from './contain.ts'
 import { answerInstall } from './install-page.ts'
 import type { BundleSent } from './lab-code.ts'
 import { readLabProgress } from './lab-progress.ts'
@@ -120,14 +121,13 @@ export class StageServer {
     this.#options = options
     this.#site = files(options.site)
     this.#phone = files(options.phone)
-    this.#server = createServer((request, response) => {
-      // A file can vanish while it is sent: then this answer ends, and nothing else.
-      response.on('pipe', (file) => file.once('error', () => response.destroy()))
-      this.#answer(request, response).catch((error: unknown) => {
-        if (!response.headersSent) response.writeHead(500)
-        response.end(error instanceof Error ? error.message : String(error))
-      })
-    })
+    this.#server = createServer(
+      contain(
+        'answer a request',
+        (request: IncomingMessage, response: ServerResponse) => this.#answer(request, response),
+        failRequest,
+      ),
+    )
   }
 
   /** Resolves when it can be reached. */
@@ -138,14 +138,19 @@ export class StageServer {
       if (url !== roomPath) refuseUpgrade(socket)
     })
     const timers = [
-      setInterval(() => this.#sayAddress(), addressMillis),
-      setInterval(() => {
-        if (this.#group!.room.isLed) keepLeaderKey(workspace)
-      }, keyMillis),
+      setInterval(
+        contain('look up the network address', () => this.#sayAddress()),
+        addressMillis,
+      ),
+      setInterval(
+        contain('renew the presenter token', () => this.#group!.room.isLed && keepLeaderKey(workspace)),
+        keyMillis,
+      ),
     ]
     this.#server.once('close', () => timers.forEach(clearInterval))
     this.#server.listen(port, shared === undefined ? 'localhost' : undefined)
     await once(this.#server, 'listening')
+    this.#server.on('error', (error) => reportFailure('accept a connection', error))
   }
 
   async close(): Promise<void> {
@@ -183,6 +188,8 @@ export class StageServer {
   }
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    // A file can vanish while it is sent: then this answer ends, and nothing else.
+    response.on('pipe', (file) => file.once('error', () => response.destroy()))
     const { method = '', url = '/' } = request
     if (method === 'POST' && url === liveRunPath) return this.#runLive(request, response)
     if (method === 'POST' && url === newRoomPath) return this.#beginAnew(request, response)
@@ -214,9 +221,6 @@ export class StageServer {
     const refuse = (): void => void response.writeHead(404, { 'content-type': 'text/html' }).end(notFound)
     // No file has an escape in its name: this would be another spelling of one that only the leader gets.
     if (pathname.includes('%') || (pathname.includes(notesPath) && !this.#mayLead(request))) return refuse()
-    const record = (): void => {
-      answerRecorded(this.#options.record, request, response).then((isAnswered) => isAnswered || refuse(), refuse)
-    }
     if (pathname.startsWith(phonePath)) {
       markPhone(request, response)
       request.url = url.slice(phonePath.length - 1)
@@ -225,7 +229,10 @@ export class StageServer {
     const part = laterParts.find((name) => `${pathname}/`.startsWith(`/${name}/`))
     // Its files are found from the folder.
     if (pathname === `/${part}`) return void response.writeHead(302, { location: `${pathname}/` }).end()
-    if (part === undefined) return this.#site(request, response, record)
+    if (part === undefined) {
+      if (sendFile(this.#site, request, response)) return
+      return (await answerRecorded(this.#options.record, request, response)) ? undefined : refuse()
+    }
     const shown = this.#later.get(part) ?? files(await this.#options[part]())
     this.#later.set(part, shown)
     request.url = url.slice(part.length + 1)
@@ -235,7 +242,7 @@ export class StageServer {
   /** A file that is broken since it was saved last is a module that says so. */
   async #sendScenario(response: ServerResponse): Promise<void> {
     const module = await this.#options.scenario!().catch(
-      (error: unknown) => `throw new Error(${JSON.stringify(error instanceof Error ? error.message : String(error))})`,
+      (error: unknown) => `throw new Error(${JSON.stringify(messageOf(error))})`,
     )
     response
       .writeHead(200, { 'content-type': 'text/javascript; charset=utf-8', 'cache-control': 'no-store' })
@@ -246,8 +253,10 @@ export class StageServer {
   #beginAnew(request: IncomingMessage, response: ServerResponse): void {
     const isAllowed = isOwnPage(request) && this.#mayLead(request)
     if (!isAllowed) return void response.writeHead(403).end('Only the leader can begin with a new group.')
+    // The current group goes on if the new one can't be opened.
+    const next = this.#open(true)
     this.#group!.end()
-    this.#group = this.#open(true)
+    this.#group = next
     response.writeHead(204).end()
   }
 
@@ -288,6 +297,22 @@ export class StageServer {
     const address = `http://${host}:${port}/${isForLeader ? `presenter?key=${shared!.key}` : ''}`
     response.writeHead(200, { 'content-type': 'image/svg+xml', 'cache-control': 'no-store' }).end(renderSVG(address))
   }
+}
+
+/** Only this computer gets the reason, because error messages can contain its paths. */
+function failRequest(error: unknown, request: IncomingMessage, response: ServerResponse): void {
+  if (response.headersSent) return void response.destroy()
+  const reason = isOwnAddress(request.socket.remoteAddress)
+    ? messageOf(error)
+    : "The server couldn't answer this request."
+  response.writeHead(500, { 'content-type': 'text/plain; charset=utf-8' }).end(reason)
+}
+
+/** Returns false if there is no such file. */
+function sendFile(directory: ReturnType<typeof sirv>, request: IncomingMessage, response: ServerResponse): boolean {
+  let isFound = true
+  directory(request, response, () => void (isFound = false))
+  return isFound
 }
 
 /** Files whose names change with what is in them are asked for once. */

@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { join } from 'node:path'
+import { contain } from './contain.ts'
 import { readLabCode, type LabCode } from './lab-code.ts'
 import { progressFileIn, readLabProgress } from './lab-progress.ts'
 import { labCodePath, labEntry, progressEntry } from './messages.ts'
@@ -14,7 +15,7 @@ const interval = 300
 export function watchWorkspace(workspace: string, room: Room): () => void {
   const seen = new Map<string, string>()
   const files = new SavedFiles()
-  const look = (): void => {
+  const look = contain('check the labs for changes', () => {
     const now = [
       [progressEntry, files.stateOf([progressFileIn(workspace)])] as const,
       ...labsIn(workspace).map((lab) => [labEntry(lab), files.stateOf(filesIn(join(workspace, 'labs', lab)))] as const),
@@ -24,7 +25,7 @@ export function watchWorkspace(workspace: string, room: Room): () => void {
       seen.set(name, state)
       room.say(name, name === progressEntry ? readLabProgress(workspace) : state)
     }
-  }
+  })
   look()
   const timer = setInterval(look, interval).unref()
   return () => clearInterval(timer)

@@ -1,3 +1,4 @@
+import { answerText, letterOf } from '../../stage/ballots.ts'
 import { csvRows } from '../formats/csv-cells.ts'
 import type { RoomRecord, Vote } from './read-room.ts'
 
@@ -6,9 +7,6 @@ export interface Tally {
   readonly votes: number
   readonly isRight: boolean
 }
-
-/** As on the slide and on the phones. */
-export const letterOf = (option: number): string => String.fromCharCode(65 + option)
 
 /** How often each answer was given: options in their order, typed answers with the most frequent first. */
 export function tally({ options, right, typed, answers }: Vote): readonly Tally[] {
@@ -31,7 +29,7 @@ export function votesAsCsv({ votes }: RoomRecord): string {
   const rows = votes.flatMap((vote) =>
     vote.answers.map(({ name, answer }) => {
       const isRight = vote.right === undefined ? '' : answer === vote.right ? 'yes' : 'no'
-      return [vote.text, name, typeof answer === 'number' ? vote.options[answer]! : answer, isRight]
+      return [vote.text, name, answerText(vote.options, answer), isRight]
     }),
   )
   return csvRows([['question', 'name', 'answer', 'right'], ...rows])

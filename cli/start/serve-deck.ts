@@ -13,7 +13,7 @@ export async function serveDeck(
 ): Promise<void> {
   requireFolder(projectRoot)
   if (err.isTerminal) err.line('Starting the slides …')
-  const server = new SlideServer(deck.path, port, options)
+  const server = new SlideServer(deck.path, port, { ...options, survivesErrors: true })
   await whileServing(server, async () => {
     if (!(await server.ready())) return
     await onReady(server.url)

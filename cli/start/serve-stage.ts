@@ -7,6 +7,7 @@ import { builtDecks, builtDemos, builtPhonePage, builtPractice, builtRead } from
 import { gameLabs } from '../arena/game-labs.ts'
 import { playSent } from '../arena/play-sent.ts'
 import { bundleSent } from './bundle-sent.ts'
+import { surviveErrors } from './survive-errors.ts'
 
 export type Shown = Pick<StageOptions, 'port' | 'shows' | 'entry' | 'shared' | 'store' | 'scenario'>
 
@@ -34,10 +35,12 @@ export async function whileOnStage(
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
   const stopped = Promise.race(signals.map((signal) => once(process, signal, { signal: ended.signal }))).catch(() => {})
   await server.listen()
+  const stopSurviving = surviveErrors()
   try {
     await Promise.race([work(`http://localhost:${shown.port}/`, stopped), stopped])
   } finally {
     ended.abort()
     await server.close()
+    stopSurviving()
   }
 }

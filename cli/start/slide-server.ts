@@ -24,6 +24,8 @@ export interface SlideServerOptions {
   readonly program?: string
   /** Nothing that it says is shown; all is kept to explain a failure. Default: false. */
   readonly isQuiet?: boolean
+  /** An uncaught error fails one request instead of ending the server. Default: false. */
+  readonly survivesErrors?: boolean
 }
 
 /** Slidev's development server in a process of its own: for authors, and for printing. */
@@ -38,11 +40,19 @@ export class SlideServer {
   readonly #said: string[] = []
 
   /** Starts it. `deck` is the path of a markdown file. */
-  constructor(deck: string, port: number, { program = slidevPath(), isQuiet = false }: SlideServerOptions = {}) {
+  constructor(deck: string, port: number, options: SlideServerOptions = {}) {
+    const { program = slidevPath(), isQuiet = false, survivesErrors = false } = options
     this.#isQuiet = isQuiet
     this.url = `http://localhost:${port}/`
-    const endWithParent = new URL('./end-with-parent.ts', import.meta.url).href
-    const args = ['--import', endWithParent, program, basename(deck), '--port', String(port)]
+    const preloads = [new URL('./end-with-parent.ts', import.meta.url)]
+    if (survivesErrors) preloads.push(new URL('./keep-serving.ts', import.meta.url))
+    const args = [
+      ...preloads.flatMap(({ href }) => ['--import', href]),
+      program,
+      basename(deck),
+      '--port',
+      String(port),
+    ]
     // No stdin: Slidev would take the keyboard for its shortcuts, Ctrl-C with it.
     this.#child = spawn(process.execPath, args, {
       cwd: dirname(deck),

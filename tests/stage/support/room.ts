@@ -60,6 +60,7 @@ export async function openRoom({ labs = [], files = {}, ...options }: RoomOption
   /** What holds, as a window hears it; `say` for the leader alone. */
   async function window(headers: Record<string, string> = {}, options: ClientOptions = {}) {
     const socket = new WebSocket(`ws://${host}:${port}${roomPath}`, { headers, ...options })
+    socket.on('error', () => socket.terminate())
     const known = new Map<string, unknown>()
     const answered: string[] = []
     const waiting = new Set<() => void>()
@@ -83,6 +84,18 @@ export async function openRoom({ labs = [], files = {}, ...options }: RoomOption
       isOpen: () => socket.readyState === socket.OPEN,
       say: (name: string, value: unknown, goesOn = false) =>
         socket.send(JSON.stringify({ entry: [name, value], goesOn })),
+      /** Sends any text and waits until the server has handled it. False if the connection is closed instead. */
+      sendRaw: (text: string) =>
+        new Promise<boolean>((resolve) => {
+          const onClose = () => resolve(false)
+          if (socket.readyState !== socket.OPEN) return onClose()
+          socket.once('close', onClose).once('pong', () => {
+            socket.off('close', onClose)
+            resolve(true)
+          })
+          socket.send(text)
+          socket.ping()
+        }),
       leave: async () => {
         socket.close()
         await once(socket, 'close')

@@ -1,0 +1,84 @@
+import { spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { WebSocket } from 'ws'
+import { contain } from '../../stage/contain.ts'
+import { newRoomPath, placeEntry, roomPath, storiesEntry, type News } from '../../stage/messages.ts'
+import { Room } from '../../stage/room.ts'
+import { Store } from '../../stage/store.ts'
+import { isValidEntry } from '../../stage/valid-entry.ts'
+import { openRoom } from './support/room.ts'
+
+beforeEach(() => void vi.spyOn(console, 'error').mockImplementation(() => {}))
+afterEach(() => void vi.restoreAllMocks())
+
+function fail(message: string): never {
+  throw new Error(message)
+}
+
+test('passes exceptions and rejections to onFailure, and prints a repeated failure once', async () => {
+  const onFailure = vi.fn(() => fail('again'))
+  contain('count', fail, onFailure)('again')
+  contain('count', async (message: string) => fail(message), onFailure)('again')
+  await expect.poll(() => onFailure.mock.calls.length).toBe(2)
+  expect(vi.mocked(console.error).mock.calls).toEqual([["Couldn't count: again\nThe server is still running."]])
+})
+
+test('rolls back a change whose handler throws, and answers the sender with the previous value', async () => {
+  const store = new Store()
+  store.table('entries').set('color', 'green')
+  const room = new Room(() => true, store)
+  room.watch('color', (color) => color === 'red' && fail('a bug'))
+  const server = createServer().listen(0, '127.0.0.1')
+  const end = room.open(server)
+  onTestFinished(() => void (end(), server.close()))
+  await once(server, 'listening')
+  const socket = new WebSocket(`ws://127.0.0.1:${(server.address() as AddressInfo).port}${roomPath}`)
+  const received: News[] = []
+  socket.on('message', (data) => received.push(JSON.parse((data as Buffer).toString()) as News))
+  await once(socket, 'open')
+  socket.send(JSON.stringify({ entry: ['color', 'red'] }))
+  await expect.poll(() => received).toContainEqual({ answers: 'color', entries: [['color', 'green']] })
+  expect([...store.table('entries')]).toEqual([['color', 'green']])
+})
+
+test.each<[string, unknown]>([
+  ['deep', JSON.parse('['.repeat(100) + ']'.repeat(100))],
+  ['infinite', [Infinity]],
+  // nodeOf would never finish counting up from this.
+  [storiesEntry, { slide: 1, size: 1e21, acts: {} }],
+])('rejects the entry "%s", which would fail later', (name, value) => {
+  expect(isValidEntry([name, value])).toBe(false)
+})
+
+test("keeps the current group if a new one can't be opened", async () => {
+  const room = await openRoom({ store: (isNew) => (isNew ? fail('no disk') : new Store()) })
+  onTestFinished(room.close)
+  const presenter = await room.leader()
+  const response = await fetch(room.url + newRoomPath, { method: 'POST', headers: { cookie: room.leaderCookie } })
+  expect(response.status).toBe(500)
+  presenter.say(placeEntry, { slide: 2, clicks: 0 })
+  await (await room.window()).until((place) => place?.slide === 2, placeEntry)
+})
+
+test("a request that makes another library's handler throw gets a 500, and the process keeps serving", () => {
+  const program = `
+    const server = require('node:http').createServer(async ({ url }, response) => {
+      await null
+      if (url === '/reject') throw new Error('rejected')
+      if (url === '/timer') setImmediate(() => { throw new Error('thrown') })
+      else response.end()
+    }).listen(0, '127.0.0.1', async () => {
+      for (const path of ['/reject', '/timer', '/'])
+        process.stdout.write((await fetch('http://127.0.0.1:' + server.address().port + path)).status + ' ')
+      process.exit()
+    })`
+  const preload = new URL('../../cli/start/keep-serving.ts', import.meta.url).href
+  const { stdout, stderr } = spawnSync(process.execPath, ['--import', preload, '-e', program], {
+    encoding: 'utf8',
+    timeout: 20_000,
+  })
+  expect(stdout, stderr).toBe('500 500 200 ')
+}, 30_000)
