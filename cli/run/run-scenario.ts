@@ -119,7 +119,8 @@ async function networkFor(
   if (path === undefined) return { spec }
   const { onNetwork, readTopology } = await import('./topology/read-topology.ts')
   const network = readTopology(path)
-  for (const remark of network.remarks) err.line(`Note: ${remark}.`)
+  err.line(`Read ${path}: ${network.summary}`)
+  for (const note of network.notes) err.line(`Note: ${note}`)
   return onNetwork(spec, network)
 }
 

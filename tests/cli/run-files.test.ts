@@ -71,21 +71,24 @@ describe('a network from a file', () => {
   })
 
   test.each([
-    ['word.csv', 'from,to,latency\na,b,1\nb,c,fast\n', 'word.csv:3 cannot be read: the latency "fast"'],
-    ['twice.csv', 'a,b,1\nb,c,2\na,b,3\n', 'twice.csv:3 cannot be read: the link from a to b has a latency already'],
-    ['half.csv', 'from,to\na,\n', 'half.csv:2 cannot be read: a link needs two nodes'],
-    ['open.gml', 'graph [\n  edge [ source 0 target 1\n', 'open.gml:2 cannot be read: a "]" is missing'],
-    ['empty.csv', '', 'empty.csv:1 cannot be read: there are no links'],
-    ['edge.graphml', '<graphml>\n<graph>\n<edge source="a"/>\n', 'edge.graphml:3 cannot be read: <edge> has no target'],
+    ['word.csv', 'from,to,latency\na,b,1\nb,c,fast\n', 'word.csv:3: Invalid latency "fast"'],
+    ['half.csv', 'from,to\na,\n', 'half.csv:2: Expected two nodes'],
+    ['open.gml', 'graph [\n  edge [ source 0 target 1\n', 'open.gml:2: Missing "]"'],
+    ['empty.csv', '', 'empty.csv: No links found'],
+    [
+      'edge.graphml',
+      '<graphml>\n<graph>\n<edge source="a"/></graph></graphml>',
+      'edge.graphml:3: <edge> without "target"',
+    ],
   ])('names the line that it cannot read: %s', (name, content, message) => {
     expect(() => readTopology(written(name, content))).toThrow(message)
   })
 
   test('is what a run has, and its replay names the file', async () => {
-    written('row.csv', 'a,b,10\nb,c,20\n')
+    written('row.csv', 'from,to,latency\na,b,10\nb,c,20\n')
     const args = ['run', 'gossip', '--seed', '1', '--set', 'style=flood', '--topology', 'row.csv']
     const { code, stdout, stderr } = await call(args, { cwd: folder })
-    expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
+    expect({ code, stderr }).toEqual({ code: 0, stderr: 'Read row.csv: 3 nodes, 2 links, 2 with a latency\n' })
     expect(stdout).toMatch(/^Gossip, seed 1, with style=flood, on the network of row\.csv\n/)
     const [, link] = /npx peerlab run "([^"]+)" --topology row\.csv\n/.exec(stdout)!
     const again = await call(['run', link!, '--topology', 'row.csv'], { cwd: folder })
@@ -153,6 +156,6 @@ test('--trace writes a run of gossipsub so that peerlab trace reads it', async (
   const run = await call(['run', 'gossipsub', '--seed', '1', '--topology', 'loop.csv', '--trace', 'run.json'], {
     cwd: folder,
   })
-  expect(run.stderr).toMatch(/^Note: left out 1 link from a node to itself/)
+  expect(run.stderr).toMatch(/^Note: Skipped 1 link from a node to itself/m)
   expect(JSON.parse((await call(['trace', 'run.json', '--json'], { cwd: folder })).stdout)).toMatchObject({ nodes: 3 })
 })

@@ -1,48 +1,75 @@
-/** A link as a file names it. */
+/** A column or attribute of a link, as written in the file. */
+export type Attribute = readonly [name: string, value: string]
+
+/** A link as written in the file. */
 export interface FileLink {
   readonly from: string
   readonly to: string
-  /** In ms; undefined where the file says none. */
-  readonly latency: number | undefined
-  readonly isDirected: boolean
-  /** Where it stands in the file, from 1. */
+  /** Undefined if an edge list doesn't say. The link then goes both ways, but each way may have its own row. */
+  readonly isDirected: boolean | undefined
+  /** Everything else that the file says about the link, which may include its latency. */
+  readonly attributes: readonly Attribute[]
+  /** Starts at 1. */
   readonly line: number
 }
 
-/** What a file says of a network, whatever its format. */
+/** The contents of a topology file, independent of its format. */
 export interface GraphFile {
-  /** In the order of the file; nodes that only links name are not there. */
+  /** Unique names of the declared nodes, in file order. Edge lists don't declare nodes. */
   readonly nodes: readonly string[]
   readonly links: readonly FileLink[]
+  /** Sentences that tell the user what the reader skipped or assumed. */
+  readonly notes: readonly string[]
+  /** The column delimiter. Only edge lists have one. */
+  readonly delimiter?: string
 }
 
-/** Something in a file cannot be understood. */
-export class GraphProblem extends Error {
-  override readonly name = 'GraphProblem'
-  /** From 1. */
-  readonly line: number
+/** The file is malformed or ambiguous. */
+export class GraphError extends Error {
+  override readonly name = 'GraphError'
+  /** Starts at 1. Undefined if the error concerns the whole file. */
+  readonly line: number | undefined
+  readonly fix: string
 
-  constructor(line: number, message: string) {
-    super(message)
+  constructor(line: number | undefined, problem: string, fix: string) {
+    super(problem)
     this.line = line
+    this.fix = fix
   }
 }
 
-/** What columns and attributes with a latency are called. */
-export function isLatencyName(name: string): boolean {
-  return /^(?:latency|delay|ms)(?:[ _-]?\(?ms\)?)?$/i.test(name)
+/** Formats text from the file for a message, so that it can't flood the terminal or send it control codes. */
+export function printable(text: string): string {
+  return (text.length > 60 ? `${text.slice(0, 60)}…` : text).replace(/\p{Cc}/gu, ' ')
 }
 
-/** Reads a latency in ms; undefined for an empty text. */
-export function latencyOf(text: string, line: number): number | undefined {
-  if (text.trim() === '') return undefined
-  // Spreadsheets in half of Europe write 12,5.
-  const latency = Number(
-    text
-      .trim()
-      .replace(/^(\d+),(\d+)$/, '$1.$2')
-      .replace(/ ?ms$/, ''),
-  )
-  if (latency >= 0) return latency
-  throw new GraphProblem(line, `the latency "${text.slice(0, 80)}" is no number of milliseconds`)
+export function quote(text: string): string {
+  return `"${printable(text)}"`
+}
+
+/** Returns a function that maps offsets to line numbers. Offsets must not decrease, which keeps the total cost linear. */
+export function lineCounter(text: string): (offset: number) => number {
+  let [position, line] = [0, 1]
+  return (offset) => {
+    for (; position < offset; position++) if (text[position] === '\n') line++
+    return line
+  }
+}
+
+/** Parses a direction flag. Returns undefined if the text isn't one. */
+export function parseDirected(text: string): boolean | undefined {
+  if (/^\s*(?:1|true|directed)\s*$/i.test(text)) return true
+  return /^\s*(?:0|false|undirected)\s*$/i.test(text) ? false : undefined
+}
+
+/** Like {@link parseDirected}, for formats that define the flag. Throws a {@link GraphError} for other values. */
+export function requireDirected(text: string | undefined, line: number): boolean | undefined {
+  if (text === undefined) return undefined
+  const isDirected = parseDirected(text)
+  if (isDirected !== undefined) return isDirected
+  throw new GraphError(line, `Invalid direction ${quote(text)}`, 'Use "directed" or "undirected", or 1 or 0.')
+}
+
+export function duplicateNode(id: string, line: number): GraphError {
+  return new GraphError(line, `Duplicate node ID ${quote(id)}`, 'Give each node its own ID.')
 }

@@ -1,52 +1,152 @@
-import { CsvError, parse } from 'csv-parse/sync'
-import { GraphProblem, isLatencyName, latencyOf, type GraphFile } from './graph-file.ts'
+/** Reads edge lists: CSV from spreadsheets and Gephi, and the text formats of NetworkX, SNAP, and CAIDA. */
+import { formatCount } from '../../format.ts'
+import { GraphError, parseDirected, quote, type Attribute, type FileLink, type GraphFile } from './graph-file.ts'
+import { isLatencyName, unnamedLatency } from './latencies.ts'
+import { splitRows, type Row, type Table } from './split-rows.ts'
 
-const isFrom = (name: string): boolean => /^(?:from|source|src|node ?1)$/i.test(name)
-const isTo = (name: string): boolean => /^(?:to|target|dst|destination|node ?2)$/i.test(name)
-
-/**
- * A list of links: two columns with nodes, and one with latencies if there are any. Where there is no header, they come in
- * this order, as in an edge list of NetworkX.
- */
-export function readCsv(text: string): GraphFile {
-  const rows = rowsOf(text)
-  const header = rows[0]?.cells ?? []
-  const hasHeader = header.some(isFrom) && header.some(isTo)
-  const [from, to, latency, type] = hasHeader
-    ? [isFrom, isTo, isLatencyName, (name: string) => /^type$/i.test(name)].map((is) => header.findIndex(is))
-    : [0, 1, 2, -1]
-  const links = rows.slice(hasHeader ? 1 : 0).map(({ line, cells }) => {
-    const [start = '', end = ''] = [cells[from!], cells[to!]]
-    if (start === '' || end === '') throw new GraphProblem(line, 'a link needs two nodes')
-    return {
-      from: start,
-      to: end,
-      latency: latencyOf(cells[latency!] ?? '', line),
-      isDirected: /^directed$/i.test(cells[type!] ?? ''),
-      line,
-    }
-  })
-  return { nodes: [], links }
+/** Which column holds what. */
+interface Layout {
+  readonly names: readonly string[]
+  readonly from: number
+  readonly to: number
+  /** The rows that describe links. */
+  readonly rows: readonly Row[]
+  readonly hasHeader: boolean
+  readonly notes: readonly string[]
 }
 
-function rowsOf(text: string): readonly { readonly line: number; readonly cells: readonly string[] }[] {
-  const [first = ''] = /^(?!#|sep=)[^\r\n]*\S[^\r\n]*/im.exec(text) ?? []
-  // NetworkX separates by blanks, and writes what it knows of a link in braces behind it.
-  const delimiter = /[,;\t|]/.exec(first.replace(/\{.*\}/, ''))?.[0] ?? ' '
-  try {
-    const rows = parse(text.replace(/^sep=.*/i, '').replace(/ *\{[^{}\r\n]*\}(?=\r|\n|$)/g, ''), {
-      delimiter,
-      comment: '#',
-      comment_no_infix: true,
-      info: true,
-      record_delimiter: ['\r\n', '\n', '\r'],
-      relax_column_count: true,
-      skip_empty_lines: true,
-      trim: true,
-    }) as unknown as readonly { readonly record: readonly string[]; readonly info: { readonly lines: number } }[]
-    return rows.map(({ record, info }) => ({ line: info.lines, cells: record }))
-  } catch (error) {
-    if (error instanceof CsvError) throw new GraphProblem(Number(error['lines'] ?? 1), error.message)
-    throw error
+/** Pairs of names for the two node columns. An earlier pair takes precedence. */
+const nodeColumns: readonly (readonly [from: RegExp, to: RegExp])[] = [
+  [/^(?:from|source|src)$/, /^(?:to|target|dst|dest|destination)$/],
+  [/^node[1a]$/, /^node[2b]$/],
+  [
+    /^(?:from|source|src|origin|start|sender)(?:node|peer|host|city|name|id|ip)*$/,
+    /^(?:to|target|dst|dest|destination|end|receiver)(?:node|peer|host|city|name|id|ip)*$/,
+  ],
+]
+
+/** How far down we look for a header that has a title above it. */
+const maxTitleRows = 10
+
+const headerFix = 'Start the file with the header "from,to,latency", and put one link on each line.'
+
+/** Without a header, the columns are from, to, and latency. Throws a {@link GraphError} if a row isn't a link. */
+export function readCsv(text: string): GraphFile {
+  const table = splitRows(text)
+  const layout = namedLayout(table) ?? inferredLayout(table) ?? headerlessLayout(table)
+  const links = layout.rows.map((row) => linkOf(row, layout, table.delimiter))
+  return { nodes: [], links, notes: layout.notes, delimiter: table.delimiter }
+}
+
+function linkOf({ cells, dictionary, line }: Row, layout: Layout, delimiter: string): FileLink {
+  const [from, to] = [cells[layout.from], cells[layout.to]]
+  const row = (): string => quote(cells.join(delimiter))
+  if (!from || !to) throw new GraphError(line, `Expected two nodes but found ${row()}`, headerFix)
+  const width = layout.hasHeader ? layout.names.length : dictionary === undefined ? Infinity : 2
+  if (cells.slice(width).some((cell) => cell !== '')) {
+    const fix = 'Name every column in the header, and put quotation marks around cells that contain the delimiter.'
+    throw new GraphError(line, `Expected ${width} columns but found ${cells.length}: ${row()}`, fix)
   }
+  const attributes = cells
+    .map((cell, i): Attribute => [layout.names[i] || `unnamed column ${i + 1}`, cell])
+    .filter((_, i) => i !== layout.from && i !== layout.to)
+    .concat(dictionary ?? [])
+  const direction = attributes.find(isDirection)
+  const isDirected = direction && parseDirected(direction[1])
+  return { from, to, isDirected, attributes: attributes.filter((each) => each !== direction), line }
+}
+
+/** Gephi calls the column "Type", but other files use that name for values such as "fiber" or 1. */
+function isDirection([name, value]: Attribute): boolean {
+  if (/^(?:type|direction)$/i.test(name)) return /^(?:un)?directed$/i.test(value)
+  return /^directed$/i.test(name) && parseDirected(value) !== undefined
+}
+
+/** Finds a header by the names of its node columns. */
+function namedLayout({ rows, commentedHeader }: Table): Layout | undefined {
+  for (const [index, header] of rows.slice(0, maxTitleRows).entries()) {
+    const columns = findNodeColumns(header.cells)
+    if (columns === undefined) continue
+    const body = rowsBelow(header, rows)
+    // Rows such as "node1,node2" and "start,end,5" can also be links.
+    const names = columns.map((column) => header.cells[column]!)
+    const isCertain =
+      header.cells.some(isLatencyName) || (index === 0 && nodeColumns[0]![0].test(names[0]!.toLowerCase()))
+    if (!isCertain && (header.cells.some(isNumber) || resembleNodes(names, rows, header))) continue
+    const notes = index === 0 ? [] : [`Skipped ${formatCount(index, 'rows')} above the header on line ${header.line}.`]
+    return { names: header.cells, from: columns[0], to: columns[1], rows: body, hasHeader: true, notes }
+  }
+  const columns = findNodeColumns(commentedHeader)
+  if (columns === undefined || commentedHeader.length !== rows[0]?.cells.length) return undefined
+  // Prose such as "# from Paris to Rome" isn't a header.
+  if (columns[1] !== columns[0] + 1) return undefined
+  return { names: commentedHeader, from: columns[0], to: columns[1], rows, hasHeader: true, notes: [] }
+}
+
+function findNodeColumns(cells: readonly string[]): readonly [from: number, to: number] | undefined {
+  const names = cells.map((cell) => cell.toLowerCase().replace(/[\s_.:-]/g, ''))
+  return nodeColumns
+    .map(([from, to]) => [names.findIndex((it) => from.test(it)), names.findIndex((it) => to.test(it))] as const)
+    .find((columns) => !columns.includes(-1))
+}
+
+/** Recognizes a header with unfamiliar names by how it differs from the rows below it. */
+function inferredLayout({ rows }: Table): Layout | undefined {
+  const [header] = rows
+  if (header === undefined || header.dictionary !== undefined || header.cells.some(isNumber)) return undefined
+  const { cells } = header
+  if (/^id,label$/i.test(cells.slice(0, 2).join()))
+    throw new GraphError(header.line, 'Found a table of nodes instead of links', 'Export the edges table instead.')
+  const [from, to] = [...cells.keys()].filter((i) => cells[i] !== '' && !isLatencyName(cells[i]!))
+  const body = rowsBelow(header, rows)
+  if (from === undefined || to === undefined || body.length === 0) return undefined
+  const names = [cells[from]!, cells[to]!] as const
+  const isAboveNumbers = (i: number): boolean => cells[i] !== '' && body.every((row) => isNumber(row.cells[i] ?? ''))
+  const isNumberedPair = /^(.{2,})(?:1\n\1[2]|0\n\1[1]|a\n\1b)$|^u\nv$/i.test(names.join('\n'))
+  const isHeader =
+    cells.some(isLatencyName) ||
+    (!occurElsewhere(names, body) && [...cells.keys()].some(isAboveNumbers)) ||
+    (isNumberedPair && !resembleNodes(names, rows, header))
+  if (!isHeader) return undefined
+  const notes = [`Read line ${header.line} as a header, with links from ${quote(names[0])} to ${quote(names[1])}.`]
+  return { names: cells, from, to, rows: body, hasHeader: true, notes }
+}
+
+function headerlessLayout({ rows, delimiter }: Table): Layout {
+  const notes: string[] = []
+  const [first, ...rest] = rows
+  const ends = first?.cells.slice(0, 2) ?? []
+  if (rest.length > 1 && !first!.cells.some(isNumber) && !occurElsewhere(ends, rest))
+    notes.push(`Read ${quote(ends.join())} as a link. If it's a header, rename these columns to "from" and "to".`)
+
+  // CAIDA's third column is the business relationship between two autonomous systems: -1 or 0.
+  const isRelationship =
+    rows.every(({ cells }) => /^\d+,\d+,(?:-1|[01])$/.test(cells.slice(0, 3).join())) &&
+    rows.some(({ cells }) => cells[2] === '-1' || (delimiter === '|' && cells[2] === '0'))
+  if (!isRelationship && rows.some(({ cells }) => cells[2]))
+    notes.push('The file has no header, so the third column is read as the latency (in ms unless it has a unit).')
+  const names = ['from', 'to', isRelationship ? 'relationship (column 3)' : unnamedLatency]
+  return { names, from: 0, to: 1, rows, hasHeader: false, notes }
+}
+
+/** Leaves out repeats of the header, which appear when files are concatenated. */
+function rowsBelow(header: Row, rows: readonly Row[]): Row[] {
+  const text = header.cells.join()
+  return rows.filter(({ line, cells }) => line > header.line && cells.join() !== text)
+}
+
+function occurElsewhere(names: readonly string[], rows: readonly Row[]): boolean {
+  return rows.some(({ cells }) => cells.some((cell) => names.includes(cell)))
+}
+
+/** Tests whether other rows have names like these, such as "peer7" for "peer1". */
+function resembleNodes(names: readonly string[], rows: readonly Row[], header: Row): boolean {
+  const stemOf = (name: string): string => name.replace(/(?<!\d)\d+$|(?<=..)\D$/, '')
+  const stems = names.map(stemOf)
+  const text = header.cells.join()
+  return rows.some(({ cells }) => cells.join() !== text && cells.some((cell) => stems.includes(stemOf(cell))))
+}
+
+function isNumber(cell: string): boolean {
+  return /^[+-]?\d[\d.,]*(?:e[+-]?\d+)?(?: ?[mnuµμ]?s)?$/i.test(cell)
 }

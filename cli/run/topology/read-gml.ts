@@ -1,80 +1,128 @@
-import { GraphProblem, isLatencyName, latencyOf, type FileLink, type GraphFile } from './graph-file.ts'
+/** Reads GML, as specified in Himsolt, "GML: A portable Graph File Format" (1997). */
+import { DomUtils, parseDocument } from 'htmlparser2'
+import {
+  duplicateNode,
+  GraphError,
+  lineCounter,
+  quote,
+  requireDirected,
+  type FileLink,
+  type GraphFile,
+} from './graph-file.ts'
 
-/** A key and its value: a text, or a list of more. */
 interface Entry {
   readonly key: string
   readonly value: string | readonly Entry[]
   readonly line: number
 }
 
-/** Himsolt, "GML: a portable graph file format", 1997: keys with numbers, texts in quotation marks, and lists in brackets. */
-const token = /"([^"]*)"|([[\]])|([^\s[\]"]+)/g
+interface Token {
+  /** Includes the quotation marks of a string. */
+  readonly text: string
+  readonly line: number
+}
 
-/** Nodes go by their labels, which are what people gave them. */
+const syntaxFix = 'Check the brackets and quotation marks, or export the file again.'
+
+/** Tests whether the text has a `graph [` after any leading entries such as `Creator` and `Version`. */
+export function isGml(text: string): boolean {
+  const tokens = tokenize(text)
+  for (const key of tokens) {
+    const value = tokens.next().value
+    if (value?.text === '[') return key.text.toLowerCase() === 'graph'
+    if (!/^[a-z]\w*$/i.test(key.text)) break
+  }
+  return false
+}
+
+/** Throws a {@link GraphError} if the file is malformed. */
 export function readGml(text: string): GraphFile {
-  const graph = listAt(entriesOf(text), 'graph', 1)
-  const isDirected = graph.some(({ key, value }) => key === 'directed' && value === '1')
+  const [graph, ...otherGraphs] = listsOf(parse(text), 'graph')
+  if (graph === undefined) throw new GraphError(undefined, 'No "graph [ … ]" found', syntaxFix)
+  const isDirected = requireDirected(valueOf(graph.entries, 'directed'), graph.line) ?? false
+
   const labels = new Map<string, string>()
-  const links: FileLink[] = []
-  for (const { key, value, line } of graph) {
-    if (typeof value === 'string') continue
-    const field = (name: string): string => {
-      const found = value.find((entry) => entry.key === name)?.value
-      if (typeof found !== 'string') throw new GraphProblem(line, `${key} has no ${name}`)
-      return found
-    }
-    if (key === 'node') {
-      const id = field('id')
-      const label = value.find((entry) => entry.key === 'label')?.value
-      labels.set(id, typeof label === 'string' ? label : id)
-    } else if (key === 'edge') {
-      const latency = value.find((entry) => isLatencyName(entry.key))
-      links.push({
-        from: field('source'),
-        to: field('target'),
-        latency: typeof latency?.value === 'string' ? latencyOf(latency.value, latency.line) : undefined,
-        isDirected,
-        line,
-      })
-    }
+  for (const [index, { entries, line }] of listsOf(graph.entries, 'node').entries()) {
+    // The specification lets isolated nodes omit their ID.
+    const id = idOf(entries, 'id') ?? `unnamed node ${index + 1}`
+    if (labels.has(id)) throw duplicateNode(id, line)
+    labels.set(id, valueOf(entries, 'label') ?? id)
   }
+
+  const links = listsOf(graph.entries, 'edge').map(({ entries, line }): FileLink => {
+    const [from, to] = [idOf(entries, 'source'), idOf(entries, 'target')]
+    if (from === undefined || to === undefined)
+      throw new GraphError(line, `Edge without a ${from === undefined ? 'source' : 'target'}`, "Add the node's ID.")
+    return {
+      from,
+      to,
+      // Gephi writes mixed graphs with a flag on each edge.
+      isDirected: requireDirected(valueOf(entries, 'directed'), line) ?? isDirected,
+      attributes: entries
+        .filter(({ key }) => !/^(?:source|target|directed)$/i.test(key))
+        .map(({ key, value }) => [key, typeof value === 'string' ? value : '[…]']),
+      line,
+    }
+  })
+
+  // Only IDs identify nodes. But NetworkX stores the real names in the labels, so using those where they are unique
+  // numbers the nodes in the same way as its GraphML and edge list exports do.
+  const ids = new Set([...labels.keys(), ...links.flatMap(({ from, to }) => [from, to])])
   const labelOf = (id: string): string => labels.get(id) ?? id
+  const nameOf = new Set([...ids].map(labelOf)).size === ids.size ? labelOf : (id: string): string => id
   return {
-    nodes: [...labels.values()],
-    links: links.map((link) => ({ ...link, from: labelOf(link.from), to: labelOf(link.to) })),
+    nodes: [...labels.keys()].map(nameOf),
+    links: links.map((link) => ({ ...link, from: nameOf(link.from), to: nameOf(link.to) })),
+    notes: otherGraphs.length === 0 ? [] : [`Read only the first of ${otherGraphs.length + 1} graphs.`],
   }
 }
 
-function listAt(entries: readonly Entry[], key: string, line: number): readonly Entry[] {
-  const found = entries.find((entry) => entry.key === key)?.value
-  if (found === undefined || typeof found === 'string') throw new GraphProblem(line, `there is no ${key} [ … ]`)
-  return found
+function listsOf(entries: readonly Entry[], name: string): { entries: readonly Entry[]; line: number }[] {
+  return entries.flatMap(({ key, value, line }) =>
+    key.toLowerCase() === name && typeof value !== 'string' ? [{ entries: value, line }] : [],
+  )
 }
 
-function entriesOf(text: string): readonly Entry[] {
-  // Comments stay as empty lines, so that lines keep their numbers.
-  const code = text.replace(/^[ \t]*#.*$/gm, '')
-  const tokens = code.matchAll(token)
-  let [at, line] = [0, 1]
-  const next = (): RegExpExecArray | undefined => {
-    const { value, done } = tokens.next()
-    if (done === true) return undefined
-    for (; at < value.index; at++) if (code[at] === '\n') line++
-    return value
-  }
-  const list = (isTop: boolean): readonly Entry[] => {
+function valueOf(entries: readonly Entry[], name: string): string | undefined {
+  const value = entries.find(({ key }) => key.toLowerCase() === name)?.value
+  return typeof value === 'string' ? value : undefined
+}
+
+function idOf(entries: readonly Entry[], name: string): string | undefined {
+  return valueOf(entries, name)?.replace(/^\+?0*(\d+)$/, '$1')
+}
+
+/** Uses its own stack so that deeply nested lists can't overflow the call stack. */
+function parse(text: string): readonly Entry[] {
+  const root: Entry[] = []
+  const open: { readonly entries: Entry[]; readonly key: Token }[] = []
+  const tokens = tokenize(text)
+  for (const key of tokens) {
+    if (key.text === ']' && open.pop() !== undefined) continue
+    if (/^["[\]]/.test(key.text))
+      throw new GraphError(key.line, `Expected a key but found ${quote(key.text)}`, syntaxFix)
+    const value = tokens.next().value?.text
+    if (value === undefined || value === ']' || value === '"')
+      throw new GraphError(key.line, `Missing or incomplete value for ${quote(key.text)}`, syntaxFix)
+    const parent = open.at(-1)?.entries ?? root
     const entries: Entry[] = []
-    for (;;) {
-      const found = next()
-      if (found === undefined && !isTop) throw new GraphProblem(line, 'a "]" is missing at the end')
-      if (found === undefined || found[2] === ']') return entries
-      const [, , , key] = found
-      if (key === undefined) throw new GraphProblem(line, `${found[0].slice(0, 80)} stands where a key is expected`)
-      const begin = line
-      const value = next()
-      if (value === undefined || value[2] === ']') throw new GraphProblem(line, `${key.slice(0, 80)} has no value`)
-      entries.push({ key, line: begin, value: value[2] === '[' ? list(false) : (value[1] ?? value[3]!) })
-    }
+    parent.push({ key: key.text, value: value === '[' ? entries : unquote(value), line: key.line })
+    if (value === '[') open.push({ entries, key })
   }
-  return list(true)
+  const unclosed = open.at(-1)?.key
+  if (unclosed !== undefined) throw new GraphError(unclosed.line, `Missing "]" for ${quote(unclosed.text)}`, syntaxFix)
+  return root
+}
+
+function* tokenize(text: string): Generator<Token, undefined> {
+  const lineAt = lineCounter(text)
+  for (const { 0: token, index } of text.matchAll(/#.*|"[^"]*"|["[\]]|[^\s"[\]]+/g)) {
+    if (!token.startsWith('#')) yield { text: token, line: lineAt(index) }
+  }
+}
+
+/** GML strings escape characters as HTML does. */
+function unquote(token: string): string {
+  if (!token.startsWith('"')) return token
+  return token.slice(1, -1).replace(/&#?\w+;/g, (entity) => DomUtils.textContent(parseDocument(entity)))
 }

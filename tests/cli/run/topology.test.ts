@@ -1,118 +1,210 @@
-/** What the readers of networks take from a file, line by line. run-files.test.ts has whole files of each format. */
+/** How topology files are read. run-files.test.ts covers the command. */
 import { constantLatency, type NetworkOptions } from '@peerlab/engine'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
-import { isLatencyName, latencyOf, type GraphFile, type GraphProblem } from '../../../cli/run/topology/graph-file.ts'
-import { readCsv } from '../../../cli/run/topology/read-csv.ts'
-import { readGml } from '../../../cli/run/topology/read-gml.ts'
-import { readGraphml } from '../../../cli/run/topology/read-graphml.ts'
-import { onNetwork, readTopology, type FileNetwork } from '../../../cli/run/topology/read-topology.ts'
+import { gzipSync } from 'node:zlib'
+import { describe, expect, test } from 'vitest'
+import type { FileNetwork } from '../../../cli/run/topology/build-network.ts'
+import { onNetwork, readTopology } from '../../../cli/run/topology/read-topology.ts'
 import { newFolder, refusalOf } from '../support/fakes.ts'
 
-/** The nodes, then each link as `line: from-to latency`, with `>` if it is directed. Or the problem and its line. */
-function found(read: (text: string) => GraphFile, text: string): string {
-  try {
-    const { nodes, links } = read(text)
-    const words = links.map(({ line, from, to, isDirected, latency = '' }) =>
-      `${line}: ${from}${isDirected ? '>' : '-'}${to} ${latency}`.trim(),
-    )
-    return [...nodes, ...words].join(', ')
-  } catch (error) {
-    return `line ${(error as GraphProblem).line}: ${(error as GraphProblem).message}`
-  }
-}
-
-function networkOf(text: string): FileNetwork {
+function networkOf(content: string | Uint8Array): FileNetwork {
   const file = join(newFolder(), 'net')
-  writeFileSync(file, text)
+  writeFileSync(file, content)
   return readTopology(file)
 }
-const neighborsIn = ({ topology }: FileNetwork): number[][] =>
-  Array.from({ length: topology.size }, (_, node) => [...topology.neighbors(node)])
 
-test.each([
-  ['ms,Type,node2,Node 1\n5,Directed,a,b\n6,undirected,b,c', '2: b>a 5, 3: c-b 6'],
-  ['from_id,auto,types,my type,to_id,my src,dst,src\n1,2,directed,directed,5,6,a,b', '2: b-a'],
-  ['from,a\nb,to', '1: from-a, 2: b-to'],
-  ['a,to,1,directed', '1: a-to 1'],
-  ['sep=;\n# a, comment\n\n a ; b#1 ;2\rb;c\r\n', '4: a-b#1 2, 5: b-c'],
-  ["a b  {'weight': 1, 'x': 2}\nb c {}", '1: a-b, 2: b-c'],
-  ['a{1}|sep=b', '1: a{1}-sep=b'],
-  ['a,b\n,c', 'line 2: a link needs two nodes'],
-  ['a,b\nc', 'line 2: a link needs two nodes'],
-  ['a,b\nb,"c', expect.stringMatching(/^line 2: Quote Not Closed/)],
-])('CSV: %j', (text, expected) => expect(found(readCsv, text)).toEqual(expected))
+/** Lists links as "0-1 5" if both directions have the same latency, and otherwise each direction as "0>1 5". */
+function linksOf(content: string | Uint8Array): string {
+  const { topology, latencies } = networkOf(content)
+  const millis = (from: number, to: number): string => {
+    const link = latencies.find((each) => each.from === from && each.to === to)
+    return link === undefined ? '' : ` ${link.latency.micros(from, to, () => 0) / 1000}`
+  }
+  return Array.from({ length: topology.size }, (_, from) =>
+    [...topology.neighbors(from)].flatMap((to) => {
+      const isSymmetric = [...topology.neighbors(to)].includes(from) && millis(from, to) === millis(to, from)
+      return isSymmetric && from > to ? [] : [`${from}${isSymmetric ? '-' : '>'}${to}${millis(from, to)}`]
+    }),
+  )
+    .flat()
+    .join(', ')
+}
 
-test.each([
-  [
-    'Version 1 graph [ directed 1\nnode [ id 1 ] node [ label "b c" id 2 ] other [ ]\nedge [ source 1 target 2\ndelay 3 ] ]',
-    '1, b c, 3: 1>b c 3',
-  ],
-  ['graph [ multigraph 1 node [ id 1 label [ ] ] edge [ source 1 target 7 latency [ ] ] ]', '1, 1: 1-7'],
-  ['graph [ node [ id "a#b" ] ]', 'a#b'],
-  ['graph [\nnode\n[ label "a" ] ]', 'line 2: node has no id'],
-  ['graph [\nedge [ source 1 target [ ] ] ]', 'line 2: edge has no target'],
-  ['graph [ edge [ source 1 target 2\nlatency slow ] ]', 'line 2: the latency "slow" is no number of milliseconds'],
-  ['graph [\n"a" 1 ]', 'line 2: "a" stands where a key is expected'],
-  ['graph [ a\n]', 'line 2: a has no value'],
-  [`graph [ ${'a'.repeat(90)}`, `line 1: ${'a'.repeat(80)} has no value`],
-  ['# one comment\n  # and a second\ngraph [ node [ ]\n\n\nedge [ ] ]', 'line 3: node has no id'],
-  ['graph 1', 'line 1: there is no graph [ … ]'],
-  ['other [ ]', 'line 1: there is no graph [ … ]'],
-])('GML: %j', (text, expected) => expect(found(readGml, text)).toBe(expected))
+const graphml = (graph: string, keys = '', direction = 'undirected'): string =>
+  `<graphml>${keys}<graph edgedefault="${direction}">${graph}</graph></graphml>`
+const edge = (from: string, to: string, content = '', attributes = ''): string =>
+  `<edge source="${from}" target="${to}" ${attributes}>${content}</edge>`
+const latencyKey = '<key id="k" for="edge" attr.name="latency"/>'
 
-const keys =
-  '<key id="w" attr.name="weight"/><key id="k" attr.name="delay"/><key id="x"/><other id="w" attr.name="ms"/>'
-const edge = (inside: string, more = ''): string => `\n<edge source="a" target="b" ${more}>${inside}</edge>`
+describe('an edge list', () => {
+  test.each([
+    ['NetworkX dictionaries', "a b {'x': [1, {'latency': 9}], 'latency': 5}\nb c {'latency': np.float64(7.0)}"],
+    ['NetworkX dictionaries after commas', "a,b,{'name': 'x, y', 'delay': 5}\nb,c,{'delay': '7 ms'}"],
+    ['NetworkX tuples as nodes', "(0, 0) (0, 1) {'latency': 5}\n(0, 1) (1, 1) {'latency': 7}"],
+    ['aligned columns and comments', '% made today\na   b   5 # slow\n  b c   7000 us'],
+    ['a header in a comment', '# Nodes: 3\n# FromNodeId\tToNodeId\tTime\tDelay\n0\t1\t99\t5\n1\t2\t99\t7'],
+    ['columns in another order', ',ms,Target,Source\n0,5,b,a\n1,7,c,b'],
+    ['unfamiliar column names', 'here,there,latency\na,b,5\nb,c,7'],
+    ['nodes named like columns', 'node1,node2,5\nnode2,node3,7'],
+    ['a later link named like a header', 'a,start,5\nstart,end,7'],
+    ['a title, empty rows, and a repeated header', 'My links, May\n\nfrom;to;ms\na;b;5\n;;\nfrom;to;ms\nb;c;7'],
+    ['commas in names', 'sep=;\rParis, FR;Bonn, DE;5,0\r\nBonn, DE;Rome;7'],
+    ['one name in two Unicode forms', 'a,\u00e9,5\ne\u0301,c,7'],
+    ['a unit in the header', 'from,to,Latency [µs]\na,b,5000\nb,c,7 ms'],
+    ['a unit in its own column', 'from,to,delay,unit\na,b,0.005,s\nb,c,7e6,ns'],
+    ['a qualified latency name', 'from,to,max_latency,avgLatencyMs\na,b,9,5\nb,c,9,7'],
+    ['both a plain and a qualified name', 'from,to,mean latency,latency\na,b,9,5\nb,c,9,7'],
+    ['UTF-16', Buffer.from('\ufeffa\tb\t5\r\nb\tc\t7', 'utf16le')],
+    ['gzip compression', gzipSync('a b 5\nb c 7')],
+  ])('is read with %s', (_, content) => expect(linksOf(content)).toBe('0-1 5, 1-2 7'))
 
-test.each([
-  [
-    `<graph edgedefault="directed"><node id="c"/>${edge('')}${edge('', 'directed="false"')}</graph>`,
-    'c, 2: a>b, 3: a-b',
-  ],
-  [`${edge('')}${edge('', 'directed="true"')}`, '2: a-b, 3: a>b'],
-  [
-    `${keys}${edge('<data key="k">1<b/>2</data><data key="w">3</data><desc key="k">4</desc>')}${edge('<data>5</data>')}`,
-    '2: a-b 12, 3: a-b',
-  ],
-  [`${keys}<node id="a"><data key="k">slow</data></node>${edge('<data key="w">3</data>')}`, 'a, 2: a-b'],
-  ['\n<node/>\n\n', 'line 2: <node> has no id'],
-])('GraphML (%#)', (text, expected) => expect(found(readGraphml, text)).toBe(expected))
+  test.each([
+    ['a header above numbers', 'left,right\n0,1\n1,2'],
+    ['a numbered header above names', 'peer_1,peer_2\na,b\nb,c'],
+    ['numbered nodes', 'node1,node2\nnode2,node3'],
+    ["CAIDA's relationships", '1|2|-1|bgp\n2|3|0|mlp'],
+    ['round-trip times', 'x,y,rtt\na,b,5\nb,c,7'],
+    ['missing values', 'from,to,latency\na,b,NA\nb,c,'],
+  ])('has two links and no latencies with %s', (_, content) => expect(linksOf(content)).toBe('0-1, 1-2'))
 
-test('a latency may have its unit and a decimal comma, and is never negative', () => {
-  expect(['0', ' 12,25 ', '12.5ms', '7 ms', ' '].map((text) => latencyOf(text, 1))).toEqual([
-    0,
-    12.25,
-    12.5,
-    7,
-    undefined,
-  ])
-  for (const text of ['-1', '1,2,3', 'ms 1', '+1,5', '1,5e1']) expect(() => latencyOf(text, 1)).toThrow('the latency')
-  expect(['Delay', 'latencyms', 'latency (ms)', 'max latency', 'latency max'].map(isLatencyName)).toEqual([
-    true,
-    true,
-    true,
-    false,
-    false,
-  ])
+  test("follows Gephi's Type column", () => {
+    expect(linksOf('Source,Target,Type\na,b,Directed\nb,c,Undirected')).toBe('0>1, 1-2')
+  })
+
+  test('may give each direction its own latency', () => expect(linksOf('a,b,5\nb,a,7')).toBe('0>1 5, 1>0 7'))
+
+  test.each([
+    ['a,b,"1,200"\nb,c,0.5', '0-1 1200, 1-2 0.5'],
+    ['a;b;1.200\nb;c;0,5', '0-1 1200, 1-2 0.5'],
+    ['a;b;1,200\nb;c;0,5', '0-1 1.2, 1-2 0.5'],
+    ['a;b;1,200\nb;c;2,125', '0-1 1.2, 1-2 2.125'],
+    ['a,b,1.200\nb,c,5', '0-1 1.2, 1-2 5'],
+    ['a;b;1\u202f200,5\nb;c;5', '0-1 1200.5, 1-2 5'],
+    ['a b 1,5\nb c 2,5', '0-1 1.5, 1-2 2.5'],
+  ])('infers the decimal mark in %j', (content, links) => expect(linksOf(content)).toBe(links))
+})
+
+describe('GML', () => {
+  const line = 'edge [ source 0 target 1 ] edge [ source 1 target 2 ]'
+
+  test('keeps nodes with the same label apart', () => {
+    const nodes = 'node [ id 0 label "x" ] node [ id 1 label "y" ] node [ id 2 label "x" ]'
+    expect(linksOf(`graph [ ${nodes} ${line} ]`)).toBe('0-1, 1-2')
+  })
+
+  test('numbers nodes by their labels if those are unique numbers', () => {
+    const nodes = 'node [ id 0 label "1" ] node [ id 1 label "0" ] node [ id 2 label "2" ]'
+    expect(linksOf(`graph [ ${nodes} ${line} ]`)).toBe('0-1, 0-2')
+  })
+
+  test("lets an edge override the graph's direction", () => {
+    const edges = 'edge [ source 0 target 1 directed 0 ] edge [ source 1 target 2 ]'
+    expect(linksOf(`graph [ ${edges} directed 1 ]`)).toBe('0-1, 1>2')
+  })
+
+  test('handles comments, entities, nested lists, and strings that span lines', () => {
+    const content = `Creator "a\n# ]" Date 1 graph # [\n[ edge [ graphics [ source 7 ] source +0 target 01 # ]
+      latency "500 &#181;s" ] ]`
+    expect(linksOf(content)).toBe('0-1 0.5')
+  })
+
+  test('merges parallel links into the one with the lowest latency', () => {
+    const edges = [7, 5, 6].map((ms, i) => `edge [ source ${i % 2} target ${1 - (i % 2)} latency ${ms} ]`)
+    expect(linksOf(`graph [ multigraph 1 ${edges.join(' ')} ]`)).toBe('0-1 5')
+  })
+
+  test('survives deeply nested lists', () => {
+    expect(linksOf(`graph [ ${'a [ '.repeat(20_000)}${'] '.repeat(20_000)} ${line} ]`)).toBe('0-1, 1-2')
+  })
+})
+
+describe('GraphML', () => {
+  test('applies the defaults of edge keys but not of node keys', () => {
+    const keys = `<key id="n" for="node" attr.name="latency"><default>9</default></key>
+      <key id="k" attr.name="delay_s"><default>0.005</default></key>`
+    const edges = edge('a', 'b') + edge('b', 'c', '<data key="k"><![CDATA[0.007]]></data>')
+    expect(linksOf(graphml(edges, keys))).toBe('0-1 5, 1-2 7')
+  })
+
+  test("lets an edge override the graph's direction", () => {
+    expect(linksOf(graphml(edge('a', 'b', '', 'directed="0"') + edge('b', 'c'), '', 'directed'))).toBe('0-1, 1>2')
+  })
+
+  test("limits a nested graph's direction to that graph", () => {
+    const group = `<node id="a"><graph edgedefault="directed"><node id="b"/><node id="c"/>${edge('b', 'c')}</graph></node>`
+    expect(linksOf(graphml(group + edge('a', 'b')))).toBe('0-1, 1>2')
+  })
+
+  test('accepts a namespace prefix', () => {
+    const content = graphml(edge('a', 'b', '<data key="k">5</data>'), latencyKey).replace(/<(\/?)/g, '<$1g:')
+    expect(linksOf(content)).toBe('0-1 5')
+  })
+
+  test('ignores elements inside data and in other namespaces', () => {
+    const nodes = '<node id="a"><data key="y"><node id="x"/></data></node><node id="b"/><y:node id="z"/>'
+    expect(networkOf(graphml(nodes + edge('a', 'b'))).summary).toBe('2 nodes, 1 link, 0 with a latency')
+  })
+
+  test('links all endpoints of a hyperedge', () => {
+    const endpoints = ['a', 'b', 'c'].map((node) => `<endpoint node="${node}"/>`).join('')
+    expect(linksOf(graphml(`<hyperedge>${endpoints}</hyperedge>`))).toBe('0-1, 0-2, 1-2')
+  })
+
+  test('uses the declared encoding', () => {
+    const content = graphml(`<node id="\u00b3"/><node id="b"/>${edge('&#322;', 'b')}`)
+    expect(linksOf(Buffer.from(`<?xml version="1.0" encoding="ISO-8859-2"?>${content}`, 'latin1'))).toBe('0-1')
+  })
+})
+
+test('the summary counts nodes, links, and latencies, and names the ignored columns', () => {
+  expect(networkOf('from,to,latency,cost,type\na,b,5,1,directed\nb,c,,2,fiber').summary).toBe(
+    '3 nodes, 2 links, 1 with a latency, 1 one-way; ignored columns: cost, type',
+  )
 })
 
 test.each([
-  ' \n<graph><edge source="a" target="b"/></graph>',
-  ' # one\n#\n  Creator "me"\nVersion 1\n\ngraph[ edge [ source 1 target 2 ] ]',
-  'a<,b',
-  'my graph [,b',
-])('the format is known by how a file begins: %j', (text) => expect(neighborsIn(networkOf(text))).toEqual([[1], [0]]))
+  ['from,to,rtt_ms\na,b,5', '"rtt_ms" isn\'t used'],
+  ["a b {'weight': 5}", '"weight" isn\'t used'],
+  ['a b 5', 'the third column is read as the latency'],
+  ['here,there\na,b\nb,c', 'Read "here,there" as a link'],
+  ['Title\nfrom,to\na,b', 'Skipped 1 row above the header'],
+  ['a,b\na,a', 'Skipped 1 link from a node to itself'],
+  ['a,b\na,b', 'Merged 1 parallel link'],
+  ['a,b\nB,c', '2 nodes with almost the same name: "b", "B"'],
+  ['graph [ node [ id 0 ] node [ label "x" ] edge [ source 0 target 1 ] ]', '1 node without links: "x"'],
+  ['graph [ node [ id 0 ] edge [ source 0 target 1 ] ]', 'links to but doesn\'t declare: "1"'],
+  ['graph [ edge [ source 0 target 1 ] ] graph [ ]', 'only the first of 2 graphs'],
+  [`<graphml><graph>${edge('a', 'b')}</graph><graph/></graphml>`, 'only the first of 2 graphs'],
+  [`<gexf><graph><edges>${edge('a', 'b')}</edges></graph></gexf>`, 'The root element is "gexf"'],
+])('a note says what was skipped or assumed in %j', (content, note) => {
+  expect(networkOf(content).notes.join('\n')).toContain(note)
+})
 
-test('a directed link has one direction, a loop is left out with a remark, and mixed names keep their order', () => {
-  const network = networkOf('from,to,ms,type\n9,1,5,directed\n1,1,,\n9,9,,\n1,2x,,')
-  expect(neighborsIn(network)).toEqual([[1], [2], [1]])
-  expect([network.latencies, network.remarks]).toMatchObject([
-    [{ from: 0, to: 1 }],
-    ['left out 2 links from a node to itself'],
-  ])
-  expect([neighborsIn(networkOf('9,1\n1,+2')), networkOf('a,b').remarks]).toEqual([[[1], [0, 2], [1]], []])
+test.each([
+  ['a,b,5\nb,c,-1', 'net:2: Invalid latency "-1"'],
+  ['a,b,0x10', 'net:1: Invalid latency "0x10"'],
+  ['a,b,5 km', 'net:1: Invalid latency "5 km"'],
+  ['a,b,1e99', 'net:1: Latency "1e99" is too large'],
+  ['a,b,"1,200"', 'net:1: Ambiguous latency "1,200"'],
+  ['a;b;5\nb;c;1.200', 'net:2: Ambiguous latency "1.200"'],
+  ['from,to,latency\na,b,10,5', 'net:2: Expected 3 columns but found 4'],
+  ['New York Paris {}', 'net:1: Expected 2 columns but found 3'],
+  ['# comment\na,b\n\n,c', 'net:4: Expected two nodes'],
+  ['a,b\nb,"c', 'net:2: Unmatched quotation mark'],
+  ['Id,Label\n0,a\n1,b', 'net:1: Found a table of nodes'],
+  ['graph [ node [ id 1 ]\nnode [ id 1 ] ]', 'net:2: Duplicate node ID "1"'],
+  ['graph [\nedge [ source 1 ] ]', 'net:2: Edge without a target'],
+  ['graph [ ]\n] edge [ ]', 'net:2: Expected a key but found "]"'],
+  ['graph [\nlabel "open ]', 'net:2: Missing or incomplete value for "label"'],
+  [graphml('<node id="a"/>\n<node id="a"/>'), 'net:2: Duplicate node ID "a"'],
+  [graphml(edge('a', 'b', '', 'directed="maybe"')), 'net:1: Invalid direction "maybe"'],
+  [`<graphml><graph>\n${edge('a', 'b')}`, 'net:2: Unexpected end of the XML document'],
+  ['{"nodes": [], "links": []}', 'net: Unsupported format (JSON)'],
+  ['digraph G {\na -> b\n}', 'net: Unsupported format (Graphviz DOT)'],
+  ['PK\u0003\u0004\0\0', 'net: Unsupported format (a spreadsheet'],
+])('%j is rejected with its line and value', (content, message) => {
+  expect(() => networkOf(content)).toThrow(message)
 })
 
 test('a run gets the size, the links and the latencies of the file; other links keep their latency', async () => {

@@ -1,0 +1,95 @@
+/** Splits an edge list into rows and cells, whichever delimiter it uses. */
+import { CsvError, parse } from 'csv-parse/sync'
+import { GraphError, type Attribute } from './graph-file.ts'
+import { unitMillis } from './latencies.ts'
+
+export interface Row {
+  readonly cells: readonly string[]
+  /** The entries of the Python dictionary that NetworkX writes at the end of a row. */
+  readonly dictionary?: readonly Attribute[] | undefined
+  readonly line: number
+}
+
+export interface Table {
+  /** Excludes comments and empty rows. */
+  readonly rows: readonly Row[]
+  /** A space stands for any run of whitespace. */
+  readonly delimiter: string
+  /** The last comment before the first row, where SNAP and NumPy put the column names. */
+  readonly commentedHeader: readonly string[]
+}
+
+/** In order of preference: a file that has both semicolons and commas uses the commas inside its cells. */
+const delimiters = ['\t', ';', ',', '|']
+
+/** SNAP and CAIDA start comments with "#", KONECT with "%". Excel may start a file with "sep=;". */
+const comment = /^\s*[#%]|^"?sep=.?"?\s*$/i
+const trailingDictionary = /[\s,;|]"?\{((?:['"].*)?)\}"?\s*$/
+
+/** Throws a {@link GraphError} if the quoting is malformed. */
+export function splitRows(text: string): Table {
+  const lines = text.normalize('NFC').split('\n')
+  // Comments become empty lines so that line numbers stay correct.
+  const data = lines.map((line) => (comment.test(line) ? '' : line.replace(trailingDictionary, '')))
+  const delimiter = detectDelimiter(data)
+  const rows = (delimiter === ' ' ? splitOnWhitespace(data) : splitCsv(data, delimiter))
+    .filter(({ cells }) => cells.some((cell) => cell !== ''))
+    .map(({ cells, line }) => ({ cells, line, dictionary: parseDictionary(lines[line - 1]!) }))
+  const lastComment = lines.slice(0, rows[0]?.line).findLast((line) => comment.test(line)) ?? ''
+  const names = lastComment.replace(/^[\s#%]+/, '').split(/\s/.test(delimiter) ? /\s+/ : delimiter)
+  return { rows, delimiter, commentedHeader: names.map((name) => name.trim()) }
+}
+
+function detectDelimiter(lines: readonly string[]): string {
+  const sample = lines
+    .filter((line) => line.trim() !== '')
+    .slice(0, 50)
+    // Quoted text, tuples such as "(0, 1)", comments, and the decimal comma in "a b 1,5" aren't evidence.
+    .map((line) =>
+      line.replace(/"[^"]*"|\([^()]*\)| #[^,;\t|]*$/g, '_').replace(/^([^\s,]+ +[^\s,]+ +\d+),(?=\d+$)/, '$1'),
+    )
+  const counts = delimiters.map((delimiter) => sample.filter((line) => line.trim().includes(delimiter)).length)
+  const best = Math.max(...counts)
+  return best > 0 && best * 2 >= sample.length ? delimiters[counts.indexOf(best)]! : ' '
+}
+
+function splitCsv(lines: readonly string[], delimiter: string): Row[] {
+  try {
+    const options = { delimiter, info: true, record_delimiter: '\n', relax_column_count: true, trim: true }
+    const records = parse(lines.join('\n'), options) as unknown as { record: string[]; info: { lines: number } }[]
+    return records.map(({ record, info }) => ({ cells: record.map((cell) => cell.trim()), line: info.lines }))
+  } catch (error) {
+    if (!(error instanceof CsvError)) throw error
+    const fix = 'Put quotation marks around the whole cell, and double any that are inside it.'
+    throw new GraphError(Number(error['lines']), 'Unmatched quotation mark', fix)
+  }
+}
+
+function splitOnWhitespace(lines: readonly string[]): Row[] {
+  return lines.map((line, index) => {
+    const cells: string[] = []
+    for (const [word, quoted] of line.matchAll(/"([^"]*)"|\([^()]*\)(?!\S)|\S+/g)) {
+      if (cells.length >= 2 && word.startsWith('#')) break
+      // The unit in "500 us" or "latency (us)" isn't a column of its own.
+      if (cells.length >= 3 && unitMillis(word.replace(/[()[\]]/g, '')) !== undefined)
+        cells.push(`${cells.pop()} ${word}`)
+      else cells.push(quoted ?? word)
+    }
+    return { cells, line: index + 1 }
+  })
+}
+
+function parseDictionary(line: string): Attribute[] | undefined {
+  const body = trailingDictionary.exec(line)?.[1]
+  if (body === undefined) return undefined
+  const entries: string[][] = [[]]
+  let depth = 0
+  for (const [token] of body.matchAll(/'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|\S/g)) {
+    if ('{[('.includes(token)) depth++
+    else if ('}])'.includes(token)) depth--
+    if (token === ',' && depth === 0) entries.push([])
+    else entries.at(-1)!.push(token.replace(/^(['"])(.*)\1$/, '$2'))
+  }
+  // NumPy 2 prints its numbers as np.float64(1.5).
+  return entries.map(([name = '', _colon, ...value]) => [name, value.join('').replace(/^np\.\w+\((.*)\)$/, '$1')])
+}
