@@ -28,6 +28,10 @@ export function accountOf(facts: Facts): string[] {
     ...lineOf('Submissions without a student', strangers),
     ...lineOf('Submissions of teachers and test accounts, which are not graded', notStudents),
     ...lineOf('Files that belong to no submission', notRead),
+    ...lineOf(
+      'Drafts that were never submitted, but are graded',
+      having.flatMap(({ student }) => (student.status === 'draft' ? calledAs(student) : [])),
+    ),
     ...shortened(troubles(facts), 'reasons'),
     ...shortened(handInRemarks(facts), 'remarks'),
     ...(byFiles.length === 0 || due === null

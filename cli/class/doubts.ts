@@ -14,7 +14,7 @@ export function questionTo(message: string, wayOut: string): Failure {
 
 /** Why nearly all marks would mean nothing, and how to go on; undefined where nothing looks like it. */
 export function doubtOf(facts: Facts): Failure | undefined {
-  return [strangersIn, nothingIn, labsIn, lessonsIn, lateIn]
+  return [strangersIn, nothingIn, labsIn, lessonsIn, lateIn, lateFlagsIn]
     .map((doubt) => doubt(facts))
     .find((each) => each !== undefined)
 }
@@ -91,5 +91,18 @@ function lateIn({ late, marks, lacksZone }: Facts): Failure | undefined {
   return questionTo(
     'The hand-in times from the platform have no time zone, and late work loses points.',
     `Say which one it uses, for example: --time-zone ${new Intl.DateTimeFormat().resolvedOptions().timeZone}. ${anyway}`,
+  )
+}
+
+/** Canvas flags late submissions without giving their times, and the file dates can make them look punctual. */
+function lateFlagsIn({ late, marks, flaggedLate = [] }: Facts): Failure | undefined {
+  const unpenalized = marks.all.filter(
+    ({ submission, handedInFrom, late: by, student }) =>
+      flaggedLate.includes(submission ?? '') && handedInFrom === 'files' && by === 0 && student.extension === undefined,
+  )
+  if (late === null || unpenalized.length === 0) return undefined
+  return questionTo(
+    `The platform flags these submissions as late but doesn't say how late: ${listOf(unpenalized.map(({ submission }) => submission!))}.`,
+    `Add their times in a "handed_in" column in the roster, or use --late none and deduct points on the platform. ${anyway}`,
   )
 }

@@ -6,11 +6,13 @@ import { countLabs } from './counted-labs.ts'
 import { doubtOf } from './doubts.ts'
 import type { Facts, GatheredTerms } from './facts.ts'
 import { marksOf, type Marks } from './marks/marks.ts'
-import { hasOffset, readMoment } from './roster/moments.ts'
+import { hasOffset, type DayOrder } from './roster/moments.ts'
 import type { Roster } from './roster/roster.ts'
 import { findSubmissions, matchPeople, type Submission } from './submissions/find-submissions.ts'
 import type { HandIn } from './submissions/hand-in.ts'
 import { readHandIns } from './submissions/read-hand-ins.ts'
+import { platformTimeProblems, withPlatformTime } from './submissions/submission-times.ts'
+import { checkTimeProblems } from './time-problems.ts'
 
 /** A class before it is judged: what was handed in, and by whom. */
 export interface Gathered extends GatheredTerms {
@@ -33,13 +35,14 @@ export interface GatheringOptions extends Pick<ClassTerms, 'due' | 'late' | 'any
   readonly roster: Roster | undefined
   /** Of moments that have no offset. Default: UTC. */
   readonly zone: string | undefined
+  readonly order?: DayOrder | undefined
   /** The time, in ms since 1970: whose extension is running has no mark yet. */
   readonly now: number
 }
 
 /** Finds the submissions in a platform's download, reads what they have for the labs, and gives them to their students. */
 export function gather(path: string, options: GatheringOptions): Gathered {
-  const { manifests: asked, isNamed, roster, due, late, zone, now, anyway } = options
+  const { manifests: asked, isNamed, roster, due, late, zone, order, now, anyway } = options
   const people = roster ?? null
   const found = findSubmissions(path, { manifests: asked, people })
   if (found.submissions.length === 0) {
@@ -52,11 +55,11 @@ export function gather(path: string, options: GatheringOptions): Gathered {
   const others = new Set(roster?.others.map(({ id }) => id))
   const isOther = ({ name }: Submission): boolean => matches?.owners.get(name)?.every((id) => others.has(id)) === true
   const submissions = found.submissions.filter((submission) => !isOther(submission))
-  const all = submissions.flatMap((submission) => {
-    const handedIn = submission.handedIn === undefined ? undefined : readMoment(submission.handedIn, { zone })
-    const said = handedIn === undefined ? {} : { handedInAt: new Date(handedIn).toISOString() }
-    return readHandIns(submission, asked, matches?.files.get(submission.name)).map((handIn) => ({ ...handIn, ...said }))
-  })
+  const all = submissions.flatMap((submission) =>
+    readHandIns(submission, asked, matches?.files.get(submission.name)).map((handIn) =>
+      withPlatformTime(handIn, submission, { zone, order }),
+    ),
+  )
   const ownersOf = (name: string): readonly string[] => matches?.owners.get(name) ?? [name]
   const counted = countLabs(all, { asked, isNamed, ownersOf })
   const { manifests } = counted
@@ -84,10 +87,20 @@ export function gather(path: string, options: GatheringOptions): Gathered {
     report: () => undefined,
     maxOf: () => 0,
   })
-  const { remarks = [], withoutZone = 0 } = roster ?? {}
+  const { withoutZone = 0, timeProblems = [] } = roster ?? {}
+  const dated = new Set(roster?.students.flatMap(({ id, handedIn }) => (handedIn === undefined ? [] : id)))
+  const inNames = submissions.flatMap((each) =>
+    platformTimeProblems(
+      each,
+      ownersOf(each.name).filter((id) => !dated.has(id)),
+      { zone, order },
+    ),
+  )
+  const remarks = [...(roster?.remarks ?? []), ...checkTimeProblems([...timeProblems, ...inNames], marks.all, terms)]
   const facts: Facts = {
     ...{ ...terms, handIns, marks, counted, isNamed, remarks, withoutZone, lacksZone },
-    notRead: found.notRead,
+    notRead: found.notRead.map(({ name }) => name),
+    flaggedLate: submissions.flatMap(({ name, isLate }) => (isLate === true ? name : [])),
     notStudents: found.submissions.filter(isOther).map(({ name }) => name),
   }
   return { ...terms, handIns, manifests, marks, account: accountOf(facts), doubt: doubtOf(facts) }

@@ -34,7 +34,9 @@ function questionsOn({ all, strangers }: Marks, folder: string): string[] {
   const open = all.filter(({ question }) => question !== undefined)
   if (strangers.length === 0 && open.length === 0) return []
   // Who has nothing at all waits for the submissions without a student, which have lines of their own.
-  const unfound = open.filter(({ submission, student }) => submission !== null || student.submission !== '')
+  const unfound = open.filter(
+    ({ submission, student }) => submission !== null || student.submission !== '' || student.status !== undefined,
+  )
   const lines = [...strangers.map(strangerInWords), ...unfound.map(markInWords)]
   const who = `${open.length} ${open.length === 1 ? 'student has' : 'students have'} no mark, because something is`
   return [

@@ -8,7 +8,7 @@ import { namedLab } from '../labs/asked-lab.ts'
 import { readManifests, type Manifest } from '../labs/manifest.ts'
 import { gather, type Gathered } from './gather.ts'
 import { graderDigest } from './judge.ts'
-import { readLateRule, readMoment, type DayOrder } from './roster/moments.ts'
+import { interpretDate, readLateRule, type DayOrder } from './roster/moments.ts'
 import { rememberedOf, withRemembered, type GradingRequest } from './remembered.ts'
 import { readRoster } from './roster/read-roster.ts'
 import type { ClassTerms } from './class-terms.ts'
@@ -39,7 +39,7 @@ export function readGrading(typed: GradingRequest, now = Date.now()): ClassPlan 
   const order = readOrder(request.dateOrder)
   const due = readDue(request.due, zone, order)
   const labs = readManifests().map(({ id }) => id)
-  const options = { columns, labs, encoding, zone, order }
+  const options = { columns, labs, encoding, zone, order, due }
   const roster = request.roster === undefined ? undefined : readRoster(request.roster, options)
   if (
     late !== null &&
@@ -51,7 +51,7 @@ export function readGrading(typed: GradingRequest, now = Date.now()): ClassPlan 
   const secret = key === undefined ? undefined : readKey(key)
   const isNamed = request.labs !== undefined
   const gathered = gather(resolve(request.submissions), {
-    ...{ manifests, isNamed, roster, due, late, zone, now },
+    ...{ manifests, isNamed, roster, due, late, zone, order, now },
     ...(anyway === undefined ? {} : { anyway }),
   })
   return {
@@ -101,10 +101,7 @@ function readOrder(text: string | undefined): DayOrder | undefined {
 
 function readDue(text: string | undefined, zone: string | undefined, order: DayOrder | undefined): number | null {
   if (text === undefined) return null
-  const due = readMoment(text, { zone, order })
-  if (due !== undefined) return due
-  throw new WrongUse(
-    `--due cannot be "${text}".`,
-    'It is a moment: 2026-11-30T18:00+01:00. Without an offset it is UTC, and a day alone is its end.',
-  )
+  const due = interpretDate(text, { zone, order })
+  if (typeof due === 'number') return due
+  throw new WrongUse(`Invalid --due: ${due.message}.`, due.fix)
 }

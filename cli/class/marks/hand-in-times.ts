@@ -1,4 +1,6 @@
+import type { Student } from '../roster/student.ts'
 import type { HandIn } from '../submissions/hand-in.ts'
+import { isChosenBy } from '../submissions/match-students.ts'
 import type { Ownership } from './ownership.ts'
 
 /** When something was handed in, and who says so. */
@@ -8,36 +10,80 @@ export interface HandInTime {
   readonly from: 'roster' | 'platform' | 'files' | ''
 }
 
+/** Compares two submissions by name. Positive if the first is newer or the roster chooses it, and 0 if nothing decides. */
+export type UploadOrder = (a: string, b: string) => number
+
+/** Copying and unpacking set file dates, so dates that are closer than this don't show which file is newer. */
+const fileDateToleranceMs = 60_000
+
 /**
  * When each submission was handed in. The download says it of each, and the roster of a student's newest: where both do, the
  * later time counts, because a roster may be older than the download. Without either it is the time of the newest file.
  */
 export function handInTimes(handIns: readonly HandIn[], { owners }: Ownership): ReadonlyMap<string, HandInTime> {
-  const said = new Map<string, number>()
-  const written = new Map<string, number>()
-  for (const { submission, handedInAt, writtenAt } of handIns) {
-    if (handedInAt !== undefined) said.set(submission, Date.parse(handedInAt))
-    if (writtenAt === undefined) continue
-    written.set(submission, Math.max(written.get(submission) ?? 0, Date.parse(writtenAt)))
-  }
-  const timeOf = (name: string): number => said.get(name) ?? written.get(name) ?? 0
+  const inDownload = downloadTimes(handIns)
   const newest = new Map<string, string>()
   for (const [name, students] of owners) {
-    for (const { id } of students) {
-      const other = newest.get(id)
-      if (other === undefined || (timeOf(name) - timeOf(other) || compareNames(name, other)) > 0) newest.set(id, name)
+    for (const student of students) {
+      const other = newest.get(student.id) ?? name
+      const order =
+        compareIn(inDownload, name, other) || compareChoice([student], name, other) || compareNames(name, other)
+      if (order >= 0) newest.set(student.id, name)
     }
   }
-  const times = [...new Set(handIns.map(({ submission }) => submission))].map((name): [string, HandInTime] => {
+  const times = [...inDownload].map(([name, time]): [string, HandInTime] => {
     const own = (owners.get(name) ?? []).filter(({ id }) => newest.get(id) === name)
     const inRoster = Math.max(...own.flatMap(({ handedIn }) => handedIn ?? []))
-    const onPlatform = said.get(name) ?? -Infinity
-    if (inRoster > -Infinity && inRoster >= onPlatform) return [name, { at: inRoster, from: 'roster' }]
-    if (onPlatform > -Infinity) return [name, { at: onPlatform, from: 'platform' }]
-    const byFiles = written.get(name)
-    return [name, byFiles === undefined ? { at: null, from: '' } : { at: byFiles, from: 'files' }]
+    const isRosterLater = inRoster > -Infinity && (time.from !== 'platform' || inRoster >= time.at!)
+    return [name, isRosterLater ? { at: inRoster, from: 'roster' } : time]
   })
   return new Map(times)
+}
+
+export function uploadOrder(handIns: readonly HandIn[], ownership: Ownership): UploadOrder {
+  const [inDownload, withRoster] = [downloadTimes(handIns), handInTimes(handIns, ownership)]
+  const ownersOf = (name: string): readonly Student[] => ownership.owners.get(name) ?? []
+  return (a, b) => {
+    const choice = compareChoice([...ownersOf(a), ...ownersOf(b)], a, b)
+    // The roster has one time per student, so it can order the uploads of a group but not those of one student.
+    const isOneStudent = ownersOf(a).some((each) => ownersOf(b).includes(each))
+    return isOneStudent ? choice || compareIn(inDownload, a, b) : compareIn(withRoster, a, b) || choice
+  }
+}
+
+function compareChoice(students: readonly Student[], a: string, b: string): number {
+  const isChosen = (name: string): number => Number(students.some((student) => isChosenBy(student, name)))
+  return isChosen(a) - isChosen(b)
+}
+
+function downloadTimes(handIns: readonly HandIn[]): ReadonlyMap<string, HandInTime> {
+  const times = [...Map.groupBy(handIns, ({ submission }) => submission)].map(([name, own]): [string, HandInTime] => {
+    const latest = (field: 'handedInAt' | 'writtenAt'): number =>
+      Math.max(...own.flatMap((each) => (each[field] === undefined ? [] : Date.parse(each[field]))))
+    if (latest('handedInAt') > -Infinity) return [name, { at: latest('handedInAt'), from: 'platform' }]
+    return [name, latest('writtenAt') > -Infinity ? { at: latest('writtenAt'), from: 'files' } : { at: null, from: '' }]
+  })
+  return new Map(times)
+}
+
+function compareIn(times: ReadonlyMap<string, HandInTime>, a: string, b: string): number {
+  const [first, second] = [times.get(a)!, times.get(b)!]
+  if (first.at === null || second.at === null) return 0
+  const difference = first.at - second.at
+  if (first.from !== 'files' && second.from !== 'files') return difference
+  if (first.from !== second.from) return 0
+  return Math.abs(difference) >= fileDateToleranceMs ? difference : compareCounters(a, b)
+}
+
+/** Orders names that differ only in a counter, such as `ann-2` and `ann-10`, or `Ann Ash` and `Ann Ash (1)`. */
+function compareCounters(a: string, b: string): number {
+  const [left, right] = [a, b].map((name) => {
+    const stem = name.replace(/\.zip$/i, '')
+    return (/\(\d+\)$/.test(stem) ? stem.replace(/ ?\((\d+)\)$/, '($1)') : `${stem}(0)`).split(/(\d+)/)
+  }) as [string[], string[]]
+  const [at, ...others] = [...left.keys()].filter((i) => left[i] !== right[i])
+  const isCounter = left.length === right.length && at !== undefined && at % 2 === 1 && others.length === 0
+  return isCounter ? Number(left[at]) - Number(right[at]) : 0
 }
 
 /** Of two submissions as old as each other the one counts whose name comes later, as numbers count. */

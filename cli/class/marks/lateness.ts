@@ -12,7 +12,7 @@ export interface Lateness {
 }
 
 /** When a student's work is due, in ms since 1970; null = never. */
-export function deadlineOf({ extension }: Student, due: number | null): number | null {
+export function deadlineOf({ extension }: Pick<Student, 'extension'>, due: number | null): number | null {
   if (extension === undefined) return due
   if ('until' in extension) return extension.until
   return due === null ? null : due + extension.by

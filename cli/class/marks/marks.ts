@@ -4,7 +4,7 @@ import type { Student } from '../roster/student.ts'
 import { enteredIn, type Entered } from '../sheets/lab-columns.ts'
 import type { HandIn } from '../submissions/hand-in.ts'
 import { countedWork, type CountedWork } from './counted-work.ts'
-import { compareNames, handInTimes, type HandInTime } from './hand-in-times.ts'
+import { compareNames, handInTimes, uploadOrder, type HandInTime, type UploadOrder } from './hand-in-times.ts'
 import { fixedMarks } from './fixed-marks.ts'
 import { latenessOf, type Lateness } from './lateness.ts'
 import type { LabMark, Mark, SetMark } from './mark.ts'
@@ -38,14 +38,17 @@ export function marksOf(judged: Judged): Marks {
   const students = terms.roster ?? names.map(alone)
   const ownership = ownershipOf(terms, names, students)
   const times = handInTimes(handIns, ownership)
+  const order = uploadOrder(handIns, ownership)
   const entered = terms.sheet === undefined ? undefined : enteredIn(terms.sheet, terms.labs)
   const bySubmission = Map.groupBy(handIns, ({ submission }) => submission)
   const { owned, strangers } = ownership
   const all = students.map((student) => {
     const timeOf = (name: string): number => times.get(name)?.at ?? 0
-    const newest = (owned.get(student.id) ?? []).toSorted((a, b) => timeOf(b) - timeOf(a) || compareNames(b, a))
+    const newest = (owned.get(student.id) ?? []).toSorted(
+      (a, b) => order(b, a) || timeOf(b) - timeOf(a) || compareNames(b, a),
+    )
     const own = newest.flatMap((name) => bySubmission.get(name)!)
-    return markOf(judged, { student, handIns: own, times, strangers, entered: entered?.get(student.id) ?? [] })
+    return markOf(judged, { student, handIns: own, times, order, strangers, entered: entered?.get(student.id) ?? [] })
   })
   const counted = new Set(all.flatMap(({ submission }) => submission ?? []))
   return { all, strangers, counted: names.filter((name) => counted.has(name)) }
@@ -61,6 +64,7 @@ interface Own {
   /** Of all submissions that may count, the newest first. */
   readonly handIns: readonly HandIn[]
   readonly times: ReadonlyMap<string, HandInTime>
+  readonly order: UploadOrder
   readonly strangers: readonly Stranger[]
   /** What the platform has for the student already. */
   readonly entered: readonly Entered[]

@@ -3,8 +3,10 @@ import type { ClassTerms } from '../class-terms.ts'
 import type { Student } from '../roster/student.ts'
 import type { HandIn } from '../submissions/hand-in.ts'
 import type { CountedWork } from './counted-work.ts'
+import type { UploadOrder } from './hand-in-times.ts'
 import { deadlineOf } from './lateness.ts'
 import type { Stranger } from './ownership.ts'
+import { aboutOrder, aboutStatus } from './unclear-uploads.ts'
 import { listOf } from '../list-of.ts'
 
 /** Why a student has no mark yet. */
@@ -20,6 +22,7 @@ interface Own {
   readonly student: Student
   /** Of all submissions that may count, the newest first. */
   readonly handIns: readonly HandIn[]
+  readonly order: UploadOrder
   readonly strangers: readonly Stranger[]
 }
 
@@ -27,7 +30,12 @@ interface Own {
 export function openMark(work: readonly CountedWork[], own: Own): OpenMark | undefined {
   const until = timeLeft(work, own)
   if (until !== undefined) return { until }
-  const question = own.terms.anyway === true ? undefined : (aboutWork(work, own) ?? aboutStrangers(work, own))
+  if (own.terms.anyway === true) return undefined
+  const question =
+    aboutWork(work, own) ??
+    aboutOrder(work, own.handIns, own.order) ??
+    aboutStrangers(work, own) ??
+    aboutStatus(own.student, own.handIns)
   return question === undefined ? undefined : { question }
 }
 

@@ -8,26 +8,31 @@ const names = {
     ...['username', 'uid', 'sis login id', 'login id', 'login', 'user name', 'Anmeldename', 'Nombre de usuario'],
     ...["Nom d'utilisateur", 'Gebruikersnaam', 'Nome de utilizador', 'Identificação de usuário', 'Användarnamn'],
     ...['Nume de utilizator', 'Логин'],
+    ...["Nom d'usuari", 'Kullanıcı adı', 'Ім’я входу', 'ユーザ名', '사용자 아이디', '用户名'],
   ],
   number: [
     ...['uin', 'student id', 'id number', 'sis user id', 'org defined id', 'orgdefinedid', 'sid', 'student number'],
     ...['ID-Nummer', 'Matrikelnummer', 'Número de ID', "Numéro d'identification", 'Codice identificativo'],
     ...['Nummer (ID)', 'Número de identificação (ID)', 'Número de identificação', 'ID nummer', 'Număr ID'],
     'Индивидуальный номер',
+    ...['Número ID', 'ID numarası', 'Індивідуальний номер', 'IDナンバ', 'id 번호', '学号'],
   ],
   email: [
     ...['email', 'email address', 'e mail', 'e mail address', 'mail', 'E-Mail-Adresse', 'Dirección de correo'],
     ...['Adresse de courriel', 'Indirizzo email', 'E-mailadres', 'Endereço de email', 'E-postadress'],
     ...['Adresa de e-mail', 'Адрес электронной почты'],
+    ...['Adreça electrònica', 'E-posta adresi', 'Електронна пошта', 'メールアドレス', '이메일 주소', '电子邮件地址'],
   ],
   identifier: [
     ...['identifier', 'Identificador', 'Identifiant', 'Identificativo', 'Identificatie', 'Identifierare'],
     ...['Identificator', 'Идентификатор'],
+    ...['Tanımlayıcı', 'Ідентифікатор', '식별자', '标识符'],
   ],
   github: ['github username'],
   name: [
     ...['name', 'full name', 'student', 'student name', 'Vollständiger Name', 'Nombre completo', 'Nom complet'],
     ...['Volledige naam', 'Nome completo', 'Fullständigt namn', 'Nume complet', 'Полное имя'],
+    ...['Tam adı', 'Повна назва', 'フルネーム', '전체 이름', '全名'],
   ],
   first: [
     ...['first name', 'firstname', 'given name', 'Vorname', 'Nombre', 'Prénom', 'Nome', 'Voornaam', 'Förnamn'],
@@ -41,7 +46,10 @@ const names = {
     ...['role', 'roles', 'Rolle', 'Rollen', 'Rol', 'Rôle', 'Rôles', 'Ruolo', 'Ruoli', 'Papel', 'Papéis', 'Roll'],
     ...['Papéis atribuídos', 'Roller', 'Roluri', 'Роль', 'Роли'],
   ],
-  group: ['group', 'Gruppe', 'Grupo', 'Groupe', 'Gruppo', 'Groep', 'Grupp', 'Grup', 'Группа'],
+  group: [
+    ...['group', 'Gruppe', 'Grupo', 'Groupe', 'Gruppo', 'Groep', 'Grupp', 'Grup', 'Группа'],
+    ...['Група', 'グループ', '모둠', '小组'],
+  ],
   extension: ['extension'],
   handed_in: [
     // The answers to a form have one for each time that somebody has handed in.
@@ -60,12 +68,29 @@ const names = {
     ...['Última modificación (entrega)', 'Dernière modification (travail remis)', 'Ultima modifica (consegna)'],
     ...['Laatst gewijzigd (inzending)', 'Última atualização (submissão)', 'Última modificação (envio)'],
     ...['Senast modifierat (inlämning)', 'Ultima modificare (a răspunsului)', 'Последнее изменение (ответ)'],
+    ...[
+      'Darrera modificació (tramesa)',
+      'Son düzenleme (gönderim)',
+      'Востаннє змінювалося (здача)',
+      '最終更新日時 (提出)',
+      '마지막 수정됨(제출)',
+      '上次修改（作业）',
+    ],
   ],
   submission: ['submission'],
+  // These have no default names, because their usual headers only mean this in Moodle's worksheet.
+  due: [],
+  status: [],
 } as const satisfies Names
 
 /** What the sheets have into which platforms want their marks, and groups that may be lessons. */
 const otherNames = {
+  statusHeader: [...['Status', 'Estado', 'Statut', 'Stato', 'Статус', 'Estat', 'Durum', 'ステータス', '상태', '状态']],
+  dueHeader: [
+    ...['Due date', 'Fälligkeitsdatum', 'Fecha de entrega', 'Date limite', 'Termine consegne', 'Uiterste inleverdatum'],
+    ...['Data limite para submeter trabalhos', 'Termen de predare', 'Последний срок сдачи', 'Förfallodatum'],
+    ...['Data de venciment', 'Son teslim tarihi', 'Кінцевий термін здачі', '終了日時', '마감 일시', '到期日期'],
+  ],
   groups: [
     ...['groups', 'team', 'teams', 'Gruppen', 'Grupos', 'Groupes', 'Gruppi', 'Groepen', 'Grupper', 'Grupuri'],
     'Группы',
@@ -73,21 +98,39 @@ const otherNames = {
   grade: [
     ...['Grade', 'Bewertung', 'Calificación', 'Note', 'Valutazione', 'Cijfer', 'Avaliação', 'Nota', 'Betyg'],
     ...['Notă', 'Оценка'],
+    ...['Qualificació', 'Not', 'Оцінка', '評点', '성적', '成绩'],
   ],
   most: [
     ...['Maximum grade', 'Bestwertung', 'Calificación máxima', 'Note maximale', 'Valutazione massima'],
     ...['Maximaal cijfer', 'Nota máxima', 'Maxbetyg', 'Notă maximă', 'Максимальная оценка'],
+    ...['Qualificació màxima', 'Enyüksek not', 'Максимальна оцінка', '最大評点', '최대 성적', '最高分'],
   ],
   graded: [
     ...['Last modified (grade)', 'Zuletzt geändert (Bewertung)', 'Última modificación (calificación)'],
     ...['Dernière modification (note)', 'Ultima modifica (valutazione)', 'Laatst gewijzigd (beoordeling)'],
     ...['Última atualização (avaliação)', 'Última modificação (nota)', 'Senast modifierat (betyg)'],
     ...['Ultima modificare (nota)', 'Последнее изменение (оценка)'],
+    ...[
+      'Darrera modificació (qualificació)',
+      'Son düzenleme (not)',
+      'Востаннє змінювалося (оцінка)',
+      '最終更新日時 (評定)',
+      '마지막 수정됨(성적)',
+      '上次修改（评分）',
+    ],
   ],
   comments: [
     ...['Feedback comments', 'Feedback als Kommentar', 'Comentarios de retroalimentación'],
     ...['Feedback par commentaires', 'Commenti', 'Feedback tekstvak', 'Comentários de feedback'],
     ...['Återkopplingskommentarer', 'Comentarii de feedback', 'Отзыв в виде комментария'],
+    ...[
+      'Comentaris de retroacció',
+      'Geri bildirim yorumları',
+      'Відгук - коментарем',
+      'フィードバックコメント',
+      '피드백 코멘트',
+      '反馈意见',
+    ],
   ],
 } as const satisfies Names
 

@@ -1,13 +1,13 @@
 import { WrongUse } from '../../failure.ts'
 import { importSheetOf, type ImportSheet } from '../sheets/import-sheet.ts'
-import { platformNumbers, platformOf } from '../sheets/platform-sheets.ts'
+import { platformNumbers } from '../sheets/platform-sheets.ts'
 import { formatCount } from '../../format.ts'
-import { isNothing, numberIn, unwrapped } from './cells.ts'
+import { numberIn, unwrapped } from './cells.ts'
 import { cluesIn } from './clues.ts'
 import { namesOf, plainName, type Meaning } from './column-names.ts'
-import { dayMillis, dayOrderOf, hasOffset, readMoment, type DayOrder, type MomentOptions } from './moments.ts'
 import { readTable, type Table, type TableRow } from './read-table.ts'
 import { columnPairs, identities, isKnownColumn, readChoice, readColumns, type Columns } from './roster-columns.ts'
+import { RosterTimes, type TimeOptions, type TimeProblem } from './roster-times.ts'
 import type { Student } from './student.ts'
 
 export interface Roster {
@@ -19,7 +19,8 @@ export interface Roster {
   readonly clues: ReadonlyMap<string, readonly string[]>
   /** What an instructor should know of how it was read, as sentences. */
   readonly remarks: readonly string[]
-  /** How many moments in it say no time zone. */
+  readonly timeProblems: readonly TimeProblem[]
+  /** The number of times that were read as UTC because neither they nor the options specify a zone. */
   readonly withoutZone: number
   /** They are a platform's: nobody has chosen to write them like that. */
   readonly lacksZone: boolean
@@ -27,17 +28,13 @@ export interface Roster {
   readonly sheet: ImportSheet | undefined
 }
 
-export interface RosterOptions {
+export interface RosterOptions extends TimeOptions {
   /** What columns mean: `id=Matrikelnummer,group=Team`, and which take the marks of a lab: `03-gossip=Week 3`. */
   readonly columns?: string | undefined
   /** The ids of all labs of the course. Default: none. */
   readonly labs?: readonly string[]
   /** Of a file that does not tell it. Default: windows-1252. */
   readonly encoding?: string | undefined
-  /** Of moments that have no offset. Default: UTC. */
-  readonly zone?: string | undefined
-  /** What 04/12/2026 means. Default: what other cells of the file tell. */
-  readonly order?: DayOrder | undefined
 }
 
 export const rosterExample = 'A roster is a CSV file that begins with a line such as: id,name,email,group,extension'
@@ -60,8 +57,6 @@ export function parseRoster(text: string, file: string, options: RosterOptions =
 /** A sheet has rows that are nobody: sums, points that are possible, the platform's own test account. */
 const sums = '(?:(?:class|overall|grand) )?(?:total|average|mean|median|sum)|count|summe|gesamt|durchschnitt'
 const noStudent = new RegExp(`^(?:points(?: possible)?|max(?:imum)? points|date|${sums})\\s*:?$`, 'i')
-/** Of Moodle's worksheet: what the instructor writes, and when. */
-const entries = (['grade', 'most', 'graded', 'comments'] as const).flatMap(namesOf)
 const staff =
   /^(?:teacher|(?:head )?ta|instructor|reader|grader|manager|(?:non-)?editing teacher|teaching assistant)\b/i
 
@@ -69,7 +64,7 @@ class RosterReading {
   readonly #file: string
   readonly #table: Table
   readonly #columns: Columns
-  readonly #moments: MomentOptions
+  readonly #times: RosterTimes
   readonly #forLabs: readonly (readonly [lab: string, column: string])[]
   /** Where the platform's own numbers for students are. */
   readonly #numbers: number | undefined
@@ -80,18 +75,15 @@ class RosterReading {
   readonly #others: TableRow[] = []
   /** Rows of students who are there already. */
   #answers = 0
-  #withoutZone = 0
 
-  constructor(table: Table, file: string, { columns = '', labs = [], zone, order }: RosterOptions) {
+  constructor(table: Table, file: string, { columns = '', labs = [], ...timeOptions }: RosterOptions) {
     this.#file = file
     this.#table = table
     const { meanings, labs: forLabs } = readChoice(columns, table.header, file, labs)
     this.#columns = readColumns(table.header, file, meanings)
     this.#forLabs = forLabs
     this.#numbers = platformNumbers(table.header)
-    const dates = table.rows.flatMap((row) => [this.#cell(row, 'extension'), this.#cell(row, 'handed_in')])
-    const all = table.rows.flatMap(({ cells }) => cells)
-    this.#moments = { order: order ?? dayOrderOf(dates) ?? dayOrderOf(all), zone }
+    this.#times = new RosterTimes(table, file, this.#columns, meanings, timeOptions)
   }
 
   roster(): Roster {
@@ -106,14 +98,16 @@ class RosterReading {
     }
     const isOwn = this.#table.header.some((name) => plainName(name) === 'handed in')
     const students = [...found.values()].map(({ student }) => student)
-    const withoutZone = this.#withoutZone
+    const timeRemarks = this.#times.checkColumns(rows)
+    const { withoutZone, problems: timeProblems } = this.#times
     const rowsById = new Map([...found].map(([id, { row }]) => [id, row]))
     const read = new Set([...this.#columns.values()].flat())
     return {
       students,
       others: this.#others.map((row) => this.#personIn(row, `line ${row.line}`)),
       clues: cluesIn(rowsById, (column) => !read.has(column)),
-      remarks: this.#remarks(),
+      remarks: [...this.#remarks(), ...timeRemarks],
+      timeProblems,
       withoutZone,
       lacksZone: !isOwn && students.some(({ handedIn }) => handedIn !== undefined) && withoutZone > 0,
       sheet: importSheetOf(this.#table, rowsById, this.#forLabs),
@@ -137,8 +131,7 @@ class RosterReading {
       ...this.#personIn(row, id),
       group: this.#groups.get(key)!,
       submission: this.#cell(row, 'submission'),
-      ...this.#extensionOf(row, at),
-      ...this.#handedInOf(row, at),
+      ...this.#times.read(row, id),
     }
   }
 
@@ -166,6 +159,8 @@ class RosterReading {
       this.#answers++
       return handedIn > before.student.handedIn
     }
+    const unreadable = this.#times.problems.find((each) => each.student === id && each.about === 'submission time')
+    if (unreadable !== undefined && name === before.student.name) throw unreadable.failure
     throw new WrongUse(
       `${this.#file}, line ${row.line}: the id "${id}" is already in line ${before.row.line}.`,
       'Remove one of the two.',
@@ -196,22 +191,18 @@ class RosterReading {
 
   #remarks(): string[] {
     const read = new Set([...this.#columns.values()].flat())
-    const unread = (meaning: 'group' | 'extension', names: RegExp): string[] =>
-      this.#columns.has(meaning)
-        ? []
-        : this.#table.header.filter((name, i) => !read.has(i) && names.test(` ${plainName(name)} `)).slice(0, 1)
     const groups = new RegExp(` (?:group|${namesOf('groups').join('|')}) `)
+    const unreadGroups = this.#columns.has('group')
+      ? []
+      : this.#table.header.filter((name, i) => !read.has(i) && groups.test(` ${plainName(name)} `)).slice(0, 1)
     return [
       ...(this.#answers === 0
         ? []
         : [`${formatCount(this.#answers, 'rows')} of the roster repeat a student: the latest time counts.`]),
       ...(this.#leftOut.length === 0 ? [] : [`Rows of the roster that are not students: ${this.#leftOut.join(', ')}.`]),
-      ...unread('group', groups).map(
+      ...unreadGroups.map(
         (name) =>
           `The column "${name}" is not read. If one submission counts for the whole group, use --columns "group=${name}"`,
-      ),
-      ...unread('extension', / (?:extension|extended|deadline|due) /).map(
-        (name) => `The column "${name}" is not read. If it contains extensions, use --columns "extension=${name}"`,
       ),
     ]
   }
@@ -231,54 +222,5 @@ class RosterReading {
     const isLast = this.#columns.has('first') && !this.#columns.has('last')
     if (name !== '' && !isLast) return name.replace(/^([^,]+), ([^,]+)$/, '$2 $1')
     return [first, isLast ? name : last].filter((part) => part !== '').join(' ')
-  }
-
-  #extensionOf(row: TableRow, at: string): Pick<Student, 'extension'> {
-    const text = this.#cell(row, 'extension')
-    if (isNothing(text)) return this.#grantedTo(row)
-    const [, days] = /^(\d{1,4}(?:[.,]\d+)?)\s*(?:d|days?)?$/i.exec(text) ?? []
-    if (days !== undefined) return { extension: { by: Number(days.replace(',', '.')) * dayMillis } }
-    return {
-      extension: {
-        until: this.#moment(text, at, 'the extension', 'Write a number of days or a date: 3, 2026-12-04.'),
-      },
-    }
-  }
-
-  /** Moodle writes it behind the status, in its own language: "… - Extension granted until: Monday, 7 December 2026, 6:00 PM". */
-  #grantedTo(row: TableRow): Pick<Student, 'extension'> {
-    if (this.#columns.has('extension') || platformOf(this.#table.header) !== 'moodle') return {}
-    const read = [...this.#columns.values()].flat()
-    const parts = row.cells.flatMap((cell, i) =>
-      read.includes(i) || entries.includes(plainName(this.#table.header[i]!)) ? [] : cell.split(' - '),
-    )
-    for (const part of parts) {
-      const [, text = ''] = /^[^:：]*\D[:：]\s*(.+)$/u.exec(part) ?? []
-      const until = text === '' ? undefined : readMoment(text, this.#moments)
-      if (until === undefined) continue
-      if (!hasOffset(text)) this.#withoutZone++
-      return { extension: { until } }
-    }
-    return {}
-  }
-
-  #handedInOf(row: TableRow, at: string): Pick<Student, 'handedIn'> {
-    const text = this.#cell(row, 'handed_in')
-    const form = 'Write a time such as 2026-12-04T18:00+01:00; without an offset, it is UTC.'
-    return isNothing(text) ? {} : { handedIn: this.#moment(text, at, 'handed_in', form) }
-  }
-
-  #moment(text: string, at: string, what: string, form: string): number {
-    const moment = readMoment(text, this.#moments)
-    if (moment === undefined) {
-      const isUnsure = readMoment(text, { order: 'day first' }) !== undefined
-      if (!isUnsure) throw new WrongUse(`${at}: ${what} cannot be "${text}".`, form)
-      throw new WrongUse(
-        `${at}: ${what} cannot be "${text}": it may be day/month or month/day, and no other date in the file shows which.`,
-        'Say which comes first: --date-order day-first, or --date-order month-first',
-      )
-    }
-    if (!hasOffset(text)) this.#withoutZone++
-    return moment
   }
 }

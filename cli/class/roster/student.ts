@@ -15,6 +15,8 @@ export interface Student {
   readonly extension?: { readonly by: number } | { readonly until: number }
   /** When their newest submission was handed in, as the platform says, in ms since 1970. */
   readonly handedIn?: number
+  /** The state of the student's submission, according to Moodle's worksheet. */
+  readonly status?: 'submitted' | 'draft' | 'reopened'
 }
 
 /** `Ann Ash (annash)`: the name, and what tells two of the same name apart. */

@@ -16,6 +16,8 @@ export interface Submission extends Claim {
   readonly root: Entry
   /** When, as the platform writes it. */
   readonly handedIn?: string
+  /** Whether the platform flags it as late. */
+  readonly isLate?: boolean
   /** What a file's path begins with that the platform gives back to the same student. */
   readonly returnTo: string
 }
@@ -23,8 +25,8 @@ export interface Submission extends Claim {
 export interface Found {
   /** Sorted by name, by code units. */
   readonly submissions: readonly Submission[]
-  /** What lies beside them and might have been somebody's work. */
-  readonly notRead: readonly string[]
+  /** The files that belong to no submission. Each one's name is its path from the level of the submissions. */
+  readonly notRead: readonly Entry[]
 }
 
 /** Everybody whose work may be there. */
@@ -56,13 +58,33 @@ const perhapsWork = /\.(?:[cm]?[jt]sx?|zip|rar|7z|gz|tgz|tar|xz|bz2)$/i
 export function findSubmissions(path: string, search: Search): Found {
   let best: { readonly found: Found; readonly score: number } | undefined
   let level: Entry | undefined = openedPath(path)
+  const outside: Entry[] = []
   for (let around = 0; level !== undefined && around <= mostAround; around++) {
-    const found = submissionsIn(level, search)
+    const { submissions, notRead } = submissionsIn(level, search)
+    const found = { submissions, notRead: [...outside, ...notRead] }
     const score = scoreOf(found.submissions, search)
     if (best === undefined || score > best.score || best.found.submissions.length === 0) best = { found, score }
+    outside.push(...entriesOf(level).filter((entry) => entry.kind !== 'folder' && !isArchive(entry)))
     level = onlyFolderIn(level)
   }
-  return lookedInto(best!.found, search, mostAround)
+  return withStrayFiles(lookedInto(best!.found, search, mostAround), search)
+}
+
+/** If all we have from a student is a file such as `Ann Ash.pdf`, it becomes their submission, so they don't get a silent zero. */
+function withStrayFiles(found: Found, { people }: Search): Found {
+  if (people === null || found.notRead.length === 0) return found
+  const strays = found.notRead.map((file): Submission => {
+    const stem = file.name.replace(/\.[^./]+$/, '')
+    const root = madeFolder(stem, [{ ...file, name: basename(file.name) }])
+    return { name: file.name, owners: [{ facts: [[basename(stem)]] }], returnTo: `${stem}/`, root }
+  })
+  const { owners } = matchPeople([...found.submissions, ...strays], people)
+  const having = new Set(found.submissions.flatMap(({ name }) => owners.get(name) ?? []))
+  const adopted = strays.filter(({ name }) => owners.get(name)?.every((id) => !having.has(id)))
+  return {
+    submissions: [...found.submissions, ...adopted].sort((a, b) => (a.name < b.name ? -1 : 1)),
+    notRead: found.notRead.filter((_, i) => !adopted.includes(strays[i]!)),
+  }
 }
 
 /** Whose the submissions are, teachers and test accounts included. */
@@ -146,7 +168,7 @@ function submissionsIn(folder: Entry, { manifests, people }: Search, way = ''): 
   const metadata = entries.find(({ name }) => name === gradescopeFile)
   const submitted = metadata === undefined ? undefined : readGradescope(textOf(metadata))
   const groups = new Map<string, Named & { readonly entries: Entry[]; readonly paths: string[] }>()
-  const notRead: string[] = []
+  const notRead: Entry[] = []
   const add = (named: Named, original: string, entry: Entry | undefined): void => {
     const name = `${way}${named.name}`
     const group = groups.get(name) ?? { ...named, name, entries: [], paths: [] }
@@ -162,26 +184,24 @@ function submissionsIn(folder: Entry, { manifests, people }: Search, way = ''): 
     const returnTo = isOfSakai(entry) ? `${name}/Feedback Attachment(s)/` : `${name}/`
     if (said !== undefined) add({ name, returnTo, ...said }, name, entry)
     else if (platform !== undefined && (kind === 'folder' || kind === 'file')) {
-      const { submission, owner, file, before, handedIn } = platform
+      const { submission, owner, file, before, ...timing } = platform
       const isFolder = kind === 'folder'
-      const own = {
-        ...{ name: submission, owners: [owner], returnTo: isFolder ? returnTo : before },
-        ...(handedIn === undefined ? {} : { handedIn }),
-      }
-      add(own, name, isFolder ? entry : file === '' ? undefined : { ...entry, name: file })
+      const own = { name: submission, owners: [owner], returnTo: isFolder ? returnTo : before, ...timing }
+      const isWhole = isFolder || (file === '' && isArchive(entry))
+      add(own, name, isWhole ? entry : file === '' ? undefined : { ...entry, name: file })
     } else if (kind === 'folder' || kind === 'link') add({ name, owners: [{ facts: [[name]] }], returnTo }, name, entry)
     else if (isArchive(entry)) {
       const stem = name.replace(/\.zip$/i, '')
       add({ name, owners: [{ facts: [[stem]] }], returnTo: `${stem}/` }, name, entry)
-    } else if (kind === 'file') loose.push(entry)
+    } else if (kind === 'file' && entry !== metadata) loose.push(entry)
   }
   const files = loose.map((entry) => ({ entry, file: looseFile(entry.name, manifests) }))
   const beginnings = files.flatMap(({ file }) => (file === undefined || file.before === '' ? [] : [file]))
   for (const { entry, file: own } of files) {
     const { name } = entry
     const file = own ?? besideOf(name, beginnings)
-    if (file === undefined && !perhapsWork.test(name)) continue
-    if (file === undefined && people === null) notRead.push(name)
+    if (file === undefined && (people === null || !perhapsWork.test(name)))
+      notRead.push({ ...entry, name: `${way}${name}` })
     else {
       const who = file?.who ?? name.replace(/\.[^.]+$/, '')
       // Who hands in twice is Ann Ash, and Ann Ash (1).

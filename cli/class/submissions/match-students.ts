@@ -32,14 +32,25 @@ export function matchStudents(claims: readonly Claim[], students: readonly Stude
   const said = saidInRoster(claims, students)
   const settled = new Set([...said.values()].flatMap((each) => each.students))
   const numbers = claims.flatMap((claim) => claim.owners.flatMap(({ number }) => number ?? []))
-  const index = new StudentIndex(
-    students.filter((student) => !settled.has(student)),
-    { clues, numbers: new Set(numbers) },
+  const indexWith = (some: readonly Student[]): StudentIndex =>
+    new StudentIndex(some, { clues, numbers: new Set(numbers) })
+  const index = indexWith(students.filter((student) => !settled.has(student)))
+  // If the roster picks an upload that already has the student's name, the other uploads with that name are still theirs.
+  const choosers = indexWith(
+    claims.flatMap(({ name, owners: named }) =>
+      (said.get(name)?.students ?? []).filter(
+        (student) => isChosenBy(student, name) && named.some((owner) => indexWith([student]).find(owner).isSure),
+      ),
+    ),
   )
+  const find = (owner: Owner): Found => {
+    const found = index.find(owner)
+    return found.students.length > 0 ? found : choosers.find(owner)
+  }
   const [owners, unsure] = [new Map<string, readonly string[]>(), new Map<string, readonly string[]>()]
   for (const { name, owners: named } of claims) {
     const own = said.get(name)?.students
-    const found = own === undefined ? named.map((owner) => index.find(owner)) : [{ students: own, isSure: true }]
+    const found = own === undefined ? named.map(find) : [{ students: own, isSure: true }]
     const meant = found.filter((each) => each.students.length > 0)
     const isSure = meant.length > 0 && meant.every((each) => each.isSure)
     const ids = new Set(meant.flatMap((each) => each.students.map(({ id }) => id)))
@@ -47,6 +58,11 @@ export function matchStudents(claims: readonly Claim[], students: readonly Stude
   }
   const files = new Map([...said].map(([name, each]) => [name, each.files] as const))
   return { owners, unsure, files }
+}
+
+/** Whether a student's `submission` cell names this submission or a file in it. */
+export function isChosenBy({ submission }: Student, name: string): boolean {
+  return `${pathKey(submission)}/`.startsWith(`${pathKey(name)}/`)
 }
 
 interface Said {

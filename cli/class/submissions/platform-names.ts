@@ -23,7 +23,12 @@ export interface PlatformName {
   readonly before: string
   /** When it was handed in, as the platform writes it. */
   readonly handedIn?: string
+  /** Canvas gives no time, but it does flag late submissions. */
+  readonly isLate?: boolean
 }
+
+/** Any character that doesn't start the separator between two parts of a Brightspace name. */
+const inPart = '(?:(?! - ).)'
 
 /**
  * How platforms name what was handed in. `who` is a name, `number` the platform's own; before `end` stands something else,
@@ -34,17 +39,23 @@ const forms = [
   /^(?<submission>(?<who>.+)_(?<number>\d+))_assignsubmission_[a-z]+(?:_(?<file>.*))?$/i,
   // Blackboard: gradebook_P2P_Lab3_annash_attempt_2026-11-30-17-58-12_gossip.ts
   /^(?<submission>(?<end>.+)_attempt_(?<day>\d{4}-\d\d-\d\d)-(?<time>\d\d-\d\d-\d\d))(?:_(?<file>.+)|\.txt)$/i,
-  // Brightspace: 119262-251772 - Ann Ash - Nov 30, 2026 558 PM - gossip.ts; some have the student's number before the name
-  /^(?<submission>\d+-\d+ - (?:(?<id>\S*\d) - )?(?<who>.+?) - (?<day>\p{L}{3,9}\.? \d{1,2}, \d{4}) (?<time>\d{3,4} [AP]M))(?: - (?<file>.+))?$/iu,
-  // Canvas: ashann_1001_456_gossip.ts, and ashann_LATE_1001_456_gossip.ts
-  /^(?<submission>(?<who>[\p{L}\p{N}_]+?)(?:_LATE)?_(?<number>\d+))_\d+_(?<file>.+)$/iu,
+  // Brightspace: 119262-251772 - Ann Ash - Nov 30, 2026 558 PM - gossip.ts; some have the student's number before the name.
+  // The date follows the instructor's locale, so any part with several numbers counts as one, even if we can't read it.
+  new RegExp(
+    String.raw`^(?<submission>\d+-\d+ - (?:(?<id>\S*\d) - )?(?<who>.+?) - ` +
+      String.raw`(?<when>(?=${inPart}{0,40}\d{4})(?:${inPart}{0,20}?\d(?! - )\D){2}${inPart}{0,20}?\d\d(?:(?! - )\D){0,12}?))(?: - (?<file>.+)|\.zip)?$`,
+    'iu',
+  ),
+  // Canvas: ashann_1001_456_gossip.ts, ashann_LATE_1001_456_gossip.ts, and ashann_1001_text.html or _link.html
+  /^(?<submission>(?<who>[\p{L}\p{N}_]+?)(?<late>_LATE)?_(?<number>\d+))_(?:\d+_|(?=(?:text|link)\.html$))(?<file>.+)$/iu,
 ]
 
 export function platformName(name: string): PlatformName | undefined {
   const composed = name.normalize('NFC') // Macs take accents apart.
   for (const form of forms) {
-    const { submission, id, who, end, number, day, time, file = '' } = form.exec(composed)?.groups ?? {}
+    const { submission, id, who, end, number, day, time, when, late, file = '' } = form.exec(composed)?.groups ?? {}
     if (submission === undefined) continue
+    const handedIn = day === undefined ? when : `${day} ${time!.replaceAll('-', ':')}`
     return {
       submission,
       owner: {
@@ -54,7 +65,8 @@ export function platformName(name: string): PlatformName | undefined {
       },
       file,
       before: composed.slice(0, composed.length - file.length),
-      ...(day === undefined ? {} : { handedIn: `${day} ${time!.replaceAll('-', ':')}` }),
+      ...(handedIn === undefined ? {} : { handedIn }),
+      ...(late === undefined ? {} : { isLate: true }),
     }
   }
   return undefined

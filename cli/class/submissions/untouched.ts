@@ -34,7 +34,7 @@ const starters = new Map<string, readonly string[]>()
 
 /** Empty where it cannot be had: git lacks it in a shallow clone whose lab files were edited. */
 function starterCode(manifest: Manifest, name: string): readonly string[] {
-  const known = starters.get(manifest.id)
+  const known = starters.get(`${manifest.id}/${name}`)
   if (known !== undefined) return known
   let code: readonly string[] = []
   try {
@@ -42,6 +42,6 @@ function starterCode(manifest: Manifest, name: string): readonly string[] {
   } catch {
     // The blob id alone decides.
   }
-  starters.set(manifest.id, code)
+  starters.set(`${manifest.id}/${name}`, code)
   return code
 }

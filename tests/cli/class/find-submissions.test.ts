@@ -68,8 +68,11 @@ it('loose files are grouped by their owner, and code without a name in it needs 
     ['cem (1)', 'cem (1)/', 'gossip.ts'],
   ]
   const [known, unknown] = [find(paths, true), find(paths, false)]
-  expect([filesOf(known), known.notRead]).toEqual([[['ann.v2', 'ann.v2/', 'ann.v2.ts'], ...named], []])
-  expect([filesOf(unknown), unknown.notRead]).toEqual([named, ['ann.v2.ts']])
+  expect([filesOf(known), known.notRead.map(({ name }) => name)]).toEqual([
+    [['ann.v2', 'ann.v2/', 'ann.v2.ts'], ...named],
+    ['ann.pdf'],
+  ])
+  expect([filesOf(unknown), unknown.notRead.map(({ name }) => name).sort()]).toEqual([named, ['ann.pdf', 'ann.v2.ts']])
   expect(known.submissions[2]!.owners).toEqual([{ facts: [['cem (1)', 'cem']] }])
 })
 

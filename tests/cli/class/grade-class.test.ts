@@ -137,7 +137,7 @@ describe('class grade', () => {
     [{ timeZone: 'Mars' }, '--time-zone cannot be "Mars"'],
     [{ encoding: 'morse' }, '--encoding cannot be "morse"'],
     [{ dateOrder: 'year-first' }, '--date-order cannot be "year-first"'],
-    [{ due: 'friday' }, '--due cannot be "friday"'],
+    [{ due: 'friday' }, 'Invalid --due: "friday"'],
     [{ late: '1%/day' }, '--late needs to know when'],
   ])('refuses %j', (changes, reason) => {
     expect(() => readGrading(changed({ submissions: folder, out: at('marks') }, changes))).toThrow(reason)

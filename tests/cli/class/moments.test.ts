@@ -22,7 +22,7 @@ it.each([
 })
 
 it('a text with one part too many or too large is not a time', () => {
-  const clocks = [' 24:00', ' 10:60', ' 10:00:60', ' 13:00 PM', '10:00', ' 10:00 sharp']
+  const clocks = [' 24:00', ' 10:60', ' 10:00:60', ' 13:00 AM', '10:00', ' 10:00 sharp']
   const texts = [...clocks.map((clock) => `2026-11-30${clock}`), '146356', '463567', '36356', '13/13/2026']
   // "Jui" begins both June and July in French.
   expect([...texts, '3 Jui 2026', '3 Abc 2026'].filter((text) => readMoment(text) !== undefined)).toEqual([])

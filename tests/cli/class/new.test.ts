@@ -116,7 +116,7 @@ export class Hello implements Protocol<Message> {
     [['grade', 'nowhere', '--out', 'x'], 'There is no folder'],
     [['grade', '.'], 'needs a folder for its results'],
     [['grade', '.', '--out', 'x', '--late', '10%/day'], '--late needs to know when the work was due'],
-    [['grade', '.', '--out', 'x', '--due', 'friday'], '--due cannot be "friday"'],
+    [['grade', '.', '--out', 'x', '--due', 'friday'], 'Invalid --due: "friday"'],
     [['regrade', 'nowhere', '--task', 'x'], 'There is no graded class'],
     [['merge', 'a'], 'needs a folder'],
     [['new', 'x'], 'needs a secret key'],

@@ -96,7 +96,8 @@ it.each<[what: string, handIns: HandIn[], how: Case, remarks: (string | RegExp)[
   const owners = handIns.map(({ submission }) => [submission, ['ann']] as const)
   const terms = termsOf({ roster: [studentOf('ann')], owners, ...more })
   const report = () => (verdicts === null ? undefined : reportOf(gossip, verdicts))
-  const [mark] = marksOf({ terms, handIns, setMarks: byHand, report, maxOf: () => 100 }).all
+  const dated = handIns.map((handIn) => ({ writtenAt: onDay(0), ...handIn }))
+  const [mark] = marksOf({ terms, handIns: dated, setMarks: byHand, report, maxOf: () => 100 }).all
   expect(mark!.remarks).toEqual(
     remarks.map((each) => (typeof each === 'string' ? each : (expect.stringMatching(each) as string))),
   )

@@ -109,8 +109,8 @@ describe('a row', () => {
     ['id,timestamp\na,\na,2026-11-01', 'is already in line 2'],
     ['id,email\n,a@x', 'line 2: the id is empty'],
     ['id\n"1,23457E+11"', 'its last digits are lost'],
-    ['id,extension\na,3 days or so', 'cannot be "3 days or so".\nWrite a number'],
-    ['id,extension\na,about 3', 'cannot be "about 3".\n'],
+    ['id,extension\na,3 days or so', 'You can also give a number of days'],
+    ['id,extension\na,about 3', 'the extension "about 3" is'],
     ['id\nTotal', 'has no students'],
     [' \n', 'is empty'],
     [`\n${'x'.repeat(300)}\ny`, `its first line is "${'x'.repeat(200)}".`],
@@ -130,7 +130,7 @@ it.each([
     false,
   ],
   ['Identifier,Grade,Last modified (grade),Feedback comments\nP 1,,,Until: 2026-11-01 10:00', 0, false],
-  ['Identifier,Status,Grade,Last modified (grade),extension\nP 1,Until: 2026-11-01 10:00,,,', 0, false],
+  ['Identifier,Status,Grade,Last modified (grade),extension\nP 1,Until: 2026-11-01 10:00,,,', 1, false],
 ])('%j has %i times without a zone, and they are from a platform: %s', (text, withoutZone, lacksZone) => {
   expect(roster(text)).toMatchObject({ withoutZone, lacksZone })
 })

@@ -65,7 +65,7 @@ describe('a moment', () => {
       }),
       cases(100),
     )
-    for (const clock of ['24:00', '12:60', '13:00 PM', '12:00:60', '12', 'noon'])
+    for (const clock of ['24:00', '12:60', '13:00 AM', '12:00:60', '12', 'noon'])
       expect([clock, readMoment(`2026-11-30 ${clock}`)]).toEqual([clock, undefined])
   })
 
@@ -124,12 +124,11 @@ describe('a roster', () => {
     ['Matrikel\nann', 'no column "id"'],
     ['name,Matrikel\nann,7', 'it has "name", "Matrikel"'],
     ['id,extention\nann,2', 'a column "extention". Is it meant to be "extension"'],
-    ['id,extension\nann,04/12/2026', 'it may be day/month or month/day'],
+    ['id,extension\nann,04/12/2026', 'could be day/month or month/day'],
     ['id,id\na,b', 'two columns "id"'],
     ['id,name\n,x', 'line 2: the id is empty'],
     ['id\nann\nbob\nann', 'line 4: the id "ann" is already in line 2'],
-    ['id,extension\nann,soon', 'line 2: the extension cannot be "soon"'],
-    ['id,handed_in\nann,soon', 'line 2: handed_in cannot be "soon"'],
+    ['id,extension\nann,soon', 'line 2: the extension "soon" is'],
     ['id,name\n2.01912E+11,Ann', 'a spreadsheet has turned a long id into "2.01912E+11"'],
     ['id,name\nann', 'is no CSV file'],
     ['id,name\n"ann,x', 'is no CSV file'],

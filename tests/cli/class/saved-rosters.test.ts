@@ -98,7 +98,7 @@ describe('04/12/2026', () => {
   })
 
   it('is asked for where none of them tells', () => {
-    expect(() => read(alone)).toThrow('it may be day/month or month/day, and no other date in the file shows which')
+    expect(() => read(alone)).toThrow('could be day/month or month/day')
     expect(days(read(alone, { order: 'day first' }))).toEqual(['2026-12-04'])
     expect(days(read(alone, { order: 'month first' }))).toEqual(['2026-04-12'])
   })

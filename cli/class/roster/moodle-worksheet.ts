@@ -1,0 +1,104 @@
+import { platformOf } from '../sheets/platform-sheets.ts'
+import { namesOf, plainName } from './column-names.ts'
+import { normalize, parseDate } from './parse-date.ts'
+import type { Table } from './read-table.ts'
+import type { Student } from './student.ts'
+
+/** The columns of Moodle's grading worksheet that affect deadlines, counted from 0. */
+export interface Worksheet {
+  readonly status: number | undefined
+  /** Each student's own deadline. Moodle only adds this column if the assignment has overrides. */
+  readonly due: number | undefined
+  /** The first column after the grade. Students and instructors write in later ones, so those never set a deadline. */
+  readonly end: number
+}
+
+/** From Moodle's language packs for version 4.5. */
+const statusNames = {
+  submitted: [
+    ...['Submitted for grading', 'Zur Bewertung abgegeben', 'Enviado para calificar', 'Remis pour évaluation'],
+    ...['Consegnato per la valutazione', 'Opdracht ingestuurd om te beoordelen', 'Submetido para avaliação'],
+    ...[
+      'Trimis pentru notare',
+      'Отправлено для оценивания',
+      'Inlämnad för betygsättning',
+      "S'ha tramès per qualificar",
+    ],
+    ...[
+      'Not verilmesi için gönderildi',
+      'Здано на оцінення',
+      '評定のために提出済み',
+      '채점을 위해 제출되었습니다',
+      '已提交请评分',
+    ],
+  ],
+  draft: [
+    ...['Draft (not submitted)', 'Entwurf (nicht abgegeben)', 'Borrador (no enviado)', 'Brouillon (non remis)'],
+    ...[
+      'Bozza (non consegnato)',
+      'Concept (nog niet ingestuurd)',
+      'Trabalho em curso (não submetido)',
+      'Draft (netrimis)',
+    ],
+    ...[
+      'Черновик (не отправлен на проверку)',
+      'Utkast (ej inlämnad)',
+      "Esborrany (no s'ha tramès la versió definitiva)",
+    ],
+    ...['Taslak (gönderilmedi)', 'Чорновик (не здано)', '下書き (未提出)', '초안(제출 되지 않았음)', '草稿（未提交）'],
+  ],
+  reopened: [
+    ...['Reopened', 'Erneut geöffnet', 'Reabierto', 'Rouvert', 'Riaperto', 'Heropend', 'Reaberta', 'Redeschis'],
+    ...['Разрешен повторный ответ', 'Återöppnad', 'Reoberta', 'Tekrar açıldı', 'Дозволено перездати', '再オープン'],
+    ...['다시 오픈됨', '重新开启'],
+  ],
+} as const
+
+const statuses = new Map(
+  (['submitted', 'draft', 'reopened'] as const).flatMap((status) =>
+    statusNames[status].map((name) => [plainName(name), status] as const),
+  ),
+)
+
+/** Recognizes a grading worksheet by its headers or, in a language that we don't know, by its cells. */
+export function worksheetOf({ header, rows }: Table): Worksheet | undefined {
+  const named = (meaning: 'statusHeader' | 'dueHeader' | 'graded' | 'most'): number | undefined =>
+    columnWhere((i) => namesOf(meaning).includes(plainName(header[i]!)))
+  const columnWhere = (test: (column: number) => boolean): number | undefined => [...header.keys()].find(test)
+  const isAll = (column: number, form: RegExp): boolean => rows.every(({ cells }) => form.test(cells[column]!))
+  const maxGrade = columnWhere((i) => i > 2 && isAll(i, /^\d+[.,]\d\d$/))
+  const hasWorksheetCells = header.length >= 8 && isAll(0, /^\p{L}\D{2,}\d+$/u) && maxGrade !== undefined
+  const hasStatus = rows.some(({ cells }) => cells.some(hasDatedNote) || cells.includes('-'))
+  if (platformOf(header) !== 'moodle' && !(hasWorksheetCells && hasStatus)) return undefined
+  const end = named('most') ?? maxGrade ?? named('graded')!
+  const status =
+    named('statusHeader') ?? columnWhere((i) => i < end && rows.some(({ cells }) => hasDatedNote(cells[i]!)))
+  return { status, due: named('dueHeader'), end }
+}
+
+function hasDatedNote(cell: string): boolean {
+  const [, ...notes] = normalize(cell).split(' - ')
+  return notes.some((note) => /\d{4}/.test(note) && /\d:\d\d/.test(note))
+}
+
+/** Reads the first part of a status cell, such as "Submitted for grading - 2 hours late". */
+export function statusIn(cell: string): Student['status'] {
+  return statuses.get(plainName(cell.split(' - ')[0]!))
+}
+
+/**
+ * Returns the date from a status cell such as "No submission - Extension granted until: Monday, 7 December 2026, 6:00 PM".
+ * An extension is the only part of a status with a date, so we can find it in any language. If the date is unreadable,
+ * this returns the whole part so that the caller can report it.
+ */
+export function extensionIn(cell: string): string | undefined {
+  const note = normalize(cell)
+    .split(' - ')
+    .find((part) => /\p{Nd}{4}|\d[:/]\d\d/u.test(part))
+  if (note === undefined) return undefined
+  // Korean puts its "until" after the date.
+  const text = note.replace(/ ?까지.*$/, '')
+  const firstDigit = text.search(/\d/)
+  const starts = [0, ...[...text.slice(0, firstDigit).matchAll(/[ :]/g)].map(({ index }) => index + 1), firstDigit]
+  return starts.map((start) => text.slice(start)).find((date) => parseDate(date, undefined) !== undefined) ?? note
+}

@@ -1,0 +1,210 @@
+import { WrongUse, type Failure } from '../../failure.ts'
+import { safeLine } from '../../formats/safe-text.ts'
+import { questionTo } from '../doubts.ts'
+import { deadlineOf } from '../marks/lateness.ts'
+import { isNothing, unwrapped } from './cells.ts'
+import { plainName } from './column-names.ts'
+import { dayMillis, dayOrderOf, hasOffset, interpretDate, readMoment, type MomentOptions } from './moments.ts'
+import { extensionIn, statusIn, worksheetOf, type Worksheet } from './moodle-worksheet.ts'
+import { parseDate } from './parse-date.ts'
+import type { Table, TableRow } from './read-table.ts'
+import type { Choice, Columns } from './roster-columns.ts'
+import type { Student } from './student.ts'
+
+/** A time or deadline that we couldn't interpret. It stops the run only if a grade depends on it. */
+export interface TimeProblem {
+  readonly about: 'submission time' | 'deadline' | 'column'
+  /** The ID of the student that it concerns, unless it concerns a whole column. */
+  readonly student?: string
+  /** The timestamps that the time can mean, if we know them. */
+  readonly candidates?: readonly number[]
+  readonly failure: Failure
+}
+
+export interface TimeOptions extends MomentOptions {
+  /** The class's deadline in ms since 1970, if there is one. */
+  readonly due?: number | null
+}
+
+type Times = Pick<Student, 'extension' | 'handedIn' | 'status'>
+
+/** Platforms show deadlines without seconds, so 23:59 and the end of that day are the same deadline. */
+function isSameMinute(a: number, b: number | null): boolean {
+  return b !== null && Math.abs(a - b) < 60_000
+}
+
+/** Reads the submission times, deadlines, and statuses in a roster, and records everything that it can't interpret. */
+export class RosterTimes {
+  readonly problems: TimeProblem[] = []
+  /** The number of times that were read as UTC because neither they nor the options specify a zone. */
+  withoutZone = 0
+  readonly #table: Table
+  readonly #file: string
+  readonly #chosen: Choice['meanings']
+  readonly #columns: Columns
+  readonly #worksheet: Worksheet | undefined
+  readonly #options: MomentOptions
+  readonly #due: number | null
+
+  constructor(
+    table: Table,
+    file: string,
+    columns: Columns,
+    chosen: Choice['meanings'],
+    { zone, order, due = null }: TimeOptions,
+  ) {
+    this.#table = table
+    this.#file = file
+    this.#chosen = chosen
+    this.#due = due
+    this.#worksheet = worksheetOf(table)
+    const all = new Map(columns)
+    for (const meaning of ['status', 'due'] as const) {
+      const column = this.#worksheet?.[meaning]
+      if (column !== undefined && !chosen.has(meaning)) all.set(meaning, [column])
+    }
+    // Moodle's due date ranks below its extensions, even if the instructor maps that column to "extension".
+    if (all.has('due') && all.get('due')![0] === chosen.get('extension')) all.delete('extension')
+    this.#columns = all
+    const dates = table.rows.flatMap((row) =>
+      (['extension', 'due', 'handed_in'] as const).map((each) => this.#cell(row, each)),
+    )
+    const inferred = dayOrderOf(dates) ?? dayOrderOf(table.rows.flatMap(({ cells }) => cells))
+    this.#options = { order: order ?? inferred, zone }
+  }
+
+  /** Throws if the instructor's own `extension` cell is invalid. All other problems go into {@link problems}. */
+  read(row: TableRow, id: string): Times {
+    const extension = this.#extensionOf(row, id)
+    const handedIn = this.#timestamp(this.#cell(row, 'handed_in'), row, id, 'submission time')
+    const status = statusIn(this.#cell(row, 'status'))
+    return {
+      ...(extension === undefined ? {} : { extension }),
+      ...(handedIn === undefined ? {} : { handedIn }),
+      ...(status === undefined ? {} : { status }),
+    }
+  }
+
+  /** Looks for deadlines and times that only show when you consider a whole column. Returns remarks for the instructor. */
+  checkColumns(rows: readonly TableRow[]): string[] {
+    this.#checkDueDates(rows)
+    const read = [...this.#columns.values()].flat()
+    const remarks: string[] = []
+    for (const [column, name] of this.#table.header.entries()) {
+      if (read.includes(column)) continue
+      const cells = rows.map((row) => unwrapped(row.cells[column]!)).filter((cell) => !isNothing(cell))
+      const meaning = this.#likelyMeaning(column, cells)
+      if (meaning !== undefined && !this.#chosen.has(meaning)) {
+        const what = meaning === 'handed_in' ? 'submission times' : 'deadlines'
+        const failure = questionTo(
+          `The column "${safeLine(name)}" in ${this.#file} may contain ${what}, such as "${safeLine(cells[0]!)}", but Peerlab isn't reading it.`,
+          `Name the column with the ${what}, as in --columns "${meaning}=${safeLine(name)}", or use --columns "${meaning}=" if there is none.`,
+        )
+        this.problems.push({ about: 'column', failure })
+      } else if (deadlineHeader.test(plainName(name)) && !this.#columns.has('extension') && remarks.length === 0) {
+        remarks.push(`The column "${name}" is not read. If it contains extensions, use --columns "extension=${name}"`)
+      }
+    }
+    return remarks
+  }
+
+  #likelyMeaning(column: number, cells: readonly string[]): 'extension' | 'due' | 'handed_in' | undefined {
+    const header = plainName(this.#table.header[column]!)
+    const isDate = (cell: string): boolean => parseDate(cell, undefined) !== undefined
+    const differsFromDue = (cell: string): boolean =>
+      isDate(cell) && !isSameMinute(readMoment(cell, this.#options) ?? 0, this.#due)
+    if (extensionHeader.test(header) && cells.some((cell) => daysIn(cell) || isDate(cell))) return 'extension'
+    // Any year will do, because a worksheet with unknown headers probably has dates that we can't read either.
+    const hasDates =
+      this.#worksheet !== undefined && cells.length > 0 && cells.every((cell) => /\d{4}.*\d:\d\d/.test(cell))
+    if (hasDates && column >= this.#worksheet.end) return this.#columns.has('handed_in') ? undefined : 'handed_in'
+    if (this.#columns.has('due')) return undefined
+    if (hasDates && (new Set(cells).size > 1 || cells.length < this.#table.rows.length)) return 'due'
+    const isDeadline = deadlineHeader.test(header) && cells.some(differsFromDue)
+    return isDeadline && !this.#chosen.has('extension') ? 'due' : undefined
+  }
+
+  /** If nobody has the deadline that --due names, then either --due or the time zone is probably wrong. */
+  #checkDueDates(rows: readonly TableRow[]): void {
+    if (this.#due === null || this.#chosen.has('due') || this.#chosen.has('extension')) return
+    const cells = rows.map((row) => this.#cell(row, 'due'))
+    const timestamps = cells.map((cell) => readMoment(cell, this.#options))
+    if (timestamps.some((at) => at === undefined || isSameMinute(at, this.#due))) return
+    const usual = [...Map.groupBy(cells, (cell) => cell).values()].find(
+      ({ length }) => length > Math.max(1, rows.length / 2),
+    )
+    if (usual === undefined) return
+    const column = safeLine(this.#table.header[this.#columns.get('due')![0]!]!)
+    const failure = questionTo(
+      `Most students' deadline in ${this.#file} is "${safeLine(usual[0]!)}" (${this.#options.zone ?? 'UTC'}), but --due is ${new Date(this.#due).toISOString()}.`,
+      `Check --due and --time-zone. To use the roster's deadlines, add --columns "due=${column}". To ignore them, add --columns "due=".`,
+    )
+    this.problems.push({ about: 'column', failure })
+  }
+
+  #extensionOf(row: TableRow, id: string): Student['extension'] {
+    const granted = extensionIn(this.#cell(row, 'status'))
+    const platformText = granted ?? this.#cell(row, 'due')
+    const text = this.#cell(row, 'extension')
+    // A filled-in `extension` cell is also how the instructor replaces a date that we can't read.
+    const until = isNothing(text)
+      ? this.#timestamp(platformText, row, id, 'deadline')
+      : readMoment(platformText, this.#options)
+    const isPersonal = until !== undefined && (granted !== undefined || !isSameMinute(until, this.#due))
+    if (isNothing(text)) return isPersonal ? { until } : undefined
+
+    const days = daysIn(text)
+    const extension = days === undefined ? { until: this.#ownDeadline(text, row) } : { by: days * dayMillis }
+    const isConflict =
+      isPersonal &&
+      (granted !== undefined || this.#due !== null) &&
+      !isSameMinute(until, deadlineOf({ extension }, this.#due))
+    if (isConflict) {
+      const failure = questionTo(
+        `${this.#file}, line ${row.line}: the extension "${safeLine(text)}" disagrees with the platform's deadline for this student, "${safeLine(platformText)}".`,
+        'Remove the wrong one from the roster.',
+      )
+      this.problems.push({ about: 'deadline', student: id, failure })
+    }
+    return extension
+  }
+
+  #ownDeadline(text: string, row: TableRow): number {
+    const at = this.#interpret(text)
+    if (typeof at === 'number') return at
+    throw new WrongUse(
+      `${this.#file}, line ${row.line}: the extension ${at.message}.`,
+      `${at.fix} You can also give a number of days, such as 3.`,
+    )
+  }
+
+  #timestamp(text: string, row: TableRow, student: string, about: 'submission time' | 'deadline'): number | undefined {
+    if (isNothing(text)) return undefined
+    const at = this.#interpret(text)
+    if (typeof at === 'number') return at
+    const failure = new WrongUse(`${this.#file}, line ${row.line}: the ${about} ${at.message}.`, at.fix)
+    this.problems.push({ about, student, candidates: at.candidates, failure })
+    return at.candidates[0]
+  }
+
+  #interpret(text: string): ReturnType<typeof interpretDate> {
+    const at = interpretDate(text, this.#options)
+    if (typeof at === 'number' && this.#options.zone === undefined && !hasOffset(text)) this.withoutZone++
+    return at
+  }
+
+  #cell(row: TableRow, meaning: 'extension' | 'due' | 'status' | 'handed_in'): string {
+    const cells = (this.#columns.get(meaning) ?? []).map((i) => unwrapped(row.cells[i]!))
+    return cells.find((cell) => cell !== '') ?? ''
+  }
+}
+
+const deadlineHeader = /\b(?:extensions?|extended|deadline|due)\b/
+/** A longer header is more likely an assignment ("Lab 3: protocol extension") or a phone extension. */
+const extensionHeader =
+  /^(?:(?:days|deadline) )?(?:extensions?|extended)(?: (?:in )?(?:days|date|until|to|deadline|due date))?$/
+
+function daysIn(text: string): number | undefined {
+  const [, days] = /^(\d{1,4}(?:[.,]\d+)?)\s*(?:d|days?)?$/i.exec(text) ?? []
+  return days === undefined ? undefined : Number(days.replace(',', '.'))
+}

@@ -1,0 +1,69 @@
+const hourMs = 3_600_000
+
+/** Hours ahead of UTC. `Intl` can print these abbreviations but can't look them up. Some stand for several zones. */
+const abbreviations: Readonly<Record<string, readonly number[]>> = {
+  ...{ Z: [0], UTC: [0], GMT: [0], WET: [0], WEST: [1], CET: [1], CEST: [2], MEZ: [1], MESZ: [2], EET: [2], EEST: [3] },
+  ...{
+    EST: [-5],
+    EDT: [-4],
+    CDT: [-5],
+    MST: [-7],
+    MDT: [-6],
+    PST: [-8],
+    PDT: [-7],
+    AKST: [-9],
+    AKDT: [-8],
+    HST: [-10],
+  },
+  ...{ ADT: [-3], NST: [-3.5], NDT: [-2.5], BRT: [-3], WAT: [1], SAST: [2], EAT: [3], MSK: [3], PKT: [5], WIB: [7] },
+  ...{ SGT: [8], HKT: [8], JST: [9], KST: [9], AWST: [8], ACST: [9.5], ACDT: [10.5], AEST: [10], AEDT: [11] },
+  ...{ NZST: [12], NZDT: [13], CST: [-6, 8], IST: [5.5, 1, 2], BST: [1, 6], AST: [-4, 3] },
+}
+
+/** A zone at the end of a time. JavaScript's own format adds a comment: `GMT+0100 (Central European Standard Time)`. */
+const zoneSuffix = new RegExp(
+  `(?<![a-z])(?:(?:GMT|UTC)? ?(?<sign>[+-])(?<hours>[01]?\\d)(?::?(?<minutes>[0-5]\\d))?(?: \\([^()]*\\))?` +
+    `|\\(?(?<name>${Object.keys(abbreviations).join('|')})\\)?)$`,
+  'i',
+)
+
+export interface ZonedText {
+  /** The text before the zone. */
+  readonly rest: string
+  /** The offsets from UTC, in ms, that the zone can stand for. Empty if the text has no zone. */
+  readonly offsetsMs: readonly number[]
+}
+
+/** Splits a trailing `Z`, `+01:00`, `GMT+1`, or `CET` from a time of day. */
+export function splitZone(text: string): ZonedText {
+  const match = zoneSuffix.exec(text)
+  if (match === null) return { rest: text, offsetsMs: [] }
+  const { sign, hours, minutes = '0', name } = match.groups!
+  const offsets =
+    name === undefined
+      ? [(sign === '-' ? -1 : 1) * (Number(hours) + Number(minutes) / 60)]
+      : abbreviations[name.toUpperCase()]!
+  return { rest: text.slice(0, match.index).trimEnd(), offsetsMs: offsets.map((offset) => Math.round(offset * hourMs)) }
+}
+
+/**
+ * The timestamps that a wall-clock time can stand for in an IANA zone, earliest first. There are two if the time falls
+ * in the hour that a daylight saving change skips or repeats.
+ *
+ * @param wallClock the wall-clock time, expressed as if it were a UTC timestamp
+ */
+export function timestampsIn(zone: string, wallClock: number): number[] {
+  const offsets = new Set([-24, 24].map((hours) => offsetAt(zone, wallClock + hours * hourMs)))
+  const candidates = [...offsets].map((offset) => wallClock - offset).sort((a, b) => a - b)
+  const exact = candidates.filter((at) => at + offsetAt(zone, at) === wallClock)
+  return exact.length > 0 ? exact : candidates
+}
+
+const offsetFormats = new Map<string, Intl.DateTimeFormat>()
+
+function offsetAt(zone: string, at: number): number {
+  const format =
+    offsetFormats.get(zone) ?? new Intl.DateTimeFormat('en', { timeZone: zone, timeZoneName: 'longOffset' })
+  offsetFormats.set(zone, format)
+  return splitZone(format.format(at).replace(/(:\d\d):\d\d$/, '$1')).offsetsMs[0]!
+}

@@ -1,0 +1,34 @@
+import { WrongUse } from '../../failure.ts'
+import { safeLine } from '../../formats/safe-text.ts'
+import { interpretDate, type MomentOptions } from '../roster/moments.ts'
+import type { TimeProblem } from '../roster/roster-times.ts'
+import type { Submission } from './find-submissions.ts'
+import type { HandIn } from './hand-in.ts'
+
+/**
+ * Adds the time from the platform's file name to what was read from a submission. If that time is unreadable, the
+ * result has no time at all, because the file dates in such a download only show when it was created.
+ */
+export function withPlatformTime(handIn: HandIn, { handedIn }: Submission, options: MomentOptions): HandIn {
+  if (handedIn === undefined) return handIn
+  const time = interpretDate(handedIn, options)
+  const at = typeof time === 'number' ? time : time.candidates[0]
+  if (at !== undefined) return { ...handIn, handedInAt: new Date(at).toISOString() }
+  const { writtenAt: _, ...undated } = handIn
+  return undated
+}
+
+/** Returns a problem for each of a submission's students if the time in its name doesn't identify one timestamp. */
+export function platformTimeProblems(
+  { name, handedIn }: Submission,
+  students: readonly string[],
+  options: MomentOptions,
+): TimeProblem[] {
+  const time = handedIn === undefined ? 0 : interpretDate(handedIn, options)
+  if (typeof time === 'number') return []
+  const failure = new WrongUse(
+    `In the submission "${safeLine(name, 200)}", the time ${time.message}.`,
+    `${time.fix} You can put the right time in a "handed_in" column in the roster.`,
+  )
+  return students.map((student) => ({ about: 'submission time', student, candidates: time.candidates, failure }))
+}

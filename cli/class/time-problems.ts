@@ -1,0 +1,47 @@
+import { Failure } from '../failure.ts'
+import { formatNumber } from '../format.ts'
+import type { ClassTerms } from './class-terms.ts'
+import { latenessOf } from './marks/lateness.ts'
+import type { Mark } from './marks/mark.ts'
+import type { TimeProblem } from './roster/roster-times.ts'
+
+type Terms = Pick<ClassTerms, 'due' | 'late' | 'owners'>
+
+/**
+ * Throws if a grade depends on a time or deadline that we couldn't interpret. Not even --anyway skips this, because
+ * there's no safe default. Otherwise, returns a remark about the problems that don't matter.
+ */
+export function checkTimeProblems(problems: readonly TimeProblem[], marks: readonly Mark[], terms: Terms): string[] {
+  const byStudent = new Map(marks.map((mark) => [mark.student.id, mark]))
+  const blocking = problems.filter((problem) => {
+    const mark = problem.student === undefined ? undefined : byStudent.get(problem.student)
+    return problem.about === 'column' ? terms.late !== null : mark !== undefined && affects(problem, mark, marks, terms)
+  })
+  if (blocking.length > 0) {
+    const { exitCode, wayOut } = blocking[0]!.failure
+    throw new Failure(exitCode, summaryOf(blocking), wayOut)
+  }
+  return problems.length === 0 ? [] : [`${summaryOf(problems)} No grade depends on this.`]
+}
+
+function affects({ about, candidates = [] }: TimeProblem, mark: Mark, marks: readonly Mark[], terms: Terms): boolean {
+  const { student, submission, parts } = mark
+  if (parts.every(({ byHand }) => byHand !== undefined)) return false
+  // A student who still has time gets no grade yet, rather than a zero.
+  if (about === 'deadline') return terms.late !== null || submission === null
+  if (submission === null) return false
+  if (candidates.length > 0) {
+    return new Set(candidates.map((at) => latenessOf(student, { at, from: 'platform' }, terms).penalty)).size > 1
+  }
+  // The times also decide which of a group's submissions counts.
+  const group = marks.flatMap((each) =>
+    student.group !== '' && each.student.group === student.group ? each.student.id : [],
+  )
+  const ofGroup = (terms.owners ?? []).filter(([, ids]) => ids.some((id) => group.includes(id)))
+  return terms.late !== null || ofGroup.length > 1
+}
+
+function summaryOf(problems: readonly TimeProblem[]): string {
+  const [first, ...others] = new Set(problems.map(({ failure }) => failure.message))
+  return others.length === 0 ? first! : `${first} (${formatNumber(others.length)} more like this.)`
+}

@@ -1,0 +1,200 @@
+/** A date, deadline, status, or file that we can't interpret never turns into a grade. */
+import { zipSync } from 'fflate'
+import { describe, expect, it } from 'vitest'
+import { gossipWith, graded } from '../support/graded-class.ts'
+
+/** These score 10 and 25 points. */
+const [older, newer] = [gossipWith('deliver'), gossipWith('deliver', 'spread')]
+const penalty = { due: '2026-11-30T18:00', late: '10%/day', timeZone: 'Europe/Berlin' }
+const roster = 'id,name\nann,Ann Ash\n'
+const onTime = (text: string) => ({ text, time: Date.UTC(2026, 10, 1) })
+
+describe('a submission time in the roster', () => {
+  const files = { 'ann/gossip.ts': onTime(newer) }
+
+  it.each(['yesterday', '04/12/2026 10:00'])('is only mentioned if %j is unreadable and lateness is free', (time) => {
+    const { scores, account } = graded(files, `id,Timestamp\nann,${time}`)
+    expect(scores).toEqual({ ann: 25 })
+    expect(account).toMatch(/line 2: the submission time .* No grade depends on this/)
+  })
+
+  it('stops the run if it is unreadable and lateness costs points, even with --anyway', () => {
+    expect(() => graded(files, 'id,Timestamp\nann,yesterday', { ...penalty, anyway: true })).toThrow(
+      'line 2: the submission time "yesterday"',
+    )
+  })
+
+  it("stops the run if it is unreadable and decides which of a group's submissions counts", () => {
+    const both = { ...files, 'bob/gossip.ts': older }
+    expect(() => graded(both, 'id,group,Timestamp\nann,red,yesterday\nbob,red,today', { anyway: true })).toThrow(
+      '"yesterday"',
+    )
+  })
+
+  it('stops the run in a repeated daylight saving hour only if the penalty depends on it', () => {
+    const sheet = 'id,Timestamp\nann,2026-10-25 02:30'
+    expect(graded(files, sheet, penalty).scores).toEqual({ ann: 25 })
+    expect(() => graded(files, sheet, { ...penalty, due: '2026-10-25T01:00Z' })).toThrow('when the clocks change')
+  })
+
+  it('causes no warning about time zones if --time-zone is set', () => {
+    expect(graded(files, 'id,Timestamp\nann,2026-11-30 10:00', penalty).account).not.toContain('time zone')
+  })
+})
+
+describe("Moodle's worksheet", () => {
+  const files = { 'Ann Ash/gossip.ts': onTime(newer), 'Bob Birch/gossip.ts': onTime(newer) }
+  const english =
+    'Identifier,Full name,Status,Due date,Grade,Maximum grade,Last modified (submission),Last modified (grade),Online text,extension'
+  const [usual, later] = ['Monday, 30 November 2026, 6:00 PM', 'Friday, 4 December 2026, 6:00 PM']
+  const granted = `Submitted for grading - Extension granted until: ${later}`
+  /** Bob submits two days after the class's deadline. */
+  const worksheet = ({
+    header = english,
+    status = 'Submitted for grading',
+    due = usual,
+    text = '',
+    extension = '',
+  }): string => `${header}
+Participant 1,Ann Ash,Submitted for grading,"${usual}",,100.00,"Monday, 30 November 2026, 5:00 PM",-,,
+Participant 2,Bob Birch,"${status}","${due}",,100.00,"Wednesday, 2 December 2026, 5:00 PM",-,"${text}",${extension}`
+  const bob = (cells: Parameters<typeof worksheet>[0], options = {}) =>
+    graded(files, worksheet(cells), { ...penalty, ...options }).scores['Bob Birch']
+
+  it.each([
+    ['an override', { due: later }],
+    ['an extension, although the extension column is empty', { status: granted }],
+    ['an extension that agrees with the extension column', { status: granted, extension: '4' }],
+    ['an extension rather than an earlier override', { status: granted, due: '2026-12-01 18:00' }],
+    [
+      'an extension in Portuguese, which has no colon',
+      { status: 'Submetido - Prazo prolongado até sexta-feira, 4 de dezembro de 2026 às 18:00' },
+    ],
+    ['an extension in Chinese', { status: '已提交请评分 - 延期到：2026年12月04日 星期五 18:00' }],
+    ['an extension in Korean', { status: '제출 - 금요일, 4 12월 2026, 6:00 PM 까지 연장되었습니다.' }],
+  ])('applies %s', (_, cells) => {
+    expect(bob(cells)).toBe(25)
+  })
+
+  it('ignores an extension that the student typed into the online text', () => {
+    expect(bob({ text: granted })).toBe(20)
+  })
+
+  it.each([
+    [
+      'an unreadable extension',
+      { status: 'Abc - Def: Ghi, 4 Xyzzy 2026, 18:00' },
+      'the deadline "Def: Ghi, 4 Xyzzy 2026, 18:00"',
+    ],
+    ['an unreadable override', { due: 'next week' }, 'the deadline "next week"'],
+    ['two extensions that disagree', { status: granted, extension: '1' }, 'the extension "1" disagrees'],
+    ['a due date under an unknown header', { header: english.replace('Due date', 'Frist'), due: later }, '"Frist"'],
+  ])('stops at %s', (_, cells, message) => {
+    expect(() => bob(cells)).toThrow(message)
+  })
+
+  it('asks if the usual due date disagrees with --due, and accepts either answer', () => {
+    const due = '2026-12-03T18:00'
+    expect(() => bob({}, { due })).toThrow("Most students' deadline")
+    expect([bob({}, { due, columns: 'due=Due date' }), bob({}, { due, columns: 'due=' })]).toEqual([20, 25])
+  })
+
+  it('asks for the time column if the headers are in an unknown language, and then finds the extension', () => {
+    const cells = { header: 'A,B,C,D,E,F,G,H,I,J', status: granted }
+    expect(() => bob(cells, { columns: 'id=A,name=B' })).toThrow('The column "G"')
+    expect(bob(cells, { columns: 'id=A,name=B,handed_in=G' })).toBe(25)
+  })
+
+  it.each([
+    ['Submitted for grading', null],
+    ['Erneut geöffnet', null],
+    ['No submission', 0],
+  ])('gives a student with the status %j and no files the grade %s', (status, score) => {
+    expect(graded({ 'Ann Ash/gossip.ts': newer }, worksheet({ status })).scores['Bob Birch']).toBe(score)
+  })
+
+  it('grades a draft and says so', () => {
+    expect(graded(files, worksheet({ status: 'Brouillon (non remis)' })).account).toMatch(/Drafts .*: Bob Birch/)
+  })
+})
+
+it.each([
+  ['Deadline', '2026-12-04'],
+  ['Extension (days)', '3'],
+])('asks about an unread column %j if lateness costs points', (header, cell) => {
+  const grade = (options = {}) => graded({ 'ann/gossip.ts': onTime(newer) }, `id,${header}\nann,${cell}`, options)
+  expect(() => grade(penalty)).toThrow(`The column "${header}"`)
+  expect(grade().scores).toEqual({ ann: 25 })
+})
+
+describe('two uploads from one student', () => {
+  const uploads = (first: string, second: string) => ({
+    [`81-67 - Ann Ash - ${first}/gossip.ts`]: onTime(older),
+    [`81-67 - Ann Ash - ${second}/gossip.ts`]: onTime(newer),
+  })
+  const unreadable = uploads('30 Xyzzy 2026 958', '30 Xyzzy 2026 1005')
+
+  it.each([
+    ['30 November, 2026 958 AM', '30 November, 2026 558 PM'],
+    ['9 nov. 2026 17 h 58', '10 nov. 2026 09 h 05'],
+    ['30 de noviembre de 2026 958', '30 de noviembre de 2026 1005'],
+    ['2026年11月9日 1758', '2026年11月10日 0905'],
+  ])('are ordered by the times in their Brightspace names: %s', (first, second) => {
+    expect(graded(uploads(first, second), roster).scores).toEqual({ 'Ann Ash': 25 })
+  })
+
+  it.each([
+    ['the times in their names are unreadable', unreadable],
+    ['their files have the same date', { 'ann/gossip.ts': onTime(older), 'ann final/gossip.ts': onTime(newer) }],
+  ])('get no grade if %s', (_, files) => {
+    const { scores, remarks } = graded(files, roster)
+    expect(scores).toEqual({ 'Ann Ash': null })
+    expect(remarks['Ann Ash']).toContain('nothing shows which one is newer')
+  })
+
+  it('are resolved by naming one in the roster', () => {
+    const { scores, account } = graded(
+      unreadable,
+      'id,name,submission\nann,Ann Ash,81-67 - Ann Ash - 30 Xyzzy 2026 958',
+    )
+    expect(scores).toEqual({ 'Ann Ash': 10 })
+    expect(account).not.toContain('without a student')
+  })
+
+  it('stop the run if their times are unreadable and lateness costs points', () => {
+    expect(() => graded(unreadable, roster, penalty)).toThrow('the time "30 Xyzzy 2026 1005"')
+  })
+})
+
+describe('a download', () => {
+  const pair = 'id,name\nann,Ann Ash\nbob,Bob Birch\n'
+
+  it.each(['birchbob_7_text.html', 'birchbob_LATE_7_link.html', 'Bob Birch.pdf'])(
+    'with only %s from a student gives no grade rather than a zero',
+    (name) => {
+      expect(graded({ 'ashann_6_1_gossip.ts': newer, [name]: '' }, pair).scores).toEqual({
+        'Ann Ash': 25,
+        'Bob Birch': null,
+      })
+    },
+  )
+
+  it('has its unused files listed, including those next to the directory of submissions', () => {
+    const { account } = graded(
+      { 'all/ann/gossip.ts': newer, 'all/bob/gossip.ts': newer, 'all/index.html': '', 'late.ts': newer },
+      pair,
+    )
+    expect(account).toContain('Files that belong to no submission: late.ts, index.html.')
+  })
+
+  it('keeps the time of a Brightspace folder that was zipped', () => {
+    const files = { '81-67 - Ann Ash - Dec 2, 2026 558 PM.zip': zipSync({ 'gossip.ts': Buffer.from(newer) }) }
+    expect(graded(files, roster, penalty).scores).toEqual({ 'Ann Ash': 20 })
+  })
+
+  it('causes a question if Canvas flags a file as late but its date is on time', () => {
+    expect(() => graded({ 'ashann_LATE_6_1_gossip.ts': onTime(newer) }, roster, penalty)).toThrow(
+      'flags these submissions as late',
+    )
+  })
+})
