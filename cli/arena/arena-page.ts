@@ -42,6 +42,11 @@ export async function arenaPage(result: ArenaResult): Promise<string> {
   return `${head.text}${style}${body.text}${data}</script>\n<script>${await viewScript()}</script>\n</body>\n</html>\n`
 }
 
+/** Whether {@link arenaPage} wrote this text, in this release or an earlier one. */
+export function isArenaPage(text: string): boolean {
+  return text.startsWith('<!doctype html>') && text.includes('<title>Arena ') && text.includes('<div id="arena">')
+}
+
 async function viewScript(): Promise<string> {
   const { outputFiles } = await build({
     entryPoints: [join(view, 'page.ts')],

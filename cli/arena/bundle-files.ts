@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os'
 import { Bundler } from '../grading/bundle-apart.ts'
 import { LabProblem } from '../labs/lab-file.ts'
 import type { ArenaEntry } from './play-arena.ts'
-import type { EnteredFile } from './read-files.ts'
+import type { EnteredFile } from './players.ts'
 
 /** Makes scripts of the files, several at a time. One that does not compile has a problem instead. */
 export async function bundleFiles(files: readonly EnteredFile[]): Promise<readonly ArenaEntry['script'][]> {

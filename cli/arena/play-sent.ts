@@ -10,7 +10,7 @@ import { foldersOf } from '../labs/lab-folders.ts'
 import { workspaceRoot } from '../project.ts'
 import { tidyUp } from '../remove-folder.ts'
 import { fileName } from '../start/bundle-sent.ts'
-import { attackerFile } from './read-files.ts'
+import { attackerFile } from './players.ts'
 
 const command = fileURLToPath(new URL('../bin/run.js', import.meta.url))
 

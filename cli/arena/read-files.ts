@@ -1,77 +1,57 @@
-import { existsSync, readdirSync, statSync } from 'node:fs'
-import { basename, dirname, extname, join, resolve } from 'node:path'
+import { statSync } from 'node:fs'
+import { basename, dirname, extname, resolve } from 'node:path'
+import { isLabFolder } from '../class/submissions/nearly-named.ts'
 import { WrongUse } from '../failure.ts'
 import { formatArgument } from '../format.ts'
 import { safeLine } from '../formats/safe-text.ts'
-import { labsFolder } from '../labs/lab-folders.ts'
 import type { Manifest } from '../labs/manifest.ts'
-
-/** A lab file that somebody enters. */
-export interface EnteredFile {
-  readonly name: string
-  readonly folder: string
-  readonly file: string
-}
-
-/** In some games people write the attacker too. */
-export const attackerFile = 'attacker.ts'
-
-/** What a file may be written in. */
-const code = /\.[cm]?[jt]s$/
+import { codeFile, nameOfFolder, playerFiles, type EnteredFile, type Players } from './players.ts'
+import { readArchive, readSubmissions } from './read-submissions.ts'
 
 /**
- * Finds the lab files of different people: files of any name, folders with the lab's file in it, and folders with many of
- * both. Who has the lab's usual file name is called by the folder.
+ * Finds the players in the command's arguments. Each path is a code file, one player's directory or ZIP file, or a
+ * download of a whole class. Throws if a path has no player at all.
+ *
+ * @param scratch a temporary directory for copies of the submitted code
  */
-export function readFiles(manifest: Manifest, paths: readonly string[]): readonly EnteredFile[] {
-  const found = paths.flatMap((path) => {
-    const files = filesAt(manifest, resolve(path))
-    if (files.length > 0) return files
-    if (!existsSync(path)) throw new WrongUse(`There is no file or folder ${formatArgument(path)}.`)
+export function readFiles(manifest: Manifest, paths: readonly string[], scratch: string): Players {
+  const found = paths.map((path) => {
+    const players = playersAt(manifest, path, scratch)
+    if (players.files.length > 0) return players
     throw new WrongUse(
-      `${formatArgument(path)} has no file of the lab ${manifest.id}.`,
-      `Give files such as ${manifest.files[0]!}, or a folder with one file or folder for each person.`,
+      [`${formatArgument(path)} has no file of the lab ${manifest.id}.`, ...players.notes.slice(0, 10)].join('\n'),
+      `Pass files such as ${manifest.files[0]!}, or a directory or ZIP file of submissions.`,
     )
   })
-  return withOwnNames(found)
+  return { files: withOwnNames(found.flatMap(({ files }) => files)), notes: found.flatMap(({ notes }) => notes) }
 }
 
-function filesAt(manifest: Manifest, path: string): readonly EnteredFile[] {
+function playersAt(manifest: Manifest, typed: string, scratch: string): Players {
+  const path = resolve(typed)
   const stats = statSync(path, { throwIfNoEntry: false })
-  if (stats === undefined) return []
-  if (stats.isFile()) return code.test(path) ? [entered(manifest, path)] : []
-  const own = usualFiles(manifest, path)
-  if (own.length > 0) return own
-  return readdirSync(path, { withFileTypes: true })
-    .sort((a, b) => (a.name < b.name ? -1 : 1))
-    .flatMap((entry): readonly EnteredFile[] => {
-      const inside = join(path, entry.name)
-      if (entry.name.startsWith('.')) return []
-      if (entry.isFile()) return code.test(entry.name) ? [entered(manifest, inside)] : []
-      return usualFiles(manifest, inside)
-    })
-}
+  if (stats === undefined) throw new WrongUse(`There is no file or folder ${formatArgument(typed)}.`)
+  const isArchive = stats.isFile() && /\.zip$/i.test(path)
+  if (stats.isFile() && !isArchive) return { files: codeFile.test(path) ? [entered(manifest, path)] : [], notes: [] }
 
-/** In a folder, or in a folder of it that is named after the lab, as in a submission. */
-function usualFiles({ id, files }: Manifest, path: string): readonly EnteredFile[] {
-  const places = [path, join(path, id), join(path, 'labs', id)]
-  const find = (file: string, name: string): readonly EnteredFile[] => {
-    const folder = places.find((each) => existsSync(join(each, file)))
-    return folder === undefined ? [] : [{ name, folder, file }]
-  }
-  const name = nameOfFolder(path)
-  return [...find(files[0]!, name), ...find(attackerFile, `${name} (attacker)`)]
+  const own = isArchive ? readArchive(manifest, path, scratch) : { files: playerFiles(manifest, path), notes: [] }
+  // A copy of the course has the lab's file in other directories too, such as the solutions. Those aren't players.
+  if (!isArchive && own.files.some(({ folder }) => folder !== path)) return own
+  const { submissions, ...download } = readSubmissions(manifest, path, scratch)
+  if (own.files.length === 0) return download
+  if (isArchive)
+    return submissions.length < 2 || submissions.some((name) => isLabFolder(name, [manifest])) ? own : download
+
+  // The lab's file is directly in this directory, so it's one player's unless several subdirectories have the file too.
+  const others = download.files.filter(({ file, folder }) => file === manifest.files[0] && folder !== path)
+  if (others.length > 1) return download
+  const reason = `${formatArgument(typed)} has its own ${manifest.files[0]!}, so it counts as one player`
+  return { ...own, notes: others.map(({ name }) => `${name} doesn't play: ${reason}.`) }
 }
 
 function entered({ files }: Manifest, path: string): EnteredFile {
   const file = basename(path)
   const name = files.includes(file) ? nameOfFolder(dirname(path)) : basename(file, extname(file))
   return { name: safeLine(name, 40) || 'file', folder: dirname(path), file }
-}
-
-/** The files of the workspace are those of whoever types the command. */
-function nameOfFolder(folder: string): string {
-  return resolve(dirname(folder)) === resolve(labsFolder) ? 'yours' : safeLine(basename(folder), 40)
 }
 
 /** Of two files with one name, the second gets a number that no other name has. */

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { ArenaResult } from '@peerlab/engine/judging'
@@ -15,11 +15,12 @@ import { workspaceRoot } from '../project.ts'
 import { tidyUp } from '../remove-folder.ts'
 import { showInBrowser } from '../start/browser.ts'
 import { readSeeds } from '../sweep/seeds.ts'
-import { arenaPage } from './arena-page.ts'
+import { arenaPage, isArenaPage } from './arena-page.ts'
 import { bundleFiles } from './bundle-files.ts'
 import { gameLabs } from './game-labs.ts'
 import { playArena } from './play-arena.ts'
-import { readFiles, type EnteredFile } from './read-files.ts'
+import type { EnteredFile } from './players.ts'
+import { readFiles } from './read-files.ts'
 import { company, writeSamples } from './sample-files.ts'
 import { showResult } from './show-result.ts'
 
@@ -44,16 +45,13 @@ export async function runArena(context: Context, request: ArenaRequest): Promise
   const manifest = gameOf(request.lab)
   const seeds = readSeeds(request.seeds)
   if (seeds.count > mostSeeds) throw new WrongUse(`--seeds has ${seeds.count} seeds; ${mostSeeds} are the most.`)
-  const own =
-    request.onlySamples === true
-      ? []
-      : request.files.length === 0
-        ? ownFile(manifest)
-        : readFiles(manifest, request.files)
-  const page = request.json === true && request.page === undefined ? undefined : pageFile(manifest, request.page)
   exitOnSignals()
   const folder = mkdtempSync(join(tmpdir(), 'peerlab-arena-'))
   process.once('exit', () => tidyUp(folder))
+  const paths = request.files.length === 0 ? [join(labsFolder, manifest.id)] : request.files
+  const { files: own, notes } = readFiles(manifest, request.onlySamples === true ? [] : paths, folder)
+  const page = request.json === true && request.page === undefined ? undefined : pageFile(manifest, request.page)
+  for (const note of notes) err.line(note)
   const samples = (request.samples ?? own.length < company) ? await writeSamples(manifest, folder) : []
   const result = await play(
     context,
@@ -98,16 +96,18 @@ function gameOf(text: string | undefined): Manifest {
   throw new WrongUse(`The lab ${manifest.id} has no game.`, wayOut)
 }
 
-/** Who names no file plays with the own one, against the samples. */
-function ownFile(manifest: Manifest): readonly EnteredFile[] {
-  return readFiles(manifest, [join(labsFolder, manifest.id)])
-}
-
 function pageFile({ id }: Manifest, asked: string | undefined): OutputFile {
   const folder = join(workspaceRoot, '.peerlab', 'arena')
   if (asked === undefined) mkdirSync(folder, { recursive: true })
   const example = `${id}.html`
   const file = new OutputFile(asked ?? join(folder, example), undefined, { option: '--page', example })
   file.check()
+  const existing = statSync(file.path, { throwIfNoEntry: false })
+  if (existing?.isFile() === true && existing.size > 0 && !isArenaPage(readFileSync(file.path, 'latin1'))) {
+    throw new WrongUse(
+      `${formatArgument(file.path)} already exists and isn't an arena page, so Peerlab won't overwrite it.`,
+      'Choose another file with --page, or delete this one first.',
+    )
+  }
   return file
 }

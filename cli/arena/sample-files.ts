@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url'
 import { applyMistake, type Opponent } from '@peerlab/engine/judging'
 import { foldersOf } from '../labs/lab-folders.ts'
 import type { Manifest } from '../labs/manifest.ts'
-import type { EnteredFile } from './read-files.ts'
+import type { EnteredFile } from './players.ts'
 
 /** With so many files there is no need for sample players. */
 export const company = 6

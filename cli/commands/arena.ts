@@ -6,7 +6,7 @@ export function arenaCommand(context: Context): Command {
   return new Command('arena')
     .description('let the lab files of different people play in one network')
     .argument('[lab]', 'the lab whose files play, such as 10-swarm')
-    .argument('[files...]', 'files, or folders with a file or folder for each person; default: your own')
+    .argument('[files...]', 'files, or a directory or ZIP file of submissions, as for "class grade"; default: your own')
     .option('--seeds <seeds>', 'how many networks are played: 1..50 or 1,5,9', '1..20')
     .option('--samples', 'sample players of the kit join; default: where fewer than six files play')
     .option('--no-samples', 'no sample players')

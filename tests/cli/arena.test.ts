@@ -37,7 +37,8 @@ test('each file plays under the name of its file or folder, and no two under the
     readFiles(
       gossip,
       places.map((place) => join(folder, place)),
-    ).map(({ name, file }) => `${name}: ${file}`)
+      folder,
+    ).files.map(({ name, file }) => `${name}: ${file}`)
   const all = [
     'ann: gossip.ts',
     'bob: gossip.ts',
@@ -50,7 +51,10 @@ test('each file plays under the name of its file or folder, and no two under the
   expect(playersIn('all', 'more')).toEqual([...all, 'ann 2: ann.ts', 'hal: gossip.ts'])
   expect(playersIn('all/ann', 'more/hal/gossip.ts')).toEqual(['ann: gossip.ts', 'hal: gossip.ts'])
   expect(
-    readFiles(gossip, [join(labsFolder, gossip.id)]).map(({ name, folder: own }) => [name, basename(own)]),
+    readFiles(gossip, [join(labsFolder, gossip.id)], folder).files.map(({ name, folder: own }) => [
+      name,
+      basename(own),
+    ]),
   ).toEqual([['yours', gossip.id]])
   writeFiles(folder, { 'copies/ann 2.ts': '' })
   expect(playersIn('all/ann', 'more/ann.ts', 'copies')).toEqual(['ann: gossip.ts', 'ann 3: ann.ts', 'ann 2: ann 2.ts'])

@@ -76,6 +76,30 @@ describe('peerlab arena', () => {
     expect(process.listenerCount('SIGINT')).toBeGreaterThan(0)
   })
 
+  test('names a submission that cannot play on stderr, so that --json stays valid', async () => {
+    fakeArena()
+    const folder = newFolder()
+    writeFiles(folder, { 'ann/src/gossip (1).ts': 'a', 'bob/report.pdf': '' })
+    process.chdir(folder)
+    const { out, err } = await typed('arena gossip . --no-samples --json --seeds 1')
+    expect((JSON.parse(out) as ArenaResult).tables[0]!.rows.map(({ name }) => name)).toEqual(['ann'])
+    expect(err).toContain("bob doesn't play: there is no file gossip.ts; there is report.pdf.")
+  })
+
+  test('--page replaces an earlier arena page but refuses to overwrite any other file', async () => {
+    fakeArena()
+    const folder = newFolder()
+    writeFiles(folder, { 'notes.html': '<!doctype html>mine', 'old.html': await arenaPage(resultWith()) })
+    const play = (page: string) =>
+      runArena(terminal(), { lab: 'gossip', files: [], seeds: '1', samples: false, page: join(folder, page) })
+    expect(await refusalOf(() => play('notes.html'))).toMatch(/^2 .*isn't an arena page/)
+    await play('old.html')
+    expect(filesOf(folder)).toEqual({
+      'notes.html': '<!doctype html>mine',
+      'old.html': expect.stringContaining('Arena 03-gossip') as string,
+    })
+  })
+
   test.each<[request: Partial<Arena.ArenaRequest>, says: RegExp]>([
     [{ lab: undefined }, /^2 Which game\?.*\n.*arena 03-gossip\nThe games are 03-gossip\.$/],
     [{ lab: 'hello' }, /^2 The lab 00-hello has no game/],

@@ -1,0 +1,39 @@
+import { existsSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
+import { safeLine } from '../formats/safe-text.ts'
+import { labsFolder } from '../labs/lab-folders.ts'
+import type { Manifest } from '../labs/manifest.ts'
+
+/** A lab file that plays in the arena. */
+export interface EnteredFile {
+  readonly name: string
+  readonly folder: string
+  readonly file: string
+}
+
+export interface Players {
+  readonly files: readonly EnteredFile[]
+  /** Sentences that say who doesn't play and why, or which of several files plays. */
+  readonly notes: readonly string[]
+}
+
+/** In some games, players can also write the attacker. */
+export const attackerFile = 'attacker.ts'
+
+export const codeFile = /\.[cm]?[jt]s$/
+
+/** The files of one player's directory, which is either a lab directory or contains one. Empty for any other directory. */
+export function playerFiles({ id, files }: Manifest, path: string): readonly EnteredFile[] {
+  const places = [path, join(path, id), join(path, 'labs', id)]
+  const find = (file: string, name: string): readonly EnteredFile[] => {
+    const folder = places.find((each) => existsSync(join(each, file)))
+    return folder === undefined ? [] : [{ name, folder, file }]
+  }
+  const name = nameOfFolder(path)
+  return [...find(files[0]!, name), ...find(attackerFile, `${name} (attacker)`)]
+}
+
+/** The labs in the workspace belong to the person who runs the command. */
+export function nameOfFolder(folder: string): string {
+  return resolve(dirname(folder)) === resolve(labsFolder) ? 'yours' : safeLine(basename(folder), 40)
+}

@@ -1,0 +1,96 @@
+import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs'
+import { basename, dirname, extname, join } from 'node:path'
+import { diskFile, madeFolder, type Entry } from '../class/submissions/entries.ts'
+import { findSubmissions, inWords, type Submission } from '../class/submissions/find-submissions.ts'
+import type { HandIn } from '../class/submissions/hand-in.ts'
+import { handInLimits, readHandIns } from '../class/submissions/read-hand-ins.ts'
+import { safeLine } from '../formats/safe-text.ts'
+import type { Manifest } from '../labs/manifest.ts'
+import { attackerFile, codeFile, playerFiles, type EnteredFile, type Players } from './players.ts'
+
+export interface Download extends Players {
+  /** The names of all submissions, whether or not they play. */
+  readonly submissions: readonly string[]
+}
+
+/**
+ * Finds the players in a directory or ZIP file with the code that `class grade` uses. In addition, a loose code file
+ * plays whatever its name is, because the arena has no roster to match it against.
+ *
+ * @param scratch a temporary directory for copies of the submitted code
+ */
+export function readSubmissions(manifest: Manifest, path: string, scratch: string): Download {
+  const { submissions, notRead } = findSubmissions(path, { manifests: [manifest], people: null })
+  const all = [
+    ...submissions.map((each) => ({ key: each.name, read: () => fromSubmission(manifest, each, path, scratch) })),
+    ...notRead.map((each) => ({ key: each.name, read: () => fromLooseFile(each, path, scratch) })),
+  ]
+  const found = all.toSorted((a, b) => (a.key < b.key ? -1 : 1)).map(({ read }) => read())
+  return {
+    submissions: submissions.map(({ name }) => name),
+    files: found.flatMap(({ files }) => files),
+    notes: found.flatMap(({ notes }) => notes),
+  }
+}
+
+/** Reads a ZIP file as one person's submission. */
+export function readArchive(manifest: Manifest, path: string, scratch: string): Players {
+  const name = basename(path)
+  return fromSubmission(manifest, { name, owners: [], root: madeFolder('', [diskFile(path, name)]) }, path, scratch)
+}
+
+function fromSubmission(
+  manifest: Manifest,
+  submission: Pick<Submission, 'name' | 'owners' | 'root'>,
+  path: string,
+  scratch: string,
+): Players {
+  const name = safeLine(submission.owners[0]?.person ?? submission.name.replace(/\.zip$/i, ''), 40)
+  // Grading never follows links, but a directory of links is a handy way to set up an arena.
+  const linked = submission.root.kind === 'link' ? playerFiles(manifest, join(path, submission.name)) : []
+  if (linked.length > 0) return { files: linked, notes: [] }
+
+  const [main, attacker] = readHandIns(submission, [
+    manifest,
+    { ...manifest, files: [attackerFile], exports: ['Attacker'] },
+  ]) as [HandIn, HandIn]
+  const files: EnteredFile[] = []
+  const notes: string[] = []
+  const enter = (player: string, file: string, { files: code, trouble, remarks = [] }: HandIn): void => {
+    if (trouble === undefined) files.push({ name: player, folder: copyOf(code, scratch), file })
+    else notes.push(`${player} doesn't play: ${safeLine(trouble, 300)}.`)
+    notes.push(...remarks.map((remark) => `${player}: ${safeLine(remark, 300)}.`))
+  }
+  enter(name, manifest.files[0]!, main)
+  // An attacker is optional, so we only report a problem with it if the rest of the submission is fine.
+  const hasAttacker = attacker.trouble === undefined || (main.trouble === undefined && attacker.missing !== 'absent')
+  if (hasAttacker) enter(`${name} (attacker)`, attackerFile, attacker)
+  return { files, notes }
+}
+
+function fromLooseFile(entry: Entry, path: string, scratch: string): Players {
+  const file = entry.name
+  if (!codeFile.test(file))
+    return { files: [], notes: [`${safeLine(file, 100)} doesn't play: it isn't a TypeScript or JavaScript file.`] }
+  const name = safeLine(basename(file, extname(file)), 40) || 'file'
+  // A file on disk stays where it is, so that it can import its neighbors.
+  if (existsSync(join(path, file))) return { files: [{ name, folder: path, file }], notes: [] }
+  try {
+    const folder = copyOf([{ path: file, text: entry.read(file, handInLimits.fileBytes).bytes }], scratch)
+    return { files: [{ name, folder, file }], notes: [] }
+  } catch (error) {
+    return { files: [], notes: [`${name} doesn't play: ${safeLine(inWords(error), 300)}.`] }
+  }
+}
+
+function copyOf(
+  files: readonly { readonly path: string; readonly text: string | Uint8Array }[],
+  scratch: string,
+): string {
+  const folder = mkdtempSync(join(scratch, 'player-'))
+  for (const { path, text } of files) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true })
+    writeFileSync(join(folder, path), text)
+  }
+  return folder
+}

@@ -1,0 +1,52 @@
+import { symlinkSync } from 'node:fs'
+import { join } from 'node:path'
+import { zipSync } from 'fflate'
+import { expect, test } from 'vitest'
+import { readFiles } from '../../../cli/arena/read-files.ts'
+import { starterText } from '../../../cli/labs/starter.ts'
+import { newFolder } from '../support/fakes.ts'
+import { gossip, gossipWith, writeClass, type Files } from '../support/graded-class.ts'
+
+const code = gossipWith('deliver')
+const zip = (...paths: readonly string[]): Uint8Array =>
+  zipSync(Object.fromEntries(paths.map((path) => [path, Buffer.from(code)])))
+
+function playersIn(files: Files, path = ''): { names: string[]; notes: string } {
+  const { submissions } = writeClass(newFolder(), files)
+  const players = readFiles(gossip, [join(submissions, path)], newFolder())
+  return { names: players.files.map(({ name }) => name), notes: players.notes.join('\n') }
+}
+
+test('finds renamed, nested, and zipped files, as class grade does', () => {
+  const files = {
+    'ann/gossip (1).ts': code,
+    'bob/course-main/labs/03-gossip/gossip.ts': code,
+    'Cem Cedar_7_assignsubmission_file/src/gossip.ts': code,
+    'dan.zip': zip('03-gossip/gossip.ts'),
+  }
+  expect(playersIn(files).names).toEqual(['Cem Cedar', 'ann', 'bob', 'dan'])
+})
+
+test.each([
+  ['bob/gossip.ts', starterText(gossip, 'gossip.ts'), "bob doesn't play: gossip.ts is the unchanged starter"],
+  ['bob_7_text.html', code, "bob doesn't play: there is no file gossip.ts; there is text.html"],
+  ['bob.rar', '', "bob.rar doesn't play"],
+  ['gossip.ts', code, "ann doesn't play"],
+])('says who does not play and why if there is a %s', (path, text, note) => {
+  expect(playersIn({ 'ann/gossip.ts': code, [path]: text }).notes).toContain(note)
+})
+
+test.each([
+  ['a class', zip('ann/gossip.ts', 'bob/gossip.ts', 'cem.ts'), ['ann', 'bob', 'cem']],
+  ['one file', zip('gossip.ts'), ['upload']],
+  ['a copy of the course', zip('main/labs/03-gossip/gossip.ts', 'main/solutions/03-gossip/gossip.ts'), ['upload']],
+])('reads a ZIP file of %s', (_, bytes, names) => {
+  expect(playersIn({ 'upload.zip': bytes }, 'upload.zip').names).toEqual(names)
+})
+
+test("follows a link to a player's directory", () => {
+  const { submissions } = writeClass(newFolder(), { 'elsewhere/gossip.ts': code, 'all/ann.ts': code })
+  symlinkSync(join(submissions, 'elsewhere'), join(submissions, 'all', 'bob'), 'junction')
+  const { files } = readFiles(gossip, [join(submissions, 'all')], newFolder())
+  expect(files.map(({ name }) => name)).toEqual(['ann', 'bob'])
+})
