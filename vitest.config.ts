@@ -55,7 +55,7 @@ const wholeProduct = [
 ]
 
 /** The command finds its workspace once, when it is loaded: here it must not be loaded already. */
-const ownWorkspace = ['tests/stage/lab-command.test.ts']
+const ownWorkspace = ['tests/stage/lab-command.test.ts', 'tests/stage/saved-room.test.ts']
 
 /** `npm test` runs those whose names do not begin with "full", and `npm run test:full` the others, which take long. */
 const projects = [

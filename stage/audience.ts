@@ -17,6 +17,7 @@ import {
 import { PhoneNodes } from './phone-nodes.ts'
 import { markPhone, Phones, type Phone } from './phones.ts'
 import { Questions } from './questions.ts'
+import { removeSimulated } from './rehearsal.ts'
 import { isOwnPage, type Room } from './room.ts'
 import { bodyOf, maxName, readJson, readLine, refuse, Refused } from './said.ts'
 import { SlidesSeen } from './slides-seen.ts'
@@ -38,6 +39,7 @@ export const sayShape = v.object({
   ask: v.exactOptional(v.string()),
   takeBack: v.exactOptional(whole),
   want: v.exactOptional(whole),
+  isSimulated: v.exactOptional(v.boolean()),
 }) satisfies v.GenericSchema<Say>
 
 /** What people in the room do with their phones: the answers to their requests, and what all windows hear of it. */
@@ -73,7 +75,10 @@ export class Audience {
     const isSaid = request.method === 'POST'
     if (isSaid && !isOwnPage(request)) return refuse(response, 403, 'Only the page of this room can say something.')
     try {
-      if (isSaid) this.#hear(this.#phones.join(request), readJson(sayShape, await bodyOf(request, maxSay)))
+      if (isSaid) {
+        const said = readJson(sayShape, await bodyOf(request, maxSay))
+        this.#hear(this.#phones.join(request), said)
+      }
       const phone = this.#phones.of(request)
       markPhone(request, response)
       response
@@ -93,7 +98,7 @@ export class Audience {
       date: this.#store.header.began.slice(0, 10),
       votes: this.#ballots.inWords(phone),
       questions: this.#questions.wantedBy(phone),
-      labs: this.#labs.of(phone.name),
+      labs: this.#labs.started(),
       slides: this.#slides.all(),
     }
     response
@@ -102,7 +107,10 @@ export class Audience {
     return true
   }
 
-  #hear(phone: Phone, { name, row, vote, act, ask, takeBack, want }: Say): void {
+  #hear(phone: Phone, { name, row, vote, act, ask, takeBack, want, isSimulated }: Say): void {
+    // First, because the rest can be refused halfway.
+    this.#tellSoon()
+    if (isSimulated === true && phone.isSimulated !== true) this.#phones.change(phone, { isSimulated })
     if (name !== undefined) this.#phones.change(phone, { name: readLine(this.#room, name, maxName) })
     if (row !== undefined) this.#phones.change(phone, { row })
     if (vote !== undefined) this.#ballots.vote(phone, vote)
@@ -110,7 +118,6 @@ export class Audience {
     if (ask !== undefined) this.#questions.ask(phone, ask)
     if (takeBack !== undefined) this.#questions.takeBack(phone, takeBack)
     if (want !== undefined) this.#questions.want(phone, want)
-    this.#tellSoon()
   }
 
   #told(phone: Phone): Participant {
@@ -136,6 +143,7 @@ export class Audience {
   }
 
   #tell(): void {
+    if (removeSimulated(this.#store, (cookie) => this.#phones.isConnected(cookie)) > 0) this.#ballots.recount()
     const best = this.#phones
       .all()
       .map((phone) => ({ name: this.#phones.nameOf(phone), right: this.#ballots.rightOf(phone) }))

@@ -55,7 +55,7 @@ export class Ballots {
       onChange()
     })
     const tellAll = (): void => {
-      for (const id of this.#asked.keys()) this.#changed.add(id)
+      this.recount()
       onChange()
     }
     for (const name of [resultsEntry(''), liveResultsEntry, removedEntry]) room.watch(name, tellAll)
@@ -97,6 +97,11 @@ export class Ballots {
   /** How many of its answers were right. */
   rightOf(phone: Phone): number {
     return Object.entries(this.of(phone)).filter(([id, option]) => this.#asked.get(id)?.right === option).length
+  }
+
+  /** Makes the next {@link tell} count every question again. */
+  recount(): void {
+    for (const id of this.#asked.keys()) this.#changed.add(id)
   }
 
   tell(): void {

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import * as v from 'valibot'
 import { ArenaOfRoom, type PlayArena } from './arena-of-room.ts'
@@ -27,12 +28,13 @@ const maxWork = 100_000
 
 /** More than any lab has. */
 const maxTasks = 50
+const maxTaskIdLength = 64
 
 export const workShape = v.object({
   from: v.pipe(v.string(), v.maxLength(100)),
   name: v.exactOptional(v.string()),
   lab: v.string(),
-  passed: v.exactOptional(v.pipe(v.array(v.string()), v.maxLength(maxTasks))),
+  passed: v.exactOptional(v.pipe(v.array(v.pipe(v.string(), v.maxLength(maxTaskIdLength))), v.maxLength(maxTasks))),
   files: v.exactOptional(v.record(v.string(), v.string())),
   plays: v.exactOptional(v.boolean()),
 }) satisfies v.GenericSchema<LabWork>
@@ -49,9 +51,13 @@ export class LabsOfRoom {
   readonly #bundleSent: BundleSent
   readonly #room: Room
   readonly #store: Store
-  /** By what they call themselves: see {@link LabWork.from}. */
+  /** The computers that have sent a file. */
   readonly #computers: Map<string, Computer>
   readonly #arena: ArenaOfRoom
+  /** The labs whose file in the presenter's workspace has run on a slide. */
+  readonly #presented = new Set<string>()
+  /** The labs for which an audience device has the starter code instead. */
+  readonly #withheld = new Set<string>()
   /** Counts what slides had to load again. */
   #loads = 0
 
@@ -69,10 +75,12 @@ export class LabsOfRoom {
     this.#room = room
     this.#store = store
     this.#computers = store.table('computers')
-    this.#arena = new ArenaOfRoom(arena, room, store, (from) => {
-      const { number } = this.#computers.get(from)!
-      return this.#nameOf(from) || `number ${number}`
-    })
+    this.#arena = new ArenaOfRoom(
+      arena,
+      room,
+      store,
+      (from) => this.#nameOf(from) || `number ${this.#computers.get(from)?.number ?? 0}`,
+    )
     room.watch(removedEntry, () => this.#tell())
     let before = (room.get(shownCodeEntry) ?? {}) as ShownCode
     room.watch(shownCodeEntry, (said) => {
@@ -110,14 +118,25 @@ export class LabsOfRoom {
     return true
   }
 
-  /** By lab, how many tasks pass for somebody of this name; 0 for a lab that only others have begun. */
-  of(name: string): OwnDay['labs'] {
-    const own = [...this.#computers].filter(([, computer]) => name !== '' && computer.name === name)
-    return labsIn(this.#workspace).flatMap((lab) => {
-      const passed = this.#passedOf(lab)
-      const tasks = own.map(([from]) => passed.get(from)?.length ?? 0)
-      return passed.size === 0 ? [] : [{ lab, passed: Math.max(0, ...tasks) }]
-    })
+  /** The labs that at least one computer has checked. */
+  started(): OwnDay['labs'] {
+    return labsIn(this.#workspace)
+      .filter((lab) => this.#passedOf(lab).size > 0)
+      .map((lab) => ({ lab }))
+  }
+
+  /**
+   * Whether a request for a lab's code gets the current file. The presenter's own file is usually a solution, so the
+   * audience only gets it after the presenter has run it on a slide.
+   */
+  grantsCode(lab: string, isPresenter: boolean): boolean {
+    if (this.shown(lab) !== undefined) return true
+    if (isPresenter) {
+      this.#presented.add(lab)
+      if (this.#withheld.delete(lab)) this.#reload(lab)
+    }
+    if (!this.#presented.has(lab)) this.#withheld.add(lab)
+    return this.#presented.has(lab)
   }
 
   /** The file of the volunteer whom the leader has chosen. */
@@ -136,15 +155,32 @@ export class LabsOfRoom {
       throw new Refused(`The file of the lab ${lab} is missing.\nIt must have its name.`)
     if (code?.problem !== undefined)
       throw new Refused(`The file does not compile: ${code.problem}\nRepair it, and send it again.`)
-    const computer = this.#computerOf(from, name)
-    if (passed !== undefined) this.#passedOf(lab).set(from, [...new Set(passed)])
-    if (code !== undefined) {
-      this.#codeOf(lab).set(from, code)
+    if (passed !== undefined) this.#saveProgress(lab, this.#keyOf('progress', from), passed)
+    let number = 0
+    if (code !== undefined && files !== undefined) {
+      const key = this.#keyOf('files', from)
+      number = this.#computerOf(key, name).number
+      this.#codeOf(lab).set(key, code)
       if (this.shown(lab) === code) this.#reload(lab)
+      if (plays === true) this.#arena.join(lab, key, files)
     }
-    if (plays === true && files !== undefined) this.#arena.join(lab, from, files)
     this.#tell()
-    return { number: computer.number }
+    return { number }
+  }
+
+  /**
+   * We promise that progress is anonymous, but files carry a name. Storing the two under different hashes of the
+   * computer's id keeps them apart in the saved room. Rooms from earlier releases used the id itself for both.
+   */
+  #keyOf(purpose: 'progress' | 'files', from: string): string {
+    return this.#computers.has(from) ? from : hash('sha256', `${purpose} ${from}`, 'base64url')
+  }
+
+  #saveProgress(lab: string, key: string, tasks: readonly string[]): void {
+    const progress = this.#passedOf(lab)
+    if (!progress.has(key) && progress.size >= maxComputers)
+      throw new Refused(`The room is full: ${maxComputers} computers take part.`)
+    progress.set(key, [...new Set(tasks)])
   }
 
   #computerOf(from: string, name: string | undefined): Computer {
@@ -174,7 +210,7 @@ export class LabsOfRoom {
 
   /** Empty where there is none, or the leader has removed it. */
   #nameOf(from: string): string {
-    const { name } = this.#computers.get(from)!
+    const name = this.#computers.get(from)?.name ?? ''
     return isRemoved(this.#room, name) ? '' : name
   }
 
@@ -189,16 +225,10 @@ export class LabsOfRoom {
       volunteers.filter(({ labs: own }) => own.length > 0),
     )
     const told = labs.flatMap((lab) => {
-      const all = [...this.#passedOf(lab)]
-      const passed: Record<string, number> = {}
-      for (const task of all.flatMap(([, tasks]) => tasks)) passed[task] = (passed[task] ?? 0) + 1
-      // Who has two computers is as far as the better one.
-      const named = new Map<string, number>()
-      for (const [name, count] of all.map(([from, tasks]) => [this.#nameOf(from), tasks.length] as const))
-        if (name !== '') named.set(name, Math.max(named.get(name) ?? 0, count))
-      return all.length === 0
-        ? []
-        : [[lab, { computers: all.length, passed, named: Object.fromEntries(named) }] as const]
+      const all = [...this.#passedOf(lab).values()]
+      const passed = new Map<string, number>()
+      for (const task of all.flat()) passed.set(task, (passed.get(task) ?? 0) + 1)
+      return all.length === 0 ? [] : [[lab, { computers: all.length, passed: Object.fromEntries(passed) }] as const]
     })
     this.#room.say(roomInLabsEntry, Object.fromEntries(told) satisfies RoomInLabs)
   }

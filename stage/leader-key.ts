@@ -14,7 +14,9 @@ export function leaderKey(workspace: string): string {
   const folder = join(workspace, '.peerlab')
   const file = join(folder, 'leader-key')
   try {
-    if (Date.now() - statSync(file).mtimeMs < lifetime) return readFileSync(file, 'utf8')
+    const saved = readFileSync(file, 'utf8').trim()
+    // A full disk leaves an empty file, and anyone could present with an empty token.
+    if (saved !== '' && Date.now() - statSync(file).mtimeMs < lifetime) return saved
   } catch {
     // None yet.
   }

@@ -52,7 +52,8 @@ export const invitationEntry = 'invitation'
 export const blackEntry = 'black'
 /** The server says it itself, as the ones below: something that changes with the lab's file. */
 export const labEntry = (lab: string): string => `lab ${lab}`
-export const progressEntry = 'progress'
+/** The lab progress of the presenter's own workspace. */
+export const progressEntry = '.progress'
 /** Where others in the network find the slides, if they may. */
 export const addressEntry = 'address'
 /** Whether this server has the package, which others install from {@link installPath}. */
@@ -242,6 +243,8 @@ export interface Say {
   readonly takeBack?: number
   /** The id of a question whose answer it wants, or wants no more. */
   readonly want?: number
+  /** Sent by `rehearse --room`, whose participants don't count toward a real session. */
+  readonly isSimulated?: boolean
 }
 
 /** What a participant takes home. */
@@ -252,8 +255,8 @@ export interface OwnDay {
   readonly votes: readonly { readonly text: string; readonly own: string; readonly right: string }[]
   /** Those that this phone wanted to be answered, with what the leader wrote. */
   readonly questions: readonly { readonly text: string; readonly answer: string }[]
-  /** The labs of the room. How many tasks pass is known of a computer that has the same name. */
-  readonly labs: readonly { readonly lab: string; readonly passed: number }[]
+  /** The labs that the audience worked on. Progress is anonymous, so we can't say how far this participant got. */
+  readonly labs: readonly { readonly lab: string }[]
   readonly slides: readonly { readonly slide: number; readonly title: string }[]
 }
 
@@ -281,8 +284,6 @@ export interface RoomInLabs {
   readonly [lab: string]: {
     readonly computers: number
     readonly passed: { readonly [task: string]: number }
-    /** Of those who gave a name: how many tasks pass. */
-    readonly named: { readonly [name: string]: number }
   }
 }
 
@@ -290,6 +291,7 @@ export interface RoomInLabs {
 export interface LabWork {
   /** Made up by the computer, and the same each time. */
   readonly from: string
+  /** Labels {@link LabWork.files}. Without files it's ignored, because progress is anonymous. */
   readonly name?: string | undefined
   readonly lab: string
   /** The tasks that pass. */
@@ -301,7 +303,7 @@ export interface LabWork {
 }
 
 export interface LabWorkHeard {
-  /** See {@link Volunteer.number}. */
+  /** See {@link Volunteer.number}. 0 if the request had no files. */
   readonly number: number
 }
 

@@ -17,6 +17,8 @@ export interface Phone {
   readonly name: string
   /** 0 where nobody said it. */
   readonly row: number
+  /** Created by `rehearse --room`. */
+  readonly isSimulated?: boolean
 }
 
 /**
@@ -62,13 +64,17 @@ export class Phones {
     if (known !== undefined) return known
     if (this.here().length >= maxPhones || this.#phones.size >= maxKnown)
       throw new Refused(`The room is full: ${maxPhones} phones take part.`)
-    const phone: Phone = { number: this.#phones.size + 1, name: '', row: 0 }
+    const phone: Phone = { number: this.#highestNumber() + 1, name: '', row: 0 }
     this.#phones.set(id, phone)
     return phone
   }
 
   change({ number }: Phone, change: Partial<Omit<Phone, 'number'>>): void {
     for (const [id, phone] of this.#phones) if (phone.number === number) this.#phones.set(id, { ...phone, ...change })
+  }
+
+  isConnected(cookie: string): boolean {
+    return this.#pages.has(cookie)
   }
 
   /** Those with an open page. */
@@ -87,11 +93,17 @@ export class Phones {
 
   tell(): void {
     const here = new Set(this.here())
-    const seats = this.all().map((phone): Seat => {
+    // Slides look up a seat by number, so a participant who was deleted leaves an empty one.
+    const seats = Array.from({ length: this.#highestNumber() }, (): Seat => ({ name: '', row: 0, isHere: false }))
+    for (const phone of this.all()) {
       const isHere = here.has(phone)
-      return { name: isHere ? this.nameOf(phone) : '', row: phone.row, isHere }
-    })
+      seats[phone.number - 1] = { name: isHere ? this.nameOf(phone) : '', row: phone.row, isHere }
+    }
     this.#room.say(seatsEntry, seats)
+  }
+
+  #highestNumber(): number {
+    return Math.max(0, ...this.all().map(({ number }) => number))
   }
 }
 

@@ -217,7 +217,8 @@ export class StageServer {
       return void response.end(JSON.stringify(progress))
     }
     if (answerInstall(this.#options.packed, request, response)) return
-    if (await answerLabCode(this.#options.workspace, request, response, (lab) => labs.shown(lab))) return
+    const isGranted = (lab: string): boolean => labs.grantsCode(lab, this.#mayLead(request))
+    if (await answerLabCode(this.#options.workspace, request, response, (lab) => labs.shown(lab), isGranted)) return
     const refuse = (): void => void response.writeHead(404, { 'content-type': 'text/html' }).end(notFound)
     // No file has an escape in its name: this would be another spelling of one that only the leader gets.
     if (pathname.includes('%') || (pathname.includes(notesPath) && !this.#mayLead(request))) return refuse()

@@ -68,6 +68,11 @@ export class Store {
     return store
   }
 
+  /** Undefined if the store is only in memory. The file is created with the first change. */
+  get file(): string | undefined {
+    return this.#file
+  }
+
   /** Its values are plain data: they are replaced, and never changed in place. */
   table<Value>(name: string): Map<string, Value> {
     let table = this.#tables.get(name)

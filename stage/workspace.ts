@@ -35,15 +35,17 @@ export function watchWorkspace(workspace: string, room: Room): () => void {
  * Answers a request for a lab's code; false where it is for something else.
  *
  * @param shown the code that is shown in the place of the workspace's own
+ * @param isGranted false leaves the request to the built site, which has the starter code
  */
 export async function answerLabCode(
   workspace: string,
   { url = '' }: IncomingMessage,
   response: ServerResponse,
   shown: (lab: string) => LabCode | undefined = () => undefined,
+  isGranted: (lab: string) => boolean = () => true,
 ): Promise<boolean> {
   const lab = labsIn(workspace).find((id) => url === `/${labCodePath(id)}`)
-  if (lab === undefined) return false
+  if (lab === undefined || !isGranted(lab)) return false
   const code = shown(lab) ?? (await readLabCode(workspace, lab))
   response.writeHead(code === undefined ? 404 : 200, {
     'content-type': 'application/json',

@@ -3,7 +3,10 @@ import type { Context } from '../context.ts'
 import type { RoomOptions } from '../labs/room.ts'
 
 const roomOption = ['--room <address>', 'tell the room which tasks pass: the address that the leader shows'] as const
-const nameOption = ['--name <name>', 'the name that the leader sees; without it, a number'] as const
+const nameOption = [
+  '--name <name>',
+  'the name shown with files that you send (default: a number); progress is anonymous',
+] as const
 
 export function labCommand(context: Context): Command {
   const lab = new Command('lab').description('work on the labs: see them, check your code, get hints')

@@ -57,10 +57,10 @@ export function tellRoom(lab: string, passed: Promise<readonly string[] | undefi
   // Whoever waits for the check does not wait for the answer.
   asked.on('socket', (socket) => socket.once('connect', () => socket.unref()))
   asked.flushHeaders()
-  const { from, name } = room
+  const { from } = room
   const send = (tasks: readonly string[] | undefined): void => {
     if (tasks === undefined || asked.socket?.readyState !== 'open') asked.destroy()
-    else asked.end(JSON.stringify({ from, name, lab, passed: tasks } satisfies LabWork))
+    else asked.end(JSON.stringify({ from, lab, passed: tasks } satisfies LabWork))
   }
   passed.then(send, () => send(undefined))
 }

@@ -1,3 +1,4 @@
+import { contain } from '../../stage/contain.ts'
 import {
   audienceQuestionsEntry,
   castEntry,
@@ -23,6 +24,7 @@ const questions = [
   'How long may a message take?',
   'Can somebody pretend to be two nodes?',
 ]
+const words = ['gossip', 'fanout', 'latency', 'routing table', 'NAT', 'partitions']
 const rowLength = 8
 /** One in so many does something to its node, once on each slide: each act makes a new run. */
 const actors = 12
@@ -38,6 +40,7 @@ export class Participant {
   #cookie = ''
   #socket: WebSocket | undefined
   #hasLeft = false
+  #isReconnecting = false
 
   /**
    * @param number from 0 on
@@ -56,24 +59,43 @@ export class Participant {
     const name =
       i % 3 === 2 ? '' : `${names[i % names.length]!}${i < names.length ? '' : ` ${Math.ceil(i / names.length)}`}`
     await this.#ask({}) // brings the cookie
+    // The server removes simulated participants that aren't connected, so we connect before we say anything.
+    await this.#connect()
     await this.#say({ name, row: 1 + Math.floor(i / rowLength) })
-    const address = new URL(roomPath, this.#url.replace(/^http/, 'ws'))
-    this.#socket = new WebSocket(address, { headers: { cookie: this.#cookie } })
-    this.#socket.addEventListener('message', ({ data }) => {
-      for (const [entry, value] of (JSON.parse(String(data)) as News).entries) this.#known.set(entry, value)
-      this.#react()
-    })
-    // A server that is started again, or has a new group, sees everybody come back.
-    this.#socket.addEventListener('close', () => this.#comeBack())
     const question = questions[i]
     if (question !== undefined) this.#once(`ask ${i}`, 20, () => this.#say({ ask: question }))
   }
 
+  async #connect(): Promise<void> {
+    const address = new URL(roomPath, this.#url.replace(/^http/, 'ws'))
+    const socket = (this.#socket = new WebSocket(address, { headers: { cookie: this.#cookie } }))
+    const onMessage = contain('simulate a participant', ({ data }: { readonly data: unknown }) => {
+      for (const [entry, value] of (JSON.parse(String(data)) as News).entries)
+        if (value === null) this.#known.delete(entry)
+        else this.#known.set(entry, value)
+      this.#react()
+    })
+    socket.addEventListener('message', onMessage)
+    await new Promise((resolve, reject) => {
+      socket.addEventListener('open', resolve)
+      socket.addEventListener('error', () => reject(new Error('the server refused the connection')))
+    })
+    // A server that is started again, or has a new group, sees everybody come back.
+    socket.addEventListener('close', () => socket === this.#socket && this.#comeBack())
+    if (this.#hasLeft) socket.close()
+  }
+
   #comeBack(): void {
-    if (this.#hasLeft) return
+    if (this.#hasLeft || this.#isReconnecting) return
+    this.#isReconnecting = true
+    this.#socket?.close()
     this.#done.clear()
     this.#known.clear()
-    const timer = setTimeout(() => void this.join().catch(() => this.#comeBack()), this.#second)
+    const timer = setTimeout(() => {
+      this.#timers.delete(timer)
+      this.#isReconnecting = false
+      this.join().catch(() => this.#comeBack())
+    }, this.#second)
     this.#timers.add(timer)
   }
 
@@ -87,7 +109,7 @@ export class Participant {
     const place = this.#known.get(placeEntry) as Place | undefined
     const question = this.#known.get(questionEntry) as Question | undefined
     if (question !== undefined && question.slide === place?.slide && question.right === undefined) {
-      const option = Math.floor(Math.random() * question.options.length)
+      const option = answerTo(question)
       this.#once(`vote ${question.id}`, 12, () => this.#say({ vote: { question: question.id, option } }))
     }
     const cast = this.#known.get(castEntry) as Cast | undefined
@@ -105,7 +127,7 @@ export class Participant {
 
   /** Does something a single time, after up to so many seconds. The room may have gone on by then, which is no failure. */
   #once(what: string, seconds: number, act: () => Promise<unknown>): void {
-    if (this.#done.has(what)) return
+    if (this.#hasLeft || this.#done.has(what)) return
     this.#done.add(what)
     const timer = setTimeout(
       () => {
@@ -118,7 +140,7 @@ export class Participant {
   }
 
   #say(what: Say): Promise<Known | undefined> {
-    return this.#ask({ method: 'POST', body: JSON.stringify(what) })
+    return this.#ask({ method: 'POST', body: JSON.stringify({ ...what, isSimulated: true }) })
   }
 
   /** Undefined where it does not count. */
@@ -129,4 +151,10 @@ export class Participant {
     if (!response.ok && this.#cookie === '') throw new Error(text)
     return response.ok ? (JSON.parse(text) as Known) : undefined
   }
+}
+
+function answerTo({ options, typed }: Question): number | string {
+  const below = (limit: number): number => Math.floor(Math.random() * limit)
+  if (typed === undefined) return below(options.length)
+  return typed === 'number' ? String(below(100)) : words[below(words.length)]!
 }

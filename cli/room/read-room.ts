@@ -2,8 +2,11 @@ import { statSync } from 'node:fs'
 import { removedEntry, answersEntry, type Question } from '../../stage/messages.ts'
 import type { Phone } from '../../stage/phones.ts'
 import type { Asked } from '../../stage/questions.ts'
+import { removeSimulated } from '../../stage/rehearsal.ts'
 import type { SlideSeen } from '../../stage/slides-seen.ts'
 import { Store } from '../../stage/store.ts'
+import { CouldNotRun } from '../failure.ts'
+import { formatCount } from '../format.ts'
 
 /** What a room did, as its file has it. */
 export interface RoomRecord {
@@ -16,6 +19,8 @@ export interface RoomRecord {
   readonly questions: readonly (Pick<Asked, 'text'> & { readonly wanted: number; readonly answer: string })[]
   readonly labs: readonly LabOfRoom[]
   readonly slides: readonly SlideSeen[]
+  /** What a reader should know about this data, such as what was left out. */
+  readonly notes: readonly string[]
 }
 
 export interface Vote extends Pick<Question, 'text' | 'title' | 'options' | 'right' | 'typed'> {
@@ -25,23 +30,29 @@ export interface Vote extends Pick<Question, 'text' | 'title' | 'options' | 'rig
 
 export interface LabOfRoom {
   readonly lab: string
-  /** How many tasks pass on each computer. */
-  readonly computers: readonly { readonly name: string; readonly passed: number }[]
+  /** How many tasks pass on each computer, highest first. We promise the audience that progress is anonymous. */
+  readonly passed: readonly number[]
 }
 
 /** @param withNames false: nobody's name is in it */
 export function readRoom(file: string, labs: readonly string[], withNames: boolean): RoomRecord {
-  const store = new Store(file)
+  const store = Store.snapshot(file)
+  if (store.problem !== undefined) {
+    throw new CouldNotRun(
+      `Can't read the saved room ${file}: ${store.problem}.`,
+      'Update Peerlab or repair the file. To report on another room, give its date: npx peerlab room report <date>',
+    )
+  }
+  const simulated = removeSimulated(store)
   const entries = store.table<unknown>('entries')
   const removed = new Set(((entries.get(removedEntry) ?? []) as readonly string[]).map((text) => text.toLowerCase()))
   const isShown = (text: string): boolean => !removed.has(text.toLowerCase())
-  const shownName = ({ name }: { readonly name: string }): string => (withNames && isShown(name) ? name : '')
+  const shownName = (name = ''): string => (withNames && isShown(name) ? name : '')
   const phones = new Map(Array.from(store.table<Phone>('phones').values(), (phone) => [String(phone.number), phone]))
   const answers = (entries.get(answersEntry) ?? {}) as { readonly [id: string]: string }
-  const computers = store.table<{ readonly name: string }>('computers')
   const votes = Array.from(store.table<Question>('asked').values(), (question): Vote => {
     const given = Array.from(store.table<number | string>(`votes ${question.id}`), ([phone, answer]) => ({
-      name: shownName(phones.get(phone)!),
+      name: shownName(phones.get(phone)?.name),
       answer,
     }))
     return { ...question, answers: given.filter(({ answer }) => typeof answer === 'number' || isShown(answer)) }
@@ -59,12 +70,16 @@ export function readRoom(file: string, labs: readonly string[], withNames: boole
       .filter(({ text }) => isShown(text))
       .sort((a, b) => b.wanted - a.wanted),
     labs: labs.flatMap((lab) => {
-      const passed = Array.from(store.table<readonly string[]>(`passed ${lab}`), ([from, tasks]) => ({
-        name: shownName(computers.get(from)!),
-        passed: tasks.length,
-      }))
-      return passed.length === 0 ? [] : [{ lab, computers: passed }]
+      const passed = Array.from(store.table<readonly string[]>(`passed ${lab}`).values(), (tasks) => tasks.length)
+      return passed.length === 0 ? [] : [{ lab, passed: passed.sort((a, b) => b - a) }]
     }),
     slides: [...store.table<SlideSeen>('slides').values()],
+    notes: [
+      [...phones.values()].some(({ isSimulated }) => isSimulated) &&
+        'This was a rehearsal: all participants were simulated.',
+      simulated > 0 && `Left out ${formatCount(simulated, 'simulated participants')} from a rehearsal.`,
+      store.skippedLines.length > 0 &&
+        `Skipped ${formatCount(store.skippedLines.length, 'damaged lines')} in the saved room.`,
+    ].filter((note) => note !== false),
   }
 }

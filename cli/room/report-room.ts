@@ -1,5 +1,5 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
-import { basename, join, resolve } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 import { labsIn } from '../../stage/workspace.ts'
 import type { Context } from '../context.ts'
 import { WrongUse } from '../failure.ts'
@@ -29,14 +29,23 @@ export function reportRoom({ out }: Context, { date = '', names, out: folder }: 
     )
   }
   out.line(`The report: ${writeReport(join(roomsFolder, file), resolve(folder), names)}`)
+  for (const other of files.filter((name) => name !== file && name.startsWith(file.slice(0, 10))))
+    out.line(`Another room began on that day: npx peerlab room report ${other.slice(0, 19)}`)
 }
 
 /** Returns the path of the page. The CSV file stands beside it. */
 export function writeReport(file: string, folder: string, withNames = true): string {
   const room = readRoom(file, labsIn(workspaceRoot), withNames)
-  const path = join(folder, `room-${basename(file).slice(0, 16)}`)
+  const path = join(folder, reportName(file))
   mkdirSync(folder, { recursive: true })
   writeFileSync(`${path}.html`, roomPage(room))
   writeFileSync(`${path}.csv`, votesAsCsv(room))
   return `${path}.html`
+}
+
+/** Rooms that began in the same minute are numbered, so that one report doesn't replace another. */
+function reportName(file: string): string {
+  const minute = basename(file).slice(0, 16)
+  const earlier = roomFiles(dirname(file)).filter((name) => name.startsWith(minute) && name < basename(file))
+  return earlier.length === 0 ? `room-${minute}` : `room-${minute}-${earlier.length + 1}`
 }

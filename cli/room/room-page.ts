@@ -17,6 +17,7 @@ export function roomPage(room: RoomRecord): string {
   const body = html`</style></head><body><main>
     <h1>Workshop, ${dayOf(room.began)}</h1>
     <p class="soft">${timeOf(room.began)} to ${timeOf(room.ended)}</p>
+    ${room.notes.map((note) => html`<p>${note}</p>`)}
     <div class="figures">
       ${[
         figure(room.phones, 'phones'),
@@ -85,14 +86,14 @@ function labSection({ labs }: RoomRecord): Markup {
           <th>computers</th>
           <th>tasks that pass on each</th>
         </tr>
-        ${labs.map(({ lab, computers }) => {
-          const each = computers.map(({ name, passed }) => (name === '' ? String(passed) : `${name}: ${passed}`))
-          return html`<tr>
-            <td>${lab}</td>
-            <td>${formatCount(computers.length, 'computers')}</td>
-            <td>${each.join(', ')}</td>
-          </tr>`
-        })}
+        ${labs.map(
+          ({ lab, passed }) =>
+            html`<tr>
+              <td>${lab}</td>
+              <td>${formatCount(passed.length, 'computers')}</td>
+              <td>${passed.join(', ')}</td>
+            </tr>`,
+        )}
       </table>
     </div>`
 }

@@ -1,4 +1,4 @@
-import { realpathSync } from 'node:fs'
+import { existsSync, realpathSync } from 'node:fs'
 import type { Store } from '../../stage/store.ts'
 import type { Context } from '../context.ts'
 import { WrongUse } from '../failure.ts'
@@ -7,7 +7,7 @@ import { choosePort, usualPlace } from './choose-port.ts'
 import { askedDeck, namedDeck, readDecks } from './decks.ts'
 import { ownDecks, readyDeck, type OwnDeck } from './own-decks.ts'
 import { writeReport } from '../room/report-room.ts'
-import { latestRoom, openRoom, roomsFolder } from './saved-room.ts'
+import { openRoom, roomsFolder } from './saved-room.ts'
 import { serveDeck } from './serve-deck.ts'
 import { whileOnStage } from './serve-stage.ts'
 import { share, showShared } from './share.ts'
@@ -51,8 +51,18 @@ export async function presentSlides(context: Context, request: PresentRequest): 
   if (edit) return await serveDeck(context, deck, port, (url) => show(url, 'Ctrl+C stops it'))
   const shared = request.share === true ? share(context, port) : undefined
   const shows = workshop?.id ?? (module === undefined ? undefined : deck.id)
-  const store = (isNew: boolean): Store =>
-    openRoom(context, { port, shows, command: `npx peerlab ${command}`, isNew: isNew || request.newRoom === true })
+  // "New group" opens another room, and each one gets its report.
+  const files: (string | undefined)[] = []
+  const store = (isNew: boolean): Store => {
+    const room = openRoom(context, {
+      port,
+      shows,
+      command: `npx peerlab ${command}`,
+      isNew: isNew || request.newRoom === true,
+    })
+    files.push(room.file)
+    return room
+  }
   await whileOnStage(context, { port, shows, entry: deck.path, shared, store }, async (url, stopped) => {
     show(shared === undefined ? url : `${url}?key=${shared.key}`, 'Ctrl+C stops it')
     if (shared !== undefined) showShared(context, port, shared)
@@ -60,9 +70,10 @@ export async function presentSlides(context: Context, request: PresentRequest): 
       for (const { id } of ownDecks()) context.out.line(`Your own deck: npx peerlab start ${id}`)
     await stopped
   })
-  const file = latestRoom(port, shows)
-  if (shared === undefined || file === undefined) return
-  context.out.line(`Report of the room: ${writeReport(file, roomsFolder)}`)
+  if (shared === undefined) return
+  for (const file of files)
+    if (file !== undefined && existsSync(file))
+      context.out.line(`Report of the room: ${writeReport(file, roomsFolder)}`)
 }
 
 /** Only what belongs to no deck of the course, so that those answer to their names as before. */

@@ -46,7 +46,7 @@ function save(): void {
         </ul>
         <h2 v-if="day.labs.length > 0">{{ strings.day.labs }}</h2>
         <ul>
-          <li v-for="{ lab, passed } of day.labs" :key="lab">{{ strings.day.lab(lab, passed) }}</li>
+          <li v-for="{ lab } of day.labs" :key="lab">{{ strings.day.lab(lab) }}</li>
         </ul>
         <h2 v-if="day.slides.length > 0">{{ strings.day.slides }}</h2>
         <ol>

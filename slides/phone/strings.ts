@@ -27,7 +27,7 @@ export const strings = {
   takeBack: (question: string) => `Take back my question: ${question}`,
   answered: 'answered',
   row: 'Row',
-  name: 'Your name for the results (optional)',
+  name: 'Your name (optional). Everyone can see it, and the presenter can see how you voted.',
   keep: 'Save',
   slides: 'See the slides',
   day: {
@@ -40,8 +40,7 @@ export const strings = {
       right === '' ? own : own === right ? `${own}: right` : `${own}. Right answer: ${right}`,
     questions: 'My questions',
     labs: 'Labs',
-    lab: (lab: string, passed: number) =>
-      `${lab}: ${passed === 0 ? 'not started' : passed === 1 ? '1 task passes' : `${passed} tasks pass`}. Continue with: npx peerlab lab watch ${lab}`,
+    lab: (lab: string) => `To continue ${lab}, run: npx peerlab lab watch ${lab}`,
     slides: 'Slides you saw',
   },
 }

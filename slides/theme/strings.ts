@@ -193,10 +193,6 @@ export const strings = {
     handOver: 'Now you',
     checked: (computers: number) =>
       `Lab checked on ${computers} ${computers === 1 ? 'computer' : 'computers'}. Tasks that pass:`,
-    named: (tasks: { readonly [name: string]: number }) =>
-      `Tasks by name: ${Object.entries(tasks)
-        .map(([name, passed]) => `${name} ${passed}`)
-        .join(', ')}`,
     inRoom: 'To show the leader how many tasks pass, without names, add:',
     watches: 'Checks this file each time you save it:',
     /** In the built site, where the practice site is beside the slides. */

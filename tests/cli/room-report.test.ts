@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs'
+import { copyFileSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
@@ -43,4 +43,42 @@ test('without names, nobody’s name is in it', () => {
   const room = readRoom(savedRoom(), [], false)
   expect(JSON.stringify(room)).not.toMatch(/Ann|Eve/)
   expect(room.votes[0]!.answers).toHaveLength(2)
+})
+
+test('lab progress has no names, even in a room that an earlier release saved with them', () => {
+  const file = savedRoom()
+  const store = new Store(file)
+  store.table('computers').set('c', { number: 1, name: 'Dana' })
+  store.table('passed 00-hello').set('c', ['greet']).set('d', ['greet', 'answer'])
+  const room = readRoom(file, ['00-hello'], true)
+  expect(room.labs).toEqual([{ lab: '00-hello', passed: [2, 1] }])
+  expect(JSON.stringify(room)).not.toContain('Dana')
+})
+
+test('leaves out simulated participants and says so, without changing the saved room', () => {
+  const file = savedRoom()
+  const store = new Store(file)
+  store.table('phones').set('c', { number: 3, name: 'Ada', row: 1, isSimulated: true })
+  store.table('votes q').set('3', 1)
+  const before = readFileSync(file, 'utf8')
+  const room = readRoom(file, [], true)
+  expect(room.votes[0]!.answers).toHaveLength(2)
+  expect(room.notes).toEqual(['Left out 1 simulated participant from a rehearsal.'])
+  expect(readFileSync(file, 'utf8')).toBe(before)
+})
+
+test('refuses a room from a newer version instead of writing an empty report', () => {
+  const file = savedRoom()
+  writeFileSync(file, readFileSync(file, 'utf8').replace('"version":1', '"version":2'))
+  expect(() => readRoom(file, [], true)).toThrow('a newer Peerlab saved it (format 2)')
+})
+
+test('two rooms that began in the same minute get separate reports', () => {
+  const first = savedRoom()
+  const second = first.replace('09-14-00', '09-14-30')
+  copyFileSync(first, second)
+  const out = join(first, '..', 'out')
+  expect([writeReport(first, out), writeReport(second, out)]).toEqual(
+    ['room-2026-12-21T09-14.html', 'room-2026-12-21T09-14-2.html'].map((name) => join(out, name)),
+  )
 })

@@ -42,8 +42,8 @@ test('people with as many right answers share a place, and the next place is lef
 test('a lab is finished by as many as pass its rarest task, stretch tasks left out', () => {
   const tasks = [{ id: 'a' }, { id: 'b', tier: 'core' }, { id: 'c', tier: 'stretch' }] as const
   const all = tasks.map((task) => ({ title: '', ...task }))
-  expect(finishedIn({ computers: 9, passed: { a: 7, b: 4, c: 1 }, named: {} }, all)).toEqual({ done: 4, of: 9 })
-  expect(finishedIn({ computers: 9, passed: { a: 7 }, named: {} }, all)).toEqual({ done: 0, of: 9 })
+  expect(finishedIn({ computers: 9, passed: { a: 7, b: 4, c: 1 } }, all)).toEqual({ done: 4, of: 9 })
+  expect(finishedIn({ computers: 9, passed: { a: 7 } }, all)).toEqual({ done: 0, of: 9 })
 })
 
 test('rows are those in which somebody sits now, from the front', () => {

@@ -18,7 +18,6 @@ test('a count of one takes the singular, and all other counts the plural', () =>
     [player.upgrade.firstByte, 'round trip,', 'round trips,'],
     [(all) => practice.tasks(0, all), 'task', 'tasks'],
     [(all) => practice.checks.summary(0, all), 'task passes.', 'tasks pass.'],
-    [(passed) => phone.day.lab('a', passed), 'task passes.', 'tasks pass.'],
   ]
   for (const [say, one, many] of texts)
     for (const count of [1, 2, 11]) expect(`${say(count)} `).toContain(`${count} ${count === 1 ? one : many} `)
@@ -33,7 +32,6 @@ test('a count of zero has words of its own', () => {
     [player.working, 'setting up the network'],
     [phone.left, 'Time is up'],
     [phone.questions, 'Ask a question'],
-    [(passed) => phone.day.lab('a', passed), 'not started'],
   ]
   for (const [say, none] of texts) {
     expect(say(0)).toContain(none)
@@ -57,7 +55,6 @@ test('a text has a part only where there is something to say', () => {
     'part “Push”: 5 min, core 3',
   ])
   expect(theme.overview.progress({ passed: 1, tasks: 2, points: 0, maxPoints: 100 })).toBe('0 of 100 points')
-  expect(theme.lab.named({ Ada: 2, Bo: 0 })).toMatch(/: Ada 2, Bo 0$/)
   expect(theme.glossary.verdict('half true')).toBe('Half true.')
   const times = { server: 300.4, swarm: 19.6 }
   expect(player.distribution.label(times, undefined)).toMatch(/^Time .* needs 300 s, a swarm at least 20 s\.$/)

@@ -54,7 +54,7 @@ test('the room hears of each change to a lab file and to the progress, and of no
   expect(after('labs/one/a.ts', '2')).toEqual(['lab one'])
   expect(after('labs/one/a.ts', '2')).toEqual([])
   expect(after('labs/two/README.md', '1')).toEqual([])
-  expect(after('.peerlab/progress.json', '{')).toEqual(['progress'])
+  expect(after('.peerlab/progress.json', '{')).toEqual([progressEntry])
   expect(room.get(progressEntry)).toEqual({ isReadable: false, labs: {} })
   end()
   expect(after('labs/two/a.ts', '1')).toEqual([])

@@ -22,7 +22,9 @@ const lab = '00-hello'
 function exported(suffix: string): string[] {
   return Object.entries(messages)
     .filter(([name]) => name.endsWith(suffix))
-    .flatMap(([, value]) => (typeof value === 'function' ? [1, lab].map((id) => value(id as never)) : [value]))
+    .flatMap(([, value]): unknown[] =>
+      typeof value === 'function' ? [1, lab].map((id) => value(id as never)) : [value],
+    )
     .map(String)
 }
 

@@ -1,13 +1,5 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
-import {
-  dayPath,
-  labCodePath,
-  labEntry,
-  labWorkPath,
-  removedEntry,
-  roomInLabsEntry,
-  shownCodeEntry,
-} from '../../stage/messages.ts'
+import { dayPath, labCodePath, labEntry, labWorkPath, roomInLabsEntry, shownCodeEntry } from '../../stage/messages.ts'
 import { volunteersEntry, type LabWork, type Volunteer } from '../../stage/messages.ts'
 import type { LabCode } from '../../stage/lab-code.ts'
 import { Store } from '../../stage/store.ts'
@@ -24,7 +16,8 @@ async function tell(work: Partial<LabWork> | string, url = room.url) {
   const response = await fetch(url + labWorkPath, { method: 'POST', body })
   return { status: response.status, text: await response.text() }
 }
-const served = async () => (await (await fetch(`${room.url}/${labCodePath(lab)}`)).json()) as LabCode
+const askForCode = ({ url }: typeof room, cookie = '') => fetch(`${url}/${labCodePath(lab)}`, { headers: { cookie } })
+const served = async () => (await (await askForCode(room)).json()) as LabCode
 
 beforeAll(async () => {
   room = await openRoom({ labs: [lab] })
@@ -33,7 +26,7 @@ beforeAll(async () => {
 afterAll(() => room.close())
 
 test('slides run the file of the volunteer whom the leader has chosen, then the leader’s own again', async () => {
-  const own = (await served()) as LabCode
+  const own = (await (await askForCode(room, room.leaderCookie)).json()) as LabCode
   const files = { ...file('first() { return says }'), 'helper.ts': 'export const says = 7' }
   expect(await tell({ files, name: 'Ann' })).toEqual({ status: 200, text: '{"number":1}' })
   const [ann] = (await leader.until((all) => all?.length === 1, volunteersEntry)) as Volunteer[]
@@ -69,55 +62,70 @@ test('a file that cannot be shown is refused with the reason, and gets nothing o
   expect(answers).toEqual(refused.map(([, reason]) => ({ status: 409, text: expect.stringContaining(reason) })))
 })
 
-test('the leader sees how many have which task, with the names of those who gave one', async () => {
-  await tell({ passed: ['spread', 'once'] })
-  await tell({ from: 'two', passed: ['spread', 'spread'] })
-  const told = { computers: 2, passed: { spread: 2, once: 1 } }
-  await leader.until((labs) => labs?.[lab]?.computers === 2, roomInLabsEntry)
-  expect(leader.known.get(roomInLabsEntry)).toEqual({ [lab]: { ...told, named: { Ann: 2 } } })
+test('the presenter sees how many computers pass each task, and no names', async () => {
+  await tell({ name: 'Ann', passed: ['spread', 'once'] })
+  await tell({ from: 'two', name: 'Bo', passed: ['once'] })
+  await tell({ from: 'two', passed: ['spread', 'spread', 'constructor'] })
+  await leader.until((labs) => labs?.[lab]?.passed.spread === 2, roomInLabsEntry)
+  const passed = { spread: 2, once: 1, constructor: 1 }
+  expect(leader.known.get(roomInLabsEntry)).toEqual({ [lab]: { computers: 2, passed } })
   // The second one has handed over no file.
   expect((leader.known.get(volunteersEntry) as Volunteer[]).map(({ number }) => number)).toEqual([1])
-  leader.say(removedEntry, ['Ann'])
-  await leader.until((labs) => labs[lab].named.Ann === undefined, roomInLabsEntry)
 })
 
-test('a computer that sends again is the same one, and people with two computers are as far as the better one', async () => {
-  const files = { 'gossip.ts': 'export class Gossip {}' }
-  const isThird = { status: 200, text: '{"number":3}' }
-  expect(await tell({ from: 'three', name: 'Cem', passed: ['spread', 'once'] })).toEqual(isThird)
-  expect(await tell({ from: 'three', name: 'Cem', files })).toEqual(isThird)
-  expect(await tell({ from: 'four', name: 'Cem', passed: ['spread'] })).toEqual({ status: 200, text: '{"number":4}' })
-  await leader.until((labs) => labs[lab].computers === 4, roomInLabsEntry)
-  expect(leader.known.get(roomInLabsEntry)).toMatchObject({ [lab]: { passed: { spread: 4 }, named: { Cem: 2 } } })
-  const phone = room.phone()
-  await phone.say({ name: 'Cem' })
-  const day = await fetch(room.url + dayPath, { headers: { cookie: phone.cookie() } })
-  expect(await day.json()).toMatchObject({ labs: [{ lab, passed: 2 }] })
-})
-
-test('a phone is told the progress of its own name only, and of nobody’s as long as it has no name', async () => {
+test("a phone can't look up someone's progress by taking their name", async () => {
   await tell({ from: 'five', name: 'Dee', passed: ['spread'] })
-  const progressOf = async (name?: string) => {
-    const phone = room.phone()
-    await phone.say(name === undefined ? {} : { name })
-    const day = await fetch(room.url + dayPath, { headers: { cookie: phone.cookie() } })
-    return ((await day.json()) as { labs: unknown }).labs
-  }
-  expect(await progressOf('Dee')).toEqual([{ lab, passed: 1 }])
-  expect(await progressOf()).toEqual([{ lab, passed: 0 }])
+  const phone = room.phone()
+  await phone.say({ name: 'Dee' })
+  const day = await fetch(room.url + dayPath, { headers: { cookie: phone.cookie() } })
+  expect(((await day.json()) as { labs: unknown }).labs).toEqual([{ lab }])
+})
+
+test("the saved room doesn't link a computer's progress to the name on its file", async () => {
+  const store = new Store()
+  const own = await openRoom({ labs: [lab], store: () => store, bundleSent: async () => ({ code: '' }) })
+  onTestFinished(own.close)
+  await tell({ from: 'shy', name: 'Bo', passed: [] }, own.url)
+  await tell({ name: 'Dana', passed: ['spread'] }, own.url)
+  await tell({ name: 'Dana', files: file('') }, own.url)
+  expect([...store.table('computers').values()]).toEqual([{ number: 1, name: 'Dana' }])
+  const [named] = store.table('computers').keys()
+  expect(named).not.toBe('one')
+  expect([...store.table(`passed ${lab}`).keys()]).not.toContain(named)
+})
+
+test('a computer in a room from an earlier release is still counted once', async () => {
+  const store = new Store()
+  store.table('computers').set('one', { number: 1, name: 'Ann' })
+  store.table(`passed ${lab}`).set('one', [])
+  const own = await openRoom({ labs: [lab], store: () => store })
+  onTestFinished(own.close)
+  await tell({ passed: ['spread'] }, own.url)
+  expect([...store.table(`passed ${lab}`).values()]).toEqual([['spread']])
+})
+
+test("the audience gets the starter code until the presenter has run their own file, and never the presenter's progress", async () => {
+  const own = await openRoom({ labs: [lab], files: { [labCodePath(lab)]: '"starter"' } })
+  onTestFinished(own.close)
+  const follower = await own.window()
+  expect([...follower.known.keys()].filter((name) => name.includes('progress'))).toEqual([])
+  expect(await (await askForCode(own)).json()).toBe('starter')
+  const presented = await askForCode(own, own.leaderCookie)
+  expect(presented.headers.get('cache-control')).toBe('no-store')
+  await follower.until((state) => state.startsWith('shown'), labEntry(lab))
+  expect(await (await askForCode(own)).json()).toEqual(await presented.json())
 })
 
 test('a folder without a lab in it has no code to show', async () => {
   const empty = await openRoom({ files: { 'labs/notes/todo.txt': '' } })
   onTestFinished(empty.close)
-  const response = await fetch(`${empty.url}/${labCodePath('notes')}`)
+  const response = await fetch(`${empty.url}/${labCodePath('notes')}`, { headers: { cookie: empty.leaderCookie } })
   expect([response.status, await response.json()]).toEqual([404, null])
 })
 
 test('when the room has as many computers as it takes, those that are in it go on', async () => {
   const store = new Store()
-  const computers = store.table('computers')
-  for (let number = 1; number < 400; number++) computers.set(`computer ${number}`, { number, name: '' })
+  for (let number = 1; number < 400; number++) store.table(`passed ${lab}`).set(`computer ${number}`, [])
   const full = await openRoom({ labs: [lab], store: () => store })
   onTestFinished(full.close)
   const statuses: number[] = []

@@ -3,7 +3,6 @@ import { readFileSync, statSync } from 'node:fs'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import {
   dayPath,
-  labCodePath,
   labWorkPath,
   liveRunPath,
   notesPath,
@@ -75,7 +74,6 @@ test.each<[path: string, type: string, isKept: boolean, init?: RequestInit]>([
   [labWorkPath, 'application/json', true],
   [labWorkPath, 'text/plain; charset=utf-8', true, { method: 'POST', body: '{}' }],
   [`/${progressPath}`, 'application/json', false],
-  [`/${labCodePath('00-hello')}`, 'application/json', false],
   [`${recordedPath}one`, 'application/octet-stream', true],
 ])('%s says that it is %s, and what changes is asked for each time', async (path, type, isKept, init) => {
   const { headers } = await ask(path, init)

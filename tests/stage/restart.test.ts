@@ -55,7 +55,7 @@ test('a server that is started again knows all that it knew, and everybody is wh
   expect(late.known.get('stroke 8 0')).toBe('<path/>')
   expect(late.known.get(entries.votesEntry('fanout'))).toEqual([0, 1])
   expect(late.known.get(entries.audienceQuestionsEntry)).toMatchObject([{ text: 'Why three?', wanted: 1 }])
-  expect(late.known.get(entries.roomInLabsEntry)).toMatchObject({ '03-gossip': { named: { Bo: 1 } } })
+  expect(late.known.get(entries.roomInLabsEntry)).toMatchObject({ '03-gossip': { passed: { spread: 1 } } })
   expect(await (await fetch(`${after.url}/${labCodePath('03-gossip')}`)).text()).toContain('mine()')
   // The cookie is named by the port, which is the same after a restart, but not in this test.
   const cookie = ann.cookie().replace(/\d+=/, `${new URL(after.url).port}=`)

@@ -22,7 +22,6 @@ const progress = computed(() => ((room.get(roomInLabsEntry) ?? {}) as RoomInLabs
     <p v-for="task of tasksOf(lab)" :key="task.id" :title="task.title">
       <b>{{ progress.passed[task.id] ?? 0 }}</b> <span>{{ task.title }}</span>
     </p>
-    <p v-if="Object.keys(progress.named).length > 0">{{ strings.lab.named(progress.named) }}</p>
   </RoomNote>
 </template>
 

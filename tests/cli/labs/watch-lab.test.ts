@@ -137,7 +137,7 @@ describe('lab check', () => {
     await typed('lab check gossip --room room.invalid --name Ann')
     found = { problem: 'broken' }
     await typed('lab check gossip')
-    expect(told).toEqual([{ from: expect.any(String), name: 'Ann', lab: gossip.id, passed: ids.slice(1) }, 'nothing'])
+    expect(told).toEqual([{ from: expect.any(String), lab: gossip.id, passed: ids.slice(1) }, 'nothing'])
   })
 })
 

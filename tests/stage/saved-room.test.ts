@@ -1,0 +1,35 @@
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, expect, test, vi } from 'vitest'
+import type { Context } from '../../cli/context.ts'
+import { openRoom, roomsFolder } from '../../cli/start/saved-room.ts'
+import { leaderKey } from '../../stage/leader-key.ts'
+import { Store } from '../../stage/store.ts'
+
+/** Set before the imports run, because the CLI reads it once. */
+const workspace = vi.hoisted(() => {
+  const [fs, os] = [process.getBuiltinModule('fs'), process.getBuiltinModule('os')]
+  return (process.env['PEERLAB_WORKSPACE'] = fs.mkdtempSync(`${os.tmpdir()}/peerlab-saved-room-`))
+})
+mkdirSync(roomsFolder, { recursive: true })
+afterAll(() => rmSync(workspace, { recursive: true, force: true }))
+
+test.each([
+  ['a newer Peerlab saved it', 3030, '{"peerlab":"room","version":2}\n["votes q","1",0]'],
+  ['its first line is damaged', 3031, '{"peerl\n["votes q","1",0]'],
+])('starts a new room and keeps the saved one if %s', (reason, port, text) => {
+  const file = join(roomsFolder, `2020-01-01T09-00-00.000Z-${port}-course.jsonl`)
+  writeFileSync(file, text)
+  const printed: string[] = []
+  const stream = { line: (line: string) => printed.push(line) }
+  const store = openRoom({ out: stream, err: stream } as unknown as Context, { port, shows: undefined, command: '' })
+  store.table('votes q').set('2', 1)
+  expect(printed[0]).toContain(`${file}: ${reason}`)
+  expect(readFileSync(file, 'utf8')).toBe(text)
+  expect([...new Store(store.file).table('votes q')]).toEqual([['2', 1]])
+})
+
+test('replaces an empty presenter token, which anyone could guess', () => {
+  writeFileSync(join(workspace, '.peerlab', 'leader-key'), '')
+  expect(leaderKey(workspace)).toHaveLength(22)
+})
