@@ -5,4 +5,5 @@ FROM node:24-bookworm-slim
 WORKDIR /opt/peerlab
 COPY . .
 RUN npm ci
-ENTRYPOINT ["npx", "peerlab"]
+# Not npx, which doesn't pass SIGTERM on to Peerlab.
+ENTRYPOINT ["node", "/opt/peerlab/cli/bin/peerlab.js"]

@@ -40,17 +40,35 @@ jobs:
       - run: (umask 077; printf '%s\n' "$PEERLAB_KEY" > "$RUNNER_TEMP/peerlab.key")
         env:
           PEERLAB_KEY: ${{ secrets.PEERLAB_KEY }}
-      - run: >-
-          npx peerlab class grade class/submissions --key "$RUNNER_TEMP/peerlab.key" --roster class/roster.csv
+      # Lets "Re-run failed jobs" resume the shard. The cache holds students' code, and the repository's other workflows
+      # can read it. Remove it afterward with "gh cache delete".
+      - uses: actions/cache/restore@v6
+        with:
+          path: shard-${{ matrix.shard }}
+          key: class-${{ github.run_id }}-${{ matrix.shard }}-${{ github.run_attempt }}
+          restore-keys: class-${{ github.run_id }}-${{ matrix.shard }}-
+      # The previous attempt is over, so any lock that it left is stale.
+      - run: rm -f shard-${{ matrix.shard }}/class.sqlite.lock
+      # Use exec and node so that a cancellation reaches Peerlab. The step times out before the job does, which leaves
+      # time to save the progress.
+      - timeout-minutes: 110
+        run: >-
+          exec node cli/bin/peerlab.js class grade class/submissions --key "$RUNNER_TEMP/peerlab.key" --roster class/roster.csv
           --due 2026-11-30T18:00+01:00 --late 10%/day --shard ${{ matrix.shard }}/4 --out shard-${{ matrix.shard }}
       - if: always()
         run: rm -f "$RUNNER_TEMP/peerlab.key"
+      - if: ${{ failure() || cancelled() }}
+        uses: actions/cache/save@v6
+        with:
+          path: shard-${{ matrix.shard }}
+          key: class-${{ github.run_id }}-${{ matrix.shard }}-${{ github.run_attempt }}
       # It has the code that was handed in: whoever may see the run may see it.
       - uses: actions/upload-artifact@v7
         with:
           name: shard-${{ matrix.shard }}
           path: shard-${{ matrix.shard }}
           if-no-files-found: error
+          overwrite: true
           retention-days: 3
 
   merge:

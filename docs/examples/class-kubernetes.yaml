@@ -32,15 +32,17 @@ spec:
   completionMode: Indexed
   completions: 4
   parallelism: 4
-  # A pod that was moved or killed is started again, and judges only what is missing; so is one that could not judge a
-  # submission. After a question (1) or wrong use (2) another try would end in the same way.
-  backoffLimitPerIndex: 6
   podFailurePolicy:
     rules:
-      - action: FailIndex
-        onExitCodes: { operator: In, values: [1, 2] }
+      # The first matching rule wins, so this one comes first: an evicted pod is replaced whatever its exit code.
       - action: Ignore
         onPodConditions: [{ type: DisruptionTarget, status: 'True' }]
+      # Retrying doesn't help after exit code 1 (Peerlab needs an answer from you) or 2 (invalid usage).
+      - action: FailIndex
+        onExitCodes: { operator: In, values: [1, 2] }
+  # Other failures are retried, and the new pod resumes the shard. A killed pod leaves its lock behind, so new pods exit
+  # with 3 until the lock expires after two minutes. Kubernetes waits 10, 20, 40, … seconds, so that takes four retries.
+  backoffLimitPerIndex: 8
   template:
     spec:
       restartPolicy: Never
@@ -49,11 +51,11 @@ spec:
         - name: class
           image: example.org/peerlab:0.1.0
           workingDir: /class
-          # Kubernetes counts from 0, shards are counted from 1.
+          # Use exec and node, because npx doesn't pass SIGTERM on to Peerlab. Indexes start at 0, shards at 1.
           command: [sh, -c]
           args:
             - >-
-              exec npx --prefix /opt/peerlab peerlab class grade submissions --key /key/peerlab.key --roster roster.csv
+              exec node /opt/peerlab/cli/bin/peerlab.js class grade submissions --key /key/peerlab.key --roster roster.csv
               --due 2026-11-30T18:00+01:00 --late 10%/day
               --shard "$((JOB_COMPLETION_INDEX + 1))/4" --jobs 4
               --out "shard-$((JOB_COMPLETION_INDEX + 1))"
@@ -78,6 +80,8 @@ spec:
   # With 1 the marks are there, but for students whose work is not clear: kubectl logs job/class-merge names them.
   podFailurePolicy:
     rules:
+      - action: Ignore
+        onPodConditions: [{ type: DisruptionTarget, status: 'True' }]
       - action: FailJob
         onExitCodes: { operator: In, values: [1, 2] }
   template:
@@ -89,7 +93,7 @@ spec:
           image: example.org/peerlab:0.1.0
           workingDir: /class
           command: [sh, -c]
-          args: ['exec npx --prefix /opt/peerlab peerlab class merge shard-1 shard-2 shard-3 shard-4 --out marks']
+          args: ['exec node /opt/peerlab/cli/bin/peerlab.js class merge shard-1 shard-2 shard-3 shard-4 --out marks']
           resources:
             requests: { cpu: '1', memory: 2Gi }
             limits: { cpu: '1', memory: 2Gi }

@@ -17,7 +17,12 @@ set -euo pipefail
 
 cd "$SLURM_SUBMIT_DIR"
 
-exec npx peerlab class grade submissions --key ~/peerlab.key --roster roster.csv \
+# A job whose node failed leaves its lock behind, and another node can take that over only after two minutes.
+if ((${SLURM_RESTART_COUNT:-0} > 0)); then sleep 130; fi
+
+# Use exec and node, because npx doesn't pass signals on to Peerlab. The shard count is fixed so that you can resubmit
+# a single shard with "sbatch --array=2".
+exec node cli/bin/peerlab.js class grade submissions --key ~/peerlab.key --roster roster.csv \
   --due 2026-11-30T18:00+01:00 --late 10%/day \
-  --shard "$SLURM_ARRAY_TASK_ID/$SLURM_ARRAY_TASK_COUNT" --jobs "$SLURM_CPUS_PER_TASK" \
+  --shard "$SLURM_ARRAY_TASK_ID/4" --jobs "$SLURM_CPUS_PER_TASK" \
   --out "shard-$SLURM_ARRAY_TASK_ID"

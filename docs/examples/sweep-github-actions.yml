@@ -31,8 +31,11 @@ jobs:
           path: shard-${{ matrix.shard }}.jsonl
           key: sweep-${{ github.run_id }}-${{ matrix.shard }}-${{ github.run_attempt }}
           restore-keys: sweep-${{ github.run_id }}-${{ matrix.shard }}-
-      - run: >-
-          npx peerlab sweep gossip --set fanout=1..6 --set loss=0..0.3:0.1 --seeds 1..200
+      # Use exec and node so that a cancellation reaches Peerlab. The step times out before the job does, which leaves
+      # time to save the progress.
+      - timeout-minutes: 50
+        run: >-
+          exec node cli/bin/peerlab.js sweep gossip --set fanout=1..6 --set loss=0..0.3:0.1 --seeds 1..200
           --shard ${{ matrix.shard }}/5 --out shard-${{ matrix.shard }}.jsonl
       - if: always()
         uses: actions/cache/save@v6
@@ -44,6 +47,7 @@ jobs:
           name: shard-${{ matrix.shard }}
           path: shard-${{ matrix.shard }}.jsonl
           if-no-files-found: error
+          overwrite: true
 
   merge:
     needs: run

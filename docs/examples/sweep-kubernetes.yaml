@@ -31,26 +31,28 @@ spec:
   completionMode: Indexed
   completions: 5
   parallelism: 5
-  # A pod that was moved, killed, or came too early for the lock of the one before is started again, and goes on where
-  # that was. With 1 (runs failed, and have their lines) or 2 (wrong use) another try would end in the same way.
-  backoffLimitPerIndex: 6
   podFailurePolicy:
     rules:
-      - action: FailIndex
-        onExitCodes: { operator: In, values: [1, 2] }
+      # The first matching rule wins, so this one comes first: an evicted pod is replaced whatever its exit code.
       - action: Ignore
         onPodConditions: [{ type: DisruptionTarget, status: 'True' }]
+      # Retrying doesn't help after exit code 1 (some runs failed and were recorded) or 2 (invalid usage).
+      - action: FailIndex
+        onExitCodes: { operator: In, values: [1, 2] }
+  # Other failures are retried, and the new pod resumes the shard. A killed pod leaves its lock behind, so new pods exit
+  # with 3 until the lock expires after two minutes. Kubernetes waits 10, 20, 40, … seconds, so that takes four retries.
+  backoffLimitPerIndex: 8
   template:
     spec:
       restartPolicy: Never
       containers:
         - name: sweep
           image: example.org/peerlab:0.1.0
-          # Kubernetes counts from 0, shards are counted from 1.
+          # Use exec and node, because npx doesn't pass SIGTERM on to Peerlab. Indexes start at 0, shards at 1.
           command: [sh, -c]
           args:
             - >-
-              exec npx peerlab sweep gossip --set fanout=1..6 --set loss=0..0.3:0.1 --seeds 1..200
+              exec node /opt/peerlab/cli/bin/peerlab.js sweep gossip --set fanout=1..6 --set loss=0..0.3:0.1 --seeds 1..200
               --shard "$((JOB_COMPLETION_INDEX + 1))/5" --jobs 4
               --out "/results/shard-$((JOB_COMPLETION_INDEX + 1)).jsonl"
           resources:
@@ -68,6 +70,12 @@ metadata:
   name: sweep-merge
 spec:
   suspend: true
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions: [{ type: DisruptionTarget, status: 'True' }]
+      - action: FailJob
+        onExitCodes: { operator: In, values: [1, 2] }
   template:
     spec:
       restartPolicy: Never
@@ -77,7 +85,7 @@ spec:
           command: [sh, -c]
           args:
             - >-
-              exec npx peerlab sweep merge /results/shard-*.jsonl --plain
+              exec node /opt/peerlab/cli/bin/peerlab.js sweep merge /results/shard-*.jsonl --plain
               --out-csv /results/sweep.csv --plot /results/sweep.svg
           resources:
             requests: { cpu: '1', memory: 1Gi }

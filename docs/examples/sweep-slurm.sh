@@ -17,6 +17,11 @@ set -euo pipefail
 
 cd "$SLURM_SUBMIT_DIR"
 
-exec npx peerlab sweep gossip --set fanout=1..6 --set loss=0..0.3:0.1 --seeds 1..200 \
-  --shard "$SLURM_ARRAY_TASK_ID/$SLURM_ARRAY_TASK_COUNT" --jobs "$SLURM_CPUS_PER_TASK" \
+# A job whose node failed leaves its lock behind, and another node can take that over only after two minutes.
+if ((${SLURM_RESTART_COUNT:-0} > 0)); then sleep 130; fi
+
+# Use exec and node, because npx doesn't pass signals on to Peerlab. The shard count is fixed so that you can resubmit
+# a single shard with "sbatch --array=2".
+exec node cli/bin/peerlab.js sweep gossip --set fanout=1..6 --set loss=0..0.3:0.1 --seeds 1..200 \
+  --shard "$SLURM_ARRAY_TASK_ID/5" --jobs "$SLURM_CPUS_PER_TASK" \
   --out "shard-$SLURM_ARRAY_TASK_ID.jsonl"

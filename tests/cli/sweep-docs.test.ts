@@ -56,9 +56,8 @@ function textsIn(value: unknown): string[] {
 
 /** The commands in a text for a shell, whose long lines may be continued. */
 function commandsIn(text: string): string[] {
-  return [...text.replace(/\\\n\s*/g, '').matchAll(/^(?:exec )?(npx peerlab sweep .+)$/gm)].map(
-    ([, command]) => command!,
-  )
+  const lines = text.replace(/\\\n\s*/g, '').replace(/node \S*cli\/bin\/peerlab\.js/g, 'npx peerlab')
+  return [...lines.matchAll(/^(?:exec )?(npx peerlab sweep .+)$/gm)].map(([, command]) => command!)
 }
 
 /** What such a system puts in the place of its variables, for the second of five shards. */
@@ -66,7 +65,6 @@ const variables: readonly (readonly [written: string, value: string])[] = [
   ['${{ matrix.shard }}', '2'],
   ['$((JOB_COMPLETION_INDEX + 1))', '2'],
   ['$SLURM_ARRAY_TASK_ID', '2'],
-  ['$SLURM_ARRAY_TASK_COUNT', '5'],
   ['$SLURM_CPUS_PER_TASK', '8'],
 ]
 

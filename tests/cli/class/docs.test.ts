@@ -57,12 +57,12 @@ function scriptsOf(name: string): string {
     return document.toJS() as KubernetesObject
   })
   const args = jobs.flatMap(({ spec }) => spec.template?.spec.containers.flatMap((container) => container.args) ?? [])
-  return args.map((line) => line.replace('npx --prefix /opt/peerlab peerlab', 'npx peerlab')).join('\n')
+  return args.join('\n')
 }
 
 /** The commands in a text for a shell, whose long lines may be continued. */
 function commandsIn(text: string): string[] {
-  const lines = text.replace(/\\\n\s*/g, '')
+  const lines = text.replace(/\\\n\s*/g, '').replace(/node \S*cli\/bin\/peerlab\.js/g, 'npx peerlab')
   return [...lines.matchAll(/^(?:#\s+|exec )?(npx peerlab class .+)$/gm)].map(([, command]) => command!)
 }
 
@@ -71,7 +71,6 @@ function filled(command: string, shard: number): string[] {
   const text = command
     .replaceAll('${{ matrix.shard }}', String(shard))
     .replaceAll('$SLURM_ARRAY_TASK_ID', String(shard))
-    .replaceAll('$SLURM_ARRAY_TASK_COUNT', '4')
     .replaceAll('$SLURM_CPUS_PER_TASK', '2')
     .replaceAll('$((JOB_COMPLETION_INDEX + 1))', String(shard))
     .replaceAll('/key/', '')
