@@ -108,10 +108,18 @@ function nodeNotes({ nodes }: GraphFile, names: readonly string[], edges: readon
     const undeclared = names.filter((name) => !declared.has(name))
     report(undeclared, "that the file links to but doesn't declare")
   } else {
-    const spellings = Map.groupBy(names, (name) => name.toLowerCase().replace(/^0*(\d+)(?:\.0+)?$/, '$1'))
+    const spellings = Map.groupBy(names, (name) => looseName(name))
     report([...spellings.values()].filter((group) => group.length > 1).flat(), 'with almost the same name')
   }
   return notes
+}
+
+/** Drops the differences that spreadsheets and typing tend to introduce, as in "FRA." and "fra", or "7.0" and "07". */
+function looseName(name: string): string {
+  return name
+    .toLowerCase()
+    .replace(/\p{Cf}|\.$/gu, '')
+    .replace(/^0*(\d+)(?:\.0+)?$/, '$1')
 }
 
 function examples(names: readonly string[]): string {

@@ -39,7 +39,8 @@ export function readCsv(text: string): GraphFile {
 }
 
 function linkOf({ cells, dictionary, line }: Row, layout: Layout, delimiter: string): FileLink {
-  const [from, to] = [cells[layout.from], cells[layout.to]]
+  // Names that look the same are the same node, even if one was pasted with a no-break space or a combining accent.
+  const [from, to] = [layout.from, layout.to].map((i) => cells[i]?.normalize('NFKC').replace(/\s+/g, ' '))
   const row = (): string => quote(cells.join(delimiter))
   if (!from || !to) throw new GraphError(line, `Expected two nodes but found ${row()}`, headerFix)
   const width = layout.hasHeader ? layout.names.length : dictionary === undefined ? Infinity : 2
@@ -99,9 +100,13 @@ function inferredLayout({ rows }: Table): Layout | undefined {
     throw new GraphError(header.line, 'Found a table of nodes instead of links', 'Export the edges table instead.')
   const [from, to] = [...cells.keys()].filter((i) => cells[i] !== '' && !isLatencyName(cells[i]!))
   const body = rowsBelow(header, rows)
-  if (from === undefined || to === undefined || body.length === 0) return undefined
-  const names = [cells[from]!, cells[to]!] as const
+  if (body.length === 0) return undefined
   const isAboveNumbers = (i: number): boolean => cells[i] !== '' && body.every((row) => isNumber(row.cells[i] ?? ''))
+  if (from === undefined || to === undefined) {
+    if (!cells.some((cell, i) => isLatencyName(cell) && isAboveNumbers(i))) return undefined
+    throw new GraphError(header.line, `Expected two node columns but found ${quote(cells.join())}`, headerFix)
+  }
+  const names = [cells[from]!, cells[to]!] as const
   const isNumberedPair = /^(.{2,})(?:1\n\1[2]|0\n\1[1]|a\n\1b)$|^u\nv$/i.test(names.join('\n'))
   const isHeader =
     cells.some(isLatencyName) ||

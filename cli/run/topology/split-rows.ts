@@ -28,7 +28,7 @@ const trailingDictionary = /[\s,;|]"?\{((?:['"].*)?)\}"?\s*$/
 
 /** Throws a {@link GraphError} if the quoting is malformed. */
 export function splitRows(text: string): Table {
-  const lines = text.normalize('NFC').split('\n')
+  const lines = text.split('\n')
   // Comments become empty lines so that line numbers stay correct.
   const data = lines.map((line) => (comment.test(line) ? '' : line.replace(trailingDictionary, '')))
   const delimiter = detectDelimiter(data)
