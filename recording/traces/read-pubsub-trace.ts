@@ -58,7 +58,8 @@ export async function readPubsubTrace(files: readonly TraceFile[], options: Read
   return {
     ...trace,
     source: `Read ${countOf(log.count, 'event')} from ${new Intl.ListFormat('en-US').format(byFormat)}${skipped}`,
-    remarks: [...remarks, ...trace.remarks],
+    // The playground shows only the first few, so those that change how to interpret the replay come first.
+    remarks: [...trace.remarks, ...remarks],
   }
 }
 
