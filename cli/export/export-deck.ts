@@ -44,7 +44,7 @@ export async function exportDeck(context: Context, { module, output, plan, ...op
           path: output ?? nameOf(deck),
         }))
   const files = wanted.map(({ deck, path }) => ({ deck, file: new OutputFile(path) }))
-  for (const { file } of files) file.check()
+  for (const { file } of files) file.check([plan])
   const browser = await launchBrowser()
   try {
     for (const { deck, file } of files)

@@ -3,6 +3,7 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { CouldNotRun, WrongUse } from '../failure.ts'
 import { replacePath } from '../replace-path.ts'
 import { systemFailureIn } from '../system-failure.ts'
+import { protectUserFiles } from './protect-files.ts'
 
 /** How people named the file, for what they are told. */
 export interface AskedFor {
@@ -24,8 +25,12 @@ export class OutputFile {
     this.#asked = asked
   }
 
-  /** Finds out before the work begins whether its result can be kept. Throws if not. */
-  check(): void {
+  /**
+   * Throws if the file can't or mustn't be written. Call it before doing the work.
+   *
+   * @param others The other files that the command reads or writes.
+   */
+  check(others: readonly (string | undefined)[] = []): void {
     const { option, example } = this.#asked
     const folder = dirname(this.path)
     if (!existsSync(folder)) {
@@ -47,6 +52,7 @@ export class OutputFile {
     } catch (error) {
       throw this.#refusal(error)
     }
+    protectUserFiles(option, this.path, others)
   }
 
   /** Writes it. Throws if that fails; then what was there is there still. */

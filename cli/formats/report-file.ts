@@ -17,6 +17,8 @@ export interface ReportRequest {
   /** How many labs the report will have. */
   readonly labs: number
   readonly environment: Environment
+  /** The file with the grading key, which the report must not replace. */
+  readonly key?: string | undefined
 }
 
 /** What the options of a command say; undefined: no report was asked for. */
@@ -48,7 +50,7 @@ export class ReportFile {
   readonly #isOwnPlace: boolean = false
 
   /** Finds out before the work begins whether its result can be written, and all that the environment says. Throws if not. */
-  constructor({ format, out, submission, labs, environment }: ReportRequest) {
+  constructor({ format, out, submission, labs, environment, key }: ReportRequest) {
     if (format.isForOneLab === true && labs !== 1) {
       throw new WrongUse(
         `A report for ${format.id} can have only one lab, not ${labs}.`,
@@ -64,7 +66,7 @@ export class ReportFile {
     if (format.makesFolder === true) makeFolder(dirname(this.path))
     checkFolder(dirname(this.path))
     this.#isOwnPlace = out === undefined
-    this.#prepare(this.path).check()
+    this.#prepare(this.path).check([key])
   }
 
   /** Writes all of it, or throws and writes nothing. */

@@ -36,7 +36,7 @@ export async function gradeLabs(
   const named = new Map(labs.map(labToGrade).map((manifest) => [manifest.id, manifest]))
   const manifests = named.size > 0 ? [...named.values()] : readManifests().filter(({ graded }) => graded)
   const folder = submission === undefined ? undefined : checkFolder(submission)
-  const asked = { format, out, json, submission: folder ?? labsFolder, labs: manifests.length }
+  const asked = { format, out, json, key, submission: folder ?? labsFolder, labs: manifests.length }
   const file = askedReport({ ...asked, environment: process.env })
   const isShown = !json && (file === undefined || file.path !== undefined)
   const grader = new Grader(key === undefined ? {} : { key: readKey(key) })

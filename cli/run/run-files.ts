@@ -2,6 +2,7 @@ import { closeSync, openSync, writeSync } from 'node:fs'
 import type { EventKind, Message, Millis, Observer } from '@peerlab/engine'
 import { defaultTopic } from '@peerlab/engine/protocols'
 import { PubsubTraceWriter } from '../../recording/traces/write-pubsub-trace.ts'
+import { protectUserFiles } from '../export/protect-files.ts'
 import { CouldNotRun, WrongUse } from '../failure.ts'
 
 /** Lines are written in pieces of so many characters. */
@@ -17,15 +18,17 @@ export interface RunFiles {
 /** The files of `--trace` and `--packets`. */
 export function openRunFiles(
   scenario: string,
-  request: { readonly trace?: string; readonly packets?: string },
+  request: { readonly trace?: string; readonly packets?: string; readonly topology?: string },
 ): RunFiles {
-  const { trace, packets } = request
+  const { trace, packets, topology } = request
   if (trace !== undefined && scenario !== 'gossipsub') {
     throw new WrongUse(
       `${scenario} cannot be written with --trace: the format is that of GossipSub's nodes.`,
       'For packets of any scenario use --packets packets.jsonl',
     )
   }
+  if (trace !== undefined) protectUserFiles('--trace', trace, [topology, packets])
+  if (packets !== undefined) protectUserFiles('--packets', packets, [topology])
   const files: LineFile[] = []
   const open = (path: string): LineFile => {
     const file = new LineFile(path)

@@ -1,5 +1,4 @@
 import { checkParameters, type Measure, type Scenario } from '@peerlab/engine'
-import { existsSync, realpathSync } from 'node:fs'
 import type { Context } from '../context.ts'
 import { OutputFile } from '../export/output-file.ts'
 import { WrongUse } from '../failure.ts'
@@ -46,8 +45,8 @@ export async function mergeSweeps(context: Context, request: MergeRequest): Prom
     request.files.map(async (file) => isCode(file) && (await knownScenario(file)) !== file),
   )
   const files = request.files.filter((_, i) => !known[i])
-  const csv = outputFor(files, '--out-csv', request.outCsv, 'sweep.csv')
-  const svg = outputFor(files, '--plot', request.plot, 'sweep.svg')
+  const csv = outputFor(request.files, '--out-csv', request.outCsv, 'sweep.csv')
+  const svg = outputFor([...request.files, request.outCsv], '--plot', request.plot, 'sweep.svg')
   const collection = new Collection()
   for (const file of files) await collection.read(file)
   const { scenario } = collection
@@ -71,20 +70,15 @@ export async function mergeSweeps(context: Context, request: MergeRequest): Prom
   if (drawing !== undefined) svg!.write(drawing)
 }
 
-/** An output that takes the place of an input would lose runs. */
 function outputFor(
-  inputs: readonly string[],
+  others: readonly (string | undefined)[],
   option: string,
   path: string | undefined,
   example: string,
 ): OutputFile | undefined {
   if (path === undefined) return undefined
   const file = new OutputFile(path, undefined, { option, example })
-  const real = (name: string): string => (existsSync(name) ? realpathSync(name) : name)
-  if (existsSync(file.path) && inputs.some((input) => real(input) === real(file.path))) {
-    throw new WrongUse(`${option} names one of the files to be read: ${path}`, 'Name another one.')
-  }
-  file.check()
+  file.check(others)
   return file
 }
 

@@ -318,7 +318,7 @@ describe('peerlab sweep merge', () => {
     [['FILE', '--by', 'fanuot'], 'Did you mean "fanout"?'],
     [['FILE', '--measure', 'covrage'], 'Did you mean "coverage"?'],
     [['FILE', '--measure', 'hops,hops'], 'names hops twice'],
-    [['FILE', '--out-csv', 'FILE'], 'names one of the files to be read'],
+    [['FILE', '--out-csv', 'FILE'], 'names a file that this command already uses'],
     [['FILE', '--plot', 'none/plot.svg'], '--plot names a folder that does not exist'],
     [['FILE', '--by', 'size', '--plot', 'plot.svg'], 'nothing to plot'],
     [['FILE', '--seeds', '1..3'], 'has no option --seeds'],

@@ -26,7 +26,7 @@ export function exportGradescope(context: Context, { lab, out, key }: GraderRequ
   const manifest = gradedLab(lab)
   const asked = { option: '--out', example: 'autograder.zip' }
   const file = new OutputFile(out ?? `gradescope-${manifest.id}.zip`, undefined, asked)
-  file.check()
+  file.check([key])
   const files = gradescopeFiles(manifest, keyBytes(key))
   file.write(zipOf(files))
   say(context, file.path, files, ['Upload it at Gradescope: Configure Autograder > Zip file upload.'])

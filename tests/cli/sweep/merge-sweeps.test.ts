@@ -142,7 +142,7 @@ describe('the plot', () => {
   test('may replace an old one, but never a file with runs', async () => {
     const [first, second, old] = [fileOf(runs([1])), fileOf([run(1, { size: 9 })]), fileOf([])]
     expect(await refusalOf(() => merge([], { files: [first, second], plot: second }))).toMatch(
-      /^2 --plot names one of the files/,
+      /^2 --plot names a file that this command already uses/,
     )
     expect(await refusalOf(() => merge([], { files: [first], plot: newFolder() }))).toMatch(
       /^2 --plot names a folder[^]*sweep\.svg/,

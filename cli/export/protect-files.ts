@@ -1,0 +1,67 @@
+import { closeSync, existsSync, openSync, readSync, realpathSync, statSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
+import { decodeText } from '../../stage/decode-text.ts'
+import { WrongUse } from '../failure.ts'
+
+const sourceName = /\.(?:[cm]?[jt]sx?|vue|md)$/i
+const projectName = /^(?:package(?:-lock)?|tsconfig|manifest|progress|\.peerlab-class)\.json$|\.sqlite$/i
+const sweepStart = /^\{"scenario":"[^\n]*"version":"/
+const key = /^[\da-f]{64}\s*$/
+
+/** How each of our outputs begins, so that a command can replace its own earlier output whatever that's named. */
+const outputStarts = [
+  /^%PDF-/,
+  /^PK/,
+  /^<(?:\?xml|svg|!doctype html)/i,
+  /^\{\s*"/,
+  /^\{const peerlabSimulator=/,
+  /^id,score,/,
+  /^(?:\w+,)*measure,unit,runs,/,
+]
+
+/**
+ * Throws if writing to `path` would destroy something that can't be generated again: a file that the command reads,
+ * source code, a project file, a grading key, or a sweep's results. A slip of tab completion is all that this takes.
+ *
+ * @param option The option that named the path, such as `--out`.
+ * @param others The other files that the command reads or writes.
+ */
+export function protectUserFiles(option: string, path: string, others: readonly (string | undefined)[] = []): void {
+  const stats = statSync(path, { throwIfNoEntry: false })
+  if (stats?.isFile() === false) return // writing to a device or a pipe destroys nothing
+  const fix = `Choose a different file for ${option}.`
+  if (others.some((other) => other !== undefined && identityOf(other) === identityOf(path)))
+    throw new WrongUse(`${option} names a file that this command already uses: ${path}`, fix)
+  const kind = stats === undefined || stats.size === 0 ? undefined : protectedKind(realpathSync(path))
+  if (kind !== undefined) throw new WrongUse(`${option} would overwrite ${kind}: ${path}`, fix)
+}
+
+function protectedKind(path: string): string | undefined {
+  if (projectName.test(basename(path))) return 'a project file'
+  const start = readStart(path)
+  if (sweepStart.test(start)) return 'the results of a sweep'
+  if (key.test(start)) return 'a grading key'
+  if (sourceName.test(path) && !outputStarts.some((pattern) => pattern.test(start))) return 'a source file'
+  return undefined
+}
+
+/** The same for all paths to one file, including links and a different case on a case-insensitive file system. */
+function identityOf(path: string): string {
+  if (!existsSync(path)) {
+    const dir = dirname(resolve(path))
+    return join(existsSync(dir) ? realpathSync(dir) : dir, basename(path))
+  }
+  const { dev, ino } = statSync(path, { bigint: true })
+  // Some network file systems report 0 for every file.
+  return ino === 0n ? realpathSync(path) : `${dev}:${ino}`
+}
+
+function readStart(path: string): string {
+  const bytes = Buffer.alloc(4096)
+  const file = openSync(path, 'r')
+  try {
+    return decodeText(bytes.subarray(0, readSync(file, bytes))).text
+  } finally {
+    closeSync(file)
+  }
+}

@@ -1,0 +1,62 @@
+import { linkSync, symlinkSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { protectUserFiles } from '../../../cli/export/protect-files.ts'
+import { filesOf, writeFiles } from '../support/class.ts'
+import { newFolder, restoreAfterEach } from '../support/fakes.ts'
+import { beginWithLabs, typed } from '../support/workspace.ts'
+
+restoreAfterEach()
+beginWithLabs('03-gossip')
+
+const sweep = '{"scenario":"gossip","seed":1,"parameters":{},"version":"1","error":"x"}\n'
+const files = {
+  'mine.ts': 'export class Gossip {}\n',
+  'net.csv': 'source,target\na,b\nb,c\n',
+  'sweep.jsonl': sweep,
+  'shard.jsonl': sweep,
+  'package.json': '{ "name": "mine" }',
+  secret: 'a passphrase that is long enough to be used as a key',
+  'class.key': `${'ab'.repeat(32)}\n`,
+}
+
+function enterProject(): string {
+  const dir = newFolder()
+  writeFiles(dir, files)
+  process.chdir(dir)
+  return dir
+}
+
+test.each([
+  ['run gossip --seed 1 --packets mine.ts', 'a source file'],
+  ['run gossip --seed 1 --packets sweep.jsonl', 'the results of a sweep'],
+  ['run gossip --seed 1 --topology net.csv --packets ./net.csv', 'already uses'],
+  ['run gossipsub --seed 1 --trace both --packets both', 'already uses'],
+  ['sweep merge sweep.jsonl --out-csv shard.jsonl', 'the results of a sweep'],
+  ['sweep merge sweep.jsonl --out-csv both --plot both', 'already uses'],
+  ['grade gossip --format junit --out mine.ts', 'a source file'],
+  ['grade gossip --format csv --out package.json', 'a project file'],
+  ['grade gossip --format csv --key secret --out secret', 'already uses'],
+  ['export gradescope gossip --key secret --out secret', 'already uses'],
+  ['export gradescope gossip --out class.key', 'a grading key'],
+])('"%s" is refused and changes nothing', async (command, reason) => {
+  const dir = enterProject()
+  expect(await typed(command)).toMatchObject({ code: 2, err: expect.stringContaining(reason) })
+  expect(filesOf(dir)).toEqual(files)
+})
+
+test('recognizes a protected file behind a link', () => {
+  enterProject()
+  symlinkSync('mine.ts', 'soft')
+  linkSync('net.csv', 'hard')
+  expect(() => protectUserFiles('--out', 'soft')).toThrow('a source file')
+  expect(() => protectUserFiles('--out', 'hard', ['net.csv'])).toThrow('already uses')
+})
+
+test('lets a command replace its own earlier output, even if that is named like a source file', async () => {
+  enterProject()
+  const command = 'run gossip --seed 1 --packets log.js'
+  await typed(command)
+  expect(await typed(command)).toMatchObject({ code: 0, err: '' })
+  writeFiles('.', { 'demo.js': '{const peerlabSimulator="";}' })
+  expect(() => protectUserFiles('--out', 'demo.js')).not.toThrow()
+})
