@@ -53,17 +53,21 @@ export class ProgressFile {
     const after = { ...progress, [lab]: { ...change(progress[lab] ?? none), usedAt: new Date().toISOString() } }
     mkdirSync(dirname(this.path), { recursive: true })
     // Written beside it and renamed: a full disk or a crash leaves the old file whole.
-    const fresh = `${this.path}.new`
+    const fresh = `${this.path}.${process.pid}.new`
     writeFileSync(fresh, `${JSON.stringify(after, null, 2)}\n`)
     replacePath(fresh, this.path)
   }
 
   #read(): Progress {
     if (!existsSync(this.path)) return {}
+    const text = readText(this.path)
     try {
-      return JSON.parse(readText(this.path)) as Progress
+      return JSON.parse(text) as Progress
     } catch {
-      replacePath(this.path, `${this.path}.broken`) // kept, so that nothing is lost
+      // Set the damaged file aside, without replacing one that was set aside earlier.
+      let backup = `${this.path}.broken`
+      for (let count = 2; existsSync(backup); count++) backup = `${this.path}.broken-${count}`
+      replacePath(this.path, backup)
       return {}
     }
   }

@@ -38,6 +38,12 @@ withUnpacked(positionals[0], (folder, { version }) => {
   }
   const git = (...args: readonly string[]): string =>
     execFileSync('git', args, { cwd: folder, env, encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim()
+  const owner = git('for-each-ref', '--format=%(committeremail)', `refs/heads/${branch}`)
+  if (owner !== '' && owner !== `<${nobody.GIT_COMMITTER_EMAIL}>`) {
+    throw new Error(
+      `The branch "${branch}" has commits that this script didn't create.\nRename it first: git branch -m ${branch} <name>`,
+    )
+  }
   // Git for Windows would change the ends of lines, and with them the starters of labs.
   writeFileSync(join(folder, '.gitattributes'), '* -text\n')
   git('add', '--all', '--force', '.')
