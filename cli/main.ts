@@ -26,7 +26,10 @@ import { exitCodes } from './failure.ts'
 import { linkEngine } from './link-engine.ts'
 import manifest from './package.json' with { type: 'json' }
 import { fromCommander, printFailure } from './print-failure.ts'
-import { isInstalled, projectRoot } from './project.ts'
+import { isInstalled, projectRoot, workspaceRoot } from './project.ts'
+
+/** These commands tell a student when the installed package has newer lab files than the workspace. */
+const studentCommands = new Set(['lab', 'grade', 'practice', 'arena', 'start', 'doctor'])
 
 /**
  * The `peerlab` command. Returns the exit code. A command is registered by one line here; its file in commands/ stays
@@ -94,6 +97,11 @@ Exit codes: 0 done, 1 checks failed, 2 wrong use, 3 could not run.`,
   program.addCommand(exportCommand(context))
   program.addCommand(doctorCommand(context))
   program.addCommand(prepareCommand(context), { hidden: true })
+  program.hook('preSubcommand', async (_, command) => {
+    if (!isInstalled || !studentCommands.has(command.name())) return
+    const { announceUpdates } = await import('./init/init-workspace.ts')
+    announceUpdates(context, workspaceRoot)
+  })
   settle(program, context)
   return program
 }

@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import {
   existsSync,
@@ -14,11 +13,14 @@ import { basename, dirname, join, resolve } from 'node:path'
 import type { Context } from '../context.ts'
 import { WrongUse } from '../failure.ts'
 import { readKey } from '../grading/key.ts'
+import { applySync, planSync, writeHistory, type FileHistory, type Files } from '../init/sync-files.ts'
+import { classHistoryFile, labsOf, printPaths, printPlan } from '../init/update-workspace.ts'
+import { starterFiles } from '../init/workspace-files.ts'
 import { readManifests, type Manifest } from '../labs/manifest.ts'
-import { starterText } from '../labs/starter.ts'
 import { isInstalled, projectRoot } from '../project.ts'
-import { removeFolder, tidyUp } from '../remove-folder.ts'
+import { tidyUp } from '../remove-folder.ts'
 import { replacePath } from '../replace-path.ts'
+import { createRepository } from './class-git.ts'
 import { readLabs } from './read-grading.ts'
 import { hashesOf, ownHashes, shareOf } from './similarity/similarity.ts'
 import {
@@ -29,10 +31,12 @@ import {
   studentPackage,
   studentReadme,
   studentWorkflow,
+  workflowFile,
   type Readable,
 } from './student-files.ts'
 import { packagedFiles, packForStudents } from './student-package.ts'
 import { knownTexts } from './similarity/lab-similarity.ts'
+import { openClassRepository, updateClassRepository, type ClassRepository } from './update-class.ts'
 
 export interface NewClassRequest {
   readonly folder: string
@@ -43,7 +47,7 @@ export interface NewClassRequest {
 /** Files that have more of a solution than this are named, 0 to 1. Code of the same kind has some of it by chance. */
 const namedShare = 0.1
 
-/** `peerlab class new`: makes the repository for students, whole or not at all. */
+/** `peerlab class new`: creates the student repository, or updates one that it created earlier. */
 export function newClass(context: Context, { folder, key, labs }: NewClassRequest): void {
   if (key === undefined) {
     throw new WrongUse(
@@ -52,24 +56,70 @@ export function newClass(context: Context, { folder, key, labs }: NewClassReques
     )
   }
   const target = realPath(resolve(folder))
-  checkTarget(target)
+  const repository = openTarget(target)
   const keyFile = realPath(resolve(key))
   if (isWithin(target, keyFile)) {
     throw new WrongUse(`The key ${keyFile} would be in the students' repository.`, 'Choose a file outside of it.')
   }
-  const manifests = labs === undefined ? readManifests() : readLabs(labs)
+  const named = labs === undefined ? undefined : readLabs(labs)
+  if (repository !== undefined && !existsSync(keyFile)) {
+    throw new WrongUse(
+      `The key ${keyFile} doesn't exist, and a new key would change this class's grades.`,
+      'Use --key with the file that you used when you created the repository.',
+    )
+  }
   const isNew = makeKey(keyFile)
   const { id } = readKey(keyFile)
+  const wanted = repository === undefined ? (named ?? readManifests()) : [...repository.labs, ...(named ?? [])]
+  const manifests = readManifests().filter((lab) => wanted.some((each) => each.id === lab.id))
+  const { files, readable } = classFiles(manifests, keyFile, repository?.history ?? new Map())
+  const next = repository === undefined ? create(context, target, files) : update(context, repository, files)
+  const { out } = context
+  out.line(`The key ${id} is ${keyFile}${isNew ? ', which is new: keep a copy of it' : ', which was not changed'}.`)
+  const shares = readable.map(({ lab, path, share }) => `${path}: ${Math.round(share * 100)} % of ${lab}`)
+  printPaths(out, 'These files contain parts of a solution, and students can read them:', shares)
+  out.line(`Next: ${next}`)
+}
+
+/** Creates the repository completely or not at all. Returns the instructor's next step. */
+function create({ out }: Context, target: string, files: Files): string {
   const beside = `${target}.${process.pid}.part`
   try {
-    const readable = writeFiles(beside, manifests, keyFile)
-    const commit = makeHistory(beside)
+    const history = applySync(beside, files, new Map(), planSync(beside, files, new Map()))
+    writeHistory(join(beside, classHistoryFile), history)
+    const commit = createRepository(beside)
     if (existsSync(target)) rmdirSync(target)
     replacePath(beside, target)
-    report(context, { target, keyFile, id, isNew, readable, commit })
+    const state = commit === undefined ? 'without git, which was not found' : `commit ${commit.slice(0, 10)}`
+    out.line(`The repository for students is ${target}, ${state}.`)
   } finally {
     tidyUp(beside)
   }
+  return 'push it to the repository your students use. When they have handed in: npx peerlab class grade --help'
+}
+
+/** Returns the instructor's next step. */
+function update({ out }: Context, repository: ClassRepository, files: Files): string {
+  const newLabs = labsOf([...files.keys()]).filter((id) => !repository.labs.some((lab) => lab.id === id))
+  const message = newLabs.length === 0 ? 'Peerlab: update the course' : `Peerlab: add ${newLabs.join(', ')}`
+  const { removed, heldBack, commit, ...plan } = updateClassRepository(repository, files, message)
+  if (newLabs.length > 0) out.line(`New labs: ${newLabs.join(', ')}.`)
+  printPlan(out, plan)
+  printPaths(out, 'Removed:', removed)
+  printPaths(out, 'Skipped these newer starters, because students may have edited theirs:', heldBack)
+  if (isInstalled && heldBack.length > 0)
+    out.line('Students who haven\'t edited them get them from "npx peerlab init".')
+  const pull = `Students get the update with "git pull" and "${isInstalled ? 'npm install' : 'npm ci'}".`
+  if (commit === undefined) {
+    out.line(`Updated the files in ${repository.dir}, but couldn't commit them.`)
+    return `commit and push the changes yourself. ${pull}`
+  }
+  if (commit.id === undefined) {
+    out.line(`${repository.dir} is already up to date.`)
+    return 'to add a lab, name it with --labs.'
+  }
+  out.line(`Updated ${repository.dir} in commit ${commit.id.slice(0, 10)}.`)
+  return `push this commit. ${pull}`
 }
 
 /** With links on the way there resolved, as far as there is something. */
@@ -79,19 +129,27 @@ function realPath(path: string): string {
   return parent === path ? path : join(realPath(parent), basename(path))
 }
 
-function checkTarget(target: string): void {
+/** Returns the repository to update, or undefined if the target is free. Throws if it contains anything else. */
+function openTarget(target: string): ClassRepository | undefined {
   if (isWithin(realpathSync(projectRoot), target)) {
     throw new WrongUse(`${target} is in the folder of Peerlab itself.`, 'Name a folder outside of it.')
   }
   const found = lstatSync(target, { throwIfNoEntry: false })
-  if (found === undefined) return
+  if (found === undefined) return undefined
   if (!found.isDirectory()) throw new WrongUse(`${target} is a file.`, 'Name a folder that does not exist yet.')
-  if (readdirSync(target).length > 0) {
+  if (readdirSync(target).length === 0) return undefined
+  if (isWithin(target, realpathSync(projectRoot))) {
     throw new WrongUse(
-      `${target} is not empty, and no files may be overwritten.`,
-      'Name a folder that does not exist yet.',
+      `${target} contains the copy of Peerlab that is running this command.`,
+      'Run it from your own installation of Peerlab, outside the student repository.',
     )
   }
+  const repository = openClassRepository(target)
+  if (repository !== undefined) return repository
+  throw new WrongUse(
+    `${target} is not empty, and it isn't a student repository.`,
+    'Name a new directory, or one that "peerlab class new" created.',
+  )
 }
 
 /** True if there was none. An existing key is left as it is: another one would change all marks. */
@@ -106,37 +164,34 @@ function makeKey(file: string): boolean {
   }
 }
 
-function writeFiles(folder: string, manifests: readonly Manifest[], keyFile: string): Readable[] {
-  const put = (path: string, content: Uint8Array | string): void => {
-    const file = join(folder, path)
-    mkdirSync(dirname(file), { recursive: true })
-    writeFileSync(file, content)
-  }
-  const copied = copiedFiles(manifests).filter((path) => existsSync(join(projectRoot, path)))
-  const ofModules = moduleFiles(manifests)
-  const readable = readableFiles(manifests, [
-    ...copied.map((path) => [path, join(projectRoot, path)] as const),
-    ...ofModules,
+function classFiles(
+  manifests: readonly Manifest[],
+  keyFile: string,
+  history: FileHistory,
+): { files: Files; readable: Readable[] } {
+  const copied = copiedFiles(manifests)
+    .map((path) => [path, join(projectRoot, path)] as const)
+    .filter(([, file]) => existsSync(file))
+  const ofModules = [...moduleFiles(manifests)]
+  const readable = readableFiles(manifests, [...copied, ...ofModules])
+  const read = (sources: readonly (readonly [path: string, file: string])[]): [string, Uint8Array][] =>
+    sources.filter(([, file]) => realpathSync(file) !== keyFile).map(([path, file]) => [path, readFileSync(file)])
+  const course: [string, string | Uint8Array][] = isInstalled
+    ? packagedFiles(manifests, packForStudents(manifests, keyFile), history)
+    : [
+        // The lab files in this clone may contain the instructor's solutions, so we don't copy them.
+        ...manifests.flatMap(starterFiles),
+        ...read(copied),
+        ['package.json', studentPackage(readFileSync(join(projectRoot, 'package.json'), 'utf8'))],
+      ]
+  const files = new Map([
+    ['.gitignore', studentIgnore],
+    [workflowFile, studentWorkflow],
+    ...course,
+    ...read(ofModules),
+    ['README.md', studentReadme(manifests, readable)],
   ])
-  put('.gitignore', studentIgnore)
-  put('.github/workflows/labs.yml', studentWorkflow)
-  if (isInstalled) {
-    for (const [path, text] of packagedFiles(manifests)) put(path, text)
-    packForStudents(folder, manifests, keyFile)
-  } else {
-    for (const path of copied) {
-      const file = join(projectRoot, path)
-      if (realpathSync(file) !== keyFile) put(path, readFileSync(file))
-    }
-    // What somebody has written into the lab's file here is not for students: they begin with the starter.
-    for (const manifest of manifests) {
-      for (const file of manifest.files) put(`labs/${manifest.id}/${file}`, starterText(manifest, file))
-    }
-    put('package.json', studentPackage(readFileSync(join(projectRoot, 'package.json'), 'utf8')))
-  }
-  for (const [path, file] of ofModules) put(path, readFileSync(file))
-  put('README.md', studentReadme(manifests, readable))
-  return readable
+  return { files, readable }
 }
 
 /** What a student can read that has a part of a lab's solution: measured, not remembered. By lab, the most first. */
@@ -155,56 +210,4 @@ function readableFiles(
       .filter(({ share }) => share > namedShare)
       .sort((a, b) => b.share - a.share)
   })
-}
-
-/** One commit, the same for the same files: author and date say nothing. Undefined where there is no git. */
-function makeHistory(folder: string): string | undefined {
-  const nobody = { NAME: 'Peerlab', EMAIL: 'peerlab@localhost', DATE: '2000-01-01T00:00:00Z' }
-  const people = ['AUTHOR', 'COMMITTER'].flatMap((role) =>
-    Object.entries(nobody).map(([name, value]) => [`GIT_${role}_${name}`, value] as const),
-  )
-  // Nothing of the caller: no settings, no templates, no other repository that the variables may name.
-  const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith('GIT_'))
-  const env = {
-    ...Object.fromEntries([...inherited, ...people]),
-    GIT_CONFIG_GLOBAL: process.platform === 'win32' ? 'NUL' : '/dev/null',
-    GIT_CONFIG_NOSYSTEM: '1',
-  }
-  const git = (...args: readonly string[]): string | undefined => {
-    const { status, stdout } = spawnSync('git', args, { cwd: folder, env, encoding: 'utf8' })
-    return status === 0 ? stdout : undefined
-  }
-  const steps = [
-    ['init', '--quiet', '--template=', '--initial-branch=main'],
-    ['add', '--all'],
-    ['commit', '--quiet', '--message', 'Peerlab: the course and its labs'],
-  ]
-  if (steps.every((step) => git(...step) !== undefined)) return git('rev-parse', 'HEAD')?.trim()
-  removeFolder(join(folder, '.git'))
-  return undefined
-}
-
-function report(
-  { out }: Context,
-  made: {
-    readonly target: string
-    readonly keyFile: string
-    readonly id: string
-    readonly isNew: boolean
-    readonly readable: readonly Readable[]
-    readonly commit: string | undefined
-  },
-): void {
-  const { target, keyFile, id, isNew, readable, commit } = made
-  out.line(
-    `The repository for students is ${target}${commit === undefined ? ', without git, which was not found' : `, commit ${commit.slice(0, 10)}`}.`,
-  )
-  out.line(`The key ${id} is ${keyFile}${isNew ? ', which is new: keep a copy of it' : ', which was not changed'}.`)
-  if (readable.length > 0) {
-    out.line('These files contain parts of a solution, and students can read them:')
-    for (const { lab, path, share } of readable) out.line(`  ${path}: ${Math.round(share * 100)} % of ${lab}`)
-  }
-  out.line(
-    'Next: push it to the repository your students use. When they have handed in: npx peerlab class grade --help',
-  )
 }

@@ -84,6 +84,8 @@ dist/
 .DS_Store
 `
 
+export const workflowFile = '.github/workflows/labs.yml'
+
 export const studentWorkflow = `# Checks the labs at each push. Red until all tasks of all graded labs are solved.
 name: Labs
 
@@ -146,6 +148,15 @@ ${manifests.map(labRow).join('\n')}
 
 Only your files in \`labs/\` are graded. Your instructor judges them with a separate copy of everything else, in networks that you do
 not know, so changing the checks only changes what you see.
+
+## Getting updates
+
+When your instructor adds or corrects a lab, commit your work, and then run:
+
+\`\`\`sh
+git pull --no-rebase --no-edit
+${install}
+\`\`\`
 
 ## What is not here
 

@@ -1,40 +1,84 @@
-import { cpSync } from 'node:fs'
+import { cpSync, existsSync, mkdtempSync, readFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
+import { readText } from '../../stage/read-text.ts'
+import { CouldNotRun } from '../failure.ts'
 import { contractFile } from '../grading/programs/programs.ts'
+import { contentId, type FileHistory } from '../init/sync-files.ts'
 import { workspaceFiles } from '../init/workspace-files.ts'
 import { readPackagedManifests, type Manifest } from '../labs/manifest.ts'
 import { readPackedManifest, writeManifest } from '../packed-manifest.ts'
 import { projectRoot } from '../project.ts'
-import { removeFolder } from '../remove-folder.ts'
-import { replacePath } from '../replace-path.ts'
+import { tidyUp } from '../remove-folder.ts'
 import { runNpm } from '../run-npm.ts'
 
-const file = 'peerlab.tgz'
-
-/** What students get from somebody who has installed Peerlab as a package, by its path: labs, and what asks for the package. */
-export function packagedFiles(manifests: readonly Manifest[]): [path: string, text: string][] {
+/**
+ * The files of a class repository that is created from an installed package: the labs, and the package itself.
+ *
+ * @param history What the repository has received before. It's empty for a new one.
+ */
+export function packagedFiles(
+  manifests: readonly Manifest[],
+  tarball: Uint8Array,
+  history: FileHistory,
+): [path: string, content: string | Uint8Array][] {
+  const name = tarballName(tarball, history)
   const manifest = {
     private: true,
     type: 'module',
-    scripts: { start: 'peerlab start', practice: 'peerlab practice', test: 'peerlab grade' },
-    dependencies: { peerlab: `file:${file}` },
+    // Not last, because npm appends a student's devDependencies, and git can't merge changes to adjacent lines.
+    dependencies: { peerlab: `file:${name}` },
+    scripts: {
+      postinstall: 'peerlab init',
+      start: 'peerlab start',
+      practice: 'peerlab practice',
+      test: 'peerlab grade',
+    },
   }
   return [
     ...workspaceFiles(manifests, manifests, join(projectRoot, '..', '..')),
+    [name, tarball],
     ['package.json', `${JSON.stringify(manifest, null, 2)}\n`],
   ]
 }
 
-/** Packs this package into a folder, without solutions, other labs, and the key. */
-export function packForStudents(folder: string, manifests: readonly Manifest[], keyFile: string): void {
-  const copy = join(folder, 'package')
+/** Packs this package without the solutions, the other labs, and the key. */
+export function packForStudents(manifests: readonly Manifest[], keyFile: string): Uint8Array {
   const isFor = ({ id }: Manifest): boolean => manifests.some((each) => each.id === id)
   const others = readPackagedManifests().filter((each) => !isFor(each))
   const ofOthers = others.flatMap(({ id }) => [`labs/${id}`, `stage/dist/grader/${contractFile(id)}`])
   const leftOut = ['solutions', 'cli/init/new-module/solutions', ...ofOthers].map((path) => join(projectRoot, path))
-  cpSync(projectRoot, copy, { recursive: true, filter: (path) => path !== keyFile && !leftOut.includes(path) })
-  writeManifest(copy, readPackedManifest(copy))
-  const packed = runNpm(copy, 'pack', '--ignore-scripts', '--silent', '--pack-destination', folder).trim()
-  replacePath(join(folder, basename(packed)), join(folder, file))
-  removeFolder(copy)
+  const dir = mkdtempSync(join(tmpdir(), 'peerlab-class-'))
+  try {
+    const copy = join(dir, 'package')
+    cpSync(projectRoot, copy, { recursive: true, filter: (path) => path !== keyFile && !leftOut.includes(path) })
+    writeManifest(copy, readPackedManifest(copy))
+    const packed = runNpm(copy, 'pack', '--ignore-scripts', '--silent', '--pack-destination', dir).trim()
+    return readFileSync(join(dir, basename(packed)))
+  } finally {
+    tidyUp(dir)
+  }
+}
+
+export function isTarball(path: string): boolean {
+  return /^peerlab(?:-[\da-f]{8})?\.tgz$/.test(path)
+}
+
+/** The text of a repository's package.json, with Peerlab's entry pointing to this tarball. Throws if it has no entry. */
+export function withTarball(dir: string, name: string): string {
+  const file = join(dir, 'package.json')
+  const text = existsSync(file) ? readText(file) : ''
+  const entry = /(?<="peerlab"\s*:\s*")file:[^"]*/
+  if (entry.test(text)) return text.replace(entry, `file:${name}`)
+  throw new CouldNotRun(
+    `${file} doesn't install Peerlab from a tarball, so students wouldn't get the update.`,
+    'Add "peerlab": "file:peerlab.tgz" to its dependencies, and run this command again.',
+  )
+}
+
+/** `npm install` ignores a changed tarball unless its name changes too. */
+function tarballName(tarball: Uint8Array, history: FileHistory): string {
+  const id = contentId(tarball)
+  const isOriginal = history.size === 0 || history.get('peerlab.tgz')?.includes(id) === true
+  return isOriginal ? 'peerlab.tgz' : `peerlab-${id.slice(0, 8)}.tgz`
 }

@@ -67,19 +67,26 @@ ${context.out.bold('Examples:')}
 
 function newCommand(context: Context): Command {
   return new Command('new')
-    .description('make the repository for students: the course without solutions')
+    .description('create or update the student repository: the course without solutions')
     .usage('<folder> --key <file> [options]')
-    .argument('<folder>', 'its folder, which must be new or empty')
+    .argument('<folder>', 'a new or empty directory, or an existing student repository to update')
     .option('--key <file>', 'the key of the hidden networks; created if it does not exist, and never changed')
-    .option('--labs <ids>', 'only these labs: 03-gossip,discovery; default: all')
+    .option(
+      '--labs <ids>',
+      'the labs to include or add, such as 03-gossip,discovery; default: all, or none added in an update',
+    )
     .addHelpText(
       'after',
       `
 It does not contain the solutions, the known mistakes, the tests and the history. Students can read the engine and the protocols
 in the decks: the README says which of them resemble a solution.
 
-${context.out.bold('Example:')}
-  npx peerlab class new ~/p2p-course --key ~/peerlab.key`,
+Run it again on the same directory to add a lab or to pass on a Peerlab update. It keeps your own edits and commits its
+changes, so you only have to push. It never removes a lab or changes the files that students edit.
+
+${context.out.bold('Examples:')}
+  npx peerlab class new ~/p2p-course --key ~/peerlab.key --labs 02-discovery
+  npx peerlab class new ~/p2p-course --key ~/peerlab.key --labs 03-gossip`,
     )
     .action(async (folder: string, options: Omit<NewClassRequest, 'folder'>) => {
       const { newClass } = await import('../class/new-class.ts')

@@ -11,7 +11,8 @@ export function initCommand(context: Context): Command {
     .addHelpText(
       'after',
       `
-Nothing that is there is written over: run it again after an update, and it adds new labs.`,
+Run it again after updating the package. It adds new labs, restores missing files, and updates
+the READMEs and starters that you haven't changed. It never overwrites your work.`,
     )
     .action(async ({ module }: { readonly module?: string }) => {
       if (module !== undefined) {

@@ -9,7 +9,7 @@ import { bundleLab } from '../labs/bundle.ts'
 import { contractOf, mistakesOf } from '../labs/contract-of.ts'
 import { foldersOf } from '../labs/lab-folders.ts'
 import { bundleLoader } from '../labs/load-bundle.ts'
-import { readManifests, type Manifest } from '../labs/manifest.ts'
+import { readManifests, starterNames, type Manifest } from '../labs/manifest.ts'
 import { blobId, keepStarters, starterText } from '../labs/starter.ts'
 import { projectRoot } from '../project.ts'
 import { tidyUp } from '../remove-folder.ts'
@@ -66,9 +66,10 @@ function checkManifest(manifest: Manifest): string | undefined {
   if (files.length === 0 || exports.length === 0 || !(minutes > 0) || module === '')
     return 'files, exports, minutes or module is empty'
   findScenario(scenario)
-  const missing = files.find((file) => !existsSync(join(foldersOf(id).source, file)))
+  const missing = starterNames(manifest).find((file) => !existsSync(join(foldersOf(id).source, file)))
   if (missing !== undefined) return `${missing} is not in the lab's folder`
-  const changed = foldersOf(id).root === projectRoot ? undefined : files.find((file) => !isStarter(manifest, file))
+  const changed =
+    foldersOf(id).root === projectRoot ? undefined : starterNames(manifest).find((file) => !isStarter(manifest, file))
   if (changed !== undefined)
     return `${changed} has changed. Is it a new starter: npx peerlab course starter ${id}. Is it your own work: npx peerlab lab reset ${id}`
   const points = (tier: string): number =>

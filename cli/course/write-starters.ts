@@ -1,12 +1,13 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readText } from '../../stage/read-text.ts'
 import type { Context } from '../context.ts'
-import { CouldNotRun } from '../failure.ts'
+import { CouldNotRun, WrongUse } from '../failure.ts'
 import { namedLab } from '../labs/asked-lab.ts'
 import { foldersOf } from '../labs/lab-folders.ts'
+import { starterNames } from '../labs/manifest.ts'
 import { blobId, keepStarter } from '../labs/starter.ts'
-import { projectRoot } from '../project.ts'
+import { isInstalled, projectRoot } from '../project.ts'
 
 const entry = /"starter": \{[^}]*\}/
 
@@ -15,8 +16,17 @@ const entry = /"starter": \{[^}]*\}/
  * student has written. Writes the ids of the files as they are now, and changes nothing else.
  */
 export function writeStarters({ out }: Context, asked: string): void {
-  const { id, files, starter } = namedLab(asked)
-  const folder = foldersOf(id).work
+  const manifest = namedLab(asked)
+  const { id, starter } = manifest
+  const { work: folder, source } = foldersOf(id)
+  // Recording a student's work as the starter would let the next update replace it.
+  if (isInstalled && folder !== source) {
+    throw new WrongUse(
+      `The lab "${id}" belongs to an installed package, so you can't change its starter here.`,
+      'To write a lab of your own, run: npx peerlab init --module <name>',
+    )
+  }
+  const files = starterNames(manifest).filter((file) => manifest.files.includes(file) || existsSync(join(folder, file)))
   const path = join(folder, 'manifest.json')
   const text = readFileSync(path, 'utf8')
   if (!entry.test(text)) throw new CouldNotRun(`${path} has no "starter".`, 'Add "starter": {} and try again.')
@@ -24,7 +34,8 @@ export function writeStarters({ out }: Context, asked: string): void {
   if (foldersOf(id).root !== projectRoot) for (const [, starterText] of texts) keepStarter(starterText)
   const ids = texts.map(([file, starterText]) => [file, blobId(starterText)] as const)
   const changed = ids.filter(([file, blob]) => blob !== starter[file])
-  if (changed.length === 0) return out.line(`labs/${id}/manifest.json names the files as they are.`)
+  if (changed.length === 0 && files.length === Object.keys(starter).length)
+    return out.line(`labs/${id}/manifest.json names the files as they are.`)
   const written = ids.map(([file, blob]) => `${JSON.stringify(file)}: "${blob}"`).join(', ')
   writeFileSync(
     path,

@@ -1,31 +1,52 @@
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { isWithin } from '../class/student-files.ts'
 import type { Context } from '../context.ts'
 import { WrongUse } from '../failure.ts'
+import { labsFolder } from '../labs/lab-folders.ts'
 import { readPackagedManifests } from '../labs/manifest.ts'
-import { isInstalled, projectRoot } from '../project.ts'
-import { workspaceFiles } from './workspace-files.ts'
+import { isInstalled, projectRoot, workspaceRoot } from '../project.ts'
+import { labsOf, outdatedLabs, printPlan, uninstalledLabs, updateWorkspace } from './update-workspace.ts'
 
-/** `peerlab init`: labs, a README and what an editor needs. What is there stays as it is. */
-export function initWorkspace({ out }: Context, folder: string): void {
+/** `peerlab init`: writes the labs, a README, and a tsconfig.json, or updates them without touching the student's work. */
+export function initWorkspace({ out }: Context, cwd: string): void {
   if (!isInstalled) {
     throw new WrongUse(
       `This is a clone of Peerlab: its labs are in ${join(projectRoot, 'labs')}`,
       'Start with: npx peerlab lab next',
     )
   }
-  const manifests = readPackagedManifests()
-  const isThere = (id: string): boolean => existsSync(join(folder, 'labs', id))
-  const fresh = manifests.filter(({ id }) => !isThere(id))
-  // A lab that is there is the student's as a whole, also a file that they have deleted.
-  for (const [path, text] of workspaceFiles(manifests, fresh, folder)) {
-    const file = join(folder, path)
-    if (existsSync(file)) continue
-    mkdirSync(dirname(file), { recursive: true })
-    writeFileSync(file, text)
+  // Inside a lab, the student means the enclosing workspace, not a second one nested in it.
+  const dir = isWithin(labsFolder, cwd) ? workspaceRoot : cwd
+  const labs = readPackagedManifests().map(({ id }) => id)
+  const missing = labs.filter((id) => !existsSync(join(dir, 'labs', id)))
+  const plan = updateWorkspace(dir)
+  const newLabs = labsOf(plan.added).filter((id) => missing.includes(id))
+  if (newLabs.length === labs.length) {
+    out.line(`${labs.length} labs are in ${join(dir, 'labs')}`)
+    printPlan(out, { ...plan, added: [] })
+  } else {
+    const added = plan.added.filter((path) => !newLabs.some((id) => path.startsWith(`labs/${id}/`)))
+    printPlan(out, { ...plan, added })
+    const summary = newLabs.length === 0 ? 'All labs are already here.' : `New labs: ${newLabs.join(', ')}.`
+    out.line(`${summary} Your work was not changed.`)
   }
-  if (fresh.length === 0) out.line('All labs are already here. Your work was not changed.')
-  else if (fresh.length === manifests.length) out.line(`${fresh.length} labs are in ${join(folder, 'labs')}`)
-  else out.line(`New labs: ${fresh.map(({ id }) => id).join(', ')}. Your work was not changed.`)
   out.line('Next: npx peerlab lab next')
+}
+
+/** npm doesn't run `peerlab init` when it updates the package, so the commands that students use mention it. */
+export function announceUpdates({ err }: Context, dir: string): void {
+  if (!existsSync(join(dir, 'labs'))) return
+  try {
+    const [uninstalled, outdated] = [uninstalledLabs(dir), outdatedLabs(dir)]
+    if (uninstalled.length > 0) {
+      err.line(`Note: Your class has new labs that aren't installed yet: ${uninstalled.join(', ')}.`)
+      err.line('To install them, run: npm install')
+    } else if (outdated.length > 0) {
+      err.line(`Note: Peerlab has new files for ${outdated.join(', ')}.`)
+      err.line('To get them without changing your work, run: npx peerlab init')
+    }
+  } catch {
+    // A notice must never stop the command that the student asked for. `peerlab init` reports the problem.
+  }
 }

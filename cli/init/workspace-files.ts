@@ -2,34 +2,36 @@ import { readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { engineEntries } from '../../course/engine-entries.ts'
 import { foldersOf } from '../labs/lab-folders.ts'
-import type { Manifest } from '../labs/manifest.ts'
+import { starterNames, type Manifest } from '../labs/manifest.ts'
 import { starterText } from '../labs/starter.ts'
 import { projectRoot } from '../project.ts'
 
 /**
- * What `peerlab init` writes, by its path.
+ * The files that `peerlab init` writes into a directory.
  *
- * @param fresh the labs that are not there yet
- * @param folder where they are written
+ * @param listed The labs to list in the README.
+ * @param copied The labs whose files to include.
  */
 export function workspaceFiles(
-  manifests: readonly Manifest[],
-  fresh: readonly Manifest[],
-  folder: string,
+  listed: readonly Manifest[],
+  copied: readonly Manifest[],
+  dir: string,
 ): [path: string, text: string][] {
-  const copied = (id: string, file: string): [string, string] => [
-    `labs/${id}/${file}`,
-    readFileSync(join(foldersOf(id).source, file), 'utf8'),
+  return [['README.md', readme(listed)], ['tsconfig.json', tsconfig(dir)], ...copied.flatMap(labFiles)]
+}
+
+/** A student's copy of a lab. The manifest is written last, because it identifies the starters that it replaces. */
+export function labFiles(manifest: Manifest): [path: string, text: string][] {
+  const copied = (file: string): [string, string] => [
+    `labs/${manifest.id}/${file}`,
+    readFileSync(join(foldersOf(manifest.id).source, file), 'utf8'),
   ]
-  return [
-    ['README.md', readme(manifests)],
-    ['tsconfig.json', tsconfig(folder)],
-    ...fresh.flatMap((manifest) => [
-      copied(manifest.id, 'README.md'),
-      copied(manifest.id, 'manifest.json'),
-      ...manifest.files.map((file): [string, string] => [`labs/${manifest.id}/${file}`, starterText(manifest, file)]),
-    ]),
-  ]
+  return [copied('README.md'), ...starterFiles(manifest), copied('manifest.json')]
+}
+
+/** The files that a student edits, as they are before any work. */
+export function starterFiles(manifest: Manifest): [path: string, text: string][] {
+  return starterNames(manifest).map((file) => [`labs/${manifest.id}/${file}`, starterText(manifest, file)])
 }
 
 /** Tells an editor where the engine is, which labs import. */
@@ -73,6 +75,6 @@ In PowerShell write \`npx.cmd\` if scripts are not allowed.
 |---|---|---|
 ${rows.join('\n')}
 
-After an update of the package, \`npx peerlab init\` adds new labs and does not change your files.
+After updating the package, run \`npx peerlab init\`. It adds new labs and updates the files that you haven't changed.
 `
 }

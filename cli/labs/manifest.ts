@@ -5,7 +5,7 @@ import { CouldNotRun } from '../failure.ts'
 import { isInstalled } from '../project.ts'
 import { labsFolder, manifestFiles } from './lab-folders.ts'
 
-export { maxPoints, type Manifest, type ManifestTask } from '../../course/labs/manifest.ts'
+export { maxPoints, starterNames, type Manifest, type ManifestTask } from '../../course/labs/manifest.ts'
 
 export class UnknownLab extends RangeError {
   override readonly name = 'UnknownLab'

@@ -1,7 +1,8 @@
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import type { Context } from '../context.ts'
-import { workspaceRoot } from '../project.ts'
+import { printPlan, updateWorkspace } from '../init/update-workspace.ts'
+import { isInstalled, workspaceRoot } from '../project.ts'
 import { namedLab } from './asked-lab.ts'
 import { foldersOf } from './lab-folders.ts'
 import { ProgressFile } from './progress.ts'
@@ -23,11 +24,13 @@ export function resetLab({ out }: Context, lab: string): void {
   new ProgressFile().update(id, (before) => ({ ...before, passed: [] }))
   out.line(`${id} has its starter files again: ${files.join(', ')}.`)
   if (existsSync(backup)) out.line(`Your old files are in ${relative(process.cwd(), backup)}.`)
+  // The starters come from the installed package, so the instructions have to match it too.
+  if (isInstalled) printPlan(out, updateWorkspace(workspaceRoot, manifest))
 }
 
 function copy(from: string, to: string): void {
   mkdirSync(dirname(to), { recursive: true })
-  cpSync(from, to)
+  cpSync(from, to, { dereference: true }) // a copied link would point to the file that we overwrite
 }
 
 /** The first of path-1, path-2, … that is not taken: an older backup is never written over. */

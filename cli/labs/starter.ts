@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Manifest } from '../../course/labs/manifest.ts'
+import { starterNames, type Manifest } from '../../course/labs/manifest.ts'
 import { blobId, findStarter } from '../../course/labs/starter.ts'
 import { readText } from '../../stage/read-text.ts'
 import { CouldNotRun } from '../failure.ts'
@@ -39,10 +39,13 @@ export function keepStarter(text: string): void {
 }
 
 /** The same for all files of a lab that are still as students get them. */
-export function keepStarters({ id, files, starter }: Manifest): void {
+export function keepStarters(manifest: Manifest): void {
+  const { id, starter } = manifest
   const { root, source } = foldersOf(id)
   if (root === projectRoot || root !== workspaceRoot) return
-  for (const path of files.map((file) => join(source, file)).filter(existsSync)) {
+  for (const path of starterNames(manifest)
+    .map((file) => join(source, file))
+    .filter(existsSync)) {
     const text = readText(path)
     if (Object.values(starter).includes(blobId(text))) keepStarter(text)
   }

@@ -1,22 +1,21 @@
-import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { shownRuns } from '../../recording/shown-runs.ts'
 import type { Context } from '../context.ts'
 import { buildEngine } from '../engine-build.ts'
-import { CouldNotRun } from '../failure.ts'
 import { builtPrograms } from '../grading/programs/programs.ts'
 import { readManifests } from '../labs/manifest.ts'
-import { blobId } from '../labs/starter.ts'
 import { packedRuns, projectRoot } from '../project.ts'
 import { removeFolder } from '../remove-folder.ts'
 import { builtDecks, builtDemos, builtPhonePage, builtPractice, builtRead } from '../start/build-decks.ts'
+import { checkStarters } from './check-starters.ts'
 
 /**
  * Builds what a package has ready-made, so that participants need neither Slidev nor Vite. npm asks for it before it
  * packs, also where somebody installs from git.
  */
 export async function preparePackage(context: Context): Promise<void> {
-  checkStarters()
+  checkStarters(projectRoot, readManifests())
   const folder = (name: string): string => join(projectRoot, 'stage', 'dist', name)
   replace(folder('practice'), await builtPractice(context))
   replace(folder('read'), await builtRead(context))
@@ -27,20 +26,6 @@ export async function preparePackage(context: Context): Promise<void> {
   buildEngine(folder('engine'))
   replace(folder('grader'), await builtPrograms())
   writeFileSync(packedRuns, JSON.stringify(await shownRuns()))
-}
-
-/** What somebody has written into a lab here is not for others. */
-function checkStarters(): void {
-  for (const { id, starter } of readManifests()) {
-    for (const [file, blob] of Object.entries(starter)) {
-      const path = join(projectRoot, 'labs', id, file)
-      if (existsSync(path) && blobId(readFileSync(path, 'utf8')) === blob) continue
-      throw new CouldNotRun(
-        `labs/${id}/${file} has work in it.`,
-        `Pack a clean clone, or run: npx peerlab lab reset ${id}`,
-      )
-    }
-  }
 }
 
 function replace(target: string, source: string): void {

@@ -15,7 +15,10 @@ export interface Manifest {
   readonly exports: readonly string[]
   /** The files that the student owns. The first exports the names. */
   readonly files: readonly string[]
-  /** The blob id of each file before any work. `peerlab course starter` writes it. */
+  /**
+   * The git blob ID of each starter file, as written by `peerlab course starter`. Besides `files`, it may list optional
+   * files that students receive but that aren't graded, such as an attacker for the arena.
+   */
   readonly starter: { readonly [file: string]: string }
   readonly tasks: readonly ManifestTask[]
 }
@@ -31,4 +34,9 @@ export interface ManifestTask {
 
 export function maxPoints({ tasks }: Manifest): number {
   return tasks.reduce((sum, { points }) => sum + points, 0)
+}
+
+/** The names of all files that students receive to edit, graded or not. */
+export function starterNames({ files, starter }: Manifest): string[] {
+  return [...new Set([...files, ...Object.keys({ ...starter })])]
 }

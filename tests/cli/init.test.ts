@@ -123,7 +123,7 @@ describe('a workspace', () => {
     expect(Object.keys(files)).toEqual([
       'README.md',
       'tsconfig.json',
-      ...['README.md', 'manifest.json', 'gossip.ts'].map((name) => `labs/03-gossip/${name}`),
+      ...['README.md', 'gossip.ts', 'manifest.json'].map((name) => `labs/03-gossip/${name}`),
     ])
     expect([files['labs/03-gossip/gossip.ts'], JSON.parse(files['labs/03-gossip/manifest.json']!)]).toEqual([
       starterText(gossip, 'gossip.ts'),

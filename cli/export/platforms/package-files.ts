@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { CouldNotRun } from '../../failure.ts'
 import { foldersOf } from '../../labs/lab-folders.ts'
-import type { Manifest } from '../../labs/manifest.ts'
+import { starterNames, type Manifest } from '../../labs/manifest.ts'
 import { starterText } from '../../labs/starter.ts'
 import { projectRoot } from '../../project.ts'
 import { graderPackage } from './grader-lock.ts'
@@ -57,7 +57,7 @@ export function graderFiles({ id }: Manifest, folder: string): PackageFiles {
 export function starterFiles(manifest: Manifest, folder: string): PackageFiles {
   return new Map([
     [`${folder}/README.md`, read(join(foldersOf(manifest.id).source, 'README.md'))],
-    ...manifest.files.map((file) => [`${folder}/${file}`, textFile(starterText(manifest, file))] as const),
+    ...starterNames(manifest).map((file) => [`${folder}/${file}`, textFile(starterText(manifest, file))] as const),
   ])
 }
 

@@ -79,6 +79,14 @@ it('without git there is a repository all the same, and only files that resemble
   expect(make('other', { labs: 'hello' }, { PATH: folder })).not.toContain('parts of a solution')
 })
 
+it('adds a lab to an existing repository, and refuses to create a second key for it', () => {
+  make('students')
+  expect(() => make('students', { key: at('typo') })).toThrow("a new key would change this class's grades")
+  expect(make('students', { labs: 'eclipse' })).toContain('New labs: 05-eclipse.')
+  expect(readdirSync(at('students/labs/05-eclipse'))).toContain('attacker.ts')
+  expect(read('students/README.md')).toMatch(/\[03-gossip\].*\n.*\[05-eclipse\]/)
+})
+
 it.each([
   ['a folder that is not empty', 'full', 'secret/key', 'is not empty'],
   ['a file', 'file', 'secret/key', 'is a file'],

@@ -1,9 +1,8 @@
 /** The parts of the repository for students, without making all of it. */
 import childProcess from 'node:child_process'
-import fs, { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import fs, { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it } from 'vitest'
 import { copiedFiles, isWithin, moduleFiles, studentPackage, studentReadme } from '../../../cli/class/student-files.ts'
 import { packagedFiles, packForStudents } from '../../../cli/class/student-package.ts'
 import { projectRoot } from '../../../cli/project.ts'
@@ -58,8 +57,6 @@ it('their README names the first lab in its commands, each lab with its files, a
 })
 
 it('from an installed Peerlab they get a package without solutions, other labs and the key', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'peerlab-packed-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
   const wanted = ['engine', 'labs/03-gossip', 'stage/dist/grader/contract-03-gossip.js']
   const secret = [
     'key',
@@ -74,22 +71,23 @@ it('from an installed Peerlab they get a package without solutions, other labs a
     mkdirSync(to)
     writeFileSync(join(to, 'package.json'), '{ "bin": { "a": "b.js" }, "scripts": {} }')
   }
-  const npm = (_command: string, _args: unknown, { cwd }: { readonly cwd: string }): string => {
-    writeFileSync(join(folder, 'peerlab-1.tgz'), readFileSync(join(cwd, 'package.json')))
+  const npm = (_command: string, args: readonly string[], { cwd }: { readonly cwd: string }): string => {
+    writeFileSync(join(args.at(-1)!.replaceAll('"', ''), 'peerlab-1.tgz'), readFileSync(join(cwd, 'package.json')))
     return 'peerlab-1.tgz\n'
   }
   const undo = [replaceBuiltin(fs, 'cpSync', copy), replaceBuiltin(childProcess, 'execFileSync', npm)]
+  let tarball: Uint8Array
   try {
-    packForStudents(folder, [gossip, { ...gossip, id: 'own' }], join(projectRoot, 'key'))
+    tarball = packForStudents([gossip, { ...gossip, id: 'own' }], join(projectRoot, 'key'))
   } finally {
     for (const each of undo) each()
   }
-  expect([copied, readdirSync(folder)]).toEqual([wanted, ['peerlab.tgz']])
-  expect(JSON.parse(readFileSync(join(folder, 'peerlab.tgz'), 'utf8'))).toEqual({ bin: { peerlab: 'b.js' } })
+  expect(copied).toEqual(wanted)
+  expect(JSON.parse(Buffer.from(tarball).toString())).toEqual({ bin: { peerlab: 'b.js' } })
 
-  const files = new Map(packagedFiles([gossip]))
+  const files = new Map(packagedFiles([gossip], tarball, new Map()))
   expect([...files.keys()]).toContain('labs/03-gossip/gossip.ts')
-  expect(JSON.parse(files.get('package.json')!)).toMatchObject({
+  expect(JSON.parse(files.get('package.json') as string)).toMatchObject({
     ...{ private: true, scripts: { test: 'peerlab grade' }, dependencies: { peerlab: 'file:peerlab.tgz' } },
   })
 })

@@ -1,0 +1,132 @@
+/**
+ * Updates a class repository that students have already cloned. They get the update with `git pull`, so it must not
+ * touch the files that they edit. Corrected starters reach them through the package instead; see `peerlab init`.
+ */
+import { existsSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { readText } from '../../stage/read-text.ts'
+import { WrongUse } from '../failure.ts'
+import { releasedHistory } from '../init/released-history.ts'
+import {
+  applySync,
+  contentId,
+  fileId,
+  isUnmodified,
+  mergeHistories,
+  planSync,
+  readHistory,
+  writeAtomically,
+  writeHistory,
+  type FileHistory,
+  type Files,
+  type SyncPlan,
+} from '../init/sync-files.ts'
+import { classHistoryFile, labsOf } from '../init/update-workspace.ts'
+import { starterFiles } from '../init/workspace-files.ts'
+import { readManifests, type Manifest } from '../labs/manifest.ts'
+import { isInstalled } from '../project.ts'
+import { commitPaths, firstCommitFiles } from './class-git.ts'
+import { workflowFile } from './student-files.ts'
+import { isTarball, withTarball } from './student-package.ts'
+
+/** What an earlier run of `peerlab class new` left in a directory. */
+export interface ClassRepository {
+  readonly dir: string
+  /** The labs that students already have. */
+  readonly labs: readonly Manifest[]
+  readonly history: FileHistory
+}
+
+export interface ClassUpdate extends SyncPlan {
+  /** Unmodified files that Peerlab no longer provides. */
+  readonly removed: readonly string[]
+  /** Starters that have a new version, but that students may have edited. */
+  readonly heldBack: readonly string[]
+  readonly commit: ReturnType<typeof commitPaths>
+}
+
+/** Undefined if the directory isn't a class repository. Throws if it's one that this installation can't update. */
+export function openClassRepository(dir: string): ClassRepository | undefined {
+  const has = (path: string): boolean => existsSync(join(dir, path))
+  const known = readManifests()
+  const labs = known.filter(({ id }) => has(`labs/${id}/manifest.json`))
+  const recorded = has(classHistoryFile) ? readHistory(join(dir, classHistoryFile)) : firstCommitFiles(dir)
+  const isClass = has(classHistoryFile) || recorded.has(workflowFile) || (has(workflowFile) && labs.length > 0)
+  if (!isClass) return undefined
+  if (has('engine/lab.ts') === isInstalled) {
+    const origin = isInstalled ? 'a clone of Peerlab' : 'an installed Peerlab package'
+    throw new WrongUse(`${dir} was created from ${origin}.`, `To update it, run this command from ${origin}.`)
+  }
+  const unknown = labsOf([...recorded.keys()]).find(
+    (id) => has(`labs/${id}/manifest.json`) && !labs.some((lab) => lab.id === id),
+  )
+  if (unknown !== undefined) {
+    throw new WrongUse(
+      `${dir} has the lab "${unknown}", which isn't installed here.`,
+      "Run this command in a directory where that lab's module is installed.",
+    )
+  }
+  const history = has(classHistoryFile) ? recorded : mergeHistories(releasedHistory(dir, labs), recorded)
+  // Forget the labs that the instructor has deleted, so that they can be added again.
+  const isCurrent = (path: string): boolean => labsOf([path]).every((id) => labs.some((lab) => lab.id === id))
+  return { dir, labs, history: new Map([...history].filter(([path]) => isCurrent(path))) }
+}
+
+/** Writes and commits the files that have changed, except those that the instructor or students may have edited. */
+export function updateClassRepository(repository: ClassRepository, latest: Files, message: string): ClassUpdate {
+  const { dir, history: before } = repository
+  const { files, heldBack } = withoutStudentFiles(repository, latest)
+  const tarball = [...files.keys()].find(isTarball)
+  const manifest = tarball === undefined ? undefined : withTarball(dir, tarball)
+  const plan = planSync(dir, files, before, isTarball)
+  const history = new Map(applySync(dir, files, before, plan))
+  const isOurs = (path: string): boolean => isUnmodified(dir, path, history)
+  // Unchanged files are included, in case an earlier run wrote them but couldn't commit.
+  const paths = [...latest.keys()].filter(isOurs)
+  // Even a package.json that the instructor has edited has to point to the new tarball.
+  const isPatched =
+    manifest !== undefined && !isOurs('package.json') && manifest !== readText(join(dir, 'package.json'))
+  if (isPatched) {
+    writeAtomically(join(dir, 'package.json'), manifest)
+    paths.push('package.json')
+  }
+  const obsolete = [...before.keys()].filter((path) => !latest.has(path) && !isStudentFile(path) && isInside(path))
+  const removed = obsolete.filter(isOurs)
+  for (const path of removed) rmSync(join(dir, path))
+  for (const path of obsolete) history.delete(path)
+  writeHistory(join(dir, classHistoryFile), history)
+  const commit = commitPaths(dir, [...paths, ...removed, classHistoryFile], message)
+  const kept = plan.kept.filter((path) => !(isPatched && path === 'package.json'))
+  const updated = isPatched ? [...plan.updated, 'package.json'] : plan.updated
+  return { added: plan.added, updated, kept, removed, heldBack, commit }
+}
+
+function withoutStudentFiles(
+  { dir, labs, history }: ClassRepository,
+  latest: Files,
+): { files: Files; heldBack: string[] } {
+  const files = new Map(latest)
+  const heldBack: string[] = []
+  for (const lab of labs) {
+    const manifestPath = `labs/${lab.id}/manifest.json`
+    for (const [path, starter] of starterFiles(lab)) {
+      const current = fileId(dir, path)
+      if (current === contentId(starter)) continue
+      // Students may have created a missing file themselves, but without a package, git is the only way to deliver it.
+      if (!isInstalled && !history.has(path) && current === undefined) continue
+      files.delete(path)
+      const handedOut = history.get(path)?.at(-1)
+      if (handedOut === contentId(starter)) continue
+      heldBack.push(path)
+      // The manifest must keep identifying the starter that students have, or grading would mistake it for their work.
+      if (handedOut === undefined) continue
+      files.set(manifestPath, Buffer.from(files.get(manifestPath)!).toString().replace(contentId(starter), handedOut))
+    }
+  }
+  return { files, heldBack }
+}
+
+const isStudentFile = (path: string): boolean => /^labs\/[^/]+\/[^/]+$/.test(path)
+
+/** The history is a committed file that anyone can edit, so don't trust it to name only files in the repository. */
+const isInside = (path: string): boolean => !path.split(/[\\/]/).includes('..')

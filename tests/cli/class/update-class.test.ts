@@ -1,0 +1,114 @@
+import { execFileSync } from 'node:child_process'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { createRepository } from '../../../cli/class/class-git.ts'
+import { workflowFile } from '../../../cli/class/student-files.ts'
+import { packagedFiles } from '../../../cli/class/student-package.ts'
+import { openClassRepository, updateClassRepository, type ClassUpdate } from '../../../cli/class/update-class.ts'
+import { contentId } from '../../../cli/init/sync-files.ts'
+import { labFiles } from '../../../cli/init/workspace-files.ts'
+import { findManifest } from '../../../cli/labs/manifest.ts'
+import { filesOf, gossip, writeFiles } from '../support/class.ts'
+import { newFolder, restoreAfterEach } from '../support/fakes.ts'
+
+restoreAfterEach()
+
+type Texts = { readonly [path: string]: string }
+
+const starter = 'labs/03-gossip/gossip.ts'
+const weekOne: Texts = {
+  [workflowFile]: 'jobs\n',
+  'engine/lab.ts': 'one\n',
+  'README.md': 'One lab\n',
+  ...Object.fromEntries(labFiles(gossip)),
+}
+const hello = Object.fromEntries(labFiles(findManifest('00-hello')))
+const weekTwo: Texts = { ...weekOne, 'README.md': 'Two labs\n', ...hello }
+
+const git = (cwd: string, ...args: readonly string[]): string =>
+  execFileSync('git', ['-c', 'user.name=Ann', '-c', 'user.email=ann@example.org', ...args], { cwd, encoding: 'utf8' })
+
+/** A repository as earlier releases created it: one commit, and no history file. */
+function releasedRepository(files = weekOne): string {
+  const dir = newFolder()
+  writeFiles(dir, files)
+  createRepository(dir)
+  return dir
+}
+
+const update = (dir: string, files: { readonly [path: string]: string | Uint8Array }): ClassUpdate =>
+  updateClassRepository(openClassRepository(dir)!, new Map(Object.entries(files)), 'Update')
+
+test('a student who edited a corrected starter pulls a new lab without a conflict', () => {
+  const oldId = contentId('// old\n')
+  const manifest = JSON.stringify({ ...gossip, starter: { 'gossip.ts': oldId } })
+  const dir = releasedRepository({ ...weekOne, [starter]: '// old\n', 'labs/03-gossip/manifest.json': manifest })
+  const student = newFolder()
+  git(student, 'clone', '--quiet', dir, '.')
+  writeFiles(student, { [starter]: '// my work\n' })
+  git(student, 'commit', '--quiet', '--all', '--message', 'Work')
+  expect(update(dir, weekTwo).heldBack).toEqual([starter])
+  git(student, 'pull', '--quiet', '--no-rebase', '--no-edit')
+  expect(filesOf(student)).toMatchObject({
+    ...hello,
+    [starter]: '// my work\n',
+    'README.md': 'Two labs\n',
+    'labs/03-gossip/manifest.json': expect.stringContaining(oldId),
+  })
+})
+
+test("keeps the instructor's edits, files, and deletions, and doesn't commit them", () => {
+  const dir = releasedRepository()
+  writeFiles(dir, { 'README.md': 'Office hours\n', 'exam.md': 'Secret\n' })
+  rmSync(join(dir, workflowFile))
+  git(dir, 'add', 'exam.md')
+  expect(update(dir, weekTwo).kept).toEqual(['README.md'])
+  expect(git(dir, 'status', '--porcelain', '--untracked-files=no')).toBe(
+    ` D ${workflowFile}\n M README.md\nA  exam.md\n`,
+  )
+})
+
+test('removes an obsolete file only if it is unmodified', () => {
+  const dir = releasedRepository({ ...weekOne, 'a.ts': 'old', 'b.ts': 'old' })
+  writeFiles(dir, { 'b.ts': 'mine' })
+  expect(update(dir, weekOne).removed).toEqual(['a.ts'])
+  expect(git(dir, 'ls-files', '?.ts')).toBe('b.ts\n')
+})
+
+test("doesn't commit if nothing has changed", () => {
+  const dir = releasedRepository()
+  expect(update(dir, weekTwo).commit).toHaveProperty('id')
+  expect(update(dir, weekTwo)).toEqual({ added: [], updated: [], kept: [], removed: [], heldBack: [], commit: {} })
+})
+
+test('commits the whole update on a second run if git was locked during the first', () => {
+  const dir = releasedRepository()
+  writeFileSync(join(dir, '.git', 'index.lock'), '')
+  expect(update(dir, weekTwo).commit).toBeUndefined()
+  rmSync(join(dir, '.git', 'index.lock'))
+  update(dir, weekTwo)
+  expect(git(dir, 'status', '--porcelain')).toBe('')
+})
+
+test('renames a changed tarball so that npm installs it, even if the instructor edited package.json', () => {
+  const packaged = (tarball: string, history = new Map()): Texts =>
+    Object.fromEntries(
+      packagedFiles([gossip], Buffer.from(tarball), history).map(([path, text]) => [path, String(text)]),
+    )
+  const dir = releasedRepository({ ...weekOne, ...packaged('one') })
+  writeFiles(dir, { 'package.json': '{ "name": "mine", "dependencies": { "peerlab": "file:peerlab.tgz" } }' })
+  update(dir, { ...weekOne, ...packaged('two', new Map(openClassRepository(dir)!.history)) })
+  const name = git(dir, 'ls-files', '*.tgz').trim()
+  expect(name).toMatch(/^peerlab-\w{8}\.tgz$/)
+  expect(readFileSync(join(dir, name), 'utf8')).toBe('two')
+  expect(JSON.parse(git(dir, 'show', 'HEAD:package.json'))).toEqual({
+    name: 'mine',
+    dependencies: { peerlab: `file:${name}` },
+  })
+})
+
+test('refuses to update a repository from a clone if it was created from a package', () => {
+  const dir = releasedRepository({ [workflowFile]: 'jobs\n', 'peerlab.tgz': 'one' })
+  expect(() => openClassRepository(dir)).toThrow('was created from an installed Peerlab package')
+})

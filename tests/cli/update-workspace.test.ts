@@ -1,0 +1,121 @@
+import { existsSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { announceUpdates } from '../../cli/init/init-workspace.ts'
+import { contentId, writeHistory } from '../../cli/init/sync-files.ts'
+import { classHistoryFile, outdatedLabs, updateWorkspace } from '../../cli/init/update-workspace.ts'
+import { readManifests } from '../../cli/labs/manifest.ts'
+import { starterText } from '../../cli/labs/starter.ts'
+import { checkStarters } from '../../cli/packaging/check-starters.ts'
+import { projectRoot } from '../../cli/project.ts'
+import { filesOf, gossip, writeFiles } from './support/class.ts'
+import { newFolder, restoreAfterEach } from './support/fakes.ts'
+import { terminal } from './support/terminal.ts'
+
+restoreAfterEach()
+
+const readme = 'labs/03-gossip/README.md'
+const starter = 'labs/03-gossip/gossip.ts'
+const latest = {
+  [readme]: readFileSync(join(projectRoot, readme), 'utf8'),
+  [starter]: starterText(gossip, 'gossip.ts'),
+}
+const old = { [readme]: 'Old task\n', [starter]: '// old starter\n' }
+
+/** A workspace that received the old files, after the student's edits. */
+function oldWorkspace(edits: { readonly [path: string]: string } = {}, historyFile = '.peerlab/files.json'): string {
+  const dir = newFolder()
+  writeFiles(dir, { ...old, ...edits })
+  writeHistory(join(dir, historyFile), new Map(Object.entries(old).map(([path, text]) => [path, [contentId(text)]])))
+  return dir
+}
+
+function noticeIn(dir: string): string {
+  const context = terminal()
+  announceUpdates(context, dir)
+  return context.said.err
+}
+
+test('writes every file that a lab contains or mentions in its README or hints', () => {
+  const dir = newFolder()
+  updateWorkspace(dir)
+  const missing = readManifests().flatMap(({ id }) => {
+    const text = ['README.md', 'manifest.json'].map((file) => readFileSync(join(dir, 'labs', id, file), 'utf8')).join()
+    const mentioned = text.match(/[\w/-]+\.(?:ts|js|md|json|csv)\b/g) ?? []
+    const contained = readdirSync(join(projectRoot, 'labs', id)).filter((name) => name.endsWith('.ts'))
+    return [...mentioned, ...contained]
+      .map((name) => (name.includes('/') ? name : `labs/${id}/${name}`))
+      .filter((path) => !existsSync(join(dir, path)))
+  })
+  expect(missing).toEqual([])
+})
+
+test.each([
+  ['LF', {}],
+  ['CRLF', { [readme]: 'Old task\r\n', [starter]: '// old starter\r\n' }],
+])('updates an unmodified README and starter that have %s line endings', (_, edits) => {
+  const dir = oldWorkspace(edits)
+  expect(updateWorkspace(dir, gossip)).toMatchObject({ updated: [readme, starter], kept: [] })
+  expect(filesOf(dir)).toMatchObject(latest)
+})
+
+test("keeps the student's code and notes, and saves the new versions for comparison", () => {
+  const edits = { [readme]: 'Old task\nMy notes\n', [starter]: '// my work\n' }
+  const dir = oldWorkspace(edits)
+  expect(updateWorkspace(dir, gossip)).toMatchObject({ updated: [], kept: [readme, starter] })
+  expect(filesOf(dir)).toMatchObject(edits)
+  expect(filesOf(join(dir, '.peerlab', 'new'))).toEqual(latest)
+})
+
+test('never writes through a link', () => {
+  const dir = oldWorkspace({ 'mine.ts': old[starter] })
+  rmSync(join(dir, starter))
+  symlinkSync(join(dir, 'mine.ts'), join(dir, starter))
+  expect(updateWorkspace(dir, gossip).kept).toEqual([starter])
+})
+
+test('identifies an unmodified starter by the old manifest if the workspace has no history', () => {
+  const dir = newFolder()
+  const manifest = JSON.stringify({ starter: { 'gossip.ts': contentId(old[starter]) } })
+  writeFiles(dir, { [starter]: old[starter], 'labs/03-gossip/manifest.json': manifest })
+  expect(updateWorkspace(dir, gossip).updated).toEqual([starter])
+})
+
+test('announces outdated labs until the student runs init, even if init keeps their files', () => {
+  const dir = oldWorkspace({ [starter]: '// my work\n' })
+  expect(noticeIn(dir)).toMatch(/03-gossip.*\n.*npx peerlab init\n$/)
+  updateWorkspace(dir)
+  expect(noticeIn(dir)).toBe('')
+})
+
+test("restores a deleted file, but doesn't announce it as an update", () => {
+  const dir = newFolder()
+  updateWorkspace(dir)
+  rmSync(join(dir, readme))
+  expect(outdatedLabs(dir)).toEqual([])
+  expect(updateWorkspace(dir).added).toEqual([readme])
+})
+
+test('changes only starters in a class repository, so that the next pull succeeds', () => {
+  const dir = oldWorkspace({}, classHistoryFile)
+  const before = filesOf(dir)
+  expect(updateWorkspace(dir)).toEqual({ added: [], updated: [starter], kept: [] })
+  expect(filesOf(dir)).toMatchObject({ ...before, [starter]: latest[starter] })
+})
+
+test('tells a student who pulled a new lab to run npm install', () => {
+  const dir = oldWorkspace()
+  writeHistory(join(dir, classHistoryFile), new Map([['labs/99-next/manifest.json', ['id']]]))
+  expect(noticeIn(dir)).toMatch(/99-next.*\n.*npm install\n$/)
+})
+
+test.each(['03-gossip/gossip.ts', '05-eclipse/attacker.ts', '03-gossip/my-solution.ts'])(
+  "refuses to pack the presenter's work in labs/%s",
+  (path) => {
+    const dir = newFolder()
+    updateWorkspace(dir)
+    checkStarters(dir, readManifests())
+    writeFiles(dir, { [`labs/${path}`]: '// solved' })
+    expect(() => checkStarters(dir, readManifests())).toThrow(`labs/${path}`)
+  },
+)
