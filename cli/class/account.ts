@@ -27,7 +27,7 @@ export function accountOf(facts: Facts): string[] {
     ),
     ...lineOf('Submissions without a student', strangers),
     ...lineOf('Submissions of teachers and test accounts, which are not graded', notStudents),
-    ...lineOf('Files that belong to no submission', notRead),
+    ...lineOf('Files that belong to no submission', notRead, 100),
     ...lineOf(
       'Drafts that were never submitted, but are graded',
       having.flatMap(({ student }) => (student.status === 'draft' ? calledAs(student) : [])),
@@ -55,8 +55,8 @@ function workOn({ counted: { workers }, isNamed }: Facts): string {
   return `Changed work was found for ${labs.join(', ')}.${isNamed ? '' : ' No other lab counts. To choose the labs yourself, use --labs.'}`
 }
 
-function lineOf(title: string, names: readonly string[]): string[] {
-  return names.length === 0 ? [] : [`${title}: ${listOf(names)}.`]
+function lineOf(title: string, names: readonly string[], most?: number): string[] {
+  return names.length === 0 ? [] : [`${title}: ${listOf(names, most)}.`]
 }
 
 /** Who has handed in one lab lacks the others, which needs no words; what is open is said in the end. */

@@ -20,5 +20,5 @@ export function numberIn(text: string): Pick<Student, 'number'> {
 }
 
 export function isNothing(text: string): boolean {
-  return /^(?:-|–|none|no|never)?$/i.test(text)
+  return /^(?:\p{Pd}|none|no|never|n\/a)?$/iu.test(text)
 }

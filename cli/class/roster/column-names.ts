@@ -63,7 +63,7 @@ const names = {
       'Zeitstempel',
     ],
     ...['Marca temporal', 'Horodateur', 'Informazioni cronologiche', 'Tijdstempel', 'Carimbo de data/hora'],
-    ...['Marcă de timp', 'Отметка времени', 'Tidstämpel'],
+    ...['Marcă de timp', 'Отметка времени', 'Tidstämpel', 'タイムスタンプ', '타임스탬프', '时间戳记'],
     ...['Last modified (submission)', 'Zuletzt geändert (Abgabe)'],
     ...['Última modificación (entrega)', 'Dernière modification (travail remis)', 'Ultima modifica (consegna)'],
     ...['Laatst gewijzigd (inzending)', 'Última atualização (submissão)', 'Última modificação (envio)'],

@@ -76,14 +76,18 @@ export function worksheetOf({ header, rows }: Table): Worksheet | undefined {
   return { status, due: named('dueHeader'), end }
 }
 
+function partsOf(status: string): string[] {
+  return normalize(status).split(/ \p{Pd} /u)
+}
+
 function hasDatedNote(cell: string): boolean {
-  const [, ...notes] = normalize(cell).split(' - ')
+  const [, ...notes] = partsOf(cell)
   return notes.some((note) => /\d{4}/.test(note) && /\d:\d\d/.test(note))
 }
 
 /** Reads the first part of a status cell, such as "Submitted for grading - 2 hours late". */
 export function statusIn(cell: string): Student['status'] {
-  return statuses.get(plainName(cell.split(' - ')[0]!))
+  return statuses.get(plainName(partsOf(cell)[0]!))
 }
 
 /**
@@ -92,9 +96,7 @@ export function statusIn(cell: string): Student['status'] {
  * this returns the whole part so that the caller can report it.
  */
 export function extensionIn(cell: string): string | undefined {
-  const note = normalize(cell)
-    .split(' - ')
-    .find((part) => /\p{Nd}{4}|\d[:/]\d\d/u.test(part))
+  const note = partsOf(cell).find((part) => /\p{Nd}{4}|\d[:/]\d\d/u.test(part))
   if (note === undefined) return undefined
   // Korean puts its "until" after the date.
   const text = note.replace(/ ?까지.*$/, '')

@@ -35,7 +35,7 @@ const dayForms = [
 
 /** File names can't contain colons, so Brightspace writes 5:58 PM as "558 PM". */
 const clockForm =
-  /^(?<before>\D+)(?<hours>\d{1,2}?)(?:[:._]| ?h ?)?(?<minutes>\d\d)(?:[:._](?<seconds>\d\d(?:[.,]\d+)?))?(?<after>\D*)$/i
+  /^(?<before>\D+)(?<hours>\d{1,2}?)(?:[:._ ]| ?h ?)?(?<minutes>\d\d)(?:[:._](?<seconds>\d\d(?:[.,]\d+)?))?(?<after>\D*)$/i
 const hourForm = /^(?<before>\D+)(?<hours>\d{1,2})(?<after> ?[ap]\.?m\.?| Uhr)$/i
 
 /** Words that connect a date to its time or follow the time. Any other word might change the meaning, as "noon" does. */

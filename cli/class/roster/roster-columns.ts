@@ -47,6 +47,8 @@ export function readColumns(header: readonly string[], file: string, chosen: Cho
     if (column === undefined && chosen.has(meaning)) continue
     const found = namesOf(meaning).flatMap((synonym) => {
       const places = plainHeader.flatMap((name, i) => (name === synonym ? [i] : []))
+      // Most runs don't need submission times, so we only ask which column has them if a grade depends on it.
+      if (places.length > 1 && meaning === 'handed_in') return []
       if (places.length > 1 && column === undefined) {
         throw new WrongUse(`The roster ${file} has two columns "${header[places[0]!]}".`, 'Remove one of them.')
       }

@@ -3,10 +3,10 @@ import { safeLine } from '../../formats/safe-text.ts'
 import { questionTo } from '../doubts.ts'
 import { deadlineOf } from '../marks/lateness.ts'
 import { isNothing, unwrapped } from './cells.ts'
-import { plainName } from './column-names.ts'
+import { namesOf, plainName } from './column-names.ts'
 import { dayMillis, dayOrderOf, hasOffset, interpretDate, readMoment, type MomentOptions } from './moments.ts'
 import { extensionIn, statusIn, worksheetOf, type Worksheet } from './moodle-worksheet.ts'
-import { parseDate } from './parse-date.ts'
+import { normalize, parseDate } from './parse-date.ts'
 import type { Table, TableRow } from './read-table.ts'
 import type { Choice, Columns } from './roster-columns.ts'
 import type { Student } from './student.ts'
@@ -114,6 +114,7 @@ export class RosterTimes {
     const differsFromDue = (cell: string): boolean =>
       isDate(cell) && !isSameMinute(readMoment(cell, this.#options) ?? 0, this.#due)
     if (extensionHeader.test(header) && cells.some((cell) => daysIn(cell) || isDate(cell))) return 'extension'
+    if (!this.#columns.has('handed_in') && cells.length > 0 && this.#isFormTime(column)) return 'handed_in'
     // Any year will do, because a worksheet with unknown headers probably has dates that we can't read either.
     const hasDates =
       this.#worksheet !== undefined && cells.length > 0 && cells.every((cell) => /\d{4}.*\d:\d\d/.test(cell))
@@ -122,6 +123,14 @@ export class RosterTimes {
     if (hasDates && (new Set(cells).size > 1 || cells.length < this.#table.rows.length)) return 'due'
     const isDeadline = deadlineHeader.test(header) && cells.some(differsFromDue)
     return isDeadline && !this.#chosen.has('extension') ? 'due' : undefined
+  }
+
+  /** In any language, Google Forms starts each row with its time, and Microsoft Forms with an ID, a start, and an end. */
+  #isFormTime(column: number): boolean {
+    const { header, rows } = this.#table
+    const hasTimes = (i: number): boolean => rows.every(({ cells }) => /\d{2}.*\d:\d\d/.test(cells[i]!))
+    const isInPlace = column === 0 || (column === 2 && hasTimes(1))
+    return namesOf('handed_in').includes(plainName(header[column]!)) || (isInPlace && hasTimes(column))
   }
 
   /** If nobody has the deadline that --due names, then either --due or the time zone is probably wrong. */
@@ -182,7 +191,14 @@ export class RosterTimes {
     if (isNothing(text)) return undefined
     const at = this.#interpret(text)
     if (typeof at === 'number') return at
-    const failure = new WrongUse(`${this.#file}, line ${row.line}: the ${about} ${at.message}.`, at.fix)
+    const alternative =
+      about === 'deadline'
+        ? 'You can also put the deadline in an "extension" column.'
+        : 'To ignore this column, use --columns "handed_in=".'
+    const failure = new WrongUse(
+      `${this.#file}, line ${row.line}: the ${about} ${at.message}.`,
+      `${at.fix} ${alternative}`,
+    )
     this.problems.push({ about, student, candidates: at.candidates, failure })
     return at.candidates[0]
   }
@@ -205,6 +221,6 @@ const extensionHeader =
   /^(?:(?:days|deadline) )?(?:extensions?|extended)(?: (?:in )?(?:days|date|until|to|deadline|due date))?$/
 
 function daysIn(text: string): number | undefined {
-  const [, days] = /^(\d{1,4}(?:[.,]\d+)?)\s*(?:d|days?)?$/i.exec(text) ?? []
+  const [, days] = /^(\d{1,4}(?:[.,]\d+)?)\s*(?:d|days?)?$/i.exec(normalize(text)) ?? []
   return days === undefined ? undefined : Number(days.replace(',', '.'))
 }

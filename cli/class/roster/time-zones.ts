@@ -22,7 +22,7 @@ const abbreviations: Readonly<Record<string, readonly number[]>> = {
 
 /** A zone at the end of a time. JavaScript's own format adds a comment: `GMT+0100 (Central European Standard Time)`. */
 const zoneSuffix = new RegExp(
-  `(?<![a-z])(?:(?:GMT|UTC)? ?(?<sign>[+-])(?<hours>[01]?\\d)(?::?(?<minutes>[0-5]\\d))?(?: \\([^()]*\\))?` +
+  `(?<![a-z](?<![ap]m))(?:(?:GMT|UTC)? ?(?<sign>[+-])(?<hours>[01]?\\d)(?::?(?<minutes>[0-5]\\d))?(?: \\([^()]*\\))?` +
     `|\\(?(?<name>${Object.keys(abbreviations).join('|')})\\)?)$`,
   'i',
 )

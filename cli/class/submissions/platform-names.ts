@@ -30,6 +30,12 @@ export interface PlatformName {
 /** Any character that doesn't start the separator between two parts of a Brightspace name. */
 const inPart = '(?:(?! - ).)'
 
+function brightspaceForm(date: string): RegExp {
+  const owner = String.raw`\d+-\d+ - (?:(?<id>\S*\d) - )?(?<who>.+?)`
+  const when = String.raw`(?<when>(?=${inPart}{0,40}\d{4})${date})`
+  return new RegExp(String.raw`^(?<submission>${owner} - ${when})(?: - (?<file>.+)|\.zip)?$`, 'iu')
+}
+
 /**
  * How platforms name what was handed in. `who` is a name, `number` the platform's own; before `end` stands something else,
  * so that only its end is a name. Sources: docs/class.md.
@@ -40,12 +46,10 @@ const forms = [
   // Blackboard: gradebook_P2P_Lab3_annash_attempt_2026-11-30-17-58-12_gossip.ts
   /^(?<submission>(?<end>.+)_attempt_(?<day>\d{4}-\d\d-\d\d)-(?<time>\d\d-\d\d-\d\d))(?:_(?<file>.+)|\.txt)$/i,
   // Brightspace: 119262-251772 - Ann Ash - Nov 30, 2026 558 PM - gossip.ts; some have the student's number before the name.
-  // The date follows the instructor's locale, so any part with several numbers counts as one, even if we can't read it.
-  new RegExp(
-    String.raw`^(?<submission>\d+-\d+ - (?:(?<id>\S*\d) - )?(?<who>.+?) - ` +
-      String.raw`(?<when>(?=${inPart}{0,40}\d{4})(?:${inPart}{0,20}?\d(?! - )\D){2}${inPart}{0,20}?\d\d(?:(?! - )\D){0,12}?))(?: - (?<file>.+)|\.zip)?$`,
-    'iu',
-  ),
+  // The date follows the instructor's locale, so we accept it even if we can't read it. A part with a day, a year, and a
+  // time is the best candidate, because a group's name can contain a year too.
+  brightspaceForm(String.raw`(?:${inPart}{0,20}?\d(?! - )\D){2}${inPart}{0,20}?\d\d(?:(?! - )\D){0,12}?`),
+  brightspaceForm(String.raw`${inPart}{6,40}?(?<!\.[a-z]{2,4})`),
   // Canvas: ashann_1001_456_gossip.ts, ashann_LATE_1001_456_gossip.ts, and ashann_1001_text.html or _link.html
   /^(?<submission>(?<who>[\p{L}\p{N}_]+?)(?<late>_LATE)?_(?<number>\d+))_(?:\d+_|(?=(?:text|link)\.html$))(?<file>.+)$/iu,
 ]

@@ -127,6 +127,17 @@ it.each([
   expect(grade().scores).toEqual({ ann: 25 })
 })
 
+it.each([
+  ['two columns have the same name', 'Timestamp,id,Timestamp\n2026-12-02 10:00,ann,2026-11-01 10:00', 'Timestamp'],
+  ["Google Forms' header is in an unknown language", 'Aikaleima,id\n2026-12-02 10:00,ann', 'Aikaleima'],
+  ["Microsoft Forms' header is in an unknown language", 'id,Alku,Loppu\nann,2026-12-02 9:00,2026-12-02 10:00', 'Loppu'],
+])('asks for the submission times only if lateness costs points and %s', (_, sheet, column) => {
+  const grade = (options = {}) => graded({ 'ann/gossip.ts': onTime(newer) }, sheet, options).scores
+  expect(grade()).toEqual({ ann: 25 })
+  expect(() => grade(penalty)).toThrow(`The column "${column}"`)
+  expect(grade({ ...penalty, columns: `handed_in=${column}` })).toEqual({ ann: 20 })
+})
+
 describe('two uploads from one student', () => {
   const uploads = (first: string, second: string) => ({
     [`81-67 - Ann Ash - ${first}/gossip.ts`]: onTime(older),
