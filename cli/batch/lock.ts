@@ -102,11 +102,23 @@ function thisProcess(): Holder {
 }
 
 function create(path: string, text: string): boolean {
+  let file: number
   try {
-    writeFileSync(path, text, { flag: 'wx' })
-    return true
+    file = openSync(path, 'wx')
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false
+    throw error
+  }
+  try {
+    try {
+      writeFileSync(file, text)
+    } finally {
+      closeSync(file)
+    }
+    return true
+  } catch (error) {
+    // A full disk still lets us create an empty file, which would lock out the next command for two minutes.
+    rmSync(path, { force: true })
     throw error
   }
 }
