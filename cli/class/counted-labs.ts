@@ -22,11 +22,14 @@ export function countLabs(
     asked,
     isNamed,
     ownersOf,
+    settled = [],
   }: {
     readonly asked: readonly Manifest[]
     /** Somebody has said which labs count. */
     readonly isNamed: boolean
     readonly ownersOf: (submission: string) => readonly string[]
+    /** Labs that counted in the previous run, so that there's no need to ask about them. */
+    readonly settled?: readonly string[]
   },
 ): CountedLabs {
   const work = handIns.filter(({ missing }) => missing === undefined)
@@ -36,6 +39,6 @@ export function countLabs(
   const manifests = isNamed || there.length === 0 ? asked : there
   const workers = new Map(manifests.map(({ id }) => [id, workersOf(byLab.get(id) ?? [])]))
   const all = workersOf(work)
-  const few = [...workers].filter(([, count]) => count * 2 <= all).map(([id]) => id)
+  const few = [...workers].filter(([id, count]) => count * 2 <= all && !settled.includes(id)).map(([id]) => id)
   return { manifests, workers, unclear: isNamed || all === 0 ? [] : few }
 }

@@ -8,6 +8,7 @@ export type GatheredTerms = Omit<ClassTerms, 'shard' | 'judgedBy' | 'account' | 
 
 /** What is known of a class before anything is judged. */
 export interface Facts extends GatheredTerms {
+  /** Only those in this download. */
   readonly handIns: readonly HandIn[]
   readonly marks: Marks
   readonly counted: CountedLabs

@@ -5,6 +5,9 @@ import type { ClassTerms } from './class-terms.ts'
 import { countLabs } from './counted-labs.ts'
 import { doubtOf } from './doubts.ts'
 import type { Facts, GatheredTerms } from './facts.ts'
+import { carryOver, type CarriedOver } from './history/carry-over.ts'
+import type { StoredClass } from './history/history.ts'
+import { countedHandIns } from './history/stored-class.ts'
 import { marksOf, type Marks } from './marks/marks.ts'
 import { hasOffset, type DayOrder } from './roster/moments.ts'
 import type { Roster } from './roster/roster.ts'
@@ -16,8 +19,10 @@ import { checkTimeProblems } from './time-problems.ts'
 
 /** A class before it is judged: what was handed in, and by whom. */
 export interface Gathered extends GatheredTerms {
-  /** Of all submissions, for each lab. */
+  /** The work that counts, from this download or an earlier one. */
   readonly handIns: readonly HandIn[]
+  /** The stored class with this download added to it. */
+  readonly carried: CarriedOver<GatheredTerms>
   /** Who was matched, as sentences. */
   readonly account: readonly string[]
   /** The labs that count. */
@@ -38,11 +43,13 @@ export interface GatheringOptions extends Pick<ClassTerms, 'due' | 'late' | 'any
   readonly order?: DayOrder | undefined
   /** The time, in ms since 1970: whose extension is running has no mark yet. */
   readonly now: number
+  /** The class that is already in the results directory, if any. */
+  readonly earlier?: StoredClass | undefined
 }
 
 /** Finds the submissions in a platform's download, reads what they have for the labs, and gives them to their students. */
 export function gather(path: string, options: GatheringOptions): Gathered {
-  const { manifests: asked, isNamed, roster, due, late, zone, order, now, anyway } = options
+  const { manifests: asked, isNamed, roster, due, late, zone, order, now, anyway, earlier } = options
   const people = roster ?? null
   const found = findSubmissions(path, { manifests: asked, people })
   if (found.submissions.length === 0) {
@@ -60,12 +67,14 @@ export function gather(path: string, options: GatheringOptions): Gathered {
       withPlatformTime(handIn, submission, { zone, order }),
     ),
   )
-  const ownersOf = (name: string): readonly string[] => matches?.owners.get(name) ?? [name]
-  const counted = countLabs(all, { asked, isNamed, ownersOf })
+  const earlierOwners = new Map(earlier?.terms.owners)
+  const ownersOf = (name: string): readonly string[] => matches?.owners.get(name) ?? earlierOwners.get(name) ?? [name]
+  const earlierWork = (earlier?.handIns ?? []).filter(({ lab }) => asked.some(({ id }) => id === lab))
+  const counted = countLabs([...all, ...earlierWork], { asked, isNamed, ownersOf, settled: earlier?.terms.labs ?? [] })
   const { manifests } = counted
-  const handIns = all.filter(({ lab }) => manifests.some(({ id }) => id === lab))
+  const downloaded = all.filter(({ lab }) => manifests.some(({ id }) => id === lab))
   const isThere = ([name]: readonly [string, unknown]): boolean => submissions.some((each) => each.name === name)
-  const terms: GatheredTerms = {
+  const downloadTerms: GatheredTerms = {
     labs: manifests.map(({ id }) => id),
     roster: roster?.students ?? null,
     due,
@@ -78,12 +87,17 @@ export function gather(path: string, options: GatheringOptions): Gathered {
     asOf: now,
     returns: submissions.map(({ name, returnTo }) => [name, returnTo]),
   }
+  const chosen = new Set([...(matches?.files ?? [])].flatMap(([name, files]) => (files.length === 0 ? [] : name)))
+  const carried = carryOver(earlier, { path, terms: downloadTerms, handIns: downloaded, chosen })
+  const { terms, setMarks } = carried
+  const handIns = countedHandIns(carried)
   const lacksZone =
     zone === undefined &&
     (roster?.lacksZone === true || submissions.some(({ handedIn }) => handedIn !== undefined && !hasOffset(handedIn)))
   const marks = marksOf({
     terms: { ...terms, ...(anyway === undefined ? {} : { anyway }) },
     handIns,
+    setMarks,
     report: () => undefined,
     maxOf: () => 0,
   })
@@ -98,10 +112,10 @@ export function gather(path: string, options: GatheringOptions): Gathered {
   )
   const remarks = [...(roster?.remarks ?? []), ...checkTimeProblems([...timeProblems, ...inNames], marks.all, terms)]
   const facts: Facts = {
-    ...{ ...terms, handIns, marks, counted, isNamed, remarks, withoutZone, lacksZone },
+    ...{ ...terms, handIns: downloaded, marks, counted, isNamed, remarks, withoutZone, lacksZone },
     notRead: found.notRead.map(({ name }) => name),
     flaggedLate: submissions.flatMap(({ name, isLate }) => (isLate === true ? name : [])),
     notStudents: found.submissions.filter(isOther).map(({ name }) => name),
   }
-  return { ...terms, handIns, manifests, marks, account: accountOf(facts), doubt: doubtOf(facts) }
+  return { ...terms, handIns, carried, manifests, marks, account: accountOf(facts), doubt: doubtOf(facts) }
 }

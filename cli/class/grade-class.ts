@@ -1,5 +1,6 @@
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { Lock } from '../batch/lock.ts'
 import { BatchProgress } from '../batch/progress.ts'
 import { isInShard } from '../batch/shard.ts'
@@ -10,13 +11,16 @@ import { formatCount, formatNumber } from '../format.ts'
 import type { Key } from '../grading/key.ts'
 import type { Manifest } from '../labs/manifest.ts'
 import type { ClassTerms } from './class-terms.ts'
+import { questionTo } from './doubts.ts'
+import { listWork } from './history/carry-over-notes.ts'
+import { storedClassIn } from './history/stored-class.ts'
 import { judgeAll } from './judge-all.ts'
 import { digestOf, HandInJudge, type Judge } from './judge.ts'
 import type { ClassPlan } from './read-grading.ts'
 import { askOpen } from './questions.ts'
 import type { HandIn } from './submissions/hand-in.ts'
 import { ClassState, stateFile } from './state.ts'
-import { writeOutputs } from './outputs/write-outputs.ts'
+import { checkRosterPath, writeOutputs } from './outputs/write-outputs.ts'
 
 interface Part {
   readonly manifest: Manifest
@@ -39,7 +43,9 @@ export async function gradeClass(
   makeJudge: (key: Key | undefined) => Judge = (key) => new HandInJudge(key),
 ): Promise<void> {
   const names = plan.submissions.filter((_, i) => isInShard(plan.shard, i))
-  const asking = { folder: plan.out, anyway: plan.anyway === true }
+  const asking = { folder: plan.out, anyway: plan.anyway === true, carried: plan.carried }
+  checkShard(plan)
+  if (plan.asked?.roster !== undefined) checkRosterPath(plan.asked.roster, plan.out, plan.carried)
   for (const line of plan.account) (plan.dryRun ? context.out : context.err).line(line)
   if (plan.doubt !== undefined && plan.anyway !== true) throw plan.doubt
   if (plan.dryRun) return askOpen(context.out, plan.marks, asking)
@@ -52,17 +58,28 @@ export async function gradeClass(
   let state: ClassState | undefined
   try {
     state = ClassState.open(path, { make: true })
+    if (!isDeepStrictEqual(storedClassIn(state), plan.earlier)) {
+      throw new CouldNotRun(
+        `Another command changed ${plan.out} while this one was reading the submissions.`,
+        'Run this command again.',
+      )
+    }
     const mine = new Set(names)
     const handIns = plan.handIns.filter(({ submission }) => mine.has(submission))
-    checkShard(state, plan)
-    state.terms = termsOf(plan)
-    state.setHandIns(handIns)
+    const ofOtherShards = new Set(plan.handIns.filter(({ submission }) => !mine.has(submission)))
+    state.store({
+      ...plan.carried,
+      terms: termsOf(plan),
+      handIns: plan.carried.handIns.filter((each) => !ofOtherShards.has(each)),
+    })
     const end = await judgeMissing(context, plan, state, { handIns, makeJudge, stop })
     const isWhole = end.stoppedBy === undefined && plan.shard.count === 1
-    const marks = isWhole ? writeOutputs(state, plan.out) : undefined
+    const replaceLabs = (): readonly string[] => (plan.replaceGrades ? plan.labs : [])
+    const published = isWhole ? writeOutputs(state, plan.out, { replaceLabs }) : undefined
+    for (const line of published?.notes ?? []) context.out.line(line)
     report(context, plan, end, handIns.length)
     // Who merges the shards is asked, once.
-    if (marks !== undefined) askOpen(context.err, marks, asking)
+    if (published !== undefined) askOpen(context.err, published.marks, asking)
   } finally {
     stop.end()
     state?.close()
@@ -86,10 +103,18 @@ function shardText({ shard: { number, count } }: ClassPlan): string {
 }
 
 /** A shard forgets what is not its own, so it must not be given the folder of another one. */
-function checkShard({ terms }: ClassState, plan: ClassPlan): void {
-  if (terms === undefined || terms.shard === shardText(plan)) return
-  const what = terms.shard === '1/1' ? 'a whole class' : `shard ${terms.shard} of a class`
-  throw new WrongUse(`${plan.out} already has ${what}.`, 'Give each shard its own folder with --out.')
+function checkShard(plan: ClassPlan): void {
+  const shard = plan.earlier?.terms.shard ?? shardText(plan)
+  if (shard !== shardText(plan) && !plan.dryRun) {
+    const what = shard === '1/1' ? 'a whole class' : `shard ${shard} of a class`
+    throw new WrongUse(`${plan.out} already has ${what}.`, 'Give each shard its own folder with --out.')
+  }
+  // Shards split the list of submissions by position, so they can't each add their own earlier work to it.
+  if (plan.shard.count === 1 || plan.carried.kept.length === 0) return
+  throw questionTo(
+    `The shard in ${plan.out} holds earlier work that this download would lose: ${listWork(plan.carried.kept)}.`,
+    'Grade this download into new shard directories. Merge the old shards and then the new ones into the same --out directory.',
+  )
 }
 
 interface Work {

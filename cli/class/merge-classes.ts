@@ -8,6 +8,11 @@ import { CouldNotRun, WrongUse } from '../failure.ts'
 import { formatCount } from '../format.ts'
 import { safeLine } from '../formats/safe-text.ts'
 import type { ClassTerms } from './class-terms.ts'
+import { carryOver } from './history/carry-over.ts'
+import { carryOverNotes } from './history/carry-over-notes.ts'
+import { latestManualGrades } from './history/follow-students.ts'
+import type { FormerStudent } from './history/history.ts'
+import { countedHandIns, storedClassIn } from './history/stored-class.ts'
 import type { SetMark } from './marks/mark.ts'
 import { askOpen } from './questions.ts'
 import { ClassState, stateFile, type Graded } from './state.ts'
@@ -17,6 +22,7 @@ import { writeOutputs } from './outputs/write-outputs.ts'
 export interface MergeRequest {
   readonly folders: readonly string[]
   readonly out?: string
+  readonly replaceGrades?: boolean
 }
 
 /** One submission's work on one lab, and where it was found. */
@@ -27,15 +33,15 @@ interface Found {
 }
 
 /** `peerlab class merge`: joins what shards have judged. Reads everything before it writes anything. */
-export function mergeClasses(context: Context, { folders, out }: MergeRequest): void {
+export function mergeClasses(context: Context, { folders, out, replaceGrades }: MergeRequest): void {
   if (out === undefined || out === '') throw new WrongUse('A merged class needs a folder.', 'For example: --out marks')
   const target = resolve(out)
   if (folders.some((folder) => resolve(folder) === target)) {
     throw new WrongUse(`${target} is one of the shards.`, 'Merge into a different folder, so that no shard is changed.')
   }
-  const { terms, found, setMarks } = readShards(folders)
-  const parts = terms.submissions.length * terms.labs.length
-  if (found.size < parts) throw incomplete(terms, found)
+  const shards = readShards(folders)
+  const { terms, found, setMarks, formerStudents } = shards
+  checkComplete(shards)
   mkdirSync(target, { recursive: true })
   const path = join(target, stateFile)
   const stop = new StopSignals()
@@ -43,19 +49,38 @@ export function mergeClasses(context: Context, { folders, out }: MergeRequest): 
   let state: ClassState | undefined
   try {
     state = ClassState.open(path, { make: true })
-    const all = [...found.values()]
-    state.terms = { ...terms, shard: '1/1' }
-    state.setHandIns(all.map(({ handIn }) => handIn))
-    state.setResults(all.map(({ handIn, graded }) => ({ submission: handIn.submission, ...graded })))
-    // Of several for a student's lab, in shards or in an earlier merge, the one that was set last counts.
-    for (const mark of [...state.setMarks, ...setMarks].sort((a, b) => Date.parse(a.at) - Date.parse(b.at))) {
-      state.setMark(mark)
+    const earlier = storedClassIn(state)
+    // Unless --labs chose them, the shards only know the labs that their download contains.
+    const earlierLabs = terms.asked?.labs === undefined ? (earlier?.terms.labs ?? []) : []
+    const labs = [...new Set([...earlierLabs, ...terms.labs])].sort()
+    const handIns = [...found.values()].map(({ handIn }) => handIn)
+    const merged = carryOver(earlier, {
+      path: terms.asked?.submissions,
+      terms: { ...terms, labs, shard: '1/1' },
+      handIns,
+    })
+    const kept = new Set(merged.kept.map(({ submission, lab }) => JSON.stringify([submission, lab])))
+    const results = [...found].flatMap(([key, { handIn, graded }]) => {
+      const own = state!.result(handIn.submission, handIn.lab)
+      const wasRegraded = own?.digest === graded.digest && own.report.gradedAt > graded.report.gradedAt
+      return kept.has(key) || wasRegraded ? [] : [{ submission: handIn.submission, ...graded }]
+    })
+    const known = new Set(merged.history.formerStudents.map(({ student }) => student.id))
+    const history = {
+      ...merged.history,
+      formerStudents: [
+        ...merged.history.formerStudents,
+        ...formerStudents.filter(({ student }) => !known.has(student.id)),
+      ],
     }
-    const marks = writeOutputs(state, target)
+    state.store({ ...merged, history, setMarks: latestManualGrades([...merged.setMarks, ...setMarks]) }, results)
+    for (const line of carryOverNotes(merged, target)) context.err.line(line)
+    const { marks, notes } = writeOutputs(state, target, { replaceLabs: () => (replaceGrades === true ? labs : []) })
+    for (const line of notes) context.out.line(line)
     context.out.line(
       `${formatCount(found.size, 'parts')} of ${formatCount(folders.length, 'shards')} merged. Open ${join(target, 'index.html')}`,
     )
-    askOpen(context.err, marks, { folder: target, anyway: terms.anyway === true })
+    askOpen(context.err, marks, { folder: target, anyway: terms.anyway === true, carried: { ...merged, history } })
   } finally {
     stop.end()
     state?.close()
@@ -66,26 +91,35 @@ export function mergeClasses(context: Context, { folders, out }: MergeRequest): 
 interface Shards {
   readonly terms: ClassTerms
   readonly found: ReadonlyMap<string, Found>
+  /** Work that a shard holds but hasn't graded yet. */
+  readonly ungraded: readonly HandIn[]
   readonly setMarks: readonly SetMark[]
+  /** Only those with a manual grade. */
+  readonly formerStudents: readonly FormerStudent[]
 }
 
 function readShards(folders: readonly string[]): Shards {
   const found = new Map<string, Found>()
+  const ungraded: HandIn[] = []
   const setMarks: SetMark[] = []
+  const formerStudents: FormerStudent[] = []
   let asOf = 0
   let first: { readonly terms: ClassTerms; readonly folder: string } | undefined
   for (const folder of folders) {
     const state = ClassState.open(join(resolve(folder), stateFile))
     try {
-      const { terms } = state
-      if (terms === undefined) throw new WrongUse(`${folder} was never graded.`, 'Grade this shard first.')
+      const stored = storedClassIn(state)
+      if (stored === undefined) throw new WrongUse(`${folder} was never graded.`, 'Grade this shard first.')
+      const { terms } = stored
       first ??= { terms, folder }
       checkTerms(first, terms, folder)
-      setMarks.push(...state.setMarks)
+      setMarks.push(...stored.setMarks)
+      formerStudents.push(...stored.history.formerStudents.filter((former) => former.setMarks.length > 0))
       asOf = Math.max(asOf, terms.asOf ?? 0)
-      for (const handIn of state.handIns) {
+      for (const handIn of countedHandIns(stored)) {
         const graded = state.result(handIn.submission, handIn.lab)
-        if (graded !== undefined) add(found, { handIn, graded, folder })
+        if (graded === undefined) ungraded.push(handIn)
+        else add(found, { handIn, graded, folder })
       }
     } finally {
       state.close()
@@ -93,7 +127,7 @@ function readShards(folders: readonly string[]): Shards {
   }
   if (first === undefined)
     throw new WrongUse('Name the folders of the shards.', 'For example: peerlab class merge shard-* --out marks')
-  return { terms: { ...first.terms, ...(asOf === 0 ? {} : { asOf }) }, found, setMarks }
+  return { terms: { ...first.terms, ...(asOf === 0 ? {} : { asOf }) }, found, ungraded, setMarks, formerStudents }
 }
 
 /** What differs between machines is left out: dates of files, paths, and when each has begun. */
@@ -146,11 +180,15 @@ function verdictsOf({ report }: Graded): unknown {
   return report.tasks.map(({ id, status, score }) => [id, status, score])
 }
 
-function incomplete({ submissions, labs }: ClassTerms, found: ReadonlyMap<string, Found>): CouldNotRun {
-  const missing = submissions.filter((name) => labs.some((lab) => !found.has(JSON.stringify([name, lab]))))
+function checkComplete({ terms: { submissions }, found, ungraded }: Shards): void {
+  const graded = new Set([...found.values()].map(({ handIn }) => handIn.submission))
+  for (const { submission, lab } of ungraded)
+    if (!found.has(JSON.stringify([submission, lab]))) graded.delete(submission)
+  const missing = submissions.filter((name) => !graded.has(name))
+  if (missing.length === 0) return
   const shown = missing.slice(0, 5).map((name) => safeLine(name, 60))
   const more = missing.length > shown.length ? ` and ${missing.length - shown.length} more` : ''
-  return new CouldNotRun(
+  throw new CouldNotRun(
     `${formatCount(missing.length, 'submissions')} of ${submissions.length} are not judged in any of these shards: ${shown.join(', ')}${more}.`,
     'Name all shards, and let each of them finish.',
   )

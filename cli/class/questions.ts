@@ -1,6 +1,9 @@
 import { exitCodes } from '../failure.ts'
 import { safeLine } from '../formats/safe-text.ts'
 import type { Output } from '../output.ts'
+import type { ClassTerms } from './class-terms.ts'
+import type { CarriedOver } from './history/carry-over.ts'
+import { listWork } from './history/carry-over-notes.ts'
 import type { Mark } from './marks/mark.ts'
 import type { Marks } from './marks/marks.ts'
 import type { Stranger } from './marks/ownership.ts'
@@ -14,14 +17,43 @@ const most = 20
  *
  * @param anyway the instructor has said that nothing of it counts
  */
-export function askOpen(
-  to: Output,
-  marks: Marks,
-  { folder, anyway }: { readonly folder: string; readonly anyway: boolean },
-): void {
-  const questions = anyway ? [] : questionsOn(marks, folder)
+export function askOpen(to: Output, marks: Marks, { folder, anyway, carried }: Asking): void {
+  const questions = anyway ? [] : [...questionsOn(marks, folder), ...(carried ? questionsOnClass(carried, folder) : [])]
   for (const line of questions) to.line(line)
   if (questions.length > 0) process.exitCode ??= exitCodes.checksFailed
+}
+
+interface Asking {
+  readonly folder: string
+  readonly anyway: boolean
+  readonly carried?: CarriedClass
+}
+
+type CarriedClass = CarriedOver<Pick<ClassTerms, 'labs' | 'sheet'>>
+
+function questionsOnClass({ terms, history, kept }: CarriedClass, folder: string): string[] {
+  const unclear = kept.filter(({ reason }) => reason === 'unclear')
+  const unmatched = history.formerStudents.flatMap(({ student, setMarks }) =>
+    setMarks.filter(({ lab }) => terms.labs.includes(lab)).map((mark) => ({ ...mark, owner: student })),
+  )
+  return [
+    ...(unclear.length === 0
+      ? []
+      : [
+          `Keeping earlier work because it isn't clear which file to grade in this download: ${listWork(unclear)}.`,
+          'Name the file in the roster\'s "submission" column, or use --anyway to keep the earlier grade.',
+        ]),
+    ...unmatched.flatMap(({ owner, lab, points, why }) => [
+      `The manual grade of ${safeLine(calledAs(owner), 100)} for ${lab} (${points} points, "${safeLine(why, 200)}") matches no student.`,
+      `Put the student back in the roster or set the grade under their new id. To discard this one, run: npx peerlab class set ${quoted(owner.id)} ${lab} none --out ${quoted(folder)}`,
+    ]),
+    ...(terms.sheet?.usesScale === true
+      ? [
+          "This Moodle assignment uses a scale and can't take points, so there's no gradebook-moodle.csv to import.",
+          'Set its grade type to "Point" and download the worksheet again, or use --anyway and enter the grades from gradebook.csv.',
+        ]
+      : []),
+  ]
 }
 
 /**

@@ -7,6 +7,9 @@ import { readKey, type Key } from '../grading/key.ts'
 import { namedLab } from '../labs/asked-lab.ts'
 import { readManifests, type Manifest } from '../labs/manifest.ts'
 import { gather, type Gathered } from './gather.ts'
+import { carryOverNotes } from './history/carry-over-notes.ts'
+import type { StoredClass } from './history/history.ts'
+import { readStoredClass } from './history/stored-class.ts'
 import { graderDigest } from './judge.ts'
 import { interpretDate, readLateRule, type DayOrder } from './roster/moments.ts'
 import { rememberedOf, withRemembered, type GradingRequest } from './remembered.ts'
@@ -16,6 +19,9 @@ import type { ClassTerms } from './class-terms.ts'
 /** What is to be judged, and how. */
 export interface ClassPlan extends Gathered, Pick<ClassTerms, 'judgedBy' | 'asked' | 'anyway'> {
   readonly dryRun: boolean
+  readonly replaceGrades: boolean
+  /** The class that was in the results directory when this plan was made. */
+  readonly earlier: StoredClass | undefined
   readonly out: string
   readonly key: Key | undefined
   readonly jobs: number
@@ -28,8 +34,13 @@ export interface ClassPlan extends Gathered, Pick<ClassTerms, 'judgedBy' | 'aske
  * @param now in ms since 1970
  */
 export function readGrading(typed: GradingRequest, now = Date.now()): ClassPlan {
-  const { out = '', dryRun = false, anyway } = typed
+  const { out = '', dryRun = false, replaceGrades = false, anyway } = typed
   if (out === '' && !dryRun) throw new WrongUse('A class needs a folder for its results.', 'For example: --out marks')
+  const shard = readShard(typed.shard)
+  if (replaceGrades && shard.count > 1) {
+    throw new WrongUse('--replace-grades has no effect on a shard.', 'Pass it to "npx peerlab class merge" instead.')
+  }
+  const earlier = out === '' ? undefined : readStoredClass(resolve(out))
   const { request, remarks } = withRemembered(typed)
   const { key, columns, encoding, timeZone: zone } = request
   checkZone(zone)
@@ -51,20 +62,22 @@ export function readGrading(typed: GradingRequest, now = Date.now()): ClassPlan 
   const secret = key === undefined ? undefined : readKey(key)
   const isNamed = request.labs !== undefined
   const gathered = gather(resolve(request.submissions), {
-    ...{ manifests, isNamed, roster, due, late, zone, order, now },
+    ...{ manifests, isNamed, roster, due, late, zone, order, now, earlier },
     ...(anyway === undefined ? {} : { anyway }),
   })
   return {
     ...gathered,
-    account: [...gathered.account, ...remarks],
+    account: [...gathered.account, ...carryOverNotes(gathered.carried, out), ...remarks],
     ...(anyway === undefined ? {} : { anyway }),
     asked: rememberedOf(request),
     judgedBy: { grader: graderDigest(), key: secret?.id ?? null },
     out: resolve(out),
     key: secret,
     jobs: readCount('--jobs', request.jobs) ?? availableParallelism(),
-    shard: readShard(request.shard),
+    shard,
     dryRun,
+    replaceGrades,
+    earlier,
   }
 }
 

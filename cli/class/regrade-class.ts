@@ -18,7 +18,7 @@ import { readLabs } from './read-grading.ts'
 import type { ClassTerms } from './class-terms.ts'
 import { ClassState, stateFile } from './state.ts'
 import { writeOutputs } from './outputs/write-outputs.ts'
-import { writeWhole } from './outputs/write-whole.ts'
+import { countedHandIns, storedClassIn } from './history/stored-class.ts'
 
 export interface RegradeRequest {
   readonly folder: string
@@ -50,14 +50,15 @@ export async function regradeClass(
   const state = ClassState.open(path)
   const lock = Lock.take(path, { work: 'grading', instead: 'regrade a copy', onLost: () => stop.now('lock') })
   try {
-    const { terms } = state
-    if (terms === undefined)
+    const stored = storedClassIn(state)
+    if (stored === undefined)
       throw new WrongUse(`${out} was never graded to its end.`, 'Run "peerlab class grade" first.')
+    const { terms } = stored
     const { manifest, task } = findTask(request, terms)
     const key = request.key === undefined ? undefined : readKey(request.key)
     checkKey(terms, key)
     const jobs = readCount('--jobs', request.jobs) ?? availableParallelism()
-    const open = state.handIns.flatMap((handIn) => {
+    const open = countedHandIns(stored).flatMap((handIn) => {
       const before = handIn.lab === manifest.id ? state.result(handIn.submission, manifest.id) : undefined
       return before === undefined ? [] : [{ manifest, tasks: [task], handIn, before }]
     })
@@ -76,7 +77,11 @@ export async function regradeClass(
         ({ handIn: { submission }, before }, answer) => {
           if (answer instanceof Error) throw brokenJudge(submission, answer)
           const after = answer.tasks.find(({ id }) => id === task)!
-          results.push({ submission, digest: before.digest, report: withTask(before.report, after) })
+          results.push({
+            submission,
+            digest: before.digest,
+            report: { ...withTask(before.report, after), gradedAt: answer.gradedAt },
+          })
           changes.push({ submission, before: before.report.tasks.find(({ id }) => id === task)!, after })
         },
       )
@@ -90,12 +95,12 @@ export async function regradeClass(
       process.exitCode = exitCodeOf(stop.by)
       return
     }
-    state.setResults(results)
-    writeOutputs(state, out)
+    state.store(stored, results)
     const sorted = changes.sort((a, b) => (a.submission < b.submission ? -1 : 1))
-    const file = join(out, `regrade-${manifest.id}-${task}.csv`)
-    writeWhole(file, table(sorted))
-    show(context, sorted, `${manifest.id}/${task}`, file)
+    const file = `regrade-${manifest.id}-${task}.csv`
+    const { notes } = writeOutputs(state, out, { extraFiles: new Map([[file, table(sorted)]]) })
+    show(context, sorted, `${manifest.id}/${task}`, join(out, file))
+    for (const line of notes) context.out.line(line)
   } finally {
     stop.end()
     state.close()

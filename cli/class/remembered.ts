@@ -23,6 +23,7 @@ export interface GradingRequest {
   readonly dateOrder?: string
   readonly dryRun?: boolean
   readonly anyway?: boolean
+  readonly replaceGrades?: boolean
 }
 
 const pathOptions = ['submissions', 'key', 'roster'] as const
@@ -44,7 +45,8 @@ export function rememberedOf(request: GradingRequest): RememberedOptions {
 
 /**
  * The request, with the options of the last run in the same folder for those that are left out: a command that is repeated
- * gives the same marks. `none` ends one. For other submissions nothing is taken over, and what is missing is asked for.
+ * gives the same marks. `none` ends one. A different download may be for a different assignment, so there we first ask the
+ * instructor to confirm the options that affect every grade.
  */
 export function withRemembered(typed: GradingRequest): {
   readonly request: GradingRequest
@@ -66,7 +68,6 @@ export function withRemembered(typed: GradingRequest): {
       `Say ${lost.length === 1 ? 'it' : 'them'} again, or: ${lost.map((name) => `--${name} none`).join(' ')}`,
     )
   }
-  if (!isSame) return { request: said, remarks: [] }
   const kept = { ...before }
   if (typed.due === 'none') delete kept.late // which needs it
   for (const [whole, parts] of Object.entries(partsOf) as [

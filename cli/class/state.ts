@@ -3,13 +3,18 @@ import { existsSync } from 'node:fs'
 import { WrongUse } from '../failure.ts'
 import type { LabReport } from '../grading/report.ts'
 import type { ClassTerms } from './class-terms.ts'
+import type { ClassHistory, StoredClass } from './history/history.ts'
 import type { SetMark } from './marks/mark.ts'
-import type { HandIn } from './submissions/hand-in.ts'
+import { hashOf, type HandIn } from './submissions/hand-in.ts'
 
 /** A report, and by what it was made: where nothing of that has changed, it is not made again. */
 export interface Graded {
   readonly digest: string
   readonly report: LabReport
+}
+
+export interface SubmissionResult extends Graded {
+  readonly submission: string
 }
 
 /** The state's file in the folder of a class. */
@@ -19,10 +24,12 @@ export const stateFile = 'class.sqlite'
 const applicationId = 0x504c636c
 const schemaVersion = 1
 
-/** States of the first release have none: it is made when the first mark is set. */
-const setMarksTable = `CREATE TABLE IF NOT EXISTS set_marks (
+/** States from earlier releases lack these tables until we first write to them. */
+const addedTables = `
+  CREATE TABLE IF NOT EXISTS set_marks (
     student TEXT NOT NULL, lab TEXT NOT NULL, json TEXT NOT NULL, PRIMARY KEY (student, lab)
-  ) STRICT`
+  ) STRICT;
+  CREATE TABLE IF NOT EXISTS history (one INTEGER PRIMARY KEY CHECK (one = 1), json TEXT NOT NULL)`
 
 const schema = `
   CREATE TABLE terms (one INTEGER PRIMARY KEY CHECK (one = 1), json TEXT NOT NULL);
@@ -34,7 +41,7 @@ const schema = `
     PRIMARY KEY (submission, lab)
   ) STRICT;
   CREATE TABLE written (path TEXT PRIMARY KEY) STRICT;
-  ${setMarksTable};
+  ${addedTables};
   PRAGMA application_id = ${applicationId};
   PRAGMA user_version = ${schemaVersion};`
 
@@ -43,6 +50,7 @@ export class ClassState {
   readonly #database: DatabaseSync
   /** The database's own `isOpen` needs Node 22.15. */
   #isOpen = true
+  #isInTransaction = false
 
   private constructor(database: DatabaseSync) {
     this.#database = database
@@ -101,13 +109,29 @@ export class ClassState {
     return rows.map(({ json }) => JSON.parse(json as string) as HandIn)
   }
 
-  /** Replaces all hand-ins, and forgets results of submissions and labs that are not there any more. */
+  /** Replaces all hand-ins, and forgets the results of those that are gone or whose code has changed. */
   setHandIns(handIns: readonly HandIn[]): void {
+    const versionOf = (handIn: HandIn): string => JSON.stringify([handIn.submission, handIn.lab, hashOf(handIn)])
+    const versions = new Set(handIns.map(versionOf))
     this.#atOnce(() => {
+      const forget = this.#database.prepare('DELETE FROM results WHERE submission = ? AND lab = ?')
+      for (const old of this.handIns) if (!versions.has(versionOf(old))) forget.run(old.submission, old.lab)
       this.#database.exec('DELETE FROM hand_ins')
       const insert = this.#database.prepare('INSERT INTO hand_ins VALUES (?, ?, ?)')
       for (const handIn of handIns) insert.run(handIn.submission, handIn.lab, JSON.stringify(handIn))
-      this.#database.exec('DELETE FROM results WHERE (submission, lab) NOT IN (SELECT submission, lab FROM hand_ins)')
+    })
+  }
+
+  /** Replaces the whole class in one transaction, because its parts refer to each other by student id. */
+  store({ terms, handIns, setMarks, history }: StoredClass, results: readonly SubmissionResult[] = []): void {
+    this.#atOnce(() => {
+      this.terms = terms
+      this.setHandIns(handIns)
+      this.setResults(results)
+      this.#setHistory(history)
+      this.#database.exec('DELETE FROM set_marks')
+      const insert = this.#database.prepare('INSERT INTO set_marks VALUES (?, ?, ?)')
+      for (const mark of setMarks) insert.run(mark.student, mark.lab, JSON.stringify(mark))
     })
   }
 
@@ -127,7 +151,7 @@ export class ClassState {
   }
 
   /** All at once, or none. */
-  setResults(results: readonly (Graded & { readonly submission: string })[]): void {
+  setResults(results: readonly SubmissionResult[]): void {
     this.#atOnce(() => {
       for (const each of results) this.setResult(each.submission, each.report.lab, each)
     })
@@ -135,22 +159,15 @@ export class ClassState {
 
   /** What the instructor has set by hand. Sorted by student and lab. */
   get setMarks(): SetMark[] {
-    const table = this.#database.prepare("SELECT name FROM sqlite_schema WHERE name = 'set_marks'").get()
-    if (table === undefined) return []
+    if (!this.#hasTable('set_marks')) return []
     const rows = this.#database.prepare('SELECT json FROM set_marks ORDER BY student, lab').all()
     return rows.map(({ json }) => JSON.parse(json as string) as SetMark)
   }
 
-  setMark(mark: SetMark): void {
-    this.#database.exec(setMarksTable)
-    const replace = this.#database.prepare('INSERT OR REPLACE INTO set_marks VALUES (?, ?, ?)')
-    replace.run(mark.student, mark.lab, JSON.stringify(mark))
-  }
-
-  /** The judged mark counts again. */
-  forgetMark({ student, lab }: Pick<SetMark, 'student' | 'lab'>): void {
-    this.#database.exec(setMarksTable)
-    this.#database.prepare('DELETE FROM set_marks WHERE student = ? AND lab = ?').run(student, lab)
+  /** Undefined in a state from a release that kept none. */
+  get history(): ClassHistory | undefined {
+    const row = this.#hasTable('history') ? this.#database.prepare('SELECT json FROM history').get() : undefined
+    return row === undefined ? undefined : (JSON.parse(row['json'] as string) as ClassHistory)
   }
 
   /** Files that were written out of this state, from its folder on: what is no longer among them is taken away. */
@@ -161,8 +178,10 @@ export class ClassState {
       .map(({ path }) => path as string)
   }
 
-  set written(paths: readonly string[]) {
+  /** Records which output files exist now, and which grades they contain. */
+  recordOutputs(paths: readonly string[], history: ClassHistory): void {
     this.#atOnce(() => {
+      this.#setHistory(history)
       this.#database.exec('DELETE FROM written')
       const insert = this.#database.prepare('INSERT OR IGNORE INTO written VALUES (?)')
       for (const path of paths) insert.run(path)
@@ -174,14 +193,31 @@ export class ClassState {
     this.#isOpen = false
   }
 
+  #setHistory(history: ClassHistory): void {
+    this.#database.exec(addedTables)
+    this.#database.prepare('INSERT OR REPLACE INTO history VALUES (1, ?)').run(JSON.stringify(history))
+  }
+
+  #hasTable(name: string): boolean {
+    return this.#database.prepare('SELECT name FROM sqlite_schema WHERE name = ?').get(name) !== undefined
+  }
+
   #atOnce(act: () => void): void {
+    if (this.#isInTransaction) return act()
     this.#database.exec('BEGIN IMMEDIATE')
+    this.#isInTransaction = true
     try {
       act()
       this.#database.exec('COMMIT')
     } catch (error) {
-      this.#database.exec('ROLLBACK')
+      try {
+        this.#database.exec('ROLLBACK')
+      } catch {
+        // SQLite rolls back by itself when the disk is full, and that's the error to report.
+      }
       throw error
+    } finally {
+      this.#isInTransaction = false
     }
   }
 }

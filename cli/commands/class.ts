@@ -1,15 +1,19 @@
 import { Command } from 'commander'
 import type { Context } from '../context.ts'
 import type { NewClassRequest } from '../class/new-class.ts'
+import type { MergeRequest } from '../class/merge-classes.ts'
 import type { RegradeRequest } from '../class/regrade-class.ts'
 import type { GradingRequest } from '../class/remembered.ts'
 import type { SetMarkRequest } from '../class/set-mark.ts'
+
+const replaceGradesHelp = "replace grades on the platform that Peerlab didn't write"
 
 export function classCommand(context: Context): Command {
   const group = new Command('class').description('for instructors: from a roster to a gradebook')
   group.addCommand(newCommand(context))
   group.addCommand(gradeCommand(context))
   group.addCommand(setCommand(context))
+  group.addCommand(withdrawCommand(context))
   group.addCommand(regradeCommand(context))
   group.addCommand(mergeCommand(context))
   return group
@@ -39,6 +43,7 @@ function gradeCommand(context: Context): Command {
     )
     .option('--dry-run', 'only show whose work was found')
     .option('--anyway', 'ask no questions: unclear work counts as not handed in')
+    .option('--replace-grades', replaceGradesHelp)
     .option('--due <moment>', 'when the work was due: 2026-11-30T18:00+01:00; a date alone means its end, in UTC')
     .option('--late <rule>', 'the deduction for each day or hour that has begun: 10%/day')
     .option('--late-max <share>', 'the largest deduction: 50%')
@@ -50,6 +55,7 @@ function gradeCommand(context: Context): Command {
 Before it judges, it says whose work it found. It reads the downloads of learning platforms directly; docs/class.md has
 a recipe for each.
 If you start it again, it only judges changed work, and keeps the options of the last run; --due none, for example, removes one.
+Work from earlier downloads stays until a newer version replaces it. Each run lists the grades that changed.
 
 Exit codes: 1 if it has a question, and some students get no mark until you answer; 3 if something could not be judged on
 this machine; 130 if stopped by Ctrl+C. A failed task is not an error.
@@ -115,6 +121,27 @@ ${context.out.bold('Example:')}
     })
 }
 
+function withdrawCommand(context: Context): Command {
+  return new Command('withdraw')
+    .description("delete a student's stored work so that it no longer counts")
+    .usage('<student> [lab] [options]')
+    .argument('<student>', "a student's id or name, or the name of a submission")
+    .argument('[lab]', 'the lab to withdraw, such as 03-gossip; default: every lab')
+    .option('--out <folder>', 'the --out of "class grade"; default: marks')
+    .addHelpText(
+      'after',
+      `
+A group's submission is withdrawn for all of its members. Manual grades stay.
+
+${context.out.bold('Example:')}
+  npx peerlab class withdraw anna 03-gossip`,
+    )
+    .action(async (student: string, lab: string | undefined, options: { readonly out?: string }) => {
+      const { withdraw } = await import('../class/withdraw.ts')
+      withdraw(context, { ...options, student, lab })
+    })
+}
+
 function regradeCommand(context: Context): Command {
   return new Command('regrade')
     .description('judge one task again for all students, and show the changes')
@@ -136,8 +163,9 @@ function mergeCommand(context: Context): Command {
     .usage('<folder...> --out <folder>')
     .argument('<folder...>', 'the --out folders of the shards')
     .option('--out <folder>', 'the folder for the whole class')
-    .action(async (folders: readonly string[], { out }: { readonly out?: string }) => {
+    .option('--replace-grades', replaceGradesHelp)
+    .action(async (folders: readonly string[], options: Omit<MergeRequest, 'folders'>) => {
       const { mergeClasses } = await import('../class/merge-classes.ts')
-      mergeClasses(context, { folders, ...(out === undefined ? {} : { out }) })
+      mergeClasses(context, { ...options, folders })
     })
 }

@@ -18,6 +18,7 @@ test.each([
   ['class new labs --key key', 'labs'],
   ['class grade work --out marks --labs nope', 'no lab "nope"'],
   ['class set ann gossip 1 --why a --out nowhere', 'nowhere'],
+  ['class withdraw ann --out nowhere', 'nowhere'],
   ['class regrade nowhere --task a', 'nowhere'],
   ['class merge one', 'needs a folder'],
   ['class merge one --out one', 'is one of the shards'],

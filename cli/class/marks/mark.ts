@@ -34,7 +34,7 @@ export interface Mark {
   readonly student: Student
   /** The newest submission that counts; null = none. */
   readonly submission: string | null
-  /** For each lab, the submission that it was judged from: an older one, where that alone has something for it. */
+  /** For each lab, the submission that it was judged from: an older one, where that alone has something for it. Empty if none has. */
   readonly sources: readonly string[]
   /** In the order of the class's labs; null = this lab was not judged (yet). */
   readonly labs: readonly (LabReport | null)[]

@@ -1,6 +1,6 @@
 import type { LabReport } from '../../grading/report.ts'
 import type { ClassTerms } from '../class-terms.ts'
-import type { Student } from '../roster/student.ts'
+import { studentsOf, type Student } from '../roster/student.ts'
 import { enteredIn, type Entered } from '../sheets/lab-columns.ts'
 import type { HandIn } from '../submissions/hand-in.ts'
 import { countedWork, type CountedWork } from './counted-work.ts'
@@ -35,7 +35,7 @@ export interface Judged {
 export function marksOf(judged: Judged): Marks {
   const { terms, handIns } = judged
   const names = [...new Set(handIns.map(({ submission }) => submission))].sort()
-  const students = terms.roster ?? names.map(alone)
+  const students = studentsOf({ roster: terms.roster, submissions: names })
   const ownership = ownershipOf(terms, names, students)
   const times = handInTimes(handIns, ownership)
   const order = uploadOrder(handIns, ownership)
@@ -52,10 +52,6 @@ export function marksOf(judged: Judged): Marks {
   })
   const counted = new Set(all.flatMap(({ submission }) => submission ?? []))
   return { all, strangers, counted: names.filter((name) => counted.has(name)) }
-}
-
-function alone(submission: string): Student {
-  return { id: submission, name: '', email: '', group: '', submission }
 }
 
 /** What a student's mark rests on. */
@@ -91,7 +87,7 @@ function markOf({ terms, report, maxOf, setMarks = [] }: Judged, own: Own): Mark
   return {
     student,
     submission,
-    sources: work.flatMap(({ handIn }) => handIn?.submission ?? []),
+    sources: handIns.length === 0 ? [] : work.map(({ handIn }) => handIn?.submission ?? ''),
     labs,
     parts,
     handedIn: time.at,

@@ -1,30 +1,111 @@
-import { rmSync } from 'node:fs'
+import { existsSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
-import { maxPoints } from '../../labs/manifest.ts'
+import { WrongUse } from '../../failure.ts'
+import { safeLine } from '../../formats/safe-text.ts'
+import type { ClassTerms } from '../class-terms.ts'
+import { gradeChanges, scoresOf } from '../history/grade-changes.ts'
+import type { StoredClass } from '../history/history.ts'
+import { countedHandIns, storedClassIn, storedMarks } from '../history/stored-class.ts'
+import type { Mark } from '../marks/mark.ts'
+import type { Marks } from '../marks/marks.ts'
+import { readLabs } from '../read-grading.ts'
+import { filledSheet } from '../sheets/fill-sheet.ts'
+import { allowReplacing, gradeCells, platformChanges, recordExport, type Exports } from '../sheets/platform-grades.ts'
+import { similarityOf } from '../similarity/lab-similarity.ts'
+import type { ClassState } from '../state.ts'
 import { classPage } from './class-page.ts'
 import { fileNameOf } from './file-names.ts'
 import { gradebook } from './gradebook.ts'
-import { filledSheet } from '../sheets/fill-sheet.ts'
 import { failureGroups, itemStatistics, type Row } from './item-analysis.ts'
-import { marksOf, type Marks } from '../marks/marks.ts'
-import { readLabs } from '../read-grading.ts'
-import { similarityOf } from '../similarity/lab-similarity.ts'
-import type { ClassState } from '../state.ts'
+import { OwnedFiles } from './owned-files.ts'
 import { packedReports } from './pack-reports.ts'
 import { studentJson, studentReport } from './student-report.ts'
-import { writeWhole } from './write-whole.ts'
 
-/** Writes all that is made of a state: reports, gradebook, page. The same state gives the same files. */
-export function writeOutputs(state: ClassState, out: string): Marks {
-  const { terms, handIns, setMarks } = state
-  if (terms === undefined) throw new Error(`the class in ${out} has no terms; grade it before it is written`)
-  const manifests = readLabs(terms.labs.join(','))
-  const reports = new Map(
-    handIns.map(({ submission, lab }) => [JSON.stringify([submission, lab]), state.result(submission, lab)?.report]),
+export interface OutputOptions {
+  /** The labs in which a student's grade replaces one on the platform that we didn't write. Default: none. */
+  readonly replaceLabs?: (studentId: string) => readonly string[]
+  /** Extra files, keyed by path. Unlike the regular outputs, a later run doesn't remove them. */
+  readonly extraFiles?: ReadonlyMap<string, string>
+}
+
+export interface Published {
+  readonly marks: Marks
+  /** Lines that list the grades that changed, the platform's grades that stay, and the files that were moved. */
+  readonly notes: readonly string[]
+}
+
+/** Writes the reports, gradebooks, and summary page, and records them in the class's history. */
+export function writeOutputs(
+  state: ClassState,
+  out: string,
+  { replaceLabs, extraFiles }: OutputOptions = {},
+): Published {
+  const stored = storedClassIn(state)
+  if (stored === undefined) throw new Error(`the class in ${out} has no terms; grade it before it is written`)
+  const { terms, history } = stored
+  const sheet = terms.sheet?.usesScale === true ? undefined : terms.sheet
+  const marks = storedMarks(state, stored)
+  const previous = new Map(history.students)
+  const exports = new Map<string, Exports>(previous)
+  if (sheet !== undefined && replaceLabs !== undefined) {
+    for (const mark of marks.all) {
+      const { id } = mark.student
+      exports.set(id, allowReplacing(sheet, mark, replaceLabs(id), exports.get(id)))
+    }
+  }
+  // A student who reads the report needs to know that the platform shows a different grade.
+  const withOverrides = (mark: Mark): Mark => {
+    const cells = sheet === undefined ? [] : gradeCells(sheet, mark, exports.get(mark.student.id))
+    const remarks = cells
+      .filter(({ isOverridden }) => isOverridden)
+      .map(
+        ({ target, entry }) =>
+          `${target.labs.join(', ')}: the grade on the platform, "${safeLine(entry, 60)}", counts instead`,
+      )
+    return { ...mark, remarks: [...mark.remarks, ...remarks] }
+  }
+  const files = renderFiles(stored, { ...marks, all: marks.all.map(withOverrides) })
+  if (sheet !== undefined) files.set(`gradebook-${sheet.platform}.csv`, filledSheet(sheet, marks.all, exports))
+
+  const directory = new OwnedFiles(out, history.fileHashes)
+  for (const [path, content] of [...files, ...(extraFiles ?? [])]) directory.write(path, content)
+  for (const path of state.written) if (!files.has(path)) directory.remove(path)
+  state.recordOutputs([...files.keys()], {
+    ...history,
+    fileHashes: directory.hashes,
+    students: marks.all.map((mark) => {
+      const { id } = mark.student
+      return [id, { ...scoresOf(mark), ...recordExport(sheet, mark, exports.get(id)) }]
+    }),
+  })
+  const onPlatform = sheet === undefined ? [] : platformChanges(sheet, marks.all, exports)
+  return { marks, notes: [...gradeChanges(previous, marks.all), ...onPlatform, ...directory.notes] }
+}
+
+/** Throws if the instructor's roster is at a path that we write to, since every later run needs to read it again. */
+export function checkRosterPath(
+  roster: string,
+  out: string,
+  { terms, history }: StoredClass<Pick<ClassTerms, 'sheet'>>,
+): void {
+  const directory = new OwnedFiles(out, history.fileHashes)
+  const names = ['gradebook.csv', ...(terms.sheet === undefined ? [] : [`gradebook-${terms.sheet.platform}.csv`])]
+  const clash = names.find((name) => !directory.isOurs(name) && isSameFile(join(out, name), roster))
+  if (clash === undefined) return
+  throw new WrongUse(
+    `The roster ${roster} would be overwritten, because Peerlab writes its own ${clash} there.`,
+    'Rename the roster, and pass the new name to --roster.',
   )
-  const report = (submission: string, lab: string) => reports.get(JSON.stringify([submission, lab]))
-  const maxOf = (lab: string): number => maxPoints(manifests.find(({ id }) => id === lab)!)
-  const marks = marksOf({ terms, handIns, setMarks, report, maxOf })
+}
+
+function isSameFile(a: string, b: string): boolean {
+  return existsSync(a) && realpathSync.native(a) === realpathSync.native(b)
+}
+
+function renderFiles(stored: StoredClass, marks: Marks): Map<string, string | Uint8Array> {
+  const { terms } = stored
+  const handIns = countedHandIns(stored)
+  const manifests = readLabs(terms.labs.join(','))
   const rows = marks.counted.flatMap((submission): Row[] => {
     const { labs } = marks.all.find((mark) => mark.submission === submission)!
     const own = labs.flatMap((lab) => lab ?? [])
@@ -48,12 +129,7 @@ export function writeOutputs(state: ClassState, out: string): Marks {
   }
   files.set('reports.zip', packedReports(marks.all, reportsById, terms))
   files.set('gradebook.csv', gradebook(marks.all, manifests))
-  const { sheet } = terms
-  if (sheet !== undefined) files.set(`gradebook-${sheet.platform}.csv`, filledSheet(sheet, marks.all))
   const page = { marks, rows, items: itemStatistics(rows), failures: failureGroups(rows), similarities, terms }
   files.set('index.html', classPage(page))
-  for (const [path, content] of files) writeWhole(join(out, path), content)
-  for (const path of state.written) if (!files.has(path)) rmSync(join(out, path), { force: true })
-  state.written = [...files.keys()]
-  return marks
+  return files
 }

@@ -23,3 +23,15 @@ export interface Student {
 export function calledAs({ id, name }: Pick<Student, 'id' | 'name'>): string {
   return name === '' || name === id ? id : `${name} (${id})`
 }
+
+export function studentWithId(id: string): Student {
+  return { id, name: '', email: '', group: '', submission: '' }
+}
+
+/** Without a roster, each submission counts as one student. */
+export function studentsOf(terms: {
+  readonly roster: readonly Student[] | null
+  readonly submissions: readonly string[]
+}): readonly Student[] {
+  return terms.roster ?? terms.submissions.map((submission) => ({ ...studentWithId(submission), submission }))
+}

@@ -14,6 +14,8 @@ export interface ImportSheet {
   readonly comments?: string
   /** By student: what the columns for marks had, in their order, and then the one for remarks. Left out by older versions. */
   readonly entries?: readonly (readonly [id: string, cells: readonly string[]])[]
+  /** The assignment is graded with the items of a scale, so the platform would ignore points. */
+  readonly usesScale?: true
   /** By lab: the column that the instructor has chosen. */
   readonly chosen?: readonly (readonly [lab: string, column: string])[]
 }
@@ -42,7 +44,7 @@ export function importSheetOf(
     const isUsed = [...students.values()].some(({ cells }) => /\d/.test(cells[i]!))
     return [
       {
-        name, // A scale of words has a number below 0.
+        name,
         max: Math.max(0, Number(max?.normalize('NFKC').replace(',', '.')) || 0),
         isUsed,
         at: i,
@@ -62,6 +64,7 @@ export function importSheetOf(
     marks: marks.map(({ at: _, ...column }) => column),
     ...(comments < 0 ? {} : { comments: header[comments]! }),
     entries: cellsIn(places),
+    ...(own.usesScale?.({ header, rows }) === true && { usesScale: true }),
     ...(chosen.length === 0 ? {} : { chosen }),
   }
 }

@@ -14,7 +14,17 @@ export interface Target {
  * Where the marks of the labs go: each to the column that names it. Where none does, all go together to the only column
  * there is, unless that names a different lab or has marks of something else; and otherwise to a new one.
  */
-export function targetsOf(sheet: ImportSheet, labs: readonly string[]): Target[] {
+export function targetsOf(sheet: ImportSheet, labs: readonly string[]): readonly Target[] {
+  const cached = targetCache.get(sheet)
+  const targets = cached?.labs === labs.join() ? cached.targets : findTargets(sheet, labs)
+  targetCache.set(sheet, { labs: labs.join(), targets })
+  return targets
+}
+
+/** Every student has the same targets, and finding them reads all lab manifests. */
+const targetCache = new WeakMap<ImportSheet, { readonly labs: string; readonly targets: readonly Target[] }>()
+
+function findTargets(sheet: ImportSheet, labs: readonly string[]): Target[] {
   const { platform, marks, chosen = [] } = sheet
   const known = readManifests()
   const named = new Map(marks.map((column) => [column, labsIn(column.name, known)] as const))
@@ -36,8 +46,11 @@ export function targetsOf(sheet: ImportSheet, labs: readonly string[]): Target[]
   if (targets.length === 0 && only !== undefined && others.length === 0 && isFree) {
     return [{ column: only, labs: rest, isNew: false }]
   }
-  const name = `Peerlab ${rest.map(topicOf).join(', ')}`
-  const column = { name: platform === 'brightspace' ? `${name} Points Grade` : name, max: 0 }
+  const topics = rest.map(topicOf)
+  // Brightspace doesn't allow a comma in the name of a grade item.
+  const name =
+    platform === 'brightspace' ? `Peerlab ${topics.join(' and ')} Points Grade` : `Peerlab ${topics.join(', ')}`
+  const column = { name, max: 0 }
   return [...targets, { column, labs: rest, isNew: true }]
 }
 

@@ -14,6 +14,7 @@ interface PlatformSheet {
   /** The points that a column for marks has, as the sheet writes them; empty = it does not say; undefined = no such column. */
   maxOf(name: string, at: number, table: Table): string | undefined
   isComment?(name: string): boolean
+  usesScale?(table: Table): boolean
 }
 
 const placeOf = (header: readonly string[], ...names: readonly string[]): number =>
@@ -49,6 +50,14 @@ export const platformSheets: readonly PlatformSheet[] = [
       return rows.map(({ cells }) => cells[most] ?? '').find((cell) => /\d/.test(cell)) ?? ''
     },
     isComment,
+    // The scale's items, one per line, take the place of the maximum grade. A negative maximum means a scale too.
+    usesScale: ({ header, rows }) => {
+      const most = placeOf(header, ...namesOf('most'))
+      if (most >= 0) return rows.some(({ cells }) => /^-\d/.test(cells[most]!))
+      const next = placeOf(header, ...namesOf('grade')) + 1
+      const name = header[next] ?? ''
+      return plainName(name) === 'scale' || (!isComment(name) && rows.every(({ cells }) => cells[next]?.includes('\n')))
+    },
   },
   {
     platform: 'brightspace',

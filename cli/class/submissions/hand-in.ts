@@ -26,6 +26,8 @@ export interface HandIn {
   readonly writtenAt?: string
   /** When it was handed in, in the platform's words, as ISO 8601 in UTC. */
   readonly handedInAt?: string
+  /** Identifies the earlier versions that this one has replaced in the results directory. */
+  readonly replaces?: readonly string[]
 }
 
 /** Tells two hand-ins apart by their files: 64 hexadecimal digits. */

@@ -92,11 +92,11 @@ it.each([
 })
 
 it('a column for two labs needs work for one of them, and a mark for both', () => {
-  const sheet = sheetOf('canvas', ['1'], { marks: [{ name: 'Gossip and partitions', max: 0 }] })
+  const sheet = sheetOf('canvas', [''], { marks: [{ name: 'Gossip and partitions', max: 0 }] })
   const filled = (score: number | null) =>
     filledSheet(sheet, ann({ parts: [partOf('03-gossip', 50), partOf('04-partitions', score, false)] }))
   expect(filled(0)).toMatch(/Points Possible",200\r\n.*,50\r\n$/)
-  expect(filled(null)).toMatch(/,1\r\n$/)
+  expect(filled(null)).toMatch(/,\r\n$/)
   expect(filledSheet(sheet, [markOf('bob')])).not.toContain('bob')
 })
 

@@ -84,12 +84,13 @@ describe('grading', () => {
     expect((await grade('out', { key: at('key') })).judge.judged).toEqual([])
   })
 
-  it('forgets who is not there any more, with the reports', async () => {
+  it("keeps a student's grade and report when their submission is no longer in the directory", async () => {
     await grade('out')
+    const report = filesOf(at('out'))['reports/ann.md']
     rmSync(join(at('submissions'), 'ann'), { recursive: true })
     await grade('out')
-    expect(Object.keys(filesOf(at('out')))).not.toContain('reports/ann.md')
-    expect(readFileSync(join(at('out'), 'gradebook.csv'), 'utf8')).not.toContain('\nann,')
+    expect(filesOf(at('out'))).toHaveProperty(['reports/ann.md'], report)
+    expect(readFileSync(join(at('out'), 'gradebook.csv'), 'utf8')).toContain('\nann,')
   })
 
   it('goes on with all others when one breaks the judge, and tries that one again', async () => {

@@ -19,7 +19,7 @@ it.each<[what: string, sheet: ImportSheet, targets: string[]]>([
   ["Moodle's only column, even if it has marks", sheetOf('moodle', column('Grade', true)), ['Grade']],
   ['a new column, if the only one has marks', sheetOf('canvas', column('Task', true)), ['new Peerlab gossip, swarm']],
   ['a new column, if two are free', sheetOf('canvas', column('A'), column('B')), ['new Peerlab gossip, swarm']],
-  ['a new column in the form of Brightspace', sheetOf('brightspace'), ['new Peerlab gossip, swarm Points Grade']],
+  ['a new column in the form of Brightspace', sheetOf('brightspace'), ['new Peerlab gossip and swarm Points Grade']],
   ['a new column, if a lab has the only one', sheetOf('moodle', column('Lab 10')), ['Lab 10', 'new Peerlab gossip']],
   [
     'no column whose id is the number of a lab',

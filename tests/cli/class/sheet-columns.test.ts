@@ -59,7 +59,7 @@ const score = fc.option(
 )
 
 describe.each(Object.entries(platforms))('%s', (platform, { people, others, column, above }) => {
-  it('gets back its columns for people, and in that of the lab the share of its points, where there is work', () => {
+  it('gets back its columns for people, and in that of the lab the share of its points, where there is work and no grade yet', () => {
     const student = fc.record({ cells: fc.array(word, { minLength: 6, maxLength: 6 }), score, before: fc.nat(99) })
     fc.assert(
       fc.property(points, fc.array(student, { minLength: 1, maxLength: 4 }), (most, students) => {
@@ -73,7 +73,8 @@ describe.each(Object.entries(platforms))('%s', (platform, { people, others, colu
         const marks = roster.students.map(({ id }, i) => markOf(id, { [gossip]: students[i]!.score }))
         const [, ...filled] = parse(filledSheet(roster.sheet!, marks)) as string[][]
         const expected = students.map(({ score, before }, i) => {
-          const mark = score === undefined ? before || '' : most === 0 ? score : Math.round(score * most) / 100
+          const mark =
+            score === undefined || before !== 0 ? before || '' : most === 0 ? score : Math.round(score * most) / 100
           return [...rows[i]!.slice(0, people.length), `${mark}`, ...(platform === 'brightspace' ? ['#'] : [])]
         })
         expect(filled.slice(above === undefined ? 0 : 1)).toEqual(expected)
@@ -124,21 +125,6 @@ describe('the column for a lab', () => {
       'Exam (2)',
     ])
   })
-})
-
-it('what the sheet has is named before anything is judged: words stay, and numbers are replaced where there is work', () => {
-  const said = (entry: string, work: number | undefined): string =>
-    destinationOf(sheetWith(['Lab 3 (1)'], [entry]), [markOf('ann', { [gossip]: work })])
-      .slice(1)
-      .join()
-  expect(said('EX', 5)).toBe('These marks do not change, although there is work: ann EX.')
-  expect(said('17', 5)).toMatch(/^These marks are replaced, because there is work: ann 17\./)
-  for (const [entry, work] of [
-    ['EX', undefined],
-    ['17', undefined],
-    ['', 5],
-  ] as const)
-    expect(said(entry, work)).toBe('')
 })
 
 it('a mark that is open stays out of the sheet, and remarks cannot end their own brackets', () => {

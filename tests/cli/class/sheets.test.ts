@@ -25,7 +25,7 @@ const canvas = (columns: readonly string[], entries: readonly (readonly string[]
 describe('what somebody has entered', () => {
   const entry = fc.constantFrom('', '0', '17.5', '85.00', 'EX', 'N/A', 'see me')
 
-  it('changes only where work was graded, and a word never does', () => {
+  it('stays, so only empty cells get a grade', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(entry, fc.boolean()), { minLength: 1, maxLength: 6 }), (students) => {
         const work = students.flatMap(([, hasWork], i) => (hasWork ? [[`ann${i}/gossip.ts`, ann] as const] : []))
@@ -37,7 +37,7 @@ describe('what somebody has entered', () => {
         )
         const { sheet } = graded(files, roster)
         expect(column(sheet, 'Lab 3 Gossip (77)')).toEqual(
-          students.map(([text, hasWork]) => (hasWork && !/[a-z]/i.test(text) ? '12.5' : text)),
+          students.map(([text, hasWork]) => (hasWork && text === '' ? '12.5' : text)),
         )
       }),
       cases(25),

@@ -88,7 +88,7 @@ describe('remembered options', () => {
     expect(options({ roster: 'b.csv' })).toEqual({ roster: 'b.csv', ...ofLate, ...others })
     expect(options({ late: '5%/day' })).toEqual({ ...ofRoster, late: '5%/day', ...others })
     expect(options({ roster: 'none', late: 'none' })).toEqual(others)
-    expect(options({ submissions: 'other', anyway: true })).toEqual({ anyway: true })
+    expect(options({ submissions: 'other', anyway: true })).toEqual({ ...all, anyway: true })
     const other = { submissions: 'other', due: 'none', late: 'none', roster: 'none' }
     expect(refusalOf(() => options(other))).toMatch(/other submissions\.\nSay it again, or: --key none$/)
     expect(refusalOf(() => options({ submissions: 'other' }))).toMatch(

@@ -1,0 +1,54 @@
+import { formatArgument, formatNumber } from '../../format.ts'
+import { safeLine } from '../../formats/safe-text.ts'
+import type { ClassTerms } from '../class-terms.ts'
+import { listOf } from '../list-of.ts'
+import { calledAs } from '../roster/student.ts'
+import type { CarriedOver, KeptWork } from './carry-over.ts'
+import type { KeepReason } from './choose-version.ts'
+
+const reasons: { readonly [reason in Exclude<KeepReason, 'unclear'>]: string } = {
+  absent: "this download doesn't contain it",
+  older: 'this download has an older version',
+  unusable: "the version in this download can't be graded",
+}
+
+/** Tells the instructor what this run takes over from earlier ones, and what it sets aside. */
+export function carryOverNotes(
+  { terms, handIns, kept, renamed, departed }: CarriedOver<Pick<ClassTerms, 'labs' | 'roster'>>,
+  out: string,
+): string[] {
+  const notes = Object.entries(reasons).flatMap(([reason, text]) => {
+    const work = kept.filter((each) => each.reason === reason)
+    return work.length === 0 ? [] : [`Keeping earlier work because ${text}: ${listWork(work)}.`]
+  })
+  if (notes.length > 0) {
+    notes.push(`To discard earlier work, run: npx peerlab class withdraw <student> [lab] --out ${formatArgument(out)}`)
+  }
+  const otherLabs = new Set(
+    handIns.flatMap(({ lab, missing }) => (missing === undefined && !terms.labs.includes(lab) ? lab : [])),
+  )
+  if (otherLabs.size > 0) {
+    notes.push(
+      `Work and grades for ${[...otherLabs].join(', ')} stay stored, but only count if you include them in --labs.`,
+    )
+  }
+  if (renamed.length > 0) {
+    const ids = renamed.map(({ before, after }) => `${before.id} is now ${after.id}`)
+    notes.push(`Work and manual grades follow the students whose id changed: ${listOf(ids)}.`)
+  }
+  if (departed.length > 0) {
+    notes.push('These students are no longer in the class. Their work and grades stay stored in case they return:')
+    for (const { student, history } of departed) {
+      const score = history?.score ?? null
+      notes.push(
+        `  ${safeLine(calledAs(student), 100)}${score === null ? '' : `: ${formatNumber(score)} → not in the gradebook`}`,
+      )
+    }
+  }
+  return notes
+}
+
+export function listWork(work: readonly KeptWork[]): string {
+  const byLab = Map.groupBy(work, ({ lab }) => lab)
+  return [...byLab].map(([lab, own]) => `${listOf(own.map(({ submission }) => submission))} (${lab})`).join('; ')
+}

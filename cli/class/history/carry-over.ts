@@ -1,0 +1,189 @@
+import type { ClassTerms } from '../class-terms.ts'
+import { ownershipOf } from '../marks/ownership.ts'
+import type { Student } from '../roster/student.ts'
+import type { HandIn } from '../submissions/hand-in.ts'
+import { matchStudents } from '../submissions/match-students.ts'
+import { reasonToKeep, replacing, type KeepReason } from './choose-version.ts'
+import { moveRecords, studentFinder, type StudentMoves } from './follow-students.ts'
+import { emptyHistory, type Origin, type StoredClass } from './history.ts'
+
+type DownloadTerms = Pick<ClassTerms, 'labs' | 'roster' | 'submissions' | 'owners' | 'unsure' | 'returns' | 'sheet'>
+
+/** The submissions that one run of `class grade` read, or that its shards read together. */
+export interface Download<Terms> {
+  readonly path: string | undefined
+  readonly terms: Terms
+  readonly handIns: readonly HandIn[]
+  /** Submissions in which the roster names the file to grade. That choice overrides dates. */
+  readonly chosen?: ReadonlySet<string>
+}
+
+/** Stored work that counts although the download doesn't contain it. */
+export interface KeptWork {
+  readonly submission: string
+  readonly lab: string
+  readonly reason: KeepReason
+}
+
+export interface CarriedOver<Terms> extends StoredClass<Terms>, StudentMoves {
+  readonly kept: readonly KeptWork[]
+}
+
+/**
+ * Adds a download to a stored class. Stored work is only ever replaced by a newer version of itself, and it follows its
+ * student into the download's roster, along with manual grades.
+ */
+export function carryOver<Terms extends DownloadTerms>(
+  earlier: StoredClass | undefined,
+  download: Download<Terms>,
+): CarriedOver<Terms> {
+  const { handIns, kept } = mergeHandIns(earlier, download)
+  const submissions = assignSubmissions(earlier, download, handIns)
+  const keptNames = new Set(kept.map(({ submission }) => submission))
+  const counted = submissions.filter(
+    ({ name, isDownloaded, hasLeft }) => isDownloaded || (keptNames.has(name) && !hasLeft),
+  )
+  const terms = earlier === undefined ? download.terms : combinedTerms(download.terms, counted, earlier)
+  const owners = new Map(counted.map((each) => [each.name, each.owners]))
+  const { setMarks, students, formerStudents, ...moves } = moveRecords(earlier, terms, owners)
+  const origins = submissions.map(({ origin }) => origin)
+  return {
+    ...moves,
+    terms,
+    handIns,
+    setMarks,
+    history: { ...(earlier?.history ?? emptyHistory), origins, students, formerStudents },
+    kept: kept.filter(({ submission }) => owners.has(submission)),
+  }
+}
+
+interface AssignedSubmission {
+  readonly name: string
+  readonly isDownloaded: boolean
+  /** Its students in the download's roster. Empty if they're unknown, or if there's no roster. */
+  readonly owners: readonly Student[]
+  /** If they're unknown: the ids of the students that it might belong to. */
+  readonly candidates: readonly string[]
+  /** It used to have students, and none of them is in the roster now. */
+  readonly hasLeft: boolean
+  readonly origin: Origin
+}
+
+/** Finds the students of every submission, downloaded or stored, in the download's roster. */
+function assignSubmissions(
+  earlier: StoredClass | undefined,
+  { path, terms }: Download<DownloadTerms>,
+  handIns: readonly HandIn[],
+): AssignedSubmission[] {
+  const roster = terms.roster ?? []
+  const findStudent = studentFinder(earlier, roster)
+  const origins = new Map(earlier?.history.origins.map((origin) => [origin.submission, origin]))
+  const downloaded = new Set(terms.submissions)
+  const storedOnly = new Set(handIns.map(({ submission }) => submission).filter((name) => !downloaded.has(name)))
+  const inDownload = ownershipOf(terms, terms.submissions, roster).owners
+  const byName = matchStudents(
+    [...storedOnly].map((name) => ({ name, owners: [{ facts: [[name]] }] })),
+    roster,
+  )
+  const candidates = new Map([...byName.unsure, ...(terms.unsure ?? [])])
+  const returns = new Map(terms.returns)
+
+  const ownersOf = (name: string, earlierOwners: readonly Student[]): readonly Student[] => {
+    const followed = earlierOwners.flatMap((student) => findStudent(student) ?? [])
+    if (downloaded.has(name)) {
+      // The roster's "submission" column has the last word, also when the instructor clears or changes a cell.
+      const usesColumn = [...earlierOwners, ...followed].some(({ submission }) => submission !== '')
+      return inDownload.get(name) ?? (usesColumn ? [] : followed)
+    }
+    const isNamedInRoster = byName.files.has(name)
+    if (earlierOwners.length > 0 && !isNamedInRoster) return followed
+    return roster.filter(({ id }) => byName.owners.get(name)?.includes(id))
+  }
+
+  return [...downloaded, ...storedOnly].map((name) => {
+    const before = origins.get(name)
+    const earlierOwners = before?.owners ?? []
+    const owners = ownersOf(name, earlierOwners)
+    const isDownloaded = downloaded.has(name)
+    return {
+      name,
+      isDownloaded,
+      owners,
+      candidates: candidates.get(name) ?? [],
+      hasLeft: terms.roster !== null && owners.length === 0 && earlierOwners.length > 0,
+      origin: {
+        submission: name,
+        download: isDownloaded ? path : before?.download,
+        owners: owners.length > 0 ? owners : earlierOwners,
+        returnTo: returns.get(name) ?? before?.returnTo,
+      },
+    }
+  })
+}
+
+function combinedTerms<Terms extends DownloadTerms>(
+  terms: Terms,
+  counted: readonly AssignedSubmission[],
+  { history }: StoredClass,
+): Terms {
+  const { roster, sheet, labs } = terms
+  // We avoid a column that already has grades, unless that's because the instructor imported ours.
+  const exported = history.students.flatMap(([, student]) => student.exported)
+  const ourColumns = new Set(
+    exported.filter((each) => each.labs.some((lab) => labs.includes(lab))).map(({ column }) => column),
+  )
+  return {
+    ...terms,
+    submissions: counted.map(({ name }) => name),
+    returns: counted.flatMap(({ name, origin: { returnTo } }) => (returnTo === undefined ? [] : [[name, returnTo]])),
+    ...(roster !== null && {
+      owners: counted
+        .filter(({ owners }) => owners.length > 0)
+        .map(({ name, owners }) => [name, owners.map(({ id }) => id)]),
+      unsure: counted.filter(({ owners }) => owners.length === 0).map(({ name, candidates }) => [name, candidates]),
+    }),
+    ...(sheet !== undefined && {
+      sheet: {
+        ...sheet,
+        marks: sheet.marks.map((column) => (ourColumns.has(column.name) ? { ...column, isUsed: false } : column)),
+      },
+    }),
+  }
+}
+
+function mergeHandIns(
+  earlier: StoredClass | undefined,
+  { path, terms, handIns, chosen }: Download<DownloadTerms>,
+): { readonly handIns: readonly HandIn[]; readonly kept: readonly KeptWork[] } {
+  const keyOf = ({ submission, lab }: HandIn): string => JSON.stringify([submission, lab])
+  const merged = new Map(handIns.map((handIn) => [keyOf(handIn), handIn]))
+  const origins = new Map(earlier?.history.origins.map((origin) => [origin.submission, origin]))
+  const downloaded = new Set(terms.submissions)
+  const kept: KeptWork[] = []
+  const fillers: HandIn[] = []
+  for (const stored of earlier?.handIns ?? []) {
+    const { submission, lab, missing } = stored
+    const fresh = merged.get(keyOf(stored))
+    let reason = fresh === undefined ? 'absent' : reasonToKeep(stored, fresh)
+    if (reason === 'older' && chosen?.has(submission) === true) reason = undefined
+    if (reason === undefined) {
+      merged.set(keyOf(stored), replacing(stored, fresh!))
+      continue
+    }
+    const origin = origins.get(submission)
+    const isOwned = earlier!.terms.roster === null || (origin?.owners.length ?? 0) > 0
+    const hasOpenQuestion = missing === 'unclear' || !isOwned
+    // Deleting or renaming a submission that we asked about, in its own download, is a way to answer the question.
+    const wasRemoved = origin?.download === path && !downloaded.has(submission)
+    if (hasOpenQuestion && wasRemoved) continue
+    if (missing === 'absent' || missing === 'untouched') {
+      fillers.push(stored)
+      continue
+    }
+    merged.set(keyOf(stored), stored)
+    if (terms.labs.includes(lab)) kept.push({ submission, lab, reason })
+  }
+  // These record only that a submission lacks a lab, so they're worth keeping only along with its other labs.
+  const remaining = new Set([...merged.values()].map(({ submission }) => submission))
+  return { handIns: [...merged.values(), ...fillers.filter(({ submission }) => remaining.has(submission))], kept }
+}

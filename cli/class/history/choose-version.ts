@@ -1,0 +1,37 @@
+import { hashOf, type HandIn } from '../submissions/hand-in.ts'
+
+/** Why the stored version of a lab still counts, although the download contains the same submission. */
+export type KeepReason = 'absent' | 'unclear' | 'unusable' | 'older'
+
+/** Copying a directory stamps its files in arbitrary order, so file times this close together prove nothing. */
+const fileTimeToleranceMs = 60_000
+
+/** Returns undefined if the downloaded version should replace the stored one. */
+export function reasonToKeep(stored: HandIn, downloaded: HandIn): KeepReason | undefined {
+  if (stored.trouble !== undefined || hashOf(stored) === hashOf(downloaded)) return undefined
+  if (downloaded.missing === 'unclear') return 'unclear'
+  if (downloaded.missing !== undefined) return 'absent'
+  if (downloaded.trouble !== undefined) return 'unusable'
+  return isOlder(downloaded, stored) ? 'older' : undefined
+}
+
+/** Records which versions a downloaded one replaces, so that we recognize them if their download is graded again. */
+export function replacing(stored: HandIn | undefined, downloaded: HandIn): HandIn {
+  const isNewVersion = stored !== undefined && stored.trouble === undefined && hashOf(stored) !== hashOf(downloaded)
+  const replaces = [...(stored?.replaces ?? []), ...(isNewVersion ? [versionOf(stored)] : [])]
+  return replaces.length === 0 ? downloaded : { ...downloaded, replaces }
+}
+
+function isOlder(a: HandIn, b: HandIn): boolean {
+  if (a.handedInAt !== undefined && b.handedInAt !== undefined && a.handedInAt !== b.handedInAt) {
+    return Date.parse(a.handedInAt) < Date.parse(b.handedInAt)
+  }
+  if (b.replaces?.includes(versionOf(a)) === true) return true
+  if (a.writtenAt === undefined || b.writtenAt === undefined) return false
+  return Date.parse(a.writtenAt) < Date.parse(b.writtenAt) - fileTimeToleranceMs
+}
+
+/** Includes the file time, because a student who goes back to earlier code submits a new version. */
+function versionOf(handIn: HandIn): string {
+  return `${hashOf(handIn)} ${handIn.writtenAt ?? ''}`
+}

@@ -1,0 +1,98 @@
+import type { ClassTerms } from '../class-terms.ts'
+import type { SetMark } from '../marks/mark.ts'
+import { studentsOf, studentWithId, type Student } from '../roster/student.ts'
+import type { ClassHistory, FormerStudent, StoredClass } from './history.ts'
+import { sameStudents } from './same-students.ts'
+
+/** How the list of students changed since the previous run. */
+export interface StudentMoves {
+  readonly renamed: readonly { readonly before: Student; readonly after: Student }[]
+  readonly departed: readonly FormerStudent[]
+}
+
+/** Returns a function that finds a student from any earlier roster of the class in the new one. */
+export function studentFinder(
+  earlier: StoredClass | undefined,
+  roster: readonly Student[],
+): (student: Student) => Student | undefined {
+  const previous = sameStudents(earlier?.terms.roster ?? [], roster)
+  const taken = new Set(previous.values())
+  const returned = sameStudents(
+    earlier?.history.formerStudents.map(({ student }) => student) ?? [],
+    roster.filter((student) => !taken.has(student)),
+  )
+  const pairs = new Map([...returned, ...previous].map(([before, after]) => [keyOf(before), after]))
+  return (student) => pairs.get(keyOf(student))
+}
+
+/**
+ * Moves manual grades and grade history to the students' new ids.
+ *
+ * @param owners the students of each submission, under the new terms
+ */
+export function moveRecords(
+  earlier: StoredClass | undefined,
+  terms: Pick<ClassTerms, 'roster' | 'submissions'>,
+  owners: ReadonlyMap<string, readonly Student[]>,
+): StudentMoves & Pick<StoredClass, 'setMarks'> & Pick<ClassHistory, 'students' | 'formerStudents'> {
+  if (earlier === undefined) return { renamed: [], departed: [], setMarks: [], students: [], formerStudents: [] }
+  const students = studentsOf(terms)
+  const findInRoster = studentFinder(earlier, terms.roster ?? [])
+  // Without a roster, a student's id is the name of their submission, so the submission links the two runs.
+  const find = (student: Student): Student | undefined => {
+    if (terms.roster !== null) {
+      return earlier.terms.roster === null
+        ? (only(owners.get(student.id) ?? []) ?? findInRoster(student))
+        : findInRoster(student)
+    }
+    const own = earlier.history.origins.filter((origin) => origin.owners.some((each) => keyOf(each) === keyOf(student)))
+    const names = own.length > 0 ? own.map(({ submission }) => submission) : [student.id]
+    return only(students.filter(({ id }) => names.includes(id)))
+  }
+
+  const histories = new Map(earlier.history.students)
+  const manualGrades = Map.groupBy(earlier.setMarks, ({ student }) => student)
+  const recordOf = (student: Student): FormerStudent => ({
+    student,
+    setMarks: manualGrades.get(student.id) ?? [],
+    history: histories.get(student.id),
+  })
+  const previous = studentsOf(earlier.terms)
+  // Earlier releases left manual grades under ids that the roster no longer used.
+  const strays = [...manualGrades.keys()].filter((id) => !previous.some((each) => each.id === id)).map(studentWithId)
+  const strayMatches = sameStudents(strays, students)
+  const moves = [
+    ...earlier.history.formerStudents.map((record) => ({ record, after: find(record.student), wasListed: false })),
+    ...strays.map((student) => ({ record: recordOf(student), after: strayMatches.get(student), wasListed: false })),
+    ...previous.map((student) => ({ record: recordOf(student), after: find(student), wasListed: true })),
+  ]
+  const found = moves.flatMap(({ record, after }) => (after === undefined ? [] : [{ ...record, after }]))
+  const gone = moves.filter(({ after }) => after === undefined)
+  return {
+    renamed: found
+      .filter(({ student, after }) => student.id !== after.id)
+      .map(({ student, after }) => ({ before: student, after })),
+    departed: gone.flatMap(({ record, wasListed }) => (wasListed ? [record] : [])),
+    setMarks: latestManualGrades(
+      found.flatMap(({ setMarks, after }) => setMarks.map((mark) => ({ ...mark, student: after.id }))),
+    ),
+    students: [
+      ...new Map(found.flatMap(({ history, after }) => (history === undefined ? [] : [[after.id, history] as const]))),
+    ],
+    formerStudents: gone.map(({ record }) => record),
+  }
+}
+
+/** Of several manual grades for the same student and lab, keeps the one that was set last. */
+export function latestManualGrades(marks: readonly SetMark[]): SetMark[] {
+  const oldestFirst = marks.toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at))
+  return [...new Map(oldestFirst.map((mark) => [JSON.stringify([mark.student, mark.lab]), mark])).values()]
+}
+
+function keyOf({ id, name, email }: Student): string {
+  return JSON.stringify([id, name, email])
+}
+
+function only<T>(items: readonly T[]): T | undefined {
+  return items.length === 1 ? items[0] : undefined
+}

@@ -1,0 +1,34 @@
+import { formatNumber } from '../../format.ts'
+import { safeLine } from '../../formats/safe-text.ts'
+import type { Mark } from '../marks/mark.ts'
+import { calledAs } from '../roster/student.ts'
+import type { StudentHistory } from './history.ts'
+
+type Scores = Pick<StudentHistory, 'score' | 'labScores'>
+
+export function scoresOf({ score, parts }: Mark): Scores {
+  return { score, labScores: Object.fromEntries(parts.map((part) => [part.lab, part.score])) }
+}
+
+/** Lists every student whose grade differs from the previous gradebook, as lines. Empty if none does. */
+export function gradeChanges(previous: ReadonlyMap<string, Scores>, marks: readonly Mark[]): string[] {
+  const changes = marks.flatMap((mark) => {
+    const before = previous.get(mark.student.id)
+    if (before === undefined) return []
+    const after = scoresOf(mark)
+    const labs = [...new Set([...Object.keys(before.labScores), ...Object.keys(after.labScores)])]
+    const changedLabs = labs.flatMap((lab) => {
+      const [from, to] = [before.labScores[lab] ?? null, after.labScores[lab] ?? null]
+      return from === to ? [] : [`${lab}: ${arrow(from, to)}`]
+    })
+    const name = safeLine(calledAs(mark.student), 100)
+    if (before.score === after.score) return changedLabs.length === 0 ? [] : [`  ${name}, ${changedLabs.join(', ')}`]
+    const details = labs.length > 1 && changedLabs.length > 0 ? ` (${changedLabs.join(', ')})` : ''
+    return [`  ${name}: ${arrow(before.score, after.score)}${details}`]
+  })
+  return changes.length === 0 ? [] : ['Grades that changed:', ...changes]
+}
+
+function arrow(from: number | null, to: number | null): string {
+  return [from, to].map((score) => (score === null ? 'no grade' : formatNumber(score))).join(' → ')
+}

@@ -1,0 +1,60 @@
+import type { ClassTerms } from '../class-terms.ts'
+import type { SetMark } from '../marks/mark.ts'
+import type { Student } from '../roster/student.ts'
+import type { HandIn } from '../submissions/hand-in.ts'
+
+/** Everything in a results directory that a later run builds on, except the grader's reports. */
+export interface StoredClass<Terms = ClassTerms> {
+  readonly terms: Terms
+  /** Includes work that doesn't count at the moment, because its lab isn't graded or its student left the roster. */
+  readonly handIns: readonly HandIn[]
+  readonly setMarks: readonly SetMark[]
+  readonly history: ClassHistory
+}
+
+/** What we remember from earlier runs, so that a new download or roster can't silently undo them. */
+export interface ClassHistory {
+  /** One entry for each stored submission. */
+  readonly origins: readonly Origin[]
+  /** Keyed by the ids in the current roster. */
+  readonly students: readonly (readonly [id: string, history: StudentHistory])[]
+  readonly formerStudents: readonly FormerStudent[]
+  /** The SHA-256 of each file as we wrote it, keyed by its path in the results directory. */
+  readonly fileHashes: { readonly [path: string]: string }
+}
+
+export interface Origin {
+  readonly submission: string
+  /** The absolute path of the latest download that contained it, if known. */
+  readonly download: string | undefined
+  /** Whole roster rows rather than ids, so that we can recognize these students in a later roster. */
+  readonly owners: readonly Student[]
+  /** The submission's entry in `ClassTerms.returns`. */
+  readonly returnTo: string | undefined
+}
+
+export interface StudentHistory {
+  /** The total in the latest gradebook, or null if the student had no grade. */
+  readonly score: number | null
+  readonly labScores: { readonly [lab: string]: number | null }
+  readonly exported: readonly ExportedGrades[]
+  /** Fingerprints of the feedback comments that we wrote for the platform. */
+  readonly comments: readonly string[]
+}
+
+/** The values that we may overwrite in one cell of the platform's gradebook. */
+export interface ExportedGrades {
+  readonly column: string
+  readonly labs: readonly string[]
+  /** Oldest first. There can be several because we can't tell which of our files the instructor has imported. */
+  readonly values: readonly string[]
+}
+
+/** A student who matches no row of the current roster. We restore their records if they come back. */
+export interface FormerStudent {
+  readonly student: Student
+  readonly setMarks: readonly SetMark[]
+  readonly history: StudentHistory | undefined
+}
+
+export const emptyHistory: ClassHistory = { origins: [], students: [], formerStudents: [], fileHashes: {} }

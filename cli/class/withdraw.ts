@@ -1,0 +1,75 @@
+import type { Context } from '../context.ts'
+import { WrongUse } from '../failure.ts'
+import { formatNumber } from '../format.ts'
+import { safeLine } from '../formats/safe-text.ts'
+import { namedLab } from '../labs/asked-lab.ts'
+import { editClass, findStudent } from './edit-class.ts'
+import type { StoredClass } from './history/history.ts'
+import { listOf } from './list-of.ts'
+import { ownershipOf } from './marks/ownership.ts'
+import { writeOutputs } from './outputs/write-outputs.ts'
+import { studentsOf } from './roster/student.ts'
+import type { HandIn } from './submissions/hand-in.ts'
+
+export interface WithdrawRequest {
+  /** A student's id or name, or the name of a submission. */
+  readonly student: string
+  /** Default: every lab. */
+  readonly lab?: string | undefined
+  readonly out?: string
+}
+
+/** `peerlab class withdraw`: the only command that deletes a student's stored work without a newer version. */
+export function withdraw({ out }: Context, request: WithdrawRequest): void {
+  editClass(request.out, ({ folder, state, stored }) => {
+    const names = submissionsOf(request.student, stored)
+    const lab = request.lab === undefined ? undefined : namedLab(request.lab).id
+    const isWork = ({ missing }: HandIn): boolean => missing === undefined || missing === 'unclear'
+    const withdrawn = stored.handIns.filter(
+      (handIn) => names.includes(handIn.submission) && (lab === undefined || (handIn.lab === lab && isWork(handIn))),
+    )
+    if (withdrawn.length === 0) {
+      throw new WrongUse(
+        `There's no stored work from "${safeLine(request.student)}"${lab === undefined ? '' : ` for ${lab}`}.`,
+        'To remove a manual grade, use "npx peerlab class set" with "none" as the points.',
+      )
+    }
+    const rest = stored.handIns.filter((handIn) => !withdrawn.includes(handIn))
+    const remains = (name: string): boolean =>
+      !names.includes(name) || rest.some((handIn) => handIn.submission === name && isWork(handIn))
+    const { terms, history } = stored
+    const submissions = terms.submissions.filter(remains)
+    // Without a roster, a student leaves the gradebook along with their submission.
+    const departed = terms.roster === null ? history.students.filter(([id]) => !remains(id)) : []
+    state.store({
+      ...stored,
+      terms: { ...terms, submissions, ...(terms.unsure && { unsure: terms.unsure.filter(([name]) => remains(name)) }) },
+      handIns: rest.filter(({ submission }) => remains(submission)),
+      history: { ...history, origins: history.origins.filter(({ submission }) => remains(submission)) },
+    })
+    const { notes } = writeOutputs(state, folder)
+    const from = listOf([...new Set(withdrawn.map(({ submission }) => submission))])
+    out.line(`Deleted the stored work of ${from}${lab === undefined ? '' : ` for ${lab}`}.`)
+    for (const [id, { score }] of departed) {
+      if (score !== null) out.line(`  ${safeLine(id, 100)}: ${formatNumber(score)} → not in the gradebook`)
+    }
+    for (const line of notes) out.line(line)
+    out.line('If you grade a download that contains this work, it counts again.')
+    if (terms.sheet !== undefined)
+      out.line('A grade that is already on the platform stays. To change it, use "class set".')
+  })
+}
+
+function submissionsOf(name: string, { terms, history }: StoredClass): readonly string[] {
+  const students = studentsOf(terms)
+  const isId = students.some(({ id }) => id === name)
+  if (!isId && history.origins.some(({ submission }) => submission === name)) return [name]
+  const student = findStudent(name, [...students, ...history.formerStudents.map((former) => former.student)])
+  const own = history.origins.filter(({ owners }) =>
+    owners.some(({ id, name }) => id === student.id && name === student.name),
+  )
+  const ofGroup = students.includes(student)
+    ? ownershipOf(terms, terms.submissions, students).owned.get(student.id)
+    : []
+  return [...own.map(({ submission }) => submission), ...(ofGroup ?? [])]
+}

@@ -1,0 +1,268 @@
+import { cpSync, existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { gradeClass } from '../../../cli/class/grade-class.ts'
+import { sameStudents } from '../../../cli/class/history/same-students.ts'
+import { mergeClasses } from '../../../cli/class/merge-classes.ts'
+import { readGrading } from '../../../cli/class/read-grading.ts'
+import { regradeClass } from '../../../cli/class/regrade-class.ts'
+import type { Student } from '../../../cli/class/roster/student.ts'
+import { withdraw } from '../../../cli/class/withdraw.ts'
+import { lenientJudge } from '../support/class.ts'
+import { studentOf } from '../support/class-data.ts'
+import { changesIn, ClassRuns } from '../support/class-runs.ts'
+import { gossipWith, type Files } from '../support/graded-class.ts'
+
+const roster = 'id,name\nann,Ann Ash\nbob,Bob Birch\ncem,Cem Cedar\n'
+const [worth10, worth25] = [gossipWith('deliver'), gossipWith('deliver', 'spread')]
+const onTime = { 'ann/gossip.ts': worth25, 'bob/gossip.ts': worth10 }
+const late = { 'cem/gossip.ts': worth10 }
+const onDay = (day: number, text: string): Files[string] => ({ text, time: Date.UTC(2026, 11, day) })
+
+describe('a later download', () => {
+  it('keeps the grades of students that it lacks, and lists only the grade that changed', async () => {
+    const runs = new ClassRuns(roster)
+    await runs.grade('first', onTime)
+    const result = await runs.grade('late', late)
+    expect(runs.scores).toEqual({ ann: '25', bob: '10', cem: '10' })
+    expect(result.output).toContain("this download doesn't contain it: ann, bob (03-gossip)")
+    expect(changesIn(result)).toEqual(['Cem Cedar (cem): 0 → 10'])
+    expect(changesIn(await runs.grade('late'))).toEqual([])
+  })
+
+  it('leaves the earlier code available for grading with a new key', async () => {
+    const runs = new ClassRuns()
+    await runs.grade('first', onTime)
+    writeFileSync(runs.path('key'), 'x'.repeat(16))
+    const { output } = await runs.grade('late', late, { key: runs.path('key') })
+    expect(output).not.toContain('were judged before')
+    expect(runs.scores).toEqual({ ann: '25', bob: '10', cem: '10' })
+  })
+
+  it("keeps a student's other lab, even without --labs", async () => {
+    const runs = new ClassRuns(roster)
+    await runs.grade('first', onTime, { labs: undefined })
+    const result = await runs.grade('late', { 'ann/store.ts': 'merge', 'bob/store.ts': 'merge' }, { labs: undefined })
+    expect(runs.scores).toEqual({ ann: '40', bob: '25', cem: '0' })
+    expect(changesIn(result)).toContain('Ann Ash (ann): 25 → 40 (04-partitions: no grade → 15)')
+  })
+
+  it('replaces work with a newer version but not with an older one', async () => {
+    const runs = new ClassRuns(roster)
+    await runs.grade('first', { 'ann/gossip.ts': onDay(2, worth25), 'bob/gossip.ts': onDay(2, worth25) })
+    const { output } = await runs.grade('next', {
+      'ann/gossip.ts': onDay(1, worth10),
+      'bob/gossip.ts': onDay(3, worth10),
+    })
+    expect(runs.scores).toMatchObject({ ann: '25', bob: '10' })
+    expect(output).toContain('older version: ann (03-gossip)')
+  })
+
+  it('recognizes a version that was already replaced when file times are equal', async () => {
+    const runs = new ClassRuns(roster)
+    await runs.grade('first', { 'ann/gossip.ts': onDay(1, worth10) })
+    await runs.grade('next', { 'ann/gossip.ts': onDay(1, worth25) })
+    await runs.grade('first')
+    expect(runs.scores['ann']).toBe('25')
+  })
+
+  it('keeps the earlier grade and asks when the new submission is unreadable', async () => {
+    const runs = new ClassRuns(roster)
+    await runs.grade('first', onTime)
+    const result = await runs.grade('next', { ...late, 'ann/work.zip': 'damaged' })
+    expect(runs.scores['ann']).toBe('25')
+    expect(result).toMatchObject({ exitCode: 1, output: expect.stringContaining("isn't clear which file") })
+  })
+
+  it('reuses the saved options that the instructor is not asked to repeat', async () => {
+    const runs = new ClassRuns('id,handed_in\nann,2026-12-09T10:00Z\ncem,\n')
+    const deadline = { due: '2026-11-30', late: '10%/day' }
+    await runs.grade('first', { 'ann/gossip.ts': worth10 }, { ...deadline, lateMax: '20%' })
+    await runs.grade('late', { 'cem/gossip.ts': onDay(0, worth10) }, deadline)
+    expect(runs.scores).toEqual({ ann: '8', cem: '10' })
+  })
+
+  it('stops asking about an unknown submission once it is renamed', async () => {
+    const runs = new ClassRuns(roster)
+    expect(await runs.grade('first', { ...onTime, 'xyz/gossip.ts': worth10 })).toMatchObject({ exitCode: 1 })
+    renameSync(runs.path('first/submissions/xyz'), runs.path('first/submissions/cem'))
+    expect(await runs.grade('first')).toMatchObject({ exitCode: 0 })
+  })
+
+  it('restores a lab that --labs left out for a while', async () => {
+    const runs = new ClassRuns(roster)
+    await runs.grade('first', { ...onTime, 'ann/store.ts': 'merge' }, { labs: 'gossip,partitions' })
+    expect((await runs.grade('late', late)).output).toContain('04-partitions stay stored')
+    expect(runs.scores['ann']).toBe('25')
+    await runs.grade('late', {}, { labs: 'gossip,partitions' })
+    expect(runs.scores).toEqual({ ann: '40', bob: '10', cem: '10' })
+  })
+
+  it('refuses to overwrite a manual grade that was set while it was being read', async () => {
+    const runs = new ClassRuns()
+    await runs.grade('first', onTime)
+    const plan = readGrading({ submissions: runs.path('first/submissions'), out: runs.out })
+    await runs.set('ann', '90')
+    await expect(runs.run((context) => gradeClass(context, plan))).rejects.toThrow('Another command changed')
+  })
+})
+
+describe('class withdraw', () => {
+  it.each([
+    ['every lab', undefined, '0'],
+    ['one lab', 'gossip', '15'],
+  ])('removes %s of one student for good', async (_, lab, score) => {
+    const runs = new ClassRuns(roster)
+    await runs.grade('first', { ...onTime, 'ann/store.ts': 'merge' }, { labs: 'gossip,partitions' })
+    const result = await runs.run((context) => withdraw(context, { student: 'Ann Ash', lab, out: runs.out }))
+    expect(result.output).toContain(`Ann Ash (ann): 40 → ${score}`)
+    await runs.grade('late', late, { labs: undefined })
+    expect(runs.scores).toEqual({ ann: score, bob: '10', cem: '10' })
+  })
+
+  it('removes the student and their report if there is no roster', async () => {
+    const runs = new ClassRuns()
+    await runs.grade('first', onTime)
+    await runs.run((context) => withdraw(context, { student: 'ann', out: runs.out }))
+    expect(runs.scores).toEqual({ bob: '10' })
+    expect(existsSync(join(runs.out, 'reports/ann.md'))).toBe(false)
+  })
+})
+
+describe('class merge', () => {
+  async function gradeInShards(runs: ClassRuns, download: string, files: Files): Promise<void> {
+    const folders = [1, 2].map((number) => runs.path(`${download}-${number}`))
+    for (const [i, out] of folders.entries()) await runs.grade(download, files, { out, shard: `${i + 1}/2` })
+    await runs.run((context) => mergeClasses(context, { folders, out: runs.out }))
+  }
+
+  it('keeps earlier work, and moves manual grades to new ids', async () => {
+    const runs = new ClassRuns(roster)
+    await gradeInShards(runs, 'first', onTime)
+    await runs.set('bob', '90')
+    runs.setRoster(roster.replace('bob,', 'b2,'))
+    await gradeInShards(runs, 'late', late)
+    expect(runs.scores).toEqual({ ann: '25', b2: '90', cem: '10' })
+  })
+
+  it('keeps a result that was regraded after the first merge', async () => {
+    const runs = new ClassRuns()
+    await gradeInShards(runs, 'first', onTime)
+    const lenient = lenientJudge()
+    const judge: typeof lenient.judge = async (request) => ({
+      ...(await lenient.judge({ ...request, handIn: { ...request.handIn, files: [] } })),
+      gradedAt: '2026-12-01T00:00:00.000Z',
+    })
+    const result = await runs.run((context) =>
+      regradeClass(context, { folder: runs.out, task: 'spread' }, () => ({ ...lenient, judge })),
+    )
+    expect(changesIn(result)).toEqual(['ann: 25 → 10'])
+    await gradeInShards(runs, 'first', {})
+    expect(runs.scores['ann']).toBe('10')
+  })
+
+  it("asks for a new directory rather than dropping a shard's earlier work", async () => {
+    const runs = new ClassRuns(roster)
+    await runs.grade('first', onTime, { shard: '1/2' })
+    await expect(runs.grade('late', late, { shard: '1/2' })).rejects.toThrow('holds earlier work')
+  })
+})
+
+describe('a changed roster', () => {
+  it('moves stored work and manual grades to the new ids without reporting a change', async () => {
+    const runs = new ClassRuns('login,email\nann,a@example.org\nbob,b@example.org\n')
+    await runs.grade('first', onTime)
+    await runs.set('bob', '90')
+    runs.setRoster('email\na@example.org\nb@example.org\ncem@example.org\n')
+    const result = await runs.grade('late', late)
+    expect(runs.scores).toEqual({ 'a@example.org': '25', 'b@example.org': '90', 'cem@example.org': '10' })
+    expect(changesIn(result)).toEqual([])
+  })
+
+  it('keeps a manual grade when a roster is added and removed again', async () => {
+    const runs = new ClassRuns()
+    await runs.grade('first', { 'Ann Ash/gossip.ts': worth10 })
+    await runs.set('Ann Ash', '90')
+    runs.setRoster('id,name\n17,Ann Ash\n')
+    await runs.grade('first')
+    expect(runs.scores).toEqual({ 17: '90' })
+    await runs.grade('first', {}, { roster: 'none' })
+    expect(runs.scores).toEqual({ 'Ann Ash': '90' })
+  })
+
+  it('asks about the manual grade of a dropped student, and restores everything when they return', async () => {
+    const runs = new ClassRuns(roster)
+    await runs.grade('first', onTime)
+    await runs.set('bob', '90')
+    runs.setRoster('id,name\ncem,Cem Cedar\n')
+    const result = await runs.grade('late', late)
+    expect(result).toMatchObject({ exitCode: 1, output: expect.stringContaining('class set bob 03-gossip none') })
+    expect(changesIn(result)).toContain('Ann Ash (ann): 25 → not in the gradebook')
+    runs.setRoster(roster)
+    expect(await runs.grade('late')).toMatchObject({ exitCode: 0 })
+    expect(runs.scores).toEqual({ ann: '25', bob: '90', cem: '10' })
+  })
+
+  it("doesn't give a manual grade to a new student who gets the same id", async () => {
+    const runs = new ClassRuns(roster)
+    await runs.grade('first', onTime)
+    await runs.set('bob', '90')
+    runs.setRoster(roster.replace('Bob Birch', 'Dan Dogwood'))
+    expect(await runs.grade('late', late)).toMatchObject({ exitCode: 1 })
+    expect(runs.scores['bob']).toBe('0')
+    await runs.set('bob', 'none')
+    expect(await runs.grade('late')).toMatchObject({ exitCode: 0 })
+  })
+
+  const row = (id: string, name: string, email = ''): Student => studentOf(id, { name, email })
+  it.each<[string, Student[], Student[], Record<string, string>]>([
+    [
+      'renumbered rows',
+      [row('1', 'Ann Ash'), row('2', 'Ann Elm')],
+      [row('1', 'Ann Elm'), row('2', 'Ann Ash')],
+      { 1: '2', 2: '1' },
+    ],
+    ['a new last name', [row('1', 'Ann Ash')], [row('1', 'Ann Elm')], { 1: '1' }],
+    ['dropped leading zeros', [row('0042', '')], [row('42', '')], { '0042': '42' }],
+    ['two candidates', [row('1', 'Ann Ash')], [row('2', 'Ann Ash'), row('3', 'Ann Ash')], {}],
+    ['a namesake', [row('1', 'Ann Ash', 'a@example.org')], [row('2', 'Ann Ash', 'b@example.org')], {}],
+  ])('matches only the same people after %s', (_, earlier, later, ids) => {
+    expect(Object.fromEntries([...sameStudents(earlier, later)].map(([a, b]) => [a.id, b.id]))).toEqual(ids)
+  })
+})
+
+describe('the results directory', () => {
+  it("backs up an edited gradebook and the instructor's own file, and nothing else", async () => {
+    const runs = new ClassRuns(roster)
+    mkdirSync(runs.out)
+    writeFileSync(join(runs.out, 'index.html'), 'my page')
+    await runs.grade('first', onTime)
+    writeFileSync(join(runs.out, 'gradebook.csv'), 'my edits')
+    const { output } = await runs.grade('late', late)
+    expect([runs.read('backups/1/index.html'), runs.read('backups/2/gradebook.csv')]).toEqual(['my page', 'my edits'])
+    expect(output).toMatch(/backups.2: gradebook\.csv\.\n/)
+  })
+
+  it('backs up an annotated report instead of deleting it with its student', async () => {
+    const runs = new ClassRuns()
+    await runs.grade('first', onTime)
+    writeFileSync(join(runs.out, 'reports/ann.md'), 'my notes')
+    await runs.run((context) => withdraw(context, { student: 'ann', out: runs.out }))
+    expect(runs.read('backups/1/reports/ann.md')).toBe('my notes')
+  })
+
+  it('refuses to overwrite the roster', async () => {
+    const runs = new ClassRuns()
+    mkdirSync(runs.out)
+    const path = join(runs.out, 'gradebook.csv')
+    writeFileSync(path, roster)
+    await expect(runs.grade('first', onTime, { roster: path })).rejects.toThrow('would be overwritten')
+  })
+
+  it('keeps the work that the first release stored', async () => {
+    const runs = new ClassRuns('id\nann\nbob\ncem\n')
+    cpSync(resolve(import.meta.dirname, '../../released/1ec9040/marks'), runs.out, { recursive: true })
+    const { output } = await runs.grade('late', late, { key: 'none', due: 'none' })
+    expect(output).toMatch(/doesn't contain it: ann.* \(03-gossip\)/)
+  })
+})

@@ -1,0 +1,125 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { DatabaseSync } from 'node:sqlite'
+import { describe, expect, it } from 'vitest'
+import { changesIn, ClassRuns } from '../support/class-runs.ts'
+import { gossipWith } from '../support/graded-class.ts'
+
+const worth10 = { 'Ann Ash/gossip.ts': gossipWith('deliver') }
+const worth25 = { 'Ann Ash/gossip.ts': gossipWith('deliver', 'spread') }
+
+const moodle = (grade: string, comment = ''): string =>
+  `Identifier,Full name,Grade,Maximum grade,Last modified (grade),Feedback comments\nParticipant 1,Ann Ash,"${grade}",100.00,-,"${comment}"\n`
+
+describe.each<[string, string, (grade: string) => string]>([
+  ['moodle', 'Grade', moodle],
+  [
+    'canvas',
+    'Gossip (7)',
+    (grade) => `Student,ID,Section,Gossip (7)\nPoints Possible,,,100\n"Ash, Ann",1,A,"${grade}"\n`,
+  ],
+  [
+    'brightspace',
+    'Gossip Points Grade',
+    (grade) => `OrgDefinedId,Last Name,First Name,Gossip Points Grade\n#1,Ash,Ann,"${grade}"\n`,
+  ],
+  [
+    'blackboard',
+    'Gossip [Total Pts: 100] |7',
+    (grade) => `Last Name,First Name,Username,Gossip [Total Pts: 100] |7\nAsh,Ann,ann,"${grade}"\n`,
+  ],
+])('on %s', (platform, column, rosterWith) => {
+  const exported = (runs: ClassRuns): string | undefined => runs.column(`gradebook-${platform}.csv`, column).at(-1)
+
+  it('updates a grade that we wrote, and lists the change', async () => {
+    const runs = new ClassRuns(rosterWith(''))
+    await runs.grade('all', worth10)
+    runs.setRoster(rosterWith('10,00'))
+    const { output } = await runs.grade('all', worth25)
+    expect(exported(runs)).toBe('25')
+    expect(output).toMatch(/on the platform:\n.*: 10 → 25\n/)
+  })
+
+  it("keeps the instructor's grade until --replace-grades", async () => {
+    const runs = new ClassRuns(rosterWith('0.00'))
+    const result = await runs.grade('all', worth10)
+    expect([exported(runs), changesIn(result)]).toEqual(['0.00', []])
+    expect(result.output).toContain(": 0 (Peerlab's grade is 10)")
+    expect(changesIn(await runs.grade('all', {}, { replaceGrades: true }))).toEqual([
+      expect.stringMatching(/: 0 → 10$/),
+    ])
+    expect(exported(runs)).toBe('10')
+  })
+})
+
+const gradeIn = (runs: ClassRuns): string | undefined => runs.column('gradebook-moodle.csv', 'Grade')[0]
+
+it('class set replaces the current platform grade, but not one that is entered later', async () => {
+  const runs = new ClassRuns(moodle('0'))
+  await runs.grade('all', worth10)
+  await runs.set('Ann Ash', '50')
+  expect(gradeIn(runs)).toBe('50')
+  runs.setRoster(moodle('60'))
+  await runs.grade('all')
+  expect(gradeIn(runs)).toBe('60')
+})
+
+it('keeps a grade that the instructor has changed back to an earlier one of ours', async () => {
+  const runs = new ClassRuns(moodle(''))
+  await runs.grade('all', worth10)
+  await runs.grade('all', worth25)
+  for (const grade of ['25', '10']) {
+    runs.setRoster(moodle(grade))
+    await runs.grade('all')
+  }
+  expect(gradeIn(runs)).toBe('10')
+})
+
+it('never replaces a word', async () => {
+  const runs = new ClassRuns(moodle('EX'))
+  await runs.grade('all', worth10, { replaceGrades: true })
+  expect(gradeIn(runs)).toBe('EX')
+})
+
+it('recognizes the grades that a release without a history wrote', async () => {
+  const runs = new ClassRuns(moodle(''))
+  await runs.grade('all', worth10)
+  const database = new DatabaseSync(join(runs.out, 'class.sqlite'))
+  database.exec('DROP TABLE history')
+  database.close()
+  runs.setRoster(moodle('10.00'))
+  await runs.grade('all', worth25)
+  expect(gradeIn(runs)).toBe('25')
+})
+
+it('stays in a column that names no lab after our grades were imported into it', async () => {
+  const canvas = (grade: string): string =>
+    `Student,ID,Section,Homework (7)\nPoints Possible,,,100\n"Ash, Ann",1,A,${grade}\n`
+  const runs = new ClassRuns(canvas(''))
+  await runs.grade('all', worth10)
+  runs.setRoster(canvas('10.00'))
+  await runs.grade('all', worth25)
+  expect(runs.column('gradebook-canvas.csv', 'Homework (7)').at(-1)).toBe('25')
+})
+
+it.each([
+  ['next to a grade that stays', '0', (ours: string) => `Copied. ${ours}`],
+  ['that was edited inside our brackets', '10', (ours: string) => ours.replace(']', ', which is fine]')],
+])("doesn't touch a comment %s", async (_, grade, edit) => {
+  const runs = new ClassRuns(moodle(''))
+  await runs.grade('first', { 'Ann Ash/gossip_final.ts': gossipWith('deliver') })
+  const comment = edit(runs.column('gradebook-moodle.csv', 'Feedback comments')[0]!)
+  runs.setRoster(moodle(grade, comment))
+  await runs.grade('next', worth25)
+  expect(runs.column('gradebook-moodle.csv', 'Feedback comments')).toEqual([comment])
+})
+
+it.each(['Scale', 'Skala'])('writes no points for a Moodle worksheet with a column "%s"', async (name) => {
+  const runs = new ClassRuns(moodle('').replace('Maximum grade', name).replace('100.00', '"3\n2\n1"'))
+  expect(await runs.grade('all', worth10)).toMatchObject({
+    exitCode: 1,
+    output: expect.stringContaining("can't take points"),
+  })
+  expect(existsSync(join(runs.out, 'gradebook-moodle.csv'))).toBe(false)
+  expect(Object.values(runs.scores)).toEqual(['10'])
+})

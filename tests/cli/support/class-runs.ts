@@ -1,0 +1,76 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { parse } from 'csv-parse/sync'
+import { onTestFinished } from 'vitest'
+import { gradeClass } from '../../../cli/class/grade-class.ts'
+import { readGrading } from '../../../cli/class/read-grading.ts'
+import { setMark } from '../../../cli/class/set-mark.ts'
+import type { Context } from '../../../cli/context.ts'
+import { lenientJudge, listening } from './class.ts'
+import { changed, writeClass, type Changes, type Files } from './graded-class.ts'
+
+export interface RunResult {
+  readonly output: string
+  readonly exitCode: number
+}
+
+/** Runs class commands against one temporary results directory, with a grader that passes the tasks that a file names. */
+export class ClassRuns {
+  readonly #root = mkdtempSync(join(tmpdir(), 'peerlab-class-runs-'))
+  readonly out = this.path('grades')
+  #roster: string | undefined
+
+  constructor(roster?: string) {
+    onTestFinished(() => rmSync(this.#root, { recursive: true, force: true }))
+    if (roster !== undefined) this.setRoster(roster)
+  }
+
+  path(name: string): string {
+    return join(this.#root, name)
+  }
+
+  setRoster(text: string): void {
+    this.#roster = this.path('roster.csv')
+    writeFileSync(this.#roster, text)
+  }
+
+  /** Adds files to the named download, and grades it. */
+  grade(download: string, files: Files = {}, options: Changes = {}): Promise<RunResult> {
+    const request = changed(writeClass(this.path(download), files), { out: this.out, roster: this.#roster, ...options })
+    return this.run((context) => gradeClass(context, readGrading(request, Date.UTC(2027, 0, 1)), () => lenientJudge()))
+  }
+
+  set(student: string, points: string): Promise<RunResult> {
+    return this.run((context) => setMark(context, { student, lab: 'gossip', points, why: 'demo', out: this.out }))
+  }
+
+  async run(command: (context: Context) => unknown): Promise<RunResult> {
+    const { context, said } = listening()
+    try {
+      await command(context)
+      return { output: said(), exitCode: Number(process.exitCode ?? 0) }
+    } finally {
+      process.exitCode = undefined
+    }
+  }
+
+  read(path: string): string {
+    return readFileSync(join(this.out, path), 'utf8')
+  }
+
+  column(file: string, name: string): string[] {
+    return parse<Record<string, string>>(this.read(file), { columns: true }).map((row) => row[name]!)
+  }
+
+  /** Each student's score in the gradebook, keyed by id. */
+  get scores(): Record<string, string> {
+    const scores = this.column('gradebook.csv', 'score')
+    return Object.fromEntries(this.column('gradebook.csv', 'id').map((id, i) => [id, scores[i]!]))
+  }
+}
+
+/** The lines that report an old and a new grade. */
+export function changesIn({ output }: RunResult): string[] {
+  return output.split('\n').flatMap((line) => (line.includes('→') ? line.trim() : []))
+}
