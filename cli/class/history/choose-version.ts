@@ -1,4 +1,6 @@
-import { hashOf, type HandIn } from '../submissions/hand-in.ts'
+import { findManifest } from '../../labs/manifest.ts'
+import { hashOf, type HandIn, type HandInFile } from '../submissions/hand-in.ts'
+import { isStarterText } from '../submissions/untouched.ts'
 
 /** Why the stored version of a lab still counts, although the download contains the same submission. */
 export type KeepReason = 'absent' | 'unclear' | 'unusable' | 'older'
@@ -9,6 +11,9 @@ const fileTimeToleranceMs = 60_000
 /** Returns undefined if the downloaded version should replace the stored one. */
 export function reasonToKeep(stored: HandIn, downloaded: HandIn): KeepReason | undefined {
   if (stored.trouble !== undefined || hashOf(stored) === hashOf(downloaded)) return undefined
+  // Early releases stored an unchanged starter as if it were the student's work.
+  const isStarter = ({ text }: HandInFile): boolean => isStarterText(text, findManifest(stored.lab))
+  if (downloaded.missing === 'untouched' && stored.files.every(isStarter)) return undefined
   if (downloaded.missing === 'unclear') return 'unclear'
   if (downloaded.missing !== undefined) return 'absent'
   if (downloaded.trouble !== undefined) return 'unusable'

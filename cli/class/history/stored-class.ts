@@ -5,7 +5,7 @@ import type { ClassTerms } from '../class-terms.ts'
 import { marksOf, type Marks } from '../marks/marks.ts'
 import { ownershipOf } from '../marks/ownership.ts'
 import { studentsOf } from '../roster/student.ts'
-import { recordExport } from '../sheets/platform-grades.ts'
+import { legacyExports } from '../sheets/platform-grades.ts'
 import { ClassState, stateFile } from '../state.ts'
 import type { HandIn } from '../submissions/hand-in.ts'
 import { scoresOf } from './grade-changes.ts'
@@ -65,9 +65,6 @@ function reconstructHistory(state: ClassState, stored: Omit<StoredClass, 'histor
       owners: owners?.get(submission) ?? [],
       returnTo: returns.get(submission),
     })),
-    students: published.map((mark) => [
-      mark.student.id,
-      { ...scoresOf(mark), ...recordExport(sheet, mark), comments: [] },
-    ]),
+    students: published.map((mark) => [mark.student.id, { ...scoresOf(mark), ...legacyExports(sheet, mark) }]),
   }
 }

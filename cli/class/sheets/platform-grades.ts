@@ -68,6 +68,13 @@ export function recordExport(sheet: ImportSheet | undefined, mark: Mark, before:
   return { exported, comments: [...new Set([...before.comments, ...comments])] }
 }
 
+/** What a release that kept no history wrote for a student. Those releases overwrote every cell except a word. */
+export function legacyExports(sheet: ImportSheet | undefined, mark: Mark): Exports {
+  const cells = sheet === undefined ? [] : gradeCells(sheet, mark)
+  const written = cells.filter(({ entry, grade }) => grade !== undefined && (isEmpty(entry) || !isWord(entry)))
+  return { exported: updateValues(noExports, written, ({ grade }) => [String(grade)]), comments: [] }
+}
+
 /**
  * Lets us overwrite the grades that the platform has now for these labs, but not a grade that is entered there later.
  * A word such as Canvas's "EX" is a status rather than a grade, so it always stays.

@@ -9,11 +9,14 @@ import type { CodeFile } from './code-file.ts'
  */
 export function isStarter(file: CodeFile, manifest: Manifest, beside: readonly CodeFile[]): boolean {
   const { text } = file.content
-  const id = blobId(text)
-  const name = manifest.files[0]!
-  if (id === manifest.starter[name]) return true
   const own = beside.find((each) => each.folder === file.folder && each.name === 'manifest.json')
-  return (own !== undefined && starterIn(own, name) === id) || hasCodeOf(text, starterCode(manifest, name))
+  return isStarterText(text, manifest) || (own !== undefined && starterIn(own, manifest.files[0]!) === blobId(text))
+}
+
+/** Whether this is the lab's current starter, ignoring whitespace and comments. */
+export function isStarterText(text: string, manifest: Manifest): boolean {
+  const name = manifest.files[0]!
+  return blobId(text) === manifest.starter[name] || hasCodeOf(text, starterCode(manifest, name))
 }
 
 function starterIn(manifest: CodeFile, name: string): unknown {

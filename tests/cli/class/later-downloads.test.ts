@@ -13,6 +13,7 @@ import { studentOf } from '../support/class-data.ts'
 import { changesIn, ClassRuns } from '../support/class-runs.ts'
 import { gossipWith, type Files } from '../support/graded-class.ts'
 
+const firstRelease = resolve(import.meta.dirname, '../../released/1ec9040')
 const roster = 'id,name\nann,Ann Ash\nbob,Bob Birch\ncem,Cem Cedar\n'
 const [worth10, worth25] = [gossipWith('deliver'), gossipWith('deliver', 'spread')]
 const onTime = { 'ann/gossip.ts': worth25, 'bob/gossip.ts': worth10 }
@@ -259,9 +260,16 @@ describe('the results directory', () => {
     await expect(runs.grade('first', onTime, { roster: path })).rejects.toThrow('would be overwritten')
   })
 
+  it("doesn't mistake a starter that the first release stored for earlier work", async () => {
+    const runs = new ClassRuns('id\nann\nbob\n')
+    cpSync(join(firstRelease, 'marks'), runs.out, { recursive: true })
+    const options = { submissions: join(firstRelease, 'class-in'), labs: 'multiaddr', key: 'none', due: 'none' }
+    expect((await runs.grade('unused', {}, options)).output).not.toMatch(/Keeping earlier work.*bob/)
+  })
+
   it('keeps the work that the first release stored', async () => {
     const runs = new ClassRuns('id\nann\nbob\ncem\n')
-    cpSync(resolve(import.meta.dirname, '../../released/1ec9040/marks'), runs.out, { recursive: true })
+    cpSync(join(firstRelease, 'marks'), runs.out, { recursive: true })
     const { output } = await runs.grade('late', late, { key: 'none', due: 'none' })
     expect(output).toMatch(/doesn't contain it: ann.* \(03-gossip\)/)
   })

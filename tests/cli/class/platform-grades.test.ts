@@ -81,8 +81,8 @@ it('never replaces a word', async () => {
   expect(gradeIn(runs)).toBe('EX')
 })
 
-it('recognizes the grades that a release without a history wrote', async () => {
-  const runs = new ClassRuns(moodle(''))
+it.each(['', '7'])('recognizes the grade that a release without a history wrote over %j', async (entry) => {
+  const runs = new ClassRuns(moodle(entry))
   await runs.grade('all', worth10)
   const database = new DatabaseSync(join(runs.out, 'class.sqlite'))
   database.exec('DROP TABLE history')
