@@ -90,7 +90,7 @@ describe('the documentation of a class', () => {
   const commands = [...page.matchAll(/^```sh\n([^]*?)^```/gm)].flatMap(([, block]) => commandsIn(block!))
 
   it('has commands that work, in the order of the page', async () => {
-    expect(commands).toHaveLength(8)
+    expect(commands).toHaveLength(9)
     for (const command of commands) await run(command)
     const made = ['all-marks', 'marks', 'p2p-course', 'peerlab.key', 'shard-1', 'shard-2']
     expect(readdirSync(folder)).toEqual([...made, 'class', 'roster.csv', 'submissions'].toSorted())
