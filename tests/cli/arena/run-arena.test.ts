@@ -25,6 +25,9 @@ await graderPrograms()
 protections()
 await transform('')
 
+// Every run registers an exit listener that removes its temporary directory.
+process.setMaxListeners(30)
+
 restoreAfterEach()
 beginWithLabs('00-hello', '03-gossip')
 
