@@ -5,6 +5,7 @@ import LabList from './LabList.vue'
 import LabPage from './LabPage.vue'
 import { labs } from './labs.ts'
 import { siteAddress } from './run-place.ts'
+import { shelf } from './shelf.ts'
 import { strings } from './strings.ts'
 
 /** The lab's id stands behind the address: `#03-gossip`. */
@@ -14,6 +15,11 @@ const follow = (): void => {
 }
 addEventListener('hashchange', follow)
 onScopeDispose(() => removeEventListener('hashchange', follow))
+
+// Work that couldn't be saved stays in memory after the student leaves its lab.
+addEventListener('beforeunload', (event) => {
+  if (shelf.unsavedLabs.length > 0) event.preventDefault()
+})
 
 /** Within another page of the site, that one has the menu. */
 const site = window === window.top ? siteAddress() : undefined

@@ -1,6 +1,6 @@
 <!-- All labs in the order of the course, and how far the reader is in each. -->
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, onScopeDispose, ref } from 'vue'
 import { courseModules } from '../modules.ts'
 import LabMark from '../theme/components/LabMark.vue'
 import { further, terminalLabs } from '../theme/progress/terminal-labs.ts'
@@ -11,11 +11,15 @@ import { labs } from './labs.ts'
 import { siteAddress } from './run-place.ts'
 import { shelf } from './shelf.ts'
 import { strings } from './strings.ts'
-import type { Work } from './work.ts'
+import { haveSameText, replaceFiles, withStarter, type Work } from './work.ts'
 
 const works = ref(readWorks())
 const news = ref('')
-const isKept = ref(true)
+const isKept = ref(shelf.unsavedLabs.length === 0)
+
+const refresh = (): void => void (works.value = readWorks())
+addEventListener('storage', refresh)
+onScopeDispose(() => removeEventListener('storage', refresh))
 
 const inTerminal = ref<Awaited<ReturnType<typeof terminalLabs>>>({})
 const site = siteAddress()
@@ -23,9 +27,9 @@ if (site !== undefined) void terminalLabs(site).then((labs) => (inTerminal.value
 
 function readWorks(): { readonly [lab: string]: Work } {
   return Object.fromEntries(
-    labs.flatMap(({ id }) => {
+    labs.flatMap(({ id, starter }) => {
       const work = shelf.read(id)
-      return work === undefined ? [] : [[id, work] as const]
+      return work === undefined ? [] : [[id, withStarter(work, starter)] as const]
     }),
   )
 }
@@ -46,18 +50,30 @@ const rows = computed(() =>
   }),
 )
 
-function load(loaded: FilesByLab): void {
-  for (const [lab, files] of Object.entries(loaded)) {
-    const before = shelf.read(lab)
-    const work = { passed: [], hints: {}, ...before, files, ...(before === undefined ? {} : { before: before.files }) }
-    isKept.value = shelf.write(lab, work) && isKept.value
+function load(found: FilesByLab): void {
+  const outcome = { loaded: [] as string[], replaced: [] as string[], skipped: [] as string[] }
+  for (const { id, starter } of labs.filter((lab) => lab.id in found)) {
+    const work = withStarter(shelf.read(id), starter)
+    const files = { ...work.files, ...found[id] }
+    // An archive of the whole course has a starter for every lab that the student didn't do there.
+    if (haveSameText(files, starter)) {
+      outcome.skipped.push(id)
+      continue
+    }
+    const updated = replaceFiles(work, files, starter)
+    shelf.write(id, updated)
+    outcome.loaded.push(id)
+    if (updated.before === work.files) outcome.replaced.push(id)
   }
-  works.value = readWorks()
-  news.value = strings.list.loaded(Object.keys(loaded))
+  isKept.value = shelf.unsavedLabs.length === 0
+  refresh()
+  news.value = (['loaded', 'replaced', 'skipped'] as const)
+    .flatMap((kind) => (outcome[kind].length === 0 ? [] : strings.list[kind](outcome[kind])))
+    .join(' ')
 }
 
 function downloadAll(): void {
-  download('peerlab-labs', Object.fromEntries(Object.entries(works.value).map(([lab, { files }]) => [lab, files])))
+  download('peerlab-labs', Object.fromEntries(Object.entries(readWorks()).map(([lab, { files }]) => [lab, files])))
 }
 </script>
 

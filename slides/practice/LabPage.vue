@@ -23,6 +23,7 @@ import { strings } from './strings.ts'
 import { useChecks } from './use-checks.ts'
 import { useSmallScreen } from './use-small-screen.ts'
 import { useWork } from './use-work.ts'
+import VersionList from './VersionList.vue'
 
 const { lab } = defineProps<{ lab: Lab }>()
 
@@ -34,7 +35,7 @@ watch(isSmall, () => tab.value === 'file' && open('task'))
 const tabList = ref<HTMLElement>()
 const panel = ref<HTMLElement>()
 
-const { work, isKept, isStarter, compiled, change, replace, undo, codeNow } = useWork(lab)
+const { work, isKept, notice, isStarter, compiled, change, replace, undo, deleteVersion, codeNow } = useWork(lab)
 const checks = useChecks((task, hasPassed) => {
   const others = work.value.passed.filter((id) => id !== task)
   change({ passed: hasPassed ? [...others, task] : others })
@@ -199,7 +200,7 @@ async function goTo(fault: Fault): Promise<void> {
           <FilePicker
             :labs="[lab]"
             :label="strings.files.load"
-            @load="((trouble = ''), replace({ ...work.files, ...$event[lab.id] }))"
+            @load="((trouble = ''), replace($event[lab.id]!))"
             @trouble="trouble = $event"
           />
           <button
@@ -211,6 +212,14 @@ async function goTo(fault: Fault): Promise<void> {
             {{ strings.files.download }}
           </button>
         </div>
+        <VersionList
+          v-if="work.versions?.length"
+          :lab="lab"
+          :versions="work.versions"
+          @restore="replace($event.files)"
+          @delete="deleteVersion"
+        />
+        <p v-if="notice" class="trouble" role="alert">{{ notice }}</p>
         <p v-if="!isKept" class="trouble" role="alert">{{ strings.files.notKept }}</p>
         <p v-if="trouble" class="trouble" role="alert">{{ trouble }}</p>
         <CodeEditor

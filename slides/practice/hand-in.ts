@@ -28,7 +28,7 @@ export function pack(labs: FilesByLab): Uint8Array<ArrayBuffer> {
  */
 export function unpack(name: string, bytes: Uint8Array, labs: readonly LabFiles[]): FilesByLab {
   const found: Record<string, Record<string, string>> = {}
-  const entries = name.endsWith('.zip') ? unzip(bytes) : { [name]: bytes }
+  const entries = name.toLowerCase().endsWith('.zip') ? unzip(bytes) : { [name]: bytes }
   for (const [path, content] of Object.entries(withoutTop(entries))) {
     const [, folder, inner = ''] = /^(?:(?:labs\/)?([^/]+)\/)?([^/]+)$/.exec(path) ?? []
     const lab = labs.find(({ id, files }) => files.includes(inner) && (folder === undefined || folder === id))

@@ -10,6 +10,8 @@ export const strings = {
     nothingYet: 'Nothing to download yet: open a lab and start.',
     load: 'Load files',
     loaded: (labs: readonly string[]) => `Loaded: ${labs.join(', ')}.`,
+    replaced: (labs: readonly string[]) => `Your previous code is under “Earlier versions” in ${labs.join(', ')}.`,
+    skipped: (labs: readonly string[]) => `Skipped unchanged starter files: ${labs.join(', ')}.`,
   },
   /** Why these marks are no grade. */
   marks: [
@@ -35,6 +37,22 @@ export const strings = {
     kept: 'Kept in this browser',
     notKept:
       'This browser cannot save your work: its storage is full or not allowed. Download your files before you close this page.',
+  },
+  versions: {
+    title: (count: number) => `Earlier versions (${count})`,
+    describe: (editedAt: number | undefined, lineCount: number) => {
+      const time = editedAt && new Date(editedAt).toLocaleString('en', { dateStyle: 'medium', timeStyle: 'medium' })
+      return `${time ?? 'Undated'} · ${lineCount} ${lineCount === 1 ? 'line' : 'lines'}`
+    },
+    restore: 'Restore',
+    export: 'Export',
+    delete: 'Delete',
+    confirmDelete: (version: string) => `Permanently delete this version?\n${version}`,
+    conflict: 'This file was also edited in another tab. That tab’s code is under “Earlier versions”.',
+    unreadable: [
+      'Your saved work for this lab is damaged or comes from a newer version of Peerlab, so the editor opened the starter.',
+      'Once you make a change, you can export the saved data from “Earlier versions”.',
+    ].join(' '),
   },
   /** Only where the leader of a room serves this site. */
   room: {

@@ -4,16 +4,23 @@ import { Compiler } from './compiler.ts'
 import type { Files, Lab } from './labs.ts'
 import type { LabCode } from './messages.ts'
 import { shelf } from './shelf.ts'
-import { keyOf, type Work } from './work.ts'
+import { strings } from './strings.ts'
+import { editFiles, haveSameText, highest, keyOf, replaceFiles, withStarter, type Version, type Work } from './work.ts'
 
-/** Typing is kept and read after a pause of this many ms. */
+/** Typing is saved and compiled after a pause of this many ms. */
 const pause = 300
 
-/** A student's work in one lab: kept at each change, and in step with other windows of this browser. */
+type Change = Partial<Pick<Work, 'files' | 'passed' | 'hints'>>
+
+/** A student's work in one lab. It's saved after every change and stays in sync with this browser's other tabs. */
 export function useWork(lab: Lab) {
-  const fresh: Work = { files: lab.starter, passed: [], hints: {} }
-  const work = shallowRef(shelf.read(lab.id) ?? fresh)
-  const isKept = ref(true)
+  /** The work as we last read it from the shelf, without `pending`. */
+  let saved = withStarter(shelf.read(lab.id), lab.starter)
+  let pending: Change = {}
+  const work = shallowRef(saved)
+  const isKept = ref(!shelf.unsavedLabs.includes(lab.id))
+  /** Tells the student where a version went if they didn't replace it themselves. */
+  const notice = ref(shelf.readUnreadable(lab.id) === undefined ? '' : strings.versions.unreadable)
   const compiler = new Compiler()
   /** Follows the files after a pause. */
   const compiled = shallowRef<Compiled>({ scripts: {}, faults: [] })
@@ -26,41 +33,66 @@ export function useWork(lab: Lab) {
     return now
   }
 
-  /** Does at once what waits for a pause. */
-  function settle(): void {
-    if (timer === undefined) return
-    clearTimeout(timer)
-    timer = undefined
-    isKept.value = shelf.write(lab.id, work.value)
+  /** If the storage was cleared, we keep what's on the screen, since it may be the only copy. */
+  const readLatest = (): Work => withStarter(shelf.read(lab.id) ?? saved, lab.starter)
+
+  function refresh(): void {
+    work.value = saved = readLatest()
     compiling = compile()
   }
 
-  function change(part: Partial<Work>): void {
+  /** Applies the pending changes and then `update` to the latest stored work, which another tab may have changed. */
+  function save(update = (latest: Work): Work => latest): void {
+    clearTimeout(timer)
+    timer = undefined
+    let latest = readLatest()
+    const { files, passed = latest.passed, hints = {} } = pending
+    if (files !== undefined) {
+      const isConflict = !haveSameText(latest.files, saved.files) && !haveSameText(latest.files, files)
+      if (isConflict && !latest.isUntouched) notice.value = strings.versions.conflict
+      latest = (isConflict ? replaceFiles : editFiles)(latest, files, lab.starter)
+    }
+    pending = {}
+    isKept.value = shelf.write(lab.id, update({ ...latest, passed, hints: highest(latest.hints, hints) }))
+    refresh()
+  }
+
+  /** Saves pending changes without waiting for the pause. */
+  function settle(): void {
+    if (timer !== undefined) save()
+  }
+
+  function change(part: Change): void {
+    pending = { ...pending, ...part }
     work.value = { ...work.value, ...part }
     clearTimeout(timer)
     timer = setTimeout(settle, pause)
   }
 
-  /** Puts other files in the place of these. They can be brought back. */
+  /** Replaces the files that have these names. The current ones are kept as a version. */
   function replace(files: Files): void {
-    change({ files, before: work.value.files })
-    settle()
+    save((latest) => replaceFiles(latest, { ...latest.files, ...files }, lab.starter))
   }
 
   function undo(): void {
-    const { before, ...rest } = work.value
-    if (before === undefined) return
-    work.value = rest
-    change({ files: before })
-    settle()
+    const { before } = work.value
+    if (before !== undefined) save((latest) => ({ ...replaceFiles(latest, before, lab.starter), before: undefined }))
+  }
+
+  function deleteVersion({ files }: Version): void {
+    save((latest) => ({
+      ...latest,
+      before: latest.before && haveSameText(latest.before, files) ? undefined : latest.before,
+      versions: latest.versions?.filter((version) => !haveSameText(version.files, files)),
+    }))
   }
 
   const isStarter = computed(() => lab.files.every((name) => work.value.files[name] === lab.starter[name]))
 
   const hear = ({ key }: StorageEvent): void => {
     if (key !== keyOf(lab.id)) return
-    work.value = shelf.read(lab.id) ?? fresh
-    compiling = compile()
+    if (timer === undefined) refresh()
+    else save()
   }
   /** Asks before a page is closed whose work would be lost. */
   const warn = (event: BeforeUnloadEvent): void => {
@@ -81,11 +113,13 @@ export function useWork(lab: Lab) {
   return {
     work,
     isKept,
+    notice,
     isStarter,
     compiled,
     change,
     replace,
     undo,
+    deleteVersion,
     settle,
     /** The code as it stands; undefined where it cannot be read. */
     async codeNow(): Promise<LabCode | undefined> {

@@ -1,70 +1,112 @@
 import type { Files } from './labs.ts'
 
-/** What somebody has done in a lab. */
+/** A student's work in one lab. Every field is part of the stored format. */
 export interface Work {
   readonly files: Files
-  /** The tasks that passed when they were judged last. */
+  /** The tasks that passed the most recent check. */
   readonly passed: readonly string[]
   /** How many hints were shown, by task. */
   readonly hints: { readonly [task: string]: number }
-  /** The files as they were before others took their place: that can be undone. */
+  /** When `files` last changed, in ms since the epoch. Work from older releases has no timestamp. */
+  readonly editedAt?: number | undefined
+  /** True while `files` is just a copy of the starter, in which case a newer starter may replace it. */
+  readonly isUntouched?: boolean | undefined
+  /** The files that Undo restores. Set when the files are replaced, and cleared by the next edit. */
   readonly before?: Files | undefined
+  /** Everything that was ever replaced, most recent first. Only the student deletes from this list. */
+  readonly versions?: readonly Version[] | undefined
 }
 
-/** The part of a browser's storage that is used here. */
-export type Place = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>
+export type Version = Pick<Work, 'files' | 'editedAt'>
 
-/**
- * Keeps work in the browser. A storage that is full or forbidden loses nothing while the page is open, and says so: only
- * {@link write} knows.
- */
-export class Shelf {
-  readonly #open: () => Place
-  /** What the storage did not take. */
-  readonly #loose = new Map<string, Work>()
-
-  /** @param open may throw, as `localStorage` does where it is forbidden */
-  constructor(open: () => Place) {
-    this.#open = open
-  }
-
-  /** Undefined where nothing was done yet. */
-  read(lab: string): Work | undefined {
-    const loose = this.#loose.get(lab)
-    if (loose !== undefined) return loose
-    try {
-      return readWork(this.#open().getItem(keyOf(lab)))
-    } catch {
-      return undefined
-    }
-  }
-
-  /** Whether it will be there when the page is opened again. */
-  write(lab: string, work: Work): boolean {
-    try {
-      this.#open().setItem(keyOf(lab), JSON.stringify(work))
-      this.#loose.delete(lab)
-      return true
-    } catch {
-      this.#loose.set(lab, work)
-      return false
-    }
-  }
-}
-
+/** The key of a lab's work in `localStorage`. */
 export function keyOf(lab: string): string {
   return `peerlab.practice.${lab}`
 }
 
-/** Undefined for what this page has not written. */
-function readWork(text: string | null): Work | undefined {
-  const { files, passed, hints, before } = (JSON.parse(text ?? 'null') ?? {}) as Partial<Work>
-  if (!isFiles(files)) return undefined
+/** Fills in whatever the stored work lacks from the lab's current starter. */
+export function withStarter(work: Work | undefined, starter: Files): Work {
+  if (work === undefined) return { files: starter, passed: [], hints: {}, isUntouched: true }
+  const files = work.isUntouched ? starter : { ...starter, ...work.files }
+  return { ...work, files, ...(haveSameText(files, starter) && { isUntouched: true }) }
+}
+
+/** Records what the student typed. */
+export function editFiles(work: Work, files: Files, starter: Files): Work {
+  if (haveSameText(work.files, files)) return work
+  // Older releases kept the replaced files only in `before`.
+  const { before: _, isUntouched: __, ...rest } = addVersions(work, work.before ? [{ files: work.before }] : [])
+  return { ...rest, files, editedAt: Date.now(), ...(haveSameText(files, starter) && { isUntouched: true }) }
+}
+
+/** Swaps in other files, and keeps the current ones as a version unless they are just the starter. */
+export function replaceFiles(work: Work, files: Files, starter: Files): Work {
+  const edited = editFiles(work, files, starter)
+  if (edited === work || haveSameText(work.files, starter)) return edited
+  return { ...addVersions(edited, [work]), before: work.files }
+}
+
+/**
+ * Combines two copies of a lab without losing a version from either. The files that were edited last become the current
+ * ones. If the timestamps can't settle that, `local` wins.
+ */
+export function mergeWork(local: Work, other: Work): Work {
+  const isOtherNewer = local.isUntouched || (other.editedAt ?? -Infinity) > (local.editedAt ?? Infinity)
+  const [newer, older] = isOtherNewer && !other.isUntouched ? [other, local] : [local, other]
+  const isSame = haveSameText(newer.files, older.files)
+  const versions = [
+    ...(isSame || older.isUntouched ? [] : [older]),
+    ...(older.versions ?? []),
+    ...(older.before ? [{ files: older.before }] : []),
+  ]
   return {
+    ...addVersions(newer, versions),
+    passed: isSame ? [...new Set([...newer.passed, ...older.passed])] : newer.passed,
+    hints: highest(newer.hints, older.hints),
+  }
+}
+
+/** Adds the versions that the work doesn't have yet. */
+export function addVersions(work: Work, added: readonly Version[]): Work {
+  const versions = [...(work.versions ?? [])]
+  for (const { files, editedAt } of added.toReversed())
+    if (!versions.some((known) => haveSameText(known.files, files))) versions.unshift({ files, editedAt })
+  return versions.length === 0 ? work : { ...work, versions }
+}
+
+/** Ignores line endings, because the editor normalizes them. */
+export function haveSameText(a: Files, b: Files): boolean {
+  const normalize = (text: string | undefined): string | undefined => text?.replaceAll(/\r\n?/g, '\n')
+  return Object.keys({ ...a, ...b }).every((name) => normalize(a[name]) === normalize(b[name]))
+}
+
+type Counts = { readonly [name: string]: number }
+
+/** Merges counters that only ever grow. */
+export function highest(a: Counts, b: Counts): Counts {
+  const larger = Object.entries(b).filter(([name, count]) => !(a[name]! >= count))
+  return { ...a, ...Object.fromEntries(larger) }
+}
+
+/** Returns undefined if the text isn't stored work. Unknown fields are preserved, since a newer release may need them. */
+export function parseWork(text: string): Work | undefined {
+  let stored: Partial<Work>
+  try {
+    stored = (JSON.parse(text) ?? {}) as Partial<Work>
+  } catch {
+    return undefined
+  }
+  const { files, passed, hints, before, versions, ...rest } = stored
+  if (!isFiles(files)) return undefined
+  if (versions !== undefined && !(Array.isArray(versions) && versions.every((version) => isFiles(version?.files))))
+    return undefined
+  return {
+    ...rest,
     files,
     passed: Array.isArray(passed) ? passed.filter((task) => typeof task === 'string') : [],
     hints: typeof hints === 'object' && hints !== null ? hints : {},
-    ...(isFiles(before) ? { before } : {}),
+    ...(isFiles(before) && { before }),
+    ...(versions && { versions }),
   }
 }
 

@@ -2,7 +2,7 @@
 import { labEntry } from '../../stage/messages.ts'
 import type { LabCode } from '../practice/messages.ts'
 import { shelf } from '../practice/shelf.ts'
-import { keyOf } from '../practice/work.ts'
+import { keyOf, withStarter } from '../practice/work.ts'
 import type { SandboxedWorker } from '../theme/sandbox/sandboxed-worker.ts'
 import { Sandboxes } from '../theme/sandbox/sandboxes.ts'
 import { room } from '../theme/stage-client/room-state.ts'
@@ -36,7 +36,7 @@ function follow(lab: string): void {
 async function codeOf(id: string): Promise<LabCode> {
   const [{ labs }, { Compiler }] = await Promise.all([import('../practice/labs.ts'), import('../practice/compiler.ts')])
   const lab = labs.find((each) => each.id === id)!
-  const files = shelf.read(id)?.files ?? lab.starter
+  const { files } = withStarter(shelf.read(id), lab.starter)
   const compiler = new Compiler()
   try {
     const { scripts, faults } = (await compiler.compile(files))!

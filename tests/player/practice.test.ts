@@ -13,8 +13,9 @@ import { starterText } from '../../cli/labs/starter.ts'
 import { actionOf } from '../../slides/practice/commands.ts'
 import { compile } from '../../slides/practice/compile.ts'
 import { pack, unpack, type FilesByLab } from '../../slides/practice/hand-in.ts'
+import { Shelf } from '../../slides/practice/shelf.ts'
 import { strings } from '../../slides/practice/strings.ts'
-import { keyOf, Shelf, type Work } from '../../slides/practice/work.ts'
+import { keyOf, type Work } from '../../slides/practice/work.ts'
 import { cases, fc } from '../support/fast-check.ts'
 
 const manifests = readManifests()
@@ -165,6 +166,24 @@ describe('work', () => {
     place = storage()
     shelf.write('03-gossip', work)
     expect(shelf.read('03-gossip')).toEqual(work)
+  })
+
+  test('keeps what another tab saved while this tab could not write', () => {
+    const place = storage(200)
+    const shelf = new Shelf(() => place)
+    const files = { 'gossip.ts': 'long'.repeat(100) }
+    shelf.write('03-gossip', { ...work, files })
+    new Shelf(() => place).write('03-gossip', work)
+    expect(shelf.unsavedLabs).toEqual(['03-gossip'])
+    expect(shelf.read('03-gossip')).toMatchObject({ files, versions: [{ files: work.files }] })
+  })
+
+  test('keeps unreadable data as a version instead of overwriting it', () => {
+    const place = storage()
+    const shelf = new Shelf(() => place)
+    place.items.set(keyOf('03-gossip'), '{"format":2,"code":"mine"}')
+    shelf.write('03-gossip', work)
+    expect(shelf.read('03-gossip')?.versions).toEqual([{ files: { 'unreadable.txt': '{"format":2,"code":"mine"}' } }])
   })
 
   test('that this page has not written is none', () => {

@@ -53,7 +53,7 @@ async function open(before?: Work) {
 test('a lab begins with its starter, or with the work that was kept', async () => {
   const { page, kept } = await open()
   expect([page.work.value, page.isStarter.value, kept()]).toEqual([
-    { files: starter, passed: [], hints: {} },
+    { files: starter, passed: [], hints: {}, isUntouched: true },
     true,
     undefined,
   ])
@@ -73,18 +73,70 @@ test('typing is kept and compiled once, after a pause', async () => {
   await pass(1)
   await finish()
   page.settle()
-  expect(kept()).toEqual({ files: filesOf('mine'), passed: ['a'], hints: {} })
+  expect(kept()).toEqual({ files: filesOf('mine'), passed: ['a'], hints: {}, editedAt: expect.any(Number) as number })
   expect([setItem.mock.calls.length, page.compiled.value.scripts]).toEqual([1, filesOf('mine')])
 })
 
-test('files that replace the student’s own are kept at once, and that can be undone once', async () => {
-  const work = { files: filesOf('mine'), passed: ['a'], hints: {} }
-  const { page, kept } = await open(work)
+const textsOf = (work: Work | undefined) => ({
+  current: work?.files['a.ts'],
+  versions: work?.versions?.map(({ files }) => files['a.ts']),
+})
+
+test('saves a replacement immediately, and Undo restores the previous files', async () => {
+  const { page, kept } = await open({ files: filesOf('mine'), passed: ['a'], hints: {} })
   page.replace(starter)
-  expect(kept()).toEqual({ ...work, files: starter, before: work.files })
+  expect(textsOf(kept())).toEqual({ current: 'start', versions: ['mine'] })
   page.undo()
   page.undo()
-  expect([page.work.value, kept()]).toEqual([work, work])
+  expect(kept()).toMatchObject({ files: filesOf('mine'), passed: ['a'] })
+})
+
+test('keeps every version that a reset or a loaded file replaces, even one typed a moment ago', async () => {
+  const { page, kept } = await open()
+  page.change({ files: filesOf('first') })
+  page.replace(starter)
+  page.replace(starter)
+  page.change({ files: filesOf('second') })
+  page.replace(filesOf('loaded'))
+  page.replace(filesOf('first'))
+  expect(textsOf(kept())).toEqual({ current: 'first', versions: ['loaded', 'second', 'first'] })
+  page.deleteVersion({ files: filesOf('second') })
+  expect(textsOf(kept()).versions).toEqual(['loaded', 'first'])
+})
+
+test('keeps both versions when Undo is used on work stored by an earlier release', async () => {
+  const { page, kept } = await open({ files: filesOf('newer'), before: filesOf('older'), passed: [], hints: {} })
+  page.undo()
+  expect(textsOf(kept())).toEqual({ current: 'older', versions: ['newer', 'older'] })
+})
+
+test('keeps both versions, and says so, when two tabs edit a lab at the same time', async () => {
+  const { page, window, items, kept } = await open()
+  page.change({ files: filesOf('mine') })
+  items.set(keyOf('one'), JSON.stringify({ files: filesOf('theirs') }))
+  window.fire('storage', { key: keyOf('one') })
+  expect(textsOf(kept())).toEqual({ current: 'mine', versions: ['theirs'] })
+  expect(page.notice.value).toBe(strings.versions.conflict)
+})
+
+test('a check result from a stale tab does not overwrite newer code', async () => {
+  const { page, items, kept } = await open()
+  items.set(keyOf('one'), JSON.stringify({ files: filesOf('theirs') }))
+  page.change({ passed: ['a'] })
+  page.settle()
+  expect(kept()).toMatchObject({ files: filesOf('theirs'), passed: ['a'] })
+})
+
+test('an updated starter replaces untouched files and adds new files to edited work', async () => {
+  const stored = { files: { 'a.ts': 'old' }, passed: [], hints: { a: 1 } }
+  expect((await open({ ...stored, isUntouched: true })).page.work.value.files).toEqual(starter)
+  expect((await open(stored)).page.work.value.files).toEqual(filesOf('old'))
+})
+
+test('preserves stored fields that it does not know', async () => {
+  const { page, kept } = await open({ files: filesOf('mine'), notes: 'from a newer release' } as unknown as Work)
+  page.replace(starter)
+  expect(kept()).toHaveProperty('notes', 'from a newer release')
 })
 
 test('a check gets the code as it stands, and nothing if that has a fault or was replaced meanwhile', async () => {
@@ -113,7 +165,7 @@ test('a window follows what a different window keeps of the same lab', async () 
   expect([page.work.value.files, page.compiled.value.scripts]).toEqual([filesOf('theirs'), filesOf('theirs')])
   items.clear()
   window.fire('storage', { key: keyOf('one') })
-  expect(page.isStarter.value).toBe(true)
+  expect(page.work.value.files, 'the last copy stays on the screen').toEqual(filesOf('theirs'))
 })
 
 test.each(['pagehide', 'beforeunload', 'a different lab'])('the last keys before %s are not lost', async (how) => {

@@ -126,6 +126,17 @@ test('the download is what the grader takes, and the starter can be had back and
   await page.getByRole('button', { name: strings.files.starter }).waitFor()
 })
 
+test('code that was replaced can be restored after a reload', async () => {
+  await page.getByRole('button', { name: strings.files.starter }).click()
+  await check('// second try')
+  await page.getByRole('button', { name: strings.files.starter }).click()
+  await page.reload()
+  await page.getByText(strings.versions.title(2)).click()
+  await page.getByRole('button', { name: strings.versions.restore }).first().click()
+  await eventually(() => editor.innerText()).toContain('// second try')
+  expect(await faultsOf(page)).toEqual([])
+})
+
 test('a lab fits a phone and 200 % zoom, where the file has a tab, and its task prints whole', async () => {
   for (const size of smallScreens) {
     await page.setViewportSize(size)
