@@ -3,18 +3,20 @@
 import { computed, ref } from 'vue'
 import { decks } from 'virtual:course'
 import LabMark from '../theme/components/LabMark.vue'
+import { downloadFile } from '../theme/download-file.ts'
 import { further, terminalLabs } from '../theme/progress/terminal-labs.ts'
 import { labAddress, moduleAddress, siteAddress } from './addresses.ts'
 import { labsOfBrowser } from './lab-progress.ts'
 import { progress } from './progress.ts'
 import { isRight } from './right-answers.ts'
-import { loadRecord, saveRecord } from './record-file.ts'
+import { exportRecord, importRecord } from './record-file.ts'
 import { strings } from './strings.ts'
 
 const inTerminal = ref<Awaited<ReturnType<typeof terminalLabs>>>({})
 void terminalLabs(siteAddress()).then((labs) => (inTerminal.value = labs))
 const inBrowser = ref(labsOfBrowser())
 const trouble = ref('')
+const importMessages = ref<readonly string[]>([])
 const input = ref<HTMLInputElement>()
 
 const labs = computed(() =>
@@ -38,16 +40,18 @@ async function load(): Promise<void> {
   const [file] = input.value?.files ?? []
   if (file === undefined) return
   try {
-    loadRecord(await file.text())
+    importMessages.value = importRecord(await file.text())
     inBrowser.value = labsOfBrowser()
     trouble.value = ''
   } catch (error) {
+    importMessages.value = []
     trouble.value = strings.record.unreadable(file.name, error instanceof Error ? error.message : String(error))
   } finally {
     input.value!.value = '' // the same file may be chosen again
   }
 }
 
+const save = (): void => downloadFile('peerlab-progress.json', exportRecord(), 'application/json')
 const print = (): void => globalThis.print()
 </script>
 
@@ -81,12 +85,15 @@ const print = (): void => globalThis.print()
       </tbody>
     </table>
     <div class="buttons">
-      <button type="button" class="button" @click="saveRecord">{{ strings.record.save }}</button>
+      <button type="button" class="button" @click="save">{{ strings.record.save }}</button>
       <button type="button" class="button" @click="input?.click()">{{ strings.record.load }}</button>
       <input ref="input" type="file" accept=".json" hidden :aria-label="strings.record.load" @change="load" />
       <button type="button" class="button" @click="print">{{ strings.record.print }}</button>
     </div>
     <p v-if="trouble" role="alert">{{ trouble }}</p>
+    <div role="status">
+      <p v-for="message of importMessages" :key="message">{{ message }}</p>
+    </div>
     <p class="soft">{{ strings.record.where }}</p>
   </main>
 </template>

@@ -1,49 +1,78 @@
 import { shallowReactive } from 'vue'
+import { highest } from '../practice/work.ts'
 
-/** What this browser remembers of somebody who reads. */
+/** A reader's progress through the book. Every field is part of the stored format. */
 export interface Progress {
-  /** Where they were last. */
+  /** The section that the reader visited last. */
   readonly at?: { readonly module: string; readonly number: number; readonly title: string }
+  /** When they visited it, in ms since the epoch. Progress from older releases has no timestamp. */
+  readonly visitedAt?: number
   /** The furthest section of each module. */
   readonly read: { readonly [module: string]: number }
-  /** What they chose, by question. */
+  /** The chosen option, by question. */
   readonly answers: { readonly [question: string]: number }
 }
 
-const storedAs = 'peerlab.read'
+const storageKey = 'peerlab.read'
 
-export const progress = shallowReactive<{ now: Progress }>({ now: stored() })
+export const progress = shallowReactive<{ now: Progress }>({ now: readProgress(readStored()) })
 
-export function remember(change: Partial<Progress>): void {
-  // Another window of this browser may have gone on meanwhile.
-  progress.now = { ...progress.now, ...stored(), ...change }
+addEventListener('storage', ({ key }) => {
+  if (key === storageKey) progress.now = merge(progress.now, readProgress(readStored()))
+})
+
+/**
+ * Adds to the progress, including whatever other tabs have stored in the meantime. Returns false if the storage is full
+ * or blocked, in which case the progress lasts until the page closes.
+ */
+export function remember(change: Partial<Progress>): boolean {
+  const stored = readStored()
+  const dated = { ...(change.at && { visitedAt: Date.now() }), ...change }
+  progress.now = merge(merge(progress.now, readProgress(stored)), dated)
   try {
-    localStorage.setItem(storedAs, JSON.stringify(progress.now))
+    // Spreading `stored` preserves fields that we don't know, which a newer release may need.
+    localStorage.setItem(storageKey, JSON.stringify({ ...stored, ...progress.now }))
+    return true
   } catch {
-    // Full, or forbidden: it then lives as long as the page.
+    return false
   }
 }
 
 export function answer(question: string, option: number): void {
-  remember({ answers: { ...progress.now.answers, [question]: option } })
+  remember({ answers: { [question]: option } })
 }
 
-function stored(): Progress {
-  try {
-    return readProgress(JSON.parse(localStorage.getItem(storedAs) ?? '{}'))
-  } catch {
-    return readProgress({})
-  }
-}
-
-/** What of a value is progress. Anybody may change what a browser keeps, and what was saved as a file. */
+/** Extracts the valid parts of a value that came from the storage or from a file. */
 export function readProgress(value: unknown): Progress {
-  const { at, read, answers } = (value ?? {}) as Partial<Progress>
+  const { at, visitedAt, read, answers } = (value ?? {}) as Partial<Progress>
   return {
     ...(typeof at?.module === 'string' && Number.isInteger(at.number) && typeof at.title === 'string' ? { at } : {}),
+    ...(typeof visitedAt === 'number' && { visitedAt }),
     read: numbersIn(read),
     answers: numbersIn(answers),
   }
+}
+
+function merge(older: Progress, newer: Partial<Progress>): Progress {
+  return {
+    ...older,
+    ...newer,
+    read: highest(older.read, newer.read ?? {}),
+    answers: { ...older.answers, ...newer.answers },
+  }
+}
+
+/** Text that isn't a JSON object comes back as a field, so that the next write preserves it. */
+function readStored(): object {
+  let text: string | null = null
+  try {
+    text = localStorage.getItem(storageKey)
+    const value: unknown = JSON.parse(text ?? '{}')
+    if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value
+  } catch {
+    // Either the storage is blocked or the text isn't JSON.
+  }
+  return text ? { unreadable: text } : {}
 }
 
 function numbersIn(value: unknown): { readonly [name: string]: number } {

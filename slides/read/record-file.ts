@@ -1,37 +1,72 @@
-import { keyOf } from '../practice/work.ts'
-import { readProgress, remember, progress } from './progress.ts'
+/** The progress file: everything that this browser knows about a reader, including the work in the labs. */
+import { shelf } from '../practice/shelf.ts'
+import { haveSameText, keyOf, mergeWork, parseWork } from '../practice/work.ts'
+import { progress, readProgress, remember } from './progress.ts'
+import { strings } from './strings.ts'
 
-const prefix = keyOf('')
+const formatVersion = 1
 
-/** All that this browser knows of a reader: what was read and answered, and the files of the labs as they are. */
-export function saveRecord(): void {
-  const labs = Object.keys(localStorage).filter((key) => key.startsWith(prefix))
-  const record = {
-    peerlab: 1,
-    read: progress.now,
-    labs: Object.fromEntries(labs.map((key) => [key.slice(prefix.length), localStorage.getItem(key)])),
-  }
-  const url = URL.createObjectURL(new Blob([JSON.stringify(record, null, 2)], { type: 'application/json' }))
-  const link = document.createElement('a')
-  link.href = url
-  link.download = 'peerlab-progress.json'
-  link.click()
-  setTimeout(() => URL.revokeObjectURL(url), 10_000) // the browser reads it a moment later
+export function exportRecord(): string {
+  const labs = [...new Set([...storedLabs(), ...shelf.unsavedLabs])].map((lab) => {
+    const work = shelf.read(lab)
+    return [lab, work === undefined ? shelf.readUnreadable(lab) : JSON.stringify(work)] as const
+  })
+  return JSON.stringify({ peerlab: formatVersion, read: progress.now, labs: Object.fromEntries(labs) }, null, 2)
 }
 
-/** Brings back what was saved, here or in a different browser. Labs that were begun here stay. Throws with what is wrong. */
-export function loadRecord(text: string): void {
-  const { peerlab, read, labs } = JSON.parse(text) as { readonly [name: string]: unknown }
-  if (peerlab !== 1) throw new Error('it was not saved by this page')
-  const saved = readProgress(read)
-  const furthest = Object.entries(saved.read).map(
-    ([module, number]) => [module, Math.max(number, progress.now.read[module] ?? 0)] as const,
-  )
-  remember({
-    ...(saved.at && { at: saved.at }),
-    read: { ...progress.now.read, ...Object.fromEntries(furthest) },
-    answers: { ...saved.answers, ...progress.now.answers },
+/**
+ * Merges a progress file into this browser's progress, and returns messages that say what was loaded and what was
+ * skipped. Throws, without changing anything, if the text isn't a progress file that we can read.
+ */
+export function importRecord(text: string): readonly string[] {
+  const { read, labs } = parseRecord(text)
+  const [saved, local] = [readProgress(read), progress.now]
+  const isPlaceNewer = local.at === undefined || (saved.visitedAt ?? -Infinity) > (local.visitedAt ?? Infinity)
+  const answers = Object.entries(saved.answers)
+  const conflicts = answers.filter(([question, option]) => (local.answers[question] ?? option) !== option)
+  const isSaved = remember({
+    ...(isPlaceNewer ? saved : { read: saved.read }),
+    answers: { ...saved.answers, ...local.answers },
   })
-  for (const [lab, work] of Object.entries(labs ?? {}))
-    if (typeof work === 'string' && localStorage.getItem(keyOf(lab)) === null) localStorage.setItem(keyOf(lab), work)
+  const labMessages = Object.entries(labs ?? {}).flatMap(([lab, work]) => importLab(lab, work) ?? [])
+  return [
+    strings.record.loaded,
+    ...(conflicts.length > 0 ? [strings.record.keptAnswers(conflicts.length)] : []),
+    ...labMessages,
+    ...(isSaved && shelf.unsavedLabs.length === 0 ? [] : [strings.record.notSaved]),
+  ]
+}
+
+function parseRecord(text: string): { readonly [name: string]: unknown } {
+  let record: { readonly [name: string]: unknown } | null
+  try {
+    record = JSON.parse(text) as typeof record
+  } catch {
+    throw new Error(strings.record.notARecord)
+  }
+  const version = record?.['peerlab']
+  if (record !== null && version === formatVersion) return record
+  throw new Error(typeof version === 'number' ? strings.record.newerFormat(version) : strings.record.notARecord)
+}
+
+function importLab(lab: string, text: unknown): string | undefined {
+  const imported = typeof text === 'string' ? parseWork(text) : undefined
+  if (imported === undefined) return strings.record.labSkipped(lab)
+  const local = shelf.read(lab)
+  const merged = local === undefined ? imported : mergeWork(local, imported)
+  shelf.write(lab, merged)
+  if (imported.isUntouched) return undefined
+  if (local === undefined || local.isUntouched) return strings.record.labLoaded(lab)
+  if (haveSameText(local.files, imported.files)) return undefined
+  return merged.files === local.files ? strings.record.labKept(lab) : strings.record.labReplaced(lab)
+}
+
+function storedLabs(): readonly string[] {
+  const prefix = keyOf('')
+  try {
+    return Object.keys(localStorage).flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : []))
+  } catch {
+    // The storage is blocked.
+    return []
+  }
 }

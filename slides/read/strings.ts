@@ -34,6 +34,20 @@ export const strings = {
     load: 'Load a file',
     print: 'Print',
     unreadable: (name: string, reason: string) => `${name} cannot be loaded: ${reason}.`,
+    notARecord: 'it isn’t a complete progress file. Choose a file that you saved from this page',
+    newerFormat: (version: number) =>
+      `it uses format ${version}, which this page can’t read. Load it in the version of the course that saved it`,
+    loaded: 'Merged the file’s reading progress and answers with yours.',
+    keptAnswers: (count: number) =>
+      `Skipped ${count} ${count === 1 ? 'question' : 'questions'} that you answered differently in this browser.`,
+    labLoaded: (lab: string) => `${lab}: loaded your code.`,
+    labReplaced: (lab: string) =>
+      `${lab}: loaded the file’s code, which is newer. This browser’s code is under “Earlier versions” in the lab.`,
+    labKept: (lab: string) =>
+      `${lab}: kept this browser’s code. The file’s code is under “Earlier versions” in the lab.`,
+    labSkipped: (lab: string) => `${lab}: skipped, because its data in the file is unreadable.`,
+    notSaved:
+      'This browser’s storage is full or blocked, so some of this will be gone when you leave the page. Keep the file.',
     where:
       'This is kept in your browser, and nobody else gets it. Labs that you solve in a terminal count as well, if this page comes from “npm start”.',
   },

@@ -1,0 +1,93 @@
+/** Reading progress and the progress file: nothing is lost between tabs, browsers, or releases. */
+import { expect, test } from 'vitest'
+import type * as Shelves from '../../slides/practice/shelf.ts'
+import { keyOf } from '../../slides/practice/work.ts'
+import type * as Progress from '../../slides/read/progress.ts'
+import type * as RecordFile from '../../slides/read/record-file.ts'
+import { strings } from '../../slides/read/strings.ts'
+import { load } from './support/load.ts'
+import { stubGlobals, stubWindow } from './support/page.ts'
+
+/** Like `localStorage`, it exposes its items as enumerable properties. */
+function storageOf(items: Record<string, string> = {}): object {
+  return Object.setPrototypeOf(items, {
+    getItem: (key: string) => items[key] ?? null,
+    setItem: (key: string, value: string) => void (items[key] = value),
+  }) as object
+}
+
+async function openTab(localStorage: object | undefined) {
+  const window = stubWindow()
+  stubGlobals({ localStorage })
+  const reading = await load<typeof Progress>('read/progress.ts')
+  const shelves = await load<typeof Shelves>('practice/shelf.ts')
+  const standIns = { './progress.ts': reading, '../practice/shelf.ts': shelves }
+  return { window, ...reading, ...shelves, ...(await load<typeof RecordFile>('read/record-file.ts', standIns)) }
+}
+
+const workOf = (code: string, editedAt?: number): string => JSON.stringify({ files: { 'a.ts': code }, editedAt })
+
+test('merges the answers and sections of two tabs', async () => {
+  const storage = storageOf()
+  const [first, second] = [await openTab(storage), await openTab(storage)]
+  first.remember({ read: { gossip: 9 }, answers: { a: 1 } })
+  second.remember({ read: { gossip: 2 } })
+  second.answer('b', 2)
+  first.window.fire('storage', { key: 'peerlab.read' })
+  expect(first.progress.now).toEqual({ read: { gossip: 9 }, answers: { a: 1, b: 2 } })
+})
+
+test.each(['{"read":{"gos', '{"bookmarks":["gos"]}'])('preserves the stored progress %s', async (text) => {
+  const items = { 'peerlab.read': text }
+  const tab = await openTab(storageOf(items))
+  tab.answer('a', 1)
+  expect(items['peerlab.read']).toContain('gos')
+})
+
+test('imports and exports progress when the storage is blocked, with a warning', async () => {
+  const tab = await openTab(undefined)
+  tab.answer('a', 1)
+  const file = JSON.stringify({ peerlab: 1, read: { read: { gossip: 3 } }, labs: { one: workOf('mine') } })
+  expect(tab.importRecord(file)).toContain(strings.record.notSaved)
+  expect(JSON.parse(tab.exportRecord())).toMatchObject({
+    read: { read: { gossip: 3 }, answers: { a: 1 } },
+    labs: { one: expect.stringContaining('mine') as string },
+  })
+})
+
+test.each([
+  { local: 1, imported: 2, current: 'imported', earlier: 'local', message: strings.record.labReplaced },
+  { local: 2, imported: 1, current: 'local', earlier: 'imported', message: strings.record.labKept },
+  { local: undefined, imported: 2, current: 'local', earlier: 'imported', message: strings.record.labKept },
+  { local: 1, imported: undefined, current: 'local', earlier: 'imported', message: strings.record.labKept },
+])(
+  'opens the $current code and keeps the other when local was edited at $local and imported at $imported',
+  async ({ local, imported, current, earlier, message }) => {
+    const tab = await openTab(storageOf({ [keyOf('one')]: workOf('local', local) }))
+    const messages = tab.importRecord(JSON.stringify({ peerlab: 1, labs: { one: workOf('imported', imported) } }))
+    expect(messages).toContain(message('one'))
+    expect(tab.shelf.read('one')).toMatchObject({
+      files: { 'a.ts': current },
+      versions: [{ files: { 'a.ts': earlier } }],
+    })
+  },
+)
+
+test('reports the answers and labs that it skipped', async () => {
+  const tab = await openTab(storageOf())
+  tab.answer('a', 1)
+  const messages = tab.importRecord(JSON.stringify({ peerlab: 1, read: { answers: { a: 2 } }, labs: { one: '{' } }))
+  expect(messages).toEqual([strings.record.loaded, strings.record.keptAnswers(1), strings.record.labSkipped('one')])
+  expect(tab.progress.now.answers).toEqual({ a: 1 })
+})
+
+test.each([
+  ['{"peerlab":1,"re', strings.record.notARecord],
+  ['null', strings.record.notARecord],
+  ['{"peerlab":2}', strings.record.newerFormat(2)],
+])('rejects the file %s without changing anything', async (text, message) => {
+  const items = {}
+  const tab = await openTab(storageOf(items))
+  expect(() => tab.importRecord(text)).toThrow(message)
+  expect(Object.keys(items)).toEqual([])
+})
