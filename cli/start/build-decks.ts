@@ -41,7 +41,13 @@ const read: Part = {
 }
 const phone: Part = {
   name: 'phone',
-  sources: ['slides/phone', 'slides/theme/stage-client', 'slides/theme/styles', ...forEveryPage],
+  sources: [
+    'slides/phone',
+    'slides/theme/stage-client',
+    'slides/theme/styles',
+    'slides/theme/download-file.ts',
+    ...forEveryPage,
+  ],
   program: ['vite', 'bin/vite.js'],
   args: ['build', 'phone', '--emptyOutDir', '--outDir'],
 }

@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { ref, useTemplateRef } from 'vue'
 import { dayPath, type OwnDay } from '../../stage/messages.ts'
+import { downloadFile } from '../theme/download-file.ts'
 import { strings } from './strings.ts'
 
 const day = ref<OwnDay>()
@@ -15,11 +16,7 @@ async function load(): Promise<void> {
 /** The page as it stands here: what people wrote is text in it already. */
 function save(): void {
   const text = `<!doctype html><meta charset="utf-8"><title>${strings.day.file}</title><body style="max-width:40em;margin:2em auto;font:18px/1.5 sans-serif">${page.value!.innerHTML}`
-  const link = document.createElement('a')
-  link.href = URL.createObjectURL(new Blob([text], { type: 'text/html' }))
-  link.download = `${strings.day.file}.html`
-  link.click()
-  URL.revokeObjectURL(link.href)
+  downloadFile(`${strings.day.file}.html`, text, 'text/html')
 }
 </script>
 

@@ -12,9 +12,16 @@ const questions = computed(() => (room.get(audienceQuestionsEntry) ?? []) as rea
 const isOwn = (id: number): boolean => me.value?.asks.includes(id) ?? false
 
 async function ask(): Promise<void> {
-  await say({ ask: text.value })
-  // What was refused can be written differently.
-  if (problem.value === undefined) text.value = ''
+  const question = text.value
+  await say({ ask: question })
+  // Keep the text if it was rejected, or if the participant has already started typing the next question.
+  if (problem.value === undefined && text.value === question) text.value = ''
+}
+
+/** The list reorders as votes arrive, so a tap can hit the wrong question. Returning the text makes that recoverable. */
+async function takeBack(question: AudienceQuestion): Promise<void> {
+  await say({ takeBack: question.id })
+  if (problem.value === undefined) text.value ||= question.text
 }
 </script>
 
@@ -33,7 +40,7 @@ async function ask(): Promise<void> {
       :disabled="question.isAnswered"
       :aria-pressed="me?.wants.includes(question.id) ?? false"
       :aria-label="isOwn(question.id) ? strings.takeBack(question.text) : strings.want(question.text)"
-      @click="say(isOwn(question.id) ? { takeBack: question.id } : { want: question.id })"
+      @click="isOwn(question.id) ? takeBack(question) : say({ want: question.id })"
     >
       <b>{{ isOwn(question.id) ? '×' : '▲' }} {{ question.wanted }}</b>
       <span>{{ question.text }}{{ question.isAnswered ? ` (${strings.answered})` : '' }}</span>
