@@ -69,24 +69,26 @@ test.each([
   expect(before.focus).toHaveBeenCalledTimes(returns)
 })
 
-test('a text is copied with the clipboard on a secure page, and otherwise through a field that leaves no trace', async () => {
-  const done: string[] = []
-  const note = (name: string) => () => done.push(name)
-  const field = { value: '', select: note('select'), remove: note('remove') }
+test.each([
+  ['uses the Clipboard API when it is allowed', { writeText: async () => {} }, true, []],
+  ['falls back to a temporary field on plain HTTP', undefined, true, ['append', 'copy link', 'remove']],
+  [
+    'reports failure when the browser refuses both',
+    { writeText: () => Promise.reject(new Error('denied')) },
+    false,
+    ['append', 'copy link', 'remove'],
+  ],
+])('copyText %s', async (_, clipboard, isCopied, expectedSteps) => {
+  const steps: string[] = []
+  const note = (name: string) => () => steps.push(name)
+  const field = { value: '', style: {}, select: vi.fn(), addEventListener: vi.fn(), remove: note('remove') }
   const focused = new Element()
-  const document = {
-    ...{ activeElement: null as object | null, createElement: () => field, body: { append: note('append') } },
-    execCommand: (name: string) => done.push(`${name} ${field.value}`),
-  }
-  const navigator = { clipboard: { writeText: (text: string) => done.push(text) } }
-  stubGlobals({ document, navigator, HTMLElement: Element, isSecureContext: true })
-  await copyText('one')
-  stubGlobals({ isSecureContext: false })
-  await copyText('two')
-  expect(done).toEqual(['one', 'append', 'select', 'copy two', 'remove'])
-  document.activeElement = focused
-  await copyText('three')
-  expect(focused.focus).toHaveBeenCalledOnce()
+  const execCommand = (name: string): boolean => steps.push(`${name} ${field.value}`) > 0 && isCopied
+  const document = { activeElement: focused, createElement: () => field, body: { append: note('append') }, execCommand }
+  stubGlobals({ document, navigator: { clipboard }, HTMLElement: Element })
+  expect(await copyText('link')).toBe(isCopied)
+  expect(steps).toEqual(expectedSteps)
+  expect(focused.focus).toHaveBeenCalledTimes(steps.length > 0 ? 1 : 0)
 })
 
 test('a palette has the theme’s colors as plain numbers, and reading it leaves no element behind', () => {

@@ -6,6 +6,7 @@ import { speeds } from '../player/player-state.ts'
 import { embedAddress, playgroundAddress } from '../player/run-place.ts'
 import { clock, strings } from '../player/strings.ts'
 import type { Player } from '../player/use-player.ts'
+import ManualCopy from './ManualCopy.vue'
 
 const {
   player,
@@ -23,6 +24,7 @@ const emit = defineEmits<{ more: []; seed: [seed: number] }>()
 
 /** What was copied a moment ago. */
 const copied = ref<'link' | 'code'>()
+const uncopiedText = ref<string>()
 const share = computed(() => (player.end.value === 0 ? 0 : (100 * player.playhead.value) / player.end.value))
 
 function nextSpeed(): void {
@@ -31,7 +33,12 @@ function nextSpeed(): void {
 }
 
 async function copy(what: 'link' | 'code'): Promise<void> {
-  await copyText(what === 'link' ? linkOf(player, playgroundAddress()) : embedCode(player, embedAddress()!))
+  const text = what === 'link' ? linkOf(player, playgroundAddress()) : embedCode(player, embedAddress()!)
+  uncopiedText.value = undefined
+  if (!(await copyText(text))) {
+    uncopiedText.value = text
+    return
+  }
   copied.value = what
   setTimeout(() => (copied.value = undefined), 1500)
 }
@@ -110,11 +117,13 @@ function onKey(event: KeyboardEvent): void {
       {{ copied === 'code' ? strings.copied : strings.copyEmbedCode }}
     </button>
     <button v-if="hasMore" type="button" class="word" @click="emit('more')">{{ strings.more }}</button>
+    <ManualCopy v-if="uncopiedText" :text="uncopiedText" @close="uncopiedText = undefined" />
   </div>
 </template>
 
 <style scoped>
 .demo-bar {
+  position: relative;
   display: flex;
   gap: 14px;
   align-items: center;

@@ -32,7 +32,7 @@ export function embedCode(player: Shown & { readonly scenario: { readonly value:
   const style = 'width: 100%; height: 720px; border: 0'
   // Each page is a folder: with the slash, no host has to redirect to it.
   const address = linkOf(player, embed).replace('?', '/?')
-  return `<iframe src="${address}" title="${title}" loading="lazy" style="${style}"></iframe>`
+  return `<iframe src="${address}" title="${title}" loading="lazy" allow="clipboard-write" style="${style}"></iframe>`
 }
 
 /** What is different from the run that the link was made of; undefined where nothing is, or nothing is known. */

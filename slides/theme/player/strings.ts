@@ -14,6 +14,7 @@ export const strings = {
   copyLink: 'Copy link',
   copyEmbedCode: 'Copy embed code',
   copied: 'Copied',
+  copyManually: 'Your browser blocked the clipboard. Copy this text instead:',
   loading: 'The demo is loading …',
   working: (events: number) =>
     `Computing: ${events === 0 ? 'setting up the network' : `${events.toLocaleString('en')} events so far`}`,
