@@ -25,11 +25,13 @@ export async function exportElement(
   const file = new OutputFile(out, undefined, { option: '--out', example: 'peerlab-demo.js' })
   file.check()
   const element = readFileSync(join(await builtDemos(context), 'peerlab-demo.js'), 'utf8')
-  const script = elementWith(await bundleSimulator(chosen, (id) => ownScenario(id)?.typed), element)
+  const simulator = await bundleSimulator(chosen, (id) => ownScenario(id)?.typed)
+  const chosenIds = chosen.map(({ id }) => id)
+  const script = elementWith(simulator, chosenIds, element)
   file.write(script)
   const size = Math.ceil(gzipSync(script).length / 1000)
   const { out: output } = context
-  output.line(`${file.path} has ${chosen.map(({ id }) => id).join(', ')}: ${size} kB, gzipped.`)
+  output.line(`${file.path} has ${chosenIds.join(', ')}: ${size} kB, gzipped.`)
   if (size > large) output.line(`That is much for a page. With fewer scenarios it is smaller.`)
   output.line('')
   output.line('Put it beside your page, and write in the page:')
@@ -37,7 +39,7 @@ export async function exportElement(
   output.line(`  <peerlab-demo scenario="${chosen[0]!.id}" seed="7"></peerlab-demo>`)
 }
 
-/** The element looks for its simulator in a variable of this name, before it looks beside itself. */
-function elementWith(simulator: string, element: string): string {
-  return `{const peerlabSimulator=${JSON.stringify(simulator)};${element}\n}\n`
+/** The element reads these constants. The block keeps them apart from those of other exported scripts on the page. */
+function elementWith(simulator: string, scenarioIds: readonly string[], element: string): string {
+  return `{const peerlabSimulator=${JSON.stringify(simulator)},peerlabScenarios=${JSON.stringify(scenarioIds)};${element}\n}\n`
 }

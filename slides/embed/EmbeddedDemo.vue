@@ -1,31 +1,40 @@
-<!-- `<peerlab-demo scenario="gossip" seed="7">`: the player of the slides on any page. Attributes are texts. -->
+<!-- The content of `<peerlab-demo>`. Its props are the element's attributes, which docs/embedding.md describes. -->
 <script setup lang="ts">
 import type { RunLink } from '@peerlab/engine'
 import Demo from '../theme/components/Demo.vue'
+import { scenarioOf, type Attributes } from './attributes.ts'
+import { page } from './page-scripts.ts'
 import PageFrame from './PageFrame.vue'
 import { readRun } from './read-run.ts'
+import { scenarios, UnknownScenario } from './registry.ts'
 
 const props = defineProps<{
-  /** The id of a scenario. */
   scenario?: string
-  seed?: string | number
-  /** Parameters, as links have them: `fanout=3;loss=0.1`. */
+  seed?: string
   set?: string
-  /** A link to a run, in the place of the three above. */
   run?: string
-  /** The id of a picture, where the scenario has several. */
   view?: string
   theme?: string
   simulator?: string
 }>()
 
-/** Only the simulator knows which scenarios there are: this is asked when it is loaded. */
+/** Only the simulator knows the scenarios' parameters, so this can't be called until it has loaded. */
 function asked(): { readonly link: RunLink } | { readonly problem: string } {
   try {
-    return { link: readRun(props) }
+    return { link: readRun(props as Attributes) }
   } catch (error) {
+    const id = scenarioOf(props as Attributes)
+    if (error instanceof UnknownScenario && id !== undefined) return { problem: unknownScenario(id) }
     return { problem: error instanceof Error ? error.message : String(error) }
   }
+}
+
+function unknownScenario(id: string): string {
+  const available = new Set([...scenarios.map(({ id }) => id), ...page.scripts.flatMap((each) => each.scenarios ?? [])])
+  return [
+    `This demo can't start because there is no scenario "${id}" on this page (available: ${[...available].join(', ')}).`,
+    `Check the spelling, or add a script that has it: npx peerlab export element ${id}`,
+  ].join('\n')
 }
 </script>
 

@@ -27,7 +27,8 @@ const isReady = ref(false)
 const problem = ref<string>()
 
 const isPageDark = ref(false)
-const isDark = computed(() => (theme === undefined ? isPageDark.value : theme === 'dark'))
+const fixedTheme = computed(() => ['light', 'dark'].find((name) => name === theme?.toLowerCase()))
+const isDark = computed(() => (fixedTheme.value === undefined ? isPageDark.value : fixedTheme.value === 'dark'))
 provide(isOnDark, isDark)
 
 /** A page may fade from light to dark for so long, in ms. */
@@ -77,7 +78,13 @@ onBeforeUnmount(() => {
   <!-- Its colour is that of the page's text. A change takes a moment, and is then told. -->
   <i ref="probe" class="probe" aria-hidden="true" @transitionend="lookAgain" />
   <!-- A page must not take the keys that press a button here for its own. -->
-  <div ref="root" class="embed" :class="{ dark: isDark }" @keydown.space.stop @keydown.enter.stop>
+  <div
+    ref="root"
+    class="embed"
+    :class="{ dark: isDark, 'has-theme': fixedTheme }"
+    @keydown.space.stop
+    @keydown.enter.stop
+  >
     <slot v-if="isReady" :is-seen="isSeen" />
     <p v-else-if="problem" class="embed-note" role="alert">
       <span>{{ problem }}</span> <button type="button" @click="load">{{ strings.tryAgain }}</button>

@@ -1,20 +1,43 @@
-import { defineCustomElement } from 'vue'
-import controls from '../theme/styles/controls.css?inline'
-import figures from '../theme/styles/figures.css?inline'
-import palette from '../theme/styles/palette.css?inline'
-import smallScreen from '../theme/styles/small-screen.css?inline'
-import unseen from '../theme/styles/unseen.css?inline'
-import views from '../theme/styles/views.css?inline'
-import embed from './embed.css?inline'
+import { createApp, defineCustomElement, h, shallowRef } from 'vue'
+import { registerScript } from './demo-element.ts'
 import EmbeddedDemo from './EmbeddedDemo.vue'
 import SlidePart from './SlidePart.vue'
+// These come after the components so that they override the components' own styles.
+import '../theme/styles/palette.css'
+import '../theme/styles/unseen.css'
+import '../theme/styles/figures.css'
+import '../theme/styles/views.css'
+import '../theme/styles/controls.css'
+import '../theme/styles/small-screen.css'
+import './embed.css'
 
-const styles = [palette, unseen, figures, views, controls, smallScreen, embed]
-const elements = {
-  'peerlab-demo': defineCustomElement(EmbeddedDemo, { styles }),
-  'peerlab-slide-part': defineCustomElement(SlidePart, { styles }),
+/** All of the bundle's CSS. The build declares it: see own-styles-plugin.ts. */
+declare const peerlabStyles: string
+/** `peerlab export element` declares this as the IDs of the scenarios that it bundled. */
+declare const peerlabScenarios: readonly string[] | undefined
+
+// Unlike a <style> element, a constructed style sheet doesn't need 'unsafe-inline' in the Content Security Policy.
+const styleSheet = new CSSStyleSheet()
+styleSheet.replaceSync(peerlabStyles)
+
+registerScript({
+  element: document.currentScript as HTMLScriptElement | null,
+  scenarios: typeof peerlabScenarios === 'undefined' ? undefined : peerlabScenarios,
+  styleSheet,
+  mount(container, initialAttributes) {
+    const attributes = shallowRef(initialAttributes)
+    const app = createApp(() => h(EmbeddedDemo, attributes.value))
+    app.mount(container)
+    return { update: (changed) => (attributes.value = changed), unmount: () => app.unmount() }
+  },
+})
+
+class SlidePartElement extends defineCustomElement(SlidePart) {
+  constructor() {
+    super()
+    this.shadowRoot!.adoptedStyleSheets = [styleSheet]
+  }
 }
 
-// A page may have this script twice.
-for (const [name, element] of Object.entries(elements))
-  if (customElements.get(name) === undefined) customElements.define(name, element)
+if (customElements.get('peerlab-slide-part') === undefined)
+  customElements.define('peerlab-slide-part', SlidePartElement)

@@ -1,3 +1,5 @@
+import type { Plugin } from 'vite'
+
 /** What the theme's styles name of a page, and what has its place around a demo that stands on somebody else's. */
 const places: { readonly [file: string]: readonly (readonly [string, string])[] } = {
   'palette.css': [
@@ -30,4 +32,25 @@ export function ownStylesPlugin() {
       }, code)
     },
   }
+}
+
+/** Moves the bundle's CSS into its script, as the constant `peerlabStyles`. */
+export function inlineStylesPlugin(): Plugin {
+  return {
+    name: 'peerlab:inline-styles',
+    enforce: 'post',
+    generateBundle(_, bundle) {
+      const files = Object.values(bundle)
+      const script = files.find((file) => file.type === 'chunk')!
+      const styles = files.filter((file) => file.type === 'asset').find(({ fileName }) => fileName.endsWith('.css'))!
+      delete bundle[styles.fileName]
+      const css = Buffer.from(styles.source).toString()
+      script.code = toAscii(`{const peerlabStyles=${JSON.stringify(css)};${script.code}\n}\n`)
+    },
+  }
+}
+
+/** Browsers decode a script in the host page's encoding, which isn't always UTF-8. */
+function toAscii(code: string): string {
+  return code.replaceAll(/[\u0080-\uFFFF]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
 }

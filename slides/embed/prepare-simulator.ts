@@ -11,7 +11,7 @@ const isInside = typeof peerlabSimulator === 'string'
 
 /** Otherwise it is a file beside this one. Where this is a module, who imports it says where that is. */
 const own = (document.currentScript as HTMLScriptElement | null)?.src
-let address = own === undefined ? undefined : new URL('simulator.js', own).href
+let address = own?.match(/^(?:https?|file):/) ? new URL('simulator.js', own).href : undefined
 
 let isReady: Promise<void> | undefined
 
@@ -21,7 +21,7 @@ let isReady: Promise<void> | undefined
  * @param at its address; default: beside this script
  */
 export function prepareSimulator(at?: string): Promise<void> {
-  if (at !== undefined) address = new URL(at, location.href).href
+  if (at !== undefined) address = new URL(at, document.baseURI).href
   isReady ??= prepare().catch((error: unknown) => {
     isReady = undefined
     throw error
@@ -30,8 +30,30 @@ export function prepareSimulator(at?: string): Promise<void> {
 }
 
 async function prepare(): Promise<void> {
-  setSimulator(await locate())
-  const worker = startWorker()
+  if (isInside) return await start(blobUrl(peerlabSimulator!))
+  if (location.protocol === 'file:') throw new Error(needsServer)
+  if (address === undefined) throw new Error(missing())
+  try {
+    // A worker's URL must be same-origin, which rules out CDNs and sandboxed frames, but it can import from anywhere.
+    await start(blobUrl(`importScripts(${JSON.stringify(address)})`))
+  } catch (error) {
+    const isBlocked = error instanceof Error && error.message === blocked
+    // The page's policy may allow workers from its own origin instead.
+    await start(address).catch(() => {
+      throw isBlocked ? error : new Error(missing())
+    })
+  }
+}
+
+async function start(url: string): Promise<void> {
+  setSimulator(url)
+  let worker: ReturnType<typeof startWorker>
+  try {
+    worker = startWorker()
+  } catch {
+    // Depending on the browser, a blocked worker either throws here or fires an error event without a message.
+    throw new Error(blocked)
+  }
   await new Promise<void>((resolve, reject) => {
     worker.onmessage = ({ data }: MessageEvent<Answer | SimulatorNews>) => {
       if (data.kind !== 'scenarios') return
@@ -42,27 +64,17 @@ async function prepare(): Promise<void> {
     }
     worker.onerror = (event) => {
       event.preventDefault()
-      reject(new Error(event.message || (isInside ? refused : missing())))
+      worker.terminate()
+      reject(new Error(event.message || blocked))
     }
   })
   keepWorker({ worker, lab: undefined, isReady: true })
 }
 
-/** Browsers start no worker from another site; one that is made of text may come from anywhere. */
-async function locate(): Promise<string> {
-  if (isInside) return addressOf(new Blob([peerlabSimulator!]))
-  if (location.protocol === 'file:') throw new Error(needsServer)
-  if (address === undefined) throw new Error(missing())
-  if (new URL(address).origin === location.origin) return address
-  const response = await fetch(address).catch(() => undefined)
-  if (response?.ok !== true) throw new Error(missing())
-  return addressOf(await response.blob())
-}
+const blobUrl = (code: string): string => URL.createObjectURL(new Blob([code], { type: 'text/javascript' }))
 
-const addressOf = (code: Blob): string => URL.createObjectURL(new Blob([code], { type: 'text/javascript' }))
-
-const refused =
-  'This page does not allow the simulator to start: its Content-Security-Policy must allow worker-src blob:'
+const blocked =
+  'This page’s Content-Security-Policy blocks the simulator’s worker.\nAdd this directive to the policy: worker-src blob:'
 
 const needsServer =
   'A page opened as a file cannot load the simulator. "npx peerlab export element" makes a script that includes it.'

@@ -4,7 +4,7 @@ import { scenarios } from '@peerlab/engine'
 import vue from '@vitejs/plugin-vue'
 import { defineConfig, type Plugin } from 'vite'
 import { bundleSimulator } from '../../course/simulator/bundle-simulator.ts'
-import { ownStylesPlugin } from './own-styles-plugin.ts'
+import { inlineStylesPlugin, ownStylesPlugin } from './own-styles-plugin.ts'
 
 const here = import.meta.dirname
 const instead = (find: RegExp, file: string) => ({ find, replacement: join(here, file) })
@@ -14,7 +14,7 @@ export default defineConfig({
   root: here,
   base: './',
   cacheDir: join(here, '..', 'node_modules', '.vite-embed'),
-  plugins: [vue({ features: { customElement: true } }), ownStylesPlugin(), filesBesidePlugin()],
+  plugins: [vue(), ownStylesPlugin(), inlineStylesPlugin(), filesBesidePlugin()],
   define: { 'import.meta.env.BASE_URL': '"./"', 'import.meta.hot': 'undefined' },
   resolve: {
     alias: [
@@ -29,6 +29,7 @@ export default defineConfig({
   build: {
     outDir: join(here, '..', 'dist', 'embed'),
     emptyOutDir: true,
+    cssCodeSplit: false,
     chunkSizeWarningLimit: 1000,
     rolldownOptions: {
       input: join(here, 'element.ts'),

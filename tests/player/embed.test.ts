@@ -6,6 +6,7 @@ import { expect, test } from 'vitest'
 import { scenario as ownScenario } from '../../cli/init/new-module/scenarios/new-module.ts'
 import { bundleScenario } from '../../course/scenarios/bundle-scenario.ts'
 import { bundleSimulator } from '../../course/simulator/bundle-simulator.ts'
+import { readAttributes, scenarioOf } from '../../slides/embed/attributes.ts'
 import { readRun } from '../../slides/embed/read-run.ts'
 import type { SimulatorNews } from '../../slides/embed/simulator-news.ts'
 import { embedCode } from '../../slides/theme/player/link-of.ts'
@@ -22,13 +23,23 @@ test('the code of a frame leads to the run, and a title in quotes stays a title'
   )
   const [, run, title] = /^<iframe src="https:\/\/example\.org\/embed\/gossip\/\?([^"]+)" title="([^"]+)" /.exec(code)!
   expect(readLink(`peerlab:gossip?${run}`)).toEqual({ spec, playhead: 120 })
+  expect(code).toContain(' allow="clipboard-write" ')
   expect(title).toBe('&quot;Who&quot; &amp; <whom>')
 })
 
-test('an element reads its run as people type it', () => {
-  expect(readRun({ scenario: 'gossip', seed: ' 7 ', set: 'size=12; ' }).spec).toEqual(spec)
-  expect(readRun({ scenario: 'gossip', seed: 7, set: 'size=12' }).spec).toEqual(spec)
-  expect(readRun({ run: 'peerlab:gossip?seed=7;size=12' }).spec).toEqual(spec)
+test.each<Record<string, string>>([
+  { scenario: ' gossip\n', seed: ' 7 ', set: 'size = 12; ', run: '' },
+  { scenario: '“gossip”', seed: '”7″', set: '‘size=12&amp;’' },
+  { run: '“peerlab:gossip?seed=7&amp;size=12”' },
+  { run: 'https://example.org/embed/course/#/playground/gossip?seed=7;size=12' },
+  { run: 'https://example.org/embed/gossip/?seed=7;size=12' },
+])('an element reads the same run from the attributes %j', (written) => {
+  const attributes = readAttributes({ getAttribute: (name: string) => written[name] ?? null })
+  expect(scenarioOf(attributes)).toBe('gossip')
+  expect(readRun(attributes).spec).toEqual(spec)
+})
+
+test('the seed defaults to 1', () => {
   expect(readRun({ scenario: 'gossip' }).spec.seed).toBe(1)
   expect(readRun({ run: 'peerlab:gossip' }).spec.seed).toBe(1)
 })
@@ -37,6 +48,7 @@ test.each([
   [{}, 'has no scenario'],
   [{ scenario: 'gosip' }, 'there is no scenario "gosip"'],
   [{ scenario: 'gossip', seed: '-1' }, 'seed is "-1"; it must be a whole number from 0'],
+  [{ scenario: 'gossip', set: '“size=12;' }, 'Replace its curly quotes'],
   [{ scenario: 'gossip', set: 'fanuot=3' }, 'fanuot'],
   [{ scenario: 'gossip', set: 'size=many' }, 'size'],
   [{ scenario: 'gossip', set: '[object Object]' }, 'write it as text'],

@@ -1,0 +1,30 @@
+export const attributeNames = ['scenario', 'seed', 'set', 'run', 'view', 'theme', 'simulator'] as const
+
+export type Attributes = { readonly [name in (typeof attributeNames)[number]]?: string }
+
+/** Word processors and blog editors turn straight quotes into these, which HTML treats as part of the value. */
+const curlyQuote = '[\u2018-\u201F\u2032\u2033\u00AB\u00BB]'
+const quotedValue = new RegExp(`^${curlyQuote}(.*)${curlyQuote}/?$`, 's')
+const openQuote = new RegExp(`^${curlyQuote}`)
+
+/** Reads the attributes of a `<peerlab-demo>` without surrounding whitespace and curly quotes, and omits empty ones. */
+export function readAttributes(element: { getAttribute(name: string): string | null }): Attributes {
+  const entries = attributeNames.map((name) => {
+    const value = element.getAttribute(name) ?? ''
+    return [name, value.trim().replace(quotedValue, '$1').trim()] as const
+  })
+  return Object.fromEntries(entries.filter(([, value]) => value !== ''))
+}
+
+/** Throws if HTML cut a value short, which happens at the first space between curly quotes. */
+export function checkQuotes(attributes: Attributes): void {
+  for (const name of attributeNames)
+    if (openQuote.test(attributes[name] ?? ''))
+      throw new RangeError(`${name}=${attributes[name]} is cut off.\nReplace its curly quotes with straight ones (").`)
+}
+
+/** Returns the ID of the scenario that the attributes ask for, without needing to know which scenarios exist. */
+export function scenarioOf({ scenario, run }: Attributes): string | undefined {
+  if (run === undefined) return scenario
+  return /(?:peerlab(?::|%3A)|\/playground\/|\/embed\/)([\w-]+)\/?(?:\?|%3F|$)/i.exec(run.replaceAll(/\s/g, ''))?.[1]
+}

@@ -1,0 +1,124 @@
+/** `<peerlab-demo>`, which hands each demo to whichever script on the page has its scenario. */
+import { attributeNames, readAttributes, scenarioOf } from './attributes.ts'
+import { findScript, page, type DemoScript, type MountedDemo } from './page-scripts.ts'
+
+const tagName = 'peerlab-demo'
+
+interface Shown {
+  readonly script: DemoScript
+  readonly container: HTMLElement
+  readonly demo: MountedDemo
+}
+
+/** Every element that shows one of our demos. */
+const shown = new Map<Element, Shown>()
+
+export function registerScript(script: DemoScript): void {
+  page.scripts.push(script)
+  if (page.onScriptAdded !== undefined) return page.onScriptAdded()
+  page.onScriptAdded = () => {}
+  afterDeferredScripts(script.element, () => {
+    if (customElements.get(tagName) === undefined) customElements.define(tagName, DemoElement)
+    else watchLegacyElements()
+    page.onScriptAdded = renderAll
+  })
+}
+
+class DemoElement extends HTMLElement {
+  static readonly observedAttributes = attributeNames
+
+  static {
+    for (const name of attributeNames)
+      Object.defineProperty(this.prototype, name, {
+        get(this: Element) {
+          return this.getAttribute(name) ?? undefined
+        },
+        set(this: Element, value: string | null | undefined) {
+          if (value === undefined || value === null) this.removeAttribute(name)
+          else this.setAttribute(name, value)
+        },
+      })
+  }
+
+  constructor() {
+    super()
+    this.attachShadow({ mode: 'open' })
+  }
+
+  connectedCallback(): void {
+    // Properties that were set before the element was defined would shadow the accessors.
+    for (const name of attributeNames) {
+      if (!Object.hasOwn(this, name)) continue
+      const value: unknown = Reflect.get(this, name)
+      Reflect.deleteProperty(this, name)
+      Reflect.set(this, name, value)
+    }
+    this.#scheduleRender()
+  }
+
+  disconnectedCallback(): void {
+    this.#scheduleRender()
+  }
+
+  attributeChangedCallback(): void {
+    this.#scheduleRender()
+  }
+
+  /** Waiting for a microtask lets a demo keep its state when the page merely moves it. */
+  #scheduleRender(): void {
+    queueMicrotask(() => render(this))
+  }
+}
+
+/**
+ * Scripts exported by earlier releases only work if they get to define the element, and they only show their own
+ * scenarios. So we let them go first, and then take over the elements whose scenarios we have.
+ */
+function afterDeferredScripts(script: HTMLScriptElement | null, callback: () => void): void {
+  const isDeferred = document.readyState === 'interactive' && script?.defer === true && !script.async
+  if (document.readyState !== 'loading' && !isDeferred) return callback()
+  void new Promise((resolve) => {
+    document.addEventListener('DOMContentLoaded', resolve)
+    addEventListener('load', resolve)
+  }).then(callback)
+}
+
+function watchLegacyElements(): void {
+  new MutationObserver(renderAll).observe(document, {
+    subtree: true,
+    childList: true,
+    attributeFilter: [...attributeNames],
+  })
+  renderAll()
+}
+
+function renderAll(): void {
+  for (const element of new Set([...shown.keys(), ...document.querySelectorAll(tagName)])) render(element)
+}
+
+function render(element: Element): void {
+  const root = element.shadowRoot
+  if (root === null) return
+  const attributes = readAttributes(element)
+  // If no script has the scenario, any of ours can show the error, but a legacy script might still have it.
+  const fallback = element instanceof DemoElement ? page.scripts[0] : undefined
+  const script = element.isConnected ? (findScript(element, scenarioOf(attributes)) ?? fallback) : undefined
+  const current = shown.get(element)
+  if (current?.container.parentNode === root && isSameFile(current.script, script))
+    return current.demo.update(attributes)
+
+  current?.demo.unmount()
+  current?.container.remove()
+  shown.delete(element)
+  root.adoptedStyleSheets = script === undefined ? [] : [script.styleSheet]
+  if (script === undefined) return
+  const container = document.createElement('div')
+  container.className = 'demo-container'
+  root.prepend(container)
+  shown.set(element, { script, container, demo: script.mount(container, attributes) })
+}
+
+/** Loading the same file a second time shouldn't restart its demos. */
+function isSameFile(a: DemoScript, b: DemoScript | undefined): boolean {
+  return a === b || (Boolean(a.element?.src) && a.element?.src === b?.element?.src)
+}

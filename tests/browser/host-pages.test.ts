@@ -1,0 +1,147 @@
+/** Demos on other people's pages: several scripts, strict policies, frames, and pages that change. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import type { Browser, FrameLocator, Locator, Page } from 'playwright-core'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { createContext } from '../../cli/context.ts'
+import { builtDemos } from '../../cli/start/build-decks.ts'
+import { strings } from '../../slides/theme/player/strings.ts'
+import { call } from '../cli/support/peerlab.ts'
+import { serveStatic } from '../support/static-server.ts'
+import { eventually } from './support/demo.ts'
+import { launchBrowser } from './support/launch-browser.ts'
+
+const directory = mkdtempSync(join(tmpdir(), 'peerlab-host-'))
+const docs = readFileSync(new URL('../../docs/embedding.md', import.meta.url), 'utf8')
+const documentedPolicy = /`Content-Security-Policy: ([^`]+)`/.exec(docs)![1]!
+
+let blog: Awaited<ReturnType<typeof serveStatic>>
+let course: typeof blog
+let browser: Browser
+
+beforeAll(async () => {
+  const own = fileURLToPath(new URL('../../cli/init/new-module/scenarios/new-module.ts', import.meta.url))
+  for (const [name, scenario] of Object.entries({ gossip: 'gossip', own })) {
+    const { code, stderr } = await call(['export', 'element', scenario, '--out', join(directory, `${name}.js`)])
+    if (code !== 0) throw new Error(stderr)
+  }
+  writeFileSync(join(directory, 'favicon.ico'), '')
+  blog = await serveStatic(directory, '/')
+  course = await serveStatic(await builtDemos(createContext([])), '/embed/')
+  browser = await launchBrowser()
+}, 300_000)
+
+afterAll(async () => {
+  await browser?.close()
+  for (const site of [blog, course]) {
+    site?.server.close()
+    site?.server.closeAllConnections()
+  }
+  rmSync(directory, { recursive: true, force: true })
+})
+
+/** The page deliberately declares no character encoding. */
+async function open(html: string, { policy = '', site = blog } = {}): Promise<{ page: Page; errors: string[] }> {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 1400 } })
+  onTestFinished(() => page.close())
+  const errors: string[] = []
+  page.on('console', (message) => message.type() === 'error' && errors.push(message.text()))
+  page.on('pageerror', (error) => errors.push(error.message))
+  const body = `<!doctype html>${html}`
+  if (policy === '') writeFileSync(join(directory, 'post.html'), body)
+  else {
+    const headers = { 'content-type': 'text/html', 'content-security-policy': policy }
+    await page.route(`${site.url}post.html`, (route) => route.fulfill({ headers, body }))
+  }
+  await page.goto(`${site.url}post.html`)
+  return { page, errors }
+}
+
+const script = (name: string): string => `<script src="${name}.js" defer></script>`
+const demo = (scenario: string): string => `<peerlab-demo id="${scenario}" scenario="${scenario}"></peerlab-demo>`
+
+async function expectToPlay(place: Locator | FrameLocator): Promise<void> {
+  const outcome = place.locator('.demo[data-events], [role=alert]').first()
+  await outcome.waitFor()
+  expect(await outcome.getAttribute('data-events'), await outcome.innerText()).not.toBeNull()
+}
+
+test.each(['gossip, own', 'own, gossip, own'])('plays the scenarios of every exported script: %s', async (order) => {
+  const { page, errors } = await open(order.split(', ').map(script).join('') + demo('gossip') + demo('new-module'))
+  await expectToPlay(page.locator('#gossip'))
+  await expectToPlay(page.locator('#new-module'))
+  expect(errors).toEqual([])
+})
+
+test('takes over only its own scenarios from a script of an earlier release', async () => {
+  const legacy = `customElements.get('peerlab-demo') ?? customElements.define('peerlab-demo', class extends HTMLElement {
+    constructor() { super(); this.attachShadow({ mode: 'open' }).innerHTML = '<p>legacy player</p>' }
+  })`
+  const { page } = await open(
+    `<script src="gossip.js"></script>${demo('gossip')}${demo('kademlia')}<script>${legacy}</script>`,
+  )
+  await expectToPlay(page.locator('#gossip'))
+  expect(await page.locator('#gossip').getByText('legacy player').isVisible()).toBe(false)
+  expect(await page.locator('#kademlia').getByText('legacy player').isVisible()).toBe(true)
+})
+
+test('follows a page that loads a script late, and removes, adds, and changes a demo', async () => {
+  const { page, errors } = await open(
+    `<body style="display: grid; place-items: center">${script('own')}${demo('gossip')}`,
+  )
+  expect(await page.getByRole('alert').innerText()).toContain('npx peerlab export element gossip')
+  await page.addScriptTag({ url: 'gossip.js' })
+  await expectToPlay(page.locator('#gossip'))
+  await page.evaluate(`window.moved = document.querySelector('#gossip'); moved.remove()`)
+  await page.evaluate(`document.body.append(moved); moved.seed = 8`)
+  await page.getByText(`${strings.seed} 8`).waitFor()
+  expect((await page.locator('.demo').boundingBox())?.width).toBeGreaterThan(1200)
+  expect(errors).toEqual([])
+})
+
+test.each(['gossip', 'peerlab-demo'])('%s.js plays, with its styles, under the documented policy', async (name) => {
+  const site = name === 'gossip' ? blog : course
+  const { page, errors } = await open(script(name) + demo('gossip'), { policy: documentedPolicy, site })
+  await expectToPlay(page.locator('#gossip'))
+  expect((await page.locator('.demo').boundingBox())?.height).toBe(600)
+  expect(await page.locator('.demo-bar').innerText()).toContain('1×')
+  expect(errors).toEqual([])
+})
+
+test('the element that the Slidev addon uses plays, with its styles', async () => {
+  const { page, errors } = await open(script('peerlab-demo'), { policy: documentedPolicy, site: course })
+  await page.evaluate(`document.body.append(Object.assign(document.createElement('peerlab-slide-part'), {
+    part: 'Demo', options: { scenario: 'gossip' }, slide: { isActive: true, number: 1, context: 'slide' }, simulator: 'simulator.js',
+  }))`)
+  await expectToPlay(page.locator('peerlab-slide-part'))
+  expect((await page.locator('.play').boundingBox())?.width).toBe(48)
+  expect(errors).toEqual([])
+})
+
+test('says what to allow when the policy blocks the worker', async () => {
+  const { page } = await open(script('gossip') + demo('gossip'), { policy: "default-src 'self'" })
+  expect(await page.getByRole('alert').innerText()).toContain('worker-src blob:')
+})
+
+const frame = (attributes: string): string =>
+  `<textarea></textarea><iframe src="${course.url}gossip/?seed=7" width="1200" height="720" ${attributes}></iframe>`
+
+test.each(['', 'sandbox="allow-scripts"'])('Copy link works in the cross-origin <iframe %s>', async (attributes) => {
+  const { page, errors } = await open(frame(attributes))
+  const content = page.frameLocator('iframe')
+  await expectToPlay(content)
+  await content.getByRole('button', { name: strings.copyLink }).click()
+  await page.locator('textarea').click()
+  await page.keyboard.press('ControlOrMeta+V')
+  await eventually(() => page.locator('textarea').inputValue()).toContain('/playground/gossip?seed=7')
+  expect(errors).toEqual([])
+})
+
+test('shows the link when the browser refuses to copy it', async () => {
+  const { page } = await open(script('gossip') + demo('gossip'))
+  await page.evaluate(`navigator.clipboard.writeText = () => Promise.reject(); document.execCommand = () => false; 0`)
+  await page.getByRole('button', { name: strings.copyLink }).click()
+  expect(await page.getByLabel(strings.copyManually).inputValue()).toContain('peerlab:gossip?seed=1')
+})
