@@ -145,8 +145,11 @@ function fileIn(what: string): { readonly file: string; readonly query: string |
   // As editors complete imports, without an ending. What has no dot in front may be the name of a lab's task.
   const isPath = /^(?:\.{1,2}|[a-z]:)?[\\/]/i.test(what)
   const found = endings.map((ending) => `${what}${ending}`).find(existsSync)
+  const isBuiltIn = scenarios.some(({ id }) => id === what)
+  // In a lab's directory, "gossip" means the built-in scenario and not the student's gossip.ts.
+  if (isBuiltIn && (found === undefined || !readFileSync(found, 'utf8').includes('defineScenario'))) return undefined
   if (found !== undefined || isPath) return { file: found ?? what, query: undefined }
-  const own = scenarios.some(({ id }) => id === what) ? undefined : fileOfModule(what)
+  const own = fileOfModule(what)
   return own === undefined ? undefined : { file: own, query: undefined }
 }
 

@@ -42,7 +42,7 @@ test.each([
   ['sweep gossip --set fanout=1 --set fanout=2', 'fanout is set twice'],
   ['sweep merge a --seeds 1', 'merge has no option --seeds'],
   ['trace a --open --port high', '--port cannot be'],
-  ['trace a --open', 'There is no file a.'],
+  ['trace a --open', 'No files found at a.'],
 ])('%s is refused: %s', async (line, says) => {
   fakePorts()
   fakeProcesses((child) => child.end())

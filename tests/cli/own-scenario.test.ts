@@ -78,6 +78,11 @@ describe('a scenario from a file of the user', () => {
     expect((await run(link)).stdout).toContain('Token ring, seed 7, with size=5')
   })
 
+  it("doesn't hide the built-in scenario when a lab file has the same name", async () => {
+    writeFileSync(join(folder, 'hello.ts'), 'export class Hello {}')
+    expect(JSON.parse((await run('hello', '--json')).stdout)).toMatchObject({ scenario: 'hello' })
+  })
+
   it('gets a seed that repeats the run where none was given', async () => {
     fakeThreads()
     const picked = JSON.parse((await run('ring', '--json')).stdout) as { seed: number; fingerprint: string }
