@@ -134,6 +134,6 @@ function integer(what: string, value: number): number {
 function refusal(what: string): CouldNotRun {
   return new CouldNotRun(
     `Nothing was graded: ${what}.`,
-    "Run this inside Classroom 50's autograder, which sets these variables; docs/platforms.md has the list.",
+    "Run this inside Classroom 50's autograder, which sets these variables; docs/autograders.md has the list.",
   )
 }

@@ -54,7 +54,7 @@ function checkFolder(folder: string): void {
   if (isInstalled || !isWithin(projectRoot, folder)) return
   throw new WrongUse(
     'This is a clone of Peerlab, and a module of your own needs no clone.',
-    'Install Peerlab in an empty folder (docs/modules.md), or add a module to the course (CONTRIBUTING.md).',
+    'Install Peerlab in an empty folder (docs/writing-modules.md), or add a module to the course (CONTRIBUTING.md).',
   )
 }
 

@@ -45,7 +45,7 @@ it('cmd.exe: no command that we print or write down has single quotes', () => {
 })
 
 it('PowerShell 5.1: no command that we write down is joined to the next by &&', () => {
-  const files = ['README.md', 'docs/leading.md', 'docs/class.md', 'docs/grading.md']
+  const files = ['README.md', 'docs/presenting.md', 'docs/class.md', 'docs/grading.md']
   const commands = files.flatMap((file) =>
     [...readFileSync(join(projectRoot, file), 'utf8').matchAll(/```sh\n([^]*?)```/g)].map(([, code]) => code!),
   )

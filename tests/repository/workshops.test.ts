@@ -11,7 +11,7 @@ import { moduleNumber, modulesOf, workshops } from '../../course/workshops.ts'
 import { readModules, slidesFolder, type Slide } from '../support/decks.ts'
 
 const modules = await readModules()
-const guide = readFileSync(join(slidesFolder, '..', 'docs', 'leading.md'), 'utf8')
+const guide = readFileSync(join(slidesFolder, '..', 'docs', 'workshop-plans.md'), 'utf8')
 const labs = readManifests().map(({ id }) => id)
 
 /** The labs that a slide is about: those that it starts, or whose file it runs. */

@@ -1,5 +1,5 @@
 /**
- * Speaker notes, as `docs/decks.md` describes them: three lines (SAY, CLICK, SEE), a paragraph that begins with the minutes, then
+ * Speaker notes (see `docs/writing-decks.md`): three lines (SAY, CLICK, SEE), a paragraph that begins with the minutes, then
  * remarks and likely questions. What only a leader needs stands in the paragraph with the minutes, and in a CLICK of "nothing" or
  * of a button for leaders. All else is for readers as well.
  */

@@ -1,4 +1,4 @@
-/** docs/platforms.md says what the commands take. */
+/** docs/autograders.md says what the commands take. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
@@ -6,14 +6,14 @@ import { formats } from '../../../cli/formats/registry.ts'
 import { projectRoot } from '../../../cli/project.ts'
 import { call } from '../support/peerlab.ts'
 
-const page = readFileSync(join(projectRoot, 'docs', 'platforms.md'), 'utf8')
+const page = readFileSync(join(projectRoot, 'docs', 'autograders.md'), 'utf8')
 const commands = [...page.matchAll(/npx peerlab (grade|export \w+)([^`\n]*)/g)].map(([, name, rest]) => ({
   name: name!,
   options: rest!.match(/--[\w-]+/g) ?? [],
   format: / --format ([\w-]+)/.exec(rest!)?.[1],
 }))
 
-describe('the page on platforms', () => {
+describe('the page on autograders', () => {
   it.each([...new Set(commands.map(({ name }) => name))])('has options that "peerlab %s" takes', async (name) => {
     const { code, stdout } = await call([...name.split(' '), '--help'])
     expect(code).toBe(0)
