@@ -1,0 +1,38 @@
+/** Grenache's packages serve a single sample in the field guide, so this test installs them instead of every clone. */
+import { cpSync } from 'node:fs'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { expect, onTestFinished, test } from 'vitest'
+import { projectRoot } from '../../cli/project.ts'
+import { runNpm } from '../../cli/run-npm.ts'
+import { freePort } from '../../cli/start/ports.ts'
+import type * as Sample from '../../course/field-guide/code/grenache.ts'
+import { newFolder } from '../cli/support/fakes.ts'
+
+async function installSample(): Promise<typeof Sample> {
+  const directory = newFolder()
+  cpSync(join(import.meta.dirname, 'grenache'), directory, { recursive: true })
+  cpSync(join(projectRoot, 'course/field-guide/code/grenache.ts'), join(directory, 'grenache.ts'))
+  runNpm(directory, 'ci', '--ignore-scripts', '--prefer-offline', '--no-audit', '--loglevel=error')
+  return (await import(pathToFileURL(join(directory, 'grenache.ts')).href)) as typeof Sample
+}
+
+test('the Grenache sample calls a service that was announced to a different Grape', async () => {
+  const { ask, connect, serve, startGrape } = await installSample()
+  const dhtA = await freePort(24_000)
+  const apiA = await freePort(dhtA + 1)
+  const dhtB = await freePort(apiA + 1)
+  const apiB = await freePort(dhtB + 1)
+  const port = await freePort(apiB + 1)
+  for (const grape of await Promise.all([startGrape(dhtA, apiA, dhtB), startGrape(dhtB, apiB, dhtA)]))
+    onTestFinished(() => new Promise<void>((done) => grape.stop(done)))
+  const [shop, customer] = [connect(apiA), connect(apiB)]
+  const asked: unknown[] = []
+  const server = await serve(shop, 'apples', port, (question) => {
+    asked.push(question)
+    return 'here they are'
+  })
+  onTestFinished(() => [server, shop, customer].forEach((each) => each.stop()))
+  await expect(ask(customer, 'apples', 'two apples')).resolves.toBe('here they are')
+  expect(asked).toEqual(['two apples'])
+})
