@@ -11,9 +11,8 @@ address with #package at its end takes seconds.
 `
 
 /**
- * Called by npm: when it packs, to build what a package holds, and once more when it has packed; after `npm ci`, so that the
- * first start of the slides does not wait for their build. Installing never fails by it. The CI calls it with `--all`, for
- * its tests: then it fails if a part cannot be built.
+ * npm calls this after installing a clone, and before and after packing it. An install doesn't wait for the decks, because
+ * `peerlab start` builds what it needs. Called by hand, it builds them ahead of time.
  */
 export function prepareCommand(context: Context): Command {
   const command = new Command('prepare').description('build the decks now')
@@ -31,7 +30,7 @@ export function prepareCommand(context: Context): Command {
     nameCommand(projectRoot, false)
     if (isPacked) return
     linkOwnNode(projectRoot)
-    if (process.env['CI'] !== undefined && !all) return
+    if (process.env['npm_lifecycle_event'] === 'prepare') return
     const { builtDecks, builtDemos, builtPhonePage, builtPractice, builtRead } = await import('../start/build-decks.ts')
     const others = async (): Promise<void> => {
       for (const built of [builtPhonePage, builtDecks, ...(all ? [builtPractice, builtDemos] : [])])

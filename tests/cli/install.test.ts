@@ -1,0 +1,54 @@
+import { spawnSync } from 'node:child_process'
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { projectRoot } from '../../cli/project.ts'
+import { runNpm } from '../../cli/run-npm.ts'
+import { newFolder } from './support/fakes.ts'
+
+/** A project with our install script and one local dependency, so that npm needs no network. */
+function freshClone(): string {
+  const root = join(newFolder(), 'a clone')
+  cpSync(join(projectRoot, 'cli', 'bin'), join(root, 'cli', 'bin'), { recursive: true })
+  mkdirSync(join(root, 'tool'))
+  writeFileSync(join(root, 'tool', 'package.json'), '{ "name": "tool", "version": "1.0.0" }')
+  const scripts = { prepare: `node -e "fs.appendFileSync('prepared', 'x')"` }
+  const manifest = { type: 'module', scripts, devDependencies: { tool: 'file:tool' } }
+  writeFileSync(join(root, 'package.json'), JSON.stringify(manifest))
+  writeFileSync(join(root, '.npmrc'), 'audit=false\nfund=false\n')
+  runNpm(root, 'install', '--package-lock-only', '--ignore-scripts')
+  return root
+}
+
+function install(root: string, env: object = {}) {
+  const { npm_config_local_prefix: _, ...inherited } = process.env
+  const script = join(root, 'cli', 'bin', 'install.js')
+  return spawnSync(process.execPath, [script], { env: { ...inherited, ...env }, encoding: 'utf8' })
+}
+
+describe('the install step of npm start and npm test', () => {
+  it('installs a fresh clone once, even with NODE_ENV=production, and is silent afterward', () => {
+    const root = freshClone()
+    expect(install(root, { NODE_ENV: 'production' })).toMatchObject({
+      status: 0,
+      stdout: '',
+      stderr: expect.stringContaining('Installing dependencies'),
+    })
+    expect(install(root)).toMatchObject({ status: 0, stdout: '', stderr: '' })
+    expect(readFileSync(join(root, 'prepared'), 'utf8')).toBe('x')
+  })
+
+  it('restores a package that is missing from an existing install', () => {
+    const root = freshClone()
+    install(root)
+    rmSync(join(root, 'node_modules', 'tool'), { recursive: true })
+    expect(install(root).stderr).toContain('Updating dependencies')
+    expect(existsSync(join(root, 'node_modules', 'tool', 'package.json'))).toBe(true)
+  })
+
+  it('exits with 3 and suggests a fix when npm fails', () => {
+    const root = freshClone()
+    rmSync(join(root, 'package-lock.json'))
+    expect(install(root)).toMatchObject({ status: 3, stderr: expect.stringContaining('run the same command again') })
+  })
+})
