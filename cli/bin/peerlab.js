@@ -6,6 +6,7 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
+import { constants } from 'node:os'
 import { fileURLToPath } from 'node:url'
 
 const root = new URL('../../', import.meta.url)
@@ -86,7 +87,11 @@ function runWith(node, needsTsx) {
     const why = code === 0 || signals.includes(signal) ? undefined : whyNotStarting(node)
     if (why !== undefined) refuseNode(why)
     else if (signal === null) process.exitCode = code
-    else process.kill(process.pid, signal)
+    else {
+      // As PID 1 in a container, we can't kill ourselves with a signal, so we also set the exit code that it stands for.
+      process.exitCode = 128 + constants.signals[signal]
+      process.kill(process.pid, signal)
+    }
   })
 }
 
