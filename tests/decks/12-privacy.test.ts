@@ -66,7 +66,8 @@ describe('a number in the deck about privacy', () => {
   test('is that of the published results in the charts of members who spy', () => {
     const rows = readTable(readFileSync(join(import.meta.dirname, '..', '..', 'docs', 'published-results.md'), 'utf8'))
     const found = (spies: string, way: string): string | undefined =>
-      rows.find(({ quantity }) => quantity === `first spy: authors found by ${spies} of 1,000 nodes, ${way}`)?.measured
+      rows.find(({ quantity }) => quantity === `first spy: sources identified by ${spies} of 1,000 nodes, ${way}`)
+        ?.measured
     for (const { name, share } of withoutStem) expect(percent(Number(found(name, 'flooding')))).toBe(percent(share))
     for (const { name, share } of withStem) expect(percent(Number(found(name, 'dandelion')))).toBe(percent(share))
   })

@@ -23,7 +23,7 @@ test.each([
 
 test('payments of half a channel over four channels arrive once in sixteen times', () => {
   const shares = seeds(200, 12).map((seed) => measured(sharedRun('payment-channels', seed, { attempts: 1 }), 'first'))
-  const quantity = 'payments of half a channel that arrive over 4 channels'
+  const quantity = 'success rate of a payment of half the channel capacity over 4 hops'
   const source = '(1 − 1/2)⁴; uniform balances as in Pickhardt and Richter 2021'
   expectPublished({ quantity, source, published: 1 / 16, tolerance: 0.01 }, shares)
 })

@@ -41,7 +41,7 @@ for (const [timing, words, factor] of [
     const measured = seeds(50, 5).map((seed) => varianceFactor(timing, seed))
     expectPublished(
       {
-        quantity: `averaging: variance factor of a cycle, exchanges ${words}`,
+        quantity: `averaging: variance factor per cycle, exchanges ${words}`,
         source: 'Jelasity et al. 2005',
         published: factor,
         tolerance: 0.005,

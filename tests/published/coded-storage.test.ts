@@ -23,7 +23,7 @@ test.each([
       const failed = Math.round(reads * measured(run, way))
       return Array.from({ length: reads }, (_, i) => (i < failed ? 1 : 0))
     })
-    const quantity = `files out of reach, ${words}, ${away} of the disks away`
+    const quantity = `unavailable files, ${words}, ${away} of the disks offline`
     expectProbability(
       { quantity, source: 'binomial, as Rodrigues, Liskov 2005', published: published[way], seeds: runs.length },
       values,
@@ -42,7 +42,7 @@ test.each([
     if (fragmentAvailability(needed, total, 1 - away) > fragmentAvailability(1, copies, 1 - away)) low = away
     else high = away
   }
-  const quantity = `disks away where ${copies} copies lose as much as ${needed} of ${total} pieces`
+  const quantity = `share of disks offline at which ${copies} copies lose as much as ${needed} of ${total} pieces`
   expectPublished({ quantity, source: 'binomial, as Rodrigues, Liskov 2005', published, tolerance: 0.001 }, [low])
 })
 
@@ -77,6 +77,6 @@ test.each([
     const { repairs } = run.world.history!() as unknown as { readonly repairs: readonly { readonly time: number }[] }
     return measured(run, 'moved') / (repairs.at(-1)!.time / month)
   })
-  const quantity = `repair traffic a month, as a share of the file: ${code.needed} of ${code.total}, at ${code.repairAt}, life ${months} months`
+  const quantity = `monthly repair traffic, as a share of the file: ${code.needed} of ${code.total}, at ${code.repairAt}, life ${months} months`
   expectPublished({ quantity, source: 'Storj 2018', published, tolerance: 0.05 * published }, values)
 })

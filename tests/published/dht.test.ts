@@ -97,7 +97,7 @@ test('the XOR distance is a metric, and unidirectional', () => {
     if (!sameId(xorDistance(a, there), b) || sameId(xorDistance(a, c), b)) broken.unidirectional++
   }
   expectExact(
-    { quantity: 'XOR metric: triples of ids that break it', source: 'Maymounkov and Mazières 2002' },
+    { quantity: 'XOR metric: triples of IDs that violate its axioms', source: 'Maymounkov and Mazières 2002' },
     broken,
     { identity: 0, symmetry: 0, triangle: 0, unidirectional: 0 },
   )

@@ -59,7 +59,7 @@ for (const { burst, rate, offered } of [
 test('Bitcoin Core looks at 0.1 addresses a second of one peer, and at 1000 at once', () => {
   const { burst, tokens, per, initial } = bitcoinAddressRate
   expectExact(
-    { quantity: 'addresses that Bitcoin Core takes of a peer', source: 'net_processing.cpp' },
+    { quantity: 'Bitcoin Core: addr rate limit per peer', source: 'net_processing.cpp' },
     { perSecond: tokens / (per / second), cap: burst, initial },
     { perSecond: 0.1, cap: 1000, initial: 1 },
   )
@@ -76,12 +76,12 @@ test('libp2p keeps 160 to 192 connections, and has the base limits of its resour
   const { system, perPeer } = libp2pBaseLimits
   const source = 'go-libp2p, rcmgr'
   expectExact(
-    { quantity: 'libp2p: base limits of the system', source },
+    { quantity: 'libp2p: base system limits', source },
     { ...system, mebibytes: system.memory / 2 ** 20 },
     { inboundConnections: 64, outboundConnections: 128, connections: 128, streams: 2048, mebibytes: 128 },
   )
   expectExact(
-    { quantity: 'libp2p: base limits of a peer', source },
+    { quantity: 'libp2p: base limits per peer', source },
     { ...perPeer, mebibytes: perPeer.memory / 2 ** 20 },
     { connections: 8, streams: 512, mebibytes: 64 },
   )
@@ -104,12 +104,15 @@ test('geth has at most 10 nodes of a /24 in its table and 2 in a bucket, whateve
     most.inTable = Math.max(most.inTable, table.nodes.length)
     most.inBucket = Math.max(most.inBucket, ...inBuckets)
   }
-  expectExact({ quantity: 'geth: most nodes of a /24', source: gethSource }, most, { inTable: 10, inBucket: 2 })
+  expectExact({ quantity: 'geth: maximum nodes per /24 subnet', source: gethSource }, most, {
+    inTable: 10,
+    inBucket: 2,
+  })
 })
 
 test('geth dials MaxPeers / 3', () => {
   expectExact(
-    { quantity: 'geth: dialed of MaxPeers', source: gethSource },
+    { quantity: 'geth: outbound slots out of MaxPeers', source: gethSource },
     { of50: gethDialed(50), of25: gethDialed(25) },
     { of50: 16, of25: 8 },
   )

@@ -114,7 +114,7 @@ const attacks = [
     seeds: [100, 5],
   },
   {
-    name: 'a botnet of 400 against a table as they really are, with 278 addresses, after an hour',
+    name: 'a botnet of 400 against a realistic table with 278 addresses, after an hour',
     attack: { groups: 400, perGroup: 1, round: 90_000, duration: hour, honest: 278 },
     filled: undefined,
     predicted: { success: 0.34, tolerance },

@@ -19,6 +19,6 @@ test.each([
       lost += (dishonest ? d : 1 - d) * (corrupt ? a : 1 - a) * measured(run, 'robbed')
     }
   }
-  const quantity = `sales that are lost, ${way}: 10 % of the sellers cheat, 5 % of the third parties are corrupt`
+  const quantity = `lost sales, ${way}: 10 % of the sellers cheat, 5 % of the third parties are corrupt`
   expectPublished({ quantity, source, published, tolerance: 0.001 }, [lost])
 })

@@ -33,7 +33,7 @@ test.each([
   { away: 0.35, size: 20, published: 7 },
   { away: 0.5, size: 4, published: 20.8 },
 ])('with $away of the stake away, finality is back after $published days', ({ away, size, published }) => {
-  const quantity = `Ethereum: days without finality when ${100 * away} % are away`
+  const quantity = `Ethereum: days without finality when ${100 * away} % are offline`
   const parameters = { away, size, duration: 86_400_000 * (published + 0.5) }
   const days = measured(sharedRun('finality', 1, parameters), 'returned')
   expectPublished({ quantity, source, published, tolerance: 0.01 * published }, [days])

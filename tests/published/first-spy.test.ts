@@ -20,7 +20,7 @@ test.each([
   [4, 0.436],
   [16, 0.186],
 ])('a listener with a link to everybody finds the author: with %d links a node, %d of them', (degree, published) => {
-  const quantity = `first spy: authors found by one listener, 2,000 nodes, degree ${degree}`
+  const quantity = `first spy: sources identified by one listener, 2,000 nodes, degree ${degree}`
   if (degree !== 8 && !isFull) return onlyInFull(quantity)
   const source = 'model of Fanti and Viswanath 2017'
   expectPublished({ quantity, source, published, tolerance: 0.015 }, authorsFound({ size: 2001, degree }, 16))
@@ -34,7 +34,7 @@ test.each([
   [0.3, 'flooding', 0.516],
   [0.3, 'dandelion', 0.3],
 ] as const)('where %d of the members spy, %s lets them find %d of the authors', (share, spreading, published) => {
-  const quantity = `first spy: authors found by ${100 * share} % of 1,000 nodes, ${spreading}`
+  const quantity = `first spy: sources identified by ${100 * share} % of 1,000 nodes, ${spreading}`
   if (share !== 0.1 && !isFull) return onlyInFull(quantity)
   const members = { size: 1000, spies: 'members', links: 'outgoing', share, spreading }
   expectPublished(

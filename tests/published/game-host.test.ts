@@ -29,7 +29,7 @@ test('28.3 % of the matches lose their host, and 93 % some player', () => {
     matches.map(({ host }) => host),
   )
   expectProbability(
-    { quantity: 'game: one of its 8 players leaves it', source: '1 − e^(−8/3)', published: 0.9305 },
+    { quantity: 'game: any of the 8 players leaves the match', source: '1 − e^(−8/3)', published: 0.9305 },
     matches.map(({ player }) => player),
   )
 })

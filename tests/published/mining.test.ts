@@ -19,7 +19,7 @@ test.each([
     const { purchases } = history as unknown as { purchases: { ended: number | null; isStolen: boolean }[] }
     return purchases.filter(({ ended }) => ended !== null).map(({ isStolen }) => (isStolen ? 1 : 0))
   })
-  const quantity = `double spending: an attacker with ${100 * row.share} % undoes ${row.confirmations} blocks`
+  const quantity = `double spending: an attacker with ${100 * row.share} % reverses ${row.confirmations} blocks`
   expectProbability({ quantity, source: 'Rosenfeld 2014', published }, outcomes)
 })
 

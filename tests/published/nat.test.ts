@@ -36,7 +36,7 @@ test('a NAT keeps its mapping for whom RFC 4787 says, and lets in whom it says, 
     return `${mapping} and ${widest}`
   }
   expectExact(
-    { quantity: 'NAT: outside port for several peers, and who is let in', source: 'RFC 4787, RFC 5780' },
+    { quantity: 'NAT: mapping and filtering behavior', source: 'RFC 4787, RFC 5780' },
     Object.fromEntries((Object.keys(natKinds) as NatKind[]).map((kind) => [kind, behavior(kind)])),
     {
       'full cone': 'one port and anybody',
@@ -72,7 +72,7 @@ test('a direct way leads through these pairs of NATs, and through no others', ()
     kinds.map((other) => ({ name: `${one} × ${other}`, direct: isDirect(one, other) })),
   )
   expectExact(
-    { quantity: 'UDP hole punching: pairs of NATs without a direct way, of 16', source: 'RFC 5128; Ford et al. 2005' },
+    { quantity: 'UDP hole punching: NAT pairs that fail, out of 16', source: 'RFC 5128; Ford et al. 2005' },
     {
       pairs: pairs
         .filter(({ direct }) => !direct)
@@ -107,7 +107,7 @@ test('DCUtR says CONNECT, CONNECT, SYNC in each of three attempts, and probes ev
   }
   const areWithin = Math.min(...pauses) >= 10 && Math.max(...pauses) <= 200
   expectExact(
-    { quantity: 'DCUtR: what is said over the circuit, and pauses between probes', source: 'libp2p/specs, DCUtR' },
+    { quantity: 'DCUtR: messages over the relay, and delays between probes', source: 'libp2p/specs, DCUtR' },
     { said: [...said].join(' or '), 'within 10 to 200 ms': areWithin },
     { said: Array.from({ length: 3 }, () => 'connect connect sync').join(' '), 'within 10 to 200 ms': true },
   )
@@ -208,7 +208,7 @@ for (const lost of [0, 0.01]) {
     const isDirect = outcomes.map((outcome): 0 | 1 => (outcome.isDirect ? 1 : 0))
     expectPublished(
       {
-        quantity: `DCUtR: share of direct ways, loss ${lost}`,
+        quantity: `DCUtR: hole-punching success rate, loss ${lost}`,
         source: 'Trautwein et al. 2025',
         published: 0.7,
         tolerance: 0.071,
@@ -219,7 +219,7 @@ for (const lost of [0, 0.01]) {
     // Without loss it is decided by the two NATs alone, at the first attempt (97.6 % of the field's successes).
     expectProbability(
       {
-        quantity: 'DCUtR: both mappings independent of the endpoint',
+        quantity: 'DCUtR: both mappings are endpoint-independent',
         source: 'Halkes and Pouwelse 2011',
         published: (64 / 75) ** 2,
       },

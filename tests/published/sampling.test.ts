@@ -8,7 +8,7 @@ import { finished } from '../support/scenario-runs.ts'
 import { expectExact, expectProbability, seeds } from './results.ts'
 
 test('a block has the columns of PeerDAS', () => {
-  const quantity = 'columns of a block, how many give it back, and samples of a node'
+  const quantity = 'PeerDAS: columns per block, columns needed to reconstruct it, and samples per node'
   expectExact({ quantity, source: 'EIP-7594' }, peerDas, { columns: 128, needed: 64, samples: 8 })
 })
 
@@ -25,6 +25,6 @@ test.each([
     }
     return blocks[0]!.checks.map(({ isAvailable }) => (isAvailable ? 0 : 1))
   })
-  const quantity = `light clients that notice a hidden block, samples: ${samples}`
+  const quantity = `light clients that detect a withheld block, samples: ${samples}`
   expectProbability({ quantity, source: '1 − (63 over k) / (128 over k)', published, seeds: all.length }, noticed)
 })

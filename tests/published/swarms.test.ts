@@ -76,7 +76,7 @@ const download = 0.002
 const seedsFor = 200 // seconds
 
 test('in a fluid, whoever comes to a steady swarm waits 600 s, however many come', () => {
-  const quantity = 'steady swarm: download time of a fluid, in s'
+  const quantity = 'steady swarm: download time in the fluid model, in s'
   const time = steadySwarmTime({ upload, download, seedsFor })
   expectPublished({ quantity, source: 'Qiu and Srikant 2004', published: 600, tolerance: 1e-9 }, [time])
 })
@@ -117,7 +117,7 @@ test.runIf(isFull)('and so it is among peers that exchange pieces: ten times the
   expectPublished({ quantity: relativeTime, source: 'Qiu and Srikant 2004', published: 1, tolerance: 0.05 }, many)
 })
 
-/** Mean download time of free riders that ask everybody, relative to that of the others. */
+/** Mean download time of large-view free riders, relative to that of the others. */
 function handicap(freeRiders: number, seed: number): number {
   const parameters = { size: 302, freeRiders, askAll: true, pieces: 60, pieceLength: 64 }
   const run = new Run({ scenario: 'choking', seed, parameters })
@@ -128,7 +128,7 @@ function handicap(freeRiders: number, seed: number): number {
 
 // Published is that they are faster, not by how much.
 for (const share of [0.1, 0.3]) {
-  const quantity = `free riders that ask everybody, ${100 * share} % of 300: download time relative to the others (published: under 1)`
+  const quantity = `large-view free riders, ${100 * share} % of 300: download time relative to the others (published: under 1)`
   onlyInFull(quantity)
   test.runIf(isFull)(`${100 * share} % free riders are faster than those who upload, if they ask everybody`, () => {
     const measured = seeds(2, 0).map((seed) => handicap(share, seed))

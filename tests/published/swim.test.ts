@@ -37,7 +37,7 @@ for (const choice of ['random', 'round-robin'] as const) {
     const measured = seeds(4000, 100).map((seed) => firstDetection(choice, seed))
     expectPublished(
       {
-        quantity: `SWIM: periods until a failure is noticed, ${choice} choice`,
+        quantity: `SWIM: periods until a failure is detected, ${choice} choice`,
         source: 'Das et al. 2002, section 3.1',
         published: Math.E / (Math.E - 1),
         tolerance: 0.05,
@@ -62,7 +62,7 @@ for (const k of [0, 1, 3]) {
     })
     expectPublished(
       {
-        quantity: `SWIM: failed pings of members that are up, 20 % loss, k = ${k}`,
+        quantity: `SWIM: failed pings of live members, 20 % loss, k = ${k}`,
         source: 'Gupta et al. 2001',
         published,
         tolerance: 0.02 * published,
@@ -83,7 +83,7 @@ test('a member sends one ping and one answer in a period, whatever the size of t
     })
     expectPublished(
       {
-        quantity: `SWIM: packets a member and period, n = ${size}`,
+        quantity: `SWIM: packets per member per period, n = ${size}`,
         source: 'Das et al. 2002, section 5',
         published: 2,
         tolerance: 1e-9,

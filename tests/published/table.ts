@@ -1,9 +1,10 @@
-/** The table in docs/published-results.md: between two comments, made of what the tests measured. */
+/** Reads and writes the generated part of docs/published-results.md: a summary, then one table per test file. */
 import path from 'node:path'
+import { topics, type Topic } from './topics.ts'
 
 export const pageFile = path.join(import.meta.dirname, '..', '..', 'docs', 'published-results.md')
 
-/** All as it stands in the table. */
+/** One comparison, formatted as it appears on the page. */
 export interface Row {
   readonly quantity: string
   readonly source: string
@@ -13,34 +14,57 @@ export interface Row {
   readonly seeds: string
 }
 
-/** A row, and the test that holds it. */
 export interface TableRow extends Row {
-  /** In tests/published. */
+  /** The name of the file in tests/published that checks this row. */
   readonly file: string
 }
 
 const begin = '<!-- published results: npm run published:table -->'
 const end = '<!-- end of published results -->'
-const tests = '../tests/published/'
-const header = ['quantity', 'source and test', 'published', 'measured', 'tolerance', 'seeds']
+const testSuffix = '.test.ts'
 
-/** The text with its table replaced. */
+/** Returns the page with its generated part replaced. Rows are grouped by topic and keep their order within a file. */
 export function writeTable(text: string, rows: readonly TableRow[]): string {
   const { from, to } = place(text)
-  const lines = rows.map(({ quantity, source, file, published, measured, tolerance, seeds }) =>
-    line([quantity, `[${source}](${tests}${file})`, published, measured, tolerance, seeds]),
-  )
-  return [text.slice(0, from), line(header), line(header.map(() => '---')), ...lines, text.slice(to)].join('\n')
+  const byTest = Map.groupBy(rows, ({ file }) => path.basename(file, testSuffix))
+  const unlisted = [...byTest.keys()].filter((test) => !topics.some(({ sections }) => test in sections)).sort()
+  const other: Topic = { title: 'Other results', sections: Object.fromEntries(unlisted.map((test) => [test, test])) }
+  const groups = [...topics, other]
+    .map(({ title, sections }) => ({ title, sections: Object.entries(sections).filter(([test]) => byTest.has(test)) }))
+    .filter(({ sections }) => sections.length > 0)
+  const summary = groups.map(({ title, sections }) => [
+    link(title),
+    String(sections.flatMap(([test]) => byTest.get(test)!).length),
+    sections.map(([, name]) => link(name)).join(', '),
+  ])
+  const details = groups.flatMap(({ title, sections }) => [
+    `## ${title}`,
+    ...sections.flatMap(([test, name]) => [
+      `### ${name}`,
+      `Test: \`tests/published/${test}${testSuffix}\``,
+      table(['Quantity', 'Source', 'Published', 'Measured', 'Tolerance', 'Seeds'], byTest.get(test)!.map(cellsOf)),
+    ]),
+  ])
+  return [
+    text.slice(0, from),
+    '## Summary',
+    `The tests make ${rows.length} comparisons, and fail if a result is outside its tolerance.`,
+    table(['Topic', 'Comparisons', 'Sections'], summary),
+    ...details,
+    text.slice(to),
+  ].join('\n\n')
 }
 
 export function readTable(text: string): TableRow[] {
   const { from, to } = place(text)
-  const [, , ...lines] = text.slice(from, to).trim().split('\n')
-  return lines.map((each) => {
-    const cells = each.split(/(?<!\\)\|/).map((cell) => cell.trim().replaceAll('\\|', '|'))
-    const [, quantity = '', link = '', published = '', measured = '', tolerance = '', seeds = ''] = cells
-    const [, source = '', file = ''] = /^\[(.*)\]\((.*)\)$/.exec(link) ?? []
-    return { quantity, source, file: file.slice(tests.length), published, measured, tolerance, seeds }
+  const sections = text.slice(from, to).matchAll(/^Test: `tests\/published\/(.+)`\n\n((?:\|.*\n)+)/gm)
+  return [...sections].flatMap(([, file = '', lines = '']) => {
+    const [, , ...body] = lines.trimEnd().split('\n')
+    return body.map((each) => {
+      const cells = each.split(/(?<!\\)\|/).map((cell) => cell.trim().replaceAll('\\|', '|'))
+      const [, quantity = '', source = '', published = '', measured = '', tolerance = '', seeds = ''] = cells
+      return { quantity, source, file, published, measured, tolerance, seeds }
+    })
   })
 }
 
@@ -64,7 +88,20 @@ export function inFigures(value: number): string {
   return String(Number.isInteger(value) ? value : Number(value.toPrecision(4)))
 }
 
-const line = (cells: readonly string[]): string => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`
+function cellsOf({ quantity, source, published, measured, tolerance, seeds }: Row): string[] {
+  return [quantity, source, published, measured, tolerance, seeds]
+}
+
+function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
+  return [header, header.map(() => '---'), ...rows]
+    .map((cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`)
+    .join('\n')
+}
+
+/** Links to a heading on the same page. Titles contain only letters, digits, hyphens, and spaces. */
+function link(title: string): string {
+  return `[${title}](#${title.toLowerCase().replaceAll(' ', '-')})`
+}
 
 function place(text: string): { readonly from: number; readonly to: number } {
   const [from, to] = [text.indexOf(begin), text.indexOf(end)]

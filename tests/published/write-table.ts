@@ -1,33 +1,12 @@
 /**
- * Writes the table of docs/published-results.md from what `npm run test:published` measured. Tests that it did not run
- * keep their rows. A sample can be recorded too, and its rows say so: PEERLAB_PUBLISHED_ROWS=<file> npx vitest run
- * --project full-published, and then this script with that file.
+ * Updates docs/published-results.md with what `npm run test:published` measured. Tests that didn't run keep their rows.
+ *
+ * To record a sampled run instead, run `PEERLAB_PUBLISHED_ROWS=<file> npx vitest run --project full-published` and pass
+ * that file to this script. Its rows are marked "(sample)".
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { pageFile, readTable, writeTable, type Row, type TableRow } from './table.ts'
-
-/** In this order; others after them. */
-const files = [
-  'rounds',
-  'rumor-mongering',
-  'epidemics',
-  'atomic-delivery',
-  'averaging',
-  'gossipsub',
-  'dht',
-  'swim',
-  'eclipse',
-  'random-graphs',
-  'flood-reach',
-  'small-world',
-  'file-distribution',
-  'nat',
-  'dos',
-  'availability',
-  'wan-latency',
-  'records',
-].map((name) => `${name}.test.ts`)
 
 interface FileResult {
   readonly file: string
@@ -52,7 +31,6 @@ for (const line of readFileSync(recorded, 'utf8').trim().split('\n')) {
     }),
   )
 }
-const rank = (file: string): number => (files.includes(file) ? files.indexOf(file) : files.length)
-const sorted = [...rows].sort(([a], [b]) => rank(a) - rank(b) || (a < b ? -1 : 1)).flatMap(([, each]) => each)
-writeFileSync(pageFile, writeTable(page, sorted))
-console.log(`docs/published-results.md: ${sorted.length} rows from ${rows.size} files of tests/published`)
+const all = [...rows.values()].flat()
+writeFileSync(pageFile, writeTable(page, all))
+console.log(`docs/published-results.md: ${all.length} rows from ${rows.size} files of tests/published`)

@@ -40,6 +40,20 @@ describe('the table of published results', () => {
     expect(writeTable(written, readTable(page))).toBe(page)
   })
 
+  test('lists a test file without a topic under "Other results"', () => {
+    expect(writeTable(page, [row])).toContain('## Other results\n\n### some\n')
+  })
+
+  test('links each summary entry to exactly one heading', () => {
+    const headings = [...page.matchAll(/^#+ (.+)$/gm)].map(([, title]) => title!.toLowerCase().replaceAll(' ', '-'))
+    const anchors = [...page.matchAll(/\]\(#(.+?)\)/g)].map(([, anchor]) => anchor!)
+    expect(anchors.length).toBeGreaterThan(10)
+    for (const anchor of anchors) {
+      expect(anchor, 'GitHub drops punctuation from anchors').toMatch(/^[a-z\d-]+$/)
+      expect(headings.filter((heading) => heading === anchor)).toEqual([anchor])
+    }
+  })
+
   test('differs where name, source, published value or tolerance do, and not where another number was measured', () => {
     expect(differences([row], [{ ...row, measured: '0.99', seeds: '3' }], [])).toEqual([])
     for (const name of ['quantity', 'source', 'published', 'tolerance'] as const) {
