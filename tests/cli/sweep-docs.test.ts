@@ -1,4 +1,4 @@
-/** The examples of docs/sweeps.md are files that parse, with commands that are taken. */
+/** Checks the sweep commands, output, and example files in docs/sweeps.md and docs/clusters.md. */
 import { Run } from '@peerlab/engine'
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -77,8 +77,10 @@ function wordsOf(command: string): string[] {
     .split(/\s+/)
 }
 
+const pages = read('sweeps.md') + read('clusters.md')
+
 const commands = [
-  ...[...read('sweeps.md').matchAll(/^```sh\n([^]*?)^```/gm)].flatMap(([, block]) => commandsIn(block!)),
+  ...[...pages.matchAll(/^```sh\n([^]*?)^```/gm)].flatMap(([, block]) => commandsIn(block!)),
   ...commandsIn(read('examples/sweep-slurm.sh')),
   ...textsIn(documentsOf('examples/sweep-github-actions.yml')).flatMap(commandsIn),
   ...textsIn(documentsOf('examples/sweep-kubernetes.yaml')).flatMap(commandsIn),
@@ -133,11 +135,11 @@ describe('the examples of sweeps', () => {
     execFileSync('bash', ['-n', join(examples, 'sweep-slurm.sh')])
   })
 
-  it('are all linked, and no link leads nowhere', () => {
-    const linked = [...read('sweeps.md').matchAll(/\]\((?!https?:)([^)#]+)\)/g)].map(([, name]) => name!)
-    for (const name of linked) expect(existsSync(join(docs, name)), name).toBe(true)
+  it('are all linked from the manual, which links to no missing example', () => {
+    const linked = [...pages.matchAll(/\]\(examples\/([^)]+)\)/g)].map(([, name]) => name!)
+    expect(readdirSync(examples)).toEqual(expect.arrayContaining(linked))
     for (const name of readdirSync(examples)) {
-      if (name.startsWith('sweep-')) expect(linked).toContain(`examples/${name}`)
+      if (/^(?:sweep|class)-/.test(name)) expect(linked).toContain(name)
     }
   })
 })
