@@ -1,5 +1,5 @@
 import { homedir } from 'node:os'
-import { Command } from 'commander'
+import type { Command as BaseCommand } from 'commander'
 import { arenaCommand } from './commands/arena.ts'
 import { buildCommand } from './commands/build.ts'
 import { classCommand } from './commands/class.ts'
@@ -23,10 +23,21 @@ import { systemsCommand } from './commands/systems.ts'
 import { traceCommand } from './commands/trace.ts'
 import { createContext, type Context } from './context.ts'
 import { exitCodes } from './failure.ts'
+import { Command } from './help/command.ts'
+import { terminalHelp } from './help/terminal-help.ts'
 import { linkEngine } from './link-engine.ts'
 import manifest from './package.json' with { type: 'json' }
 import { fromCommander, printFailure } from './print-failure.ts'
 import { isInstalled, projectRoot, workspaceRoot } from './project.ts'
+
+/** The commands in the order that help lists them. */
+const commandsByRole = {
+  Learn: [initCommand, labCommand, practiceCommand, arenaCommand, doctorCommand],
+  Present: [startCommand, rehearseCommand, roomCommand, buildCommand, exportCommand],
+  Teach: [classCommand, gradeCommand],
+  Experiment: [scenariosCommand, systemsCommand, runCommand, openCommand, sweepCommand, liveCommand, traceCommand],
+  Author: [courseCommand],
+}
 
 /** These commands tell a student when the installed package has newer lab files than the workspace. */
 const studentCommands = new Set(['lab', 'grade', 'practice', 'arena', 'start', 'doctor'])
@@ -62,40 +73,29 @@ export function expandHome(argument: string): string {
 export function createProgram(context: Context): Command {
   const program = new Command('peerlab')
     .usage('<command> [options]')
-    .description('Peerlab: learn peer-to-peer networking by running it.')
-    .version(manifest.version, '-V, --version', 'print the version')
-    .option('--plain', 'for screen readers: no color, no drawings, words instead of symbols')
-    .helpCommand('help [command]', 'show help for a command')
-    .addHelpText(
-      'after',
-      `
-${context.out.bold('Examples:')}
-  npx peerlab start                  open the course in the browser
-  npx peerlab run gossip --seed 7    run a scenario here
-  npx peerlab run --help             show what a command can do
-
-Exit codes: 0 done, 1 checks failed, 2 wrong use, 3 could not run.`,
-    )
-  program.addCommand(initCommand(context))
-  program.addCommand(startCommand(context))
-  program.addCommand(buildCommand(context))
-  program.addCommand(rehearseCommand(context))
-  program.addCommand(roomCommand(context))
-  program.addCommand(openCommand(context))
-  program.addCommand(scenariosCommand(context))
-  program.addCommand(systemsCommand(context))
-  program.addCommand(runCommand(context))
-  program.addCommand(sweepCommand(context))
-  program.addCommand(liveCommand(context))
-  program.addCommand(traceCommand(context))
-  program.addCommand(labCommand(context))
-  program.addCommand(arenaCommand(context))
-  program.addCommand(practiceCommand(context))
-  program.addCommand(gradeCommand(context))
-  program.addCommand(classCommand(context))
-  program.addCommand(courseCommand(context))
-  program.addCommand(exportCommand(context))
-  program.addCommand(doctorCommand(context))
+    .description('Learn peer-to-peer networking by running it.')
+    .option('--plain', 'Use screen-reader-friendly output (no color, charts, or symbols)')
+    .version(manifest.version, '-V, --version', 'Print the version')
+    .helpCommand(true)
+    .details({
+      lists: {
+        'Exit codes': {
+          [exitCodes.done]: 'Success',
+          [exitCodes.checksFailed]: 'One or more checks failed',
+          [exitCodes.wrongUse]: 'Invalid usage',
+          [exitCodes.couldNotRun]: "The command couldn't run",
+        },
+      },
+      examples: {
+        'Open the course': 'npx peerlab start',
+        'Find out which lab to do next': 'npx peerlab lab next',
+        'Run a simulation': 'npx peerlab run gossip --seed 7',
+      },
+      footer: 'Run "npx peerlab help <command>" for details on a command.',
+    })
+  for (const [role, commands] of Object.entries(commandsByRole)) {
+    for (const create of commands) program.addCommand(create(context).helpGroup(role))
+  }
   program.addCommand(prepareCommand(context), { hidden: true })
   program.hook('preSubcommand', async (_, command) => {
     if (!isInstalled || !studentCommands.has(command.name())) return
@@ -107,10 +107,10 @@ Exit codes: 0 done, 1 checks failed, 2 wrong use, 3 could not run.`,
 }
 
 /** Gives a command and those below it the same manners: commander hands settings down only to those that it makes. */
-function settle(command: Command, context: Context): void {
+function settle(command: BaseCommand, context: Context): void {
   command
-    .helpOption('-h, --help', 'show help')
-    .configureHelp({ showGlobalOptions: true, styleTitle: context.out.bold })
+    .helpOption('-h, --help', 'Show help')
+    .configureHelp({ showGlobalOptions: true, styleTitle: context.out.bold, formatHelp: terminalHelp })
     .configureOutput({
       getOutHasColors: () => context.out.hasColour,
       getErrHasColors: () => context.err.hasColour,

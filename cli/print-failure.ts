@@ -1,6 +1,7 @@
 import type { Command, CommanderError } from 'commander'
 import type { Context } from './context.ts'
 import { CouldNotRun, exitCodes, Failure, incompleteInstallation, WrongUse } from './failure.ts'
+import { fullName } from './help/help-page.ts'
 import { didYouMean } from './suggest.ts'
 import { systemFailureIn } from './system-failure.ts'
 
@@ -68,10 +69,6 @@ function inSentences(message: string): string {
   const [what = '', guess] = message.replace(/^error: /, '').split(/\n\((Did you mean .*)\)$/)
   const sentence = what.charAt(0).toUpperCase() + what.slice(1)
   return `${sentence.replace(/\.?$/, '.')}${guess === undefined ? '' : ` ${guess}`}`
-}
-
-function fullName(command: Command): string {
-  return command.parent === null ? command.name() : `${fullName(command.parent)} ${command.name()}`
 }
 
 function unexpected(error: unknown): Failure {

@@ -1,12 +1,14 @@
-import { Command } from 'commander'
 import type { Context } from '../context.ts'
 import type { BuildRequest } from '../build/build-pages.ts'
+import { Command } from '../help/command.ts'
 
 export function buildCommand(context: Context): Command {
   return new Command('build')
-    .description('write the course and your own decks as files for any web server')
-    .option('--out <folder>', 'a folder that does not exist yet, or was written by this command', 'dist')
-    .option('--with-notes', 'include the speaker notes, which everyone can then read')
+    .summary('Build the course as a static website')
+    .description('Build the course and your own decks as a static website that any web server can host.')
+    .option('--out <dir>', 'The output directory, which must be new, empty, or from an earlier build', 'dist')
+    .option('--with-notes', 'Include the speaker notes, which every visitor will be able to read')
+    .details({ examples: { 'Build the site into ./public': 'npx peerlab build --out public' } })
     .action(async (options: BuildRequest) => {
       const { buildPages } = await import('../build/build-pages.ts')
       await buildPages(context, options)

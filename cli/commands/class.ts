@@ -1,15 +1,25 @@
-import { Command } from 'commander'
 import type { Context } from '../context.ts'
 import type { NewClassRequest } from '../class/new-class.ts'
 import type { MergeRequest } from '../class/merge-classes.ts'
 import type { RegradeRequest } from '../class/regrade-class.ts'
 import type { GradingRequest } from '../class/remembered.ts'
 import type { SetMarkRequest } from '../class/set-mark.ts'
+import { Command } from '../help/command.ts'
+import { hiddenTestsHelp, interruptedHelp, jobsHelp } from './common.ts'
 
-const replaceGradesHelp = "replace grades on the platform that Peerlab didn't write"
+const replaceGradesHelp = "Overwrite grades in the platform's gradebook export even if Peerlab didn't write them"
+const resultsHelp = 'The results directory from "peerlab class grade"'
+const resultsOption = [
+  '--out <dir>',
+  `${resultsHelp} (default: ./marks, the current directory, or its only subdirectory with results)`,
+] as const
 
 export function classCommand(context: Context): Command {
-  const group = new Command('class').description('for instructors: from a roster to a gradebook')
+  const group = new Command('class')
+    .summary('Create a student repository and grade a whole class')
+    .description(`Run a class, from creating the student repository to producing a gradebook. See docs/class.md for a
+      walkthrough.`)
+    .usage('<command> [options]')
   group.addCommand(newCommand(context))
   group.addCommand(gradeCommand(context))
   group.addCommand(setCommand(context))
@@ -21,49 +31,85 @@ export function classCommand(context: Context): Command {
 
 function gradeCommand(context: Context): Command {
   return new Command('grade')
-    .description('judge all submissions of a class, on all cores')
-    .usage('<submissions> --out <folder> [options]')
-    .argument('<submissions>', "your platform's download, as a folder or a ZIP archive")
-    .option('--out <folder>', 'the folder for reports, gradebook and page; if some are already judged, it continues')
-    .option('--labs <ids>', 'these labs: 03-gossip,discovery; default: all graded labs for which there is changed work')
-    .option('--key <file>', 'also judge in hidden networks, made from this key')
+    .summary("Grade a class's submissions")
+    .description(`Grade a class's submissions in parallel, and write a gradebook, a report for each student, and an HTML
+      summary. Before it starts grading, Peerlab shows whose submissions it found.`)
+    .usage('<submissions> --out <dir> [options]')
+    .argument(
+      '<submissions>',
+      `A directory or ZIP file of submissions, as downloaded from your learning platform. See docs/class.md for
+      instructions for each platform.`,
+    )
+    .optionsGroup('Grading')
+    .option('--out <dir>', 'Where to write the results (required unless you use --dry-run)')
+    .option(
+      '--labs <ids>',
+      `Comma-separated labs to grade, such as 03-gossip,discovery (default: every graded lab that
+      students have worked on)`,
+    )
+    .option('--key <file>', hiddenTestsHelp)
+    .option('--dry-run', "Show whose submissions were found, but don't grade them")
+    .option(
+      '--anyway',
+      `Continue instead of stopping to ask about ambiguous input. Work that can't be identified
+      counts as not submitted.`,
+    )
+    .optionsGroup('Roster')
     .option(
       '--roster <file.csv>',
-      "the students: your platform's export, or a CSV file with id and optionally name, email, group, extension, handed_in, submission",
+      `Your platform's roster export, or a CSV file with an id column. Optional columns: name, email, group, extension,
+      handed_in, submission.`,
     )
     .option(
       '--columns <pairs>',
-      'what columns of the roster mean, if their names are not clear: "id=Student No,group=Team,03-gossip=Week 3"',
+      `Map fields to your roster's column headers, such as "id=Student No,group=Team,03-gossip=Week 3"`,
     )
-    .option('--encoding <name>', 'the encoding of the roster, if it is not Unicode; default: windows-1252')
-    .option('--time-zone <name>', 'for times without one: Europe/Berlin; default: UTC')
+    .option('--encoding <name>', "Character encoding to use if the roster isn't Unicode (default: windows-1252)")
     .option(
       '--date-order <order>',
-      'day-first or month-first: what 04/12/2026 means, if no other date in the roster shows it',
+      `How to read an ambiguous date such as 04/12/2026: day-first or month-first (default: inferred from the roster's
+      other dates)`,
     )
-    .option('--dry-run', 'only show whose work was found')
-    .option('--anyway', 'ask no questions: unclear work counts as not handed in')
     .option('--replace-grades', replaceGradesHelp)
-    .option('--due <moment>', 'when the work was due: 2026-11-30T18:00+01:00; a date alone means its end, in UTC')
-    .option('--late <rule>', 'the deduction for each day or hour that has begun: 10%/day')
-    .option('--late-max <share>', 'the largest deduction: 50%')
-    .option('--jobs <n>', 'how many are judged at a time; default: as many as this computer can')
-    .option('--shard <i/n>', 'judge only this part of the submissions: 2/5 is the second of five')
-    .addHelpText(
-      'after',
-      `
-Before it judges, it says whose work it found. It reads the downloads of learning platforms directly; docs/class.md has
-a recipe for each.
-If you start it again, it only judges changed work, and keeps the options of the last run; --due none, for example, removes one.
-Work from earlier downloads stays until a newer version replaces it. Each run lists the grades that changed.
-
-Exit codes: 1 if it has a question, and some students get no mark until you answer; 3 if something could not be judged on
-this machine; 130 if stopped by Ctrl+C. A failed task is not an error.
-
-${context.out.bold('Examples:')}
-  npx peerlab class grade submissions --key ~/peerlab.key --out marks
-  npx peerlab class grade submissions --key ~/peerlab.key --out marks --roster roster.csv --due 2026-11-30T18:00+01:00 --late 10%/day --late-max 50%`,
+    .optionsGroup('Deadline')
+    .option(
+      '--due <date>',
+      'The deadline, such as 2026-11-30T18:00+01:00. A date with no time means the end of that day.',
     )
+    .option('--time-zone <name>', "Time zone for times that don't specify one, such as Europe/Berlin (default: UTC)")
+    .option('--late <rate>', 'Late penalty per day or hour, such as 10%/day. Partial days and hours are rounded up.')
+    .option('--late-max <percent>', 'Maximum late penalty, such as 50% (default: 100%)')
+    .optionsGroup('Other')
+    .option('--jobs <n>', jobsHelp)
+    .option(
+      '--shard <i/n>',
+      'Grade only shard i of n, such as 2/5. Combine the results with "npx peerlab class merge".',
+    )
+    .details({
+      notes: [
+        `It's safe to interrupt grading. If you rerun the command with the same submissions path and --out directory,
+        Peerlab skips work that it has already graded and that hasn't changed. It also reuses your previous labs, key,
+        roster, and deadline options. To clear a saved option, set it to "none", as in "--due none".`,
+        `Work from earlier downloads still counts until a newer version replaces it, and each run lists the grades that
+        changed.`,
+      ],
+      lists: {
+        'Exit codes': {
+          0: 'Grading finished, even if some students failed tasks',
+          1: 'Peerlab needs an answer from you before it can assign every grade',
+          2: 'Invalid usage',
+          3: "Some submissions couldn't be graded on this machine",
+          130: interruptedHelp,
+        },
+      },
+      examples: {
+        'Grade a class, including the hidden tests':
+          'npx peerlab class grade submissions --key ~/peerlab.key --out grades',
+        'Deduct 10% per day for late work, up to 50%':
+          'npx peerlab class grade submissions --key ~/peerlab.key --out grades \\\n' +
+          '  --roster roster.csv --due 2026-11-30T18:00+01:00 \\\n  --late 10%/day --late-max 50%',
+      },
+    })
     .action(async (submissions: string, options: Omit<GradingRequest, 'submissions'>) => {
       const { gradeClass } = await import('../class/grade-class.ts')
       const { readGrading } = await import('../class/read-grading.ts')
@@ -73,27 +119,35 @@ ${context.out.bold('Examples:')}
 
 function newCommand(context: Context): Command {
   return new Command('new')
-    .description('create or update the student repository: the course without solutions')
-    .usage('<folder> --key <file> [options]')
-    .argument('<folder>', 'a new or empty directory, or an existing student repository to update')
-    .option('--key <file>', 'the key of the hidden networks; created if it does not exist, and never changed')
+    .summary('Create or update the student repository')
+    .description(`Create or update a Git repository for your students. It contains the course without the reference
+      solutions, the known-wrong solutions, Peerlab's own tests, or its Git history.`)
+    .usage('<dir> --key <file> [options]')
+    .argument('<dir>', 'A new or empty directory, or an existing student repository to update')
+    .option(
+      '--key <file>',
+      `The secret key for hidden tests (required). For a new repository, Peerlab creates the file if it doesn't exist.
+      It never changes an existing key.`,
+    )
     .option(
       '--labs <ids>',
-      'the labs to include or add, such as 03-gossip,discovery; default: all, or none added in an update',
+      `Comma-separated labs to include or add, such as 03-gossip,discovery (default: every lab for a new repository, and
+      no additional labs for an update)`,
     )
-    .addHelpText(
-      'after',
-      `
-It does not contain the solutions, the known mistakes, the tests and the history. Students can read the engine and the protocols
-in the decks: the README says which of them resemble a solution.
-
-Run it again on the same directory to add a lab or to pass on a Peerlab update. It keeps your own edits and commits its
-changes, so you only have to push. It never removes a lab or changes the files that students edit.
-
-${context.out.bold('Examples:')}
-  npx peerlab class new ~/p2p-course --key ~/peerlab.key --labs 02-discovery
-  npx peerlab class new ~/p2p-course --key ~/peerlab.key --labs 03-gossip`,
-    )
+    .details({
+      notes: [
+        `Students can read the engine and the protocols that the decks use, so the repository's README lists the ones
+        that resemble a lab solution.`,
+        `To add a lab or distribute a Peerlab update, rerun the command on the same directory. Peerlab keeps your edits
+        and commits its own changes, so you only have to push. It never removes a lab or changes the files that students
+        edit.`,
+      ],
+      examples: {
+        'Create a repository with one lab':
+          'npx peerlab class new ~/p2p-course --key ~/peerlab.key --labs 02-discovery',
+        'Add the next lab later': 'npx peerlab class new ~/p2p-course --key ~/peerlab.key --labs 03-gossip',
+      },
+    })
     .action(async (folder: string, options: Omit<NewClassRequest, 'folder'>) => {
       const { newClass } = await import('../class/new-class.ts')
       newClass(context, { ...options, folder })
@@ -102,19 +156,22 @@ ${context.out.bold('Examples:')}
 
 function setCommand(context: Context): Command {
   return new Command('set')
-    .description('set one mark by hand; it stays when you grade the class again')
-    .usage('<student> <lab> <points> --why <reason>')
-    .argument('<student>', 'an id from the roster, or a name that only one student has')
-    .argument('<lab>', '03-gossip, or gossip')
-    .argument('<points>', 'the points for the lab; "none" brings back the judged points')
-    .option('--why <reason>', 'for the report, which the student reads')
-    .option('--out <folder>', 'the --out of "class grade"; default: marks')
-    .addHelpText(
-      'after',
-      `
-${context.out.bold('Example:')}
-  npx peerlab class set anna 03-gossip 85 --why "shown to me in the lab"`,
+    .summary("Override one student's grade for a lab")
+    .description("Set one student's grade for a lab manually. The manual grade is kept when you grade the class again.")
+    .usage('<student> <lab> <points> --why <reason> [options]')
+    .argument('<student>', 'An ID from the roster, or a name that matches only one student')
+    .argument('<lab>', 'A lab name or part of one, such as 03-gossip or gossip')
+    .argument('<points>', 'The points to award, or "none" to restore the automatic grade')
+    .option(
+      '--why <reason>',
+      `The reason, which appears in the student's report (required unless the points are "none")`,
     )
+    .option(...resultsOption)
+    .details({
+      examples: {
+        'Award 85 points': 'npx peerlab class set anna 03-gossip 85 --why "Shown in person" --out grades',
+      },
+    })
     .action(async (student: string, lab: string, points: string, options: Pick<SetMarkRequest, 'why' | 'out'>) => {
       const { setMark } = await import('../class/set-mark.ts')
       setMark(context, { ...options, student, lab, points })
@@ -123,19 +180,14 @@ ${context.out.bold('Example:')}
 
 function withdrawCommand(context: Context): Command {
   return new Command('withdraw')
-    .description("delete a student's stored work so that it no longer counts")
+    .summary("Delete a student's stored work so that it no longer counts")
+    .description(`Delete a student's stored work so that it no longer counts. A group's submission is withdrawn for all
+      of its members. Manual grades aren't affected.`)
     .usage('<student> [lab] [options]')
-    .argument('<student>', "a student's id or name, or the name of a submission")
-    .argument('[lab]', 'the lab to withdraw, such as 03-gossip; default: every lab')
-    .option('--out <folder>', 'the --out of "class grade"; default: marks')
-    .addHelpText(
-      'after',
-      `
-A group's submission is withdrawn for all of its members. Manual grades stay.
-
-${context.out.bold('Example:')}
-  npx peerlab class withdraw anna 03-gossip`,
-    )
+    .argument('<student>', "A student's ID or name, or the name of a submission")
+    .argument('[lab]', 'The lab to withdraw, such as 03-gossip (default: every lab)')
+    .option(...resultsOption)
+    .details({ examples: { "Withdraw Anna's gossip lab": 'npx peerlab class withdraw anna 03-gossip --out grades' } })
     .action(async (student: string, lab: string | undefined, options: { readonly out?: string }) => {
       const { withdraw } = await import('../class/withdraw.ts')
       withdraw(context, { ...options, student, lab })
@@ -144,13 +196,19 @@ ${context.out.bold('Example:')}
 
 function regradeCommand(context: Context): Command {
   return new Command('regrade')
-    .description('judge one task again for all students, and show the changes')
-    .usage('<folder> --task <id> [options]')
-    .argument('<folder>', 'the --out of "class grade"; the submissions are kept in it')
-    .option('--task <id>', 'the id of the task, from the manifest of its lab')
-    .option('--lab <id>', 'the lab, if several have this task')
-    .option('--key <file>', 'the key with which the class was graded')
-    .option('--jobs <n>', 'how many are judged at a time; default: as many as this computer can')
+    .summary('Regrade one task for every student')
+    .description('Regrade one task for every student, using the stored submissions, and show which grades changed.')
+    .usage('<dir> --task <id> [options]')
+    .argument('<dir>', resultsHelp)
+    .option('--task <id>', "The task to regrade, as named in its lab's manifest (required)")
+    .option('--lab <id>', 'The lab that the task belongs to, if several labs have a task with that ID')
+    .option('--key <file>', 'The secret key that you graded the class with, if any')
+    .option('--jobs <n>', jobsHelp)
+    .details({
+      examples: {
+        'Regrade one task of the swarm lab': 'npx peerlab class regrade grades --task partners --key ~/peerlab.key',
+      },
+    })
     .action(async (folder: string, options: Omit<RegradeRequest, 'folder'>) => {
       const { regradeClass } = await import('../class/regrade-class.ts')
       await regradeClass(context, { ...options, folder })
@@ -159,11 +217,13 @@ function regradeCommand(context: Context): Command {
 
 function mergeCommand(context: Context): Command {
   return new Command('merge')
-    .description('merge shards into one class')
-    .usage('<folder...> --out <folder>')
-    .argument('<folder...>', 'the --out folders of the shards')
-    .option('--out <folder>', 'the folder for the whole class')
+    .summary('Combine the results of sharded grading')
+    .description('Combine the results of "peerlab class grade --shard" into one set of results for the whole class.')
+    .usage('<dir...> --out <dir> [options]')
+    .argument('<dir...>', 'The results directory of each shard')
+    .option('--out <dir>', 'Where to write the combined results (required)')
     .option('--replace-grades', replaceGradesHelp)
+    .details({ examples: { 'Combine two shards': 'npx peerlab class merge shard-1 shard-2 --out grades' } })
     .action(async (folders: readonly string[], options: Omit<MergeRequest, 'folders'>) => {
       const { mergeClasses } = await import('../class/merge-classes.ts')
       mergeClasses(context, { ...options, folders })

@@ -1,20 +1,30 @@
-import { Command } from 'commander'
 import type { Context } from '../context.ts'
+import { Command } from '../help/command.ts'
 
 export function courseCommand(context: Context): Command {
-  const course = new Command('course').description('for authors of the course')
+  const course = new Command('course')
+    .summary('Validate the labs and record their starter files (see also: "init --module", "start --edit")')
+    .description('Validate and maintain the labs that you write. See docs/writing-modules.md to get started.')
+    .usage('<command> [options]')
   course
     .command('check')
-    .description('check every lab: starters fail, solutions pass, mistakes are caught, texts are complete')
-    .argument('[lab]', 'only this lab: a name or a part of it, such as gossip')
+    .summary('Validate the labs')
+    .description(`Verify that each lab's starter code fails, its reference solution passes, its checks catch every
+      known-wrong solution, and its README and hints are complete.`)
+    .usage('[lab]')
+    .argument('[lab]', 'A lab name or part of one, such as gossip (default: every lab)')
+    .details({ lists: { 'Exit codes': { 0: 'All checks passed', 1: 'At least one check failed' } } })
     .action(async (lab: string | undefined) => {
       const { showCourseCheck } = await import('../course/show-course-check.ts')
       await showCourseCheck(context, lab)
     })
   course
     .command('starter')
-    .description('record the current files of a lab as its starters, in its manifest')
-    .argument('<lab>', 'a name or a part of it, such as gossip')
+    .summary("Record a lab's current files as its starter code")
+    .description(`Record a lab's current files in its manifest as the starter code, which "npx peerlab lab reset"
+      restores.`)
+    .usage('<lab>')
+    .argument('<lab>', 'A lab name or part of one, such as gossip')
     .action(async (lab: string) => {
       const { writeStarters } = await import('../course/write-starters.ts')
       writeStarters(context, lab)

@@ -1,18 +1,24 @@
-import { Command } from 'commander'
 import type { Context } from '../context.ts'
+import { Command } from '../help/command.ts'
 
 export function doctorCommand(context: Context): Command {
   return new Command('doctor')
-    .description('check what Peerlab needs on this computer, and say how to fix what is wrong')
-    .option('--json', 'print an array for programs')
-    .addHelpText(
-      'after',
-      `
-The JSON is [{check, ok, message, fix}]; fix is null if all is well. The checks are node, packages, install-scripts,
-renaming, judging, browser, folder, port, file-watching and disk. It needs no network.
-
-The exit code is 0 if all is well, otherwise 1.`,
-    )
+    .summary('Check your setup and suggest fixes')
+    .description(`Check that this machine has everything Peerlab needs, and explain how to fix each problem. The checks
+      work offline.`)
+    .option('--json', 'Print the results as a JSON array')
+    .details({
+      lists: {
+        'JSON fields': {
+          check: `The name of the check: node, packages, install-scripts, renaming, judging, browser, folder, port,
+            file-watching, or disk`,
+          ok: 'Whether the check passed',
+          message: 'What the check found',
+          fix: 'How to fix the problem (null if the check passed)',
+        },
+        'Exit codes': { 0: 'All checks passed', 1: 'At least one check failed' },
+      },
+    })
     .action(async ({ json = false }: { readonly json?: boolean }) => {
       const { showDoctor } = await import('../doctor/show-doctor.ts')
       await showDoctor(context, json)

@@ -1,5 +1,6 @@
-import { Command } from 'commander'
 import type { Context } from '../context.ts'
+import { Command } from '../help/command.ts'
+import { hiddenTestsHelp, moduleHelp } from './common.ts'
 
 interface GraderOptions {
   readonly out?: string
@@ -16,24 +17,31 @@ interface Options {
 
 export function exportCommand(context: Context): Command {
   const command = new Command('export')
-    .description('make a PDF of each deck or of one, demos for a web page, or a grader for a platform')
-    .argument('[module]', 'the name of a deck or a part of it, such as gossip; without it, every deck')
-    .option('--output <path>', 'the PDF, or the folder of all PDFs; default: peerlab-<deck>.pdf in this folder')
-    .option('--plan <workshop>', 'one PDF of the slides of a workshop, such as half-day')
-    .option('--with-clicks', 'a page for each click of a slide, not only for the last one')
-    .option('--with-notes', "the speaker's notes, on a page after each slide")
-    .addHelpText(
-      'after',
-      `
-It needs Chromium, Chrome or Edge; "npx peerlab doctor" says which one is found. Each slide is a page, as after its
-last click, and each demo shows one frame, chosen by its slide. It needs no network.
-
-${context.out.bold('Examples:')}
-  npx peerlab export gossip --output gossip.pdf
-  npx peerlab export --plan half-day --with-notes
-  npx peerlab export element gossip kademlia --out peerlab-demo.js
-  npx peerlab export gradescope 03-gossip --out autograder.zip`,
+    .summary('Export PDF slides, embeddable demos, or an autograder')
+    .description('Export the slides as PDF files. To export embeddable demos or an autograder, use a subcommand.')
+    .usage('[module] [options]\n<command> [options]')
+    .argument('[module]', `${moduleHelp} (default: every deck, each in its own PDF)`)
+    .option(
+      '--output <path>',
+      `The PDF file to write, or the output directory if you export every deck (default: peerlab-<deck>.pdf in the
+      current directory)`,
     )
+    .option('--plan <workshop>', "Export a workshop plan's slides as one PDF, such as half-day")
+    .option('--with-clicks', 'Add a page for every click step of a slide')
+    .option('--with-notes', 'Add a page of speaker notes after each slide')
+    .details({
+      notes: [
+        `By default, each slide becomes one page that shows its final click step, and each demo appears as a still frame
+        that the slide chooses. PDF export works offline, but it requires Chromium, Chrome, or Edge. To see which
+        browser Peerlab found, run "npx peerlab doctor".`,
+      ],
+      examples: {
+        'Export the gossip deck': 'npx peerlab export gossip --output gossip.pdf',
+        'Export a half-day workshop with speaker notes': 'npx peerlab export --plan half-day --with-notes',
+        'Bundle two demos for a web page': 'npx peerlab export element gossip kademlia --out peerlab-demo.js',
+        'Create a Gradescope autograder': 'npx peerlab export gradescope 03-gossip --out autograder.zip',
+      },
+    })
     .action(async (module: string | undefined, { output, plan, withClicks = false, withNotes = false }: Options) => {
       const { exportDeck } = await import('../export/export-deck.ts')
       await exportDeck(context, { module, output, plan, withClicks, withNotes })
@@ -46,9 +54,15 @@ ${context.out.bold('Examples:')}
 
 function element(context: Context): Command {
   return new Command('element')
-    .description('make one script that shows demos on any web page, as <peerlab-demo scenario="gossip" seed="7">')
-    .argument('<scenarios...>', 'what it can show: names that "npx peerlab scenarios" lists, or files of your own')
-    .option('--out <file>', 'the script; default: peerlab-demo.js')
+    .summary('Bundle demos into a script for any web page')
+    .description(`Bundle scenarios into a single script that defines the <peerlab-demo> element. Any web page that loads
+      the script can then embed a demo, as in <peerlab-demo scenario="gossip" seed="7">.`)
+    .usage('<scenarios...> [options]')
+    .argument(
+      '<scenarios...>',
+      'The scenarios to include: built-in ones (list them with "npx peerlab scenarios") or files that you wrote',
+    )
+    .option('--out <file>', 'Where to write the script (default: peerlab-demo.js)')
     .action(async (scenarios: string[], { out }: { readonly out?: string }) => {
       const { exportElement } = await import('../export/export-element.ts')
       await exportElement(context, { scenarios, out })
@@ -56,26 +70,28 @@ function element(context: Context): Command {
 }
 
 function graders(context: Context): Command[] {
-  const grader = (name: string, what: string, result: string): Command =>
+  const grader = (name: string, product: string, outHelp: string): Command =>
     new Command(name)
-      .description(`make ${what} that grades a lab`)
-      .argument('<lab>', 'the id of a lab')
-      .option('--out <path>', result)
+      .summary(`Create ${product}`)
+      .description(`Create ${product} that grades one lab. See docs/autograders.md for setup instructions.`)
+      .usage('<lab> [options]')
+      .argument('<lab>', 'The lab to grade, such as 03-gossip')
+      .option('--out <path>', outHelp)
   const load = () => import('../export/platforms/export-grader.ts')
   return [
-    grader('gradescope', 'a zip for Gradescope', 'the zip; default: gradescope-<lab>.zip')
-      .option('--key <file>', "the instructor's key, for hidden networks; it goes into the zip")
+    grader('gradescope', 'a Gradescope autograder', 'The ZIP file to write (default: gradescope-<lab>.zip)')
+      .option('--key <file>', `${hiddenTestsHelp}. The key is stored in the ZIP file.`)
       .action(async (lab: string, { out, key }: GraderOptions) =>
         (await load()).exportGradescope(context, { lab, out, key }),
       ),
-    grader('classroom50', 'an autograder for Classroom 50', 'a new folder; default: classroom50-<lab>')
-      .option('--key <file>', 'not possible: students can read all files that this platform uses to grade')
+    grader('classroom50', 'a Classroom 50 autograder', 'The directory to create (default: classroom50-<lab>)')
+      .option('--key <file>', 'Not supported, because students can read every file that this platform uses for grading')
       .action(async (lab: string, { out, key }: GraderOptions) =>
         (await load()).exportClassroom50(context, { lab, out, key }),
       ),
-    grader('prairielearn', 'a question for PrairieLearn', 'a new folder; default: prairielearn-<lab>')
-      .option('--key <file>', "the instructor's key, for hidden networks; it goes into the question, not the image")
-      .option('--image <name>', 'the name under which you push the image; default: peerlab-grader-<lab>:latest')
+    grader('prairielearn', 'a PrairieLearn question', 'The directory to create (default: prairielearn-<lab>)')
+      .option('--key <file>', `${hiddenTestsHelp}. The key is stored in the question, not in the container image.`)
+      .option('--image <name>', "The name you'll push the container image under (default: peerlab-grader-<lab>:latest)")
       .action(async (lab: string, { out, key, image }: GraderOptions) =>
         (await load()).exportPrairielearn(context, { lab, out, key, image }),
       ),

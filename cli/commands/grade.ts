@@ -1,37 +1,67 @@
-import { Command } from 'commander'
 import type { Context } from '../context.ts'
 import type { GradeOptions } from '../grading/grade-labs.ts'
+import { Command } from '../help/command.ts'
+import { hiddenTestsHelp } from './common.ts'
 
 export function gradeCommand(context: Context): Command {
   return new Command('grade')
-    .description('judge labs and give the points')
-    .argument('[labs...]', 'the ids of labs; without them, every graded lab')
-    .option('--submission <dir>', "the folder with the lab's files, or with a folder for each lab; default: labs/")
-    .option('--key <file>', 'also judge in hidden networks, made from this key')
-    .option('--questions', 'ask questions on a run of the code, and give the answers')
-    .option('--json', 'print an array for programs')
-    .option('--format <name>', 'write a report for a platform: see below')
-    .option('--out <path>', 'the file of that report, or a folder for it; default: where the platform looks for it')
-    .addHelpText(
-      'after',
-      `
-The JSON is [{lab, title, score, max, tasks: [{id, title, tier, status, score, max, seconds, seed, replay, message,
-isHidden}], unexpected, measured, output, questions, isolation, terms, gradedAt, seconds}]. A status is passed, failed (wrong
-behaviour), timed-out (did not come back), crashed (threw or ended the process) or missing (no such file or export).
-seed, replay and message are there where something failed; in a hidden network neither seed nor replay. replay is the whole
-link, also where the message has a short name for it. isolation says what stood between the judge and the code.
-
-Formats: classroom50 (writes ./result.json), github-classroom, gradescope (/autograder/results/results.json),
-prairielearn (/grade/results/results.json), exercism (results.json), junit, csv. Those without a place are printed.
-
-The exit code is 0 when every task passed and 1 otherwise. With a format other than junit it is 0 when the report is
-written, whatever the points.
-
-${context.out.bold('Examples:')}
-  npx peerlab grade
-  npx peerlab grade 03-gossip --submission path/to/folder --json
-  npx peerlab grade --format junit --out report.xml`,
+    .summary("Grade one student's labs")
+    .description(`Grade one student's labs and print the score for each task, or write a report for a grading platform.
+      To grade a whole class, use "npx peerlab class grade" instead. See docs/grading.md for how the grader works.`)
+    .usage('[labs...] [options]')
+    .argument('[labs...]', 'The labs to grade, such as 03-gossip (default: every graded lab)')
+    .optionsGroup('Grading')
+    .option(
+      '--submission <dir>',
+      "A directory that contains the lab's files, or one subdirectory per lab (default: labs/)",
     )
+    .option('--key <file>', hiddenTestsHelp)
+    .option('--questions', "Also generate questions about a run of the student's code, with their answers")
+    .optionsGroup('Output')
+    .option('--json', 'Print the results as a JSON array with one entry per lab')
+    .option('--format <name>', 'Write a report in one of the formats below')
+    .option('--out <path>', "The file or directory for that report (default: the format's usual location)")
+    .details({
+      lists: {
+        Formats: {
+          classroom50: 'Written to ./result.json',
+          gradescope: 'Written to /autograder/results/results.json',
+          prairielearn: 'Written to /grade/results/results.json',
+          exercism: 'Written to ./results.json',
+          'github-classroom, junit, csv': 'Printed to stdout',
+        },
+        'JSON fields': {
+          'lab, title': "The lab's ID and title",
+          'score, max': 'Points earned and points available',
+          tasks: `A list of {id, title, tier, status, score, max, seconds}. A task that didn't pass can also have
+            {message, seed, replay, isHidden}. The replay is always the full link, even if the message uses a short name
+            for it. A failure in a hidden test has no seed or replay.`,
+          unexpected: "Tasks that were checked but aren't in the lab's manifest, and so earn no points",
+          measured: 'Efficiency metrics from the tasks that passed',
+          output: "The first lines that the student's code printed",
+          questions: 'The questions and their answers, present only with --questions',
+          isolation: "Which sandbox protections separated the student's code from the grader",
+          terms: 'The grader version and the tests that were used',
+          'gradedAt, seconds': 'When grading finished and how long it took',
+        },
+        'Task statuses': {
+          passed: 'The code passed every check',
+          failed: 'The code behaved incorrectly',
+          'timed-out': "The code didn't return in time",
+          crashed: "The code threw an error, ended its process, or couldn't be loaded",
+          missing: 'A required file or export is missing',
+        },
+        'Exit codes': {
+          0: 'All tasks passed, or a report was written in a format other than junit (regardless of the score)',
+          1: "At least one task didn't pass",
+        },
+      },
+      examples: {
+        'Grade all of your own labs': 'npx peerlab grade',
+        "Grade a student's gossip lab and print JSON": 'npx peerlab grade 03-gossip --submission path/to/ada --json',
+        'Write a JUnit report for CI': 'npx peerlab grade --format junit --out report.xml',
+      },
+    })
     .action(async (labs: readonly string[], options: GradeOptions) => {
       const { gradeLabs } = await import('../grading/grade-labs.ts')
       await gradeLabs(context, labs, options)

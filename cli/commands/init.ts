@@ -1,19 +1,26 @@
-import { Command } from 'commander'
 import type { Context } from '../context.ts'
+import { Command } from '../help/command.ts'
 
 export function initCommand(context: Context): Command {
   return new Command('init')
-    .description('write the labs into this folder, where Peerlab is installed as a package')
+    .summary('Copy the labs into the current directory')
+    .description(`Copy the labs into the current directory. Use this when you've installed Peerlab as a package; a clone
+      already contains the labs.`)
     .option(
       '--module <name>',
-      'for authors: write a small module of your own instead, which works and which you change',
+      `Instead of copying the labs, create a small working module (a protocol, scenario, deck, and
+      lab) for you to adapt`,
     )
-    .addHelpText(
-      'after',
-      `
-Run it again after updating the package. It adds new labs, restores missing files, and updates
-the READMEs and starters that you haven't changed. It never overwrites your work.`,
-    )
+    .details({
+      notes: [
+        `Run this command again after you update the package. It adds new labs, restores missing files, and updates the
+        READMEs and starter files that you haven't changed. It never overwrites your work.`,
+      ],
+      examples: {
+        'Set up the labs': 'npx peerlab init',
+        'Start writing your own module': 'npx peerlab init --module relays',
+      },
+    })
     .action(async ({ module }: { readonly module?: string }) => {
       if (module !== undefined) {
         const { initModule } = await import('../init/init-module.ts')

@@ -1,109 +1,167 @@
-import { Command } from 'commander'
 import type { Context } from '../context.ts'
+import { Command } from '../help/command.ts'
 import type { RoomOptions } from '../labs/room.ts'
 
-const roomOption = ['--room <address>', 'tell the room which tasks pass: the address that the leader shows'] as const
+const defaultLabHelp = `If you omit it, Peerlab uses the lab in the current directory. Outside a lab directory, it uses
+  the lab you last worked on, or the next one if you've finished that.`
+const shareProgressOption = [
+  '--room <address>',
+  `Share your progress with the presenter of a workshop, using the address on their screen. This anonymously sends the
+  list of passing tasks, not your code. Peerlab remembers the address for 12 hours; use "--room none" to stop sharing.`,
+] as const
+const presenterAddressHelp = `The address on the presenter's screen, such as 192.168.1.5:3030. Peerlab remembers it for
+  12 hours and shares the progress of your later checks.`
 const nameOption = [
   '--name <name>',
-  'the name shown with files that you send (default: a number); progress is anonymous',
+  'The name that the presenter sees next to files you send (default: a number). Your progress stays anonymous.',
 ] as const
 
 export function labCommand(context: Context): Command {
-  const lab = new Command('lab').description('work on the labs: see them, check your code, get hints')
+  const lab = new Command('lab')
+    .summary('Work on a lab: check your code, get hints, view the solution')
+    .description(`Work on the labs. Each lab gives you starter code to complete and a set of tasks that test it. See
+      docs/student-guide.md for a walkthrough.`)
+    .usage('<command> [options]')
+    .details({
+      examples: {
+        'Find out which lab to do next': 'npx peerlab lab next',
+        'Check the gossip lab every time you save': 'npx peerlab lab watch 03-gossip',
+      },
+    })
   lab
     .command('list')
-    .description('list the labs, and how far you are')
+    .summary('List the labs and your progress')
+    .description('List the labs and show your progress in each one.')
     .action(async () => {
       const { listLabs } = await import('../labs/list-labs.ts')
       listLabs(context)
     })
   lab
     .command('next')
-    .description('say which lab is next, what to read and which file to edit')
+    .summary('Show which lab to do next')
+    .description('Show which lab to do next, what to read first, and which file to edit.')
     .action(async () => {
       const { showNext } = await import('../labs/show-next.ts')
       showNext(context)
     })
   lab
     .command('watch')
-    .description('check your code each time you save it, one failing task at a time')
-    .argument('[lab]', 'the id of a lab; without it, that of the folder, the last or the next one')
-    .option(...roomOption)
+    .summary('Check your code every time you save')
+    .description(`Test your code against a lab's tasks every time you save, and explain one failing task at a time.
+      Press Ctrl+C to stop.`)
+    .usage('[lab] [options]')
+    .argument('[lab]', `The lab to watch, such as 03-gossip. ${defaultLabHelp}`)
+    .option(...shareProgressOption)
     .option(...nameOption)
+    .details({ examples: { 'Work on the gossip lab': 'npx peerlab lab watch 03-gossip' } })
     .action(async (id: string | undefined, options: RoomOptions) => {
       const { watchLab } = await import('../labs/watch-lab.ts')
       await watchLab(context, id, false, options)
     })
   lab
     .command('check')
-    .description('check your code once: exit code 0 when all passes, 1 otherwise')
-    .argument('[lab]', 'the id of a lab; without it, that of the folder, the last or the next one')
-    .option(...roomOption)
+    .summary('Check your code once')
+    .description(`Test your code against a lab's tasks and explain the first failure. To rerun the tests every time you
+      save, use "npx peerlab lab watch" instead.`)
+    .usage('[lab] [options]')
+    .argument('[lab]', `The lab to check, such as 03-gossip. ${defaultLabHelp}`)
+    .option(...shareProgressOption)
     .option(...nameOption)
+    .details({
+      lists: { 'Exit codes': { 0: 'All tasks passed', 1: "At least one task didn't pass" } },
+      examples: {
+        "Check the lab you're working on": 'npx peerlab lab check',
+        'Check the eclipse lab and share your progress': 'npx peerlab lab check 05-eclipse --room 192.168.1.5:3030',
+      },
+    })
     .action(async (id: string | undefined, options: RoomOptions) => {
       const { watchLab } = await import('../labs/watch-lab.ts')
       await watchLab(context, id, true, options)
     })
   lab
     .command('show')
-    .description('hand your file to the leader, who can run it on the projector')
-    .argument('[lab]', 'the id of a lab; without it, the one that you checked last')
-    .option('--room <address>', 'the address that the leader shows; it is remembered for the day. "none" forgets it')
+    .summary('Send your code to the presenter')
+    .description('Send your code for a lab to the presenter of a workshop, who can run it on the projector.')
+    .usage('[lab] [options]')
+    .argument('[lab]', 'The lab to send, such as 03-gossip (default: the lab you last checked)')
+    .option('--room <address>', `${presenterAddressHelp} Use "--room none" to stop sharing.`)
     .option(...nameOption)
+    .details({
+      examples: { 'Send your gossip lab': 'npx peerlab lab show 03-gossip --room 192.168.1.5:3030 --name Ada' },
+    })
     .action(async (id: string | undefined, options: RoomOptions) => {
       const { showInRoom } = await import('../labs/show-in-room.ts')
       await showInRoom(context, id, options)
     })
   lab
     .command('join')
-    .description('let your file play in the leader’s arena, and again after each save')
-    .argument('[lab]', 'the id of a lab with a game; without it, the one that you checked last')
-    .option('--room <address>', 'the address that the leader shows; it is remembered for the day')
+    .summary("Enter your code in the presenter's arena")
+    .description(`Enter your code in the presenter's arena, and resend it every time you save. If you stop with Ctrl+C,
+      your last version keeps playing.`)
+    .usage('[lab] [options]')
+    .argument('[lab]', 'A lab that has an arena game, such as 10-swarm (default: the lab you last checked)')
+    .option('--room <address>', presenterAddressHelp)
     .option(...nameOption)
-    .option('--once', 'send it once, and end')
+    .option('--once', 'Send your code once and exit')
+    .details({
+      examples: { 'Join the swarm game': 'npx peerlab lab join 10-swarm --room 192.168.1.5:3030 --name Ada' },
+    })
     .action(async (id: string | undefined, options: RoomOptions & { readonly once?: boolean }) => {
       const { joinArena } = await import('../labs/show-in-room.ts')
       await joinArena(context, id, options)
     })
   lab
     .command('hint')
-    .description('show one more hint for the task at hand')
-    .argument('[lab]', 'the id of a lab; without it, that of the folder, the last or the next one')
-    .option('--task <id>', 'for this task instead')
+    .summary('Show the next hint for your current task')
+    .description("Reveal one more hint for your current task, along with the hints that you've already seen.")
+    .usage('[lab] [options]')
+    .argument('[lab]', `The lab you need help with, such as 03-gossip. ${defaultLabHelp}`)
+    .option('--task <id>', 'Show a hint for this task instead')
     .action(async (id: string | undefined, { task }: { readonly task?: string }) => {
       const { showHint } = await import('../labs/show-hint.ts')
       showHint(context, id, task)
     })
   lab
     .command('reset')
-    .description('put the starter files back; what was there is kept as a backup')
-    .argument('<lab>', 'the id of a lab')
+    .summary("Restore a lab's starter files")
+    .description(
+      "Restore a lab's starter files so that you can start over. Your files are backed up in .peerlab/backups.",
+    )
+    .usage('<lab>')
+    .argument('<lab>', 'The lab to reset, such as 03-gossip')
     .action(async (id: string) => {
       const { resetLab } = await import('../labs/reset-lab.ts')
       resetLab(context, id)
     })
   lab
     .command('solution')
-    .description('print the reference solution')
-    .argument('<lab>', 'the id of a lab')
-    .option('--beside', 'in two columns, beside your own file')
+    .summary('Print the reference solution')
+    .description(`Print a lab's reference solution. If you only need a nudge, try "npx peerlab lab hint" first.`)
+    .usage('<lab> [options]')
+    .argument('<lab>', 'The lab whose solution you want to see, such as 03-gossip')
+    .option('--beside', 'Show the solution side by side with your code')
     .action(async (id: string, { beside = false }: { readonly beside?: boolean }) => {
       const { showSolution } = await import('../labs/show-solution.ts')
       showSolution(context, id, beside)
     })
   lab
     .command('break')
-    .description('let a fuzzer look for messages that break your code; it costs no points')
-    .argument('[lab]', 'the id of a lab; without it, the next one')
-    .option('--seed <number>', 'other messages', '1')
+    .summary('Fuzz your code with unexpected messages')
+    .description("Run a fuzzer that searches for messages that break your code. The result doesn't affect your grade.")
+    .usage('[lab] [options]')
+    .argument('[lab]', `The lab to fuzz, such as 03-gossip. ${defaultLabHelp}`)
+    .option('--seed <number>', 'Random seed; change it to try different messages', '1')
+    .details({ lists: { 'Exit codes': { 0: 'The fuzzer found nothing', 1: 'The fuzzer broke your code' } } })
     .action(async (id: string | undefined, { seed }: { readonly seed: string }) => {
       const { breakLab } = await import('../labs/break-lab.ts')
       await breakLab(context, id, seed)
     })
   lab
     .command('questions')
-    .description('ask about a run of your own code')
-    .argument('[lab]', 'the id of a lab; without it, that of the folder, the last or the next one')
+    .summary('Answer questions about a run of your code')
+    .description('Test your understanding by answering questions about a simulation that runs your code.')
+    .usage('[lab]')
+    .argument('[lab]', `The lab to answer questions about, such as 03-gossip. ${defaultLabHelp}`)
     .action(async (id: string | undefined) => {
       const { askQuestions } = await import('../labs/ask-questions.ts')
       await askQuestions(context, id)

@@ -1,53 +1,71 @@
-import { Command } from 'commander'
 import type { Context } from '../context.ts'
+import { Command } from '../help/command.ts'
 import type { LiveRequest } from '../live/read-live.ts'
+import { collect, interruptedHelp, ownLabHelp, scenarioArguments, setHelp } from './common.ts'
 
 type LiveOptions = Omit<LiveRequest, 'what' | 'excess'> & { readonly with?: string }
 
 export function liveCommand(context: Context): Command {
   return new Command('live')
-    .description('run the same protocol file on real connections: js-libp2p nodes in this process')
-    .usage('<scenario> [options]\n       peerlab live <lab> --with libp2p')
-    .argument('[scenario]', 'the id of a scenario')
-    .option('--nodes <number>', 'how many nodes: 2 to 200; default: 20, or as many as the scenario needs')
-    .option('--seed <number>', 'decides the graph, the publisher and all random choices of nodes; default: random')
-    .option('--set <name=value>', 'change a parameter; repeat it for more, each parameter once', collect)
-    .option('--lab <id>', "run your own file of this lab instead of the scenario's protocol")
-    .option('--with <what>', 'your file of a lab among nodes that others wrote: libp2p, or bittorrent for 10-swarm')
-    .option('--json', 'print an object for programs')
-    .allowExcessArguments()
-    .addHelpText(
-      'after',
-      `
-The nodes listen on free ports of 127.0.0.1, and are connected as in the simulator with the same
-seed (TCP, Noise, Yamux). Then the same run is repeated in the simulator, with the measured latency, and both are
-shown. Two live runs are never exactly the same.
-
-Scenarios with forged senders, NATs or very long times cannot run here, and say why. In a run of more than 20 s, clocks
-are faster.
-
-Messages have their real latency, unless you set one (--set latency=50): then each is delayed as in the
-simulator. --set loss=0.1 drops messages on purpose.
-
-The JSON is {scenario, seed, parameters, nodes, connections, reason, time, events, latency, measured, simulated, heard,
-refused, checks}:
-  reason       why it ended: idle (nothing left to do), over (all know), time (its duration), storm (too much)
-  time         of the last event since the start, in ms
-  latency      {mean, least, most, held} of messages while the last rumor spread, or of all if there is none, in ms
-  measured     the measures on real connections; simulated has those of the simulator
-  heard        when nodes had the last rumor, in ms after it was published: {measured, simulated}; empty without rumors
-  refused      frames that were not messages
-  checks       a list of {title, passed}, with expected and happened if it failed
-
-Exit codes: 1 if a check failed, 130 if stopped by Ctrl+C; otherwise as for every command.
-
-${context.out.bold('Examples:')}
-  npx peerlab live gossip --nodes 20
-  npx peerlab live kademlia --seed 7
-  npx peerlab live gossip --nodes 50 --seed 7 --set fanout=2 --set style=gossip
-  npx peerlab live gossip --lab 03-gossip
-  npx peerlab live 06b-kademlia --with libp2p`,
+    .summary('Run a scenario over real libp2p connections on this machine')
+    .description(`Run a scenario's protocol code on js-libp2p nodes in this process, then repeat the run in the
+      simulator with the measured latency and compare the results. No two live runs are identical.`)
+    .usage('<scenario> [options]\n<lab> --with <peers>')
+    .argument('[scenario]')
+    .option('--nodes <number>', 'Number of nodes, from 2 to 200 (default: 20, or as many as the scenario needs)')
+    .option(
+      '--seed <number>',
+      "Random seed for the topology, the publisher, and the nodes' random choices (default: chosen at random)",
     )
+    .option('--set <name=value>', setHelp, collect)
+    .option('--lab <id>', ownLabHelp)
+    .option(
+      '--with <peers>',
+      `Test your lab code against third-party implementations: "libp2p" for 03-gossip and 06b-kademlia, or "bittorrent"
+      for 10-swarm`,
+    )
+    .option('--json', 'Print the result as JSON')
+    .allowExcessArguments()
+    .details({
+      arguments: {
+        '<scenario>': scenarioArguments['<scenario>'],
+        '<lab>': 'The lab to test when you use --with, such as 06b-kademlia',
+      },
+      notes: [
+        `The nodes listen on free ports on 127.0.0.1 and connect over TCP, Noise, and Yamux, in the topology that the
+        simulator builds from the same seed. Messages have their real latency unless you set one, as in
+        "--set latency=50", in which case Peerlab delays each message as the simulator would. To drop messages, use
+        "--set loss=0.1".`,
+        `If a run would last more than 20 seconds, Peerlab speeds up the nodes' clocks. Scenarios that depend on spoofed
+        senders, NATs, or very long time spans can't run live, and the error message explains why.`,
+      ],
+      lists: {
+        'JSON fields': {
+          'scenario, seed, parameters': 'The inputs to the run',
+          'nodes, connections': 'The size of the network',
+          reason: `Why the run ended: "idle" (nothing left to do), "over" (the scenario finished), "time" (its duration
+            elapsed), or "storm" (too much traffic)`,
+          time: 'Time from the start to the last event, in milliseconds',
+          events: 'Number of events processed',
+          latency: `{mean, least, most, held}: packet latency in milliseconds while the last gossip message was
+            spreading, or over the whole run if there was none`,
+          'measured, simulated': "The scenario's metrics on real connections and in the simulator",
+          heard: `{measured, simulated}: when each node received the last gossip message, in milliseconds after it was
+            published (empty if there was none)`,
+          refused: "Number of frames that weren't valid messages",
+          checks: 'A list of {title, passed}. A failed check also has {expected, happened}.',
+        },
+        'Exit codes': { 0: 'All checks passed', 1: 'At least one check failed', 130: interruptedHelp },
+      },
+      examples: {
+        'Gossip among 20 real nodes': 'npx peerlab live gossip --nodes 20',
+        'Run Kademlia with a fixed seed': 'npx peerlab live kademlia --seed 7',
+        'Use more nodes and override parameters':
+          'npx peerlab live gossip --nodes 50 --seed 7 --set fanout=2 --set style=gossip',
+        'Run your own gossip code': 'npx peerlab live gossip --lab 03-gossip',
+        'Test your Kademlia code against js-libp2p': 'npx peerlab live 06b-kademlia --with libp2p',
+      },
+    })
     .action(async (what: string | undefined, options: LiveOptions, command: Command) => {
       if (options.with !== undefined) {
         const { runWithStrangers } = await import('../live/strangers/run-with-strangers.ts')
@@ -56,8 +74,4 @@ ${context.out.bold('Examples:')}
       const { runLiveCommand } = await import('../live/run-live.ts')
       await runLiveCommand(context, { ...options, what, excess: command.args.slice(1) })
     })
-}
-
-function collect(value: string, before: readonly string[] = []): readonly string[] {
-  return [...before, value]
 }

@@ -1,27 +1,31 @@
-import { Command } from 'commander'
 import type { Context } from '../context.ts'
+import { Command } from '../help/command.ts'
+import { noOpenHelp, portHelp, scenarioArguments } from './common.ts'
 
 export function openCommand(context: Context): Command {
   return new Command('open')
-    .description('show a run, or a scenario of your own, in the playground')
-    .argument(
-      '<link>',
-      'a link that begins with peerlab:, the web address of a run (put it in quotes), or a file of your own',
-    )
-    .option('--port <number>', 'the port of the slides; without it 3030')
-    .option('--no-open', 'print the address, and do not open the browser')
-    .addHelpText(
-      'after',
-      `
-The name of a lab's task, such as 10-swarm/partners, stands for the smallest run in which your code fails that task. The
-address that is printed has its whole link.
-
-It uses the slides that "npx peerlab start" serves at this port. If there are none, it serves them until Ctrl+C.
-
-${context.out.bold('Example:')}
-  npx peerlab open "peerlab:gossip?seed=7;fanout=2"
-  npx peerlab open ./ring.ts`,
-    )
+    .summary('Open a simulation in the browser playground')
+    .description('Open a replay link, your own scenario, or a failing lab task in the browser playground.')
+    .usage('"<link>" [options]\n<file> [options]\n<lab>/<task> [options]')
+    .argument('<link>')
+    .option('--port <number>', portHelp)
+    .option('--no-open', noOpenHelp)
+    .details({
+      arguments: {
+        '<link>': "A peerlab: link or web URL to replay. Quote it so that your shell doesn't interpret it.",
+        '<file>': scenarioArguments['<file>'],
+        '<lab>/<task>': `A lab task that your code fails, such as 10-swarm/partners. Peerlab opens the smallest failing
+          run and prints a URL that contains its full link.`,
+      },
+      notes: [
+        `If "npx peerlab start" is already running on the port, Peerlab reuses that server. Otherwise, or if you open
+        your own scenario, it starts a server that runs until you press Ctrl+C.`,
+      ],
+      examples: {
+        'Watch a run that someone shared with you': 'npx peerlab open "peerlab:gossip?seed=7;fanout=2"',
+        'Explore your own scenario': 'npx peerlab open ./ring.ts',
+      },
+    })
     .action(async (link: string, { port, open }: { readonly port?: string; readonly open: boolean }) => {
       const { openLink } = await import('../open/open-link.ts')
       await openLink(context, { link, port, open })

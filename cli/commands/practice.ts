@@ -1,11 +1,14 @@
-import { Command } from 'commander'
 import type { Context } from '../context.ts'
+import { Command } from '../help/command.ts'
+import { noOpenHelp, portHelp } from './common.ts'
 
 export function practiceCommand(context: Context): Command {
   return new Command('practice')
-    .description('do the labs in the browser, with an editor beside the run')
-    .option('--port <number>', 'the port of the address; without it 3030, or the next one that is free')
-    .option('--no-open', 'print the address, and do not open the browser')
+    .summary('Work on the labs in your browser')
+    .description(`Open the practice site, where you edit a lab in your browser and watch the simulation next to your
+      code. If "npx peerlab start" is already running on the port, Peerlab reuses that server.`)
+    .option('--port <number>', portHelp)
+    .option('--no-open', noOpenHelp)
     .action(async (options: { readonly port?: string; readonly open: boolean }) => {
       const { openPractice } = await import('../open/open-practice.ts')
       await openPractice(context, options)

@@ -15,8 +15,10 @@ address with #package at its end takes seconds.
  * `peerlab start` builds what it needs. Called by hand, it builds them ahead of time.
  */
 export function prepareCommand(context: Context): Command {
-  const command = new Command('prepare').description('build the decks now')
-  command.option('--all', 'also what npm does not wait for: the practice site, and the demos for other pages')
+  const command = new Command('prepare').description(
+    "Build the decks ahead of time so that the first start doesn't have to.",
+  )
+  command.option('--all', 'Also build the practice site and the embeddable demos')
   return command.action(async ({ all = false }: { readonly all?: boolean }) => {
     if (process.env['_PACOTE_NO_PREPARE_'] !== undefined) tellTerminal(quickWay)
     const isPacked = process.env['npm_lifecycle_event'] === 'postpack'

@@ -1,23 +1,32 @@
-import { Command } from 'commander'
 import type { Context } from '../context.ts'
+import { Command } from '../help/command.ts'
+import { moduleHelp, planHelp } from './common.ts'
 
 export function rehearseCommand(context: Context): Command {
   return new Command('rehearse')
-    .description('show every slide and play every demo on this computer, and say what is slow or broken')
-    .argument('[module]', 'the name of a deck or a part of it, such as gossip; without it, the whole course')
-    .option('--plan <workshop>', 'only what a workshop shows, such as half-day, two-day or evening-nat')
-    .option('--room <people>', 'instead: this many invented people vote, ask and act as nodes while you present')
-    .option('--port <number>', 'with --room: the port of the slides; without it 3030')
-    .addHelpText(
-      'after',
-      `
-Do it on the computer that you will present with, the day before. A demo plays for ten seconds, so a deck takes about three
-minutes. Lines that begin with ! are slow or broken. It needs Chromium, Chrome or Edge, and no network.
-
-${context.out.bold('Examples:')}
-  npx peerlab rehearse --plan half-day
-  npx peerlab rehearse --room 40`,
+    .summary('Test every slide and demo on this machine before you present')
+    .description(`Open every slide, play every demo, and report the ones that are slow or broken. Run this the day
+      before your workshop, on the machine that you'll present from.`)
+    .usage('[module] [options]')
+    .argument('[module]', `${moduleHelp} (default: the whole course)`)
+    .option('--plan <workshop>', planHelp)
+    .option(
+      '--room <people>',
+      `Instead of testing the slides, practice presenting to this many simulated participants, who vote, ask questions,
+      and act as nodes`,
     )
+    .option('--port <number>', 'Port of the slide server to use with --room (default: 3030)')
+    .details({
+      notes: [
+        `Each demo plays for ten seconds, so a deck takes about three minutes. Slow or broken slides are marked with
+        "!". The test works offline, but it requires Chromium, Chrome, or Edge.`,
+      ],
+      lists: { 'Exit codes': { 0: 'Every demo ran, even if some slides were slow', 1: 'At least one demo is broken' } },
+      examples: {
+        'Test the slides for a half-day workshop': 'npx peerlab rehearse --plan half-day',
+        'Practice with a simulated audience of 40': 'npx peerlab rehearse --room 40',
+      },
+    })
     .action(async (module: string | undefined, { room, ...options }: RehearseOptions) => {
       if (room !== undefined) {
         const { rehearseRoom } = await import('../rehearse/rehearse-room.ts')

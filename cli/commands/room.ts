@@ -1,14 +1,24 @@
-import { Command } from 'commander'
 import type { Context } from '../context.ts'
+import { Command } from '../help/command.ts'
 
 export function roomCommand(context: Context): Command {
-  const room = new Command('room').description('look back at a workshop: votes, questions, labs')
+  const room = new Command('room')
+    .summary("Report on a workshop's votes, questions, and lab progress")
+    .description('Review a workshop session that you presented with "npx peerlab start --share".')
+    .usage('<command> [options]')
   room
     .command('report')
-    .description('write a page about a room, with a CSV file of its votes beside it')
-    .argument('[date]', 'the day on which it began, such as 2026-12-21; without it, the last room')
-    .option('--no-names', 'leave out the names that people gave')
-    .option('--out <folder>', 'where to write', '.')
+    .summary('Write a report on a session')
+    .description(
+      "Write an HTML report on a session's votes, questions, and lab progress, plus a CSV file of the votes.",
+    )
+    .usage('[date] [options]')
+    .argument('[date]', 'The date when the session started, such as 2026-12-21 (default: the most recent session)')
+    .option('--no-names', "Omit participants' names")
+    .option('--out <dir>', 'Where to write the report', '.')
+    .details({
+      examples: { 'Report on the last session without names': 'npx peerlab room report --no-names --out reports' },
+    })
     .action(async (date: string | undefined, options: { readonly names: boolean; readonly out: string }) => {
       const { reportRoom } = await import('../room/report-room.ts')
       reportRoom(context, { ...options, date })

@@ -1,57 +1,70 @@
-import { Command } from 'commander'
 import type { Context } from '../context.ts'
+import { Command } from '../help/command.ts'
 import type { RunRequest } from '../run/run-scenario.ts'
+import { collect, ownLabHelp, scenarioArguments, setHelp } from './common.ts'
 
 export function runCommand(context: Context): Command {
   return new Command('run')
-    .description('run a scenario, or replay a link')
-    .usage('<scenario or file> [options]\n       peerlab run "<link>" [options]\n       peerlab run <lab>/<task>')
-    .argument(
-      '[scenario]',
-      'the id of a scenario, a file of your own, or a link to a run: peerlab:… or a web address (put it in quotes)',
-    )
+    .summary('Run a simulation in the terminal, or replay one from a link')
+    .description(`Run a simulation and print a summary. Simulations are deterministic, so the same seed and parameters
+      always produce the same result.`)
+    .usage('<scenario | file> [options]\n"<link>" [options]\n<lab>/<task>')
+    .argument('[scenario]')
+    .optionsGroup('Simulation')
+    .option('--seed <number>', 'Random seed, a non-negative integer (default: chosen at random and printed)')
+    .option('--set <name=value>', setHelp, collect)
+    .option('--until <ms>', 'Stop at this simulated time')
+    .option('--lab <id>', ownLabHelp)
     .option(
-      '--seed <number>',
-      'where all randomness comes from: a whole number from 0; same seed, same run; without it one is picked and printed',
+      '--topology <file>',
+      'Load nodes, links, and latencies from a CSV, GraphML, or GML file (see docs/topologies.md)',
     )
-    .option('--set <name=value>', 'change a parameter; repeat it for more, each parameter once', collect)
-    .option('--until <ms>', 'stop at this virtual time')
-    .option('--lab <id>', "run your own file of this lab instead of the scenario's protocol")
-    .option('--check', 'run it twice more, compare everything that happens, and name the first difference')
-    .option('--why <node[:rumor]>', 'explain why a node has a rumor, or misses it')
-    .option('--topology <file>', 'run it on the nodes, links and latencies of a CSV, GraphML or GML file')
-    .option('--trace <file>', 'write what the nodes of gossipsub would trace: see peerlab trace')
-    .option('--packets <file>', 'write every packet as a line of JSON')
-    .option('--json', 'print an object for programs')
+    .optionsGroup('Debugging')
+    .option('--check', 'Test for nondeterminism: run twice more and report the first event that differs')
+    .option(
+      '--why <node[:id]>',
+      "Explain why a node did or didn't receive a gossip message (default id: the last message published)",
+    )
+    .optionsGroup('Output')
+    .option('--json', 'Print the result as JSON')
+    .option('--packets <file>', 'Write every packet to a file as JSON Lines')
+    .option('--trace <file>', 'Write a trace for "peerlab trace" (gossipsub scenario only)')
     .allowExcessArguments()
-    .addHelpText(
-      'after',
-      `
-A link carries its own seed and parameters, so --seed and --set are refused beside it.
-The name of a lab's task, such as 10-swarm/partners, stands for the smallest run in which your code fails that task.
-
-The JSON is {scenario, seed, parameters, fingerprint, time, events, messages, measures, wallSeconds, rssBytes}:
-  time         virtual time of the last event, in ms
-  events       how many events were handled
-  messages     how many packets were sent
-  measures     null where a value was not reached
-  wallSeconds  real time, without the set-up
-  rssBytes     memory of the process at the end
-With --check it also has check: {passed, difference}. The difference is null, or {event, time, node, kind, first,
-second, likelyCause}.
-
-${context.out.bold('Examples:')}
-  npx peerlab run gossip --seed 7
-  npx peerlab run gossip --seed 7 --set fanout=2 --set loss=0.1
-  npx peerlab run "peerlab:gossip?seed=7;fanout=2"
-  npx peerlab run ./ring.ts --seed 7`,
-    )
+    .details({
+      arguments: {
+        ...scenarioArguments,
+        '<link>': `A peerlab: link or web URL to replay. Quote it so that your shell doesn't interpret it. A link
+          includes its seed and parameters, so you can't combine it with --seed or --set.`,
+        '<lab>/<task>': `A lab task that your code fails, such as 10-swarm/partners. Peerlab finds the smallest failing
+          run and replays it.`,
+      },
+      lists: {
+        'JSON fields': {
+          'scenario, seed, parameters': 'The inputs to the run',
+          fingerprint: "A hash of the run's events, for comparing two runs",
+          time: 'Simulated time of the last event, in milliseconds',
+          events: 'Number of events processed',
+          messages: 'Number of packets sent',
+          measures: "The scenario's metrics (null if a metric has no value yet)",
+          wallSeconds: 'Wall-clock time, excluding setup',
+          rssBytes: 'Resident memory at the end of the run',
+          check: `{passed, difference}, present only with --check. The difference is null if the runs match. Otherwise
+            it's {event, time, node, kind, first, second, likelyCause}.`,
+        },
+        'Exit codes': {
+          0: 'The simulation finished',
+          1: "--check found a difference, or a replay didn't match the fingerprint in its link",
+        },
+      },
+      examples: {
+        'Run the gossip scenario with a fixed seed': 'npx peerlab run gossip --seed 7',
+        'Lower the fanout and drop 10% of packets': 'npx peerlab run gossip --seed 7 --set fanout=2 --set loss=0.1',
+        'Replay a run that someone shared with you': 'npx peerlab run "peerlab:gossip?seed=7;fanout=2"',
+        'Run your own scenario': 'npx peerlab run ./ring.ts --seed 7',
+      },
+    })
     .action(async (what: string | undefined, options: Omit<RunRequest, 'what' | 'excess'>, command: Command) => {
       const { runScenario } = await import('../run/run-scenario.ts')
       await runScenario(context, { ...options, what, excess: command.args.slice(1) })
     })
-}
-
-function collect(value: string, before: readonly string[] = []): readonly string[] {
-  return [...before, value]
 }

@@ -1,19 +1,30 @@
-import { Command } from 'commander'
 import type { Context } from '../context.ts'
+import { Command } from '../help/command.ts'
+import { scenarioArguments } from './common.ts'
 
 export function scenariosCommand(context: Context): Command {
   return new Command('scenarios')
-    .description('list the scenarios, or show one with its parameters and measures')
-    .argument('[scenario]', 'the id of a scenario, or a file of your own: ./ring.ts')
-    .option('--json', 'print an array for programs, with all parameters and measures')
-    .addHelpText(
-      'after',
-      `
-The JSON is [{id, title, parameters, measures}]:
-  parameters   [{name, type, unit, min, max, options, default, label}]
-  measures     [{name, unit, label}]; a share is a number from 0 to 1
-What a parameter does not have is null: a share no unit, a choice no min and max, a number no options.`,
-    )
+    .summary('List the simulation scenarios and their parameters')
+    .description(`List the simulation scenarios, or show one scenario's parameters and metrics. The built-in scenarios
+      are also documented in docs/scenario-reference.md.`)
+    .usage('[scenario | file] [options]')
+    .argument('[scenario]')
+    .option('--json', 'Print the scenarios as a JSON array, including all parameters and metrics')
+    .details({
+      arguments: {
+        '[scenario]': 'A built-in scenario, such as gossip (default: list them all)',
+        '[file]': scenarioArguments['<file>'],
+      },
+      lists: {
+        'JSON fields': {
+          'id, title': "The scenario's ID and title",
+          parameters: `A list of {name, type, unit, min, max, options, default, label}. Fields that don't apply are
+            null: a fraction has no unit, a choice has no min or max, and a number has no options.`,
+          measures: 'The metrics, as a list of {name, unit, label}. The unit "share" means a fraction from 0 to 1.',
+        },
+      },
+      examples: { 'See what you can change and measure in the gossip scenario': 'npx peerlab scenarios gossip' },
+    })
     .action(async (id: string | undefined, { json = false }: { readonly json?: boolean }) => {
       const { listScenarios } = await import('../scenarios/list-scenarios.ts')
       await listScenarios(context, { id, json })

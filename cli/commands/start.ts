@@ -1,28 +1,36 @@
-import { Command } from 'commander'
 import type { Context } from '../context.ts'
+import { Command } from '../help/command.ts'
 import type { PresentRequest } from '../start/present-slides.ts'
+import { moduleHelp, noOpenHelp, planHelp, portHelp } from './common.ts'
 
 export function startCommand(context: Context): Command {
   return new Command('start')
-    .description('present the course in the browser, or the deck of one module')
-    .argument('[module]', 'the name of a deck or a part of it, such as gossip; without it, the whole course')
-    .option('--port <number>', 'the port of the address; without it 3030, or the next one that is free')
-    .option('--no-open', 'do not open the browser')
-    .option('--plan <workshop>', 'only what a workshop shows, such as half-day, two-day or evening-nat')
-    .option('--share', 'let others in this network follow, and a phone lead')
-    .option('--new-room', 'begin with a new group: no votes, questions or names of an earlier one')
-    .option('--edit', 'for authors: show a saved deck at once, on this computer alone')
-    .addHelpText(
-      'after',
-      `
-The slides come from this computer and need no network. Ctrl+C stops them.
-With --share, browsers in the same network show the leader's slides and demos, each run at the leader's moment.
-
-${context.out.bold('Examples:')}
-  npx peerlab start
-  npx peerlab start gossip
-  npx peerlab start --plan half-day --share`,
+    .summary('Serve the slides and open them in your browser')
+    .description(`Serve the slides for the whole course or one module, and open them in your browser. The slides run on
+      this machine and work offline. Press Ctrl+C to stop the server. See docs/presenting.md for how to
+      run a workshop.`)
+    .usage('[module] [options]')
+    .argument('[module]', `${moduleHelp} (default: the whole course)`)
+    .option('--plan <workshop>', planHelp)
+    .option(
+      '--share',
+      `Let the audience on your local network follow your slides and demos in sync, and let you control the presentation
+      from your phone`,
     )
+    .option('--new-room', "Start a new session, without the previous audience's votes, questions, and names")
+    .option(
+      '--edit',
+      "Reload a deck as soon as you save it, on this machine only (for authors; can't be used with --share or --plan)",
+    )
+    .option('--port <number>', portHelp)
+    .option('--no-open', noOpenHelp)
+    .details({
+      examples: {
+        'Open the whole course': 'npx peerlab start',
+        'Open the gossip module': 'npx peerlab start gossip',
+        'Present a half-day workshop and let the audience follow along': 'npx peerlab start --plan half-day --share',
+      },
+    })
     .action(async (module: string | undefined, options: Omit<PresentRequest, 'module'>) => {
       const { presentSlides } = await import('../start/present-slides.ts')
       await presentSlides(context, { ...options, module })

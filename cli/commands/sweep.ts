@@ -1,45 +1,61 @@
-import { Command, type Help } from 'commander'
+import type { Help } from 'commander'
 import type { Context } from '../context.ts'
 import { WrongUse } from '../failure.ts'
+import { Command } from '../help/command.ts'
 import type { MergeRequest } from '../sweep/merge-sweeps.ts'
 import type { SweepRequest } from '../sweep/read-sweep.ts'
+import { collect, interruptedHelp, jobsHelp, scenarioArguments } from './common.ts'
 
 export function sweepCommand(context: Context): Command {
   const sweep = new Command('sweep')
-    .description('run a scenario with many values and seeds, on all cores')
-    .usage(
-      '<scenario or file> --set <name=values> --seeds <seeds> --out <file> [options]\n       peerlab sweep merge <file...> [options]',
+    .summary('Run a scenario across many parameter values and seeds')
+    .description(`Run a scenario for every combination of parameter values and seeds, in parallel, and save the results.
+      To analyze them, use "npx peerlab sweep merge". See docs/sweeps.md for a walkthrough.`)
+    .usage('<scenario | file> --seeds <seeds> --out <file> [options]\nmerge <file...> [options]')
+    .argument('[scenario]')
+    .optionsGroup('Sweep')
+    .option(
+      '--set <name=values>',
+      `A parameter and the values to try: one value (fanout=3), a list (topology=ring,star), a range (fanout=1..10), or
+      a range with a step other than 1 (loss=0..0.5:0.1). A list can include ranges. Repeat for each parameter.`,
+      collect,
     )
-    .argument('[scenario]', 'the id of a scenario, or a file of your own: ./ring.ts')
-    .option('--set <name=values>', 'a parameter and its values, see below; with several, all combinations run', collect)
-    .option('--seeds <seeds>', 'the seeds for each combination: 1..200 or 1,5,9')
-    .option('--out <file>', 'the results: one line of JSON for each run; existing results are kept')
-    .option('--shard <i/n>', 'run only this part: 2/5 is the second of five')
-    .option('--jobs <n>', 'how many runs at a time; default: as many as this computer can')
+    .option('--seeds <seeds>', 'The seeds to run for each combination, such as 1..200 or 1,5,9 (required)')
+    .option('--out <file>', 'The JSON Lines file to add the results to, one line per run (required)')
+    .optionsGroup('Execution')
+    .option('--jobs <n>', jobsHelp)
+    .option('--shard <i/n>', 'Run only shard i of n, such as 2/5')
     .option(
       '--max-events <n>',
-      'a run with more events than this counts as endless; default: 1000000000, and 10000000 for your own file',
+      `Treat a run as nonterminating if it exceeds this many events (default: 1000000000, or 10000000 for your own
+      scenario file)`,
     )
-    .option('--dry-run', 'only show what would run')
+    .option('--dry-run', "Show what would run, but don't run it")
     .allowExcessArguments()
-    .addHelpText(
-      'after',
-      `
-Values are one (fanout=3), a list (topology=ring,star), a range with step 1 (fanout=1..10), or a range with another
-step (loss=0..0.5:0.1). A list may contain ranges.
-
-If you start a sweep again with the same file, it only runs what is missing. You may add more
-seeds or values. A line is {scenario, seed, parameters, version, fingerprint, time, events, messages, measures}, as of
-"peerlab run --json" plus the engine's version, or {scenario, seed, parameters, version, error}. The order of
-the lines may differ; the line of a run is always the same.
-
-Exit codes: 1 if runs failed, 130 if stopped by Ctrl+C; otherwise as for every command.
-
-${context.out.bold('Examples:')}
-  npx peerlab sweep gossip --set fanout=1..6 --seeds 1..50 --out sweep.jsonl
-  npx peerlab sweep gossip --set fanout=1..6 --set loss=0..0.3:0.1 --seeds 1..200 --shard 2/5 --out shard-2.jsonl
-  npx peerlab sweep merge sweep.jsonl`,
-    )
+    .details({
+      arguments: scenarioArguments,
+      notes: [
+        `If you rerun a sweep with the same --out file, Peerlab keeps the existing results and runs only what's missing,
+        so you can resume after an interruption or add seeds and values later. The order of the lines can vary, but a
+        given run always produces the same line.`,
+      ],
+      lists: {
+        'JSON fields': {
+          'scenario, seed, parameters': 'The inputs to the run',
+          version: 'The engine version',
+          'fingerprint, time, events, messages, measures': 'The results, as in "peerlab run --json"',
+          error: 'Why the run failed. A failed run has this field instead of the results.',
+        },
+        'Exit codes': { 0: 'Every run finished', 1: 'At least one run failed', 130: interruptedHelp },
+      },
+      examples: {
+        'Try six fanouts with 50 seeds each':
+          'npx peerlab sweep gossip --set fanout=1..6 --seeds 1..50 --out sweep.jsonl',
+        'Run the second of five shards of a larger sweep':
+          'npx peerlab sweep gossip --set fanout=1..6 --set loss=0..0.3:0.1 \\\n  --seeds 1..200 --shard 2/5 --out shard-2.jsonl',
+        'Summarize the results': 'npx peerlab sweep merge sweep.jsonl',
+      },
+    })
     .action(
       async (scenario: string | undefined, options: Omit<SweepRequest, 'scenario' | 'excess'>, command: Command) => {
         const { runSweep } = await import('../sweep/run-sweep.ts')
@@ -64,34 +80,38 @@ class MergeCommand extends Command {
 
 function mergeCommand(context: Context): Command {
   return new MergeCommand('merge')
-    .description('show the results of a sweep: means with confidence intervals')
+    .summary("Summarize a sweep's results")
+    .description("Combine a sweep's result files and show the mean of each metric with its 95% confidence interval.")
     .usage('<file...> [options]')
     .argument(
       '<file...>',
-      'the --out file of a sweep, or of all its shards; and your own scenario file, for its labels and units',
+      `The --out file of a sweep, or the files of all its shards. If you swept your own scenario, add its file to get
+      its labels and units.`,
     )
     .option(
       '--by <parameter>',
-      'group by this parameter; repeat it for more; the first is the x axis of a plot; default: all that vary',
+      `Group the runs by this parameter (repeatable; default: every parameter that varies). The first one becomes the
+      plot's x-axis.`,
       collect,
     )
-    .option('--measure <name>', 'show this measure; repeat it for more; default: those that fit', collect)
-    .option('--out-csv <file>', 'write all measures as a table for spreadsheets')
-    .option('--plot <file.svg>', 'draw the means with their intervals')
-    .option('--json', 'print an object for programs')
-    .addHelpText(
-      'after',
-      `
-Duplicate runs count once; contradictory ones are rejected. If a run did not reach a measure, it is left out of the mean,
-and counted separately. Runs that are missing at some points are listed.
-
-The interval is mean ± t · s / √n, with the standard deviation s of the n runs and Student's t for n - 1 degrees of
-freedom; for n = 1 there is none.
-
-${context.out.bold('Examples:')}
-  npx peerlab sweep merge sweep.jsonl
-  npx peerlab sweep merge shard-*.jsonl --measure coverage --measure time95 --out-csv sweep.csv --plot sweep.svg`,
-    )
+    .option('--measure <name>', 'Show this metric (repeatable; default: as many as fit)', collect)
+    .option('--out-csv <file>', 'Write every metric to a CSV file')
+    .option('--plot <file.svg>', 'Plot the means and confidence intervals as an SVG image')
+    .option('--json', 'Print the summary as JSON')
+    .details({
+      notes: [
+        `Duplicate runs count once, and conflicting results for the same run are an error. If a metric has no value in
+        a run, Peerlab leaves that run out of the mean and counts it separately. It also lists runs that are missing
+        for some parameter combinations.`,
+        `The confidence interval is mean ± t · s / √n, where s is the standard deviation of the n runs and t comes from
+        Student's t-distribution with n - 1 degrees of freedom. A single run has no interval.`,
+      ],
+      examples: {
+        'Summarize a sweep': 'npx peerlab sweep merge sweep.jsonl',
+        'Combine shards into a CSV file and a plot of two metrics':
+          'npx peerlab sweep merge shard-*.jsonl --measure coverage --measure time95 \\\n  --out-csv sweep.csv --plot sweep.svg',
+      },
+    })
     .action(async (files: readonly string[], options: Omit<MergeRequest, 'files'>, command: Command) => {
       // Options of the sweep itself are taken by it, wherever they stand.
       const sweep = command.parent!
@@ -105,8 +125,4 @@ ${context.out.bold('Examples:')}
       const { mergeSweeps } = await import('../sweep/merge-sweeps.ts')
       await mergeSweeps(context, { ...options, files })
     })
-}
-
-function collect(value: string, before: readonly string[] = []): readonly string[] {
-  return [...before, value]
 }

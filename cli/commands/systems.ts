@@ -1,19 +1,29 @@
-import { Command } from 'commander'
 import type { Context } from '../context.ts'
+import { Command } from '../help/command.ts'
 
 export function systemsCommand(context: Context): Command {
   return new Command('systems')
-    .description('list well-known systems, or show one with a run that is similar')
-    .argument('[system]', 'the id of a system')
-    .option('--json', 'print an array for programs')
-    .addHelpText(
-      'after',
-      `
-The JSON is [{id, name, years, finds, moves, center, taught, status, sources, shows, link}]:
-  status       {text, month}, such as 2026-12
-  sources      [{name, url}]
-  link         the run: npx peerlab run LINK, or npx peerlab open LINK`,
-    )
+    .summary('List well-known P2P systems and related simulations')
+    .description('List well-known peer-to-peer systems, or describe one and suggest a simulation that resembles it.')
+    .usage('[system] [options]')
+    .argument('[system]', 'The system to describe, such as napster (default: list them all)')
+    .option('--json', 'Print the systems as a JSON array')
+    .details({
+      lists: {
+        'JSON fields': {
+          'id, name, years': "The system's ID, its name, and the years when it was active",
+          finds: 'How peers find each other or the content they want',
+          moves: 'How data is transferred',
+          center: 'Which parts are centralized',
+          taught: 'The lesson to take from the system',
+          status: '{text, month}: its status as of a month, such as 2026-12',
+          sources: 'A list of {name, url}',
+          shows: 'What the related simulation demonstrates',
+          link: 'A link to that simulation, for "npx peerlab run" or "npx peerlab open"',
+        },
+      },
+      examples: { 'Read about Napster': 'npx peerlab systems napster' },
+    })
     .action(async (id: string | undefined, { json = false }: { readonly json?: boolean }) => {
       const { listSystems } = await import('../systems/list-systems.ts')
       listSystems(context, { id, json })

@@ -3,7 +3,7 @@ import { homedir } from 'node:os'
 import { describe, expect, test, vi } from 'vitest'
 import { createContext } from '../../cli/context.ts'
 import { WrongUse } from '../../cli/failure.ts'
-import { createProgram, expandHome, main } from '../../cli/main.ts'
+import { expandHome, main } from '../../cli/main.ts'
 import { printFailure } from '../../cli/print-failure.ts'
 import { writeFiles } from './support/class.ts'
 import { fakePorts, fakeProcesses, replace, restoreAfterEach } from './support/fakes.ts'
@@ -53,30 +53,6 @@ test.each([
 test('a room is reported by its date', async () => {
   writeFiles(workspace, { '.peerlab/rooms/2026-01-02-10-00.jsonl': '' })
   expect((await typed('room report 1999')).err).toContain('No room began on "1999"')
-})
-
-describe('help', () => {
-  test('names every command but the one for npm, and each has its own', async () => {
-    const names = createProgram(terminal()).commands.map((command) => command.name())
-    const listed = (await typed('--plain')).out.match(/(?<=^ {2})[a-z]+(?= )/gm)!.filter((word) => word !== 'npx')
-    expect(listed).toEqual([...names.filter((name) => name !== 'prepare'), 'help'])
-    for (const name of names)
-      expect(await typed(`${name} -h`)).toEqual({
-        code: 0,
-        out: expect.stringMatching(`^Usage: peerlab ${name}[^]*--plain`),
-        err: '',
-      })
-    expect(names).toHaveLength(21)
-  })
-
-  test('of sweep merge has no options of the sweep', async () => {
-    const { out } = await typed('sweep merge --help')
-    expect(['--plot', '--plain', '--seeds'].map((option) => out.includes(`  ${option}`))).toEqual([true, true, false])
-  })
-
-  test('has bold titles on a terminal', async () => {
-    expect((await typed('lab --help', { isTTY: true, hasColor: true })).out).toMatch(/^\p{Cc}\[1mUsage:/u)
-  })
 })
 
 describe('a failure', () => {

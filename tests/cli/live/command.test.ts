@@ -103,7 +103,8 @@ describe.concurrent('peerlab live', () => {
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
     const result = JSON.parse(stdout) as { readonly [key: string]: object }
     const { stdout: help } = await call(['live', '--help'])
-    const documented = /The JSON is \{([^}]+)\}/.exec(help)![1]!.split(/,\s+/)
+    const fields = /^JSON fields:\n([^]+?)\n\n/m.exec(help)![1]!
+    const documented = fields.match(/(?<=^ {2})\w+(?:, \w+)*/gm)!.flatMap((names) => names.split(', '))
     expect(Object.keys(result)).toEqual(documented)
     expect(result).toMatchObject({ scenario: 'gossip', seed: 3, nodes: 4, connections: 4, reason: 'idle', refused: 0 })
     expect(Object.keys(result['latency']!)).toEqual(['mean', 'least', 'most', 'held'])
