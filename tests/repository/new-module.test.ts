@@ -3,7 +3,7 @@
  * the other modules hold it, in a copy of the project.
  */
 import { execFile } from 'node:child_process'
-import { cpSync, mkdtempSync, rmSync } from 'node:fs'
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -47,4 +47,9 @@ test.concurrent('its lab passes the check for authors', async () => {
   const said = await run('cli/bin/peerlab.js', 'course', 'check', '16-election', '--plain')
   expect(said).not.toContain('FAILED')
   expect(said).toContain('16-election')
+})
+
+test.concurrent('npm run docs:reference adds its scenario to the reference', async () => {
+  expect(await run('cli/reference/write-reference.ts')).not.toContain('FAILED')
+  expect(readFileSync(join(copy, 'docs', 'scenario-reference.md'), 'utf8')).toContain('\n## election\n')
 })
