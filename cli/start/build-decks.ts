@@ -10,6 +10,8 @@ import { projectRoot } from '../project.ts'
 import { explainFailure } from './explain-failure.ts'
 
 interface Part extends BuiltPart {
+  /** What the user is waiting for, and for roughly how long on two cores. */
+  readonly description: string
   /** The program that builds it, from a package of the slides, and its arguments before the folder. */
   readonly program: readonly [packageName: string, path: string]
   readonly args: readonly string[]
@@ -23,24 +25,28 @@ const shared = ['engine', 'course', 'recording', 'slides', ...forEveryPage, ...l
 
 const decks: Part = {
   name: 'decks',
+  description: 'the slides (about 20 seconds)',
   sources: shared,
   program: ['@slidev/cli', 'bin/slidev.mjs'],
   args: ['build', 'course.md', '--base', './', '--router-mode', 'hash', '--out'],
 }
 const practice: Part = {
   name: 'practice',
+  description: 'the practice site (about 10 seconds)',
   sources: [...shared, 'stage/decode-text.ts', 'stage/read-text.ts'],
   program: ['vite', 'bin/vite.js'],
   args: ['build', 'practice', '--emptyOutDir', '--outDir'],
 }
 const read: Part = {
   name: 'read',
+  description: 'the book (about 40 seconds)',
   sources: shared,
   program: ['vite', 'bin/vite.js'],
   args: ['build', 'read', '--emptyOutDir', '--outDir'],
 }
 const phone: Part = {
   name: 'phone',
+  description: 'the page for phones (a few seconds)',
   sources: [
     'slides/phone',
     'slides/theme/stage-client',
@@ -53,6 +59,7 @@ const phone: Part = {
 }
 const demos: Part = {
   name: 'demos',
+  description: 'the embeddable demos (about 10 seconds)',
   sources: shared,
   program: ['vite', 'bin/vite.js'],
   args: ['build', 'embed', '--emptyOutDir', '--outDir'],
@@ -85,8 +92,8 @@ async function built(part: Part, { err }: Context): Promise<string> {
     compress(folder)
   }
   return await builtPart(part, make, () => {
-    if (err.isTerminal)
-      err.line(`Building the ${part.name}: this is only needed once, and after changes. This takes a minute …`)
+    if (err.isTerminal || process.env['npm_lifecycle_event'] === 'start')
+      err.line(`Building ${part.description}. Peerlab reuses the result until the sources change.`)
   })
 }
 

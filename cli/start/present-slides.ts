@@ -3,6 +3,8 @@ import type { Store } from '../../stage/store.ts'
 import type { Context } from '../context.ts'
 import { WrongUse } from '../failure.ts'
 import { showInBrowser } from './browser.ts'
+import { decksFolder } from './build-decks.ts'
+import { buildInBackground } from './build-in-background.ts'
 import { choosePort, usualPlace } from './choose-port.ts'
 import { askedDeck, namedDeck, readDecks } from './decks.ts'
 import { ownDecks, readyDeck, type OwnDeck } from './own-decks.ts'
@@ -63,11 +65,13 @@ export async function presentSlides(context: Context, request: PresentRequest): 
     files.push(room.file)
     return room
   }
+  const isFirstStart = !existsSync(decksFolder())
   await whileOnStage(context, { port, shows, entry: deck.path, shared, store }, async (url, stopped) => {
     show(shared === undefined ? url : `${url}?key=${shared.key}`, 'Ctrl+C stops it')
     if (shared !== undefined) showShared(context, port, shared)
     else if (module === undefined)
       for (const { id } of ownDecks()) context.out.line(`Your own deck: npx peerlab start ${id}`)
+    if (isFirstStart) buildInBackground()
     await stopped
   })
   if (shared === undefined) return

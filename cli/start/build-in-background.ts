@@ -1,0 +1,19 @@
+import { spawn } from 'node:child_process'
+import { constants, setPriority } from 'node:os'
+import { join } from 'node:path'
+import { projectRoot } from '../project.ts'
+
+/**
+ * Builds the book, the practice site, and the embeddable demos while the slides are already showing. Without this, the
+ * first visit to each would wait for its whole build. If a build fails here, that visit retries it and reports the error.
+ */
+export function buildInBackground(): void {
+  // The IPC channel closes when we exit, which ends the child too.
+  const child = spawn(process.execPath, [join(projectRoot, 'cli', 'bin', 'run.js'), 'prepare', '--all'], {
+    stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+  })
+  child.once('error', () => {})
+  child.once('spawn', () => setPriority(child.pid!, constants.priority.PRIORITY_BELOW_NORMAL))
+  child.unref()
+  child.channel?.unref()
+}
