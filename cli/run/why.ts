@@ -59,7 +59,9 @@ export function printLeftBehind({ out }: Context, { scenario, world, session }: 
   if (left.length === 0 || left.length === size) return
   const named = left.slice(0, 12).join(', ')
   const more = left.length > 12 ? ` and ${left.length - 12} more` : ''
-  out.line(`Nodes that ${first.label.replace('has', 'have')}: ${named}${more}. Ask why with --why ${left[0]}`)
+  out.line(
+    `Nodes that ${first.label.replace(/^has/, 'have').replace(/^does/, 'do')}: ${named}${more}. Ask why with --why ${left[0]}`,
+  )
 }
 
 function lastPublished(trace: Trace): string | undefined {
