@@ -1,11 +1,12 @@
 /** What the README promises a newcomer. */
-import { existsSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { picturedSlides } from '../../cli/screenshots/pictured-slides.ts'
 import { askedDeck } from '../../cli/start/decks.ts'
 import manifest from '../../package.json' with { type: 'json' }
-import { call } from '../cli/support/peerlab.ts'
+import { newFolder } from '../cli/support/fakes.ts'
+import { call, peerlab } from '../cli/support/peerlab.ts'
 
 const root = resolve(import.meta.dirname, '..', '..')
 const readme = readFileSync(join(root, 'README.md'), 'utf8')
@@ -22,9 +23,26 @@ describe('the README', () => {
     for (const name of [...light, ...dark]) expect.soft(statSync(join(root, name)).size, name).toBeLessThan(250_000)
   })
 
-  it('shows the slides that the gossip deck gives to npm run screenshots', async () => {
+  it('shows only screenshots that npm run screenshots can retake', async () => {
     const pictured = await picturedSlides(askedDeck('03-gossip').path)
-    expect(pictured.map(({ name }) => `docs/${name}-light.png`).sort()).toEqual(found(/<img src="([^"]+)"/g).toSorted())
+    const retaken = pictured.map(({ name }) => `docs/${name}-light.png`)
+    expect(retaken).toEqual(expect.arrayContaining([...found(/<img src="([^"]+)"/g)]))
+  })
+
+  it('quotes the failure that the grader really reports for its code sample', async () => {
+    const [handler] = found(/```ts\n([^]*?)```/g)
+    const submission = newFolder()
+    writeFileSync(
+      join(submission, 'gossip.ts'),
+      `export class Gossip {
+        #host; #options; #seen = new Set()
+        constructor(host, options) { this.#host = host; this.#options = options }
+        onCommand({ id, payload }) { this.onMessage(-1, { type: 'rumor', id, payload, ttl: this.#options.ttl + 1 }) }
+        ${handler}
+      }`,
+    )
+    const { stdout } = await peerlab(['grade', '03-gossip', '--submission', submission])
+    expect(stdout).toContain(found(/```text\n([^]*?)```/g)[0])
   })
 
   it('links files that are there', () => {
@@ -43,7 +61,7 @@ describe('the README', () => {
     const words = line.split(/\s+(?=-|"|\d|DIR|…)/)[0]!.split(' ')
     const options = [...line.matchAll(/ (--[a-z-]+)/g)].map(([, option]) => option!)
     const { stdout } = await call([...words, '--help'])
-    const isGroup = /^(?:lab|course)$/.test(words[0]!)
+    const isGroup = /^(?:lab|class|course)$/.test(words[0]!)
     expect(stdout).toMatch(new RegExp(`^Usage: peerlab ${words.slice(0, isGroup ? 2 : 1).join(' ')}\\b`))
     for (const option of options) expect(stdout).toMatch(new RegExp(`${option}(?![\\w-])`))
   })
