@@ -5,7 +5,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { threadId } from 'node:worker_threads'
 import { isInstalled, projectRoot } from './project.ts'
 import { tidyUp } from './remove-folder.ts'
-import { replacePath } from './replace-path.ts'
+import { replacePath } from '../shared/replace-path.ts'
 
 /** Something that is built as a whole, and again when one of its sources has changed. */
 export interface BuiltPart {

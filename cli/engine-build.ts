@@ -8,7 +8,7 @@ import { engineEntries } from '../course/engine-entries.ts'
 import { folderOf, forgetOld, type BuiltPart } from './built-part.ts'
 import { isInstalled, projectRoot } from './project.ts'
 import { tidyUp } from './remove-folder.ts'
-import { replacePath } from './replace-path.ts'
+import { replacePath } from '../shared/replace-path.ts'
 
 const source = join(projectRoot, 'engine')
 

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { replacePath } from './replace-path.ts'
+import { replacePath } from '../shared/replace-path.ts'
 
 type Names = { readonly [name: string]: string }
 

@@ -68,6 +68,11 @@ const open: readonly { room: string; but?: RegExp; not: RegExp; instead: string 
   { room: 'tests/', but: /^tests\/engine\//, not: engineInside, instead: publicOnly },
   { room: 'cli/', not: engineInside, instead: publicOnly },
   {
+    room: 'shared/',
+    not: /^(?!shared\/|node:)/,
+    instead: "Shared helpers can import only each other and Node's built-in modules.",
+  },
+  {
     room: 'stage/',
     not: /^(?:cli|engine|slides|labs|tests)\//,
     instead: 'The stage gets what it needs as an argument.',

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build, type BuildFailure, type Plugin } from 'esbuild'
-import { readText } from './read-text.ts'
+import { readText } from '../shared/read-text.ts'
 
 /** What a slide needs to run the lab file of the workspace. */
 export interface LabCode {

@@ -1,7 +1,7 @@
 /** How far the student is in each lab, as the overview shows it: what `peerlab lab` keeps, counted by the manifests. */
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { readText } from './read-text.ts'
+import { readText } from '../shared/read-text.ts'
 
 /** The student's progress in one lab. */
 export interface LabProgress {

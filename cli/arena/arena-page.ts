@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ArenaResult } from '@peerlab/engine/judging'
 import { build } from 'esbuild'
-import { html } from '../class/outputs/html.ts'
+import { html } from '../../shared/html.ts'
 import { pageStyle } from '../class/outputs/page-style.ts'
 import { projectRoot } from '../project.ts'
 

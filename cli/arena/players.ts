@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { safeLine } from '../formats/safe-text.ts'
+import { safeLine } from '../../shared/safe-text.ts'
 import { labsFolder } from '../labs/lab-folders.ts'
 import type { Manifest } from '../labs/manifest.ts'
 

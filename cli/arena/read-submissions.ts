@@ -4,7 +4,7 @@ import { diskFile, madeFolder, type Entry } from '../class/submissions/entries.t
 import { findSubmissions, inWords, type Submission } from '../class/submissions/find-submissions.ts'
 import type { HandIn } from '../class/submissions/hand-in.ts'
 import { handInLimits, readHandIns } from '../class/submissions/read-hand-ins.ts'
-import { safeLine } from '../formats/safe-text.ts'
+import { safeLine } from '../../shared/safe-text.ts'
 import type { Manifest } from '../labs/manifest.ts'
 import { attackerFile, codeFile, playerFiles, type EnteredFile, type Players } from './players.ts'
 

@@ -1,5 +1,5 @@
 import { formatCount, formatNumber } from '../format.ts'
-import { safeLine } from '../formats/safe-text.ts'
+import { safeLine } from '../../shared/safe-text.ts'
 import type { Facts } from './facts.ts'
 import { listOf } from './list-of.ts'
 import { calledAs } from './roster/student.ts'

@@ -1,6 +1,6 @@
 import { exitCodes, Failure } from '../failure.ts'
 import { formatCount, formatNumber } from '../format.ts'
-import { safeLine } from '../formats/safe-text.ts'
+import { safeLine } from '../../shared/safe-text.ts'
 import type { Facts } from './facts.ts'
 import { listOf } from './list-of.ts'
 import { hashOf } from './submissions/hand-in.ts'

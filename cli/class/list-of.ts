@@ -1,5 +1,5 @@
 import { formatNumber } from '../format.ts'
-import { safeLine } from '../formats/safe-text.ts'
+import { safeLine } from '../../shared/safe-text.ts'
 
 /** Names that others have chosen, on one line. */
 export function listOf(names: readonly string[], most = 10): string {

@@ -1,5 +1,5 @@
 import { exitCodes } from '../failure.ts'
-import { safeLine } from '../formats/safe-text.ts'
+import { safeLine } from '../../shared/safe-text.ts'
 import type { Output } from '../output.ts'
 import type { ClassTerms } from './class-terms.ts'
 import type { CarriedOver } from './history/carry-over.ts'

@@ -5,7 +5,7 @@ import type { Manifest } from '../labs/manifest.ts'
 import { isInstalled, projectRoot } from '../project.ts'
 
 /** What students get of the project: what runs the decks, the labs and the checks. */
-const rooms = ['engine', 'course', 'recording', 'cli', 'slides', 'stage', 'tests/labs']
+const rooms = ['engine', 'course', 'recording', 'shared', 'cli', 'slides', 'stage', 'tests/labs']
 const topFiles = [
   '.editorconfig',
   '.gitattributes',

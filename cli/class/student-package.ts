@@ -1,7 +1,7 @@
 import { cpSync, existsSync, mkdtempSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
-import { readText } from '../../stage/read-text.ts'
+import { readText } from '../../shared/read-text.ts'
 import { CouldNotRun } from '../failure.ts'
 import { contractFile } from '../grading/programs/programs.ts'
 import { contentId, type FileHistory } from '../init/sync-files.ts'

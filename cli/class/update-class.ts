@@ -4,7 +4,7 @@
  */
 import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { readText } from '../../stage/read-text.ts'
+import { readText } from '../../shared/read-text.ts'
 import { WrongUse } from '../failure.ts'
 import { releasedHistory } from '../init/released-history.ts'
 import {

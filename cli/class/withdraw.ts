@@ -1,7 +1,7 @@
 import type { Context } from '../context.ts'
 import { WrongUse } from '../failure.ts'
 import { formatNumber } from '../format.ts'
-import { safeLine } from '../formats/safe-text.ts'
+import { safeLine } from '../../shared/safe-text.ts'
 import { namedLab } from '../labs/asked-lab.ts'
 import { editClass, findStudent } from './edit-class.ts'
 import type { StoredClass } from './history/history.ts'

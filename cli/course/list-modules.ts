@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { replacePath } from '../replace-path.ts'
+import { replacePath } from '../../shared/replace-path.ts'
 
 /** A list of the project that names files of a folder: browsers cannot look into folders. */
 interface List {

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { readText } from '../../stage/read-text.ts'
+import { readText } from '../../shared/read-text.ts'
 import type { Context } from '../context.ts'
 import { CouldNotRun, WrongUse } from '../failure.ts'
 import { namedLab } from '../labs/asked-lab.ts'

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { replacePath } from '../replace-path.ts'
+import { replacePath } from '../../shared/replace-path.ts'
 import type { Finding } from './finding.ts'
 import { inOwnFolder } from './in-own-folder.ts'
 

@@ -1,7 +1,7 @@
 import { accessSync, constants, existsSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { CouldNotRun, WrongUse } from '../failure.ts'
-import { replacePath } from '../replace-path.ts'
+import { replacePath } from '../../shared/replace-path.ts'
 import { systemFailureIn } from '../system-failure.ts'
 import { protectUserFiles } from './protect-files.ts'
 

@@ -1,6 +1,6 @@
 import { closeSync, existsSync, openSync, readSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { decodeText } from '../../stage/decode-text.ts'
+import { decodeText } from '../../shared/decode-text.ts'
 import { WrongUse } from '../failure.ts'
 
 const sourceName = /\.(?:[cm]?[jt]sx?|vue|md)$/i

@@ -1,4 +1,4 @@
-import { safeText } from './safe-text.ts'
+import { safeText } from '../../shared/safe-text.ts'
 
 /** What a cell may hold; null and undefined are an empty one. */
 export type CsvValue = string | number | boolean | null | undefined

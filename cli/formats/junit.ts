@@ -1,4 +1,4 @@
-import { escapeMarkup } from './escape-markup.ts'
+import { escapeMarkup } from '../../shared/escape-markup.ts'
 import type { LabReport } from '../grading/report.ts'
 import type { Format } from './format.ts'
 import { inWords, wholeOf, type Test, type Whole } from './tests-of.ts'

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import { decodeText } from '../../stage/decode-text.ts'
+import { decodeText } from '../../shared/decode-text.ts'
 import { WrongUse } from '../failure.ts'
 import { formatArgument } from '../format.ts'
 

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { readText } from '../../stage/read-text.ts'
+import { readText } from '../../shared/read-text.ts'
 import type { Manifest } from '../labs/manifest.ts'
 import releasedFiles from './released-files.json' with { type: 'json' }
 import { fileId, type FileHistory } from './sync-files.ts'

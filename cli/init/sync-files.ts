@@ -5,9 +5,9 @@
 import { createHash } from 'node:crypto'
 import { existsSync, lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { readText } from '../../stage/read-text.ts'
+import { readText } from '../../shared/read-text.ts'
 import { CouldNotRun } from '../failure.ts'
-import { replacePath } from '../replace-path.ts'
+import { replacePath } from '../../shared/replace-path.ts'
 
 /** File contents by relative path, with `/` as the separator. */
 export type Files = ReadonlyMap<string, string | Uint8Array>

@@ -1,5 +1,5 @@
 import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs'
-import { decodeText } from '../../stage/decode-text.ts'
+import { decodeText } from '../../shared/decode-text.ts'
 import { formatNumber } from '../format.ts'
 
 /** Of the files in a folder, these may be imported. */

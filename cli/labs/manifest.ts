@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import type { Manifest } from '../../course/labs/manifest.ts'
-import { readText } from '../../stage/read-text.ts'
+import { readText } from '../../shared/read-text.ts'
 import { CouldNotRun } from '../failure.ts'
 import { isInstalled } from '../project.ts'
 import { labsFolder, manifestFiles } from './lab-folders.ts'

@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { workspaceRoot } from '../project.ts'
-import { readText } from '../../stage/read-text.ts'
-import { replacePath } from '../replace-path.ts'
+import { readText } from '../../shared/read-text.ts'
+import { replacePath } from '../../shared/replace-path.ts'
 
 /** What a student has done in one lab. */
 export interface LabProgress {

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { labWorkPath, type LabWork } from '../../stage/messages.ts'
 import { WrongUse } from '../failure.ts'
 import { workspaceRoot } from '../project.ts'
-import { readText } from '../../stage/read-text.ts'
+import { readText } from '../../shared/read-text.ts'
 
 /** The room that this computer belongs to. */
 export interface LabRoom {

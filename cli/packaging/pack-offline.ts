@@ -9,7 +9,7 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import cli from '../package.json' with { type: 'json' }
 import { offlinePackage } from '../project.ts'
-import { replacePath } from '../replace-path.ts'
+import { replacePath } from '../../shared/replace-path.ts'
 import { runNpm } from '../run-npm.ts'
 import { writeManifest } from '../packed-manifest.ts'
 import { withUnpacked } from './unpacked.ts'

@@ -1,4 +1,4 @@
-import { html, type Markup } from '../class/outputs/html.ts'
+import { html, type Markup } from '../../shared/html.ts'
 import { pageStyle } from '../class/outputs/page-style.ts'
 import { formatCount } from '../format.ts'
 import { tally } from './tally.ts'

@@ -20,7 +20,7 @@ interface Part extends BuiltPart {
 /** What a student writes into `labs/` is no source: the server reads it when a slide asks for it. */
 const labSources = ['manifest.json', 'README.md', 'contract']
 const labs = readdirSync(join(projectRoot, 'labs')).flatMap((lab) => labSources.map((name) => `labs/${lab}/${name}`))
-const forEveryPage = ['stage/messages.ts', 'stage/node-of.ts', 'package-lock.json']
+const forEveryPage = ['shared', 'stage/messages.ts', 'stage/node-of.ts', 'package-lock.json']
 const shared = ['engine', 'course', 'recording', 'slides', ...forEveryPage, ...labs]
 
 const decks: Part = {
@@ -33,7 +33,7 @@ const decks: Part = {
 const practice: Part = {
   name: 'practice',
   description: 'the practice site (about 10 seconds)',
-  sources: [...shared, 'stage/decode-text.ts', 'stage/read-text.ts'],
+  sources: shared,
   program: ['vite', 'bin/vite.js'],
   args: ['build', 'practice', '--emptyOutDir', '--outDir'],
 }

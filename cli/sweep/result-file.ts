@@ -13,9 +13,9 @@ import {
   writeSync,
 } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { writeWhole } from '../class/outputs/write-whole.ts'
+import { writeWhole } from '../../shared/write-atomically.ts'
 import { CouldNotRun, WrongUse } from '../failure.ts'
-import { readText } from '../../stage/read-text.ts'
+import { readText } from '../../shared/read-text.ts'
 import { systemFailureIn } from '../system-failure.ts'
 import { eachLine, LineTooLong } from './lines.ts'
 import { Lock } from '../batch/lock.ts'

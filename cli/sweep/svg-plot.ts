@@ -3,7 +3,7 @@ import { formatNumber } from '../format.ts'
 import { plotData, type Mark, type PlotData } from './series.ts'
 import { plainNumber, shownAs } from './show-numbers.ts'
 import type { Group } from './statistics.ts'
-import { escapeMarkup } from '../formats/escape-markup.ts'
+import { escapeMarkup } from '../../shared/escape-markup.ts'
 import { element, line, text, ticks } from './svg.ts'
 import type { Shape } from './table.ts'
 

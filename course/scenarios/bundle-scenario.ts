@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { build, type BuildFailure, type BuildOptions, type Message, type Plugin } from 'esbuild'
-import { readText } from '../../stage/read-text.ts'
+import { readText } from '../../shared/read-text.ts'
 import { engineEntries } from '../engine-entries.ts'
 
 const engine = fileURLToPath(new URL('../../engine', import.meta.url))

@@ -1,4 +1,4 @@
-import { utf16Of } from '../../stage/decode-text.ts'
+import { utf16Of } from '../../shared/decode-text.ts'
 
 const encoder = new TextEncoder()
 const [lineFeed, carriageReturn] = [0x0a, 0x0d]

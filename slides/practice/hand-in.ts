@@ -1,6 +1,6 @@
 /** A lab's files on their way out of the browser, as `peerlab grade` and `peerlab class` read them, and back in. */
 import { strToU8, unzipSync, zipSync } from 'fflate'
-import { decodeText } from '../../stage/decode-text.ts'
+import { decodeText } from '../../shared/decode-text.ts'
 import type { Files } from './labs.ts'
 
 export type FilesByLab = { readonly [lab: string]: Files }

@@ -12,7 +12,7 @@ import { hasNamedPipes } from '../../cli/grading/sandbox/sandbox.ts'
 import { expandHome } from '../../cli/main.ts'
 import { Output, type Stream } from '../../cli/output.ts'
 import { projectRoot } from '../../cli/project.ts'
-import { replacePath } from '../../cli/replace-path.ts'
+import { replacePath } from '../../shared/replace-path.ts'
 import { share } from '../../cli/start/share.ts'
 import { isSilentDisk } from '../../cli/start/silent-disk.ts'
 import { systemFailureIn } from '../../cli/system-failure.ts'
@@ -70,10 +70,7 @@ it('Windows: what a scanner may hold is renamed and removed with patience, where
   const impatient = files
     .trim()
     .split('\n')
-    .filter(
-      (file) =>
-        existsSync(join(projectRoot, file)) && !/^cli\/(?:re(?:move-folder|place-path)|batch\/lock)\.ts$/.test(file),
-    )
+    .filter((file) => existsSync(join(projectRoot, file)) && !/^cli\/(?:remove-folder|batch\/lock)\.ts$/.test(file))
     .filter((file) => /\brenameSync\(|\brmSync\([^\n]*recursive/.test(readFileSync(join(projectRoot, file), 'utf8')))
   expect(impatient).toEqual([])
 })

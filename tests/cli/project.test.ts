@@ -15,7 +15,7 @@ import manifest from '../../cli/package.json' with { type: 'json' }
 import { nameCommand, readPackedManifest } from '../../cli/packed-manifest.ts'
 import type * as Project from '../../cli/project.ts'
 import { projectRoot } from '../../cli/project.ts'
-import { replacePath } from '../../cli/replace-path.ts'
+import { replacePath } from '../../shared/replace-path.ts'
 import { runNpm } from '../../cli/run-npm.ts'
 import { closest, closestNumbered } from '../../cli/suggest.ts'
 import { systemFailureIn } from '../../cli/system-failure.ts'

@@ -10,6 +10,7 @@ const list = (...args: string[]): string[] => execFileSync('git', args, { cwd: r
 /** Where source is, and the tests for it. Lab files and contracts have known mistakes of their own: `course check`. */
 const rooms: readonly (readonly [source: RegExp, tests: string])[] = [
   [/^engine\/(?!README).*\.ts$/, 'tests/{engine,judging,decks}/**/*.test.ts'],
+  [/^shared\/.*\.ts$/, 'tests/{shared,cli,stage}/**/*.test.ts'],
   [/^stage\/.*\.ts$/, 'tests/{stage,player}/**/*.test.ts'],
   [/^cli\/(?!packaging|screenshots|site).*\.ts$/, 'tests/cli/**/*.test.ts'],
   [/^course\/(?!field-guide\/code\/).*\.ts$/, 'tests/{cli,player,repository}/**/*.test.ts'],

@@ -9,7 +9,7 @@ const minimum = { major: 22, minor: 13 }
 const featureDetected = ['cli/engine-build.ts: registerHooks', 'cli/trace/read-traces.ts: zstdDecompressSync']
 
 test('the installed package uses no Node API that is newer than Node 22.13', () => {
-  const files = globSync('{cli,course,recording,stage}/**/*.{ts,js}', {
+  const files = globSync('{cli,course,recording,shared,stage}/**/*.{ts,js}', {
     exclude: ['**/{node_modules,dist}/**', 'cli/{packaging,site}/**'],
   })
   const options = { allowJs: true, module: ts.ModuleKind.Preserve, lib: ['lib.es2024.d.ts'], types: ['node'] }

@@ -1,5 +1,5 @@
 import { formatArgument, formatNumber } from '../../format.ts'
-import { safeLine } from '../../formats/safe-text.ts'
+import { safeLine } from '../../../shared/safe-text.ts'
 import type { ClassTerms } from '../class-terms.ts'
 import { listOf } from '../list-of.ts'
 import { calledAs } from '../roster/student.ts'

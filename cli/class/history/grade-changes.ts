@@ -1,5 +1,5 @@
 import { formatNumber } from '../../format.ts'
-import { safeLine } from '../../formats/safe-text.ts'
+import { safeLine } from '../../../shared/safe-text.ts'
 import type { Mark } from '../marks/mark.ts'
 import { calledAs } from '../roster/student.ts'
 import type { StudentHistory } from './history.ts'

@@ -1,4 +1,4 @@
-import { safeLine } from '../../formats/safe-text.ts'
+import { safeLine } from '../../../shared/safe-text.ts'
 import type { ClassTerms } from '../class-terms.ts'
 import type { Student } from '../roster/student.ts'
 import type { HandIn } from '../submissions/hand-in.ts'

@@ -1,5 +1,5 @@
 import { formatNumber } from '../../format.ts'
-import { cutText, safeLine, safeText } from '../../formats/safe-text.ts'
+import { cutText, safeLine, safeText } from '../../../shared/safe-text.ts'
 import type { LabReport } from '../../grading/report.ts'
 import type { ClassTerms } from '../class-terms.ts'
 import { listOf } from '../list-of.ts'

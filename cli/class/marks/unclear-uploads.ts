@@ -1,4 +1,4 @@
-import { safeLine } from '../../formats/safe-text.ts'
+import { safeLine } from '../../../shared/safe-text.ts'
 import type { Student } from '../roster/student.ts'
 import { hashOf, type HandIn } from '../submissions/hand-in.ts'
 import type { CountedWork } from './counted-work.ts'

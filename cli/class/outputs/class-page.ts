@@ -1,7 +1,7 @@
 import type { LabReport } from '../../grading/report.ts'
 import { fileNameOf } from './file-names.ts'
 import { histogram } from './histogram.ts'
-import { html, type Markup } from './html.ts'
+import { html, type Markup } from '../../../shared/html.ts'
 import type { FailureGroup, ItemStatistics, Row } from './item-analysis.ts'
 import type { Mark } from '../marks/mark.ts'
 import type { Marks } from '../marks/marks.ts'

@@ -1,5 +1,5 @@
 import { csvRows, type CsvValue } from '../../formats/csv-cells.ts'
-import { safeLine } from '../../formats/safe-text.ts'
+import { safeLine } from '../../../shared/safe-text.ts'
 import type { Manifest } from '../../labs/manifest.ts'
 import type { Mark } from '../marks/mark.ts'
 import { dayMillis } from '../roster/moments.ts'

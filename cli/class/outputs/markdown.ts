@@ -1,4 +1,4 @@
-import { safeLine, safeText } from '../../formats/safe-text.ts'
+import { safeLine, safeText } from '../../../shared/safe-text.ts'
 
 /**
  * Text within a line of Markdown that is only text: no emphasis, link, mention, image, HTML or formula, and no end of a

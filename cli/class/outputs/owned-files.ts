@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto'
 import { existsSync, lstatSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { replacePath } from '../../replace-path.ts'
+import { replacePath } from '../../../shared/replace-path.ts'
 import type { ClassHistory } from '../history/history.ts'
 import { listOf } from '../list-of.ts'
-import { writeWhole } from './write-whole.ts'
+import { writeWhole } from '../../../shared/write-atomically.ts'
 
 type FileHashes = ClassHistory['fileHashes']
 

@@ -1,5 +1,5 @@
-import { cutText } from '../../formats/safe-text.ts'
-import { html, type Markup } from './html.ts'
+import { cutText } from '../../../shared/safe-text.ts'
+import { html, type Markup } from '../../../shared/html.ts'
 import type { Lines, Match, Program, SimilarPair } from '../similarity/similarity.ts'
 import type { LabSimilarity } from '../similarity/lab-similarity.ts'
 

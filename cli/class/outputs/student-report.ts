@@ -1,4 +1,4 @@
-import { cutText, safeLine, safeText } from '../../formats/safe-text.ts'
+import { cutText, safeLine, safeText } from '../../../shared/safe-text.ts'
 import type { Isolation, LabReport, TaskReport } from '../../grading/report.ts'
 import { markdownBlock, markdownText } from './markdown.ts'
 import { durationOf } from '../marks/lateness.ts'

@@ -1,7 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { WrongUse } from '../../failure.ts'
-import { safeLine } from '../../formats/safe-text.ts'
+import { safeLine } from '../../../shared/safe-text.ts'
 import type { ClassTerms } from '../class-terms.ts'
 import { gradeChanges, scoresOf } from '../history/grade-changes.ts'
 import type { StoredClass } from '../history/history.ts'

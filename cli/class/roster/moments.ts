@@ -1,5 +1,5 @@
 import { WrongUse } from '../../failure.ts'
-import { safeLine } from '../../formats/safe-text.ts'
+import { safeLine } from '../../../shared/safe-text.ts'
 import { normalize, parseDate, type DayOrder, type WrittenDate } from './parse-date.ts'
 import { timestampsIn } from './time-zones.ts'
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { WrongUse } from '../../failure.ts'
-import { decodeText } from '../../../stage/decode-text.ts'
+import { decodeText } from '../../../shared/decode-text.ts'
 import { parseRoster, rosterExample, type Roster, type RosterOptions } from './roster.ts'
 
 const mostBytes = 20 * 1024 * 1024

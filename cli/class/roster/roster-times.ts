@@ -1,5 +1,5 @@
 import { WrongUse, type Failure } from '../../failure.ts'
-import { safeLine } from '../../formats/safe-text.ts'
+import { safeLine } from '../../../shared/safe-text.ts'
 import { questionTo } from '../doubts.ts'
 import { deadlineOf } from '../marks/lateness.ts'
 import { isNothing, unwrapped } from './cells.ts'

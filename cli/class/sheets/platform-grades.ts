@@ -1,6 +1,6 @@
 import { formatNumber } from '../../format.ts'
-import { escapeMarkup } from '../../formats/escape-markup.ts'
-import { safeLine } from '../../formats/safe-text.ts'
+import { escapeMarkup } from '../../../shared/escape-markup.ts'
+import { safeLine } from '../../../shared/safe-text.ts'
 import type { ExportedGrades, StudentHistory } from '../history/history.ts'
 import type { Mark } from '../marks/mark.ts'
 import { calledAs } from '../roster/student.ts'

@@ -1,5 +1,5 @@
 import { LabProblem } from '../../labs/lab-file.ts'
-import { decodeText } from '../../../stage/decode-text.ts'
+import { decodeText } from '../../../shared/decode-text.ts'
 import type { Entry } from './entries.ts'
 
 export interface CodeText {

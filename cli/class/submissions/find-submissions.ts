@@ -1,6 +1,6 @@
 import { lstatSync } from 'node:fs'
 import { basename } from 'node:path'
-import { decodeText } from '../../../stage/decode-text.ts'
+import { decodeText } from '../../../shared/decode-text.ts'
 import { WrongUse } from '../../failure.ts'
 import type { Manifest } from '../../labs/manifest.ts'
 import type { Student } from '../roster/student.ts'

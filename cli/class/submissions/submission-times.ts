@@ -1,5 +1,5 @@
 import { WrongUse } from '../../failure.ts'
-import { safeLine } from '../../formats/safe-text.ts'
+import { safeLine } from '../../../shared/safe-text.ts'
 import { interpretDate, type MomentOptions } from '../roster/moments.ts'
 import type { TimeProblem } from '../roster/roster-times.ts'
 import type { Submission } from './find-submissions.ts'

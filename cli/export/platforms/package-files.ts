@@ -36,15 +36,9 @@ export function graderFiles({ id }: Manifest, folder: string): PackageFiles {
     )
   }
   const files: PackageFiles = new Map()
-  for (const room of ['cli', 'course/labs', 'course/scenarios', 'engine', `labs/${id}/contract`])
+  for (const room of ['cli', 'course/labs', 'course/scenarios', 'engine', 'shared', `labs/${id}/contract`])
     addFolder(files, join(projectRoot, room), `${folder}/${room}`)
-  for (const file of [
-    'LICENSE',
-    'tsconfig.json',
-    'course/engine-entries.ts',
-    'stage/decode-text.ts',
-    'stage/read-text.ts',
-  ])
+  for (const file of ['LICENSE', 'tsconfig.json', 'course/engine-entries.ts'])
     files.set(`${folder}/${file}`, read(join(projectRoot, file)))
   files.set(`${folder}/labs/${id}/manifest.json`, read(join(foldersOf(id).source, 'manifest.json')))
   for (const [file, content] of Object.entries(graderPackage())) {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { Manifest } from '../../labs/manifest.ts'
-import { escapeMarkup } from '../../formats/escape-markup.ts'
+import { escapeMarkup } from '../../../shared/escape-markup.ts'
 import { graderFiles, starterFiles, textFile, type PackageFiles } from './package-files.ts'
 
 /**

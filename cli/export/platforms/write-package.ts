@@ -3,7 +3,7 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { zipSync, type Zippable } from 'fflate'
 import { CouldNotRun, WrongUse } from '../../failure.ts'
 import { tidyUp } from '../../remove-folder.ts'
-import { replacePath } from '../../replace-path.ts'
+import { replacePath } from '../../../shared/replace-path.ts'
 import { systemFailureIn } from '../../system-failure.ts'
 import type { PackageFiles } from './package-files.ts'
 

@@ -38,9 +38,9 @@ export function engineFile(specifier: string): string {
 /** All that the programs are made of, as paths in the project. */
 export function sourcesOfPrograms(): readonly string[] {
   const contracts = labsWithContract().map((lab) => `labs/${lab}/contract`)
-  const command = ['built-part', 'failure', 'format', 'module-roots', 'project', 'remove-folder', 'replace-path']
+  const command = ['built-part', 'failure', 'format', 'module-roots', 'project', 'remove-folder']
   return [
-    ...['engine', 'course/labs', 'stage/decode-text.ts', 'stage/read-text.ts', 'cli/arena', 'cli/grading', 'cli/labs'],
+    ...['engine', 'course/labs', 'shared', 'cli/arena', 'cli/grading', 'cli/labs'],
     ...command.map((name) => `cli/${name}.ts`),
     ...['package-lock.json', ...contracts],
   ]

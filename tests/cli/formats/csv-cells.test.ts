@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { csvCell, csvRows } from '../../../cli/formats/csv-cells.ts'
-import { cutText, safeLine, safeText } from '../../../cli/formats/safe-text.ts'
+import { cutText, safeLine, safeText } from '../../../shared/safe-text.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 import { nastyText } from './nasty-text.ts'
 

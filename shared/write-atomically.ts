@@ -1,6 +1,6 @@
 import { closeSync, fsyncSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { replacePath } from '../../replace-path.ts'
+import { replacePath } from './replace-path.ts'
 
 /** Writes a file so that it is there whole, or as it was before, whenever the process ends. Makes its folder. */
 export function writeWhole(path: string, content: string | Uint8Array): void {

@@ -1,4 +1,4 @@
-import { escapeMarkup } from '../../formats/escape-markup.ts'
+import { escapeMarkup } from './escape-markup.ts'
 
 /** Text that is markup already. Only {@link html} makes it, so what is not one is escaped wherever it comes from. */
 class Markup {
