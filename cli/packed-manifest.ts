@@ -1,6 +1,6 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { replacePath } from '../shared/replace-path.ts'
+import { writeAtomically } from '../shared/write-atomically.ts'
 
 type Names = { readonly [name: string]: string }
 
@@ -33,9 +33,7 @@ export function readPackedManifest(folder: string): PackageManifest {
 
 /** Writes it whole or not at all. */
 export function writeManifest(folder: string, manifest: PackageManifest): void {
-  const unfinished = join(folder, `package.json.${process.pid}`)
-  writeFileSync(unfinished, `${JSON.stringify(manifest, null, 2)}\n`)
-  replacePath(unfinished, join(folder, 'package.json'))
+  writeAtomically(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
 }
 
 /**

@@ -1,22 +1,33 @@
-import { closeSync, fsyncSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs'
-import { dirname } from 'node:path'
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
 import { replacePath } from './replace-path.ts'
 
-/** Writes a file so that it is there whole, or as it was before, whenever the process ends. Makes its folder. */
-export function writeWhole(path: string, content: string | Uint8Array): void {
+export interface WriteOptions {
+  /** The file's permissions. Defaults to 0o666, less the umask. */
+  readonly mode?: number
+  /** Whether to wait until the data is on disk, so that it survives a power failure. Defaults to true. */
+  readonly flush?: boolean
+}
+
+/**
+ * Writes a file, creating its directory if necessary. Readers see either the old content or all of the new content, even
+ * if the process is killed or the disk fills up.
+ *
+ * @throws The file system's error. The old file is then unchanged.
+ */
+export function writeAtomically(path: string, content: string | Uint8Array, options: WriteOptions = {}): void {
   mkdirSync(dirname(path), { recursive: true })
-  const beside = `${path}.${process.pid}.part`
+  const temporary = temporaryPathFor(path)
   try {
-    const file = openSync(beside, 'w')
-    try {
-      writeFileSync(file, content)
-      fsyncSync(file)
-    } finally {
-      closeSync(file)
-    }
-    replacePath(beside, path)
+    writeFileSync(temporary, content, { flush: true, ...options })
+    replacePath(temporary, path)
   } catch (error) {
-    rmSync(beside, { force: true })
+    rmSync(temporary, { force: true })
     throw error
   }
+}
+
+/** The temporary file is in the same directory, because a rename can't cross file systems. */
+export function temporaryPathFor(path: string): string {
+  return join(dirname(path), `.${basename(path)}.${process.pid}.part`)
 }

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
-import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
-import { dirname } from 'node:path'
+import { appendFileSync, existsSync, readFileSync } from 'node:fs'
+import { writeAtomically } from '../shared/write-atomically.ts'
 import { messageOf } from './contain.ts'
 import { isValidRow } from './valid-row.ts'
 
@@ -117,10 +117,8 @@ export class Store {
   /** The old file stays until the new one is complete. */
   #writeAll(file: string): void {
     const rows = [...this.#tables].flatMap(([name, table]) => Array.from(table, (row): Line => [name, ...row]))
-    mkdirSync(dirname(file), { recursive: true })
     const lines = [this.header, ...rows].map((row) => JSON.stringify(row))
-    writeFileSync(`${file}.new`, [...lines, ...this.skippedLines].join('\n'), { mode: 0o600 })
-    renameSync(`${file}.new`, file)
+    writeAtomically(file, [...lines, ...this.skippedLines].join('\n'), { mode: 0o600 })
     this.#growth = 0
   }
 }

@@ -100,7 +100,7 @@ function pageFile({ id }: Manifest, asked: string | undefined): OutputFile {
   const folder = join(workspaceRoot, '.peerlab', 'arena')
   if (asked === undefined) mkdirSync(folder, { recursive: true })
   const example = `${id}.html`
-  const file = new OutputFile(asked ?? join(folder, example), undefined, { option: '--page', example })
+  const file = new OutputFile(asked ?? join(folder, example), { option: '--page', example })
   file.check()
   const existing = statSync(file.path, { throwIfNoEntry: false })
   if (existing?.isFile() === true && existing.size > 0 && !isArenaPage(readFileSync(file.path, 'latin1'))) {

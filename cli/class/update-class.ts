@@ -4,6 +4,7 @@
  */
 import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { writeAtomically } from '../../shared/write-atomically.ts'
 import { readText } from '../../shared/read-text.ts'
 import { WrongUse } from '../failure.ts'
 import { releasedHistory } from '../init/released-history.ts'
@@ -15,7 +16,6 @@ import {
   mergeHistories,
   planSync,
   readHistory,
-  writeAtomically,
   writeHistory,
   type FileHistory,
   type Files,

@@ -1,6 +1,6 @@
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { replacePath } from '../../shared/replace-path.ts'
+import { writeAtomically } from '../../shared/write-atomically.ts'
 
 /** A list of the project that names files of a folder: browsers cannot look into folders. */
 interface List {
@@ -70,8 +70,7 @@ export function listModules(root: string): readonly string[] {
       const add = (changed: string, entry: Entry): string =>
         list.add(changed, entry, all[all.findIndex(({ path: place }) => place === entry.path) - 1])
       // Another process may read it now, or write the same.
-      writeFileSync(`${path}.${process.pid}`, missing.reduce(add, text))
-      replacePath(`${path}.${process.pid}`, path)
+      writeAtomically(path, missing.reduce(add, text))
       return true
     })
     .map(({ file }) => file)

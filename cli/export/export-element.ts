@@ -22,7 +22,7 @@ export async function exportElement(
   const known = []
   for (const id of ids) known.push(await knownScenario(id))
   const chosen = [...new Set(known)].map(scenarioNamed)
-  const file = new OutputFile(out, undefined, { option: '--out', example: 'peerlab-demo.js' })
+  const file = new OutputFile(out, { option: '--out', example: 'peerlab-demo.js' })
   file.check()
   const element = readFileSync(join(await builtDemos(context), 'peerlab-demo.js'), 'utf8')
   const simulator = await bundleSimulator(chosen, (id) => ownScenario(id)?.typed)

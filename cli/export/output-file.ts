@@ -1,7 +1,7 @@
 import { accessSync, constants, existsSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { basename, dirname, join, resolve } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { CouldNotRun, WrongUse } from '../failure.ts'
-import { replacePath } from '../../shared/replace-path.ts'
+import { temporaryPathFor, writeAtomically } from '../../shared/write-atomically.ts'
 import { systemFailureIn } from '../system-failure.ts'
 import { protectUserFiles } from './protect-files.ts'
 
@@ -15,13 +15,10 @@ export interface AskedFor {
 /** A file that is written whole or not at all. */
 export class OutputFile {
   readonly path: string
-  readonly #write: typeof writeFileSync
   readonly #asked: AskedFor
 
-  /** `write` is there for tests. */
-  constructor(path: string, write = writeFileSync, asked: AskedFor = { option: '--output', example: 'slides.pdf' }) {
+  constructor(path: string, asked: AskedFor = { option: '--output', example: 'slides.pdf' }) {
     this.path = resolve(path)
-    this.#write = write
     this.#asked = asked
   }
 
@@ -46,8 +43,9 @@ export class OutputFile {
     try {
       if (found !== undefined) accessSync(this.path, constants.W_OK)
       if (found?.isFile() !== false) {
-        this.#write(this.#fresh(), '')
-        rmSync(this.#fresh())
+        const probe = temporaryPathFor(this.#target())
+        writeFileSync(probe, '')
+        rmSync(probe)
       }
     } catch (error) {
       throw this.#refusal(error)
@@ -60,11 +58,9 @@ export class OutputFile {
     const found = statSync(this.path, { throwIfNoEntry: false })
     try {
       // A device or a pipe is not to be replaced by a file.
-      if (found?.isFile() === false) return this.#write(this.path, data)
-      this.#write(this.#fresh(), data, { flush: true })
-      replacePath(this.#fresh(), this.#target())
+      if (found?.isFile() === false) writeFileSync(this.path, data)
+      else writeAtomically(this.#target(), data)
     } catch (error) {
-      rmSync(this.#fresh(), { force: true })
       throw this.#refusal(error)
     }
   }
@@ -72,11 +68,6 @@ export class OutputFile {
   /** A link stays a link. */
   #target(): string {
     return existsSync(this.path) ? realpathSync(this.path) : this.path
-  }
-
-  /** Beside it, because a file can only be renamed on its own disk. */
-  #fresh(): string {
-    return join(dirname(this.#target()), `.${basename(this.path)}.${process.pid}.part`)
   }
 
   #refusal(cause: unknown): CouldNotRun {

@@ -80,7 +80,7 @@ export class ReportFile {
   #prepare(path: string): OutputFile {
     // The folder may be the student's checkout: a link there could lead the report over another file.
     if (this.#isOwnPlace && lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true) rmSync(path)
-    return new OutputFile(path, undefined, { option: '--out', example: basename(path) })
+    return new OutputFile(path, { option: '--out', example: basename(path) })
   }
 }
 

@@ -3,11 +3,11 @@
  * We record the ID of every version that we provide, and only replace or delete a file that still matches one of them.
  */
 import { createHash } from 'node:crypto'
-import { existsSync, lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { existsSync, lstatSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { readText } from '../../shared/read-text.ts'
 import { CouldNotRun } from '../failure.ts'
-import { replacePath } from '../../shared/replace-path.ts'
+import { writeAtomically } from '../../shared/write-atomically.ts'
 
 /** File contents by relative path, with `/` as the separator. */
 export type Files = ReadonlyMap<string, string | Uint8Array>
@@ -25,6 +25,9 @@ export interface SyncPlan {
 
 /** Where we save the new versions of kept files, so that the user can compare them. */
 export const newVersionsDir = '.peerlab/new'
+
+/** Writes are atomic because a half-written file would look like the user's edit, but flushing thousands of them is too slow. */
+const bulkWrite = { flush: false }
 
 /**
  * Decides what to do with each file, without changing anything.
@@ -55,8 +58,8 @@ export function applySync(dir: string, files: Files, history: FileHistory, plan:
   const changed = new Set([...plan.added, ...plan.updated])
   const extended = new Map(history)
   for (const [path, content] of files) {
-    if (changed.has(path)) writeAtomically(join(dir, path), content)
-    else if (plan.kept.includes(path)) writeAtomically(join(dir, newVersionsDir, path), content)
+    if (changed.has(path)) writeAtomically(join(dir, path), content, bulkWrite)
+    else if (plan.kept.includes(path)) writeAtomically(join(dir, newVersionsDir, path), content, bulkWrite)
     extended.set(path, [...new Set([...(history.get(path) ?? []), contentId(content)])])
   }
   return extended
@@ -110,16 +113,4 @@ export function mergeHistories(...histories: readonly FileHistory[]): FileHistor
     for (const [path, ids] of history) merged.set(path, [...new Set([...(merged.get(path) ?? []), ...ids])])
   }
   return merged
-}
-
-/** A half-written file would look like the user's edit, and we would never repair it. */
-export function writeAtomically(file: string, content: string | Uint8Array): void {
-  mkdirSync(dirname(file), { recursive: true })
-  const temporary = `${file}.${process.pid}.part`
-  try {
-    writeFileSync(temporary, content)
-    replacePath(temporary, file)
-  } finally {
-    rmSync(temporary, { force: true })
-  }
 }

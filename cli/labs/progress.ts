@@ -1,5 +1,6 @@
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { writeAtomically } from '../../shared/write-atomically.ts'
 import { workspaceRoot } from '../project.ts'
 import { readText } from '../../shared/read-text.ts'
 import { replacePath } from '../../shared/replace-path.ts'
@@ -51,11 +52,7 @@ export class ProgressFile {
   update(lab: string, change: (before: LabProgress) => LabProgress): void {
     const progress = this.#read()
     const after = { ...progress, [lab]: { ...change(progress[lab] ?? none), usedAt: new Date().toISOString() } }
-    mkdirSync(dirname(this.path), { recursive: true })
-    // Written beside it and renamed: a full disk or a crash leaves the old file whole.
-    const fresh = `${this.path}.${process.pid}.new`
-    writeFileSync(fresh, `${JSON.stringify(after, null, 2)}\n`)
-    replacePath(fresh, this.path)
+    writeAtomically(this.path, `${JSON.stringify(after, null, 2)}\n`)
   }
 
   #read(): Progress {

@@ -4,12 +4,12 @@
  * each system beside it, for those whose own is too old.
  */
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, rmSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import cli from '../package.json' with { type: 'json' }
 import { offlinePackage } from '../project.ts'
-import { replacePath } from '../../shared/replace-path.ts'
+import { writeAtomically } from '../../shared/write-atomically.ts'
 import { runNpm } from '../run-npm.ts'
 import { writeManifest } from '../packed-manifest.ts'
 import { withUnpacked } from './unpacked.ts'
@@ -41,9 +41,7 @@ withUnpacked(positionals[0], (folder, manifest) => {
     env: { ...process.env, COPYFILE_DISABLE: '1' }, // macOS would add a hidden file beside each file
     maxBuffer: Infinity,
   })
-  const unfinished = `${file}.${process.pid}`
-  writeFileSync(unfinished, packed)
-  replacePath(unfinished, file)
+  writeAtomically(file, packed)
 })
 if (values['with-node'] === true) {
   const nodes = Object.entries(cli.optionalDependencies).map(([name, version]) => `${name}@${version}`)

@@ -77,7 +77,7 @@ function outputFor(
   example: string,
 ): OutputFile | undefined {
   if (path === undefined) return undefined
-  const file = new OutputFile(path, undefined, { option, example })
+  const file = new OutputFile(path, { option, example })
   file.check(others)
   return file
 }

@@ -13,7 +13,7 @@ import {
   writeSync,
 } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { writeWhole } from '../../shared/write-atomically.ts'
+import { writeAtomically } from '../../shared/write-atomically.ts'
 import { CouldNotRun, WrongUse } from '../failure.ts'
 import { readText } from '../../shared/read-text.ts'
 import { systemFailureIn } from '../system-failure.ts'
@@ -94,7 +94,7 @@ export class ResultFile {
   /** Makes it ready for lines behind those that were found; what stands behind them is cut away. */
   open({ end, isUtf16 = false }: Found): void {
     try {
-      if (isUtf16) writeWhole(this.path, readText(this.path))
+      if (isUtf16) writeAtomically(this.path, readText(this.path))
       this.#file = openSync(this.path, constants.O_RDWR | constants.O_CREAT, 0o666)
       if (fstatSync(this.#file).size > end) ftruncateSync(this.#file, end)
       this.#end = end

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import {
+import fs, {
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -12,10 +12,11 @@ import {
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { OutputFile } from '../../cli/export/output-file.ts'
 import { call } from './support/peerlab.ts'
 import { close } from './support/ports.ts'
+import { replaceBuiltin } from './support/replace-builtin.ts'
 
 let folder: string
 
@@ -25,11 +26,15 @@ beforeEach(() => {
 
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-/** A disk that is full after half of what is written to it. */
-const fullDisk = ((path: string, data: Uint8Array) => {
-  writeFileSync(path, data.subarray(0, data.length / 2))
-  throw new Error('ENOSPC: no space left on device, write')
-}) as typeof writeFileSync
+/** Until the test ends, the disk fills up halfway through each write. */
+function fillDisk(): void {
+  const write = fs.writeFileSync
+  const restore = replaceBuiltin(fs, 'writeFileSync', (path: string, data: Uint8Array) => {
+    write(path, data.subarray(0, data.length / 2))
+    throw Object.assign(new Error(`ENOSPC: no space left on device, write`), { code: 'ENOSPC' })
+  })
+  onTestFinished(restore)
+}
 
 describe('the file of an export', () => {
   it('is written whole, and leaves nothing beside it', () => {
@@ -41,13 +46,14 @@ describe('the file of an export', () => {
     expect(readFileSync(file.path, 'utf8')).toBe('new')
   })
 
-  it('is what it was before where the disk is full', () => {
+  it('keeps its old content, and leaves no temporary file, when the disk is full', () => {
     const path = join(folder, 'slides.pdf')
-    const file = new OutputFile(path, fullDisk)
-    expect(() => file.write(Buffer.from('new'))).toThrow(`${path} could not be written: the disk is full.`)
-    expect(readdirSync(folder)).toEqual([])
     writeFileSync(path, 'old')
-    expect(() => file.write(Buffer.from('new'))).toThrow('could not be written')
+    fillDisk()
+    for (const each of [path, join(folder, 'new.pdf')]) {
+      const write = (): void => new OutputFile(each).write(Buffer.from('new'))
+      expect(write).toThrow(`${each} could not be written: the disk is full.`)
+    }
     expect(readdirSync(folder)).toEqual(['slides.pdf'])
     expect(readFileSync(path, 'utf8')).toBe('old')
   })

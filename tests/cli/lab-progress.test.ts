@@ -1,5 +1,5 @@
 /** What a student has done, and which lab a command without a name means. */
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
@@ -69,5 +69,4 @@ test('a progress file that is broken is kept beside the new one', () => {
   work(gossip, true)
   expect(progress.last).toBe(gossip.id)
   expect(readFileSync(`${progress.path}.broken`, 'utf8')).toBe('{"03-gossip":')
-  expect(existsSync(`${progress.path}.new`)).toBe(false)
 })

@@ -66,7 +66,7 @@ it('PowerShell: it refuses npx, so a terminal on Windows reads npx.cmd, and a fi
 })
 
 it('Windows: what a scanner may hold is renamed and removed with patience, wherever that is done', () => {
-  const files = execFileSync('git', ['ls-files', 'cli/*.ts'], { cwd: projectRoot, encoding: 'utf8' })
+  const files = execFileSync('git', ['ls-files', 'cli/*.ts', 'stage/*.ts'], { cwd: projectRoot, encoding: 'utf8' })
   const impatient = files
     .trim()
     .split('\n')

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { replacePath } from '../../../shared/replace-path.ts'
 import type { ClassHistory } from '../history/history.ts'
 import { listOf } from '../list-of.ts'
-import { writeWhole } from '../../../shared/write-atomically.ts'
+import { writeAtomically } from '../../../shared/write-atomically.ts'
 
 type FileHashes = ClassHistory['fileHashes']
 
@@ -47,7 +47,7 @@ export class OwnedFiles {
     const hash = sha256(content)
     if (this.#hashOnDisk(path) !== hash) {
       if (!this.isOurs(path)) this.#moveAside(path)
-      writeWhole(join(this.#directory, path), content)
+      writeAtomically(join(this.#directory, path), content)
     }
     this.#hashes.set(path, hash)
   }

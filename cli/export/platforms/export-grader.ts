@@ -25,7 +25,7 @@ export interface GraderRequest {
 export function exportGradescope(context: Context, { lab, out, key }: GraderRequest): void {
   const manifest = gradedLab(lab)
   const asked = { option: '--out', example: 'autograder.zip' }
-  const file = new OutputFile(out ?? `gradescope-${manifest.id}.zip`, undefined, asked)
+  const file = new OutputFile(out ?? `gradescope-${manifest.id}.zip`, asked)
   file.check([key])
   const files = gradescopeFiles(manifest, keyBytes(key))
   file.write(zipOf(files))
