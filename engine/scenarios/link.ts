@@ -14,6 +14,13 @@ const scheme = 'peerlab:'
 /** What stands before the scenario: the scheme, or the address of a playground. An older one has the scheme behind a #. */
 const beginning = /^(?:peerlab:|https?:\/\/.*?\/playground(?:\/|#peerlab:))/i
 
+/** Query parameters that social networks, ad platforms, and newsletters append to links. */
+const trackingParameters =
+  /(?<=[?&;])(?:(?:utm|mc|mtm|pk|hsa)_\w+|(?:fb|g|d|ms|tw|tt|y)clid|[gw]braid|igsh(?:id)?|li_fat_id|mkt_tok|_hs\w+|_g[al]|ref_src)=[^&;#]*[&;]?/g
+
+/** These are appended too, but a scenario's own parameter could have the same name. */
+const ambiguousTrackingNames = ['ref', 'si', 'trk']
+
 /** What a link may say beside the run itself, so that whoever opens it sees the same, or is told that it differs. */
 export interface LinkNotes {
   /** Where the playhead stood, in ms. */
@@ -82,7 +89,7 @@ export function readLink(link: string): RunLink {
     const wanted = `such links start with ${scheme}, or are web addresses with /playground/`
     throw new RangeError(`${describe(link)} is not a link to a run; ${wanted}`)
   }
-  const [id = '', query = ''] = whole.replace(beginning, '').split(/\?(.*)/s)
+  const [id = '', query = ''] = whole.replace(beginning, '').split(/\/?\?(.*)/s)
   const definitions = findScenario(id).parameters
   const parameters: Record<string, unknown> = {}
   const actions: Recorded<ActionInput>[] = []
@@ -98,7 +105,7 @@ export function readLink(link: string): RunLink {
     else if (name === 'fingerprint' || name === 'version' || name === 'code') notes[name] = value
     else if (name === 'do') actions.push(parseAction(value))
     else if (Object.hasOwn(definitions, name)) parameters[name] = parseParameter(name, definitions[name]!, value)
-    else throw new UnknownParameter(name, Object.keys(definitions), id)
+    else if (!ambiguousTrackingNames.includes(name)) throw new UnknownParameter(name, Object.keys(definitions), id)
   }
   if (seed === undefined || !Number.isSafeInteger(seed) || seed < 0) {
     throw new RangeError(`the link's seed is ${describe(seed)}; it must be a whole number from 0`)
@@ -112,6 +119,10 @@ function mend(link: string): string {
     .replace(/\s*[\r\n][\s>]*/g, '')
     .replace(/^[\s<("'\u2018-\u201E]+|[\s.,;!?*)>"'\u2018-\u201E]+$/g, '')
     .replace(/&amp;/g, '&')
+    // Some trackers start a second query instead of extending the first.
+    .replace(/(=[^?#/]*)\?(?=\w+=)/, '$1&')
+    .replace(trackingParameters, '')
+    .replace(/&$/, '')
   // A seed has no escape: where nothing else stands between the parts, these are what is escaped.
   return /[;&]/.test(whole) ? whole : whole.replace(/%[0-7][\dA-F]/gi, decodeURIComponent)
 }

@@ -115,6 +115,17 @@ describe('a link', () => {
   })
 })
 
+test.each([
+  'peerlab:gossip?seed=7;size=12&utm_source=news&utm_medium=email',
+  'peerlab:gossip?utm_source=news&seed=7;size=12',
+  'peerlab:gossip?seed=7;size=12?fbclid=IwAR_1-x',
+  'peerlab:gossip?seed=7%3Bsize%3D12&fbclid=IwAR_1-x).',
+  'peerlab:gossip/?seed=7;size=12&ref=blog.example.org',
+  'https://example.org/slides.html?gclid=1#/playground/gossip?seed=7;size=12',
+])('ignores the tracking parameters in %s', (link) => {
+  expect(fromLink(link)).toEqual({ scenario: 'gossip', seed: 7, parameters: { size: 12 }, actions: [] })
+})
+
 describe('a broken link is refused, with what is wrong:', () => {
   test.each<[string, string, string]>([
     [
