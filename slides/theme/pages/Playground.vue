@@ -95,9 +95,12 @@ watch(
   [() => route.fullPath, isReady],
   ([path]) => {
     if (!isReady.value || plain(path) === plain(own)) return
-    const id = path.replace(/^\/playground\//, '')
-    if (scenarios.some((each) => each.id === id)) choose(id)
-    else show(location.href)
+    const id = route.path.split('/')[2] ?? ''
+    // Without a scenario there's nothing for a query to configure: it can only hold tracking parameters.
+    if (id === '' && route.hash === '') return
+    if (!scenarios.some((each) => each.id === id)) show(location.href)
+    else if (Object.keys(route.query).length === 0) choose(id)
+    else show(/[?&;]seed(?:=|%3D)/i.test(path) ? location.href : `peerlab:${id}?seed=1;${path.split(/\?(.*)/)[1]}`)
   },
   { immediate: true },
 )
