@@ -11,7 +11,7 @@ export function nearbySlidesPlugin() {
     name: 'peerlab:nearby-slides',
     enforce: 'pre' as const,
     transform(code: string, id: string): string | undefined {
-      const [, file = ''] = /\/internals\/(\w+)\.vue$/.exec(id) ?? []
+      const [, file = ''] = /\/@slidev\/client\/(?:internals|pages)\/(\w+)\.vue$/.exec(id) ?? []
       return changes[file]?.reduce((text, [before, after]) => {
         const changed = text.replace(before, after)
         if (changed !== text) return changed
@@ -34,5 +34,10 @@ const changes: { readonly [file: string]: readonly (readonly [before: string, af
   QuickOverview: [
     ['<SlideWrapper', '<WhenSeen :is-first="route.no === currentSlideNo"><SlideWrapper'],
     ['render-context="overview"\n              />', 'render-context="overview"\n              /></WhenSeen>'],
+  ],
+  // The page at `/overview`. Mounting all of its slides at once freezes the tab for minutes.
+  overview: [
+    ['<SlideWrapper', '<WhenSeen><SlideWrapper'],
+    ['<DrawingPreview', '</WhenSeen><DrawingPreview'],
   ],
 }

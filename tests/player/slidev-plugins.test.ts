@@ -36,6 +36,7 @@ test('the page that shows slides comes with the first script, and only slides ne
   expect(changedIn('internals/QuickOverview.vue', nearbySlidesPlugin()).join('\n')).toMatch(
     /<WhenSeen [^]*<\/WhenSeen>/,
   )
+  expect(changedIn('pages/overview.vue', nearbySlidesPlugin()).join('\n')).toMatch(/<WhenSeen>[^]*<\/WhenSeen>/)
 })
 
 test('the first page asks at once for all files of the first slide and its fonts, and for no other', () => {
