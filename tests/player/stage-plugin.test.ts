@@ -17,9 +17,8 @@ async function open() {
   }
   const { stagePlugin } = await load<typeof Source>('theme/stage-client/stage-plugin.ts', {
     '../../../stage/room.ts': { Room },
-    '../../../stage/lab-code.ts': {
-      readLabCode: async (workspace: string, lab: string) =>
-        lab === 'notes' ? undefined : { name: `${workspace}/${lab}` },
+    '../../../course/labs/starter-code.ts': {
+      readStarterCode: async (root: string, lab: string) => (lab === 'notes' ? undefined : { name: `${root}/${lab}` }),
     },
     '../../../stage/workspace.ts': {
       labsIn: () => ['notes', 'one'],
@@ -33,7 +32,7 @@ async function open() {
       },
     },
   })
-  return { plugin: stagePlugin('mine'), done }
+  return { plugin: stagePlugin('mine', 'peerlab'), done }
 }
 
 test('an author’s server has a room and watches the workspace until it closes', async () => {
@@ -61,10 +60,10 @@ test('it answers for lab code and recorded runs, and passes on other requests an
   expect(passedOn).toEqual([[], [], [[]], [[new Error('no thread')]]])
 })
 
-test('a built site has the code of each lab, and nothing of other folders', async () => {
+test('a build includes each lab’s starter code instead of the workspace’s files', async () => {
   const emitFile = vi.fn()
   await (await open()).plugin.generateBundle.call({ emitFile })
   expect(emitFile.mock.calls).toEqual([
-    [{ type: 'asset', fileName: 'lab-code/one.json', source: '{"name":"mine/one"}' }],
+    [{ type: 'asset', fileName: 'lab-code/one.json', source: '{"name":"peerlab/one"}' }],
   ])
 })

@@ -13,7 +13,7 @@ import { stagePlugin } from '../stage-client/stage-plugin.ts'
 const project = join(dirname(fileURLToPath(import.meta.url)), '..', '..', '..')
 
 export default defineVitePluginsSetup(() => [
-  stagePlugin(process.env['PEERLAB_WORKSPACE'] ?? project),
+  stagePlugin(process.env['PEERLAB_WORKSPACE'] ?? project, project),
   notesPlugin(),
   firstSlidePlugin(),
   nearbySlidesPlugin(),

@@ -1,5 +1,5 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http'
-import { readLabCode } from '../../../stage/lab-code.ts'
+import { readStarterCode } from '../../../course/labs/starter-code.ts'
 import { labCodePath } from '../../../stage/messages.ts'
 import { Room } from '../../../stage/room.ts'
 import { answerRecorded } from '../../../stage/recorded.ts'
@@ -20,10 +20,12 @@ interface Emitter {
 }
 
 /**
- * What the server of the built decks gives, for authors: demos in step, the student's file, progress. A site on the web has
- * the lab files as they are when it is built.
+ * What the server of the built decks gives, for authors: demos in step, the student's file, progress. A build gets the
+ * starter code instead, because it's cached, packaged, and published.
+ *
+ * @param root Peerlab's directory
  */
-export function stagePlugin(workspace: string) {
+export function stagePlugin(workspace: string, root: string) {
   return {
     name: 'peerlab:stage',
     configureServer({ httpServer, middlewares }: DevServer): void {
@@ -43,8 +45,8 @@ export function stagePlugin(workspace: string) {
       })
     },
     async generateBundle(this: Emitter): Promise<void> {
-      for (const lab of labsIn(workspace)) {
-        const code = await readLabCode(workspace, lab)
+      for (const lab of labsIn(root)) {
+        const code = await readStarterCode(root, lab)
         if (code !== undefined)
           this.emitFile({ type: 'asset', fileName: labCodePath(lab), source: JSON.stringify(code) })
       }
