@@ -29,7 +29,6 @@ const player = shallowRef<Component>()
 const trouble = ref(false)
 
 async function load(): Promise<void> {
-  trouble.value = false
   try {
     const { Compare, Demo } = await import('./player.ts')
     player.value = kind === 'demo' ? Demo : Compare
@@ -37,6 +36,8 @@ async function load(): Promise<void> {
     trouble.value = true
   }
 }
+/** Browsers remember a failed import, so only a reload can retry it. */
+const reload = (): void => location.reload()
 watch(isNear, (near) => {
   if (near && player.value === undefined) void load()
 })
@@ -71,7 +72,7 @@ watch(
     <div class="demo-slide" :class="{ 'is-empty': isEmpty }" :style="expected">
       <component :is="player" v-if="player" ref="shown" v-bind="options" :is-hidden="!isSeen" />
       <p v-else-if="trouble" class="note" role="alert">
-        {{ strings.broken }} <button type="button" class="button" @click="load">{{ strings.again }}</button>
+        {{ strings.broken }} <button type="button" class="button" @click="reload">{{ strings.reload }}</button>
       </p>
       <!-- As large as what will stand here. -->
       <div v-else class="demo is-standalone" :class="`is-coming-${kind}`" aria-busy="true">

@@ -3,6 +3,7 @@ import { labEntry } from '../../stage/messages.ts'
 import type { LabCode } from '../practice/messages.ts'
 import { shelf } from '../practice/shelf.ts'
 import { keyOf, withStarter } from '../practice/work.ts'
+import { requireLoaded } from '../theme/player/require-loaded.ts'
 import type { SandboxedWorker } from '../theme/sandbox/sandboxed-worker.ts'
 import { Sandboxes } from '../theme/sandbox/sandboxes.ts'
 import { room } from '../theme/stage-client/room-state.ts'
@@ -13,7 +14,9 @@ export function startWorker(): Worker {
   return new Worker(new URL('../theme/player/worker.ts', import.meta.url), { type: 'module' })
 }
 
-export const sandboxes = new Sandboxes(async () => (await import('../practice/worker.ts?script')).default())
+export const sandboxes = new Sandboxes(() =>
+  requireLoaded(import('../practice/worker.ts?script').then((script) => script.default())),
+)
 
 const followed = new Set<string>()
 
@@ -34,7 +37,9 @@ function follow(lab: string): void {
 
 /** The files as they were left in the editor, or as the lab begins. Throws with the first thing that is wrong in them. */
 async function codeOf(id: string): Promise<LabCode> {
-  const [{ labs }, { Compiler }] = await Promise.all([import('../practice/labs.ts'), import('../practice/compiler.ts')])
+  const [{ labs }, { Compiler }] = await requireLoaded(
+    Promise.all([import('../practice/labs.ts'), import('../practice/compiler.ts')]),
+  )
   const lab = labs.find((each) => each.id === id)!
   const { files } = withStarter(shelf.read(id), lab.starter)
   const compiler = new Compiler()

@@ -207,7 +207,7 @@ test('a worker that fails refuses all open requests, and is not used again', asy
   await (await runOn(client)).fail('while it was idle')
   await settle()
   expect([...asked, run].map(({ error }) => error?.message)).toEqual([
-    ...['out of memory', 'out of memory', 'the worker could not be started'],
+    ...['out of memory', 'out of memory', expect.stringContaining('reloading the page')],
   ])
   expect(workers.map(({ isEnded }) => isEnded)).toEqual([true, true, true])
 })

@@ -15,6 +15,7 @@ import DemoChart from './DemoChart.vue'
 import DemoCosts from './DemoCosts.vue'
 import DemoPicture from './DemoPicture.vue'
 import DemoWorking from './DemoWorking.vue'
+import RetryButton from './RetryButton.vue'
 import StageNote from './StageNote.vue'
 
 const props = defineProps<{
@@ -122,7 +123,7 @@ function setSeed(seed: number): void {
       </div>
       <p v-if="player.problem.value" role="alert">
         <span>{{ player.problem.value }}</span>
-        <button type="button" @click="player.retry()">{{ strings.tryAgain }}</button>
+        <RetryButton :player="player" />
       </p>
     </section>
     <DemoWorking v-if="eventsSoFar !== undefined" class="remark" :events="eventsSoFar" @stop="stop" />

@@ -23,6 +23,7 @@ import DemoDrawer from './DemoDrawer.vue'
 import DemoPicture from './DemoPicture.vue'
 import DemoWhy from './DemoWhy.vue'
 import DemoWorking from './DemoWorking.vue'
+import RetryButton from './RetryButton.vue'
 import StageNote from './StageNote.vue'
 
 const props = defineProps<{
@@ -195,8 +196,10 @@ watch(player.recording, (recording, before) => {
     <div v-if="player.problem.value" class="problem" role="alert">
       <b>{{ strings.problem }}</b>
       <p>{{ player.problem.value }}</p>
-      <p v-if="player.spec.value.lab">{{ wayOut(player.spec.value.lab) }}</p>
-      <button type="button" @click="player.retry()">{{ strings.tryAgain }}</button>
+      <p v-if="player.spec.value.lab && player.problem.value !== strings.notLoaded">
+        {{ wayOut(player.spec.value.lab) }}
+      </p>
+      <RetryButton :player="player" />
       <button v-if="!standalone" type="button" @click="player.showRecorded()">{{ strings.showRecorded }}</button>
     </div>
     <DemoWorking

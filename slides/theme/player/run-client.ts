@@ -4,6 +4,7 @@ import type { Explanation } from '@peerlab/engine/measures'
 import { keepWorker, ownScenarios, takeWorker, type RunWorker } from './idle-worker.ts'
 import type { Answer, LabCalls, PacketQuestion, Question, Request } from './messages.ts'
 import { isLarge, type RecordingData } from '../../../recording/recording.ts'
+import { strings } from './strings.ts'
 
 /**
  * A worker that has been silent for this long, in ms, is in a loop that does not end: a student's file may have one. A
@@ -96,7 +97,7 @@ export class RunClient {
     own.worker.onmessage = ({ data }: MessageEvent<Answer>) => this.#receive(data)
     own.worker.onerror = (event) => {
       event.preventDefault()
-      this.#failAll(new Error(event.message || 'the worker could not be started'))
+      this.#failAll(new Error(event.message || strings.notLoaded))
     }
     return own
   }

@@ -6,6 +6,7 @@ import type { SandboxedWorker } from '../sandbox/sandboxed-worker.ts'
 import { Sandboxes } from '../sandbox/sandboxes.ts'
 import { room } from '../stage-client/room-state.ts'
 import { isServed } from '../stage-client/served.ts'
+import { requireLoaded } from './require-loaded.ts'
 import { strings } from './strings.ts'
 
 export function startWorker(): Worker {
@@ -13,9 +14,11 @@ export function startWorker(): Worker {
 }
 
 /** For the files of labs. */
-export const sandboxes = new Sandboxes(async () => (await import('./worker.ts?script')).default())
+export const sandboxes = new Sandboxes(() =>
+  requireLoaded(import('./worker.ts?script').then((script) => script.default())),
+)
 
-/** A worker that runs the file of a lab as it is now: a server reads it anew, a site on the web has it as it was built. */
+/** A worker that runs the file of a lab as it is now: a server reads it anew, a published site has the starter. */
 export function startLabWorker(lab: string): SandboxedWorker {
   return sandboxes.take(fetchLabCode(lab))
 }

@@ -22,6 +22,8 @@ export const strings = {
   stopped: 'It was stopped before its end.',
   problem: 'This demo could not run',
   tryAgain: 'Try again',
+  notLoaded: "Part of the demo couldn't be loaded. If the site was updated, reloading the page will fix it.",
+  reload: 'Reload the page',
   showRecorded: 'Show the recorded run',
   isRecorded: 'Recorded run',
   repairLab: (lab: string) =>

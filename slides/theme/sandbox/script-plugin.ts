@@ -21,8 +21,13 @@ export function scriptPlugin({ isInPage = false } = {}): Plugin {
       const file = id.slice(0, -query.length)
       // The same file starts workers outside of a sandbox: it is there already.
       if (isBuilt && !isInPage) {
+        // Some hosts answer a request for a missing file with their home page.
         return `import url from ${JSON.stringify(`${file}?worker&url`)}
-export default async () => (await fetch(url)).blob()`
+export default async () => {
+  const response = await fetch(url)
+  if (!response.ok || response.headers.get('content-type')?.includes('html')) throw new Error(url + ' is missing')
+  return response.blob()
+}`
       }
       const { code, sources } = await bundle(file)
       for (const source of sources) this.addWatchFile(source)
