@@ -6,7 +6,7 @@ export function buildCommand(context: Context): Command {
   return new Command('build')
     .summary('Build the course as a static website')
     .description('Build the course and your own decks as a static website that any web server can host.')
-    .option('--out <dir>', 'The output directory, which must be new, empty, or from an earlier build', 'dist')
+    .option('--out <dir>', 'The output directory. A rebuild keeps the files that you add to it', 'dist')
     .option('--with-notes', 'Include the speaker notes, which every visitor will be able to read')
     .details({ examples: { 'Build the site into ./public': 'npx peerlab build --out public' } })
     .action(async (options: BuildRequest) => {

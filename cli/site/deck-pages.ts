@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from '@slidev/parser'
+import { slidesPage } from '../build/page-script/urls.ts'
 
 export interface DeckPage {
   /** The module's id, and the page's folder. */
@@ -10,9 +11,6 @@ export interface DeckPage {
   /** The number of its first slide in the whole course. */
   readonly slide: number
 }
-
-/** Whoever opens the site reads, or is led to the slides: links to them are older than the pages to read. */
-export const slidesPage = 'slides.html'
 
 /**
  * The site's first page: that of `read/`, a folder higher. An address with a slide or another page of the slides behind a #
@@ -46,25 +44,4 @@ export async function deckPages(slides: string): Promise<readonly DeckPage[]> {
     slide += deck?.length ?? 1
   }
   return pages
-}
-
-/** Goes on to the deck's first slide. Programs that read previews run no scripts, and stay. */
-export const pageOf = ({ slide }: DeckPage): string => leadTo(`#/${slide}`, 'To the slides')
-
-/** The same for a page that the slides' own page has behind a #. What is asked of it stays: `glossary/?search=TTL`. */
-export const pageOfRoute = (route: string): string => leadTo(`#/${route}`, route)
-
-function leadTo(path: string, name: string): string {
-  const address = `../${slidesPage}${path}`
-  return `<!doctype html>
-<html lang="en">
-  <head>
-    <meta charset="utf-8">
-    <title></title>
-    <link rel="icon" href="../icon.svg">
-    <script>location.replace('${address}' + location.search)</script>
-  </head>
-  <body><a href="${address}">${name}</a></body>
-</html>
-`
 }

@@ -1,0 +1,77 @@
+/** Repairs what static hosts, chat apps, and newsletters do to the site's URLs. */
+
+/** The slides, the playground, the glossary, and the field guide are all routes of this page. */
+export const slidesPage = 'slides.html'
+
+/** Lists the site's pages. It also marks the site's root, for a page that the host serves at an unknown depth. */
+export const pageListFile = 'peerlab-pages.json'
+
+/** Punctuation from the sentence around a link, including `>` and quotes, which browsers percent-encode. */
+const trailingPunctuation = /(?:[.,;:!?*)\]>"'\u2019\u201D]|%22|%27|%3E|%E2%80%9[9D])+$/i
+
+const slidesRoute = /^(?:\d+|playground|glossary|systems|presenter|overview)(?:[/?#]|$)/
+
+/**
+ * Returns the URL that a page's relative links and its router expect.
+ *
+ * @param page the page's path within the site, such as `read/index.html`
+ * @param needsServer whether the page loads modules. If not, the user may have copied it elsewhere and renamed it.
+ */
+export function normalizeUrl(href: string, page: string, needsServer: boolean): string {
+  const url = new URL(href)
+  const path = url.pathname.replace(/\/{2,}/g, '/')
+  const isDirectory = needsServer || path.endsWith(`/${page.replace(/\/index\.html$/, '')}`)
+  if (page === slidesPage) url.pathname = path.replace(/\/slides(?:\.html)?\/?$/, `/${slidesPage}`)
+  else if (/\/index(?:\.html)?\/?$/.test(path)) url.pathname = path.replace(/(?:index|(index\.html))\/?$/, '$1')
+  else url.pathname = isDirectory && !/(?:\/|\.html)$/.test(path) ? `${path}/` : path
+  url.search = decodeSeparators(url.search)
+  url.hash = normalizeHash(url.hash)
+  return url.search === '' && url.hash === '' ? url.href : url.href.replace(trailingPunctuation, '')
+}
+
+/**
+ * Guesses which page a URL that the host doesn't know was meant to open.
+ *
+ * @param rest the part of the URL after the site's root
+ * @returns a URL relative to the site's root
+ */
+export function findIntendedPage(rest: string, pages: readonly string[]): string | undefined {
+  const [rawPath = '', rawSuffix = ''] = rest.split(/(?=[?#])(.*)/s)
+  const whole = (decode(rawPath).trim() + rawSuffix).replace(trailingPunctuation, '')
+  const [path = '', suffix = ''] = whole.split(/(?=[?#&])(.*)/s)
+  const query = suffix.replace(/^&/, '?')
+  const name = pageName(path.replace(trailingPunctuation, ''))
+  const page = pages.find((each) => pageName(each) === name)
+  if (page !== undefined) return page + query
+  return slidesRoute.test(name) ? `${slidesPage}#/${name}${query}` : undefined
+}
+
+function pageName(path: string): string {
+  const segments = path.toLowerCase().split('/')
+  return segments
+    .map((segment) => segment.replace(/\.html?$/, ''))
+    .filter((segment) => segment !== '' && segment !== 'index')
+    .join('/')
+}
+
+function normalizeHash(hash: string): string {
+  const text = /^#%2F/i.test(hash) ? decode(hash) : hash
+  if (text.startsWith('#peerlab:')) return text
+  // A section number or a lab ID has no query, so anything that follows was appended by a tracker.
+  if (!text.startsWith('#/')) return text.replace(/[?&].*/, '')
+  const route = /^[^?]*%3F/i.test(text) ? decode(text) : text
+  return route.includes('?') ? route : route.replace('&', '?')
+}
+
+/** Decodes `?seed%3D7`, but not the escapes within an ordinary value. */
+function decodeSeparators(search: string): string {
+  return search.replace(/[^&]+/g, (field) => (!field.includes('=') && /%3D/i.test(field) ? decode(field) : field))
+}
+
+function decode(text: string): string {
+  try {
+    return decodeURIComponent(text)
+  } catch {
+    return text // A stray percent sign means that the text wasn't encoded.
+  }
+}

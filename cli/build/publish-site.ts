@@ -1,0 +1,62 @@
+/** The steps that `peerlab build` and `npm run build` share. */
+import { copyFileSync, cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { labWorkPath, notesPath, progressPath } from '../../stage/messages.ts'
+import type { Context } from '../context.ts'
+import { projectRoot, workspaceRoot } from '../project.ts'
+import { builtDecks, builtDemos, builtPractice, builtRead } from '../start/build-decks.ts'
+import { addPageScript } from './add-page-script.ts'
+import { slidesPage } from './page-script/urls.ts'
+import { publishStarters } from './publish-starters.ts'
+import { redirectPage } from './redirect-page.ts'
+import { updateSite } from './update-site.ts'
+
+export interface SiteOptions {
+  readonly siteDir: string
+  /** Whether to publish the speaker notes. */
+  readonly withNotes: boolean
+  /** Adds to the course, which is already in this temporary directory. */
+  readonly extend: (dir: string) => Promise<void>
+}
+
+/** Builds the course as static files, and reports where they are and what was left out. */
+export async function publishSite(context: Context, { siteDir, withNotes, extend }: SiteOptions): Promise<void> {
+  let editedLabFiles: readonly string[] = []
+  const messages = await updateSite({
+    siteDir,
+    backupParentDir: join(workspaceRoot, '.peerlab'),
+    async build(dir) {
+      editedLabFiles = await publishStarters(dir, projectRoot, workspaceRoot)
+      await copyCourse(context, dir)
+      if (!withNotes) writeFileSync(join(dir, notesPath), '[]')
+      await extend(dir)
+      addMenuPages(dir)
+      await addPageScript(dir)
+    },
+  })
+  context.out.line(`The site is in ${siteDir}`)
+  for (const file of editedLabFiles) context.out.line(`Published the starter code instead of your version of ${file}.`)
+  for (const message of messages) context.out.line(message)
+}
+
+async function copyCourse(context: Context, dir: string): Promise<void> {
+  // Hosts compress files themselves, and Slidev's _redirects would answer every missing file with the home page.
+  const filter = (path: string): boolean => !/\.gz$|[\\/](?:_redirects|lab-code)$/.test(path)
+  const parts = { '': builtDecks, practice: builtPractice, embed: builtDemos, read: builtRead }
+  for (const [name, build] of Object.entries(parts))
+    cpSync(await build(context), join(dir, name), { recursive: true, filter })
+  copyFileSync(join(dir, 'index.html'), join(dir, slidesPage))
+  copyFileSync(join(projectRoot, 'stage', 'not-found.html'), join(dir, '404.html'))
+  // The pages request these to detect the presentation server, and browsers would log a 404 as an error.
+  writeFileSync(join(dir, progressPath), JSON.stringify({ isReadable: true, labs: {} }))
+  writeFileSync(join(dir, labWorkPath), '')
+}
+
+/** The menu links to these directories, but the pages themselves are routes of the slides. */
+function addMenuPages(dir: string): void {
+  for (const route of ['playground', 'glossary', 'systems']) {
+    if (existsSync(join(dir, route))) continue // An author's deck has this name.
+    mkdirSync(join(dir, route))
+    writeFileSync(join(dir, route, 'index.html'), redirectPage(route, `Open the ${route}`))
+  }
+}

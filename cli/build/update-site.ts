@@ -1,0 +1,95 @@
+import { copyFileSync, mkdirSync, mkdtempSync, rmdirSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join, posix } from 'node:path'
+import { WrongUse } from '../failure.ts'
+import { removeFolder, tidyUp } from '../remove-folder.ts'
+import { replacePath } from '../replace-path.ts'
+import { planUpdate, type UpdatePlan } from './plan-update.ts'
+import { formatRecord, hashFile, listFiles, recordFile, type SiteRecord } from './site-record.ts'
+
+export interface UpdateOptions {
+  readonly siteDir: string
+  /** Where to back up the files that we replace without a record. It must be outside the site, which gets published. */
+  readonly backupParentDir: string
+  /** Writes the new site into an empty directory. */
+  readonly build: (dir: string) => Promise<void>
+}
+
+/**
+ * Replaces the site in an output directory, touching only the files that a build wrote. If the build fails, or if it
+ * would overwrite one of the user's files, this throws and leaves the old site as it was.
+ *
+ * @returns messages about files that were kept or backed up
+ */
+export async function updateSite({ siteDir, backupParentDir, build }: UpdateOptions): Promise<readonly string[]> {
+  const newDir = mkdtempSync(join(tmpdir(), 'peerlab-site-'))
+  try {
+    await build(newDir)
+    const next = new Map(listFiles(newDir).map((path) => [path, hashFile(join(newDir, path))]))
+    const plan = planUpdate(siteDir, next)
+    if (plan.conflicts.length > 0) {
+      throw new WrongUse(
+        `The build would overwrite files that you added or edited in ${siteDir}: ${summarize(plan.conflicts)}`,
+        'Nothing was changed. Move or delete these files, then build again.',
+      )
+    }
+    const messages = plan.kept.map((path) => `Kept your version of ${path}.`)
+    if (!plan.hasRecord && plan.remove.length > 0) {
+      mkdirSync(backupParentDir, { recursive: true })
+      const backupDir = mkdtempSync(join(backupParentDir, 'site-backup-'))
+      for (const path of plan.remove) copyFileSync(join(siteDir, path), withParent(join(backupDir, path)))
+      messages.push(
+        `The previous build left no list of its files, so any edits that you made to them can't be detected.`,
+        `The files that were replaced or removed are backed up in ${backupDir}: ${summarize(plan.remove)}`,
+      )
+    }
+    applyPlan(plan, siteDir, newDir, next)
+    return messages
+  } finally {
+    tidyUp(newDir)
+  }
+}
+
+/** Copies first, which is the step that can fill the disk. After that it only renames files, which can be undone. */
+function applyPlan({ write, remove }: UpdatePlan, siteDir: string, newDir: string, next: SiteRecord): void {
+  // This is inside the site because renaming doesn't work across file systems.
+  const swapDir = join(siteDir, `${recordFile}.tmp`)
+  const [incoming, outgoing] = [join(swapDir, 'new'), join(swapDir, 'old')]
+  const moves: (readonly [from: string, to: string])[] = []
+  const move = (path: string, fromDir: string, toDir: string): void => {
+    replacePath(join(fromDir, path), withParent(join(toDir, path)))
+    moves.push([join(fromDir, path), join(toDir, path)])
+  }
+  removeFolder(swapDir)
+  try {
+    for (const path of write) copyFileSync(join(newDir, path), withParent(join(incoming, path)))
+    writeFileSync(withParent(join(incoming, recordFile)), formatRecord(next))
+    for (const path of remove) move(path, siteDir, outgoing)
+    for (const path of [...write, recordFile]) move(path, incoming, siteDir)
+  } catch (error) {
+    for (const [from, to] of moves.toReversed()) replacePath(to, from)
+    throw error
+  } finally {
+    tidyUp(swapDir)
+  }
+  for (const path of remove) removeEmptyParents(siteDir, path)
+}
+
+function withParent(path: string): string {
+  mkdirSync(dirname(path), { recursive: true })
+  return path
+}
+
+function removeEmptyParents(siteDir: string, path: string): void {
+  try {
+    for (let dir = posix.dirname(path); dir !== '.'; dir = posix.dirname(dir)) rmdirSync(join(siteDir, dir))
+  } catch {
+    // The directory still has files in it, or it's already gone.
+  }
+}
+
+/** Lists top-level files first, because those are the ones that people edit. */
+function summarize(paths: readonly string[], limit = 5): string {
+  const sorted = paths.toSorted((a, b) => a.split('/').length - b.split('/').length)
+  return sorted.slice(0, limit).join(', ') + (paths.length > limit ? `, and ${paths.length - limit} more` : '')
+}

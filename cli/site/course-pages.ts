@@ -1,0 +1,46 @@
+import { copyFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { parse } from 'yaml'
+import { redirectPage } from '../build/redirect-page.ts'
+import { projectRoot } from '../project.ts'
+import { deckPages, firstPage } from './deck-pages.ts'
+import { withHead, type PageHead } from './page-head.ts'
+
+/**
+ * Adds the home page for readers, a page to share for each deck, and the metadata for link previews.
+ *
+ * @param address the site's public URL with a trailing slash, if it's known
+ */
+export async function addCoursePages(site: string, address: string | undefined): Promise<void> {
+  const slides = join(projectRoot, 'slides')
+  writeFileSync(join(site, 'index.html'), firstPage(readFileSync(join(site, 'read', 'index.html'), 'utf8')))
+  cpSync(join(import.meta.dirname, 'previews'), join(site, 'previews'), { recursive: true })
+  copyFileSync(join(projectRoot, 'typedoc', 'icon.svg'), join(site, 'icon.svg'))
+  const describe = (path: string, picture: string, text: Pick<PageHead, 'title' | 'description'>): void => {
+    const root = address ?? (path === '' ? './' : '../')
+    const head = {
+      ...text,
+      address: address === undefined ? './' : root + path,
+      picture: `${root}previews/${picture}.jpg`,
+    }
+    change(join(site, path, 'index.html'), (page) => withHead(page, head))
+  }
+  const course = parse(readFileSync(join(slides, 'course.md'), 'utf8').split(/^---$/m)[1]!) as Record<string, string>
+  describe('', 'course', { title: course['title']!, description: course['info']! })
+  describe('practice/', 'course', {
+    title: 'Peerlab practice',
+    description:
+      'Write the protocols yourself, in the browser: each lab checks your code and runs it next to the editor.',
+  })
+  for (const page of await deckPages(slides)) {
+    mkdirSync(join(site, page.id))
+    writeFileSync(join(site, page.id, 'index.html'), redirectPage(String(page.slide), 'Open the slides'))
+    describe(`${page.id}/`, page.id, page)
+  }
+  const root = address === undefined ? '/' : new URL(address).pathname
+  change(join(site, '404.html'), (page) => page.replace('<base href="/"', () => `<base href="${root}"`))
+}
+
+function change(file: string, how: (text: string) => string): void {
+  writeFileSync(file, how(readFileSync(file, 'utf8')))
+}

@@ -1,0 +1,50 @@
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { publishStarters } from '../../../cli/build/publish-starters.ts'
+import { blobId } from '../../../course/labs/starter.ts'
+
+const starters = { 'node.ts': "export { text } from './helper.ts'\n", 'helper.ts': "export const text = 'starter'\n" }
+const solved = "export const text = 'solved'\n"
+
+let root: string
+const published = (): string => readFileSync(join(root, 'site', 'lab-code', 'one.json'), 'utf8')
+const publish = (workspace = root): Promise<readonly string[]> => publishStarters(join(root, 'site'), root, workspace)
+
+function write(path: string, text: string): void {
+  mkdirSync(dirname(join(root, path)), { recursive: true })
+  writeFileSync(join(root, path), text)
+}
+
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'peerlab-starters-'))
+  const files = Object.entries(starters)
+  for (const [file, text] of files) write(`labs/one/${file}`, text)
+  const starter = Object.fromEntries(files.map(([file, text]) => [file, blobId(text)]))
+  write(
+    'labs/one/manifest.json',
+    JSON.stringify({ id: 'one', files: Object.keys(starters), exports: ['text'], starter }),
+  )
+})
+afterEach(() => rmSync(root, { recursive: true, force: true }))
+
+test.each(['node.ts', 'helper.ts'])('publishes the starter when %s is solved in a clone', async (file) => {
+  for (const command of ['init', 'add .']) execFileSync('git', command.split(' '), { cwd: root, stdio: 'ignore' })
+  write(`labs/one/${file}`, solved)
+  expect(await publish()).toEqual([`labs/one/${file}`])
+  expect(published()).toContain('starter')
+  expect(published()).not.toContain('solved')
+})
+
+test('publishes the starter when the lab is solved in a separate workspace', async () => {
+  write('workspace/labs/one/node.ts', solved)
+  expect(await publish(join(root, 'workspace'))).toEqual(['labs/one/node.ts'])
+  expect(published()).not.toContain('solved')
+})
+
+test('fails instead of publishing the solution when the starter is lost', async () => {
+  write('labs/one/node.ts', solved)
+  await expect(publish()).rejects.toThrow("Couldn't recover the starter code for labs/one/node.ts")
+})

@@ -1,0 +1,120 @@
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { listFiles, recordFile } from '../../../cli/build/site-record.ts'
+import { updateSite } from '../../../cli/build/update-site.ts'
+
+type Files = Readonly<Record<string, string>>
+
+let root: string
+let siteDir: string
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'peerlab-update-'))
+  siteDir = join(root, 'site')
+})
+afterEach(() => rmSync(root, { recursive: true }))
+
+function write(dir: string, files: Files): void {
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(dir, path)), { recursive: true })
+    writeFileSync(join(dir, path), text)
+  }
+}
+
+function read(dir: string): Files {
+  const paths = listFiles(dir).filter((path) => path !== recordFile)
+  return Object.fromEntries(paths.map((path) => [path, readFileSync(join(dir, path), 'utf8')]))
+}
+
+const publish = (files: Files): Promise<readonly string[]> =>
+  updateSite({ siteDir, backupParentDir: join(root, 'backups'), build: async (dir) => write(dir, files) })
+
+test('a rebuild removes its outdated files and directories, and keeps everything else', async () => {
+  await publish({ 'index.html': 'one', 'assets/one.js': '1', 'deck/index.html': 'deck' })
+  const own = { CNAME: 'example.org', 'assets/logo.svg': 'logo' }
+  write(siteDir, { ...own, '.git/HEAD': 'main' })
+  const next = { 'index.html': 'two', 'assets/two.js': '2' }
+  expect(await publish(next)).toEqual([])
+  expect(read(siteDir)).toEqual({ ...next, ...own })
+  expect(readdirSync(siteDir).sort()).toEqual(['.git', recordFile, 'CNAME', 'assets', 'index.html'])
+})
+
+test.each<[string, Files, string]>([
+  ['a page that the user edited', { 'index.html': 'edited' }, 'index.html'],
+  ['a file that the user added', { 'deck/index.html': 'mine' }, 'deck/index.html'],
+  ['a file in the place of a directory', { deck: 'mine' }, 'deck'],
+])('a rebuild refuses to overwrite %s, and changes nothing', async (_, own, name) => {
+  await publish({ 'index.html': 'one', 'old.js': '1' })
+  write(siteDir, own)
+  const before = read(siteDir)
+  await expect(publish({ 'index.html': 'two', 'deck/index.html': 'deck' })).rejects.toThrow(`${siteDir}: ${name}`)
+  expect(read(siteDir)).toEqual(before)
+})
+
+test('a rebuild keeps a custom 404 page and an edited file that the site no longer has, and says so', async () => {
+  await publish({ '404.html': 'one', 'old.html': 'one' })
+  const own = { '404.html': 'mine', 'old.html': 'mine' }
+  write(siteDir, own)
+  expect(await publish({ '404.html': 'two' })).toEqual([
+    'Kept your version of old.html.',
+    'Kept your version of 404.html.',
+  ])
+  await publish({ '404.html': 'three' })
+  expect(read(siteDir)).toEqual(own)
+})
+
+test('line endings that git converted don’t count as an edit', async () => {
+  await publish({ 'index.html': 'one\n' })
+  write(siteDir, { 'index.html': 'one\r\n' })
+  await publish({ 'index.html': 'two\n' })
+  expect(read(siteDir)).toEqual({ 'index.html': 'two\n' })
+})
+
+test('a rebuild doesn’t write through a symbolic link', async () => {
+  write(root, { 'elsewhere/a.js': 'mine', 'site/CNAME': '' })
+  symlinkSync(join(root, 'elsewhere'), join(siteDir, 'assets'), 'junction')
+  await expect(publish({ 'assets/b.js': 'new' })).rejects.toThrow(`${siteDir}: assets`)
+})
+
+test('a failed build leaves the old site in place', async () => {
+  await publish({ 'index.html': 'one' })
+  const build = async (dir: string): Promise<void> => {
+    write(dir, { 'index.html': 'two' })
+    throw new Error('broken deck')
+  }
+  await expect(updateSite({ siteDir, backupParentDir: root, build })).rejects.toThrow('broken deck')
+  expect(read(siteDir)).toEqual({ 'index.html': 'one' })
+})
+
+describe('in a site from a release that kept no record', () => {
+  const page = (script: string): string =>
+    `<title>Peerlab</title><meta property="slidev:version"><script src="./assets/${script}"></script>`
+  const old = {
+    'index.html': page('index-Ab3dEf_1.js'),
+    'assets/index-Ab3dEf_1.js': 'import("./Demo-9xYz-k2L.js")',
+    'assets/Demo-9xYz-k2L.js': 'demo',
+    'lab-code/removed.json': '{"name":"labs/removed/a.ts"}',
+  }
+  const next = { 'index.html': page('index-Zz3dEf_2.js'), 'assets/index-Zz3dEf_2.js': '', 'lab-code/a.json': '{}' }
+
+  test('a rebuild replaces the generated files and backs them up, but keeps the user’s look-alikes', async () => {
+    const own = {
+      '404.html': '<h1>Lost?</h1>',
+      'assets/photo-20261130.jpg': 'photo',
+      '2025/index.html': old['index.html'],
+      '2025/assets/index-Ab3dEf_1.js': 'archived',
+    }
+    write(siteDir, { ...old, ...own, [recordFile]: '' })
+    const messages = await publish({ ...next, '404.html': 'ours' })
+    expect(read(siteDir)).toEqual({ ...next, ...own })
+    const backupDir = join(root, 'backups', readdirSync(join(root, 'backups'))[0]!)
+    expect(read(backupDir)).toEqual(old)
+    expect(messages.join('\n')).toContain(backupDir)
+  })
+
+  test('a rebuild refuses to overwrite a home page that the user wrote', async () => {
+    write(siteDir, { ...old, 'slides.html': old['index.html'], 'index.html': '<h1>My Peerlab workshop</h1>' })
+    await expect(publish(next)).rejects.toThrow(`${siteDir}: index.html`)
+  })
+})
