@@ -6,6 +6,7 @@ const seconds: { readonly [file: string]: number } = {
   'attacks/attacks': 40,
   'attacks/submissions': 26,
   'browser/compare': 10,
+  'browser/crawl': 70,
   'browser/demo': 18,
   'browser/lab-slide': 20,
   'browser/room': 10,

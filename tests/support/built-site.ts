@@ -20,8 +20,10 @@ let close: (() => void) | undefined
 export async function setup({ provide }: TestProject): Promise<void> {
   const folder = decksFolder()
   let built: Promise<unknown> | undefined
-  const { url, server } = await serveStatic(folder, '/a/path/', async () => {
-    await (built ??= builtPhonePage(createContext([])).then(() => builtDecks(createContext([]))))
+  const { url, server } = await serveStatic(folder, '/a/path/', {
+    async prepare() {
+      await (built ??= builtPhonePage(createContext([])).then(() => builtDecks(createContext([]))))
+    },
   })
   close = () => {
     server.close()

@@ -12,26 +12,40 @@ const types: { readonly [extension: string]: string } = {
   '.woff2': 'font/woff2',
 }
 
+export interface HostOptions {
+  /** Awaited before each response, to give the site time to be built. */
+  readonly prepare?: () => Promise<void>
+  /** Redirects `/read/` to `/read` and `/slides.html` to `/slides`, as `serve` does. */
+  readonly cleanUrls?: boolean
+  /** The page to send for an unknown path: `404.html` with status 404, or `index.html` with status 200. */
+  readonly fallback?: '404.html' | 'index.html'
+  /** Files that the host no longer has. */
+  readonly isGone?: (path: string) => boolean
+}
+
 /**
  * The plainest file server there is, below a path of its own: what the built site has to work on.
- *
- * @param prepare awaited before each answer: what has to be done until the files are there
  */
 export async function serveStatic(
   folder: string,
   base: string,
-  prepare: () => Promise<void> = async () => {},
+  { prepare = async () => {}, cleanUrls = false, fallback, isGone }: HostOptions = {},
 ): Promise<{ readonly url: string; readonly server: Server }> {
   const server = createServer((request, response) => {
     const send = (status: number, type = 'text/plain', body: string | Buffer = ''): void => {
       response.writeHead(status, { 'content-type': type }).end(body)
     }
     const answer = (): void => {
-      const path = decodeURI(request.url ?? '/').split('?')[0]!
-      const file = join(folder, normalize(path.startsWith(base) ? path.slice(base.length) : '/none'))
-      const page = existsSync(file) && statSync(file).isDirectory() ? join(file, 'index.html') : file
-      if (existsSync(page)) send(200, types[extname(page)] ?? 'application/octet-stream', readFileSync(page))
-      else send(404)
+      const { pathname, search } = new URL(request.url ?? '/', 'http://host')
+      const clean = pathname.replace(/(?:\/index)?(?:\.html)?\/?$/, '')
+      if (cleanUrls && clean !== pathname) return void response.writeHead(301, { location: clean + search }).end()
+      const path = decodeURI(pathname)
+      const file = join(folder, normalize(`${path}/`.startsWith(base) ? path.slice(base.length) : '/none'))
+      const candidates = [file, join(file, 'index.html'), ...(cleanUrls ? [`${file}.html`] : [])]
+      const page = candidates.find((each) => existsSync(each) && statSync(each).isFile() && isGone?.(path) !== true)
+      if (page !== undefined) send(200, types[extname(page)] ?? 'application/octet-stream', readFileSync(page))
+      else if (fallback === undefined) send(404)
+      else send(fallback === '404.html' ? 404 : 200, 'text/html', readFileSync(join(folder, fallback)))
     }
     prepare().then(answer, (error: unknown) => send(500, 'text/plain', String(error)))
   })

@@ -1,0 +1,175 @@
+/** Browses the published site as a reader would: under a sub-path, on different hosts, and from mangled links. */
+import { execFile } from 'node:child_process'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { promisify } from 'node:util'
+import type { Browser, Page } from 'playwright-core'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { publishSite } from '../../cli/build/publish-site.ts'
+import { projectRoot } from '../../cli/project.ts'
+import { addCoursePages } from '../../cli/site/course-pages.ts'
+import { courseModules } from '../../slides/modules.ts'
+import { terminal } from '../cli/support/terminal.ts'
+import { serveStatic, type HostOptions } from '../support/static-server.ts'
+import { launchBrowser } from './support/launch-browser.ts'
+
+const siteDir = mkdtempSync(join(tmpdir(), 'peerlab-crawl-'))
+let browser: Browser
+
+beforeAll(async () => {
+  const typedoc = ['node_modules/typedoc/bin/typedoc', '--out']
+  const extend = async (dir: string): Promise<void> => {
+    await promisify(execFile)(process.execPath, [...typedoc, join(dir, 'api')], { cwd: projectRoot })
+    await addCoursePages(dir, undefined)
+  }
+  await publishSite(terminal(), { siteDir, withNotes: false, extend })
+  browser = await launchBrowser()
+})
+
+afterAll(async () => {
+  await browser?.close()
+  rmSync(siteDir, { recursive: true, force: true })
+})
+
+interface Visit {
+  readonly root: string
+  readonly page: Page
+  readonly consoleErrors: string[]
+}
+
+async function visit(host: HostOptions = {}): Promise<Visit> {
+  const { url: root, server } = await serveStatic(siteDir, '/a/path/', host)
+  const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' })
+  await page.context().grantPermissions(['screen-wake-lock'])
+  page.setDefaultTimeout(60_000)
+  onTestFinished(async () => {
+    await page.close()
+    server.close()
+    server.closeAllConnections()
+  })
+  const consoleErrors: string[] = []
+  page.on('pageerror', (error) => consoleErrors.push(error.message))
+  page.on('console', (message) => {
+    if (message.type() === 'error') consoleErrors.push(`${message.text()} (${message.location().url})`)
+  })
+  return { root, page, consoleErrors }
+}
+
+/** True once a page has its content or an error. Chapters add their sections gradually, and demos load later. */
+const isSettled = `(() => {
+  const shown = (selector) => [...document.querySelectorAll(selector)].filter((each) => each.checkVisibility())
+  if (shown('[role=alert]').some((each) => each.innerText.trim() !== '')) return true
+  if (document.querySelector('.playground, peerlab-demo')) {
+    return (document.querySelector('peerlab-demo')?.shadowRoot ?? document).querySelector('.demo[data-events]') !== null
+  }
+  const sections = [...document.querySelectorAll('.contents a')].map((link) => link.hash.slice(1))
+  return shown('h1, .slidev-layout').length > 0 && sections.every((id) => document.getElementById(id) !== null)
+})()`
+
+/** Opens a URL, and returns the error messages that its page shows. */
+async function open(page: Page, url: string, expected = 'body'): Promise<string[]> {
+  await page.goto(url, { waitUntil: 'commit' })
+  try {
+    await page.locator(expected).locator('visible=true').first().waitFor()
+    await page.waitForFunction(isSettled)
+  } catch {
+    // Reading the text times out as well if the page is frozen.
+    const text = await page.innerText('body', { timeout: 5000 }).catch(() => expect.fail(`${url} is frozen`))
+    return [`the page stays empty or incomplete: "${text.slice(0, 200)}"`]
+  }
+  const alerts = await page.getByRole('alert').allInnerTexts()
+  const errorText =
+    /^404$|no such page|An error occurred.*|\[object Object\]/im.exec(await page.innerText('body')) ?? []
+  return [...alerts, ...errorText].filter((text) => text.trim() !== '')
+}
+
+/** Links that differ only in a section of a chapter or in a search term open the same page. */
+const pageKey = (url: string): string => url.replace(/#\d*$|\?search=.*/, '').replace('index.html', '')
+
+test('every internal link opens a page with content, no error text, and no console errors', async () => {
+  const { root, page, consoleErrors } = await visit()
+  // No page links to these directly, but people share them.
+  const sharedPages = ['', 'read/search/?q=gossip', 'slides.html#/2', ...courseModules.map(({ id }) => `${id}/`)]
+  const queue = new Map(sharedPages.map((path) => [pageKey(root + path), { url: root + path, from: 'a shared link' }]))
+  const problems: string[] = []
+  const redirectTargets = new Set<string>()
+  for (const { url, from } of queue.values()) {
+    if (redirectTargets.has(url)) continue
+    // A change of only the hash would leave the previous content in place while we check it.
+    await page.goto('about:blank')
+    const found = [...(await open(page, url)), ...consoleErrors.splice(0)]
+    problems.push(...found.map((problem) => `${url} (linked from ${from}): ${problem}`))
+    redirectTargets.add(page.url())
+    // TypeDoc validates the links among its own hundreds of pages.
+    if (url.startsWith(`${root}api/`)) continue
+    const links = await page.evaluate<string[]>('[...document.links].map((link) => link.href)')
+    for (const link of links.filter((each) => new URL(each).origin === new URL(root).origin))
+      if (!queue.has(pageKey(link))) queue.set(pageKey(link), { url: link, from: url })
+  }
+  expect(problems).toEqual([])
+  const reached = ['playground/', 'read/15-futures/', 'practice/#03-gossip', 'api/'].map((path) => root + path)
+  expect([...queue.keys()]).toEqual(expect.arrayContaining(reached))
+})
+
+test('each kind of page opens on a host that removes trailing slashes and .html', async () => {
+  const { root, page, consoleErrors } = await visit({ cleanUrls: true })
+  for (const [path, expected] of [
+    ['', '.course-page'],
+    ['read/03-gossip/index.html?utm_source=news#3).', '.module-page'],
+    ['03-gossip/?fbclid=1', '.slidev-layout'],
+    ['practice/#03-gossip.', '.lab-page'],
+    ['playground/?utm_source=news', '.playground'],
+    ['embed/gossip/?seed%3D7%3Bsize%3D12&fbclid=1', 'peerlab-demo'],
+    // This is the route that the presentation server makes of the menu's link.
+    ['#/playground/', '.playground'],
+    ['api/', '.tsd-page-toolbar'],
+  ] as const)
+    expect([...(await open(page, root + path, expected)), ...consoleErrors], path).toEqual([])
+})
+
+test.each(['404.html', 'index.html'] as const)(
+  'a host that answers unknown paths with %s leads from a mangled link to its page, or else to the course',
+  async (fallback) => {
+    const { root, page } = await visit({ fallback })
+    expect(await open(page, `${root}read%2F03-gossip/).`, '.module-page')).toEqual([])
+    await page.goto(`${root}no/such/page`)
+    await page.waitForFunction(`[...document.links].some((link) => link.href === '${root}')`)
+  },
+)
+
+test.each([undefined, 'index.html'] as const)(
+  'a demo whose scripts were replaced by a new build offers a reload that fixes it (fallback page: %s)',
+  async (fallback) => {
+    let isOutdated = true
+    const isGone = (path: string): boolean => isOutdated && path.includes('/assets/worker-')
+    const { root, page } = await visit({ isGone, ...(fallback && { fallback }) })
+    await page.goto(`${root}read/03-gossip/#38`)
+    const labDemo = page.locator('.demo-place.is-demo').locator('visible=true').last()
+    const scrollToDemo = async (): Promise<void> => {
+      await page.locator('.lab-start').waitFor()
+      await labDemo.scrollIntoViewIfNeeded()
+    }
+    await scrollToDemo()
+    expect(await labDemo.getByRole('alert').innerText()).not.toContain('Check')
+    isOutdated = false
+    await Promise.all([page.waitForEvent('load'), labDemo.getByRole('button', { name: 'Reload the page' }).click()])
+    await scrollToDemo()
+    await labDemo.locator('.demo[data-events]').waitFor()
+  },
+)
+
+test('a page whose next script is missing asks for a reload', async () => {
+  const { root, page } = await visit({ isGone: (path) => path.includes('/assets/Glossary-') })
+  expect(await open(page, `${root}glossary/`, '[role=alert]')).toEqual([expect.stringContaining('Reload the page')])
+})
+
+test('a page opened as a file explains how to serve it, except for the labs, which work', async () => {
+  const { page } = await visit()
+  const openFile = (path: string, expected: string): Promise<string[]> =>
+    open(page, pathToFileURL(join(siteDir, path)).href, expected)
+  for (const path of ['index.html', 'read/03-gossip/index.html', 'playground/index.html'])
+    expect(await openFile(path, '[role=alert]'), path).toEqual([expect.stringContaining('needs a web server')])
+  expect(await openFile('practice/index.html', '.lab-list')).toEqual([])
+})
