@@ -1,4 +1,4 @@
-# Publishes the course with GitHub Pages. README.md, "Publish it", says what to switch on first.
+# Publishes the course with GitHub Pages. See docs/publishing.md for the one-time setup.
 name: Publish the course
 
 on:
