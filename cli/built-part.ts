@@ -16,7 +16,11 @@ export interface BuiltPart {
   readonly byTime?: boolean
 }
 
-const builds = join(projectRoot, 'stage', 'dist')
+/**
+ * An installed package ships with its builds, and a clone caches its own. Both directories must be two levels below the project
+ * root, because the grader's bundles find their sources by relative paths and are copied from one to the other for packing.
+ */
+const builds = isInstalled ? join(projectRoot, 'stage', 'dist') : join(projectRoot, '.peerlab', 'cache')
 /** So many builds of a part are kept: another process may still use an older one. */
 const kept = 3
 /** No build takes this long: the process that began one has ended, and its number is that of another. In ms. */
@@ -37,18 +41,50 @@ export async function builtPart(
   // Two builds at once take twice as long.
   while (!existsSync(folder) && isUnderWay(folder)) await wait(100)
   if (existsSync(folder)) return folder
-  const unfinished = `${folder}.${process.pid}-${threadId}`
+  const unfinished = startBuild(folder)
   try {
-    mkdirSync(unfinished, { recursive: true })
     await build(unfinished)
-    if (!existsSync(folder)) replacePath(unfinished, folder)
   } catch (error) {
-    // Two processes may have built the same at once.
-    if (!existsSync(folder)) throw error
-  } finally {
-    tidyUp(unfinished)
+    return discardBuild(unfinished, folder, error)
   }
-  forgetOld(part)
+  return finishBuild(part, unfinished, folder)
+}
+
+/** Like {@link builtPart}, for callers that can't await. It builds its own copy instead of waiting for another process. */
+export function builtPartSync(part: BuiltPart, build: (folder: string) => void): string {
+  const folder = folderOf(part)
+  if (existsSync(folder)) return folder
+  const unfinished = startBuild(folder)
+  try {
+    build(unfinished)
+  } catch (error) {
+    return discardBuild(unfinished, folder, error)
+  }
+  return finishBuild(part, unfinished, folder)
+}
+
+/** Creates a directory for this thread's build, so that other processes never use a partial one. */
+function startBuild(folder: string): string {
+  const unfinished = `${folder}.${process.pid}-${threadId}`
+  mkdirSync(unfinished, { recursive: true })
+  return unfinished
+}
+
+function finishBuild(part: BuiltPart, unfinished: string, folder: string): string {
+  try {
+    if (existsSync(folder)) tidyUp(unfinished)
+    else replacePath(unfinished, folder)
+  } catch (error) {
+    return discardBuild(unfinished, folder, error)
+  }
+  pruneCache(part)
+  return folder
+}
+
+/** Rethrows the error, unless another process has completed the same build in the meantime. */
+function discardBuild(unfinished: string, folder: string, error: unknown): string {
+  tidyUp(unfinished)
+  if (!existsSync(folder)) throw error
   return folder
 }
 
@@ -77,23 +113,39 @@ function filesIn(path: string): readonly string[] {
   return readdirSync(join(projectRoot, path)).flatMap((name) => filesIn(`${path}/${name}`))
 }
 
-/** Removes the oldest builds of a part. */
-export function forgetOld({ name }: Pick<BuiltPart, 'name'>): void {
-  const all = readdirSync(builds)
-    .filter((each) => each.startsWith(`${name}-`) && !each.includes('.'))
-    .map((each) => ({ path: join(builds, each), time: statSync(join(builds, each)).mtimeMs }))
-    .sort((a, b) => b.time - a.time)
-  for (const { path } of all.slice(kept)) tidyUp(path)
+interface CachedBuild {
+  readonly path: string
+  readonly ageMs: number
+  /** The ID of the process that is building it, or undefined if the build is complete. */
+  readonly pid: number | undefined
 }
 
-/** Whether another process, or somebody else in this one, builds it now. */
-function isUnderWay(folder: string): boolean {
-  const unfinished = `${basename(folder)}.`
-  const names = existsSync(builds) ? readdirSync(builds).filter((name) => name.startsWith(unfinished)) : []
-  return names.some((name) => {
-    const began = statSync(join(builds, name), { throwIfNoEntry: false })?.birthtimeMs ?? 0
-    return Date.now() - began < longestBuild && isAlive(Number.parseInt(name.slice(unfinished.length)))
+function listBuilds(): readonly CachedBuild[] {
+  return (existsSync(builds) ? readdirSync(builds) : []).flatMap((name) => {
+    const path = join(builds, name)
+    const stats = statSync(path, { throwIfNoEntry: false })
+    if (stats === undefined) return []
+    const pid = /\.(\d+)-\d+$/.exec(name)?.[1]
+    return [{ path, ageMs: Date.now() - stats.mtimeMs, pid: pid === undefined ? undefined : Number(pid) }]
   })
+}
+
+/** Removes this part's oldest builds, and any part's unfinished builds whose process has died. */
+function pruneCache({ name }: BuiltPart): void {
+  const all = listBuilds()
+  const complete = all.filter(({ path, pid }) => pid === undefined && basename(path).startsWith(`${name}-`))
+  const outdated = complete.toSorted((a, b) => a.ageMs - b.ageMs).slice(kept)
+  // On a shared disk, a process on another machine looks dead from here, so we leave recent builds alone.
+  const abandoned = all.filter(({ pid, ageMs }) => pid !== undefined && ageMs > longestBuild && !isAlive(pid))
+  for (const { path } of [...outdated, ...abandoned]) tidyUp(path)
+}
+
+/** Whether any process, including this one, is building this directory now. */
+function isUnderWay(folder: string): boolean {
+  return listBuilds().some(
+    ({ path, ageMs, pid }) =>
+      path.startsWith(`${folder}.`) && pid !== undefined && ageMs < longestBuild && isAlive(pid),
+  )
 }
 
 function isAlive(pid: number): boolean {

@@ -2,13 +2,10 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import * as nodeModule from 'node:module'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { threadId } from 'node:worker_threads'
 import type { BuildOptions, BuildResult } from 'esbuild'
 import { engineEntries } from '../course/engine-entries.ts'
-import { folderOf, forgetOld, type BuiltPart } from './built-part.ts'
+import { builtPartSync, folderOf, type BuiltPart } from './built-part.ts'
 import { isInstalled, projectRoot } from './project.ts'
-import { tidyUp } from './remove-folder.ts'
-import { replacePath } from '../shared/replace-path.ts'
 
 const source = join(projectRoot, 'engine')
 
@@ -74,19 +71,11 @@ export function withConstants(bundle: string): string {
 function builtEngine(): string {
   // So that an error names the file and line of a protocol.
   process.setSourceMapsEnabled(true)
-  const folder = folderOf(part)
-  if (existsSync(folder)) return folder
-  if (isInstalled) return ''
-  const unfinished = `${folder}.${process.pid}-${threadId}`
+  if (isInstalled) return folderOf(part)
   try {
-    buildEngine(unfinished)
-    // Another process may have built the same meanwhile.
-    if (!existsSync(folder)) replacePath(unfinished, folder)
-    forgetOld(part)
+    return builtPartSync(part, buildEngine)
   } catch {
-    // The sources say what is wrong with them.
-  } finally {
-    tidyUp(unfinished)
+    // Loading the sources still works on a read-only disk, and reports any errors in them.
+    return ''
   }
-  return existsSync(folder) ? folder : ''
 }

@@ -1,7 +1,9 @@
-import { readdirSync, writeFileSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
-import { afterEach, expect, test } from 'vitest'
-import { builtPart, folderOf } from '../../cli/built-part.ts'
+import { spawnSync } from 'node:child_process'
+import { existsSync, mkdirSync, readdirSync, utimesSync, writeFileSync } from 'node:fs'
+import { basename, dirname, join, relative } from 'node:path'
+import { afterEach, expect, onTestFinished, test } from 'vitest'
+import { builtPart, builtPartSync, folderOf } from '../../cli/built-part.ts'
+import { projectRoot } from '../../cli/project.ts'
 import { removeFolder } from '../../cli/remove-folder.ts'
 
 const part = { name: `test-${process.pid}`, sources: ['LICENSE'] }
@@ -35,4 +37,29 @@ test('where the build fails, the next who waits for it builds', async () => {
   await expect(failing).rejects.toThrow('a full disk')
   expect(await next).toBe(folder)
   expect(readdirSync(dirname(folder)).filter((name) => name.startsWith(basename(folder)))).toEqual([basename(folder)])
+})
+
+test('synchronous and asynchronous callers share a build', async () => {
+  expect(builtPartSync(part, write)).toBe(folder)
+  expect(await builtPart(part, () => Promise.reject(new Error('built twice')), expect.unreachable)).toBe(folder)
+})
+
+test("a cached build is as deep as a packed one, so that the grader's relative paths survive packing", () => {
+  expect(relative(folder, projectRoot)).toBe(relative(join(projectRoot, 'stage', 'dist', 'grader'), projectRoot))
+})
+
+test('a build removes old unfinished builds whose process has died, and keeps the others', () => {
+  const deadPid = spawnSync(process.execPath, ['--version']).pid
+  const leaveUnfinished = (name: string, pid: number, modified?: Date): string => {
+    const path = `${folder}-${name}.${pid}-0`
+    mkdirSync(path, { recursive: true })
+    if (modified !== undefined) utimesSync(path, modified, modified)
+    onTestFinished(() => removeFolder(path))
+    return path
+  }
+  const abandoned = leaveUnfinished('abandoned', deadPid, new Date(0))
+  const slow = leaveUnfinished('slow', process.pid, new Date(0))
+  const onAnotherMachine = leaveUnfinished('remote', deadPid)
+  builtPartSync(part, write)
+  expect([abandoned, slow, onAnotherMachine].filter(existsSync)).toEqual([slow, onAnotherMachine])
 })
