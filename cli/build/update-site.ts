@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join, posix } from 'node:path'
 import { WrongUse } from '../failure.ts'
 import { removeFolder, tidyUp } from '../remove-folder.ts'
-import { replacePath } from '../replace-path.ts'
+import { replacePath } from '../../shared/replace-path.ts'
 import { planUpdate, type UpdatePlan } from './plan-update.ts'
 import { formatRecord, hashFile, listFiles, recordFile, type SiteRecord } from './site-record.ts'
 

@@ -2,7 +2,7 @@ import { copyFileSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { readLabCode, type LabCode } from '../../stage/lab-code.ts'
-import { readText } from '../../stage/read-text.ts'
+import { readText } from '../../shared/read-text.ts'
 import type { Manifest } from './manifest.ts'
 import { findStarter } from './starter.ts'
 
