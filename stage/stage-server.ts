@@ -4,6 +4,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import { join } from 'node:path'
 import sirv from 'sirv'
 import { renderSVG } from 'uqr'
+import { html } from '../shared/html.ts'
 import type { PlayArena } from './arena-of-room.ts'
 import { Audience } from './audience.ts'
 import { contain, messageOf, reportFailure } from './contain.ts'
@@ -278,10 +279,10 @@ export class StageServer {
   #showPage(request: IncomingMessage, response: ServerResponse, first = ''): void {
     markPhone(request, response)
     const { site, shows = '', entry, scenario } = this.#options
-    const tags = [`<meta name="${stageTag}" content="${shows}">`]
-    if (scenario !== undefined) tags.push(`<meta name="${scenarioTag}" content="${scenarioPath}">`)
+    const tags = [metaTag('name', stageTag, shows)]
+    if (scenario !== undefined) tags.push(metaTag('name', scenarioTag, scenarioPath))
     if (isOwnAddress(request.socket.remoteAddress)) {
-      tags.push(`<meta property="slidev:entry" content="${entry.replaceAll('&', '&amp;').replaceAll('"', '&quot;')}">`)
+      tags.push(metaTag('property', 'slidev:entry', entry))
     }
     const page = readFileSync(join(site, 'index.html'), 'utf8').replace('<head>', () =>
       ['<head>', first, ...tags].join('\n'),
@@ -314,6 +315,11 @@ function sendFile(directory: ReturnType<typeof sirv>, request: IncomingMessage, 
   let isFound = true
   directory(request, response, () => void (isFound = false))
   return isFound
+}
+
+function metaTag(attribute: 'name' | 'property', key: string, content: string): string {
+  // oxfmt-ignore
+  return html`<meta ${attribute}="${key}" content="${content}">`.text
 }
 
 /** Files whose names change with what is in them are asked for once. */

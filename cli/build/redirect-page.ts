@@ -1,3 +1,4 @@
+import { html } from '../../shared/html.ts'
 import { slidesPage } from './page-script/urls.ts'
 
 /**
@@ -6,7 +7,8 @@ import { slidesPage } from './page-script/urls.ts'
  */
 export function redirectPage(route: string, linkText: string): string {
   const url = `../${slidesPage}#/${route}`
-  return `<!doctype html>
+  // oxfmt-ignore
+  return html`<!doctype html>
 <html lang="en">
   <head>
     <meta charset="utf-8">
@@ -16,5 +18,5 @@ export function redirectPage(route: string, linkText: string): string {
   </head>
   <body><a href="${url}">${linkText}</a></body>
 </html>
-`
+`.text
 }

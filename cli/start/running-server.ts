@@ -1,5 +1,6 @@
 import { realpathSync } from 'node:fs'
 import { isAbsolute, relative } from 'node:path'
+import { Parser } from 'htmlparser2'
 import { projectRoot } from '../project.ts'
 import { askPage } from './ask-page.ts'
 
@@ -28,8 +29,12 @@ export async function servesPeerlab(url: string, root = projectRoot): Promise<bo
 
 /** The markdown file that a page of a slide server was made from. */
 export function entryOf(page: string): string | undefined {
-  const raw = /<meta property="slidev:entry" content="([^"]*)">/.exec(page)?.[1]
-  return raw?.replaceAll('&quot;', '"').replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&amp;', '&')
+  let entry: string | undefined
+  const onopentag = (name: string, { property, content }: Record<string, string>): void => {
+    if (name === 'meta' && property === 'slidev:entry') entry ??= content
+  }
+  new Parser({ onopentag }).end(page)
+  return entry
 }
 
 function isInside(file: string, folder: string): boolean {

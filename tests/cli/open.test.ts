@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { projectRoot } from '../../cli/project.ts'
-import { servesPeerlab } from '../../cli/start/running-server.ts'
+import { entryOf, servesPeerlab } from '../../cli/start/running-server.ts'
 import { ending, peerlab, start } from './support/peerlab.ts'
 import { unusedPort } from './support/ports.ts'
 
@@ -61,6 +61,13 @@ describe.concurrent('peerlab open', () => {
     server.close()
   })
 })
+
+it.each(['&quot;a&quot; &amp; b=c.md', '&#34;a&#34; &#38; b&#61;c.md'])(
+  "decodes the deck's path from %s",
+  (content) => {
+    expect(entryOf(`<meta property="slidev:entry" content="${content}">`)).toBe('"a" & b=c.md')
+  },
+)
 
 /** A server that says one thing whatever it is asked. */
 async function pageServer(page: string) {

@@ -24,7 +24,7 @@ test('the code of a frame leads to the run, and a title in quotes stays a title'
   const [, run, title] = /^<iframe src="https:\/\/example\.org\/embed\/gossip\/\?([^"]+)" title="([^"]+)" /.exec(code)!
   expect(readLink(`peerlab:gossip?${run}`)).toEqual({ spec, playhead: 120 })
   expect(code).toContain(' allow="clipboard-write" ')
-  expect(title).toBe('&quot;Who&quot; &amp; <whom>')
+  expect(title).toBe('&#34;Who&#34; &#38; &#60;whom&#62;')
 })
 
 test.each<Record<string, string>>([

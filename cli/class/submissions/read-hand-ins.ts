@@ -25,7 +25,7 @@ const codeFile = /\.(?:[cm]?[jt]s|json)$/i
 const lockedAway = /\.(?:rar|7z|gz|tgz|tar|xz|bz2)$/i
 const skippedFolders = new Set(['node_modules', '__MACOSX', '.starter'])
 /** The course's own code, where somebody hands in all of it: the engine has a gossip.ts that nobody here has written. */
-const courseFolders = new Set('engine course recording cli slides solutions tests bench docs stage'.split(' '))
+const courseFolders = new Set('engine course recording shared cli slides solutions tests bench docs stage'.split(' '))
 /** In the folder of a lab. */
 const contractFolder = 'contract'
 

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import type { Plugin } from 'vite'
+import { escapeMarkup } from '../../../shared/escape-markup.ts'
 import { courseModules } from '../../modules.ts'
 import { strings } from '../strings.ts'
 
@@ -49,7 +50,7 @@ export function pagesPlugin(): Plugin {
       for (const { id, title, first } of pages) {
         const source = String(page.source)
           .replaceAll('"./', '"../')
-          .replace(/<title>.*<\/title>/, () => `<title>${title}</title>`)
+          .replace(/<title>.*<\/title>/, () => `<title>${escapeMarkup(title)}</title>`)
         this.emitFile({
           type: 'asset',
           fileName: `${id}/index.html`,

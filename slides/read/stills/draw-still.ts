@@ -1,6 +1,7 @@
 import { findScenario, type RunSpec } from '@peerlab/engine'
 import { createSSRApp, h, ref, shallowRef } from 'vue'
 import { renderToString } from 'vue/server-renderer'
+import { escapeMarkup } from '../../../shared/escape-markup.ts'
 import type { ShownDemo } from '../../../recording/demos-of.ts'
 import { record } from '../../../recording/record.ts'
 import { Recording } from '../../../recording/recording.ts'
@@ -121,10 +122,8 @@ function asSvg(html: string, styles: ReadonlyMap<string, string>, { width, heigh
     .join('\n')
     .replace(/\/\*[\s\S]*?\*\//g, '')
     .replace(/\s+/g, ' ')
-    .replaceAll('&', '&amp;')
-    .replaceAll('<', '&lt;')
   const size = `width="${width}" height="${height}"`
-  const picture = `<style>${css}</style><foreignObject ${size}>${asXml(html)}</foreignObject>`
+  const picture = `<style>${escapeMarkup(css)}</style><foreignObject ${size}>${asXml(html)}</foreignObject>`
   return `<svg xmlns="http://www.w3.org/2000/svg" ${size} viewBox="0 0 ${width} ${height}">${picture}</svg>`
 }
 

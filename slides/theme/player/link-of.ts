@@ -1,4 +1,5 @@
 import { engineVersion, toLink, type RunLink, type RunSpec, type Scenario } from '@peerlab/engine'
+import { escapeMarkup } from '../../../shared/escape-markup.ts'
 import type { Recording, RecordingData } from '../../../recording/recording.ts'
 import { strings } from './strings.ts'
 
@@ -28,7 +29,7 @@ export function linkOf({ spec, playhead, recording, isCurrent }: Shown, playgrou
  * @param embed the address of the pages for frames, such as `https://example.org/embed`
  */
 export function embedCode(player: Shown & { readonly scenario: { readonly value: Scenario } }, embed: string): string {
-  const title = player.scenario.value.title.replaceAll('&', '&amp;').replaceAll('"', '&quot;')
+  const title = escapeMarkup(player.scenario.value.title)
   const style = 'width: 100%; height: 720px; border: 0'
   // Each page is a folder: with the slash, no host has to redirect to it.
   const address = linkOf(player, embed).replace('?', '/?')
