@@ -44,6 +44,9 @@ export interface LockOptions {
  * A file beside another one that says who writes to it. It goes with the process that made it, however that ends: what a
  * dead process of this machine has left is taken over at once, and what a process that cannot be seen from here has left
  * when it has not been touched for two minutes by the clock of the file system.
+ *
+ * We don't use proper-lockfile, because it compares the lock's age with the local clock, so a machine whose clock is ahead steals
+ * a live lock on a shared disk. It also can't tell that the holder has died, or take over a lock file from an earlier release.
  */
 export class Lock {
   readonly path: string

@@ -23,7 +23,10 @@ const elsewhere = 0xffffffff
 /**
  * The files of a ZIP archive, from its directory (APPNOTE 4.3). Unpacking one at a time keeps a class with hundreds of
  * archives small in memory, and Node's own inflate stops at the size that the directory says, so no archive is a bomb.
- * Libraries that read at once, without promises, check no sums: a damaged download would be a wrong mark.
+ *
+ * We don't use a library because the search for submissions is synchronous, and the synchronous libraries misread real uploads.
+ * fflate 0.8 returns corrupted files without an error and has no timestamps. adm-zip 0.6 rejects duplicate names and some valid
+ * ZIP64 offsets, and needs over 1 GB of memory for 60,000 files.
  */
 export function readZip(archive: Uint8Array, mostFiles: number): ZipFile[] {
   const bytes = Buffer.from(archive.buffer, archive.byteOffset, archive.length)
