@@ -39,23 +39,13 @@ export class EventQueue implements QueuedEvent {
   subject: unknown = undefined
 
   #size = 0
-  /** Since the last announcement an event was due as soon as it was added. */
-  #hadInstantEvent = false
   #nextSequence = 1
   #isNextInFields = false
   // Of two events with one time, that in the run is the older one: the other was added when the run had gone past that time.
   readonly #run: SortedRun
   readonly #heap: RadixHeap
 
-  /** @param prefetch is told what an {@link Announce} is told, and whether events have been due at once lately */
-  constructor(prefetch?: (nodes: Int32Array, count: number, isInstant: boolean) => number) {
-    const announce: Announce | undefined =
-      prefetch &&
-      ((nodes, count) => {
-        const isInstant = this.#hadInstantEvent
-        this.#hadInstantEvent = false
-        return prefetch(nodes, count, isInstant)
-      })
+  constructor(announce?: Announce) {
     this.#run = new SortedRun(announce)
     this.#heap = new RadixHeap(announce)
   }
@@ -77,7 +67,7 @@ export class EventQueue implements QueuedEvent {
     const sequence = this.#nextSequence++
     this.#size++
     if (time === this.time && !this.#isNextInFields && time < this.#run.nextTime && time < this.#heap.nextTime) {
-      this.#isNextInFields = this.#hadInstantEvent = true
+      this.#isNextInFields = true
       this.sequence = sequence
       this.kind = kind
       this.node = node

@@ -1,15 +1,12 @@
 import type { Address, AddressBook } from './address.ts'
 import { checkInteger, describe } from './errors.ts'
 import { maxPort, type Port, type Protocol } from './host.ts'
-import { maxAnnounced } from './queued-event.ts'
+import { prefetch, uncachedSize } from './prefetch.ts'
 import { deriveWords, Streams } from './random.ts'
 import { SimulatedHost, type HostEnvironment } from './simulated-host.ts'
 import type { SimulationOptions } from './simulation-options.ts'
 import { MemoryStorage } from './storage.ts'
 import type { Millis } from './time.ts'
-
-/** From this many nodes on, what they hold is too much for a processor's cache: what comes next is read ahead. */
-export const uncachedSize = 5000
 
 /** Lists of neighbors up to this length are cheap to make anew; longer ones are kept in any case. */
 const shortList = 32
@@ -35,14 +32,11 @@ export class Nodes {
   readonly #storages: (MemoryStorage | undefined)[] = []
   /** Each node's neighbors; null where it has asked for them, but they are not kept. */
   readonly #lists: (ArrayLike<Address> | null | undefined)[]
-  /** Nodes that may get a packet soon. */
-  readonly #receivers: Int32Array
 
   constructor(size: number, options: SimulationOptions, addresses: AddressBook) {
     this.#instancesAndHosts = new Array<undefined>(2 * size).fill(undefined)
     this.streams = new Streams(size, (node) => nodeWords(options.seed, node, this.#incarnations[node]!))
     this.#lists = new Array<undefined>(size).fill(undefined)
-    this.#receivers = new Int32Array(size < uncachedSize ? 0 : maxAnnounced)
     this.#incarnations = new Int32Array(size).fill(-1)
     this.#options = options
     this.#addresses = addresses
@@ -117,45 +111,15 @@ export class Nodes {
     return list
   }
 
-  /**
-   * Reads what these nodes' events will need, for no other reason than to have it in the processor's cache when they
-   * come: here many reads wait for memory at once, and there each would wait alone.
-   *
-   * Without it the averaging of bench/engine with 10,000 nodes takes 1.5 times as long: both ran in turns in one process.
-   *
-   * @param isInstant packets arrive at once, so nobody announces their receivers. The guess is then that each node sends to
-   *   `random.pick(neighbors)`, as gossip does, if addresses are indexes. A wrong guess only wastes a read.
-   */
-  prefetch(nodes: Int32Array, count: number, isInstant = false): number {
-    // Each loop follows one more reference. They are in one function, which is too long for V8 to inline into the main loop.
-    const lists = this.#lists
-    let sum = this.streams.prefetch(nodes, count) + this.#prefetchInstances(nodes, count)
-    let kept = 0
-    for (let i = 0; i < count; i++) if (lists[nodes[i]!]?.length) kept++
-    if (kept < count / 2) return sum + (this.#options.topology.prefetch?.(nodes, count) ?? 0)
-    if (!isInstant || this.#addresses.addressOf(1) !== 1) {
-      for (let i = 0; i < count; i++) {
-        const list = lists[nodes[i]!]
-        if (list?.length) sum ^= list[0]! ^ list[list.length >> 1]! ^ list[list.length - 1]!
-      }
-      return sum
+  /** Loads these nodes' state into the CPU cache; see `prefetch.ts`. */
+  prefetch(nodes: Int32Array, count: number): number {
+    const state = {
+      streams: this.streams,
+      instancesAndHosts: this.#instancesAndHosts,
+      neighborLists: this.#lists,
+      topology: this.#options.topology,
     }
-    const receivers = this.#receivers
-    for (let i = 0; i < count; i++) receivers[i] = this.streams.peek(nodes[i]!, lists[nodes[i]!]?.length || 1)
-    for (let i = 0; i < count; i++) receivers[i] = lists[nodes[i]!]?.[receivers[i]!] ?? 0
-    return sum + this.#prefetchInstances(receivers, count)
-  }
-
-  #prefetchInstances(nodes: Int32Array, count: number): number {
-    const all = this.#instancesAndHosts
-    let sum = 0
-    for (let i = 0; i < count; i++) {
-      const at = 2 * nodes[i]!
-      const host = all[at + 1] as SimulatedHost | undefined
-      // To ask what an instance is is to read it: its own code does not run.
-      if (typeof all[at] === 'object' && host !== undefined) sum ^= host.prefetch()
-    }
-    return sum
+    return prefetch(state, nodes, count)
   }
 
   /** A new incarnation, on what the one before has stored. */

@@ -179,16 +179,11 @@ export class Streams extends Xoshiro {
     this.select(index)
   }
 
-  /** Reads the streams of the first `count` of these nodes; see `Nodes.prefetch`. */
+  /** Reads the streams of the first `count` of these nodes; see `prefetch.ts`. */
   prefetch(nodes: Int32Array, count: number): number {
     let sum = 0
     for (let i = 0; i < count; i++) sum ^= this.words[4 * nodes[i]!]!
     return sum
-  }
-
-  /** What `integer(bound)` of a stream that has begun almost surely gives next. Nothing is drawn. */
-  peek(index: number, bound: number): number {
-    return (scramble(this.words[4 * index + 1]!) % (bound >>> 0)) >>> 0
   }
 
   protected override begin(): number {

@@ -123,7 +123,7 @@ export class SimulatedHost implements AttackerHost {
     return this.#otherTimers?.get(name) === sequence && this.#otherTimers.delete(name)
   }
 
-  /** For the simulation: reads the first field and the last one; see `Nodes.prefetch`. */
+  /** For the simulation: reads the first field and the last one; see `prefetch.ts`. */
   prefetch(): number {
     return this.#otherTimers === undefined ? this.node : 0
   }

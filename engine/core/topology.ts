@@ -9,7 +9,7 @@ export interface Topology {
   degree(node: number): number
   /** The same as `neighbors`, as a list of one's own: where there are few, it costs less than a view. */
   neighborList(node: number): number[]
-  /** Reads the neighbors of the first `count` of these nodes; see `Nodes.prefetch`. */
+  /** Reads the neighbors of the first `count` of these nodes; see `prefetch.ts`. */
   prefetch?(nodes: Int32Array, count: number): number
 }
 

@@ -130,14 +130,6 @@ describe('the event queue', () => {
     expect(popped).toBe(1001)
   })
 
-  test('says with each announcement whether an event was due at once since the one before', () => {
-    const said: boolean[] = []
-    const queue = new EventQueue((_nodes, _count, isInstant) => said.push(isInstant))
-    for (let time = 1; time <= 256; time++) queue.push(time, 2, 0, -1, 0, undefined)
-    while (queue.pop()) if (queue.time === 100 && queue.kind === 2) queue.push(100, 1, 0, 0, 0, undefined)
-    expect(said).toEqual([false, true, false])
-  })
-
   test.each([
     ['in order', [5, 5]],
     ['out of order', [9, 5, 5]],

@@ -8,7 +8,7 @@ import {
 } from '@peerlab/engine'
 import { expect, test } from 'vitest'
 import { nodeWords } from '../../engine/core/nodes.ts'
-import { Stream, Streams } from '../../engine/core/random.ts'
+import { Stream } from '../../engine/core/random.ts'
 
 test('the lists of hosts and instances that released contracts read have one entry per node', () => {
   const made: unknown[][] = []
@@ -84,12 +84,3 @@ test.each([
     expect(wrong).toEqual([7])
   },
 )
-
-test('a peek at a stream shows its next draw, and leaves it there', () => {
-  const streams = new Streams(3, (node) => nodeWords(1, node, 0))
-  for (let i = 0; i < 100; i++) {
-    streams.select(i % 3)
-    streams.next()
-    expect(streams.peek(i % 3, 20 + i)).toBe(streams.integer(20 + i))
-  }
-})
