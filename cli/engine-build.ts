@@ -1,6 +1,6 @@
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import * as nodeModule from 'node:module'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { BuildOptions, BuildResult } from 'esbuild'
 import { engineEntries } from '../course/engine-entries.ts'
@@ -37,7 +37,7 @@ export function buildEngine(folder: string): void {
   const { buildSync } = nodeModule.createRequire(import.meta.url)('esbuild') as {
     readonly buildSync: (options: BuildOptions) => BuildResult
   }
-  const { outputFiles = [] } = buildSync({
+  buildSync({
     entryPoints: Object.values(engineEntries).map((entry) => join(source, entry)),
     absWorkingDir: source, // the current folder may be gone
     outbase: source,
@@ -50,21 +50,8 @@ export function buildEngine(folder: string): void {
     keepNames: true, // messages name classes
     sourcemap: true, // and errors the lines of protocols
     sourcesContent: false,
-    write: false,
     logLevel: 'silent',
   })
-  for (const { path, text } of outputFiles) {
-    mkdirSync(dirname(path), { recursive: true })
-    writeFileSync(path, path.endsWith('.js') ? withConstants(text) : text)
-  }
-}
-
-/**
- * Replaces `var` at the top level of a bundle with `let`. esbuild declares constants and classes with `var`, which V8 reads at
- * each use. V8 treats a `let` that is never reassigned as a constant. Both words have three letters, so the source map still fits.
- */
-export function withConstants(bundle: string): string {
-  return bundle.replace(/^var /gm, 'let ')
 }
 
 /** The folder with the engine as it is now; '' where it cannot be built. */

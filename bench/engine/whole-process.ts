@@ -8,13 +8,12 @@
  * config-edexample.txt, where SIZE is the number of nodes. Both sides are compiled beforehand, ours as for the command.
  */
 import { execFileSync, execSync } from 'node:child_process'
-import { mkdtempSync, writeFileSync } from 'node:fs'
+import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { buildSync } from 'esbuild'
-import { withConstants } from '../../cli/engine-build.ts'
 import { removeFolder } from '../../cli/remove-folder.ts'
 
 const repetitions = 5
@@ -31,14 +30,13 @@ function measure(): void {
   const folder = mkdtempSync(join(tmpdir(), 'peerlab-bench-'))
   try {
     const program = join(folder, 'averaging.mjs')
-    const { outputFiles } = buildSync({
+    buildSync({
       entryPoints: [fileURLToPath(new URL('averaging-process.ts', import.meta.url))],
-      write: false,
+      outfile: program,
       bundle: true,
       format: 'esm',
       platform: 'node',
     })
-    writeFileSync(program, withConstants(outputFiles[0]!.text))
     const own: number[] = []
     const other: number[] = []
     for (let i = 0; i < repetitions; i++) {
