@@ -5,7 +5,7 @@
  */
 import 'fast-text-encoding'
 import type { Data } from '@peerlab/engine'
-import { LocalSubject, nativeSha256, type NodeEvent, type NodeSetup } from '@peerlab/engine/judging'
+import { LocalSubject, type NodeEvent, type NodeSetup } from '@peerlab/engine/judging'
 import { stepName } from '../step-name.ts'
 import { leaveOnlyTheLanguage } from '../../../course/labs/bare-realm.ts'
 import type { ByteWork } from './byte-work.ts'
@@ -34,7 +34,6 @@ let work: ByteWork
 /** Is called once, before the code under judgement is loaded. */
 export function begin(ofProcess: ByteWork): typeof handle {
   work = ofProcess
-  Object.defineProperty(globalThis, nativeSha256, { value: sha256 })
   return handle
 }
 
@@ -45,12 +44,6 @@ const letters: Letters = {
     outside(() => work.readLetters(text, bytes))
     return bytes
   },
-}
-
-function sha256(bytes: Uint8Array): Uint8Array {
-  const digest = new Uint8Array(32)
-  outside(() => work.sha256(bytes, digest))
-  return digest
 }
 
 /** What the process throws is an object of its own realm, so it ends here. */

@@ -1,4 +1,5 @@
 export { LocalSubject } from './local-subject.ts'
+export { nativeSha256 } from './native-sha256.ts'
 export { SubjectError, SubjectGone, substituteWith, type SubjectProtocolOptions } from './subject-protocol.ts'
 export {
   maxEffects,
@@ -10,5 +11,4 @@ export {
   type Subject,
   type SubjectFailure,
 } from './subject.ts'
-export { nativeSha256 } from '../../core/native-sha256.ts'
 export { maxDataSize, maxDepth } from '../../core/data.ts'
