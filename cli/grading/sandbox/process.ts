@@ -66,18 +66,7 @@ function answer(line: string): string {
     // What the top of the file prints is told once, and not for each node.
     if (what === 'load') return made.said
   }
-  return what === 'quietly' ? quietly(handle, text.split('\t')) : textOf(() => handle(what, text))
-}
-
-/** Handles several events and adds up their steps. Fails at the first handler that throws, prints or has an effect. */
-function quietly(handle: Handle, events: readonly string[]): string {
-  let steps = 0
-  for (const event of events) {
-    const [, own] = /^\{"ok":true,"effects":\[\],"steps":(\d+)\}$/.exec(textOf(() => handle('deliver', event))) ?? []
-    if (own === undefined) return '{"ok":false,"error":{}}'
-    steps += Number(own)
-  }
-  return `{"ok":true,"steps":${steps}}`
+  return textOf(() => handle(what, text))
 }
 
 function makeRealm(): { readonly handle: Handle; readonly said: string; readonly trouble: string | undefined } {

@@ -66,11 +66,6 @@ export class RemoteSubject implements Subject {
     return this.#attempt('deliver', node, toText([node, event]), replyOf, `in ${handlers[event.kind]}`)
   }
 
-  deliverQuietly(node: number, events: readonly NodeEvent[]): boolean {
-    const texts = events.map((event) => toText([node, event])).join('\t')
-    return this.#attempt('quietly', node, texts, () => nothing, `in ${handlers[events[0]?.kind ?? 'command']}`).ok
-  }
-
   remove(node: number): void {
     if (this.#nodes.delete(node)) this.#attempt('remove', node, String(node), () => nothing)
   }

@@ -11,10 +11,7 @@ export interface Subject {
   create(setup: NodeSetup): Reply
   /** Lets a node handle one event, to the end. */
   deliver(node: number, event: NodeEvent): Reply
-  /**
-   * Lets a node handle several events in one round trip. Only subjects in a different process have it. Returns false if a handler
-   * threw, printed or had an effect. The caller does not learn which, and must start again with a new subject.
-   */
+  /** @deprecated Peerlab neither implements nor calls this. Call `deliver` for each event. */
   deliverQuietly?(node: number, events: readonly NodeEvent[]): boolean
   /** Forgets a node: it has crashed. */
   remove(node: number): void

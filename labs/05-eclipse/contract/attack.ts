@@ -19,7 +19,6 @@ import {
   type Subject,
   type SubjectFactory,
 } from '@peerlab/engine/judging'
-import { withBatches } from './batched-subject.ts'
 
 /** When the victim restarts, in the scenario. Its chances are taken right before that. */
 export const strike: Millis = 20 * 60_000
@@ -111,7 +110,7 @@ export async function judgeSieges(
   const sieges: Siege[] = []
   for (const spec of specs) {
     try {
-      sieges.push(await withBatches(subject, (code) => besiege(spec, code)))
+      sieges.push(besiege(spec, await subject()))
     } catch (error) {
       return { finding: brokenRun(spec, error) }
     }
