@@ -118,3 +118,11 @@ test('fields of a protobuf come back, and what is cut off is refused', () => {
     else expect(() => new Fields(bytes.subarray(0, length)), `${length} bytes`).toThrow(RangeError)
   }
 })
+
+test.each([
+  ['a fixed32', '1d01020304'],
+  ['a fixed64', '190102030405060708'],
+  ['a negative int32', '18ffffffffffffffffff01'],
+])('skips an unknown protobuf field that holds %s', (_, unknownField) => {
+  expect(new Fields(Buffer.from(`${unknownField}0804`, 'hex')).number(1)).toBe(4)
+})

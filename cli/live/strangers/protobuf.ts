@@ -1,80 +1,54 @@
 /**
- * Messages in the wire format of Protocol Buffers (https://protobuf.dev/programming-guides/encoding/), as far as libp2p's need
- * it: whole numbers, and fields with a length.
+ * Accesses protobuf fields by number, for the few libp2p messages that we translate. `protons-runtime` handles the wire
+ * format: https://protobuf.dev/programming-guides/encoding/
  */
+import { reader, writer, type Reader } from 'protons-runtime'
 
-/** A field's number with its value; texts are sent as UTF-8. */
+/** A field number and its value. Strings are encoded as UTF-8. */
 export type Field = readonly [field: number, value: number | string | Uint8Array]
 
-const [varint, delimited] = [0, 2]
+const wireType = { varint: 0, lengthDelimited: 2 } as const
+const tagOf = (field: number, type: number): number => (field << 3) | type
 
 export function encodeFields(fields: readonly Field[]): Uint8Array {
-  const bytes: number[] = []
-  const push = (value: number): void => {
-    for (; value >= 128; value = Math.floor(value / 128)) bytes.push((value % 128) + 128)
-    bytes.push(value)
-  }
+  const output = writer()
   for (const [field, value] of fields) {
-    push(8 * field + (typeof value === 'number' ? varint : delimited))
-    if (typeof value === 'number') {
-      push(value)
-      continue
-    }
-    const content = typeof value === 'string' ? new TextEncoder().encode(value) : value
-    push(content.length)
-    for (const byte of content) bytes.push(byte)
+    if (typeof value === 'number') output.uint32(tagOf(field, wireType.varint)).uint64Number(value)
+    else output.uint32(tagOf(field, wireType.lengthDelimited)).bytes(Buffer.from(value))
   }
-  return Uint8Array.from(bytes)
+  return output.finish()
 }
 
-/** The fields of a message. Throws a RangeError for bytes that are none. */
+/** The fields of one message. The constructor throws if the message is truncated or malformed. */
 export class Fields {
-  readonly #values = new Map<number, (number | Uint8Array)[]>()
+  readonly #fields: { readonly tag: number; readonly encodedValue: Uint8Array }[] = []
 
   constructor(bytes: Uint8Array) {
-    let at = 0
-    const next = (): number => {
-      let value = 0
-      for (let scale = 1; scale < 2 ** 53; scale *= 128) {
-        const byte = bytes[at++]
-        if (byte === undefined) break
-        value += (byte % 128) * scale
-        if (byte < 128) return value
-      }
-      throw new RangeError('the message ends in the middle of a number, or has one that is too large')
-    }
-    while (at < bytes.length) {
-      const tag = next()
-      const values = this.#values.get(tag >>> 3) ?? []
-      this.#values.set(tag >>> 3, values)
-      if (tag % 8 === varint) {
-        values.push(next())
-        continue
-      }
-      if (tag % 8 !== delimited) throw new RangeError(`the message has a field of wire type ${tag % 8}`)
-      const end = next() + at
-      if (end > bytes.length) throw new RangeError('the message ends in the middle of a field')
-      values.push(bytes.subarray(at, end))
-      at = end
+    const input = reader(bytes)
+    while (input.pos < input.len) {
+      const tag = input.uint32()
+      const start = input.pos
+      input.skipType(tag & 7)
+      this.#fields.push({ tag, encodedValue: bytes.subarray(start, input.pos) })
     }
   }
 
-  /** All values of a field that has a length. */
+  /** All values of a repeated length-delimited field. */
   all(field: number): readonly Uint8Array[] {
-    return (this.#values.get(field) ?? []).filter((value) => typeof value !== 'number')
+    return this.#readersFor(tagOf(field, wireType.lengthDelimited)).map((value) => value.bytes())
   }
 
-  /** The last one; empty where there is none. */
+  /** The last value of a length-delimited field, or an empty array if the field is absent. */
   bytes(field: number): Uint8Array {
     return this.all(field).at(-1) ?? new Uint8Array(0)
   }
 
-  text(field: number): string {
-    return new TextDecoder().decode(this.bytes(field))
+  /** The last value of a varint field, or 0 if the field is absent. */
+  number(field: number): number {
+    return this.#readersFor(tagOf(field, wireType.varint)).at(-1)?.uint64Number() ?? 0
   }
 
-  /** 0 where there is none. */
-  number(field: number): number {
-    return (this.#values.get(field) ?? []).findLast((value) => typeof value === 'number') ?? 0
+  #readersFor(tag: number): readonly Reader[] {
+    return this.#fields.filter((field) => field.tag === tag).map(({ encodedValue }) => reader(encodedValue))
   }
 }
