@@ -1,10 +1,8 @@
 import type { Question, Verdict } from '@peerlab/engine/judging'
+import { labCodeTimeoutMs, Watchdog } from '../theme/player/watchdog.ts'
 import type { News, Order } from './messages.ts'
 import { workerFor } from './run-place.ts'
 import { strings } from './strings.ts'
-
-/** Code that has not come back after this long, in ms, is in a loop that does not end. A busy machine needs some of it. */
-const patience = 8000
 
 /** A worker that is not there after this long, in ms, will not come. The machine may be busy. */
 const loadingPatience = 30_000
@@ -26,17 +24,13 @@ export type End =
 /** Judges code in a worker of its own, and ends it: at the end, when the code hangs, or when the signal says so. */
 export function judgeInWorker(order: Order, signal: AbortSignal, to: Listener): Promise<End> {
   const worker = workerFor(order)
-  let watchdog: ReturnType<typeof setTimeout> | undefined
+  const watchdog = new Watchdog()
   return new Promise<End>((resolve) => {
-    const watch = (time: number, end: End): void => {
-      clearTimeout(watchdog)
-      watchdog = setTimeout(() => resolve(end), time)
-    }
     worker.onerror = (event) => resolve({ kind: 'broken', message: event.message || strings.checks.noWorker })
     worker.onmessage = ({ data: news }: MessageEvent<News>) => {
       // What is printed is no sign that a loop ends.
       if (news.kind === 'printed') return to.onPrinted?.(news.text)
-      watch(patience, { kind: 'hung' })
+      watchdog.restart(labCodeTimeoutMs, () => resolve({ kind: 'hung' }))
       if (news.kind === 'begin') to.onBegin?.(news.task)
       else if (news.kind === 'verdict') to.onVerdict?.(news.verdict)
       else if (news.kind === 'questions') {
@@ -45,9 +39,9 @@ export function judgeInWorker(order: Order, signal: AbortSignal, to: Listener): 
       } else if (news.kind !== 'alive') resolve(news)
     }
     signal.addEventListener('abort', () => resolve({ kind: 'done' }))
-    watch(loadingPatience, { kind: 'broken', message: strings.checks.noWorker })
+    watchdog.restart(loadingPatience, () => resolve({ kind: 'broken', message: strings.checks.noWorker }))
   }).finally(() => {
-    clearTimeout(watchdog)
+    watchdog.stop()
     worker.terminate()
   })
 }

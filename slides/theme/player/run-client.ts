@@ -5,17 +5,12 @@ import { keepWorker, ownScenarios, takeWorker, type RunWorker } from './idle-wor
 import type { Answer, LabCalls, PacketQuestion, Question, Request } from './messages.ts'
 import { isLarge, type RecordingData } from '../../../recording/recording.ts'
 import { strings } from './strings.ts'
+import { labCodeTimeoutMs, Watchdog } from './watchdog.ts'
 
-/**
- * A worker that has been silent for this long, in ms, is in a loop that does not end: a student's file may have one. A
- * busy laptop needs half of it to fetch the file.
- */
-const labPatience = 8000
-
-/** Our own protocols have none, and a million nodes are set up in silence for as long as the machine needs. */
+/** Our own protocols have no infinite loops, and a million nodes are set up in silence for as long as the machine needs. */
 const ownPatience = Infinity
 
-/** A scenario from a file of the leader's own may have such a loop as well, but also a large network to set up. */
+/** A scenario from a file of the leader's own may have an infinite loop, but also a large network to set up. */
 const filePatience = 30_000
 
 /** A worker that is not there after this long, in ms, will not come: it is a hundred files from a server that may be busy. */
@@ -37,7 +32,7 @@ export class RunClient {
   #own: RunWorker | undefined
   /** Another demo can have the worker: no large run fills its memory. */
   #isReusable = true
-  #watchdog: ReturnType<typeof setTimeout> | undefined
+  readonly #watchdog = new Watchdog()
   #nextId = 1
   readonly #pending = new Map<number, Pending>()
 
@@ -85,7 +80,7 @@ export class RunClient {
     const { worker } = (this.#own ??= this.#listenTo(takeWorker(lab)))
     const id = this.#nextId++
     const isOfFile = body.kind !== 'call' && ownScenarios.has(body.spec.scenario)
-    const patience = lab !== undefined ? labPatience : isOfFile ? filePatience : ownPatience
+    const patience = lab !== undefined ? labCodeTimeoutMs : isOfFile ? filePatience : ownPatience
     return new Promise((resolve, reject) => {
       this.#pending.set(id, { resolve, reject, onProgress, patience })
       worker.postMessage({ ...body, id } satisfies Request)
@@ -104,7 +99,7 @@ export class RunClient {
 
   /** Ends the worker, or leaves it to the next demo if it is idle. What was still asked of it is the caller's to refuse. */
   #leaveWorker(): readonly Pending[] {
-    clearTimeout(this.#watchdog)
+    this.#watchdog.stop()
     const pending = [...this.#pending.values()]
     this.#pending.clear()
     if (this.#own !== undefined) {
@@ -137,8 +132,7 @@ export class RunClient {
 
   /** Gives the worker more time, while something is asked of it. */
   #watch(): void {
-    clearTimeout(this.#watchdog)
-    if (this.#pending.size === 0) return
+    if (this.#pending.size === 0) return this.#watchdog.stop()
     const patience = Math.max(...[...this.#pending.values()].map((pending) => pending.patience))
     const [time, problem] = this.#own?.isReady
       ? [patience, `the code did not come back within ${patience / 1000} s: a loop in it does not end`]
@@ -146,7 +140,7 @@ export class RunClient {
           loadingPatience,
           `the simulator did not load within ${loadingPatience / 1000} s: is the slide server still there?`,
         ]
-    if (time !== Infinity) this.#watchdog = setTimeout(() => this.#failAll(new Error(problem)), time)
+    this.#watchdog.restart(time, () => this.#failAll(new Error(problem)))
   }
 
   #failAll(error: Error): void {
