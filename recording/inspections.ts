@@ -1,4 +1,4 @@
-import type { Data } from '@peerlab/engine'
+import type { Data, Scenario } from '@peerlab/engine'
 
 /** What one node, or {@link whole}, showed when it was looked at: `data[i]` held from `time[i]` on, in ms. */
 export interface Inspections {
@@ -9,6 +9,11 @@ export interface Inspections {
 
 /** In the place of a node: the whole network, as the scenario's `overview` shows it. */
 export const whole = -1
+
+/** The nodes that a scenario asks to have recorded, with {@link whole} for its overview. */
+export function watchedNodes({ watched = [] }: Scenario): readonly number[] {
+  return watched.map((entry) => (entry === 'overview' ? whole : entry))
+}
 
 /** More looks than this are thinned: each second one goes, and from then on only half as many are taken. */
 const maxLooks = 1200

@@ -11,11 +11,10 @@ import {
 } from '@peerlab/engine'
 import { inWords } from '@peerlab/engine/measures'
 import { float64, int32, uint8 } from './columns.ts'
-import { InspectionLog, whole } from './inspections.ts'
+import { InspectionLog, watchedNodes, whole } from './inspections.ts'
 import { layOut } from './layout.ts'
 import { PeerLog } from './peer-lists.ts'
 import { fates, type RecordingData } from './recording.ts'
-import { watchedNodes } from './watched.ts'
 
 /** More log lines are not kept: nobody reads them, and they are the dearest part. Events of a large network least of all. */
 const maxLog = (size: number): number => (size > 1000 ? 10_000 : 100_000)
@@ -87,13 +86,9 @@ export class Recorder implements Observer {
   /**
    * @param substitute runs in the place of the scenario's own protocol
    * @param watched the nodes whose `inspect` is kept over time, and {@link whole} for the `overview`; those that the run
-   *   does not have are left out
+   *   does not have are left out. Default: the scenario's `watched`.
    */
-  constructor(
-    spec: RunSpec,
-    substitute?: SubstituteProtocol,
-    watched: readonly number[] = watchedNodes(spec.scenario),
-  ) {
+  constructor(spec: RunSpec, substitute?: SubstituteProtocol, watched?: readonly number[]) {
     this.run = new Run(spec, { substitute, observe: () => [this] })
     const { scenario, world } = this.run
     const { size } = world.simulation
@@ -102,7 +97,7 @@ export class Recorder implements Observer {
     this.#states = new Uint8Array(size)
     this.#maxLog = maxLog(size)
     this.#inspections = new InspectionLog(
-      watched.filter((node) => node < size),
+      (watched ?? watchedNodes(scenario)).filter((node) => node < size),
       (node) => (node === whole ? (world.overview?.() ?? null) : world.inspect(node)),
     )
     this.#inspections.look(0)

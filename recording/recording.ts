@@ -30,7 +30,7 @@ export interface RecordingData {
   readonly changes: ChangeColumns
   readonly samples: SampleColumns
   readonly log: LogColumns
-  /** What the watched nodes knew, over time: see views/watched.ts. */
+  /** What the watched nodes knew, over time: see `Scenario.watched`. */
   readonly inspections: readonly Inspections[]
   /** What happened when, of scenarios that tell it: views draw any moment from it. */
   readonly history: Data

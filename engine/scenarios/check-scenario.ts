@@ -49,6 +49,7 @@ export function checkScenario(value: unknown): Scenario {
       `${id}: the tone of the state ${odd.id} is ${describe(odd.tone)}; it must be one of ${tones.join(', ')}`,
       ['states', 'tone'],
     )
+  checkWatched(scenario)
   checkPresentation(scenario)
   checked.add(value)
   return scenario
@@ -87,6 +88,16 @@ function checkParameter(id: string, name: string, parameter: Parameter): void {
     fail(`has no options; write options: ['one', 'other']`)
   if (!isAllowed(parameter, parameter.default))
     fail(`has the default ${describe(parameter.default)}; it must be ${allowed(parameter)}`)
+}
+
+function checkWatched({ id, watched = [] }: Scenario): void {
+  const fail = (problem: string): never => {
+    const fix = "List node indexes or 'overview', for example: watched: [0, 'overview']"
+    throw new ScenarioProblem(`${id}: watched ${problem}.\n${fix}`, ['watched'])
+  }
+  if (!Array.isArray(watched)) fail(`is ${describe(watched)}, not an array`)
+  for (const entry of watched)
+    if (entry !== 'overview' && !(Number.isInteger(entry) && entry >= 0)) fail(`contains ${describe(entry)}`)
 }
 
 function checkPresentation({ id, presentation, measures, parameters, actions }: Scenario): void {

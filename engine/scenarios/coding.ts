@@ -55,6 +55,7 @@ export const coding = defineScenario({
     { name: 'poisson', unit: 'share', of: 'reads', label: 'with pieces, by Storj’s formula' },
     { name: 'reads', unit: 'files', label: 'files read with each' },
   ],
+  watched: ['overview'],
   presentation: {
     controls: ['away', 'copies'],
     messages: [

@@ -54,6 +54,7 @@ export const escrow = defineScenario({
     { name: 'open', unit: 'sales', label: 'open sales' },
     { name: 'signatures', unit: 'signatures', label: 'signatures' },
   ],
+  watched: ['overview'],
   presentation: {
     costs: ['expected', 'judged', 'signatures'],
     controls: ['way', 'dishonest', 'corrupt'],

@@ -92,6 +92,7 @@ export const firstSpy = defineScenario({
     { name: 'traced', unit: 'messages', label: 'messages that reached a spy' },
     { name: 'packets', unit: 'packets', label: 'packets' },
   ],
+  watched: ['overview'],
   presentation: {
     costs: ['expected', 'stem', 'packets'],
     controls: ['spreading', 'spies'],

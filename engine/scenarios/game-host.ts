@@ -65,6 +65,7 @@ export const gameHost = defineScenario({
     { name: 'hostsLeft', unit: 'hosts', label: 'hosts that left' },
     { name: 'left', unit: 'nodes', label: 'players who left' },
   ],
+  watched: ['overview'],
   presentation: {
     costs: ['frozen', 'lost', 'migrations'],
     controls: ['migrates', 'patience', 'stateInterval'],

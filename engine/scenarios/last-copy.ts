@@ -69,6 +69,7 @@ export const lastCopy = defineScenario({
     { name: 'time', unit: 'ms', label: 'time until all peers have it' },
     { name: 'messages', unit: 'messages', label: 'messages' },
   ],
+  watched: ['overview'],
   presentation: {
     costs: ['complete', 'rarest'],
     controls: ['gaps', 'missing'],

@@ -69,6 +69,7 @@ export const peerScoring = defineScenario({
     { name: 'lost', unit: 'shares', label: 'honest messages ignored' },
     { name: 'caughtAfter', unit: 'ms', label: 'until the first traitor was caught' },
   ],
+  watched: [0],
   presentation: {
     costs: ['harm', 'caught', 'lost'],
     controls: ['decay', 'rests'],

@@ -72,6 +72,7 @@ export const punchingOdds = defineScenario({
     { name: 'mean', unit: 'probes', label: 'mean probes of connected pairs' },
     { name: 'messages', unit: 'messages', label: 'messages' },
   ],
+  watched: [0, 1],
   presentation: {
     costs: ['sent', 'half', 'messages'],
     controls: ['openPorts', 'probes'],

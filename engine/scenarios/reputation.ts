@@ -56,6 +56,7 @@ export const reputation = defineScenario({
     { name: 'rounds', unit: 'rounds', label: 'rounds' },
     { name: 'messages', unit: 'messages', label: 'messages' },
   ],
+  watched: ['overview'],
   presentation: {
     costs: ['founders', 'rounds', 'messages'],
     controls: ['restart', 'misplaced'],

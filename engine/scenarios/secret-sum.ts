@@ -61,6 +61,7 @@ export const secretSum = defineScenario({
     { name: 'rounds', unit: 'rounds', label: 'rounds' },
     { name: 'messages', unit: 'messages', label: 'messages' },
   ],
+  watched: ['overview'],
   presentation: {
     costs: ['sum', 'expected', 'messages'],
     controls: ['dropout', 'needed'],

@@ -55,6 +55,7 @@ export const socialSybils = defineScenario({
     { name: 'honest', unit: 'share', of: 'honest nodes', label: 'honest nodes accepted' },
     { name: 'messages', unit: 'messages', label: 'messages' },
   ],
+  watched: ['overview'],
   presentation: {
     costs: ['perFriend', 'honest'],
     controls: ['sybils', 'friendships'],

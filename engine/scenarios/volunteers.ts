@@ -52,6 +52,7 @@ export const volunteers = defineScenario({
     { name: 'checked', unit: 'share', of: 'answers', label: 'answers compared' },
     { name: 'accepted', unit: 'units', label: 'units accepted' },
   ],
+  watched: ['overview'],
   presentation: {
     costs: ['expected', 'computed', 'accepted'],
     controls: ['quorum', 'faulty', 'errors'],

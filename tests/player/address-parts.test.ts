@@ -3,12 +3,12 @@ import { Run } from '@peerlab/engine'
 import type { DialerLook } from '@peerlab/engine/scenarios'
 import { describe, expect, test } from 'vitest'
 import { columnsOf, deadAt } from '../../slides/06-libp2p/views/address-parts.ts'
-import { watchedNodes } from '../../recording/watched.ts'
+import { watchedNodes } from '../../recording/inspections.ts'
 
 function dialersOf(parameters: Record<string, string | boolean> = {}): readonly DialerLook[] {
   const run = new Run({ scenario: 'multiaddr', seed: 7, parameters })
   run.finish()
-  return watchedNodes('multiaddr').map((node) => run.world.inspect(node) as DialerLook)
+  return watchedNodes(run.scenario).map((node) => run.world.inspect(node) as DialerLook)
 }
 
 /** The component under which a dialer's dial of an address died; undefined for one that lives. */

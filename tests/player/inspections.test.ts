@@ -35,6 +35,15 @@ test('the whole network can be watched as well, where the scenario has an overvi
   expect(record({ scenario: 'gossip', seed: 1 }, [whole]).inspectionAt(whole, 0)).toBeNull()
 })
 
+test.each([
+  ['punching-odds', [0, 1]],
+  ['escrow', [whole]],
+  ['gossip', []],
+])('a recording of %s keeps what the scenario lists in `watched`', (scenario, nodes) => {
+  const { inspections } = new Recorder({ scenario, seed: 1 }).finish()
+  expect(inspections.map(({ node }) => node)).toEqual(nodes)
+})
+
 test('watching a node changes nothing in the run', () => {
   const spec: RunSpec = { scenario: 'eclipse', seed: 3, parameters: settings['eclipse']! }
   expect(record(spec, [0]).data.fingerprint).toBe(record(spec, []).data.fingerprint)

@@ -1,10 +1,9 @@
 /** What a player shows at a moment is what the run says that is stopped there: in every scenario, whatever is done to it. */
 import { Run, scenarios, type ActionInput, type Recorded, type RunSpec, type Scenario } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { whole } from '../../recording/inspections.ts'
+import { watchedNodes, whole } from '../../recording/inspections.ts'
 import { Recorder } from '../../recording/recorder.ts'
 import { Recording } from '../../recording/recording.ts'
-import { watchedNodes } from '../../recording/watched.ts'
 
 /** Each of so many moments is a sample of its own. */
 const most = 599
@@ -43,20 +42,19 @@ function look(run: Run, time: number) {
     measures: world.measures(),
     connected: nodes.map((node) => world.peers?.(node).connected),
     known: nodes.map((node) => world.peers && (world.peers(node).known ?? [])),
-    inspections: watchedNodes(run.scenario.id).map((node) =>
-      node === whole ? world.overview!() : world.inspect(node),
-    ),
+    inspections: watchedNodes(run.scenario).map((node) => (node === whole ? world.overview!() : world.inspect(node))),
   }
 }
 
-function shown(recording: Recording, { id, states, measures }: Scenario, time: number): ReturnType<typeof look> {
+function shown(recording: Recording, scenario: Scenario, time: number): ReturnType<typeof look> {
+  const { states, measures } = scenario
   const nodes = Array.from({ length: recording.data.size }, (_, node) => node)
   return {
     states: Array.from(recording.statesAt(time), (state) => states[state]!.id),
     measures: Object.fromEntries(measures.map(({ name }) => [name, recording.measureAt(name, time)])),
     connected: nodes.map((node) => recording.connected && [...recording.connected.at(node, time)]),
     known: nodes.map((node) => recording.known && [...recording.known.at(node, time)]),
-    inspections: watchedNodes(id).map((node) => recording.inspectionAt(node, time)!),
+    inspections: watchedNodes(scenario).map((node) => recording.inspectionAt(node, time)!),
   }
 }
 

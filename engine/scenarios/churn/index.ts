@@ -48,6 +48,7 @@ export const churn = defineScenario({
     { name: 'up', unit: 'share', label: 'nodes online' },
     { name: 'medianSession', unit: 'ms', label: 'median of new sessions' },
   ],
+  watched: ['overview'],
   presentation: {
     costs: ['repairs', 'messages', 'copies'],
     controls: ['repairInterval', 'tail'],

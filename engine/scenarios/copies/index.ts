@@ -33,6 +33,7 @@ export const copies = defineScenario({
     { name: 'messages', unit: 'messages', label: 'messages' },
     { name: 'searches', unit: 'searches', label: 'searches' },
   ],
+  watched: ['overview'],
   presentation: {
     controls: ['rule', 'popularity'],
     messages: [

@@ -35,6 +35,7 @@ export const eclipse = defineScenario({
     { name: 'restarts', unit: 'times', label: 'restarts' },
     { name: 'groups', unit: 'groups', label: 'groups of the attacker' },
   ],
+  watched: [0],
   presentation: {
     costs: ['outgoing', 'captured', 'tried'],
     controls: ['honest', 'anchors'],

@@ -30,6 +30,7 @@ export const flood = defineScenario({
     { name: 'accounts', unit: 'peers', label: 'peers with an account' },
     { name: 'starved', unit: 'nodes', label: 'honest clients not served' },
   ],
+  watched: [0],
   presentation: {
     controls: ['limit', 'source'],
     messages: [

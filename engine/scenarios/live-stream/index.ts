@@ -32,6 +32,7 @@ export const liveStream = defineScenario({
     { name: 'resting', unit: 'share', of: 'viewers', label: 'viewers who upload nothing' },
     { name: 'busiest', unit: 'streams', label: 'upload of the busiest viewer' },
   ],
+  watched: ['overview'],
   presentation: {
     costs: ['delay', 'perChunk', 'resting'],
     controls: ['way', 'failures', 'buffer'],

@@ -52,6 +52,7 @@ export const multiaddr = defineScenario({
     { name: 'unverified', unit: 'dials', label: 'dials that cannot check whom they reached' },
     { name: 'messages', unit: 'messages', label: 'messages' },
   ],
+  watched: [0, 1, 2, 3, 4],
   presentation: {
     costs: ['dead', 'unverified', 'messages'],
     controls: ['without', 'nat'],

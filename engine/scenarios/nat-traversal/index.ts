@@ -48,6 +48,7 @@ export const natTraversal = defineScenario({
     { name: 'knocks', unit: 'packets', label: 'knocks that got in' },
     { name: 'messages', unit: 'messages', label: 'messages' },
   ],
+  watched: [1, 2],
   presentation: {
     headline: 'direct',
     costs: ['refused', 'mappings', 'carried'],

@@ -54,6 +54,7 @@ export const partition = defineScenario({
     { name: 'depth', unit: 'blocks', label: 'deepest reorganization' },
     { name: 'messages', unit: 'messages', label: 'messages' },
   ],
+  watched: ['overview'],
   presentation: {
     costs: ['atRisk', 'conflicts', 'vanished'],
     controls: ['healAfter', 'farShare'],

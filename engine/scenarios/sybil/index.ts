@@ -30,6 +30,7 @@ export const sybil = defineScenario({
     { name: 'perPlace', unit: 'USD', label: 'cost per slot' },
     { name: 'refused', unit: 'keys', label: 'rejected keys' },
   ],
+  watched: [0],
   presentation: {
     costs: ['bill', 'keys', 'places'],
     controls: ['keys', 'limits'],

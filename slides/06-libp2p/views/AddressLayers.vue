@@ -10,7 +10,6 @@ import type { Player } from '../../theme/player/use-player.ts'
 import { columnsOf, deadAt, type Dial } from './address-parts.ts'
 import { addressStrings as strings } from './strings.ts'
 import { useSize } from '../../theme/views/use-size.ts'
-import { watchedNodes } from '../../../recording/watched.ts'
 
 const { player } = defineProps<{ player: Player; active: boolean }>()
 defineEmits<{ why: [node: number, byKeyboard: boolean] }>()
@@ -26,7 +25,7 @@ const chosen = ref<number>()
 const dialers = computed(() => {
   const recording = player.recording.value
   if (recording === undefined) return []
-  return watchedNodes('multiaddr').map((node) => recording.inspectionAt(node, player.readout.value) as DialerLook)
+  return recording.data.inspections.map(({ node }) => recording.inspectionAt(node, player.readout.value) as DialerLook)
 })
 
 /** The one that was dialed last, until somebody chooses. */
