@@ -13,29 +13,15 @@ import { bundleScript } from '../../../cli/labs/bundle.ts'
 /** What the code of the latest sandbox has printed. */
 export let printed = ''
 
-/** And how many steps it has taken. */
-export let steps = 0
-
-/** Each subject begins with new realms. */
-async function subjectsOf(folder: string, file: string): Promise<() => Promise<Subject>> {
+export async function isolated(folder: string, file: string): Promise<Subject> {
   const { code, map } = await bundleScript(folder, file)
   const sandbox = new Sandbox((await graderPrograms()).sandbox, code)
   onTestFinished(async () => void (await sandbox.dispose()))
   printed = ''
-  steps = 0
-  const ask = askOver(sandbox.connection)
-  return async () =>
-    new RemoteSubject({ ask, sourceMap: map, onPrint: (text) => (printed += text), onSteps: (more) => (steps += more) })
+  return new RemoteSubject({ ask: askOver(sandbox.connection), sourceMap: map, onPrint: (text) => (printed += text) })
 }
 
-export const isolated = async (folder: string, file: string): Promise<Subject> =>
-  await (
-    await subjectsOf(folder, file)
-  )()
-
 export const isolatedSource = (source: string): Promise<Subject> => isolated(folderWith('lab.ts', source), 'lab.ts')
-
-export const isolatedSubjects = (source: string) => subjectsOf(folderWith('lab.ts', source), 'lab.ts')
 
 export function folderWith(file: string, source: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'peerlab lab '))
