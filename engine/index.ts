@@ -10,7 +10,7 @@ export {
   type Address,
   type AddressBook,
 } from './core/address.ts'
-export { base58ToBytes, bytesToBase58 } from './core/base58.ts'
+export { base58ToBytes, bytesToBase58 } from './crypto/base58.ts'
 export {
   exponentialSpans,
   paretoSpans,
@@ -159,15 +159,15 @@ export { nodeActions, nodeParameter, performNodeAction } from './scenarios/share
 export { worldOf, type WorldParts } from './scenarios/shared/world-of.ts'
 export type { LabProtocol, NetworkOptions, SimulateOptions } from './scenarios/simulate.ts'
 export { engineVersion } from './core/version.ts'
-export { ErasureCode, type ErasureCodeOptions, type IndexedPieces } from './core/erasure-code.ts'
-export { sha256 } from './core/hash.ts'
+export { ErasureCode, type ErasureCodeOptions, type IndexedPieces } from './crypto/erasure-code.ts'
+export { sha256 } from './crypto/hash.ts'
 export {
   keyExchanges,
   type AnsweredExchange,
   type BegunExchange,
   type KeyExchange,
   type KeyExchangeName,
-} from './core/key-exchanges.ts'
-export { signatureSchemes, type SignatureScheme, type SignatureSchemeName } from './core/signature-schemes.ts'
-export { drawKeyPair, sign, verify, type KeyPair } from './core/signatures.ts'
+} from './crypto/key-exchanges.ts'
+export { signatureSchemes, type SignatureScheme, type SignatureSchemeName } from './crypto/signature-schemes.ts'
+export { drawKeyPair, sign, verify, type KeyPair } from './crypto/signatures.ts'
 export * from './released-names.ts'

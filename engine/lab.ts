@@ -26,7 +26,7 @@ export {
   type ServiceRequest,
   type ServiceResponse,
 } from './layers/service-line.ts'
-export { ErasureCode } from './core/erasure-code.ts'
+export { ErasureCode } from './crypto/erasure-code.ts'
 export {
   ViewChanges,
   type LogEntry,
@@ -34,7 +34,7 @@ export {
   type ReplicaGroup,
   type ViewChangesOptions,
 } from './layers/view-changes.ts'
-export { sha256 } from './core/hash.ts'
-export { drawKeyPair, sign, verify, type KeyPair } from './core/signatures.ts'
-export { agreeOnKey, drawExchangeKeys, seal, unseal } from './core/encryption.ts'
+export { sha256 } from './crypto/hash.ts'
+export { drawKeyPair, sign, verify, type KeyPair } from './crypto/signatures.ts'
+export { agreeOnKey, drawExchangeKeys, seal, unseal } from './crypto/encryption.ts'
 export { drawBytes } from './core/random.ts'

@@ -6,7 +6,7 @@ import { isBuiltin } from 'node:module'
 import path from 'node:path'
 import type { Node, Rule } from './rule.ts'
 
-const direction = 'Imports in engine/ go one way: core ← layers ← protocols, measures ← scenarios.'
+const direction = 'Imports in engine/ go one way: core ← crypto ← layers ← protocols, measures ← scenarios.'
 const lower = 'Move what both need to a lower room, or take it as an argument.'
 const labTools =
   'It has the types Host, Protocol, Message, Command, Data, Address, Random, Storage and Millis, and Pacemaker, ' +
@@ -15,22 +15,31 @@ const labTools =
 // Rooms with a list of all that they may import. A path that ends with / is a folder, * stands for one name, and own/
 // for the room itself.
 const closed = [
+  { room: 'engine/core/', may: ['engine/core/', '@noble/hashes', 'cborg'] },
   {
-    room: 'engine/core/',
-    may: ['engine/core/', '@noble/ciphers', '@noble/curves', '@noble/hashes', '@noble/post-quantum', 'cborg'],
+    room: 'engine/crypto/',
+    may: ['engine/core/', 'engine/crypto/', '@noble/ciphers', '@noble/curves', '@noble/hashes', '@noble/post-quantum'],
   },
-  { room: 'engine/layers/', may: ['engine/core/', 'engine/layers/'] },
-  { room: 'engine/protocols/', may: ['engine/core/', 'engine/layers/', 'engine/protocols/'] },
+  { room: 'engine/layers/', may: ['engine/core/', 'engine/crypto/', 'engine/layers/'] },
+  { room: 'engine/protocols/', may: ['engine/core/', 'engine/crypto/', 'engine/layers/', 'engine/protocols/'] },
   { room: 'engine/measures/', may: ['engine/core/', 'engine/measures/'] },
   {
     room: 'engine/scenarios/',
-    may: ['engine/core/', 'engine/layers/', 'engine/protocols/', 'engine/measures/', 'engine/scenarios/'],
+    may: [
+      'engine/core/',
+      'engine/crypto/',
+      'engine/layers/',
+      'engine/protocols/',
+      'engine/measures/',
+      'engine/scenarios/',
+    ],
   },
   { room: 'engine/judging/subject/', may: ['engine/core/', 'engine/judging/subject/'] },
   {
     room: 'engine/judging/',
     may: [
       'engine/core/',
+      'engine/crypto/',
       'engine/measures/',
       'engine/protocols/',
       'engine/scenarios/',
@@ -38,7 +47,7 @@ const closed = [
       '@noble/hashes',
     ],
   },
-  { room: 'engine/lab.ts', may: ['engine/core/', 'engine/layers/', '@noble/hashes'] },
+  { room: 'engine/lab.ts', may: ['engine/core/', 'engine/crypto/', 'engine/layers/', '@noble/hashes'] },
   { room: 'engine/index.ts', may: ['engine/'] },
   { room: 'engine/released-names.ts', may: ['engine/'] },
   { room: 'labs/*/contract/', may: ['own/', '@peerlab/engine', '@peerlab/engine/judging', '@noble/hashes'] },
@@ -138,7 +147,7 @@ function adviceInEngine(target: string): string {
 
 function noRoom(file: string): string {
   return (
-    `${file} is in no room of the engine. Put it in core, layers, protocols, measures, scenarios or judging, ` +
+    `${file} is in no room of the engine. Put it in core, crypto, layers, protocols, measures, scenarios or judging, ` +
     'or add its room to lint/import-direction.ts.'
   )
 }

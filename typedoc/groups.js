@@ -20,7 +20,7 @@ const groups = [
     'Write a scenario',
     /^scenarios\/(?:check-scenario|define-scenario|parameters|registry|simulate|shared\/(?:node-actions|world-of))\./,
   ],
-  ['Cryptography and codes', /^core\/(?:encryption|erasure-code|hash|key-exchanges|signature\w*(?:-schemes)?)\./],
+  ['Cryptography and codes', /^crypto\//],
   ['Protocols: @peerlab/engine/protocols', /^(?:protocols|layers\/relay)\//],
   ['Measures and formulas: @peerlab/engine/measures', /^measures\//],
   ['Scenarios of the kit: @peerlab/engine/scenarios', /^scenarios\//],

@@ -1,5 +1,6 @@
+import { sha256 } from '@noble/hashes/sha2.js'
 import { checkInteger, checkNumber } from './errors.ts'
-import { sha256, utf8ToBytes } from './hash.ts'
+import { utf8ToBytes } from './utf8.ts'
 
 /** A stream of random values. The same seed gives the same stream on every machine. */
 export interface Random {

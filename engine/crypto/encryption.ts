@@ -1,7 +1,7 @@
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js'
 import { x25519 } from './curve25519.ts'
 import { sha256 } from './hash.ts'
-import { drawBytes, type Random } from './random.ts'
+import { drawBytes, type Random } from '../core/random.ts'
 import type { KeyPair } from './signatures.ts'
 
 /** A key pair for one key exchange (X25519, RFC 7748). It cannot sign. */

@@ -7,7 +7,7 @@
  * Reed, Solomon: "Polynomial codes over certain finite fields", 1960. Field and points are those of Backblaze's
  * JavaReedSolomon and klauspost/reedsolomon, so the pieces are the same. Wrong pieces are not noticed: check a hash.
  */
-import { checkInteger } from './errors.ts'
+import { checkInteger } from '../core/errors.ts'
 
 export interface ErasureCodeOptions {
   /** Pieces that are enough to get the data back, 1 to `total`. */

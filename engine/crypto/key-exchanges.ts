@@ -2,7 +2,7 @@ import { x25519 } from '@noble/curves/ed25519.js'
 import { concatBytes } from '@noble/hashes/utils.js'
 import { ml_kem768 } from '@noble/post-quantum/ml-kem.js'
 import { drawExchangeKeys } from './encryption.ts'
-import { drawBytes, type Random } from './random.ts'
+import { drawBytes, type Random } from '../core/random.ts'
 
 /** How two ends get a secret: one begins with a public key, and the other one's answer completes it. */
 export interface KeyExchange {

@@ -1,7 +1,7 @@
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { p256 } from '@noble/curves/nist.js'
 import { ml_dsa44, ml_dsa65 } from '@noble/post-quantum/ml-dsa.js'
-import { drawBytes, type Random } from './random.ts'
+import { drawBytes, type Random } from '../core/random.ts'
 import type { KeyPair } from './signatures.ts'
 
 /** A way to sign. All of its public keys have the same length, and so have all of its signatures. */

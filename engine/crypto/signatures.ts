@@ -1,5 +1,5 @@
 import { ed25519 } from './curve25519.ts'
-import { drawBytes, type Random } from './random.ts'
+import { drawBytes, type Random } from '../core/random.ts'
 
 /** An identity: only the holder of the secret key can sign in the name of the public key. */
 export interface KeyPair {

@@ -1,6 +1,6 @@
 import type { Address } from '../core/address.ts'
 import type { Command, Data } from '../core/data.ts'
-import { sha256 } from '../core/hash.ts'
+import { sha256 } from '../crypto/hash.ts'
 import type { Host } from '../core/host.ts'
 
 /** How much room an address table has, in places. One address stands at one place. */

@@ -10,8 +10,8 @@
 import type { Address } from '../core/address.ts'
 import type { Data, Message } from '../core/data.ts'
 import type { Host } from '../core/host.ts'
-import { utf8ToBytes } from '../core/hash.ts'
-import { sign, verify } from '../core/signatures.ts'
+import { utf8ToBytes } from '../crypto/hash.ts'
+import { sign, verify } from '../crypto/signatures.ts'
 
 /** A request that a replica has voted for: in this view, as this number of the log. */
 export interface LogEntry {

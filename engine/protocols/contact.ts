@@ -1,6 +1,6 @@
 import { maxAddress, type Address } from '../core/address.ts'
 import { describe } from '../core/errors.ts'
-import { sha256, utf8ToBytes } from '../core/hash.ts'
+import { sha256, utf8ToBytes } from '../crypto/hash.ts'
 
 /**
  * The place of a node or of a key in the key space of a distributed hash table: bytes, the most significant first. All

@@ -8,7 +8,7 @@
  */
 import type { Address } from '../core/address.ts'
 import type { Message } from '../core/data.ts'
-import { sha256 } from '../core/hash.ts'
+import { sha256 } from '../crypto/hash.ts'
 import type { Host, Protocol } from '../core/host.ts'
 import type { Random } from '../core/random.ts'
 import type { Millis } from '../core/time.ts'

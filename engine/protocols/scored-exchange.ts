@@ -10,7 +10,7 @@
 import type { Address } from '../core/address.ts'
 import type { Command, Message } from '../core/data.ts'
 import { checkNumber } from '../core/errors.ts'
-import { sha256 } from '../core/hash.ts'
+import { sha256 } from '../crypto/hash.ts'
 import type { Host, Protocol } from '../core/host.ts'
 import { Pacemaker } from '../layers/pacemaker.ts'
 import { maxMillis, type Millis } from '../core/time.ts'

@@ -1,4 +1,4 @@
-import { ErasureCode } from '../core/erasure-code.ts'
+import { ErasureCode } from '../crypto/erasure-code.ts'
 import { uniformLatency } from '../core/latency.ts'
 import { deriveStream } from '../core/random.ts'
 import { topologyFromEdges } from '../core/topology.ts'

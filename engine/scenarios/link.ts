@@ -1,6 +1,6 @@
 import type { Data } from '../core/data.ts'
 import { describe } from '../core/errors.ts'
-import { hexToBytes } from '../core/hash.ts'
+import { hexToBytes } from '../crypto/hash.ts'
 import type { Recorded } from '../core/session.ts'
 import { engineVersion } from '../core/version.ts'
 import { idToHex } from '../protocols/contact.ts'

@@ -38,7 +38,7 @@ import {
   type SaleOptions,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { drawExchangeKeys } from '../../engine/core/encryption.ts'
+import { drawExchangeKeys } from '../../engine/crypto/encryption.ts'
 import { InfectedMachine } from '../../engine/protocols/domain-lookups.ts'
 import { termsOf, type Payee } from '../../engine/protocols/escrow/messages.ts'
 import { Freenet } from '../../engine/protocols/freenet/freenet.ts'

@@ -106,14 +106,15 @@ describe('tests', () => {
   })
 })
 
-const rooms = ['core', 'layers', 'protocols', 'measures', 'scenarios', 'judging']
+const rooms = ['core', 'crypto', 'layers', 'protocols', 'measures', 'scenarios', 'judging']
 const lowerRooms: Record<string, readonly string[]> = {
   core: ['core'],
-  layers: ['core', 'layers'],
-  protocols: ['core', 'layers', 'protocols'],
+  crypto: ['core', 'crypto'],
+  layers: ['core', 'crypto', 'layers'],
+  protocols: ['core', 'crypto', 'layers', 'protocols'],
   measures: ['core', 'measures'],
-  scenarios: ['core', 'layers', 'protocols', 'measures', 'scenarios'],
-  judging: ['core', 'protocols', 'measures', 'scenarios', 'judging'],
+  scenarios: ['core', 'crypto', 'layers', 'protocols', 'measures', 'scenarios'],
+  judging: ['core', 'crypto', 'protocols', 'measures', 'scenarios', 'judging'],
 }
 const inEngine = rooms.flatMap((from) => rooms.map((to) => [from, to, lowerRooms[from]!.includes(to)] as const))
 
@@ -121,7 +122,10 @@ describe('imports', () => {
   it.each(inEngine)('from engine/%s to engine/%s: allowed is %s', async (from, to, allowed) => {
     const said = await complaints(`engine/${from}/x.ts`, `import '../${to}/y.ts'`)
     if (allowed) expect(said).toEqual([])
-    else expect(said).toEqual([expect.stringMatching(/core ← layers ← protocols.*Move what both need to a lower room/)])
+    else
+      expect(said).toEqual([
+        expect.stringMatching(/core ← crypto ← layers ← protocols.*Move what both need to a lower room/),
+      ])
   })
 
   const somethingElse = [

@@ -8,7 +8,7 @@
  * keep both, and leave it to the application to choose.
  */
 import { maxAddress, type Address } from '../../core/address.ts'
-import { sha256 } from '../../core/hash.ts'
+import { sha256 } from '../../crypto/hash.ts'
 
 /** The latest write of a key that a replica knows of. */
 export interface StoreEntry {

@@ -1,4 +1,4 @@
-import { bytesToHex, sha256, utf8ToBytes } from '../../core/hash.ts'
+import { bytesToHex, sha256, utf8ToBytes } from '../../crypto/hash.ts'
 
 /** What identifies a block. All of it is hashed, so nobody can give a known block another content. */
 export interface BlockHeader {

@@ -11,10 +11,10 @@
  */
 import type { Address } from '../../core/address.ts'
 import type { Message } from '../../core/data.ts'
-import { ErasureCode } from '../../core/erasure-code.ts'
+import { ErasureCode } from '../../crypto/erasure-code.ts'
 import { checkInteger, checkNumber } from '../../core/errors.ts'
 import { groupBy } from '../../core/group-by.ts'
-import { sha256 } from '../../core/hash.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import type { Host, Protocol } from '../../core/host.ts'
 import { maxMillis, type Millis } from '../../core/time.ts'
 import { Requests } from '../../layers/requests.ts'

@@ -4,7 +4,7 @@
  * their shape, so what a listener sees are bytes that it cannot read; and none of their strength: 31 bits are broken in a
  * moment, and nothing is authenticated.
  */
-import { sha256 } from '../../core/hash.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import type { Random } from '../../core/random.ts'
 
 const prime = 2 ** 31 - 1

@@ -3,8 +3,8 @@
  * An author may withhold columns. What is simplified stands in light-client.ts.
  */
 import type { Address } from '../../core/address.ts'
-import { ErasureCode } from '../../core/erasure-code.ts'
-import { sha256 } from '../../core/hash.ts'
+import { ErasureCode } from '../../crypto/erasure-code.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import type { Host, Protocol } from '../../core/host.ts'
 import { peerDas, type PublishBlock, type SamplingMessage } from './messages.ts'
 

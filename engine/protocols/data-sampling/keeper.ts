@@ -5,8 +5,8 @@
  */
 import type { Address } from '../../core/address.ts'
 import type { Message } from '../../core/data.ts'
-import { ErasureCode } from '../../core/erasure-code.ts'
-import { sha256 } from '../../core/hash.ts'
+import { ErasureCode } from '../../crypto/erasure-code.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import type { Host, Protocol } from '../../core/host.ts'
 import { Requests } from '../../layers/requests.ts'
 import { sameId } from '../contact.ts'

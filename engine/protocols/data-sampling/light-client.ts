@@ -11,7 +11,7 @@
 import type { Address } from '../../core/address.ts'
 import type { Message } from '../../core/data.ts'
 import { checkInteger } from '../../core/errors.ts'
-import { sha256 } from '../../core/hash.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import type { Host, Protocol } from '../../core/host.ts'
 import { Requests } from '../../layers/requests.ts'
 import { sameId } from '../contact.ts'

@@ -1,5 +1,5 @@
 import type { Address } from '../../core/address.ts'
-import { sha256 } from '../../core/hash.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import type { Host } from '../../core/host.ts'
 import type { Millis } from '../../core/time.ts'
 import { sameId } from '../contact.ts'

@@ -3,7 +3,7 @@
  * table.csv; multiformats/multiaddr, protocols.csv). Simplified: IPv6 without an IPv4 tail, names in small letters, no
  * port 0, which is there to listen only.
  */
-import { base58ToBytes, bytesToBase58 } from '../../core/base58.ts'
+import { base58ToBytes, bytesToBase58 } from '../../crypto/base58.ts'
 
 export interface ProtocolEntry {
   readonly name: string

@@ -6,8 +6,8 @@
  * bytes shorter, and the relay fills it up with random bytes.
  */
 import type { Address } from '../../core/address.ts'
-import { seal, unseal } from '../../core/encryption.ts'
-import { concatBytes } from '../../core/hash.ts'
+import { seal, unseal } from '../../crypto/encryption.ts'
+import { concatBytes } from '../../crypto/hash.ts'
 
 export const cellBytes = 514
 /** Public key 32, nonce 12, command 1, address 6 (as much as IPv4 and a port take), authentication 16. */

@@ -1,5 +1,5 @@
 import type { Command } from '../../core/data.ts'
-import { bytesToHex, sha256, utf8ToBytes } from '../../core/hash.ts'
+import { bytesToHex, sha256, utf8ToBytes } from '../../crypto/hash.ts'
 import { listOf, messages, record, reply, request, whole, type MessageOf, type Shape } from '../../layers/shapes.ts'
 
 /** A coin goes to somebody. Each coin can be spent once: two payments with one coin exclude each other. */

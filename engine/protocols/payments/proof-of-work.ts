@@ -7,7 +7,7 @@
  * text itself instead of a Merkle root, and a limit in whole hexadecimal digits.
  */
 import { checkInteger } from '../../core/errors.ts'
-import { sha256, utf8ToBytes } from '../../core/hash.ts'
+import { sha256, utf8ToBytes } from '../../crypto/hash.ts'
 
 /** A block that is mined by trying numbers. */
 export interface HashedBlock {

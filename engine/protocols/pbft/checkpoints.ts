@@ -1,6 +1,6 @@
 import type { Address } from '../../core/address.ts'
-import { sha256, utf8ToBytes } from '../../core/hash.ts'
-import { sign, verify } from '../../core/signatures.ts'
+import { sha256, utf8ToBytes } from '../../crypto/hash.ts'
+import { sign, verify } from '../../crypto/signatures.ts'
 import {
   checkpointBytes,
   firstCheckpoint,

@@ -1,5 +1,5 @@
 import { checkInteger, describe } from '../../core/errors.ts'
-import { sha256 } from '../../core/hash.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import { deriveStream } from '../../core/random.ts'
 import { areSameBytes } from '../../core/typed-array.ts'
 

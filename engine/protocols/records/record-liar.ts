@@ -6,7 +6,7 @@
 import type { Address } from '../../core/address.ts'
 import type { Message } from '../../core/data.ts'
 import type { Host, Protocol } from '../../core/host.ts'
-import { drawKeyPair } from '../../core/signatures.ts'
+import { drawKeyPair } from '../../crypto/signatures.ts'
 import { Requests } from '../../layers/requests.ts'
 import { isRecordRequest, type RecordMessage } from './messages.ts'
 import { sameId } from '../contact.ts'

@@ -2,8 +2,8 @@
  * A record that changes, and that anybody may pass on: its owner signs each version with a number that grows. BEP 44,
  * "Storing arbitrary data in the DHT", mutable items.
  */
-import { concatBytes, utf8ToBytes } from '../../core/hash.ts'
-import { sign, verify, type KeyPair } from '../../core/signatures.ts'
+import { concatBytes, utf8ToBytes } from '../../crypto/hash.ts'
+import { sign, verify, type KeyPair } from '../../crypto/signatures.ts'
 import type { Millis } from '../../core/time.ts'
 import { sameId } from '../contact.ts'
 

@@ -7,9 +7,9 @@
  */
 import type { Address } from '../../core/address.ts'
 import type { Command, Message } from '../../core/data.ts'
-import { agreeOnKey, drawExchangeKeys } from '../../core/encryption.ts'
+import { agreeOnKey, drawExchangeKeys } from '../../crypto/encryption.ts'
 import type { Host, Protocol } from '../../core/host.ts'
-import { drawKeyPair, type KeyPair } from '../../core/signatures.ts'
+import { drawKeyPair, type KeyPair } from '../../crypto/signatures.ts'
 import { isRequest } from '../../layers/requests.ts'
 import { helloOf, isChannelHello, isSealedText, type ChannelHello, type ChannelMessage } from './messages.ts'
 import { sealText, unsealText, type ChannelEnd } from './secure-channel.ts'

@@ -1,5 +1,5 @@
 import type { Command, Message } from '../../core/data.ts'
-import { sign, verify, type KeyPair } from '../../core/signatures.ts'
+import { sign, verify, type KeyPair } from '../../crypto/signatures.ts'
 import type { ReplyMessage, RequestMessage } from '../../layers/requests.ts'
 import { bytes, bytesOf, messages, whole, type MessageOf } from '../../layers/shapes.ts'
 

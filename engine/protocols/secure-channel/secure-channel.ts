@@ -9,10 +9,10 @@
  */
 import type { Address } from '../../core/address.ts'
 import type { Message } from '../../core/data.ts'
-import { agreeOnKey, drawExchangeKeys, seal, unseal } from '../../core/encryption.ts'
-import { sha256 } from '../../core/hash.ts'
+import { agreeOnKey, drawExchangeKeys, seal, unseal } from '../../crypto/encryption.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import type { Host, Protocol } from '../../core/host.ts'
-import type { KeyPair } from '../../core/signatures.ts'
+import type { KeyPair } from '../../crypto/signatures.ts'
 import { isRequest, Requests } from '../../layers/requests.ts'
 import { sameId } from '../contact.ts'
 import { reportMalformed } from '../rumor.ts'

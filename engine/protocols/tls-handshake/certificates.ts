@@ -1,6 +1,6 @@
 import type { Random } from '../../core/random.ts'
-import type { SignatureScheme } from '../../core/signature-schemes.ts'
-import type { KeyPair } from '../../core/signatures.ts'
+import type { SignatureScheme } from '../../crypto/signature-schemes.ts'
+import type { KeyPair } from '../../crypto/signatures.ts'
 
 /** What a web server shows, and what browsers know already. */
 export interface Certificates {

@@ -7,7 +7,7 @@
  * that is open is sent again, from a window of one.
  */
 import type { Address } from '../../core/address.ts'
-import { concatBytes } from '../../core/hash.ts'
+import { concatBytes } from '../../crypto/hash.ts'
 import type { Host } from '../../core/host.ts'
 import type { Millis } from '../../core/time.ts'
 import { bytesOf, messages, whole, type MessageOf } from '../../layers/shapes.ts'

@@ -1,6 +1,6 @@
 import type { Message } from '../../core/data.ts'
 import type { Host } from '../../core/host.ts'
-import { sha256 } from '../../core/hash.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import { deriveStream } from '../../core/random.ts'
 import { hostWithSend } from '../../layers/host-with-send.ts'
 

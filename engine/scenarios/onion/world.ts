@@ -1,5 +1,5 @@
 import type { Message } from '../../core/data.ts'
-import { drawExchangeKeys } from '../../core/encryption.ts'
+import { drawExchangeKeys } from '../../crypto/encryption.ts'
 import { uniformLatency } from '../../core/latency.ts'
 import { deriveStream } from '../../core/random.ts'
 import { loss } from '../../core/rules.ts'
