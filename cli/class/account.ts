@@ -28,6 +28,7 @@ export function accountOf(facts: Facts): string[] {
     ...lineOf('Submissions without a student', strangers),
     ...lineOf('Submissions of teachers and test accounts, which are not graded', notStudents),
     ...lineOf('Files that belong to no submission', notRead, 100),
+    ...lineOf("Skipping Teams drafts, which weren't turned in", facts.drafts ?? [], 100),
     ...lineOf(
       'Drafts that were never submitted, but are graded',
       having.flatMap(({ student }) => (student.status === 'draft' ? calledAs(student) : [])),

@@ -15,6 +15,8 @@ export interface Facts extends GatheredTerms {
   readonly isNamed: boolean
   /** Files that lie beside the submissions and are none. */
   readonly notRead: readonly string[]
+  /** Microsoft Teams' drafts, which aren't graded. */
+  readonly drafts?: readonly string[]
   /** Submissions that the platform flags as late. */
   readonly flaggedLate?: readonly string[]
   /** Submissions of teachers and test accounts. */

@@ -114,6 +114,7 @@ export function gather(path: string, options: GatheringOptions): Gathered {
   const facts: Facts = {
     ...{ ...terms, handIns: downloaded, marks, counted, isNamed, remarks, withoutZone, lacksZone },
     notRead: found.notRead.map(({ name }) => name),
+    drafts: found.drafts,
     flaggedLate: submissions.flatMap(({ name, isLate }) => (isLate === true ? name : [])),
     notStudents: found.submissions.filter(isOther).map(({ name }) => name),
   }

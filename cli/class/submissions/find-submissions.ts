@@ -27,6 +27,8 @@ export interface Found {
   readonly submissions: readonly Submission[]
   /** The files that belong to no submission. Each one's name is its path from the level of the submissions. */
   readonly notRead: readonly Entry[]
+  /** The paths of what Microsoft Teams keeps under "Working files": drafts that nobody turned in. */
+  readonly drafts: readonly string[]
 }
 
 /** Everybody whose work may be there. */
@@ -59,9 +61,11 @@ export function findSubmissions(path: string, search: Search): Found {
   let best: { readonly found: Found; readonly score: number } | undefined
   let level: Entry | undefined = openedPath(path)
   const outside: Entry[] = []
+  const drafts: string[] = []
   for (let around = 0; level !== undefined && around <= mostAround; around++) {
-    const { submissions, notRead } = submissionsIn(level, search)
-    const found = { submissions, notRead: [...outside, ...notRead] }
+    const inner = submissionsIn(level, search)
+    drafts.push(...inner.drafts)
+    const found = { ...inner, notRead: [...outside, ...inner.notRead], drafts: [...drafts] }
     const score = scoreOf(found.submissions, search)
     if (best === undefined || score > best.score || best.found.submissions.length === 0) best = { found, score }
     outside.push(...entriesOf(level).filter((entry) => entry.kind !== 'folder' && !isArchive(entry)))
@@ -82,6 +86,7 @@ function withStrayFiles(found: Found, { people }: Search): Found {
   const having = new Set(found.submissions.flatMap(({ name }) => owners.get(name) ?? []))
   const adopted = strays.filter(({ name }) => owners.get(name)?.every((id) => !having.has(id)))
   return {
+    ...found,
     submissions: [...found.submissions, ...adopted].sort((a, b) => (a.name < b.name ? -1 : 1)),
     notRead: found.notRead.filter((_, i) => !adopted.includes(strays[i]!)),
   }
@@ -124,11 +129,16 @@ function asFolder(entry: Entry): Entry | undefined {
   }
 }
 
-/** Microsoft Teams keeps drafts beside what was handed in. */
 function entriesOf(folder: Entry): readonly Entry[] {
   const entries = folder.entries().filter(({ name }) => !hidden.test(name))
-  const isOfTeams = entries.some(({ name }) => /^submitted files$/i.test(name))
-  return isOfTeams ? entries.filter(({ name }) => !/^working files$/i.test(name)) : entries
+  const drafts = teamsDraftsIn(entries)
+  return entries.filter((entry) => entry !== drafts)
+}
+
+/** Microsoft Teams keeps drafts next to the submitted work. */
+function teamsDraftsIn(entries: readonly Entry[]): Entry | undefined {
+  if (!entries.some(({ name }) => /^submitted files$/i.test(name))) return undefined
+  return entries.find(({ name, kind }) => kind === 'folder' && /^working files$/i.test(name))
 }
 
 /** With the submissions of students in the place of folders that are only around them. */
@@ -136,7 +146,7 @@ function lookedInto(found: Found, search: Search, depth: number): Found {
   if (search.people === null || depth === 0) return found
   const { unsure } = matchPeople(found.submissions, search.people)
   const parts = found.submissions.map((submission): Found => {
-    const itself = { submissions: [submission], notRead: [] }
+    const itself = { submissions: [submission], notRead: [], drafts: [] }
     const folder = unsure.get(submission.name)?.length === 0 ? asFolder(submission.root) : undefined
     if (folder === undefined) return itself
     const inner = lookedInto(submissionsIn(folder, search, `${submission.name}/`), search, depth - 1)
@@ -146,6 +156,7 @@ function lookedInto(found: Found, search: Search, depth: number): Found {
   return {
     submissions: parts.flatMap(({ submissions }) => submissions),
     notRead: [...found.notRead, ...parts.flatMap(({ notRead }) => notRead)],
+    drafts: [...found.drafts, ...parts.flatMap(({ drafts }) => drafts)],
   }
 }
 
@@ -216,7 +227,14 @@ function submissionsIn(folder: Entry, { manifests, people }: Search, way = ''): 
     const all = own.flatMap((entry) => (entry.kind === 'folder' ? entry.entries() : [entry]))
     return { ...claim, root: isOne ? only! : madeFolder(claim.name, all) }
   })
-  return { submissions: withoutPrefix(submissions).sort((a, b) => (a.name < b.name ? -1 : 1)), notRead }
+  const working = teamsDraftsIn(folder.entries())
+  const drafts =
+    working === undefined
+      ? []
+      : entriesOf(working)
+          .map(({ name }) => `${way}${working.name}/${name}`)
+          .sort()
+  return { submissions: withoutPrefix(submissions).sort((a, b) => (a.name < b.name ? -1 : 1)), notRead, drafts }
 }
 
 function isOfSakai(entry: Entry): boolean {
