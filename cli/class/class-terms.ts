@@ -17,6 +17,12 @@ export interface RememberedOptions {
   readonly lateMax?: string
 }
 
+/** The deadline that some labs were graded under in an earlier run. */
+export interface LabDeadline extends Pick<ClassTerms, 'labs' | 'due' | 'late'> {
+  /** The roster rows of the students who had an extension. */
+  readonly extended: readonly Student[]
+}
+
 /** By what a class is graded. All shards of a class have the same, but for their own number. */
 export interface ClassTerms {
   /** The labs, in the order of the course. */
@@ -26,6 +32,8 @@ export interface ClassTerms {
   /** In ms since 1970. */
   readonly due: number | null
   readonly late: LateRule | null
+  /** For the labs that `due`, `late`, and the roster's extensions don't apply to. Earlier releases have none. */
+  readonly otherDeadlines?: readonly LabDeadline[]
   /** All submissions that were there, of every shard. */
   readonly submissions: readonly string[]
   /** Whose they are, by the ids of students. Left out by older versions, and without a roster. */

@@ -3,6 +3,7 @@ import { formatCount, formatNumber } from '../format.ts'
 import { safeLine } from '../../shared/safe-text.ts'
 import type { Facts } from './facts.ts'
 import { listOf } from './list-of.ts'
+import { targetsOf } from './sheets/lab-columns.ts'
 import { hashOf } from './submissions/hand-in.ts'
 
 const anyway = 'To continue anyway: --anyway'
@@ -14,7 +15,7 @@ export function questionTo(message: string, wayOut: string): Failure {
 
 /** Why nearly all marks would mean nothing, and how to go on; undefined where nothing looks like it. */
 export function doubtOf(facts: Facts): Failure | undefined {
-  return [strangersIn, nothingIn, labsIn, lessonsIn, lateIn, lateFlagsIn]
+  return [strangersIn, nothingIn, labsIn, sharedColumnIn, lessonsIn, lateIn, lateFlagsIn]
     .map((doubt) => doubt(facts))
     .find((each) => each !== undefined)
 }
@@ -49,6 +50,24 @@ function labsIn({ counted: { workers, unclear } }: Facts): Failure | undefined {
   return questionTo(
     `Do these labs also count? Only some students have work for them: ${few.join(', ')}.`,
     `List all labs that count: --labs ${(clear.length > 0 ? clear : unclear).join(',')}. To count them all: --anyway`,
+  )
+}
+
+/** This assignment's column on the platform would also get the points of a lab from an earlier download. */
+function sharedColumnIn({ sheet, labs, isNamed, handIns, otherDeadlines = [] }: Facts): Failure | undefined {
+  if (sheet === undefined || isNamed) return undefined
+  const isCurrent = (lab: string): boolean =>
+    handIns.some((each) => each.lab === lab && each.missing === undefined) &&
+    !otherDeadlines.some((other) => other.labs.includes(lab))
+  const shared = targetsOf(sheet, labs).find(
+    (each) => !each.isNew && each.labs.some(isCurrent) && !each.labs.every(isCurrent),
+  )
+  if (shared === undefined) return undefined
+  const current = shared.labs.filter(isCurrent)
+  const earlier = shared.labs.filter((lab) => !isCurrent(lab))
+  return questionTo(
+    `The column "${safeLine(shared.column.name)}" would also get the points for ${earlier.join(', ')}, from an earlier download.`,
+    `To leave them out, use --labs ${current.join(',')}. To add them, use --labs ${labs.join(',')}.`,
   )
 }
 

@@ -90,8 +90,8 @@ export async function gradeClass(
 /** What is kept of a plan for regrading, merging, and the next time. */
 function termsOf(plan: ClassPlan): ClassTerms {
   const { labs, roster, due, late, submissions, account, judgedBy } = plan
-  const { owners, unsure, sheet, asOf, returns, asked, anyway } = plan
-  const more = Object.entries({ owners, unsure, sheet, asOf, returns, asked, anyway }).filter(
+  const { owners, unsure, sheet, asOf, returns, asked, anyway, otherDeadlines } = plan
+  const more = Object.entries({ owners, unsure, sheet, asOf, returns, asked, anyway, otherDeadlines }).filter(
     ([, value]) => value !== undefined,
   )
   const all = { labs, roster, due, late, submissions, account, judgedBy, shard: shardText(plan) }

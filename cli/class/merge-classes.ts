@@ -131,7 +131,7 @@ function readShards(folders: readonly string[]): Shards {
 }
 
 /** What differs between machines is left out: dates of files, paths, and when each has begun. */
-type Compared = Omit<Required<ClassTerms>, 'shard' | 'account' | 'asked' | 'asOf' | 'returns'>
+type Compared = Omit<Required<ClassTerms>, 'shard' | 'account' | 'asked' | 'asOf' | 'returns' | 'otherDeadlines'>
 
 const termNames: { readonly [name in keyof Compared]: string } = {
   labs: 'labs',

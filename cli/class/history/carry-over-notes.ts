@@ -14,7 +14,7 @@ const reasons: { readonly [reason in Exclude<KeepReason, 'unclear'>]: string } =
 
 /** Tells the instructor what this run takes over from earlier ones, and what it sets aside. */
 export function carryOverNotes(
-  { terms, handIns, kept, renamed, departed }: CarriedOver<Pick<ClassTerms, 'labs' | 'roster'>>,
+  { terms, handIns, kept, renamed, departed }: CarriedOver<Pick<ClassTerms, 'labs' | 'roster' | 'otherDeadlines'>>,
   out: string,
 ): string[] {
   const notes = Object.entries(reasons).flatMap(([reason, text]) => {
@@ -23,6 +23,13 @@ export function carryOverNotes(
   })
   if (notes.length > 0) {
     notes.push(`To discard earlier work, run: npx peerlab class withdraw <student> [lab] --out ${formatArgument(out)}`)
+  }
+  for (const { labs, due } of terms.otherDeadlines ?? []) {
+    const counted = labs.filter((lab) => terms.labs.includes(lab))
+    const deadline = due === null ? 'none' : new Date(due).toISOString()
+    if (counted.length > 0) {
+      notes.push(`Keeping the earlier deadline (${deadline}), late penalty, and extensions for ${counted.join(', ')}.`)
+    }
   }
   const otherLabs = new Set(
     handIns.flatMap(({ lab, missing }) => (missing === undefined && !terms.labs.includes(lab) ? lab : [])),

@@ -6,8 +6,12 @@ import { matchStudents } from '../submissions/match-students.ts'
 import { reasonToKeep, replacing, type KeepReason } from './choose-version.ts'
 import { moveRecords, studentFinder, type StudentMoves } from './follow-students.ts'
 import { emptyHistory, type Origin, type StoredClass } from './history.ts'
+import { otherDeadlines, withFirstTimes } from './lab-deadlines.ts'
 
-type DownloadTerms = Pick<ClassTerms, 'labs' | 'roster' | 'submissions' | 'owners' | 'unsure' | 'returns' | 'sheet'>
+type DownloadTerms = Pick<
+  ClassTerms,
+  'labs' | 'roster' | 'submissions' | 'owners' | 'unsure' | 'returns' | 'sheet' | 'due' | 'otherDeadlines'
+>
 
 /** The submissions that one run of `class grade` read, or that its shards read together. */
 export interface Download<Terms> {
@@ -43,14 +47,14 @@ export function carryOver<Terms extends DownloadTerms>(
   const counted = submissions.filter(
     ({ name, isDownloaded, hasLeft }) => isDownloaded || (keptNames.has(name) && !hasLeft),
   )
-  const terms = earlier === undefined ? download.terms : combinedTerms(download.terms, counted, earlier)
+  const terms = earlier === undefined ? download.terms : combinedTerms(download, counted, earlier)
   const owners = new Map(counted.map((each) => [each.name, each.owners]))
   const { setMarks, students, formerStudents, ...moves } = moveRecords(earlier, terms, owners)
   const origins = submissions.map(({ origin }) => origin)
   return {
     ...moves,
     terms,
-    handIns,
+    handIns: earlier === undefined ? handIns : withFirstTimes(earlier, { handIns, terms, kept }),
     setMarks,
     history: { ...(earlier?.history ?? emptyHistory), origins, students, formerStudents },
     kept: kept.filter(({ submission }) => owners.has(submission)),
@@ -122,18 +126,19 @@ function assignSubmissions(
 }
 
 function combinedTerms<Terms extends DownloadTerms>(
-  terms: Terms,
+  { terms, handIns }: Download<Terms>,
   counted: readonly AssignedSubmission[],
-  { history }: StoredClass,
+  earlier: StoredClass,
 ): Terms {
   const { roster, sheet, labs } = terms
   // We avoid a column that already has grades, unless that's because the instructor imported ours.
-  const exported = history.students.flatMap(([, student]) => student.exported)
+  const exported = earlier.history.students.flatMap(([, student]) => student.exported)
   const ourColumns = new Set(
     exported.filter((each) => each.labs.some((lab) => labs.includes(lab))).map(({ column }) => column),
   )
   return {
     ...terms,
+    otherDeadlines: otherDeadlines(earlier, { due: terms.due, handIns }, studentFinder(earlier, roster ?? [])),
     submissions: counted.map(({ name }) => name),
     returns: counted.flatMap(({ name, origin: { returnTo } }) => (returnTo === undefined ? [] : [[name, returnTo]])),
     ...(roster !== null && {

@@ -1,6 +1,7 @@
 import type { Student } from '../roster/student.ts'
 import type { HandIn } from '../submissions/hand-in.ts'
 import { isChosenBy } from '../submissions/match-students.ts'
+import { labCodeHasher } from './lab-code.ts'
 import type { Ownership } from './ownership.ts'
 
 /** When something was handed in, and who says so. */
@@ -24,6 +25,7 @@ export function handInTimes(handIns: readonly HandIn[], { owners }: Ownership): 
   const inDownload = downloadTimes(handIns)
   const newest = new Map<string, string>()
   for (const [name, students] of owners) {
+    if (!inDownload.has(name)) continue
     for (const student of students) {
       const other = newest.get(student.id) ?? name
       const order =
@@ -38,6 +40,29 @@ export function handInTimes(handIns: readonly HandIn[], { owners }: Ownership): 
     return [name, isRosterLater ? { at: inRoster, from: 'roster' } : time]
   })
   return new Map(times)
+}
+
+/** Returns a function that gives the submission time of one lab's work, which must be one of `handIns`. */
+export function labTimes(handIns: readonly HandIn[], ownership: Ownership): (handIn: HandIn) => HandInTime {
+  const ownerOf = ({ submission }: HandIn): string => ownership.owners.get(submission)?.[0]?.id ?? submission
+  const hash = labCodeHasher()
+  const codeOf = (handIn: HandIn): string => JSON.stringify([ownerOf(handIn), handIn.lab, hash(handIn)])
+  const recorded = Map.groupBy(
+    handIns.filter(({ firstSubmitted }) => firstSubmitted !== undefined),
+    codeOf,
+  )
+  // The roster's time can't be about a submission whose work is all dated by earlier runs.
+  const current = [...Map.groupBy(handIns, ({ submission }) => submission).values()].filter((own) => {
+    const work = own.filter(({ missing }) => missing === undefined)
+    return work.length === 0 || work.some(({ firstSubmitted }) => firstSubmitted === undefined)
+  })
+  const times = handInTimes(current.flat(), ownership)
+  return (handIn) => {
+    const copies = recorded.get(codeOf(handIn))?.map(({ firstSubmitted }) => firstSubmitted!)
+    if (copies !== undefined) return copies.reduce((a, b) => ((b.at ?? Infinity) < (a.at ?? Infinity) ? b : a))
+    const [whole, own] = [times.get(handIn.submission)!, downloadTimes([handIn]).get(handIn.submission)!]
+    return whole.from === 'roster' || own.at === null ? whole : own
+  }
 }
 
 export function uploadOrder(handIns: readonly HandIn[], ownership: Ownership): UploadOrder {

@@ -18,8 +18,34 @@ export function deadlineOf({ extension }: Pick<Student, 'extension'>, due: numbe
   return due === null ? null : due + extension.by
 }
 
+/** The deadline and late penalty that apply to one student's work on one lab. */
+export interface LabRule {
+  /** Includes the student's extension. In ms since 1970, or null if there's no deadline. */
+  readonly deadline: number | null
+  readonly isExtended: boolean
+  readonly rule: LateRule | null
+}
+
+/** How late one lab is, and the facts that decide it. */
+export interface LabLateness extends Lateness, LabRule {
+  readonly time: HandInTime
+}
+
+export type DeadlineTerms = Pick<ClassTerms, 'due' | 'late' | 'otherDeadlines'>
+
+export function labRuleOf(student: Student, lab: string, terms: DeadlineTerms): LabRule {
+  const other = terms.otherDeadlines?.find(({ labs }) => labs.includes(lab))
+  const { due, late } = other ?? terms
+  const row = other ? other.extended.find(({ id, name }) => id === student.id && name === student.name) : student
+  return { deadline: deadlineOf(row ?? {}, due), isExtended: row?.extension !== undefined, rule: late }
+}
+
+export function labLatenessOf(rule: LabRule, time: HandInTime): LabLateness {
+  return { ...rule, time, ...latenessOf({}, time, { due: rule.deadline, late: rule.rule }) }
+}
+
 export function latenessOf(
-  student: Student,
+  student: Pick<Student, 'extension'>,
   { at }: HandInTime,
   { due, late: rule }: Pick<ClassTerms, 'due' | 'late'>,
 ): Lateness {
@@ -29,21 +55,7 @@ export function latenessOf(
 }
 
 /** Why points are taken off, with the times that decide it: a sentence without its full stop. */
-export function latenessInWords(
-  { late, penalty }: Lateness,
-  {
-    points,
-    time,
-    deadline,
-    rule,
-  }: {
-    /** What the penalty is taken from. */
-    readonly points: number
-    readonly time: HandInTime
-    readonly deadline: number | null
-    readonly rule: LateRule | null
-  },
-): string {
+export function latenessInWords({ late, penalty, time, deadline, rule }: LabLateness, points: number): string {
   const [due, at] = [deadline, time.at].map((moment) => new Date(moment ?? 0).toISOString().replace(/\.\d+Z$/, 'Z'))
   const by = time.from === 'files' ? ', by the dates of its files' : ''
   const most = rule !== null && penalty === rule.most ? ', the maximum' : ''

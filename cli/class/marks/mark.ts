@@ -43,9 +43,9 @@ export interface Mark {
   /** When the newest work that counts was handed in, in ms since 1970; null where it is not known. */
   readonly handedIn: number | null
   readonly handedInFrom: HandInTime['from']
-  /** After the student's own deadline, in ms; 0 = in time. */
+  /** How late the latest lab is, in ms after the student's own deadline for it, or 0 if all are on time. */
   readonly late: number
-  /** The share of the points that is lost by it, from 0 to 1. */
+  /** The late penalty, from 0 to 1. If it differs between labs, this is the mean, weighted by their points. */
   readonly penalty: number
   /** Of all labs; null while one of them has no mark. */
   readonly points: number | null

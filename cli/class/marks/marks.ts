@@ -4,9 +4,9 @@ import { studentsOf, type Student } from '../roster/student.ts'
 import { enteredIn, type Entered } from '../sheets/lab-columns.ts'
 import type { HandIn } from '../submissions/hand-in.ts'
 import { countedWork, type CountedWork } from './counted-work.ts'
-import { compareNames, handInTimes, uploadOrder, type HandInTime, type UploadOrder } from './hand-in-times.ts'
+import { compareNames, handInTimes, labTimes, uploadOrder, type HandInTime, type UploadOrder } from './hand-in-times.ts'
 import { fixedMarks } from './fixed-marks.ts'
-import { latenessOf, type Lateness } from './lateness.ts'
+import { labLatenessOf, labRuleOf, type Lateness } from './lateness.ts'
 import type { LabMark, Mark, SetMark } from './mark.ts'
 import { openMark } from './open-marks.ts'
 import { ownershipOf, type Stranger } from './ownership.ts'
@@ -31,6 +31,8 @@ export interface Judged {
   maxOf(lab: string): number
 }
 
+const unknownTime: HandInTime = { at: null, from: '' }
+
 /** Gives each submission to its students, and each student the marks of what counts. */
 export function marksOf(judged: Judged): Marks {
   const { terms, handIns } = judged
@@ -38,6 +40,7 @@ export function marksOf(judged: Judged): Marks {
   const students = studentsOf({ roster: terms.roster, submissions: names })
   const ownership = ownershipOf(terms, names, students)
   const times = handInTimes(handIns, ownership)
+  const labTime = labTimes(handIns, ownership)
   const order = uploadOrder(handIns, ownership)
   const entered = terms.sheet === undefined ? undefined : enteredIn(terms.sheet, terms.labs)
   const bySubmission = Map.groupBy(handIns, ({ submission }) => submission)
@@ -48,7 +51,7 @@ export function marksOf(judged: Judged): Marks {
       (a, b) => order(b, a) || timeOf(b) - timeOf(a) || compareNames(b, a),
     )
     const own = newest.flatMap((name) => bySubmission.get(name)!)
-    return markOf(judged, { student, handIns: own, times, order, strangers, entered: entered?.get(student.id) ?? [] })
+    return markOf(judged, { student, handIns: own, labTime, order, strangers, entered: entered?.get(student.id) ?? [] })
   })
   const counted = new Set(all.flatMap(({ submission }) => submission ?? []))
   return { all, strangers, counted: names.filter((name) => counted.has(name)) }
@@ -59,7 +62,7 @@ interface Own {
   readonly student: Student
   /** Of all submissions that may count, the newest first. */
   readonly handIns: readonly HandIn[]
-  readonly times: ReadonlyMap<string, HandInTime>
+  readonly labTime: (handIn: HandIn) => HandInTime
   readonly order: UploadOrder
   readonly strangers: readonly Stranger[]
   /** What the platform has for the student already. */
@@ -71,17 +74,19 @@ function markOf({ terms, report, maxOf, setMarks = [] }: Judged, own: Own): Mark
   const work = terms.labs.map((lab) => countedWork(lab, handIns))
   const submission = countedSubmission(work, handIns)
   const labs = work.map(({ handIn }) => (handIn && report(handIn.submission, handIn.lab)) ?? null)
-  const time = newestTime(work, own.times)
-  const lateness = latenessOf(student, time, terms)
+  const lateness = work.map(({ lab, handIn, isWork }) =>
+    labLatenessOf(labRuleOf(student, lab, terms), isWork ? own.labTime(handIn!) : unknownTime),
+  )
+  const time = lateness.reduce((a, { time: b }) => ((b.at ?? 0) > (a.at ?? 0) ? b : a), unknownTime)
   const fixed = fixedMarks({ student, work, setMarks, entered })
   const isAllFixed = terms.labs.every((lab) => fixed.has(lab))
   const open = isAllFixed ? undefined : openMark(work, { ...own, terms })
   const markOfLab = ({ lab, isWork }: CountedWork, i: number): Omit<LabMark, 'lab' | 'max'> => {
     if (fixed.has(lab)) return fixed.get(lab)!
-    if (open !== undefined) return { points: null, score: null, isGraded: false }
+    if (open?.labs.includes(lab) === true) return { points: null, score: null, isGraded: false }
     if (!isWork) return { points: 0, score: 0, isGraded: false }
     const points = labs[i]?.score ?? null
-    return { points, score: points === null ? null : hundredths(points * (1 - lateness.penalty)), isGraded: true }
+    return { points, score: points === null ? null : hundredths(points * (1 - lateness[i]!.penalty)), isGraded: true }
   }
   const parts = work.map((each, i) => ({ lab: each.lab, max: maxOf(each.lab), ...markOfLab(each, i) }))
   return {
@@ -92,18 +97,27 @@ function markOf({ terms, report, maxOf, setMarks = [] }: Judged, own: Own): Mark
     parts,
     handedIn: time.at,
     handedInFrom: time.from,
-    ...lateness,
+    late: Math.max(0, ...lateness.map(({ late }) => late)),
+    penalty: meanPenalty(
+      parts,
+      lateness.map(({ penalty }, i) => (work[i]!.isWork ? penalty : undefined)),
+    ),
     ...totalOf(parts, lateness),
     max: parts.reduce((sum, { max }) => sum + max, 0),
     ...(open?.question === undefined ? {} : { question: open.question }),
-    remarks: remarksOn({ terms, student, handIns, submission, work, labs, parts, lateness, time, open }),
+    remarks: remarksOn({ terms, handIns, submission, work, labs, parts, lateness, open }),
   }
 }
 
-/** Where several submissions count, each for a lab, the latest decides whether the work is late. */
-function newestTime(work: readonly CountedWork[], times: Own['times']): HandInTime {
-  const all = work.flatMap(({ handIn, isWork }) => (isWork ? (times.get(handIn!.submission) ?? []) : []))
-  return all.reduce((a, b) => ((b.at ?? 0) > (a.at ?? 0) ? b : a), all[0] ?? { at: null, from: '' })
+/** @param penalties one for each part, undefined where there's no work */
+function meanPenalty(parts: readonly LabMark[], penalties: readonly (number | undefined)[]): number {
+  const own = penalties.flatMap((penalty, i) =>
+    penalty === undefined ? [] : [{ penalty, points: parts[i]!.points ?? 0 }],
+  )
+  const highest = Math.max(0, ...own.map(({ penalty }) => penalty))
+  const total = own.reduce((sum, { points }) => sum + points, 0)
+  if (total === 0 || own.every(({ penalty }) => penalty === highest)) return highest
+  return Number((own.reduce((sum, { penalty, points }) => sum + penalty * points, 0) / total).toFixed(4))
 }
 
 /** The newest with work; without any, the newest that is more than the starter as it was. */
@@ -114,11 +128,11 @@ function countedSubmission(work: readonly CountedWork[], handIns: readonly HandI
   return handIns.find(({ submission }) => counted.includes(submission))?.submission ?? null
 }
 
-function totalOf(parts: readonly LabMark[], { penalty }: Lateness): Pick<Mark, 'points' | 'score'> {
+function totalOf(parts: readonly LabMark[], lateness: readonly Lateness[]): Pick<Mark, 'points' | 'score'> {
   if (parts.some(({ points }) => points === null)) return { points: null, score: null }
-  const sum = (keptOf: (part: LabMark) => number): number =>
-    parts.reduce((total, part) => total + part.points! * keptOf(part), 0)
-  const score = sum(({ byHand }) => (byHand === undefined ? 1 - penalty : 1))
+  const sum = (keptOf: (part: LabMark, i: number) => number): number =>
+    parts.reduce((total, part, i) => total + part.points! * keptOf(part, i), 0)
+  const score = sum(({ byHand }, i) => (byHand === undefined ? 1 - lateness[i]!.penalty : 1))
   return { points: sum(() => 1), score: hundredths(score) }
 }
 

@@ -4,7 +4,7 @@ import type { Student } from '../roster/student.ts'
 import type { HandIn } from '../submissions/hand-in.ts'
 import type { CountedWork } from './counted-work.ts'
 import type { UploadOrder } from './hand-in-times.ts'
-import { deadlineOf } from './lateness.ts'
+import { labRuleOf, type DeadlineTerms } from './lateness.ts'
 import type { Stranger } from './ownership.ts'
 import { aboutOrder, aboutStatus } from './unclear-uploads.ts'
 import { listOf } from '../list-of.ts'
@@ -13,12 +13,14 @@ import { listOf } from '../list-of.ts'
 export interface OpenMark {
   /** There is time until then, in ms since 1970. */
   readonly until?: number
+  /** The labs that have no grade yet. */
+  readonly labs: readonly string[]
   /** What only the instructor can sort out: a sentence without its full stop. */
   readonly question?: string
 }
 
 interface Own {
-  readonly terms: Pick<ClassTerms, 'due' | 'asOf' | 'anyway'>
+  readonly terms: DeadlineTerms & Pick<ClassTerms, 'asOf' | 'anyway'>
   readonly student: Student
   /** Of all submissions that may count, the newest first. */
   readonly handIns: readonly HandIn[]
@@ -28,22 +30,29 @@ interface Own {
 
 /** Undefined where the mark is that of the work, or 0 because there is none for sure. */
 export function openMark(work: readonly CountedWork[], own: Own): OpenMark | undefined {
-  const until = timeLeft(work, own)
-  if (until !== undefined) return { until }
-  if (own.terms.anyway === true) return undefined
+  const waiting = work.flatMap(({ lab }) => {
+    const until = timeLeft(lab, work, own)
+    return until === undefined ? [] : [{ lab, until }]
+  })
+  const due = work.filter(({ lab }) => !waiting.some((each) => each.lab === lab))
   const question =
-    aboutWork(work, own) ??
-    aboutOrder(work, own.handIns, own.order) ??
-    aboutStrangers(work, own) ??
-    aboutStatus(own.student, own.handIns)
-  return question === undefined ? undefined : { question }
+    own.terms.anyway === true || due.length === 0
+      ? undefined
+      : (aboutWork(work, own) ??
+        aboutOrder(due, own.handIns, own.order) ??
+        aboutStrangers(work, own) ??
+        aboutStatus(own.student, own.handIns))
+  if (question !== undefined) return { question, labs: work.map(({ lab }) => lab) }
+  if (waiting.length === 0) return undefined
+  return { until: Math.max(...waiting.map(({ until }) => until)), labs: waiting.map(({ lab }) => lab) }
 }
 
-/** With an extension, there is no mark for work that is there, either: the report would say what to mend. */
-function timeLeft(work: readonly CountedWork[], { student, terms: { due, asOf } }: Own): number | undefined {
-  const deadline = deadlineOf(student, due)
-  if (asOf === undefined || deadline === null || deadline <= asOf) return undefined
-  return student.extension !== undefined || !hasWork(work) ? deadline : undefined
+/** During an extension, even submitted work gets no grade, because the report would tell the student what to fix. */
+function timeLeft(lab: string, work: readonly CountedWork[], { student, terms }: Own): number | undefined {
+  const { deadline, isExtended } = labRuleOf(student, lab, terms)
+  if (terms.asOf === undefined || deadline === null || deadline <= terms.asOf) return undefined
+  const dueTogether = work.filter((each) => labRuleOf(student, each.lab, terms).deadline === deadline)
+  return isExtended || !hasWork(dueTogether) ? deadline : undefined
 }
 
 function hasWork(work: readonly CountedWork[]): boolean {

@@ -3,25 +3,21 @@ import { cutText, safeLine, safeText } from '../../../shared/safe-text.ts'
 import type { LabReport } from '../../grading/report.ts'
 import type { ClassTerms } from '../class-terms.ts'
 import { listOf } from '../list-of.ts'
-import type { Student } from '../roster/student.ts'
 import { hashOf, type HandIn } from '../submissions/hand-in.ts'
 import type { CountedWork } from './counted-work.ts'
-import type { HandInTime } from './hand-in-times.ts'
-import { deadlineOf, latenessInWords, type Lateness } from './lateness.ts'
+import { latenessInWords, type LabLateness } from './lateness.ts'
 import type { LabMark } from './mark.ts'
 import type { OpenMark } from './open-marks.ts'
 
 /** What is known of a student's mark. Lists are in the order of the class's labs. */
 export interface Remarkable {
-  readonly terms: Pick<ClassTerms, 'labs' | 'due' | 'late'>
-  readonly student: Student
+  readonly terms: Pick<ClassTerms, 'labs'>
   readonly handIns: readonly HandIn[]
   readonly submission: string | null
   readonly work: readonly CountedWork[]
   readonly labs: readonly (LabReport | null)[]
   readonly parts: readonly LabMark[]
-  readonly lateness: Lateness
-  readonly time: HandInTime
+  readonly lateness: readonly LabLateness[]
   readonly open: OpenMark | undefined
 }
 
@@ -74,11 +70,18 @@ function handInRemarks(handIn: HandIn, submission: string | null, open: OpenMark
   ].map((text) => `${lab}: ${text}`)
 }
 
-function lateRemarks({ terms, student, parts, lateness, time }: Remarkable): string[] {
-  const judged = parts.filter(({ byHand }) => byHand === undefined)
-  const points = judged.reduce((sum, part) => sum + (part.points ?? 0), 0)
-  if (lateness.penalty === 0 || points === 0) return []
-  return [latenessInWords(lateness, { points, time, deadline: deadlineOf(student, terms.due), rule: terms.late })]
+/** Labs that are late in the same way share one remark, which names them unless it covers all graded work. */
+function lateRemarks({ parts, lateness }: Remarkable): string[] {
+  const graded = parts.flatMap((part, i) =>
+    part.byHand === undefined && part.points ? [{ part, own: lateness[i]! }] : [],
+  )
+  const groups = [...Map.groupBy(graded, ({ own }) => latenessInWords(own, 0)).values()]
+  return groups.flatMap((group) => {
+    const { own } = group[0]!
+    const points = group.reduce((sum, { part }) => sum + part.points!, 0)
+    const labs = groups.length === 1 ? '' : `${group.map(({ part }) => part.lab).join(', ')}: `
+    return own.penalty === 0 ? [] : `${labs}${latenessInWords(own, points)}`
+  })
 }
 
 /** Where no task passed: what happened in the first, which may have happened in all of them. */

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import type { HandInTime } from '../marks/hand-in-times.ts'
 
 /** A file of a hand-in. */
 export interface HandInFile {
@@ -26,6 +27,8 @@ export interface HandIn {
   readonly writtenAt?: string
   /** When it was handed in, in the platform's words, as ISO 8601 in UTC. */
   readonly handedInAt?: string
+  /** When an earlier run found this same code to be submitted. It overrides every other time. */
+  readonly firstSubmitted?: HandInTime
   /** Identifies the earlier versions that this one has replaced in the results directory. */
   readonly replaces?: readonly string[]
 }

@@ -80,7 +80,7 @@ function marks(
 }
 
 describe('several submissions of one student', () => {
-  it('count by the newest work for each lab, and are as late as the latest of it', () => {
+  it('count by the newest work for each lab, and each lab has its own late penalty', () => {
     const passed = fc.option(fc.nat(3), { nil: undefined })
     const submission = fc.record({ hours: fc.integer({ min: -50, max: 150 }), passed: fc.tuple(passed, passed) })
     const all = fc.uniqueArray(submission, { minLength: 1, maxLength: 5, selector: ({ hours }) => hours })
@@ -98,11 +98,13 @@ describe('several submissions of one student', () => {
           const work = newestFirst.find((each) => each.passed[i] !== undefined)
           return work === undefined ? [] : [{ at: work.at, points: pointsOf(i, work.passed[i]!) }]
         })
-        const days = Math.ceil((Math.max(due, ...counted.map(({ at }) => at)) - due) / dayMillis)
+        const penaltyAt = (at: number): number => Math.min(Math.ceil(Math.max(0, at - due) / dayMillis), 5) / 10
+        const score = counted.reduce((sum, each) => sum + each.points * (1 - penaltyAt(each.at)), 0)
         const points = counted.reduce((sum, each) => sum + each.points, 0)
         const [mark] = marks([student('ann', handedIn === undefined ? {} : { handedIn })], submitted).all
-        expect(mark).toMatchObject({ points, penalty: Math.min(days, 5) / 10 })
-        expect(mark!.score).toBeCloseTo(points * (1 - Math.min(days, 5) / 10), 2)
+        expect(mark!.points).toBe(points)
+        expect(mark!.score).toBeCloseTo(score, 2)
+        expect(points * (1 - mark!.penalty)).toBeCloseTo(score, 1)
       }),
       cases(100),
     )
@@ -117,7 +119,7 @@ describe('several submissions of one student', () => {
     }
     for (const at of [[due, due + 1] as const, [due + 1, due] as const]) {
       const [mark] = marks([student('ann')], [{ name: 'ann', at, passed: [1, 1] }]).all
-      expect(mark).toMatchObject({ handedIn: due + 1, handedInFrom: 'files', penalty: 0.1 })
+      expect(mark).toMatchObject({ handedIn: due + 1, handedInFrom: 'files', late: 1 })
     }
     const group = [-1, 1, 0].map((days, i) =>
       student(`member ${i}`, { group: 'red', handedIn: due + days * dayMillis }),

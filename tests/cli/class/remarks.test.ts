@@ -70,7 +70,7 @@ it.each<[what: string, handIns: HandIn[], how: Case, remarks: (string | RegExp)[
   ],
   [
     'is very late in two labs',
-    [ann({ writtenAt: onDay(9) }), ann({ lab: 'next' })],
+    [ann({ writtenAt: onDay(9) }), ann({ lab: 'next', writtenAt: onDay(9) })],
     { ...late, ...two, due: dayMillis },
     [/8 days late .*, by the dates of its files; it was due at 1970-01-02.*: 30 % of 20 points deducted, the maximum$/],
   ],
