@@ -23,7 +23,7 @@ const isGrade = (name: string): boolean => namesOf('grade').includes(plainName(n
 const isComment = (name: string): boolean => namesOf('comments').includes(plainName(name))
 const moodleNumbers = (header: readonly string[]): number => placeOf(header, ...namesOf('identifier'), 'id')
 
-/** Sources: docs/class.md. */
+/** Sources: docs/submissions.md. */
 export const platformSheets: readonly PlatformSheet[] = [
   {
     platform: 'canvas',

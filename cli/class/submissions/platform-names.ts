@@ -38,7 +38,7 @@ function brightspaceForm(date: string): RegExp {
 
 /**
  * How platforms name what was handed in. `who` is a name, `number` the platform's own; before `end` stands something else,
- * so that only its end is a name. Sources: docs/class.md.
+ * so that only its end is a name. Sources: docs/submissions.md.
  */
 const forms = [
   // Moodle: Ann Ash_5176644_assignsubmission_file_/gossip.ts, or with all files in one folder

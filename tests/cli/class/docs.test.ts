@@ -1,4 +1,4 @@
-/** The commands of docs/class.md and of its examples do what the page says, on a class of one who has done nothing. */
+/** Runs the commands in the manual's pages on classes, and in its scheduler templates, against a tiny class. */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
@@ -13,7 +13,7 @@ import { call } from '../support/peerlab.ts'
 
 const docs = resolve(import.meta.dirname, '..', '..', '..', 'docs')
 const read = (name: string): string => readFileSync(join(docs, name), 'utf8')
-const page = read('class.md')
+const pages = ['class.md', 'submissions.md', 'gradebooks.md', 'clusters.md'].map(read).join('\n')
 
 // The parser of the decks brings it.
 const modules = createRequire(createRequire(import.meta.url).resolve('@slidev/parser'))
@@ -27,7 +27,7 @@ beforeAll(() => {
     const text = 'export const nothing = 1'
     writeFiles(join(folder, name), { 'ann/gossip.ts': text, 'archive-1734/gossip.ts': text })
   }
-  const [, roster] = /### The roster\n[^]*?```\n([^]*?)```/.exec(page)!
+  const [, roster] = /```csv\n([^]*?)```/.exec(pages)!
   for (const name of ['roster.csv', 'class/roster.csv']) writeFileSync(join(folder, name), roster!)
 })
 
@@ -87,19 +87,19 @@ async function run(command: string, shard = 1): Promise<void> {
 }
 
 describe('the documentation of a class', () => {
-  const commands = [...page.matchAll(/^```sh\n([^]*?)^```/gm)].flatMap(([, block]) => commandsIn(block!))
+  const commands = [...pages.matchAll(/^```sh\n([^]*?)^```/gm)].flatMap(([, block]) => commandsIn(block!))
 
-  it('has commands that work, in the order of the page', async () => {
-    expect(commands).toHaveLength(9)
+  it('has commands that work in order and write the documented files', async () => {
+    expect(commands).toHaveLength(11)
     for (const command of commands) await run(command)
-    const made = ['all-marks', 'marks', 'p2p-course', 'peerlab.key', 'shard-1', 'shard-2']
+    const made = ['grades', 'p2p-course', 'peerlab.key', 'shard-1', 'shard-2']
     expect(readdirSync(folder)).toEqual([...made, 'class', 'roster.csv', 'submissions'].toSorted())
-    const [, table = ''] = /^\| in `marks\/` \|[^\n]*\n([^]*?)\n\n/m.exec(page)!
+    const [, table = ''] = /^\| File \| Contents \|\n([^]*?)\n\n/m.exec(pages)!
     const files = [...table.matchAll(/^\| `([\w./-]+)` \|/gm)].map(([, name]) => name!.replace('/', ''))
-    const inMarks = readdirSync(join(folder, 'marks'))
     expect(files).toHaveLength(5)
-    expect(inMarks).toEqual(expect.arrayContaining(files))
-    expect(inMarks).toContain('regrade-03-gossip-cost.csv')
+    expect(readdirSync(join(folder, 'grades'))).toEqual(
+      expect.arrayContaining([...files, 'regrade-03-gossip-cost.csv']),
+    )
   })
 
   it.each(['examples/class-github-actions.yml', 'examples/class-slurm.sh', 'examples/class-kubernetes.yaml'])(
@@ -120,14 +120,14 @@ describe('the documentation of a class', () => {
     },
   )
 
-  it('says the bounds that the code has', () => {
+  it('states the limits that the code enforces', () => {
     const { files, entries, fileBytes, bytes, depth, archives } = handInLimits
-    const text = page.replace(/\s+/g, ' ')
+    const text = pages.replace(/\s+/g, ' ')
     for (const part of [
-      `a file over ${fileBytes / 1024} KB or code over ${bytes / 1024 ** 2} MB`,
-      `more than ${files} files with code, ${formatNumber(entries)} files and folders, ${depth} levels or ${archives} archives`,
+      `a file over ${fileBytes / 1024} KB, or more than ${bytes / 1024 ** 2} MB of code`,
+      `more than ${files} code files, ${formatNumber(entries)} files and directories, ${depth} directory levels, or ${archives} archives`,
       `up to ${archiveLimits.bytes / 1024 ** 2} MB and ${formatNumber(archiveLimits.files)} files`,
-      `runs of ${gramTokens} tokens and windows of ${windowGrams}`,
+      `${gramTokens}-token sequences and a window of ${windowGrams}`,
       `every match of ${gramTokens + windowGrams - 1} tokens`,
     ]) {
       expect(text).toContain(part)
