@@ -1,5 +1,5 @@
 /** What people have from a released version works with this one: names, links, stored files, and lab files. */
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Writable } from 'node:stream'
@@ -11,10 +11,13 @@ import { readGrading } from '../../cli/class/read-grading.ts'
 import { ProgressFile, type Progress } from '../../cli/labs/progress.ts'
 import { Output } from '../../cli/output.ts'
 import { Collection } from '../../cli/sweep/collection.ts'
+import { peerlab } from '../cli/support/peerlab.ts'
 import { readSurface, type Surface } from './surface.ts'
 
 const releases = readdirSync(import.meta.dirname, { withFileTypes: true }).filter((entry) => entry.isDirectory())
 const surface = readSurface()
+/** Releases have most of their links in common, and each takes a whole simulation. */
+const replayed = new Set<string>()
 
 describe.each(releases.map(({ name }) => name))('of the release %s', (release) => {
   // A copy, because a class goes on in its own folder.
@@ -36,9 +39,11 @@ describe.each(releases.map(({ name }) => name))('of the release %s', (release) =
 
   it('every link runs to its end', () => {
     for (const link of read('links.txt').trim().split('\n')) {
+      if (replayed.has(link)) continue
       const run = new Run(fromLink(link))
       run.finish()
       expect(run.session.simulation.events, link).toBeGreaterThan(0)
+      replayed.add(link)
     }
   })
 
@@ -73,5 +78,23 @@ describe.each(releases.map(({ name }) => name))('of the release %s', (release) =
     await gradeClass({ plain: true, out: silent, err: silent }, plan)
     const after = new Map(scores().map(({ id, score }) => [id, Number(score)]))
     for (const { id, score } of before) expect(after.get(id), id).toBeGreaterThanOrEqual(Number(score))
+  })
+
+  if (!existsSync(join(import.meta.dirname, release, 'workspace'))) return
+  describe("an author's workspace", () => {
+    const inWorkspace = (...args: string[]) => {
+      const cwd = join(folder, 'workspace')
+      return peerlab(args, { cwd, env: { PEERLAB_WORKSPACE: cwd } })
+    }
+
+    it('still runs its scenario', async () => {
+      expect(await inWorkspace('run', 'relays', '--seed', '7')).toMatchObject({ code: 0 })
+    })
+
+    it('reports every vote of its saved room', async () => {
+      expect(await inWorkspace('room', 'report', '--out', join(folder, 'report'))).toMatchObject({ code: 0 })
+      const votes = readdirSync(join(folder, 'report')).find((name) => name.endsWith('.csv'))!
+      expect(parse(read(`report/${votes}`), { bom: true })).toEqual(parse(read('room-votes.csv'), { bom: true }))
+    })
   })
 })

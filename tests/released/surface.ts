@@ -4,6 +4,7 @@ import type { Command } from 'commander'
 import ts from 'typescript'
 import { createContext } from '../../cli/context.ts'
 import { createProgram } from '../../cli/main.ts'
+import { engineEntries } from '../../course/engine-entries.ts'
 
 /** The names that programs, scripts and links rely on: what has them, and which. */
 export type Surface = { readonly [owner: string]: readonly string[] }
@@ -11,10 +12,9 @@ export type Surface = { readonly [owner: string]: readonly string[] }
 /** As the project is now. */
 export function readSurface(): Surface {
   const surface: { [owner: string]: readonly string[] } = {
-    '@peerlab/engine': exportsOf('../../engine/index.ts'),
-    '@peerlab/engine/lab': exportsOf('../../engine/lab.ts'),
     'the list of scenarios': scenarios.map(({ id }) => id),
   }
+  for (const [entry, file] of Object.entries(engineEntries)) surface[entry] = exportsOf(`../../engine/${file}`)
   for (const { id, parameters, measures } of scenarios) {
     surface[`the scenario ${id}`] = Object.keys(parameters)
     surface[`the result of ${id}`] = measures.map(({ name }) => name)
