@@ -13,6 +13,7 @@ import { addCoursePages } from '../../cli/site/course-pages.ts'
 import { courseModules } from '../../slides/modules.ts'
 import { terminal } from '../cli/support/terminal.ts'
 import { serveStatic, type HostOptions } from '../support/static-server.ts'
+import { eventually } from './support/demo.ts'
 import { launchBrowser } from './support/launch-browser.ts'
 
 const siteDir = mkdtempSync(join(tmpdir(), 'peerlab-crawl-'))
@@ -81,7 +82,7 @@ async function open(page: Page, url: string, expected = 'body'): Promise<string[
   }
   const alerts = await page.getByRole('alert').allInnerTexts()
   const errorText =
-    /^404$|no such page|An error occurred.*|\[object Object\]/im.exec(await page.innerText('body')) ?? []
+    /^Page .* not found$|no such page|An error occurred.*|\[object Object\]/im.exec(await page.innerText('body')) ?? []
   return [...alerts, ...errorText].filter((text) => text.trim() !== '')
 }
 
@@ -147,16 +148,18 @@ test.each([undefined, 'index.html'] as const)(
     const { root, page } = await visit({ isGone, ...(fallback && { fallback }) })
     await page.goto(`${root}read/03-gossip/#38`)
     const labDemo = page.locator('.demo-place.is-demo').locator('visible=true').last()
-    const scrollToDemo = async (): Promise<void> => {
-      await page.locator('.lab-start').waitFor()
-      await labDemo.scrollIntoViewIfNeeded()
-    }
-    await scrollToDemo()
+    // The chapter keeps growing while it loads, which can push the demo out of view again.
+    const scrollUntil = (selector: string): Promise<void> =>
+      eventually(async () => {
+        await page.locator('.lab-start').waitFor()
+        await labDemo.scrollIntoViewIfNeeded()
+        return await labDemo.locator(selector).count()
+      }).toBe(1)
+    await scrollUntil('[role=alert]')
     expect(await labDemo.getByRole('alert').innerText()).not.toContain('Check')
     isOutdated = false
     await Promise.all([page.waitForEvent('load'), labDemo.getByRole('button', { name: 'Reload the page' }).click()])
-    await scrollToDemo()
-    await labDemo.locator('.demo[data-events]').waitFor()
+    await scrollUntil('.demo[data-events]')
   },
 )
 
