@@ -20,7 +20,7 @@ export interface Download extends Players {
  * @param scratch a temporary directory for copies of the submitted code
  */
 export function readSubmissions(manifest: Manifest, path: string, scratch: string): Download {
-  const { submissions, notRead } = findSubmissions(path, { manifests: [manifest], people: null })
+  const { submissions, notRead, drafts } = findSubmissions(path, { manifests: [manifest], people: null })
   const all = [
     ...submissions.map((each) => ({ key: each.name, read: () => fromSubmission(manifest, each, path, scratch) })),
     ...notRead.map((each) => ({ key: each.name, read: () => fromLooseFile(each, path, scratch) })),
@@ -29,7 +29,10 @@ export function readSubmissions(manifest: Manifest, path: string, scratch: strin
   return {
     submissions: submissions.map(({ name }) => name),
     files: found.flatMap(({ files }) => files),
-    notes: found.flatMap(({ notes }) => notes),
+    notes: [
+      ...found.flatMap(({ notes }) => notes),
+      ...drafts.map((draft) => `${safeLine(draft, 100)} doesn't play: it's a Teams draft that wasn't turned in.`),
+    ],
   }
 }
 
