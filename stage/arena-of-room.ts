@@ -1,8 +1,8 @@
-import type { IncomingMessage, ServerResponse } from 'node:http'
 import { contain, messageOf } from './contain.ts'
 import type { SentFiles } from './lab-code.ts'
 import { arenaEntry, arenaPath, type ArenaState } from './messages.ts'
 import type { Room } from './room.ts'
+import { sendNotFound, type Exchange } from './router.ts'
 import type { Store } from './store.ts'
 
 /** Lets files play in one network; see docs/arena.md. */
@@ -59,15 +59,14 @@ export class ArenaOfRoom {
     this.#play(lab)
   }
 
-  /** Answers who asks for a table: the first one who does starts the game. False where the request is for something else. */
-  answer({ url, method }: IncomingMessage, response: ServerResponse): boolean {
-    const lab = this.#arena?.labs.find((id) => url === `/${arenaPath(id)}`)
-    if (lab === undefined || method !== 'GET') return false
+  /** The first request for a lab's standings starts its game. */
+  sendStandings({ response, pathname }: Exchange): void {
+    const lab = this.#arena?.labs.find((id) => pathname === `/${arenaPath(id)}`)
+    if (lab === undefined) return sendNotFound(response)
     const { result } = this.#games.get(lab) ?? this.#play(lab)
     response
       .writeHead(result === undefined ? 204 : 200, { 'content-type': 'application/json', 'cache-control': 'no-store' })
       .end(result)
-    return true
   }
 
   #players(lab: string): Map<string, SentFiles> {

@@ -1,11 +1,8 @@
-import type { IncomingMessage, ServerResponse } from 'node:http'
 import * as v from 'valibot'
 import { Ballots } from './ballots.ts'
 import { contain } from './contain.ts'
 import type { LabsOfRoom } from './labs-of-room.ts'
 import {
-  dayPath,
-  ownPath,
   removedEntry,
   shownQuestionEntry,
   turnoutEntry,
@@ -18,8 +15,9 @@ import { PhoneNodes } from './phone-nodes.ts'
 import { markPhone, Phones, type Phone } from './phones.ts'
 import { Questions } from './questions.ts'
 import { removeSimulated } from './rehearsal.ts'
-import { isOwnPage, type Room } from './room.ts'
-import { bodyOf, maxName, readJson, readLine, refuse, Refused } from './said.ts'
+import type { Room } from './room.ts'
+import { sendJson, type Exchange } from './router.ts'
+import { bodyOf, maxName, readJson, readLine, Refused } from './said.ts'
 import { SlidesSeen } from './slides-seen.ts'
 import type { Store } from './store.ts'
 import { whole } from './valid-entry.ts'
@@ -68,32 +66,22 @@ export class Audience {
     this.#tell()
   }
 
-  /** Answers what a phone asks of itself or says; false where the request is for something else. */
-  async answer(request: IncomingMessage, response: ServerResponse): Promise<boolean> {
-    if (request.url === dayPath) return this.#answerDay(request, response)
-    if (request.url !== ownPath) return false
-    const isSaid = request.method === 'POST'
-    if (isSaid && !isOwnPage(request)) return refuse(response, 403, 'Only the page of this room can say something.')
-    try {
-      if (isSaid) {
-        const said = readJson(sayShape, await bodyOf(request, maxSay))
-        this.#hear(this.#phones.join(request), said)
-      }
-      const phone = this.#phones.of(request)
-      markPhone(request, response)
-      response
-        .writeHead(200, { 'content-type': 'application/json', 'cache-control': 'no-store' })
-        .end(JSON.stringify(phone === undefined ? nobody : this.#told(phone)))
-    } catch (error) {
-      if (!(error instanceof Refused)) throw error
-      refuse(response, 409, error.message)
-    }
-    return true
+  /** Applies a phone's vote, question, or other input, and responds with its new state. */
+  async receive(exchange: Exchange): Promise<void> {
+    const said = readJson(sayShape, await bodyOf(exchange.request, maxSay))
+    this.#hear(this.#phones.join(exchange.request), said)
+    this.sendParticipant(exchange)
   }
 
-  #answerDay(request: IncomingMessage, response: ServerResponse): boolean {
+  sendParticipant({ request, response }: Exchange): void {
     const phone = this.#phones.of(request)
-    if (phone === undefined) return refuse(response, 409, 'This browser has not taken part.')
+    markPhone(request, response)
+    sendJson(response, phone === undefined ? nobody : this.#told(phone))
+  }
+
+  sendDay({ request, response }: Exchange): void {
+    const phone = this.#phones.of(request)
+    if (phone === undefined) throw new Refused('This browser has not taken part.')
     const day: OwnDay = {
       date: this.#store.header.began.slice(0, 10),
       votes: this.#ballots.inWords(phone),
@@ -101,10 +89,7 @@ export class Audience {
       labs: this.#labs.started(),
       slides: this.#slides.all(),
     }
-    response
-      .writeHead(200, { 'content-type': 'application/json', 'cache-control': 'no-store' })
-      .end(JSON.stringify(day))
-    return true
+    sendJson(response, day)
   }
 
   #hear(phone: Phone, { name, row, vote, act, ask, takeBack, want, isSimulated }: Say): void {

@@ -2,7 +2,7 @@ import { createReadStream, existsSync, statSync } from 'node:fs'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { installPath } from './messages.ts'
 
-const packagePath = '/peerlab.tgz'
+export const packagePath = '/peerlab.tgz'
 
 /** Answers a request for the package, or for the page that says how to install it; false where it is for something else. */
 export function answerInstall(

@@ -1,11 +1,10 @@
 import { hash } from 'node:crypto'
-import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { IncomingMessage } from 'node:http'
 import * as v from 'valibot'
 import { ArenaOfRoom, type PlayArena } from './arena-of-room.ts'
 import { readSentCode, type BundleSent, type LabCode } from './lab-code.ts'
 import {
   labEntry,
-  labWorkPath,
   removedEntry,
   roomInLabsEntry,
   shownCodeEntry,
@@ -16,8 +15,8 @@ import {
   type RoomInLabs,
   type Volunteer,
 } from './messages.ts'
-import { isOwnPage, type Room } from './room.ts'
-import { bodyOf, isRemoved, maxName, readJson, readLine, refuse, Refused } from './said.ts'
+import type { Room } from './room.ts'
+import { bodyOf, isRemoved, maxName, readJson, readLine, Refused } from './said.ts'
 import type { Store } from './store.ts'
 import { labsIn } from './workspace.ts'
 
@@ -47,13 +46,13 @@ interface Computer {
 
 /** What the room's computers tell of their labs: how many tasks pass, and the file of a volunteer for the projector. */
 export class LabsOfRoom {
+  readonly arena: ArenaOfRoom
   readonly #workspace: string
   readonly #bundleSent: BundleSent
   readonly #room: Room
   readonly #store: Store
   /** The computers that have sent a file. */
   readonly #computers: Map<string, Computer>
-  readonly #arena: ArenaOfRoom
   /** The labs whose file in the presenter's workspace has run on a slide. */
   readonly #presented = new Set<string>()
   /** The labs for which an audience device has the starter code instead. */
@@ -75,7 +74,7 @@ export class LabsOfRoom {
     this.#room = room
     this.#store = store
     this.#computers = store.table('computers')
-    this.#arena = new ArenaOfRoom(
+    this.arena = new ArenaOfRoom(
       arena,
       room,
       store,
@@ -91,31 +90,9 @@ export class LabsOfRoom {
     this.#tell()
   }
 
-  /** Answers what a computer tells; false where the request is for something else. */
-  async answer(request: IncomingMessage, response: ServerResponse, isShared: boolean): Promise<boolean> {
-    if (this.#arena.answer(request, response)) return true
-    if (request.url !== labWorkPath) return false
-    if (!isOwnPage(request)) return refuse(response, 403, 'Only a page of this room can say something.')
-    // The practice site asks whether it belongs to a room. Browsers would log a refusal as an error.
-    if (!isShared && request.method === 'GET') {
-      response.writeHead(204).end()
-      return true
-    }
-    if (!isShared)
-      return refuse(
-        response,
-        409,
-        'These slides are not shared.\nThe leader shares them with: npx peerlab start --share',
-      )
-    try {
-      const heard =
-        request.method === 'POST' ? await this.#hear(readJson(workShape, await bodyOf(request, maxWork))) : {}
-      response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(heard))
-    } catch (error) {
-      if (!(error instanceof Refused)) throw error
-      refuse(response, 409, error.message)
-    }
-    return true
+  /** Records the progress or the files that a participant's computer sends. */
+  async receive(request: IncomingMessage): Promise<LabWorkHeard> {
+    return this.#hear(readJson(workShape, await bodyOf(request, maxWork)))
   }
 
   /** The labs that at least one computer has checked. */
@@ -149,7 +126,7 @@ export class LabsOfRoom {
   async #hear({ from, name, lab, passed, files, plays }: LabWork): Promise<LabWorkHeard> {
     const labs = labsIn(this.#workspace)
     if (!labs.includes(lab)) throw new Refused(`The room has no lab "${lab}".\nIts labs are ${labs.join(', ')}.`)
-    if (plays === true && !this.#arena.hasGame(lab)) throw new Refused(`The lab ${lab} has no game.`)
+    if (plays === true && !this.arena.hasGame(lab)) throw new Refused(`The lab ${lab} has no game.`)
     const code = files && (await readSentCode(this.#workspace, lab, files, this.#bundleSent))
     if (files !== undefined && code === undefined)
       throw new Refused(`The file of the lab ${lab} is missing.\nIt must have its name.`)
@@ -162,7 +139,7 @@ export class LabsOfRoom {
       number = this.#computerOf(key, name).number
       this.#codeOf(lab).set(key, code)
       if (this.shown(lab) === code) this.#reload(lab)
-      if (plays === true) this.#arena.join(lab, key, files)
+      if (plays === true) this.arena.join(lab, key, files)
     }
     this.#tell()
     return { number }

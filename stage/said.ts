@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { IncomingMessage } from 'node:http'
 import { removedEntry } from './messages.ts'
 import type { Room } from './room.ts'
 
@@ -8,11 +8,6 @@ export const maxName = 24
 
 /** What somebody in the room said does not count. The text is for them. */
 export class Refused extends Error {}
-
-export function refuse(response: ServerResponse, status: number, reason: string): true {
-  response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' }).end(reason)
-  return true
-}
 
 /** @param most in characters */
 export async function bodyOf(request: IncomingMessage, most: number): Promise<string> {

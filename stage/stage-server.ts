@@ -1,37 +1,21 @@
 import { once } from 'node:events'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
-import { join } from 'node:path'
-import sirv from 'sirv'
-import { renderSVG } from 'uqr'
-import { html } from '../shared/html.ts'
 import type { PlayArena } from './arena-of-room.ts'
 import { Audience } from './audience.ts'
 import { contain, messageOf, reportFailure } from './contain.ts'
-import { answerInstall } from './install-page.ts'
 import type { BundleSent } from './lab-code.ts'
-import { readLabProgress } from './lab-progress.ts'
 import { LabsOfRoom } from './labs-of-room.ts'
 import { hasKey, keepLeaderKey, keyCookie } from './leader-key.ts'
-import {
-  addressEntry,
-  liveRunPath,
-  newRoomPath,
-  notesPath,
-  packageEntry,
-  phonePath,
-  progressPath,
-  roomPath,
-  scenarioPath,
-  scenarioTag,
-  stageTag,
-} from './messages.ts'
+import { addressEntry, packageEntry, roomPath } from './messages.ts'
 import { isOwnAddress } from './own-address.ts'
-import { answerRecorded, type MakeRecording } from './recorded.ts'
-import { markPhone } from './phones.ts'
-import { isOwnPage, refuseUpgrade, Room } from './room.ts'
+import type { MakeRecording } from './recorded.ts'
+import { refuseUpgrade, Room } from './room.ts'
+import { createRouter, sendText } from './router.ts'
+import { routes } from './routes.ts'
+import { Site } from './site.ts'
 import { Store } from './store.ts'
-import { answerLabCode, watchWorkspace } from './workspace.ts'
+import { watchWorkspace } from './workspace.ts'
 
 export interface StageOptions {
   /** The folder of the built decks. */
@@ -46,7 +30,7 @@ export interface StageOptions {
   readonly phone: string
   /** Makes the recorded run of a demo, where the folder does not have it. */
   readonly record: MakeRecording
-  /** Runs nodes on real connections; see {@link liveRunPath}. One run at a time. */
+  /** Runs nodes on real connections. One run at a time. */
   readonly runLive: () => Promise<unknown>
   /** Bundles the lab files that participants hand over. */
   readonly bundleSent: BundleSent
@@ -93,35 +77,19 @@ export interface Shared {
   readonly host: () => string | undefined
 }
 
-/** Parts of the site that are built when somebody wants them. */
-const laterParts = ['practice', 'embed', 'read'] as const
-
-/** Pages that the slides have a route for. */
-const routes = /^\/(?:\d+|presenter|notes|notes-edit|overview|entry|print|export|playground|glossary|systems)(?:\/|$)/
-
-/**
- * One page has all routes, and looks for them behind a #. What stands there already, such as the link to a run, stays.
- */
-const toRoute = `<base href="/">
-<script>history.replaceState(null, '', '/#' + location.pathname + location.search + location.hash)</script>`
-
-const notFound = readFileSync(new URL('./not-found.html', import.meta.url))
+const dispatch = createRouter(routes)
 
 /** Shows built decks, and holds where the room is. */
 export class StageServer {
   readonly #options: StageOptions
   readonly #server: Server
-  readonly #site: ReturnType<typeof sirv>
-  readonly #phone: ReturnType<typeof sirv>
-  /** What is built when somebody asks for it. */
-  readonly #later = new Map<(typeof laterParts)[number], ReturnType<typeof sirv>>()
+  readonly #site: Site
   #live: Promise<unknown> | undefined
   #group: Group | undefined
 
   constructor(options: StageOptions) {
     this.#options = options
-    this.#site = files(options.site)
-    this.#phone = files(options.phone)
+    this.#site = new Site(options)
     this.#server = createServer(
       contain(
         'answer a request',
@@ -191,83 +159,31 @@ export class StageServer {
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     // A file can vanish while it is sent: then this answer ends, and nothing else.
     response.on('pipe', (file) => file.once('error', () => response.destroy()))
-    const { method = '', url = '/' } = request
-    if (method === 'POST' && url === liveRunPath) return this.#runLive(request, response)
-    if (method === 'POST' && url === newRoomPath) return this.#beginAnew(request, response)
-    const { audience, labs } = this.#group!
-    if (await audience.answer(request, response)) return
-    if (await labs.answer(request, response, this.#options.shared !== undefined)) return
-    if (!['GET', 'HEAD'].includes(method)) return void response.writeHead(405).end()
-    if (!url.startsWith('/') || !URL.canParse(url, 'http://stage')) return void response.writeHead(400).end()
-    const { host, pathname, searchParams } = new URL(url, 'http://stage')
-    // A path that begins with two slashes is an address elsewhere, once a browser is sent there.
-    if (host !== 'stage' || pathname.startsWith('//')) return void response.writeHead(400).end()
+    const url = parseTarget(request.url ?? '/')
+    if (url === undefined) return void response.writeHead(400).end()
+    const { pathname, searchParams } = url
     const key = searchParams.get('key')
-    if (key !== null) return this.#letIn(request, response, pathname, key)
-    if (pathname === '/' && isPhone(request) && !this.#mayLead(request))
-      return void response.writeHead(302, { location: phonePath, 'cache-control': 'no-store' }).end()
-    if (pathname === '/' || pathname === '/index.html') return this.#showPage(request, response)
-    if (routes.test(pathname)) return this.#showPage(request, response, toRoute)
-    if (pathname === '/room.svg' || pathname === '/leader.svg') return this.#showCode(request, response, pathname)
-    if (pathname === scenarioPath && this.#options.scenario !== undefined) return this.#sendScenario(response)
-    if (pathname === `/${progressPath}`) {
-      // That of this computer is nobody else's.
-      const isOwn = isOwnAddress(request.socket.remoteAddress)
-      const progress = isOwn ? readLabProgress(this.#options.workspace) : { isReadable: true, labs: {} }
-      response.writeHead(200, { 'content-type': 'application/json', 'cache-control': 'no-store' })
-      return void response.end(JSON.stringify(progress))
-    }
-    if (answerInstall(this.#options.packed, request, response)) return
-    const isGranted = (lab: string): boolean => labs.grantsCode(lab, this.#mayLead(request))
-    if (await answerLabCode(this.#options.workspace, request, response, (lab) => labs.shown(lab), isGranted)) return
-    const refuse = (): void => void response.writeHead(404, { 'content-type': 'text/html' }).end(notFound)
-    // No file has an escape in its name: this would be another spelling of one that only the leader gets.
-    if (pathname.includes('%') || (pathname.includes(notesPath) && !this.#mayLead(request))) return refuse()
-    if (pathname.startsWith(phonePath)) {
-      markPhone(request, response)
-      request.url = url.slice(phonePath.length - 1)
-      return this.#phone(request, response, refuse)
-    }
-    const part = laterParts.find((name) => `${pathname}/`.startsWith(`/${name}/`))
-    // Its files are found from the folder.
-    if (pathname === `/${part}`) return void response.writeHead(302, { location: `${pathname}/` }).end()
-    if (part === undefined) {
-      if (sendFile(this.#site, request, response)) return
-      return (await answerRecorded(this.#options.record, request, response)) ? undefined : refuse()
-    }
-    const shown = this.#later.get(part) ?? files(await this.#options[part]())
-    this.#later.set(part, shown)
-    request.url = url.slice(part.length + 1)
-    shown(request, response, refuse)
-  }
-
-  /** A file that is broken since it was saved last is a module that says so. */
-  async #sendScenario(response: ServerResponse): Promise<void> {
-    const module = await this.#options.scenario!().catch(
-      (error: unknown) => `throw new Error(${JSON.stringify(messageOf(error))})`,
+    if (key !== null && ['GET', 'HEAD'].includes(request.method!)) return this.#letIn(request, response, pathname, key)
+    const { audience, labs } = this.#group!
+    await dispatch(
+      { request, response, pathname, isPresenter: this.#mayLead(request) },
+      {
+        options: this.#options,
+        site: this.#site,
+        audience,
+        labs,
+        runLive: () => (this.#live ??= this.#options.runLive().finally(() => (this.#live = undefined))),
+        startNewGroup: () => this.#startNewGroup(),
+      },
     )
-    response
-      .writeHead(200, { 'content-type': 'text/javascript; charset=utf-8', 'cache-control': 'no-store' })
-      .end(module)
   }
 
   /** All windows lose their connection. They come back to the new room, and begin at the first slide. */
-  #beginAnew(request: IncomingMessage, response: ServerResponse): void {
-    const isAllowed = isOwnPage(request) && this.#mayLead(request)
-    if (!isAllowed) return void response.writeHead(403).end('Only the leader can begin with a new group.')
+  #startNewGroup(): void {
     // The current group goes on if the new one can't be opened.
     const next = this.#open(true)
     this.#group!.end()
     this.#group = next
-    response.writeHead(204).end()
-  }
-
-  async #runLive(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const isAllowed = isOwnPage(request) && this.#mayLead(request)
-    if (!isAllowed) return void response.writeHead(403).end('Only the leader can start nodes.')
-    this.#live ??= this.#options.runLive().finally(() => (this.#live = undefined))
-    const run = JSON.stringify(await this.#live)
-    response.writeHead(200, { 'content-type': 'application/json' }).end(run)
   }
 
   /** A link with the key makes the browser the leader's, and is then forgotten. */
@@ -275,30 +191,13 @@ export class StageServer {
     const isRight = key === this.#options.shared?.key
     response.writeHead(302, { location: pathname, ...(isRight ? { 'set-cookie': keyCookie(request, key) } : {}) }).end()
   }
+}
 
-  #showPage(request: IncomingMessage, response: ServerResponse, first = ''): void {
-    markPhone(request, response)
-    const { site, shows = '', entry, scenario } = this.#options
-    const tags = [metaTag('name', stageTag, shows)]
-    if (scenario !== undefined) tags.push(metaTag('name', scenarioTag, scenarioPath))
-    if (isOwnAddress(request.socket.remoteAddress)) {
-      tags.push(metaTag('property', 'slidev:entry', entry))
-    }
-    const page = readFileSync(join(site, 'index.html'), 'utf8').replace('<head>', () =>
-      ['<head>', first, ...tags].join('\n'),
-    )
-    response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' }).end(page)
-  }
-
-  /** The room's address as a QR code; for the leader's phone the one with the key, which only the leader gets. */
-  #showCode(request: IncomingMessage, response: ServerResponse, path: string): void {
-    const { shared, port } = this.#options
-    const isForLeader = path === '/leader.svg'
-    const host = shared?.host()
-    if (host === undefined || (isForLeader && !this.#mayLead(request))) return void response.writeHead(404).end()
-    const address = `http://${host}:${port}/${isForLeader ? `presenter?key=${shared!.key}` : ''}`
-    response.writeHead(200, { 'content-type': 'image/svg+xml', 'cache-control': 'no-store' }).end(renderSVG(address))
-  }
+/** Returns undefined unless the request target is a path on this server. */
+function parseTarget(target: string): URL | undefined {
+  const url = target.startsWith('/') ? URL.parse(target, 'http://stage') : null
+  // In a redirect, a path that starts with two slashes would send the browser to another host.
+  return url?.host === 'stage' && !url.pathname.startsWith('//') ? url : undefined
 }
 
 /** Only this computer gets the reason, because error messages can contain its paths. */
@@ -307,35 +206,7 @@ function failRequest(error: unknown, request: IncomingMessage, response: ServerR
   const reason = isOwnAddress(request.socket.remoteAddress)
     ? messageOf(error)
     : "The server couldn't answer this request."
-  response.writeHead(500, { 'content-type': 'text/plain; charset=utf-8' }).end(reason)
-}
-
-/** Returns false if there is no such file. */
-function sendFile(directory: ReturnType<typeof sirv>, request: IncomingMessage, response: ServerResponse): boolean {
-  let isFound = true
-  directory(request, response, () => void (isFound = false))
-  return isFound
-}
-
-function metaTag(attribute: 'name' | 'property', key: string, content: string): string {
-  // oxfmt-ignore
-  return html`<meta ${attribute}="${key}" content="${content}">`.text
-}
-
-/** Files whose names change with what is in them are asked for once. */
-function files(folder: string): ReturnType<typeof sirv> {
-  return sirv(folder, {
-    etag: true,
-    gzip: true,
-    setHeaders: (response, path) => {
-      response.setHeader('cache-control', path.includes('/assets/') ? 'max-age=31536000, immutable' : 'no-cache')
-    },
-  })
-}
-
-/** Who scans the room's code with a phone wants to take part; the slides are a link away from there. */
-function isPhone({ headers }: IncomingMessage): boolean {
-  return /Mobi/.test(headers['user-agent'] ?? '')
+  sendText(response, 500, reason)
 }
 
 /**

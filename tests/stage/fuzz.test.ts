@@ -1,15 +1,15 @@
-/** A seeded fuzz test of every route and message type. It reads both from the source, so it covers new ones as well. */
+/** A seeded fuzz test of every route and message type. It reads both from the server's tables, so it covers new ones as well. */
 import { once } from 'node:events'
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { projectRoot } from '../../cli/project.ts'
 import { writeReport } from '../../cli/room/report-room.ts'
 import { sayShape } from '../../stage/audience.ts'
 import { workShape } from '../../stage/labs-of-room.ts'
 import * as messages from '../../stage/messages.ts'
+import { routes } from '../../stage/routes.ts'
 import { Store } from '../../stage/store.ts'
 import { shapeOfEntry } from '../../stage/valid-entry.ts'
 import { cases, fc } from '../support/fast-check.ts'
@@ -28,22 +28,11 @@ function exported(suffix: string): string[] {
     .map(String)
 }
 
-/** Paths that the server spells out instead of importing them from messages.ts. */
-function pathLiterals(): string[] {
-  const directory = join(projectRoot, 'stage')
-  return readdirSync(directory)
-    .filter((name) => name.endsWith('.ts'))
-    .flatMap((name) => readFileSync(join(directory, name), 'utf8').match(/(?<=')\/[\w./-]*(?=')/g) ?? [])
-}
-
 const entryNames = [...exported('Entry'), 'cursor', 'a name that a deck made up', '__proto__']
-const paths = [
-  ...new Set([
-    ...exported('Path').map((path) => path.replace(/^\/?/, '/')),
-    ...pathLiterals(),
-    ...['/1', '/presenter', '/practice/', '/embed/', '/read/'],
-  ]),
-]
+const paths = new Set([
+  messages.roomPath,
+  ...routes.flatMap(({ path }) => ['', lab].map((text) => path.replaceAll('*', text).replace(':number', '1'))),
+])
 
 interface Request {
   readonly method: string
@@ -88,7 +77,7 @@ const post = (path: string, body: fc.Arbitrary<string>): fc.Arbitrary<Step> =>
 const round: fc.Arbitrary<Step[]> = fc
   .tuple(
     ...entryNames.map(change),
-    ...paths.map(anyRequest),
+    ...Array.from(paths, anyRequest),
     ...Array.from({ length: 12 }, () => post(messages.ownPath, jsonLike(sayShape))),
     ...Array.from({ length: 6 }, () => post(messages.labWorkPath, jsonLike(workShape))),
     anyJson,

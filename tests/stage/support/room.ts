@@ -25,7 +25,7 @@ const bundleSent = bundlerOfSent({ most: 3, longest: 60_000, least: 60_000 })
 export interface RoomOptions extends Partial<StageOptions> {
   readonly labs?: readonly string[]
   /** What the folder has that is shown, beside an empty page. */
-  readonly files?: { readonly [path: string]: string }
+  readonly files?: { readonly [path: string]: string | Uint8Array }
 }
 
 /** A shared stage without slides, with a leader and phones that speak to it as the pages do. */

@@ -1,0 +1,149 @@
+/** Every HTTP route of the stage, and who may call it. The WebSocket at `/room` is in room.ts. */
+import { renderSVG } from 'uqr'
+import type { Audience } from './audience.ts'
+import { messageOf } from './contain.ts'
+import { answerInstall, packagePath } from './install-page.ts'
+import { readLabProgress } from './lab-progress.ts'
+import type { LabsOfRoom } from './labs-of-room.ts'
+import * as paths from './messages.ts'
+import { isOwnAddress } from './own-address.ts'
+import { answerRecorded } from './recorded.ts'
+import { sendJson, sendNotFound, type Access, type Exchange, type Route } from './router.ts'
+import { Refused } from './said.ts'
+import { lazyApps, type App, type Site } from './site.ts'
+import type { StageOptions } from './stage-server.ts'
+import { answerLabCode } from './workspace.ts'
+
+/** The parts of the running server that handlers use. */
+export interface Stage {
+  readonly options: StageOptions
+  readonly site: Site
+  readonly audience: Audience
+  readonly labs: LabsOfRoom
+  readonly runLive: () => Promise<unknown>
+  readonly startNewGroup: () => void
+}
+
+type StageRoute = Route<Stage>
+type Handler = StageRoute['handle']
+
+/** The routes of Slidev's client-side router, including our own pages. */
+const deckViews = ':number presenter notes notes-edit overview entry print export playground glossary systems'
+  .split(' ')
+  .flatMap((view) => [`/${view}`, `/${view}/*`])
+
+export const routes: readonly StageRoute[] = [
+  // Pages and files
+  get('/', 'anyone', sendHomePage),
+  ...['/index.html', ...deckViews].map((path) => get(path, 'anyone', (exchange, { site }) => site.sendDecks(exchange))),
+  ...appFiles('/', 'decks'),
+  ...appFiles(paths.phonePath, 'phone'),
+  ...lazyApps.flatMap((app) => [get(`/${app}`, 'anyone', addTrailingSlash), ...appFiles(`/${app}/`, app)]),
+  get(`${paths.recordedPath}*`, 'anyone', sendRecording),
+  get(paths.scenarioPath, 'anyone', sendScenario),
+  get(paths.installPath, 'anyone', sendInstaller),
+  get(packagePath, 'anyone', sendInstaller),
+
+  // The session
+  get('/room.svg', 'anyone', (exchange, { options }) => sendQrCode(exchange, options, '/')),
+  get('/leader.svg', 'presenter', (exchange, { options }) =>
+    sendQrCode(exchange, options, `/presenter?key=${options.shared?.key}`),
+  ),
+  post(paths.liveRunPath, 'presenter', 'Only the leader can start nodes.', async ({ response }, { runLive }) =>
+    sendJson(response, await runLive()),
+  ),
+  post(paths.newRoomPath, 'presenter', 'Only the leader can begin with a new group.', ({ response }, stage) => {
+    stage.startNewGroup()
+    response.writeHead(204).end()
+  }),
+
+  // Phones
+  get(paths.ownPath, 'anyone', (exchange, { audience }) => audience.sendParticipant(exchange)),
+  post(paths.ownPath, 'same-origin', 'Only the page of this room can say something.', (exchange, { audience }) =>
+    audience.receive(exchange),
+  ),
+  get(paths.dayPath, 'anyone', (exchange, { audience }) => audience.sendDay(exchange)),
+
+  // Labs
+  get(`/${paths.progressPath}`, 'anyone', sendLabProgress),
+  get(`/${paths.labCodePath('*')}`, 'anyone', sendLabCode),
+  get(`/${paths.arenaPath('*')}`, 'anyone', (exchange, { labs }) => labs.arena.sendStandings(exchange)),
+  get(paths.labWorkPath, 'same-origin', sendIsShared),
+  post(paths.labWorkPath, 'same-origin', 'Only a page of this room can say something.', receiveLabWork),
+]
+
+function get(path: string, access: Access, handle: Handler): StageRoute {
+  return { method: 'GET', path, access, handle }
+}
+
+function post(path: string, access: Access, refusal: string, handle: Handler): StageRoute {
+  return { method: 'POST', path, access, refusal, handle }
+}
+
+/** An app's files are public, except for the speaker notes. The wildcards also cover their compressed copy. */
+function appFiles(prefix: string, app: App): readonly StageRoute[] {
+  const handle: Handler = (exchange, { site }) => site.sendFile(app, exchange)
+  return [get(`${prefix}*`, 'anyone', handle), get(`${prefix}*${paths.notesPath}*`, 'presenter', handle)]
+}
+
+/** A participant who scans the QR code wants the phone page, which links to the slides. */
+function sendHomePage(exchange: Exchange, { site }: Stage): void {
+  const { request, response, isPresenter } = exchange
+  if (isPresenter || !request.headers['user-agent']?.includes('Mobi')) return site.sendDecks(exchange)
+  response.writeHead(302, { location: paths.phonePath, 'cache-control': 'no-store' }).end()
+}
+
+/** The apps load their files by relative URLs. */
+function addTrailingSlash({ response, pathname }: Exchange): void {
+  response.writeHead(302, { location: `${pathname}/` }).end()
+}
+
+function sendRecording(exchange: Exchange, { site, options }: Stage): Promise<void> {
+  return site.sendFile('decks', exchange, () => answerRecorded(options.record, exchange.request, exchange.response))
+}
+
+/** If the file has an error, the module throws it, so that the page can show it. */
+async function sendScenario({ response }: Exchange, { options }: Stage): Promise<void> {
+  if (options.scenario === undefined) return sendNotFound(response)
+  const module = await options
+    .scenario()
+    .catch((error: unknown) => `throw new Error(${JSON.stringify(messageOf(error))})`)
+  response.writeHead(200, { 'content-type': 'text/javascript; charset=utf-8', 'cache-control': 'no-store' }).end(module)
+}
+
+function sendInstaller({ request, response }: Exchange, { options }: Stage): void {
+  if (!answerInstall(options.packed, request, response)) sendNotFound(response)
+}
+
+function sendQrCode({ response }: Exchange, { shared, port }: StageOptions, path: string): void {
+  const host = shared?.host()
+  if (host === undefined) return sendNotFound(response)
+  const image = renderSVG(`http://${host}:${port}${path}`)
+  response.writeHead(200, { 'content-type': 'image/svg+xml', 'cache-control': 'no-store' }).end(image)
+}
+
+/** Progress is private to this computer, so other devices get an empty record. */
+function sendLabProgress({ request, response }: Exchange, { options }: Stage): void {
+  const isLocal = isOwnAddress(request.socket.remoteAddress)
+  sendJson(response, isLocal ? readLabProgress(options.workspace) : { isReadable: true, labs: {} })
+}
+
+/** Falls back to the built site, which has the starter code. */
+async function sendLabCode(exchange: Exchange, { options, labs, site }: Stage): Promise<void> {
+  const { request, response, isPresenter } = exchange
+  const isGranted = (lab: string): boolean => labs.grantsCode(lab, isPresenter)
+  const isSent = await answerLabCode(options.workspace, request, response, (lab) => labs.shown(lab), isGranted)
+  if (!isSent) await site.sendFile('decks', exchange)
+}
+
+/** The practice site asks whether it's part of a session. "No" is a 204, because browsers log a 4xx as an error. */
+function sendIsShared({ response }: Exchange, { options }: Stage): void {
+  if (options.shared === undefined) response.writeHead(204).end()
+  else response.writeHead(200, { 'content-type': 'application/json' }).end('{}')
+}
+
+async function receiveLabWork({ request, response }: Exchange, { options, labs }: Stage): Promise<void> {
+  if (options.shared === undefined)
+    throw new Refused('These slides are not shared.\nThe leader shares them with: npx peerlab start --share')
+  sendJson(response, await labs.receive(request))
+}

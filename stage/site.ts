@@ -1,0 +1,74 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import sirv from 'sirv'
+import { html } from '../shared/html.ts'
+import { scenarioPath, scenarioTag, stageTag } from './messages.ts'
+import { isOwnAddress } from './own-address.ts'
+import { markPhone } from './phones.ts'
+import { sendNotFound, type Exchange } from './router.ts'
+import type { StageOptions } from './stage-server.ts'
+
+/** Apps that are built when they're first requested. Each is served at `/<name>/`. */
+export const lazyApps = ['practice', 'embed', 'read'] as const
+
+export type App = 'decks' | 'phone' | (typeof lazyApps)[number]
+
+type FileServer = ReturnType<typeof sirv>
+
+/** The decks use hash routing, so this moves the path behind a `#`. It keeps an existing hash, such as a link to a run. */
+const toHashRoute = `<base href="/">
+<script>history.replaceState(null, '', '/#' + location.pathname + location.search + location.hash)</script>`
+
+/** Serves the built files of the decks and the other apps. */
+export class Site {
+  readonly #options: StageOptions
+  readonly #fileServers: Partial<Record<App, FileServer>>
+
+  constructor(options: StageOptions) {
+    this.#options = options
+    this.#fileServers = { decks: serveDirectory(options.site), phone: serveDirectory(options.phone) }
+  }
+
+  /** Sends the decks' only HTML page, which opens the slide or view that the path names. */
+  sendDecks({ request, response, pathname }: Exchange): void {
+    markPhone(request, response)
+    const { site, shows = '', entry, scenario } = this.#options
+    const tags = [pathname === '/' || pathname === '/index.html' ? '' : toHashRoute, metaTag('name', stageTag, shows)]
+    if (scenario !== undefined) tags.push(metaTag('name', scenarioTag, scenarioPath))
+    if (isOwnAddress(request.socket.remoteAddress)) tags.push(metaTag('property', 'slidev:entry', entry))
+    const page = readFileSync(join(site, 'index.html'), 'utf8').replace('<head>', () => ['<head>', ...tags].join('\n'))
+    response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' }).end(page)
+  }
+
+  /** @param onMissing answers the request if the app has no such file */
+  async sendFile(
+    app: App,
+    { request, response, pathname }: Exchange,
+    onMissing = (): unknown => sendNotFound(response),
+  ): Promise<void> {
+    // No file has an escape in its name, so this could only be another spelling of a presenter-only path.
+    if (pathname.includes('%')) return sendNotFound(response)
+    if (app === 'phone') markPhone(request, response)
+    else if (app !== 'decks') this.#fileServers[app] ??= serveDirectory(await this.#options[app]())
+    request.url = app === 'decks' ? pathname : pathname.slice(`/${app}`.length)
+    let isMissing = false
+    this.#fileServers[app]!(request, response, () => void (isMissing = true))
+    if (isMissing) await onMissing()
+  }
+}
+
+function metaTag(attribute: 'name' | 'property', key: string, content: string): string {
+  // oxfmt-ignore
+  return html`<meta ${attribute}="${key}" content="${content}">`.text
+}
+
+/** Assets have a content hash in their names, so browsers can cache them forever. */
+function serveDirectory(directory: string): FileServer {
+  return sirv(directory, {
+    etag: true,
+    gzip: true,
+    setHeaders: (response, path) => {
+      response.setHeader('cache-control', path.includes('/assets/') ? 'max-age=31536000, immutable' : 'no-cache')
+    },
+  })
+}
