@@ -1,11 +1,13 @@
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { defineConfig } from 'vitest/config'
+import { defaultExclude, defineConfig, type Plugin } from 'vitest/config'
 import type { InlineConfig } from 'vitest/node'
 import { listModules } from './cli/course/list-modules.ts'
 import { BrowsersApart } from './tests/support/browsers-apart.ts'
 
 listModules(import.meta.dirname)
+
+const domTests = 'tests/**/*.dom.test.ts'
 
 const project = (name: string, include: string[], testTimeout = 120_000, others: InlineConfig = {}) => ({
   test: {
@@ -24,6 +26,7 @@ const project = (name: string, include: string[], testTimeout = 120_000, others:
     // Simulations make many objects that soon die, and the other processors have tests of their own.
     execArgv: ['--min-semi-space-size=32', '--initial-old-space-size=1024', '--single-threaded-gc'],
     ...others,
+    exclude: [...defaultExclude, domTests, ...(others.exclude ?? [])],
   },
 })
 
@@ -57,6 +60,36 @@ const wholeProduct = [
 /** The command finds its workspace once, when it is loaded: here it must not be loaded already. */
 const ownWorkspace = ['tests/stage/lab-command.test.ts', 'tests/stage/saved-room.test.ts']
 
+/** Lets tests mock what only Slidev or a site's build provides: virtual modules, and `import.meta.hot` as `viteHot`. */
+const mockableBuild: Plugin = {
+  name: 'peerlab:mockable-build',
+  enforce: 'pre',
+  resolveId: { filter: { id: /^(?:virtual:|#slidev\/|@slidev\/client$)/ }, handler: (id) => `\0empty:${id}` },
+  load: (id) => (id.startsWith('\0empty:') ? 'export {}' : undefined),
+  transform: {
+    filter: { id: '**/slides/theme/**/*.ts', code: 'import.meta.hot' },
+    handler: (code) => ({ code: code.replaceAll('import.meta.hot', 'globalThis.viteHot'), map: null }),
+  },
+}
+
+const rootPattern = import.meta.dirname.replaceAll('\\', '/').replace(/[^\w/]/g, '.')
+
+/** Tests that need a DOM, Vue components, or module mocks. It's a function so that lab runs don't load Vue's compiler. */
+const dom = async () => ({
+  plugins: [mockableBuild, (await import('@vitejs/plugin-vue')).default()],
+  assetsInclude: ['**/README.md'],
+  test: {
+    ...project('dom', [domTests]).test,
+    exclude: defaultExclude,
+    environment: 'happy-dom',
+    environmentOptions: { happyDOM: { settings: { navigation: { disableMainFrameNavigation: true } } } },
+    setupFiles: ['tests/slides/support/setup.ts'],
+    experimental: { viteModuleRunner: true },
+    // Each test reimports the modules that Vite transforms, so we leave everything but the UI to Node, which loads it once.
+    server: { deps: { external: [new RegExp(`${rootPattern}/(?!slides/|tests/).*\\.ts$`), /\/slides\/modules\.ts$/] } },
+  },
+})
+
 /** `npm test` runs those whose names do not begin with "full", and `npm run test:full` the others, which take long. */
 const projects = [
   project('engine', ['tests/engine/**/*.test.ts'], undefined, { exclude: longOfEngine }),
@@ -69,6 +102,7 @@ const projects = [
     experimental: { viteModuleRunner: false },
   }),
   project('player', ['tests/player/**/*.test.ts']),
+  dom,
   project('decks', ['tests/decks/**/*.test.ts']),
   project('libp2p', ['tests/libp2p/**/*.test.ts']),
   project('cli', ['tests/cli/**/*.test.ts'], undefined, { exclude: longOfCommand }),

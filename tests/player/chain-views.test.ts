@@ -23,7 +23,9 @@ const fates = (time: number): string[] => raceAt(history, time).blocks.map(({ fa
 test('a hidden branch is nobody’s chain until it is published, and then the other one is lost', () => {
   expect(fates(50)).toEqual(['held', 'secret', 'held', 'held', 'secret'])
   expect(fates(60)).toEqual(['held', 'held', 'lost', 'lost', 'held', 'held'])
-  expect([raceAt(history, 42).lead, raceAt(history, 50).lead, raceAt(history, 60).lead]).toEqual([-1, 0, undefined])
+  expect(raceAt(history, 42).lead).toBe(-1)
+  expect(raceAt(history, 50).lead).toBe(0)
+  expect(raceAt(history, 60).lead).toBeUndefined()
 })
 
 test('a purchase counts the blocks since its order, and those that were undone', () => {

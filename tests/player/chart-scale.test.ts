@@ -15,7 +15,9 @@ test('all curves beside each other fit into one axis, which has 0 in it, and for
       expect(axis.bottom).toBe(Math.min(0, ...values))
       expect(axis.top).toBe(Math.max(isShare ? 1 : 1e-9, ...values))
       expect(heightAt((axis.bottom + axis.top) / 2, axis)).toBeCloseTo(0.5, 9)
-      expect([heightAt(axis.bottom, axis), heightAt(axis.top, axis), heightAt(axis.top + 1, axis)]).toEqual([0, 1, 1])
+      expect(heightAt(axis.bottom, axis)).toBe(0)
+      expect(heightAt(axis.top, axis)).toBe(1)
+      expect(heightAt(axis.top + 1, axis)).toBe(1)
     }),
     cases(100),
   )
@@ -31,5 +33,6 @@ test('nodes that are down do not count', () => {
 test('a difference between two runs is told from its moment on', () => {
   const told = [119, 120, 500].map((now) => divergenceInWords(120, now))
   expect(told).toEqual([strings.noDivergence, ...[120, 120].map((time) => strings.divergence(clock(time)))])
-  expect([divergenceInWords(undefined, 500), divergenceInWords(0, 500)]).toEqual([strings.noDivergence, ''])
+  expect(divergenceInWords(undefined, 500)).toEqual(strings.noDivergence)
+  expect(divergenceInWords(0, 500)).toBe('')
 })

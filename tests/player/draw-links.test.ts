@@ -20,11 +20,13 @@ function linesOf(tones: readonly (Tone | undefined)[], connected: Lists, selecte
     } as never,
   )
   // Packets are drawn next, on the same canvas.
-  expect([canvas.getContext()['globalAlpha'], canvas.calls.at(-1)]).toEqual([1, ['setLineDash', []]])
-  return paintedOn(canvas).map(({ path, set }) => ({
+  expect(canvas.getContext()['globalAlpha'], 'opacity afterward').toBe(1)
+  const lines = paintedOn(canvas).map(({ path, set }) => ({
     ends: path.map(([, x]) => Number(x) / 2),
-    look: ['strokeStyle', 'globalAlpha', 'lineWidth', 'setLineDash'].map((name) => set[name]),
+    look: { color: set['strokeStyle'], opacity: set['globalAlpha'], width: set['lineWidth'], dash: set['setLineDash'] },
   }))
+  expect(canvas.take('setLineDash').at(-1), 'dash pattern afterward').toEqual([[]])
+  return lines.sort((a, b) => a.ends[0]! - b.ends[0]! || a.ends[1]! - b.ends[1]!)
 }
 
 test('a link that only one end knows is drawn too, and an empty slot is not', () => {
@@ -34,11 +36,11 @@ test('a link that only one end knows is drawn too, and an empty slot is not', ()
   ])
 })
 
-test.each<[Tone | undefined, Tone, unknown[]]>([
-  [undefined, 'idle', ['tone a', 0.5, 3.2, []]],
-  ['c', 'd', ['tone d', 0.3, 3.2, []]],
-  ['d', 'b', ['tone b', 0.5, 3.2, []]],
-  ['b', 'dead', ['tone dead', 0.5, 3.2, [12, 12]]],
+test.each<[Tone | undefined, Tone, object]>([
+  [undefined, 'idle', { color: 'tone a', opacity: 0.5, width: 3.2, dash: [] }],
+  ['c', 'd', { color: 'tone d', opacity: 0.3, width: 3.2, dash: [] }],
+  ['d', 'b', { color: 'tone b', opacity: 0.5, width: 3.2, dash: [] }],
+  ['b', 'dead', { color: 'tone dead', opacity: 0.5, width: 3.2, dash: [12, 12] }],
 ])('a link between the tones %s and %s looks like its more unusual end', (one, other, look) => {
   for (const tones of [
     [one, other],
@@ -50,16 +52,17 @@ test.each<[Tone | undefined, Tone, unknown[]]>([
 test('the chosen node has strong links in ink, and dotted lines to the peers that it only knows', () => {
   const [tones, connected] = [Array<Tone>(5).fill('a'), [[], [2, 3], [3]]]
   const [dotted, strong, plain] = [
-    ['ink', undefined, 3.2, [4, 14]],
-    ['ink', 1, 6, []],
-    ['tone a', 0.5, 3.2, []],
+    { color: 'ink', opacity: undefined, width: 3.2, dash: [4, 14] },
+    { color: 'ink', opacity: 1, width: 6, dash: [] },
+    { color: 'tone a', opacity: 0.5, width: 3.2, dash: [] },
   ]
   const known = [[4], [], [-1, 0, 3]]
   expect(linesOf(tones, connected, 2, known)).toEqual([
-    { ends: [2, 0], look: dotted },
     { ends: [1, 2], look: strong },
     { ends: [1, 3], look: plain },
+    { ends: [2, 0], look: dotted },
     { ends: [2, 3], look: strong },
   ])
-  expect([linesOf(tones, connected, 2).length, linesOf(tones, connected, undefined, known).length]).toEqual([3, 3])
+  expect(linesOf(tones, connected, 2)).toHaveLength(3)
+  expect(linesOf(tones, connected, undefined, known)).toHaveLength(3)
 })

@@ -14,8 +14,9 @@ function open(doc: string) {
 test('Ctrl + Enter and Ctrl + S check the file, before any other use of these keys', () => {
   const { state, onCheck } = open('')
   const bindings = state.facet(keymap).flat()
-  const used = ['Mod-Enter', 'Mod-s'].map((name) => bindings.find(({ key }) => key === name)!.run!(undefined as never))
-  expect([used, onCheck.mock.calls.length]).toEqual([[true, true], 2])
+  for (const name of ['Mod-Enter', 'Mod-s'])
+    expect(bindings.find(({ key }) => key === name)!.run!(undefined as never), `${name} is handled`).toBe(true)
+  expect(onCheck).toHaveBeenCalledTimes(2)
 })
 
 test('the editor has a name, can be reached by Tab, and reads TypeScript', () => {

@@ -1,36 +1,29 @@
 import { expect, test } from 'vitest'
-import type * as Source from '../../slides/theme/notes/fit-notes.ts'
-import { load } from './support/load.ts'
+import { fitNotes } from '../../slides/theme/notes/fit-notes.ts'
 
 /** Slide 7 and the modules 2 and 12 are left out, and 40 slides come before the deck. */
-async function fitter(): Promise<(html: string) => string> {
-  const { fitNotes } = await load<typeof Source>('theme/notes/fit-notes.ts')
-  return (html) =>
-    fitNotes(
-      html,
-      (number) => (number === 7 ? undefined : number + 40),
-      (module) => module !== 2 && module !== 12,
-    )
-}
+const fit = (html: string): string =>
+  fitNotes(
+    html,
+    (number) => (number === 7 ? undefined : number + 40),
+    (module) => module !== 2 && module !== 12,
+  )
 
-test('slides have the numbers that the room sees', async () => {
-  const fit = await fitter()
+test('slides have the numbers that the room sees', () => {
   expect(fit('<p>Run slide 9 again, or slides 10, 11 and 12. Slide 3 has 60 peers.</p>')).toBe(
     '<p>Run slide 49 again, or slides 50, 51 and 52. Slide 43 has 60 peers.</p>',
   )
   expect(fit('<p>As on slide 7.</p>')).toBe('<p>As on slide 7 (left out).</p>')
 })
 
-test('nothing is said of a module that is left out', async () => {
-  const fit = await fitter()
+test('nothing is said of a module that is left out', () => {
   expect(
     fit('<ul>\n<li><strong>SAY</strong> It lives. Module 2 showed why. Look.</li>\n<li>From module 2: no.</li>\n</ul>'),
   ).toBe('<ul>\n<li><strong>SAY</strong> It lives. Look.</li>\n\n</ul>')
   expect(fit('<p>Module 1 kills them.</p>')).toBe('<p>Module 1 kills them.</p>')
 })
 
-test('a sentence ends at its mark or the quote behind it, and not at a short form or a name', async () => {
-  const fit = await fitter()
+test('a sentence ends at its mark or the quote behind it, and not at a short form or a name', () => {
   expect(fit('<p>Say "go." Module 12 has Tor, e.g. onions. 3 hops.</p>')).toBe('<p>Say "go." 3 hops.</p>')
   expect(fit('<li><p>Module 2 had it.</p><p>Look.</p></li>')).toBe('<li><p>Look.</p></li>')
 })

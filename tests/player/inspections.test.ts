@@ -57,6 +57,7 @@ test('a long run keeps a bounded number of looks, the first and the last among t
   const [{ time, data } = { time: [], data: [] }] = log.take()
   expect(time.length).toBeLessThanOrEqual(1201)
   expect(time.length).toBeGreaterThan(300)
-  expect([time[0], time.at(-1)]).toEqual([0, value])
+  expect(time[0]).toBe(0)
+  expect(time.at(-1)).toEqual(value)
   expect(data.map((each) => (each as { value: number }).value)).toEqual(time)
 })

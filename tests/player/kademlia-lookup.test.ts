@@ -12,19 +12,17 @@ const lookups = [first, { ...first, node: 9, began: 100, ended: null, asked: [] 
 test('an answer counts from its moment on, and a request only after its moment', () => {
   const seenAt = (now: number) => {
     const { canAsk, asked } = lookupAt(lookups, now)!
-    return [canAsk.has(4), asked.map(({ hasAnswered }) => hasAnswered)]
+    return { canAskNode4: canAsk.has(4), asked: asked.map(({ hasAnswered }) => (hasAnswered ? 'answered' : 'pending')) }
   }
-  expect([10, 19, 20].map(seenAt)).toEqual([
-    [false, []],
-    [false, [false, false, false]],
-    [true, [false, true, false]],
-  ])
+  expect(seenAt(10)).toEqual({ canAskNode4: false, asked: [] })
+  expect(seenAt(19)).toEqual({ canAskNode4: false, asked: ['pending', 'pending', 'pending'] })
+  expect(seenAt(20)).toEqual({ canAskNode4: true, asked: ['pending', 'answered', 'pending'] })
 })
 
 test('a lookup is shown until the next one begins, and is over from its end on', () => {
-  const views = [0, 89, 90, 99, 100].map((now) => lookupAt(lookups, now)!)
-  expect(views.map(({ node }) => node)).toEqual([0, 0, 0, 0, 9])
-  expect(views.map(({ isOver }) => isOver)).toEqual([false, false, true, true, false])
+  for (const now of [0, 89]) expect(lookupAt(lookups, now), `at ${now} ms`).toMatchObject({ node: 0, isOver: false })
+  for (const now of [90, 99]) expect(lookupAt(lookups, now), `at ${now} ms`).toMatchObject({ node: 0, isOver: true })
+  expect(lookupAt(lookups, 100)).toMatchObject({ node: 9, isOver: false })
 })
 
 test('a guess is settled by the first answer; without one, by the next request or by the end', () => {

@@ -92,7 +92,8 @@ test('a key that an element uses does its work there, and does not get to the sl
     useKeyHere({ ...press(key, code), ...event }, { k: () => done.push('k') })
     return [...done]
   }
-  expect([use('k'), use('j'), use('л', 'KeyK'), use('л', 'OtherKeyK')]).toEqual([
-    ...[['k', 'kept', 'stopped'], [], ['k', 'kept', 'stopped'], []],
-  ])
+  expect(use('k')).toEqual(['k', 'kept', 'stopped'])
+  expect(use('j')).toEqual([])
+  expect(use('л', 'KeyK')).toEqual(['k', 'kept', 'stopped'])
+  expect(use('л', 'OtherKeyK')).toEqual([])
 })

@@ -94,7 +94,7 @@ describe('the progress of the labs', () => {
     for (const text of [whole, ...texts]) {
       writeFileSync(join(path, 'labs', '00-hello', 'manifest.json'), text)
       const labs = [...(text === whole ? ['00-hello'] : []), '03-gossip']
-      expect([text, Object.keys(readLabProgress(path).labs)]).toEqual([text, labs])
+      expect(Object.keys(readLabProgress(path).labs), text).toEqual(labs)
     }
   })
 })

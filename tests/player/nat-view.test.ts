@@ -33,7 +33,8 @@ describe('the sentence under two NATs', () => {
     expect(said(recording, 580)).toBe('Bob’s packet was refused, but it has opened Bob’s own door.')
     expect(said(recording)).toContain('they talk directly')
     const refusals = (time: number) => doorsOf(peersAt(recording, time)[0])[0]!.refused
-    expect([refusals(555), refusals(700)]).toEqual([['Bob from 15516'], []])
+    expect(refusals(555)).toEqual(['Bob from 15516'])
+    expect(refusals(700)).toEqual([])
   })
 
   test('names the door at which a peer knocks, and the one that is open for it', () => {
@@ -55,10 +56,8 @@ describe('the sentence under two NATs', () => {
     expect(words('EI-EI')).toContain('The stranger is let in')
     // Not before the knock has come to the wall.
     const recording = record({ ...punch, connectAt: 60_000 }, 'nat-traversal', knock)
-    expect([said(recording, 335), said(recording, 345)]).toEqual([
-      'Each has called the relay. That packet opened a door.',
-      'Refused: Alice has never called the stranger.',
-    ])
+    expect(said(recording, 335)).toBe('Each has called the relay. That packet opened a door.')
+    expect(said(recording, 345)).toBe('Refused: Alice has never called the stranger.')
     expect(doorsOf(peersAt(recording, 335)[0])[0]!.refused).toEqual([])
   })
 

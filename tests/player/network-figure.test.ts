@@ -14,7 +14,11 @@ test('neighbors are linked, and the message is as many links from its publisher 
       const inside = ({ x, y }: Point): boolean => x + y > 100
       const { peers, links, packets } = layOutNetwork({ ...all, inside })
       expect(layOutNetwork({ ...all, inside })).toEqual({ peers, links, packets })
-      expect([peers.length, peers.every(inside)]).toEqual([some.peers, true])
+      expect(peers).toHaveLength(some.peers)
+      expect(
+        peers.filter((peer) => !inside(peer)),
+        'peers outside the figure',
+      ).toEqual([])
       const publisher = peers.filter(({ state }) => state === 'publisher')
       const nearest = Math.min(...peers.map((peer) => distance(peer, all.publisherAt)))
       expect(publisher.map((peer) => distance(peer, all.publisherAt))).toEqual([nearest])
@@ -65,9 +69,7 @@ test('peers keep their distance and use the whole area, and packets are in the m
       return packet.duplicate ? [] : [distance(link.find(isInformed)!, packet) / distance(...link)]
     })
   })
-  expect([Math.min(...shares) >= 0.35, Math.max(...shares) > 0.55, Math.max(...shares) <= 0.7]).toEqual([
-    true,
-    true,
-    true,
-  ])
+  expect(Math.min(...shares)).toBeGreaterThanOrEqual(0.35)
+  expect(Math.max(...shares)).toBeGreaterThan(0.55)
+  expect(Math.max(...shares)).toBeLessThanOrEqual(0.7)
 })

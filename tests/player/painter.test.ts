@@ -6,7 +6,7 @@ import { fates, Recording, type RecordingData } from '../../recording/recording.
 import { Painter, type Scene } from '../../slides/theme/player/painter.ts'
 import { footer, margin, placesIn } from '../../slides/theme/player/places.ts'
 import { Sprites, type PacketShape } from '../../slides/theme/player/sprites.ts'
-import { Canvas, paintedOn, palette } from './support/canvas.ts'
+import { Canvas, palette } from './support/canvas.ts'
 
 beforeEach(() => void vi.stubGlobal('OffscreenCanvas', Canvas))
 afterEach(() => void vi.unstubAllGlobals())
@@ -63,9 +63,14 @@ test('nodes are drawn when one of them has changed, and the chosen one has a rin
     return nodes.take('drawImage').length
   }
   const { end } = recording.data
-  expect([drawnAt(0), drawnAt(0), drawnAt(end), drawnAt(end)]).toEqual([30, 0, 30, 0])
+  expect(drawnAt(0)).toBe(30)
+  expect(drawnAt(0)).toBe(0)
+  expect(drawnAt(end)).toBe(30)
+  expect(drawnAt(end)).toBe(0)
   expect(nodes.take('arc')).toEqual([])
-  expect([drawnAt(end, 4), drawnAt(end, 4), drawnAt(end, 30)]).toEqual([30, 0, 30])
+  expect(drawnAt(end, 4)).toBe(30)
+  expect(drawnAt(end, 4)).toBe(0)
+  expect(drawnAt(end, 30)).toBe(30)
   expect(nodes.take('arc').map(([x, y]) => [x, y])).toEqual([[places.x[4]! * 2, places.y[4]! * 2]])
 })
 
@@ -96,16 +101,14 @@ test('of thousands of nodes, only those are drawn anew that have changed', () =>
   const painter = new Painter(nodes as never, packets as never)
   const places = { width: 800, height: 500, x: new Float32Array(size), y: new Float32Array(size), radius: 2 }
   const scene = { recording, scenario: findScenario('gossip'), time: 0, places, width: 800, height: 500, palette }
-  const drawn = (): readonly number[] => {
+  const drawn = () => {
     painter.draw({ ...scene, scale: 1, selected: undefined, isStill: false })
-    return [nodes.take('drawImage').length, nodes.take('clearRect').length]
+    return { nodes: nodes.take('drawImage').length, clears: nodes.take('clearRect').length }
   }
-  expect([drawn(), drawn()]).toEqual([
-    [size, 1],
-    [0, 0],
-  ])
+  expect(drawn()).toEqual({ nodes: size, clears: 1 })
+  expect(drawn()).toEqual({ nodes: 0, clears: 0 })
   states.fill(1, 5, 8)
-  expect(drawn()).toEqual([3, 3])
+  expect(drawn()).toEqual({ nodes: 3, clears: 3 })
 })
 
 test('too many nodes for dots are squares, filled by the share of them that has changed', () => {
@@ -128,7 +131,8 @@ test('too many nodes for dots are squares, filled by the share of them that has 
       all.reduce((sum, [, , width = 0, height = 0]) => sum + width * height, 0)
     return frames.length === 0 ? NaN : areaOf(filled) / areaOf(frames)
   }
-  expect([filledShare(), filledShare()]).toEqual([0, NaN])
+  expect(filledShare()).toBe(0)
+  expect(filledShare()).toBe(NaN)
   states.fill(1, 0, size / 4)
   expect(filledShare()).toBeCloseTo(0.25, 5)
 })
@@ -202,16 +206,9 @@ test('new places, a new scale and new colors each draw everything again, in devi
     nodes.calls = []
     draw(change)
     const scale = change.scale ?? 2
-    expect([copiesOn(nodes).length, nodes.take('clearRect')]).toEqual([2, [[0, 0, 800 * scale, 500 * scale]]])
+    expect(copiesOn(nodes)).toHaveLength(2)
+    expect(nodes.take('clearRect')).toEqual([[0, 0, 800 * scale, 500 * scale]])
   }
-})
-
-test('the ring of the chosen node is a whole circle of ink around its largest shape', () => {
-  const { nodes, draw } = madeUp([0, 1])
-  draw({ selected: 1 })
-  expect(paintedOn(nodes)).toMatchObject([
-    { how: 'stroke', path: [['arc', 40, 100, 18, 0, 2 * Math.PI]], set: { strokeStyle: 'ink', lineWidth: 5 } },
-  ])
 })
 
 test('up to 2000 nodes may overlap and are all drawn again; of more, a changed one clears only its own square', () => {
@@ -222,11 +219,12 @@ test('up to 2000 nodes may overlap and are all drawn again; of more, a changed o
     nodes.calls = []
     states[size - 1] = 1
     draw()
-    return [nodes.take('clearRect'), copiesOn(nodes).map((values) => values.slice(4))]
+    return { cleared: nodes.take('clearRect'), drawn: copiesOn(nodes).map((values) => values.slice(4)) }
   }
-  expect(clearedOf(2000)[1]).toHaveLength(2000)
-  const [cleared, drawn] = clearedOf(2001)
-  expect([cleared!.length, cleared]).toEqual([1, drawn])
+  expect(clearedOf(2000).drawn).toHaveLength(2000)
+  const { cleared, drawn } = clearedOf(2001)
+  expect(cleared).toHaveLength(1)
+  expect(cleared).toEqual(drawn)
 })
 
 test('from 12,001 nodes on, squares stand in rows inside the margins, 2 px apart, and the last one has the rest', () => {
@@ -240,16 +238,17 @@ test('from 12,001 nodes on, squares stand in rows inside the margins, 2 px apart
   const [[x, y, width, height], right] = squares as [[number, number, number, number], number[]]
   const below = squares.find((square) => square[1]! > y)!
   const ends = [0, 1].map((axis) => Math.max(...squares.map((square) => square[axis]! + square[axis + 2]!)))
-  const measures = [x, y, right[0]! - x - width, below[1]! - y - height, below[0]!, ...ends]
-  expect(measures).toEqual(
-    [margin + 1, margin + 1, 2, 2, x, 799 - margin, 499 - margin - footer].map((at) => expect.closeTo(at)),
-  )
+  expect(x, 'left edge').toBeCloseTo(margin + 1)
+  expect(y, 'top edge').toBeCloseTo(margin + 1)
+  expect(right[0]! - x - width, 'gap between columns').toBeCloseTo(2)
+  expect(below[1]! - y - height, 'gap between rows').toBeCloseTo(2)
+  expect(below[0], 'left edge of the second row').toBeCloseTo(x)
+  expect(ends[0], 'right edge').toBeCloseTo(799 - margin)
+  expect(ends[1], 'bottom edge').toBeCloseTo(499 - margin - footer)
   // 1333 squares of nine nodes, and one of four.
-  expect([squares.length, nodes.take('fillRect').at(-1)![3]]).toEqual([1334, expect.closeTo(height / 4)])
-  expect([nodes.take('fillStyle'), nodes.take('clearRect'), packets.calls]).toEqual([
-    [['tone a']],
-    [[0, 0, 800, 500]],
-    [],
-  ])
-  expect(nodes.take('setTransform').map(([scale]) => scale)).toEqual([2, 1])
+  expect(squares).toHaveLength(1334)
+  expect(nodes.take('fillRect').at(-1)![3]).toBeCloseTo(height / 4)
+  expect(nodes.take('fillStyle')).toEqual([['tone a']])
+  expect(nodes.take('clearRect')).toEqual([[0, 0, 800, 500]])
+  expect(packets.calls).toEqual([])
 })

@@ -15,9 +15,12 @@ const at = (positions: Float32Array) => ({ size: positions.length / 2, positions
 test('nodes stand inside the picture, clear of its buttons and its last line, whatever its size', () => {
   const { x, y } = placesIn(at(Float32Array.of(0, 0, 1, 1, 0.5, 0.5)), 800, 500)
   expect([...x]).toEqual([margin, 800 - margin, 400])
-  expect([y[1], y[0]! > margin, y[2]]).toEqual([500 - margin - footer, true, (y[0]! + y[1]!) / 2])
+  expect(y[1]).toEqual(500 - margin - footer)
+  expect(y[0]!).toBeGreaterThan(margin)
+  expect(y[2]).toEqual((y[0]! + y[1]!) / 2)
   const radius = (size: number): number => placesIn(at(new Float32Array(2 * size)), 800, 500).radius
-  expect([radius(1), radius(100_000)]).toEqual([11, 1.2])
+  expect(radius(1)).toBe(11)
+  expect(radius(100_000)).toBe(1.2)
   expect(radius(1000)).toBeCloseTo(0.28 * Math.sqrt(400), 5)
 })
 
@@ -87,7 +90,11 @@ test('a column keeps what is added when it grows, and gives it away as it is', (
   column.set(7, -1)
   const taken = column.take()
   column.set(8, -1)
-  expect([column.length, column.get(7), column.get(2999), taken.length, taken[8]]).toEqual([3000, -1, 2999, 3000, 8])
+  expect(column).toHaveLength(3000)
+  expect(column.get(7)).toBe(-1)
+  expect(column.get(2999)).toBe(2999)
+  expect(taken).toHaveLength(3000)
+  expect(taken[8]).toBe(8)
 })
 
 test('a finger that rests clicks with Shift, once and in the place of its tap; one that moves or leaves does not', () => {
@@ -118,7 +125,8 @@ test('a finger that rests clicks with Shift, once and in the place of its tap; o
   }
   expect(rest(() => finger.onPointermove(touch(20)))).toBe(1)
   expect(clicks).toMatchObject([{ type: 'click', bubbles: true, shiftKey: true, clientX: 10, clientY: 5 }])
-  expect([isStopped(finger.onClickCapture), isStopped(finger.onContextmenu)]).toEqual([true, true])
+  expect(isStopped(finger.onClickCapture)).toBe(true)
+  expect(isStopped(finger.onContextmenu)).toBe(true)
   expect(rest(() => finger.onPointermove(touch(21)))).toBe(0)
   expect(isStopped(finger.onClickCapture)).toBe(false)
   const tap = (): void => {

@@ -15,7 +15,11 @@ test('a relay knows its neighbors on the path, and only the last one the questio
   expect(last.map(({ from }) => from)).toEqual([null, ...way.slice(0, -1)])
   expect(last.map(({ to }) => to)).toEqual([...way.slice(1), null])
   expect(last.map(({ reads }) => reads)).toEqual([text, null, null, text, text])
-  expect(postsAt(journey, asked).map(({ hasCome }) => hasCome)).toEqual([true, false, false, false, false])
+  const reached = postsAt(journey, asked).filter(({ hasCome }) => hasCome)
+  expect(
+    reached.map(({ node }) => node),
+    'nodes that the request has reached',
+  ).toEqual([client])
   // Three layers at first, none at the site, three again on the last way back.
   const layers = legs.map(({ sent }) => packetAt(journey, sent)!)
   expect(layers.map((packet) => packet.layers)).toEqual([3, 2, 1, 0, 0, 1, 2, 3])

@@ -136,9 +136,10 @@ test('the most frequent lines are read without parsing them, and say the same', 
     counts.set(field, (counts.get(field) ?? 0) + Number(found !== undefined))
     if (found === undefined) continue
     const { peers, messages } = log
-    expect([found.field, peers.names[found.node], peers.names[found.peer], messages.names[found.message]]).toEqual([
-      ...[field, event.peerID, receivedFrom ?? sendTo, messageID],
-    ])
+    expect(found.field).toEqual(field)
+    expect(peers.names[found.node]).toEqual(event.peerID)
+    expect(peers.names[found.peer]).toEqual(receivedFrom ?? sendTo)
+    expect(messages.names[found.message]).toEqual(messageID)
     const time = /"timestamp":(\d+)/.exec(line)![1]!
     expect(`${found.seconds}${String(found.nanoseconds).padStart(9, '0')}`).toBe(time)
     if (counts.get(field) !== 1) continue

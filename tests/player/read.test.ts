@@ -90,5 +90,7 @@ test('on the first page a touched peer tells everyone, and a touched cross comes
   const living = network.living
   expect(living).toBeLessThan(network.peers.length)
   network.touch(8)
-  expect([network.isUp(8), network.living, network.publisher]).toEqual([true, living + 1, 5])
+  expect(network.isUp(8)).toBe(true)
+  expect(network.living).toEqual(living + 1)
+  expect(network.publisher).toBe(5)
 })

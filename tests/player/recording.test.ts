@@ -74,7 +74,8 @@ describe('a recording', () => {
     const recorder = new Recorder({ scenario: 'gossip', seed: 1, parameters: { size: 1001 } })
     for (let number = 0; number < 10_003; number++) recorder.onEvent(number, 0, 'timer', 0, -1, 'tick', 0, 0)
     const { log, remarks } = recorder.finish()
-    expect([log.text.length, log.number.length]).toEqual([10_000, 10_000])
+    expect(log.text).toHaveLength(10_000)
+    expect(log.number).toHaveLength(10_000)
     expect(remarks).toContain('the log holds the first 10000 events; 3 more happened')
   })
 
@@ -188,7 +189,9 @@ test('a lab’s file is loaded anew for each run, and a slide says why one canno
   const file = { name: 'gossip.ts', className: 'Gossip', source: '// import "./comment"', code }
   const [one, other] = [await loadLab(file), await loadLab(file)]
   const next = ({ subject }: typeof one) => subject.call('next', [])
-  expect([next(one), next(one), next(other)]).toEqual([1, 2, 1].map((value) => ({ ok: true, value })))
+  expect(next(one)).toEqual({ ok: true, value: 1 })
+  expect(next(one)).toEqual({ ok: true, value: 2 })
+  expect(next(other)).toEqual({ ok: true, value: 1 })
   expect(other.code).toBe(one.code)
   expect((await loadLab({ ...file, source: 'a' })).code).not.toBe(one.code)
   const { source: _, ...missing } = file

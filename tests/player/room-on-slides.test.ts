@@ -52,13 +52,8 @@ test('rows are those in which somebody sits now, from the front', () => {
 })
 
 test('a quiz shows each answer before the next question, and stays at its last answer', () => {
-  const steps = [-1, 0, 1, 2, 3, 4].map((clicks) => Object.values(quizStep(clicks, 2)))
-  expect(steps).toEqual([
-    [0, false, false],
-    [0, false, false],
-    [0, true, false],
-    [1, false, true],
-    [1, true, true],
-    [1, true, true],
-  ])
+  for (const clicks of [-1, 0]) expect(quizStep(clicks, 2)).toEqual({ index: 0, isRevealed: false, isLast: false })
+  expect(quizStep(1, 2)).toEqual({ index: 0, isRevealed: true, isLast: false })
+  expect(quizStep(2, 2)).toEqual({ index: 1, isRevealed: false, isLast: true })
+  for (const clicks of [3, 4]) expect(quizStep(clicks, 2)).toEqual({ index: 1, isRevealed: true, isLast: true })
 })

@@ -47,10 +47,12 @@ afterEach(() => {
 test('alone, a window leads itself; in a room, it speaks once it is told that it leads', async () => {
   const { room, said, join, welcome, hear } = await open()
   room.say('place', 1)
-  expect([room.get('place'), room.leads.value]).toEqual([1, true])
+  expect(room.get('place')).toBe(1)
+  expect(room.leads.value).toBe(true)
   void join()
   room.say('place', 2)
-  expect([room.get('place'), said]).toEqual([1, []])
+  expect(room.get('place')).toBe(1)
+  expect(said).toEqual([])
   welcome([['place', 3]])
   room.say('place', 4)
   room.say('demo', 5, true)
@@ -70,10 +72,10 @@ test('with a new connection it knows what holds now, and that it no longer leads
   void join()
   welcome([['demo', 1]])
   welcome([['place', 2]], { leads: false, hasOldKey: true })
-  expect([room.get('demo'), room.get('place'), room.leads.value, room.hasLostLead.value]).toEqual([
-    ...[undefined, 2],
-    ...[false, true],
-  ])
+  expect(room.get('demo')).toBeUndefined()
+  expect(room.get('place')).toBe(2)
+  expect(room.leads.value).toBe(false)
+  expect(room.hasLostLead.value).toBe(true)
   expect(reload).not.toHaveBeenCalled()
 })
 
@@ -152,14 +154,16 @@ test('what a window has said holds until the server has heard it, and a lost con
   expect(Socket.all).toHaveLength(1)
   vi.advanceTimersByTime(250)
   const [, second] = Socket.all as [Socket, Socket]
-  expect([first.readyState, Socket.all.length]).toEqual([Socket.CLOSED, 2])
+  expect(first.readyState).toEqual(Socket.CLOSED)
+  expect(Socket.all).toHaveLength(2)
   first.tell({ entries: [['old', 1]] })
   expect(heard).toHaveLength(2)
   // A hidden window looks as soon as it is seen again; what is said without a connection is lost.
   second.close()
   say({ entry: ['place', 3] })
   looks[0]!()
-  expect([second.sent, Socket.all.length]).toEqual([[], 3])
+  expect(second.sent).toEqual([])
+  expect(Socket.all).toHaveLength(3)
   Socket.all[2]!.tell(news)
   expect(heard.at(-1)).toEqual(['place', 0])
   expect(heard).toHaveLength(3)

@@ -10,16 +10,17 @@ const all = scenarios.flatMap(({ id, parameters }) =>
 test('a slider reaches both ends, never goes back, and stands where its value is', () => {
   for (const [name, parameter] of all) {
     const slider = sliderOf(parameter, Number(parameter.default))
-    expect([name, slider !== undefined]).toEqual([name, 'min' in parameter])
+    expect(slider !== undefined, `${name} has a slider`).toBe('min' in parameter)
     if (slider === undefined || !('min' in parameter)) continue
     const { min, max, valueAt } = slider
     const values = Array.from({ length: 101 }, (_, i) => valueAt(min + ((max - min) * i) / 100))
-    expect([name, values[0], values.at(-1)]).toEqual([name, parameter.min, parameter.max])
-    expect([name, values]).toEqual([name, values.toSorted((a, b) => a - b)])
+    expect(values[0], name).toEqual(parameter.min)
+    expect(values.at(-1), name).toEqual(parameter.max)
+    expect(values, name).toEqual(values.toSorted((a, b) => a - b))
     for (const value of [parameter.min, parameter.default, parameter.max]) {
       // Sizes above 10 are even.
-      const isNear = Math.abs(valueAt(sliderOf(parameter, value)!.at) - value) <= (value > 10 ? 1 : 0)
-      expect([name, value, isNear]).toEqual([name, value, true])
+      const error = Math.abs(valueAt(sliderOf(parameter, value)!.at) - value)
+      expect(error, `rounding error of ${name} at ${value}`).toBeLessThanOrEqual(value > 10 ? 1 : 0)
     }
   }
 })
@@ -29,11 +30,10 @@ const sliderFor = (type: 'integer' | 'number', min: number, max: number, value =
 
 test('a narrow range moves in whole numbers, or in a hundred equal steps', () => {
   const [whole, part] = [sliderFor('integer', 2, 1000, 7), sliderFor('number', 1, 2001, 7)]
-  expect([whole, part]).toMatchObject([
-    { min: 2, max: 1000, step: 1, at: 7 },
-    { min: 1, max: 2001, step: 20, at: 7 },
-  ])
-  expect([whole.valueAt(7.4), part.valueAt(7.400_01)]).toEqual([7, 7.4])
+  expect(whole).toMatchObject({ min: 2, max: 1000, step: 1, at: 7 })
+  expect(part).toMatchObject({ min: 1, max: 2001, step: 20, at: 7 })
+  expect(whole.valueAt(7.4)).toBe(7)
+  expect(part.valueAt(7.400_01)).toBe(7.4)
 })
 
 test('whole numbers over more than a factor of 500 move in factors, and are even above 10', () => {
@@ -41,8 +41,6 @@ test('whole numbers over more than a factor of 500 move in factors, and are even
   expect(slider).toEqual({ min: 0, max: 100, step: 1, at: expect.closeTo(50) })
   expect([0, 1, 12, 24, 26, 50, 75].map(valueAt)).toEqual([0, 1, 3, 9, 10, 100, 1000])
   expect([0, 1].map((value) => sliderFor('integer', 0, 10_000, value).at)).toEqual([0, 1])
-  expect([sliderFor('integer', 2, 1001).valueAt(100), sliderFor('integer', 2, 20_000, 200).at]).toEqual([
-    1001,
-    expect.closeTo(50),
-  ])
+  expect(sliderFor('integer', 2, 1001).valueAt(100)).toBe(1001)
+  expect(sliderFor('integer', 2, 20_000, 200).at).toBeCloseTo(50)
 })

@@ -73,7 +73,8 @@ test('the notes of the speaker leave the slides, for a file of their own', () =>
   const slide = (number: number, note: string) =>
     plugin.transform(`{"title":"a","noteHTML":${JSON.stringify(note)},"x":"y"}`, `/s.md__slidev_${number}.frontmatter`)
   const notes = ['<p>Say "hello" \\</p>', '']
-  expect([slide(2, notes[1]!), slide(1, notes[0]!)]).toEqual(Array(2).fill('{"title":"a","noteHTML":"","x":"y"}'))
+  expect(slide(2, notes[1]!)).toBe('{"title":"a","noteHTML":"","x":"y"}')
+  expect(slide(1, notes[0]!)).toBe('{"title":"a","noteHTML":"","x":"y"}')
   for (const end of ['md', 'frontmatter.map'])
     expect(plugin.transform('"noteHTML":"a"', `/s.md__slidev_1.${end}`)).toBeUndefined()
   expect(() => plugin.transform('{}', '/s.md__slidev_13.frontmatter')).toThrow('has no notes')
@@ -93,7 +94,8 @@ test('one icon is ours, and a folder with a quote in its name ends no text', () 
   const { resolveId, load } = cursorPlugin()
   const id = resolveId('~icons/ph/cursor-fill')!
   expect(load(id)).toContain("h('svg'")
-  expect([resolveId('~icons/ph/cursor'), load('~icons/ph/cursor-fill')]).toEqual([undefined, undefined])
+  expect(resolveId('~icons/ph/cursor')).toBeUndefined()
+  expect(load('~icons/ph/cursor-fill')).toBeUndefined()
   expect(quotedPathsPlugin('/course/obrien')).toEqual([])
   const [before, after] = quotedPathsPlugin("/course/o'brien")
   const [code, written] = [

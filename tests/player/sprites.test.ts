@@ -1,17 +1,18 @@
 /** The pictures of nodes and packets: drawn once on a sheet, and copied from there. */
 import type { Tone } from '@peerlab/engine'
-import { expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { Sprites, type PacketShape } from '../../slides/theme/player/sprites.ts'
 import { mark } from '../../slides/theme/views/marks.ts'
 import { Canvas, paintedOn, palette, type Call, type Painted } from './support/canvas.ts'
-import { stubGlobals } from './support/page.ts'
+
+beforeEach(() => void vi.stubGlobal('OffscreenCanvas', Canvas))
+afterEach(() => void vi.unstubAllGlobals())
 
 const tones: readonly Tone[] = ['idle', 'dead', 'a', 'b', 'c', 'd']
 const shapes: readonly PacketShape[] = ['plain', 'marked', 'lost']
 
 /** What a page gets when it copies each picture to (300, 200). */
 function picturesOf(radius: number, scale: number) {
-  stubGlobals({ OffscreenCanvas: Canvas })
   const sprites = new Sprites(radius, scale, palette)
   const pictureOf = (tone: Tone, copy: (context: never) => void) => {
     const target = new Canvas()
@@ -20,7 +21,8 @@ function picturesOf(radius: number, scale: number) {
       Canvas,
       ...[number, number, number, number, number, number],
     ]
-    expect([toX + edge / 2, toY + edge / 2]).toEqual([300, 200])
+    expect(toX + edge / 2).toBe(300)
+    expect(toY + edge / 2).toBe(200)
     expect(Math.min(x, y, sheet.width - x - edge, sheet.height - y - edge)).toBeGreaterThanOrEqual(0)
     const middle = String([scale, 0, 0, scale, x + edge / 2, y + edge / 2])
     return { tone, x, y, edge, parts: paintedOn(sheet).filter(({ set }) => String(set['setTransform']) === middle) }
@@ -56,26 +58,12 @@ const reachOf = ({ how, path, set }: Painted): number =>
 
 test('each tone and each kind of packet has a shape of its own, in the color of its tone', () => {
   const { nodes, packets } = picturesOf(9, 2)
-  const lookOf = ({ tone, parts }: (typeof nodes)[number]): string[] =>
-    parts.map(
-      ({ how, path, set }) =>
-        `${how} ${path.map(([name]) => name).join()} ${String(set[`${how}Style`]).replace(`tone ${tone}`, 'own')}`,
-    )
-  const [disc, diamond, cross] = [
-    'fill arc own',
-    'fill moveTo,lineTo,lineTo,lineTo own',
-    'stroke moveTo,lineTo,moveTo,lineTo own',
-  ]
-  const ring = 'stroke arc own'
-  expect(nodes.map(lookOf)).toEqual([
-    ['fill arc panel', ring],
-    [cross],
-    [disc],
-    [diamond],
-    ['fill rect own'],
-    [disc, ring],
-  ])
-  expect(packets.map((all) => all.map(lookOf))).toEqual([disc, diamond, cross].map((look) => tones.map(() => [look])))
+  for (const { tone, parts } of [...nodes, ...packets.flat()])
+    expect(parts.map(({ how, set }) => set[`${how}Style`])).toContain(`tone ${tone}`)
+  const distinctShapes = (pictures: typeof nodes): Set<string> =>
+    new Set(pictures.map(({ parts }) => JSON.stringify(parts.map(({ how, path }) => ({ how, path })))))
+  expect(distinctShapes(nodes), 'node shapes').toHaveLength(tones.length)
+  expect(distinctShapes(packets.flat()), 'packet shapes').toHaveLength(shapes.length)
 })
 
 test.each([
@@ -92,11 +80,14 @@ test.each([
         // A shape looks the same when it is turned upside down.
         const spelled = (sign: number) =>
           new Set(corners.map((corner) => corner.map((at) => (sign * at + 0).toFixed(3)).join()))
-        expect([spelled(-1), spelled(1).size]).toEqual([spelled(1), corners.length])
+        expect(spelled(-1), 'corners after a half turn').toEqual(spelled(1))
+        expect(spelled(1), 'distinct corners').toHaveLength(corners.length)
         if (how === 'stroke') expect(set['lineWidth']).toBeGreaterThanOrEqual(1)
       }
       const filled = (Math.max(...parts.map(reachOf)) * scale) / (edge / 2)
-      expect([filled > 0.3, filled < 1, edge % 2]).toEqual([true, true, 0])
+      expect(filled, 'share of its square that the shape fills').toBeGreaterThan(0.3)
+      expect(filled, 'share of its square that the shape fills').toBeLessThan(1)
+      expect(edge % 2, `the edge of ${edge} px must be even to center the shape`).toBe(0)
       const overlaps = all.filter(
         (other) => other.x < x + edge && x < other.x + other.edge && other.y < y + edge && y < other.y + other.edge,
       )

@@ -31,8 +31,8 @@ test('participants see no slide and no click before the leader has shown it, and
   for (const [i, leader] of places.entries()) {
     expect(places.map((place) => isAhead(place, leader))).toEqual(places.map((_, j) => j > i))
     expect(places.map((place) => isSame({ ...place, title: '' }, leader))).toEqual(places.map((_, j) => j === i))
-    expect([isAhead(leader, undefined), isAhead(undefined, leader), isSame(leader, undefined)]).toEqual([
-      ...[false, false, false],
-    ])
+    expect(isAhead(leader, undefined)).toBe(false)
+    expect(isAhead(undefined, leader)).toBe(false)
+    expect(isSame(leader, undefined)).toBe(false)
   }
 })

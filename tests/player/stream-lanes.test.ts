@@ -17,14 +17,16 @@ describe('the frames of a connection', () => {
     const { history } = told()
     const lanesThatWait = (sender: number): number =>
       new Set(framesAt(history, sender, 450).flatMap(({ fate, stream }) => (fate === 'waiting' ? [stream] : []))).size
-    expect([lanesThatWait(tcpSender), lanesThatWait(quicSender)]).toEqual([5, 1])
+    expect(lanesThatWait(tcpSender)).toBe(5)
+    expect(lanesThatWait(quicSender)).toBe(1)
   })
 
   test('leave a gap that stays in every stream over TCP and in one over QUIC', () => {
     const { history } = told()
     const lanesWithGap = (sender: number): number =>
       new Set(framesAt(history, sender, Infinity).flatMap(({ stall, stream }) => (stall > 50 ? [stream] : []))).size
-    expect([lanesWithGap(tcpSender), lanesWithGap(quicSender)]).toEqual([5, 1])
+    expect(lanesWithGap(tcpSender)).toBe(5)
+    expect(lanesWithGap(quicSender)).toBe(1)
   })
 
   test.each([

@@ -21,7 +21,8 @@ test('a count of one takes the singular, and all other counts the plural', () =>
   ]
   for (const [say, one, many] of texts)
     for (const count of [1, 2, 11]) expect(`${say(count)} `).toContain(`${count} ${count === 1 ? one : many} `)
-  expect([theme.source(['A']), theme.source(['A', 'B'])]).toEqual(['Source: A', 'Sources: A; B'])
+  expect(theme.source(['A'])).toBe('Source: A')
+  expect(theme.source(['A', 'B'])).toBe('Sources: A; B')
 })
 
 test('a count of zero has words of its own', () => {
@@ -35,7 +36,8 @@ test('a count of zero has words of its own', () => {
   ]
   for (const [say, none] of texts) {
     expect(say(0)).toContain(none)
-    expect([say(7).includes(none), say(7).includes('7')]).toEqual([false, true])
+    expect(say(7)).not.toContain(none)
+    expect(say(7)).toContain('7')
   }
 })
 

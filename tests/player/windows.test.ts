@@ -91,5 +91,6 @@ test('a window that is loaded again is where it was, and one that may keep nothi
   Channel.all.length = 0
   const [alone, other] = [await open(), await open()]
   alone.say('place', 5)
-  expect([alone.known(), other.known()]).toEqual([{}, { place: 5 }])
+  expect(alone.known()).toEqual({})
+  expect(other.known()).toEqual({ place: 5 })
 })

@@ -40,15 +40,20 @@ test.each([6, 600])('with %i nodes, each name stands close over or under the nod
     const own = [...x.keys()].filter((node) => data.regions![node] === label.name)
     const [xs, ys] = [own.map((node) => x[node]!), own.map((node) => y[node]!)]
     const gap = ['North America', 'Europe'].includes(label.name) ? Math.min(...ys) - label.y : label.y - Math.max(...ys)
-    expect([label.name, gap > 14 && gap < 50]).toEqual([label.name, true])
+    expect(gap, `gap at ${label.name}`).toBeGreaterThan(14)
+    expect(gap, `gap at ${label.name}`).toBeLessThan(50)
     expect(Math.max(...xs.map((each) => Math.abs(each - label.x)))).toBeLessThan(0.056 * 806)
   }
 })
 
 test('a region with many nodes is a round disc, and its nodes are as large as their room', () => {
   const { x, y, radius } = placeOnMap(recording(Array(100).fill('Europe')), 1000, 600)
-  const spans = [x, y].map((all) => Math.max(...all) - Math.min(...all))
-  expect([...spans.map((span) => span > 100 && span < 112), radius]).toEqual([true, true, expect.closeTo(3.36)])
+  for (const [name, all] of Object.entries({ width: x, height: y })) {
+    const span = Math.max(...all) - Math.min(...all)
+    expect(span, name).toBeGreaterThan(100)
+    expect(span, name).toBeLessThan(112)
+  }
+  expect(radius).toBeCloseTo(3.36)
   expect([1, 10_000].map((size) => placeOnMap(recording(Array(size).fill('Japan')), 1000, 600).radius)).toEqual([
     ...[expect.closeTo(11.4), 1.2],
   ])
@@ -66,7 +71,10 @@ test.each([
     const all = points.map((point) => point[axis]!)
     return [Math.min(...all), Math.max(...all)]
   }) as [number, number, number, number]
-  expect([left >= 0, right <= width, top >= 0, bottom < height - 12]).toEqual([true, true, true, true])
+  expect(left).toBeGreaterThanOrEqual(0)
+  expect(right).toBeLessThanOrEqual(width)
+  expect(top).toBeGreaterThanOrEqual(0)
+  expect(bottom).toBeLessThan(height - 12)
   expect(Math.max((right - left) / width, (bottom - top) / height)).toBeGreaterThan(0.85)
   expect(Math.abs(left + right - width)).toBeLessThan(0.1 * width)
 })

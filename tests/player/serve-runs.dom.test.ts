@@ -1,13 +1,12 @@
 /** What a worker answers to its page. */
 import * as engine from '@peerlab/engine'
 import { Hello } from '@peerlab/engine/protocols'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { loadedLab } from '../../recording/loaded-lab.ts'
 import { record } from '../../recording/record.ts'
 import type { Answer, Request } from '../../slides/theme/player/messages.ts'
-import type * as Source from '../../slides/theme/player/serve-runs.ts'
-import { load, type StandIns } from './support/load.ts'
-import { settle } from './support/page.ts'
+import { mockModules } from '../slides/support/mock-modules.ts'
+import { settle } from '../slides/support/page.ts'
 
 const spec = { scenario: 'hello', seed: 1 }
 const ofLab = { ...spec, lab: '00-hello' }
@@ -17,8 +16,10 @@ class Silent {
 }
 
 /** A worker whose lab file exports this. */
-async function start(exports: Record<string, unknown> = { Hello: Silent }, standIns: StandIns = {}) {
-  const { serveRuns } = await load<typeof Source>('theme/player/serve-runs.ts', standIns)
+async function start(exports: Record<string, unknown> = { Hello: Silent }, mocks: Record<string, object> = {}) {
+  vi.resetModules()
+  mockModules(mocks)
+  const { serveRuns } = await import('../../slides/theme/player/serve-runs.ts')
   const told: Answer[] = []
   const [labs, transferred]: [string[], ArrayBuffer[]] = [[], []]
   let hear: (request: Request) => void
@@ -33,6 +34,7 @@ async function start(exports: Record<string, unknown> = { Hello: Silent }, stand
   /** Returns the last answer. */
   const ask = async (request: object): Promise<Answer> => {
     hear({ id: 7, ...request } as Request)
+    await vi.dynamicImportSettled()
     await settle()
     return told.at(-1)!
   }
@@ -46,7 +48,9 @@ test('a worker says that it is ready, that it begins, and then hands over the ru
     { kind: 'ready', id: 0 },
     { kind: 'progress', id: 7, events: 0, time: 0 },
   ])
-  expect([told.at(-1)!.id, recording.fingerprint, labs]).toEqual([7, record(spec).fingerprint, []])
+  expect(told.at(-1)!.id).toBe(7)
+  expect(recording.fingerprint).toEqual(record(spec).fingerprint)
+  expect(labs).toEqual([])
   expect(transferred).toContain(recording.packets.sent.buffer)
 })
 
@@ -58,8 +62,8 @@ test('a long run gives signs of life while it is recorded, and while it is made 
     return record(wanted)
   }
   for (const kind of ['run', 'inspect']) {
-    const standIns = { '../../../recording/record.ts': { record: slowly, slice: 5 } }
-    const { ask, told } = await start({}, standIns)
+    const mocks = { '/recording/record.ts': { record: slowly, slice: 5 } }
+    const { ask, told } = await start({}, mocks)
     await ask({ kind, spec, node: 1, time: 1000 })
     expect(told.at(-2)).toEqual({ kind: 'progress', id: 7, events: 20, time: expect.toSatisfy((time) => time > 0) })
   }
@@ -71,10 +75,11 @@ test('a node is shown as it was at the moment that is asked for, in any order, a
     const { data } = (await ask({ kind: 'inspect', spec: wanted, node, time })) as { data: object }
     return typeof (data as { answeredAt: unknown }).answeredAt === 'number'
   }
-  const seen = []
-  for (const time of [1000, 1, 1000]) seen.push(await hasAnswered(spec, 1, time))
-  for (const node of [1, 2]) seen.push(await hasAnswered(ofLab, node, 1000))
-  expect(seen).toEqual([true, false, true, false, true])
+  expect(await hasAnswered(spec, 1, 1000), 'at the end').toBe(true)
+  expect(await hasAnswered(spec, 1, 1), 'after seeking back').toBe(false)
+  expect(await hasAnswered(spec, 1, 1000), 'after seeking forward again').toBe(true)
+  expect(await hasAnswered(ofLab, 1, 1000), 'the node that runs the silent lab file').toBe(false)
+  expect(await hasAnswered(ofLab, 2, 1000), 'a node that runs the built-in protocol').toBe(true)
   expect(labs).toEqual(['00-hello'])
 })
 
@@ -140,7 +145,7 @@ test('runs wait for the user’s own scenarios, even behind a broken one, and on
           done.push(`read ${scenario}`)
         },
       },
-      '../../../recording/record.ts': {
+      '/recording/record.ts': {
         slice: 5,
         record: (_: unknown, { maxEvents }: { maxEvents: number }) => done.push(maxEvents) && record(spec),
       },

@@ -6,24 +6,18 @@ import { copyText } from '../../slides/theme/player/copy-text.ts'
 import { readPalette } from '../../slides/theme/player/read-palette.ts'
 import { useReturnFocus } from '../../slides/theme/player/return-focus.ts'
 import { useSize } from '../../slides/theme/views/use-size.ts'
-import { load } from './support/load.ts'
-import { mount, settle, stubGlobals, stubMedia } from './support/page.ts'
-
-class Element {
-  readonly focus = vi.fn()
-}
+import { mockModules } from '../slides/support/mock-modules.ts'
+import { mountComposable, resizeWindow, settle } from '../slides/support/page.ts'
 
 test('a size follows its element, stays while the element is hidden, and is a new value only when it changes', async () => {
   const watched = new Set<object>()
   let resize = (): void => undefined
-  stubGlobals({
-    ResizeObserver: function (measure: () => void) {
-      resize = measure
-      return { observe: (element: object) => watched.add(element), disconnect: () => watched.clear() }
-    },
+  vi.stubGlobal('ResizeObserver', function (measure: () => void) {
+    resize = measure
+    return { observe: (element: object) => watched.add(element), disconnect: () => watched.clear() }
   })
   const element = shallowRef<object | null>()
-  const { used: size, leave } = mount(() => useSize(element as never))
+  const { result: size, unmount } = mountComposable(() => useSize(element as never))
   expect(size.value).toEqual({ width: 0, height: 0 })
   const box = { offsetWidth: 80, offsetHeight: 50 }
   for (const next of [{}, null, box, undefined, box]) {
@@ -37,87 +31,92 @@ test('a size follows its element, stays while the element is hidden, and is a ne
     resize()
     return size.value
   }
-  expect([sizeAfter(90, 50), sizeAfter(90, 60), sizeAfter(0, 0)]).toEqual(
-    [50, 60, 60].map((height) => ({ width: 90, height })),
-  )
+  expect(sizeAfter(90, 50)).toEqual({ width: 90, height: 50 })
+  expect(sizeAfter(90, 60)).toEqual({ width: 90, height: 60 })
+  expect(sizeAfter(0, 0)).toEqual({ width: 90, height: 60 })
   expect(size.value).toBe(sizeAfter(90, 60))
-  leave()
+  unmount()
   expect(watched.size).toBe(0)
 })
 
-test('a page knows whether its screen is small, for as long as it is shown', () => {
-  const { query, change } = stubMedia(true)
-  const { used: isSmall, leave } = mount(useSmallScreen)
-  expect(isSmall.value).toBe(true)
-  change(false)
-  leave()
-  expect([isSmall.value, query.all]).toEqual([false, []])
+test('useSmallScreen follows the window width until the component unmounts', () => {
+  const { result: isSmall, unmount } = mountComposable(useSmallScreen)
+  expect(isSmall.value, 'at 1280 px').toBe(false)
+  resizeWindow(900)
+  expect(isSmall.value, 'at 900 px').toBe(true)
+  unmount()
+  resizeWindow(1280)
+  expect(isSmall.value, 'after unmounting').toBe(true)
 })
 
 test.each([
-  ['had the focus', true, 1],
-  ['did not have it', false, 0],
-  ['was never drawn', undefined, 0],
-])('a box that closes returns the focus only if it had it: it %s', (_, hasFocus, returns) => {
-  const [before, inside] = [new Element(), new Element()]
-  const document = { activeElement: before }
-  stubGlobals({ document, HTMLElement: Element })
-  const box = hasFocus === undefined ? undefined : { contains: (element: object) => hasFocus && element === inside }
-  const { leave } = mount(() => useReturnFocus(shallowRef(box as never)))
-  document.activeElement = inside
-  leave()
-  expect(before.focus).toHaveBeenCalledTimes(returns)
+  { focused: 'inside', expected: 'opener' },
+  { focused: 'elsewhere', expected: 'elsewhere' },
+])('closing a dialog while the focus is $focused leaves it on "$expected"', ({ focused, expected }) => {
+  document.body.innerHTML = '<input id="opener"><dialog open><input id="inside"></dialog><input id="elsewhere">'
+  document.getElementById('opener')!.focus()
+  const { unmount } = mountComposable(() => useReturnFocus(shallowRef(document.querySelector('dialog')!)))
+  document.getElementById(focused)!.focus()
+  unmount()
+  expect(document.activeElement?.id).toBe(expected)
+})
+
+test('copyText uses the Clipboard API when it is allowed', async () => {
+  expect(await copyText('link')).toBe(true)
+  expect(await navigator.clipboard.readText()).toBe('link')
 })
 
 test.each([
-  ['uses the Clipboard API when it is allowed', { writeText: async () => {} }, true, []],
-  ['falls back to a temporary field on plain HTTP', undefined, true, ['append', 'copy link', 'remove']],
+  ['copies from a temporary field on plain HTTP', undefined, true],
   [
-    'reports failure when the browser refuses both',
+    'reports failure when the browser refuses both methods',
     { writeText: () => Promise.reject(new Error('denied')) },
     false,
-    ['append', 'copy link', 'remove'],
   ],
-])('copyText %s', async (_, clipboard, isCopied, expectedSteps) => {
-  const steps: string[] = []
-  const note = (name: string) => () => steps.push(name)
-  const field = { value: '', style: {}, select: vi.fn(), addEventListener: vi.fn(), remove: note('remove') }
-  const focused = new Element()
-  const execCommand = (name: string): boolean => steps.push(`${name} ${field.value}`) > 0 && isCopied
-  const document = { activeElement: focused, createElement: () => field, body: { append: note('append') }, execCommand }
-  stubGlobals({ document, navigator: { clipboard }, HTMLElement: Element })
+])('copyText %s', async (_, clipboard, isCopied) => {
+  vi.stubGlobal('navigator', { clipboard })
+  const opener = document.body.appendChild(document.createElement('button'))
+  opener.focus()
+  let selectedText: string | undefined
+  document.execCommand = () => {
+    const field = document.querySelector('textarea')!
+    field.focus()
+    selectedText = field.value.slice(field.selectionStart, field.selectionEnd)
+    return isCopied
+  }
   expect(await copyText('link')).toBe(isCopied)
-  expect(steps).toEqual(expectedSteps)
-  expect(focused.focus).toHaveBeenCalledTimes(steps.length > 0 ? 1 : 0)
+  expect(selectedText).toBe('link')
+  expect(document.querySelector('textarea')).toBeNull()
+  expect(document.activeElement).toBe(opener)
 })
 
 test('a palette has the theme’s colors as plain numbers, and reading it leaves no element behind', () => {
   const names = ['idle', 'tone-a', 'tone-b', 'tone-c', 'tone-d', 'ink', 'panel', 'hairline'].map(
     (name) => `var(--${name})`,
   )
-  const probe = { style: { color: '' }, remove: vi.fn() }
   let painted = ''
   const pixel = {
     fillStyle: '',
     fillRect: () => (painted = pixel.fillStyle),
     getImageData: () => ({ data: [names.indexOf(painted), 8, 9, 255] }),
   }
-  stubGlobals({
-    document: { createElement: () => probe },
-    getComputedStyle: ({ style }: typeof probe) => style,
-    OffscreenCanvas: class {
+  vi.stubGlobal('getComputedStyle', ({ style }: HTMLElement) => style)
+  vi.stubGlobal(
+    'OffscreenCanvas',
+    class {
       getContext = () => pixel
     },
-  })
+  )
   const [idle, a, b, c, d, ink, panel, link] = names.map((_, red) => `rgb(${red}, 8, 9)`)
-  expect(readPalette({ appendChild: (child: object) => child } as never)).toEqual({
+  expect(readPalette(document.body)).toEqual({
     ...{ tones: { idle, dead: idle, a, b, c, d }, ink, panel, link },
   })
-  expect(probe.remove).toHaveBeenCalledOnce()
+  expect(document.body.innerHTML).toBe('')
 })
 
 /** What vis-network is told to draw in a box of 800 × 500. */
 async function drawn(size: number, links: readonly number[]) {
+  vi.resetModules()
   const [moveTo, destroy] = [vi.fn(), vi.fn()]
   const Network = vi.fn(function (
     _box: object,
@@ -126,12 +125,8 @@ async function drawn(size: number, links: readonly number[]) {
   ) {
     return { moveTo, destroy }
   })
-  const { drawLines } = await load<{ drawLines(box: object, scene: object): () => void }>(
-    'theme/player/link-lines.ts',
-    {
-      'vis-network/standalone': { Network },
-    },
-  )
+  mockModules({ 'vis-network/standalone': { Network } })
+  const { drawLines } = await import('../../slides/theme/player/link-lines.ts')
   const places = { x: [400, 0, 800], y: [250, 100, 500] }
   const remove = drawLines(
     {},

@@ -7,11 +7,11 @@ import { record } from '../../recording/record.ts'
 import type { RecordingData } from '../../recording/recording.ts'
 import { strings } from '../../slides/theme/player/strings.ts'
 import { parameterOf, useHistory, useOverview, useStates, valueOf } from '../../slides/theme/player/use-overview.ts'
-import type * as Source from '../../slides/theme/player/use-player.ts'
 import { labEntry } from '../../stage/messages.ts'
-import { load } from './support/load.ts'
-import { joinRoom, mount, pass, settle, stubGlobals } from './support/page.ts'
-import { pageWithWorkers } from './support/workers.ts'
+import { mockModules } from '../slides/support/mock-modules.ts'
+import { mountComposable, pass, settle } from '../slides/support/page.ts'
+import { joinRoom } from '../slides/support/room.ts'
+import { pageWithWorkers } from '../slides/support/workers.ts'
 
 const plain: RunSpec = { scenario: 'hello', seed: 1 }
 const first: RunSpec = { ...plain, actions: [{ time: 5, input: { action: 'crash', with: { node: 2 } } }] }
@@ -20,22 +20,18 @@ const small = record(plain)
 /** A player whose first run is not made yet. */
 async function begin(initial = first, isShown = true) {
   const frames: ((time: number) => void)[] = []
-  stubGlobals({ requestAnimationFrame: frames.push.bind(frames), cancelAnimationFrame: () => undefined })
-  const { workers, client } = await pageWithWorkers()
-  const { state, tell } = await joinRoom()
+  vi.stubGlobal('requestAnimationFrame', frames.push.bind(frames))
+  vi.stubGlobal('cancelAnimationFrame', () => undefined)
+  const { tell } = await joinRoom()
+  const { workers, prepare } = await pageWithWorkers()
   const fetchRecorded = vi.fn<(spec: RunSpec) => Promise<RecordingData>>().mockResolvedValue(small)
-  const prepare = vi.fn<() => void>()
-  const { usePlayer } = await load<typeof Source>('theme/player/use-player.ts', {
-    './run-client.ts': client,
-    './run-place.ts': { sandboxes: { prepare } },
-    '../stage-client/room-state.ts': state,
-    '../recorded/fetch-recorded.ts': { fetchRecorded },
-  })
+  mockModules({ '/slides/theme/recorded/fetch-recorded.ts': { fetchRecorded } })
+  const { usePlayer } = await import('../../slides/theme/player/use-player.ts')
   const isActive = ref(isShown)
-  const { used: player, leave } = mount(() => usePlayer(initial, isActive))
+  const { result: player, unmount } = mountComposable(() => usePlayer(initial, isActive))
   const answer = (said: object): Promise<void> => workers.at(-1)!.answer(said)
   return {
-    ...{ player, leave, workers, frames, tell, fetchRecorded, prepare, answer },
+    ...{ player, unmount, workers, frames, tell, fetchRecorded, prepare, answer },
     asked: () => workers.flatMap(({ asked }) => asked.map(({ spec }) => spec as RunSpec)),
     recorded: (recording: object = small) => answer({ kind: 'recording', recording }),
     async show(isShownNow: boolean): Promise<void> {
@@ -61,7 +57,9 @@ test('a drag of a slider makes one run: from the beginning, with the last value,
   for (const size of [4, 5, 6]) player.setParameter('size', size)
   player.setParameter('latency', 9)
   await pass(59)
-  expect([asked().length, player.playhead.value, player.isCurrent.value]).toEqual([2, 0, false])
+  expect(asked()).toHaveLength(2)
+  expect(player.playhead.value).toBe(0)
+  expect(player.isCurrent.value).toBe(false)
   // The old run is seen until the new one is there.
   expect(player.recording.value?.data).toBe(small)
   await pass(1)
@@ -81,14 +79,17 @@ test('what somebody does is done at the playhead, plays on, and is kept with a n
   await recorded()
   player.setSeed(8)
   await pass(60)
-  expect([asked().at(-1), player.playhead.value]).toEqual([{ ...spec, seed: 8 }, 0])
+  expect(asked().at(-1)).toEqual({ ...spec, seed: 8 })
+  expect(player.playhead.value).toBe(0)
   await answer({ kind: 'progress', events: 70 })
   expect(player.eventsSoFar.value).toBe(70)
   player.stop()
   await settle()
   // Given up: the run that is seen counts again.
-  expect([player.spec.value.seed, player.isCurrent.value]).toEqual([1, true])
-  expect([player.eventsSoFar.value, player.problem.value]).toEqual([undefined, undefined])
+  expect(player.spec.value.seed).toBe(1)
+  expect(player.isCurrent.value).toBe(true)
+  expect(player.eventsSoFar.value).toBeUndefined()
+  expect(player.problem.value).toBeUndefined()
 })
 
 test('a run that cannot be made says why, and can be tried again', async () => {
@@ -97,7 +98,9 @@ test('a run that cannot be made says why, and can be tried again', async () => {
   await pass(60)
   player.isPlaying.value = true
   await answer({ kind: 'refused', message: 'no room' })
-  expect([player.problem.value, player.isPlaying.value, player.isCurrent.value]).toEqual(['no room', false, false])
+  expect(player.problem.value).toBe('no room')
+  expect(player.isPlaying.value).toBe(false)
+  expect(player.isCurrent.value).toBe(false)
   player.retry()
   expect(player.problem.value).toBeUndefined()
   await recorded()
@@ -107,7 +110,9 @@ test('a run that cannot be made says why, and can be tried again', async () => {
 test('a first run that is stopped says so', async () => {
   const { player, workers } = await begin()
   player.stop()
-  expect([player.problem.value, player.spec.value, workers[0]!.isEnded]).toEqual([strings.stopped, first, true])
+  expect(player.problem.value).toEqual(strings.stopped)
+  expect(player.spec.value).toEqual(first)
+  expect(workers[0]!.isEnded).toBe(true)
 })
 
 test('a slide that is not shown makes no run, and keeps a small one', async () => {
@@ -125,37 +130,41 @@ test('a slide that is not shown makes no run, and keeps a small one', async () =
   await pass(60)
   await recorded({ ...small, links: new Int32Array(2 ** 21) })
   await show(false)
-  expect(player.recording.value === undefined).toBe(true)
+  expect(player.recording.value?.data.size, 'size of the retained recording').toBeUndefined()
   await show(true)
   expect(seeds()).toEqual([2, 3, 3])
 })
 
 test.each(['hidden', 'removed'])('a slide that is %s ends its run, and does not begin the next one', async (how) => {
-  const { player, workers, asked, leave, show } = await open()
+  const { player, workers, asked, unmount, show } = await open()
   player.setSeed(2)
   await pass(60)
   player.setSeed(3)
   if (how === 'hidden') await show(false)
-  else leave()
+  else unmount()
   await pass(60)
-  expect([workers[0]!.isEnded, asked().map(({ seed }) => seed)]).toEqual([true, [1, 2]])
+  expect(workers[0]!.isEnded).toBe(true)
+  expect(asked().map(({ seed }) => seed)).toEqual([1, 2])
 })
 
 test('an outdated run is never shown, and its end does not hide that a newer one is being made', async () => {
   const { player, recorded } = await begin()
   player.setSeed(2)
   await recorded()
-  expect([player.recording.value, player.isRecorded.value]).toEqual([undefined, false])
+  expect(player.recording.value).toBeUndefined()
+  expect(player.isRecorded.value).toBe(false)
   await pass(60)
   player.setSeed(3)
   await pass(60)
-  expect([player.eventsSoFar.value, player.problem.value]).toEqual([0, undefined])
+  expect(player.eventsSoFar.value).toBe(0)
+  expect(player.problem.value).toBeUndefined()
 })
 
 test('a different scenario clears the picture at once, and has a script of its own', async () => {
   const { player } = await open()
   player.show({ scenario: 'gossip', seed: 1 })
-  expect([player.recording.value, player.scenario.value.id]).toEqual([undefined, 'gossip'])
+  expect(player.recording.value).toBeUndefined()
+  expect(player.scenario.value.id).toBe('gossip')
   player.setScript(undefined)
   player.perform('crash', { node: 1 })
   player.setParameter('size', 9)
@@ -165,7 +174,8 @@ test('a different scenario clears the picture at once, and has a script of its o
 test('the playhead stays inside a shorter run, and a step pauses at the next event', async () => {
   const { player, recorded } = await begin()
   player.step(1)
-  expect([player.playhead.value, player.end.value]).toEqual([0, 0])
+  expect(player.playhead.value).toBe(0)
+  expect(player.end.value).toBe(0)
   await recorded({ ...small, end: 10 * small.end })
   player.seek(Infinity)
   player.retry()
@@ -173,7 +183,8 @@ test('the playhead stays inside a shorter run, and a step pauses at the next eve
   expect(player.playhead.value).toBe(small.end)
   player.isPlaying.value = true
   player.step(-1)
-  expect([player.playhead.value, player.isPlaying.value]).toEqual([small.log.time.at(-2), false])
+  expect(player.playhead.value).toEqual(small.log.time.at(-2))
+  expect(player.isPlaying.value).toBe(false)
 })
 
 test('a demo that plays waits at its end while the next run is being made', async () => {
@@ -189,7 +200,7 @@ test('a demo that plays waits at its end while the next run is being made', asyn
 })
 
 test('a demo that begins with a pause skips to its first move, and a removed one leaves its clock', async () => {
-  const { player, frames, recorded, leave } = await begin()
+  const { player, frames, recorded, unmount } = await begin()
   player.togglePlay()
   await settle()
   frames.shift()!(0)
@@ -202,7 +213,7 @@ test('a demo that begins with a pause skips to its first move, and a removed one
   })
   frames.shift()!(100)
   expect(player.playhead.value).toBe(900)
-  leave()
+  unmount()
   expect(player.end.value).toBe(0)
 })
 
@@ -210,7 +221,8 @@ test('the recorded run is the slide’s own: it forgets all changes, plays from 
   const { player, workers, asked, fetchRecorded, recorded } = await open()
   fetchRecorded.mockRejectedValueOnce(new Error('no such file'))
   await player.showRecorded()
-  expect([player.problem.value, player.isRecorded.value]).toEqual(['no such file', false])
+  expect(player.problem.value).toBe('no such file')
+  expect(player.isRecorded.value).toBe(false)
   player.retry()
   player.setSeed(2)
   player.seek(9)
@@ -218,8 +230,11 @@ test('the recorded run is the slide’s own: it forgets all changes, plays from 
   await pass(60)
   expect(fetchRecorded).toHaveBeenLastCalledWith(first)
   expect(player.state.value).toEqual({ spec: first, playhead: 0, isPlaying: true, speed: 1 })
-  expect([player.isRecorded.value, player.isCurrent.value, player.problem.value]).toEqual([true, true, undefined])
-  expect([asked().length, workers[0]!.isEnded]).toEqual([2, true])
+  expect(player.isRecorded.value).toBe(true)
+  expect(player.isCurrent.value).toBe(true)
+  expect(player.problem.value).toBeUndefined()
+  expect(asked()).toHaveLength(2)
+  expect(workers[0]!.isEnded).toBe(true)
   player.retry()
   await recorded()
   expect(player.isRecorded.value).toBe(false)
@@ -233,9 +248,10 @@ test('a lab’s file runs again in a new sandbox each time it is saved, once its
   }
   expect(prepare).toHaveBeenCalledOnce()
   // The first news of a file, and a lost connection, are not changes.
-  expect([await runsAfter('a'), await runsAfter(null), await runsAfter('a'), await runsAfter('b')]).toEqual([
-    1, 1, 1, 2,
-  ])
+  expect(await runsAfter('a')).toBe(1)
+  expect(await runsAfter(null)).toBe(1)
+  expect(await runsAfter('a')).toBe(1)
+  expect(await runsAfter('b')).toBe(2)
   expect(player.isCurrent.value).toBe(false)
   await recorded()
   await show(false)
@@ -251,18 +267,20 @@ test('a demo without a lab prepares no sandbox', async () => {
 test('views read overview, history and states at the moment of the player, and nothing before the run is made', async () => {
   const { player, recorded } = await begin()
   const [{ now, last }, history, states] = [useOverview(player, 'none'), useHistory(player), useStates(player)]
-  const seen = () => [now.value, last.value, history.value, states.value[1]?.id]
-  expect(seen()).toEqual(['none', 'none', undefined, undefined])
+  const seen = () => ({ now: now.value, last: last.value, history: history.value, state: states.value[1]?.id })
+  expect(seen()).toEqual({ now: 'none', last: 'none' })
   const overview = { node: whole, time: Float64Array.of(0, small.end), data: ['early', 'late'] }
   await recorded({ ...small, inspections: [overview], history: ['all'] })
-  expect(seen()).toEqual(['early', 'late', ['all'], 'silent'])
+  expect(seen()).toEqual({ now: 'early', last: 'late', history: ['all'], state: 'silent' })
   player.seek(small.end)
-  expect(seen()).toEqual(['late', 'late', ['all'], 'answered'])
+  expect(seen()).toEqual({ now: 'late', last: 'late', history: ['all'], state: 'answered' })
 })
 
 test('views read a parameter as it was chosen, and otherwise its default', async () => {
   const { player } = await begin()
-  expect([parameterOf(player, 'latency'), valueOf(player, 'unknown')]).toEqual([50, undefined])
+  expect(parameterOf(player, 'latency')).toBe(50)
+  expect(valueOf(player, 'unknown')).toBeUndefined()
   player.setParameter('latency', 0)
-  expect([parameterOf(player, 'latency'), parameterOf(player, 'size')]).toEqual([0, 8])
+  expect(parameterOf(player, 'latency')).toBe(0)
+  expect(parameterOf(player, 'size')).toBe(8)
 })

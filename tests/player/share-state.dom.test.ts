@@ -3,22 +3,15 @@ import { expect, test, vi } from 'vitest'
 import { reactive, ref } from 'vue'
 import { strings } from '../../slides/theme/strings.ts'
 import { strokeEntry } from '../../stage/messages.ts'
-import { load } from './support/load.ts'
-import { joinRoom, mount, stubGlobals } from './support/page.ts'
-
-/** An SVG element that knows its children. */
-const createElementNS = () => ({
-  innerHTML: '',
-  get children() {
-    return (this.innerHTML.match(/<\w+>/g) ?? []).map((outerHTML) => ({ outerHTML }))
-  },
-})
+import { mockModules } from '../slides/support/mock-modules.ts'
+import { mountComposable } from '../slides/support/page.ts'
+import { joinRoom } from '../slides/support/room.ts'
 
 /** A window that joins a room which already knows these entries. */
 async function open(known: { readonly [name: string]: unknown } = {}) {
   const confirm = vi.fn<(question: string) => boolean>()
-  stubGlobals({ confirm, document: { createElementNS } })
-  const { state, takeSaid, tell } = await joinRoom()
+  vi.stubGlobal('confirm', confirm)
+  const { takeSaid, tell } = await joinRoom()
   for (const [name, value] of Object.entries(known)) await tell(name, value)
   const shared = reactive<{ cursor?: { x: number } | undefined; timer: { status: string } | undefined }>({
     timer: { status: 'stopped' },
@@ -26,38 +19,37 @@ async function open(known: { readonly [name: string]: unknown } = {}) {
   const drawings = reactive<{ [slide: number]: string | undefined }>({})
   const updates: object[] = []
   const updateOf = (target: object) => (news: object) => updates.push(news) && Object.assign(target, news)
-  const standIns = {
+  mockModules({
     '#slidev/slides': { slides: ref([{ no: 1 }, { no: 2 }]) },
     '@slidev/client': {
       ...{ sharedState: shared, onSharedUpdate: updateOf(shared) },
       ...{ drawingState: drawings, onDrawingUpdate: updateOf(drawings) },
     },
-    './room-state.ts': state,
-  }
-  const { shareState } = await load<{ shareState(): void }>('theme/stage-client/share-state.ts', {
-    ...standIns,
-    './share-drawings.ts': await load<object>('theme/stage-client/share-drawings.ts', standIns),
   })
-  mount(shareState)
+  const { shareState } = await import('../../slides/theme/stage-client/share-state.ts')
+  mountComposable(shareState)
   return { shared, drawings, updates, confirm, tell, said: async () => (await takeSaid()).map(({ entry }) => entry) }
 }
 
 test('a window takes the pointer from the room without an echo, and tells the room when its own moves or leaves', async () => {
   const { shared, updates, tell, said } = await open({ cursor: { x: 1 } })
   await tell('cursor', { x: 2 })
-  expect([shared.cursor, await said()]).toEqual([{ x: 2 }, []])
+  expect(shared.cursor).toEqual({ x: 2 })
+  expect(await said()).toEqual([])
   shared.cursor!.x = 3
   expect(await said()).toEqual([['cursor', { x: 3 }]])
   shared.cursor = undefined
   expect(await said()).toEqual([['cursor', null]])
-  expect([updates.length, shared.timer]).toEqual([2, { status: 'stopped' }])
+  expect(updates).toHaveLength(2)
+  expect(shared.timer).toEqual({ status: 'stopped' })
 })
 
 test('a timer that runs is reset only if the leader confirms it', async () => {
   const { shared, confirm, said } = await open({ timer: { status: 'running' } })
   confirm.mockReturnValueOnce(false).mockReturnValueOnce(true)
   shared.timer = { status: 'stopped' }
-  expect([await said(), shared.timer]).toEqual([[], { status: 'running' }])
+  expect(await said()).toEqual([])
+  expect(shared.timer).toEqual({ status: 'running' })
   shared.timer = { status: 'stopped' }
   expect(await said()).toEqual([['timer', { status: 'stopped' }]])
   expect(confirm.mock.calls).toEqual([[strings.stage.resetTimer], [strings.stage.resetTimer]])
@@ -86,10 +78,10 @@ test('each stroke of the pen is shared once, and an eraser removes it for everyo
     return said()
   }
   const [first, second] = ['2 0', '2 1'].map(strokeEntry)
-  expect(await draw('<a>')).toEqual([[first, '<a>']])
-  expect(await draw('<a><b>')).toEqual([[second, '<b>']])
-  expect(await draw('<b>')).toEqual([
-    [first, '<b>'],
+  expect(await draw('<path></path>')).toEqual([[first, '<path></path>']])
+  expect(await draw('<path></path><line></line>')).toEqual([[second, '<line></line>']])
+  expect(await draw('<line></line>')).toEqual([
+    [first, '<line></line>'],
     [second, null],
   ])
   expect(await draw(undefined)).toEqual([[first, null]])
@@ -97,8 +89,12 @@ test('each stroke of the pen is shared once, and an eraser removes it for everyo
 })
 
 test('a window shows the drawings of the room, and redraws only the slide that has changed', async () => {
-  const { updates, tell, said } = await open({ [strokeEntry('1 0')]: '<a>', [strokeEntry('1 1')]: '<b>' })
-  await tell(strokeEntry('2 0'), '<c>')
+  const { updates, tell, said } = await open({
+    [strokeEntry('1 0')]: '<path></path>',
+    [strokeEntry('1 1')]: '<line></line>',
+  })
+  await tell(strokeEntry('2 0'), '<rect></rect>')
   await tell(strokeEntry('2 0'), null)
-  expect([updates, await said()]).toEqual([[{ 1: '<a><b>' }, { 2: '<c>' }, { 2: '' }], []])
+  expect(updates).toEqual([{ 1: '<path></path><line></line>' }, { 2: '<rect></rect>' }, { 2: '' }])
+  expect(await said()).toEqual([])
 })

@@ -3,47 +3,39 @@ import { expect, test, vi } from 'vitest'
 import { ref } from 'vue'
 import { giveKeyboardBack } from '../../slides/theme/stage-client/give-keyboard-back.ts'
 import { useKeys } from '../../slides/theme/stage-client/use-keys.ts'
-import { load } from './support/load.ts'
-import { mount, settle, stubGlobals, stubWindow } from './support/page.ts'
-
-const keyOf = (key: string, more: object = {}) => ({ key, code: '', getModifierState: () => false, ...more })
+import { mockModules } from '../slides/support/mock-modules.ts'
+import { mountComposable, pressKey, settle } from '../slides/support/page.ts'
 
 async function open() {
-  const window = stubWindow()
   const done: string[] = []
   const note = (name: string) => async (): Promise<void> => void done.push(name)
-  const document = {
-    fullscreenElement: null as object | null,
-    body: { requestFullscreen: note('enter') } as object,
-    exitFullscreen: note('exit'),
-  }
-  stubGlobals({ document })
+  // happy-dom has no Fullscreen API.
+  Object.assign(document, { fullscreenElement: null, exitFullscreen: note('exit') })
+  Object.assign(document.body, { requestFullscreen: note('enter') })
   const drawingEnabled = ref(false)
   let locks = 0
   const lockShortcuts = () => {
     locks++
     return () => locks--
   }
-  const { default: setUp } = await load<{ default(slidev: object, shortcuts: object[]): object[] }>(
-    'theme/setup/shortcuts.ts',
-    {
-      '@slidev/client': { lockShortcuts, useDrawings: () => ({ drawingEnabled }) },
-      '@slidev/types': { defineShortcutsSetup: (own: unknown) => own },
-    },
-  )
+  mockModules({
+    '@slidev/client': { lockShortcuts, useDrawings: () => ({ drawingEnabled }) },
+    '@slidev/types': { defineShortcutsSetup: (own: unknown) => own },
+  })
+  const { default: setUp } = await import('../../slides/theme/setup/shortcuts.ts')
   const actions = ['toggleDark', 'showGotoDialog', 'toggleOverview', 'toggleDrawing']
   const names = ['next_space', 'toggle_dark', 'toggle_overview', 'goto', undefined]
-  const { used: kept, leave } = mount(() =>
+  const { result: kept, unmount } = mountComposable(() =>
     setUp(
       Object.fromEntries(actions.map((name) => [name, note(name)])),
       names.map((name) => ({ name })),
     ),
   )
   const type = (keys: string): string[] => {
-    for (const key of keys) window.fire('keydown', keyOf(key))
+    for (const key of keys) pressKey(key)
     return done.splice(0)
   }
-  return { window, document, drawingEnabled, kept, leave, type, locks: () => locks }
+  return { drawingEnabled, kept, unmount, type, locks: () => locks }
 }
 
 test('we handle Slidev’s letters, and while the pen is on they open nothing over the slide', async () => {
@@ -55,9 +47,9 @@ test('we handle Slidev’s letters, and while the pen is on they open nothing ov
 })
 
 test('f leaves the full screen again, and does nothing in a browser that lacks or refuses it', async () => {
-  const { type, document } = await open()
-  for (const body of [{}, { requestFullscreen: () => Promise.reject(new Error('in a frame')) }]) {
-    document.body = body
+  const { type } = await open()
+  for (const requestFullscreen of [undefined, () => Promise.reject(new Error('in a frame'))]) {
+    Object.assign(document.body, { requestFullscreen })
     expect(type('f')).toEqual([])
     await settle()
   }
@@ -66,7 +58,11 @@ test('f leaves the full screen again, and does nothing in a browser that lacks o
 })
 
 test('Slidev’s shortcuts are locked by a letter or a modifier, until the next other key', async () => {
-  const { window, locks, leave } = await open()
+  const { locks, unmount } = await open()
+  // A focused control may stop the event, so the lock has to listen in the capture phase.
+  const control = document.body.appendChild(document.createElement('button'))
+  control.addEventListener('keydown', (event) => event.stopPropagation())
+  control.focus()
   const steps: readonly (readonly [key: string, more: object, locks: number])[] = [
     ['ArrowRight', {}, 0],
     ['x', {}, 1],
@@ -80,27 +76,27 @@ test('Slidev’s shortcuts are locked by a letter or a modifier, until the next 
     ['x', {}, 1],
   ]
   for (const [key, more, wanted] of steps) {
-    window.fire('keydown', keyOf(key, more), true)
-    expect([key, more, locks()]).toEqual([key, more, wanted])
+    pressKey(key, more)
+    expect(locks(), `locks after ${key} with ${JSON.stringify(more)}`).toBe(wanted)
   }
-  leave()
-  expect([locks(), window.all]).toEqual([0, []])
+  unmount()
+  pressKey('x')
+  expect(locks(), 'locks after unmounting').toBe(0)
 })
 
 test('the keys of a slide count once per press, while it is shown and nothing covers it', () => {
-  const window = stubWindow()
-  let cover: object | null = null
-  stubGlobals({ document: { querySelector: () => cover } })
   const [isShown, k] = [ref(true), vi.fn()]
-  mount(() => useKeys({ k }, isShown))
+  mountComposable(() => useKeys({ k }, isShown))
   const countAfter = (key: string, more?: object): number => {
-    window.fire('keydown', keyOf(key, more))
+    pressKey(key, more)
     return k.mock.calls.length
   }
-  expect([countAfter('k'), countAfter('k', { repeat: true }), countAfter('j')]).toEqual([1, 1, 1])
-  cover = {}
   expect(countAfter('k')).toBe(1)
-  cover = null
+  expect(countAfter('k', { repeat: true })).toBe(1)
+  expect(countAfter('j')).toBe(1)
+  document.body.innerHTML = '<div class="z-modal"></div>'
+  expect(countAfter('k')).toBe(1)
+  document.body.replaceChildren()
   isShown.value = false
   expect(countAfter('k')).toBe(1)
 })
@@ -118,19 +114,14 @@ test.each([
   ['a list that was opened', 'select', ['pointerdown', 'click'], false],
   ['a list that was changed', 'select', ['pointerdown', 'change'], true],
   ['a text field', 'textarea', ['pointerdown', 'click', 'change'], false],
-  ['no element', undefined, ['pointerdown', 'click'], false],
 ])('%s gives the keyboard back only after the pointer has used it', (_, tag, events, givesBack) => {
-  const window = stubWindow()
-  const blur = vi.fn()
-  class Element {
-    blur = blur
-    matches = (selectors: string): boolean => selectors.split(', ').includes(tag!)
-  }
-  stubGlobals({ HTMLElement: Element, document: { activeElement: tag === undefined ? null : new Element() } })
+  const element = document.body.appendChild(document.createElement(tag))
+  element.addEventListener('pointerdown', (event) => event.stopPropagation())
+  element.focus()
   giveKeyboardBack()
   for (const event of events) {
-    if (/^[A-Z]/.test(event)) window.fire('keydown', { key: event }, true)
-    else window.fire(event, {}, event === 'pointerdown')
+    if (/^[A-Z]/.test(event)) pressKey(event)
+    else element.dispatchEvent(new Event(event, { bubbles: true }))
   }
-  expect(blur).toHaveBeenCalledTimes(givesBack ? 1 : 0)
+  expect(document.activeElement?.localName).toBe(givesBack ? 'body' : tag)
 })

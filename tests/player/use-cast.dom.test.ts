@@ -1,21 +1,15 @@
 /** Phones as the nodes of a demo: what they are told, what they may do, and how their owners find them. */
 import { findScenario } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { ref, shallowRef, type Ref } from 'vue'
-import type { NodeName } from '../../slides/theme/stage-client/node-names.ts'
+import { ref, shallowRef } from 'vue'
 import { markerOf } from '../../slides/theme/stage-client/phone-marker.ts'
 import { storiesOf } from '../../slides/theme/stage-client/stories.ts'
 import { strings } from '../../slides/theme/strings.ts'
 import { actsEntry, seatsEntry, storiesEntry, storyEntry, type Seat, type Stories } from '../../stage/messages.ts'
 import { nodeOf } from '../../stage/node-of.ts'
-import { load } from './support/load.ts'
-import { joinRoom, mount, settle } from './support/page.ts'
-
-interface Cast {
-  readonly attacker: Ref<number | undefined>
-  readonly names: Ref<ReadonlyMap<number, NodeName>>
-  crashRow(row: number): void
-}
+import { mockModules } from '../slides/support/mock-modules.ts'
+import { mountComposable, settle } from '../slides/support/page.ts'
+import { joinRoom } from '../slides/support/room.ts'
 
 const hello = findScenario('hello')
 const scenario = {
@@ -43,14 +37,12 @@ const seat = (name = '', row = 0, isHere = true): Seat => ({ name, row, isHere }
 
 /** In a run of 10 nodes, the phones are the nodes 0, 7, 4, 1 and so on. */
 async function open(seats: readonly Seat[] | null, run: object | null = runOf(10), earlier: readonly object[] = []) {
-  const { state, room, takeSaid, tell } = await joinRoom()
+  const { room, takeSaid, tell } = await joinRoom()
   await tell(seatsEntry, seats)
   const acts = [...earlier]
   if (acts.length > 0) await tell(actsEntry, [...acts])
-  const { useCast } = await load<{ useCast(player: object, isActive: Ref<boolean>, touch: () => void): Cast }>(
-    'theme/stage-client/use-cast.ts',
-    { '@slidev/client': { useSlideContext: () => ({ $page: ref(4) }) }, './room-state.ts': state },
-  )
+  mockModules({ '@slidev/client': { useSlideContext: () => ({ $page: ref(4) }) } })
+  const { useCast } = await import('../../slides/theme/stage-client/use-cast.ts')
   const done: unknown[] = []
   const player = {
     ...{ recording: shallowRef(run ?? undefined), scenario: shallowRef<object>(scenario) },
@@ -58,7 +50,7 @@ async function open(seats: readonly Seat[] | null, run: object | null = runOf(10
     perform: (action: string, values: object) => done.push({ action, ...values }),
   }
   const isActive = ref(true)
-  const cast = mount(() => useCast(player, isActive, () => done.push('touch'))).used
+  const cast = mountComposable(() => useCast(player, isActive, () => done.push('touch'))).result
   return {
     ...{ cast, player, isActive, done, tell },
     stories: () => room.get(storiesEntry) as Stories,
@@ -89,7 +81,8 @@ test('each phone in the room gets the story of its node, and later only what has
 })
 
 test('nothing is told without phones, without a run, of an outdated run, or of a hidden slide', async () => {
-  expect([await (await open(null)).namesSaid(), await (await open([seat()], null)).namesSaid()]).toEqual([[], []])
+  expect(await (await open(null)).namesSaid()).toEqual([])
+  expect(await (await open([seat()], null)).namesSaid()).toEqual([])
   const { player, isActive, namesSaid } = await open([seat()])
   await namesSaid()
   for (const [i, condition] of [player.isCurrent, isActive].entries()) {
@@ -168,7 +161,8 @@ test.each([
   const { cast, want } = await open(Array<Seat>(phones).fill(seat('Ada')), runOf(100))
   await want(...[1, 2, 3, 4, 5].map((phone) => ['crash', nodeOf(phone, 100)] as const))
   const withName = [...cast.names.value].flatMap(([node, { text }]) => (text.endsWith(' Ada') ? [node] : []))
-  expect([cast.names.value.size, withName.length]).toEqual([markers, named])
+  expect(cast.names.value.size).toEqual(markers)
+  expect(withName).toHaveLength(named)
   expect(withName).toContain(nodeOf(5, 100))
 })
 
@@ -214,5 +208,6 @@ test('stories have at most 60 moments, and a moment at most 6 receivers', () => 
     many.map((time) => [time, 1, time % 2]),
     many.map((to) => [1, to]),
   )
-  expect([story.length, story[0]!.to]).toEqual([60, many.slice(0, 6)])
+  expect(story).toHaveLength(60)
+  expect(story[0]!.to).toEqual(many.slice(0, 6))
 })

@@ -1,11 +1,10 @@
 /** What the practice page shows while a worker is judging, and when it gives up. */
 import { expect, test, vi } from 'vitest'
-import type * as Judging from '../../slides/practice/judging.ts'
 import type { LabCode, Order } from '../../slides/practice/messages.ts'
 import { strings } from '../../slides/practice/strings.ts'
-import type * as Source from '../../slides/practice/use-checks.ts'
-import { load } from './support/load.ts'
-import { FakeWorker, mount, outcomeOf, pass, settle, stopTime } from './support/page.ts'
+import { mockModules } from '../slides/support/mock-modules.ts'
+import { mountComposable, outcomeOf, pass, settle, stopTime } from '../slides/support/page.ts'
+import { FakeWorker } from '../slides/support/workers.ts'
 
 const code: LabCode = { lab: '00-hello', class: 'Hello', source: '', scripts: {} }
 
@@ -14,18 +13,19 @@ async function open() {
   const workers: (FakeWorker & { readonly order: Order })[] = []
   const prepare = vi.fn()
   const workerFor = (order: Order) => workers[workers.push(Object.assign(new FakeWorker(), { order })) - 1]
-  const place = { './run-place.ts': { workerFor, sandboxes: { prepare } } }
-  const judging = await load<typeof Judging>('practice/judging.ts', place)
-  const { useChecks } = await load<typeof Source>('practice/use-checks.ts', { ...place, './judging.ts': judging })
+  mockModules({ '/slides/practice/run-place.ts': { workerFor, sandboxes: { prepare } } })
+  const judging = await import('../../slides/practice/judging.ts')
+  const { useChecks } = await import('../../slides/practice/use-checks.ts')
   const marks: [task: string, hasPassed: boolean][] = []
-  const { used: checks, leave } = mount(() => useChecks((...mark) => marks.push(mark)))
-  expect([prepare.mock.calls.length, checks.isWorking.value]).toEqual([1, false])
+  const { result: checks, unmount } = mountComposable(() => useChecks((...mark) => marks.push(mark)))
+  expect(prepare).toHaveBeenCalledTimes(1)
+  expect(checks.isWorking.value).toBe(false)
   const check = (): (typeof workers)[number] => {
     void checks.check(code)
     return workers.at(-1)!
   }
-  const shown = () => [checks.isWorking.value, checks.current.value, checks.trouble.value]
-  return { ...judging, workers, checks, marks, leave, check, shown }
+  const shown = () => ({ isWorking: checks.isWorking.value, task: checks.current.value, trouble: checks.trouble.value })
+  return { ...judging, workers, checks, marks, unmount, check, shown }
 }
 
 const verdict = (task: string, status: string) => ({ kind: 'verdict', verdict: { task, status } })
@@ -34,15 +34,17 @@ test('a check shows each task, its verdict and what the code prints, and leaves 
   const { checks, marks, check, shown } = await open()
   const worker = check()
   for (const news of [{ kind: 'alive' }, { kind: 'begin', task: 'a' }]) await worker.say(news)
-  expect([worker.order, checks.judged.value, shown()]).toEqual([{ kind: 'judge', code }, code, [true, 'a', undefined]])
+  expect(worker.order).toEqual({ kind: 'judge', code })
+  expect(checks.judged.value).toEqual(code)
+  expect(shown()).toEqual({ isWorking: true, task: 'a' })
   for (const text of ['one', 'two']) await worker.say({ kind: 'printed', text })
   for (const news of [verdict('a', 'passed'), verdict('b', 'crashed'), { kind: 'done' }]) await worker.say(news)
-  expect([marks.flat(), [...checks.verdicts.keys()]]).toEqual([
-    ['a', true, 'b', false],
-    ['a', 'b'],
-  ])
-  expect([checks.printed.value, shown()]).toEqual(['one\ntwo\n', [false, undefined, undefined]])
-  expect([worker.isEnded, vi.getTimerCount()]).toEqual([true, 0])
+  expect(Object.fromEntries(marks)).toEqual({ a: true, b: false })
+  expect([...checks.verdicts.keys()]).toEqual(['a', 'b'])
+  expect(checks.printed.value).toBe('one\ntwo\n')
+  expect(shown()).toEqual({ isWorking: false })
+  expect(worker.isEnded).toBe(true)
+  expect(vi.getTimerCount()).toBe(0)
 })
 
 test('code that is silent for 8 s fails its task, even if it prints', async () => {
@@ -53,13 +55,16 @@ test('code that is silent for 8 s fails its task, even if it prints', async () =
     await pass(7999)
   }
   await worker.say({ kind: 'printed', text: 'again' })
-  expect(shown()).toEqual([true, 'a', undefined])
+  expect(shown()).toEqual({ isWorking: true, task: 'a' })
   await pass(1)
-  expect([shown(), marks, worker.isEnded]).toEqual([[false, 'a', strings.checks.hung], [['a', false]], true])
+  expect(shown()).toEqual({ isWorking: false, task: 'a', trouble: strings.checks.hung })
+  expect(marks).toEqual([['a', false]])
+  expect(worker.isEnded).toBe(true)
   // A loop at the top of the file belongs to no task.
   await check().say({ kind: 'alive' })
   await pass(8000)
-  expect([shown(), marks.length]).toEqual([[false, undefined, strings.checks.hung], 1])
+  expect(shown()).toEqual({ isWorking: false, trouble: strings.checks.hung })
+  expect(marks).toHaveLength(1)
 })
 
 test.each([
@@ -72,7 +77,9 @@ test.each([
   const worker = check()
   await pass(29_999)
   await happen(worker)
-  expect([shown(), marks, worker.isEnded]).toEqual([[false, undefined, reason], [], true])
+  expect(shown()).toEqual({ isWorking: false, trouble: reason })
+  expect(marks).toEqual([])
+  expect(worker.isEnded).toBe(true)
 })
 
 test('a new check replaces the one before, and forgets its results', async () => {
@@ -82,18 +89,22 @@ test('a new check replaces the one before, and forgets its results', async () =>
     await first.say(news)
   const second = check()
   await settle()
-  expect([first.isEnded, second.isEnded, shown()]).toEqual([true, false, [true, undefined, undefined]])
-  expect([checks.verdicts.size, checks.printed.value]).toEqual([0, ''])
+  expect(first.isEnded).toBe(true)
+  expect(second.isEnded).toBe(false)
+  expect(shown()).toEqual({ isWorking: true })
+  expect(checks.verdicts.size).toBe(0)
+  expect(checks.printed.value).toBe('')
 })
 
 test.each(['the button', 'leaving the page'])('%s stops a check', async (how) => {
-  const { checks, leave, check, shown } = await open()
+  const { checks, unmount, check, shown } = await open()
   const worker = check()
   await worker.say({ kind: 'begin', task: 'a' })
   if (how === 'the button') checks.stop()
-  else leave()
+  else unmount()
   await settle()
-  expect([worker.isEnded, shown()]).toEqual([true, [false, undefined, undefined]])
+  expect(worker.isEnded).toBe(true)
+  expect(shown()).toEqual({ isWorking: false })
 })
 
 test('judging ends with the questions or with a signal, and a listener hears only what it asks for', async () => {
@@ -110,7 +121,8 @@ test('judging ends with the questions or with a signal, and a listener hears onl
   ]
   for (const worker of workers.slice(0, 2)) for (const news of all) await worker.say(news)
   const done = { value: { kind: 'done' } }
-  expect([ends, onQuestions.mock.calls]).toEqual([[done, done, {}], [[['why']]]])
+  expect(ends).toEqual([done, done, {}])
+  expect(onQuestions.mock.calls).toEqual([[['why']]])
   control.abort()
   await settle()
   expect(ends[2]).toEqual(done)

@@ -1,25 +1,24 @@
 /** What the builds depend on. Vite itself is not loaded: that takes a second. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { demoDependencies } from '../../slides/theme/demo-dependencies.ts'
-import { load } from './support/load.ts'
+import { mockModules } from '../slides/support/mock-modules.ts'
 
 const root = join(import.meta.dirname, '..', '..')
 const slides = join(root, 'slides')
-const vite = {
-  vite: { defineConfig: (config: object) => config },
-  '@vitejs/plugin-vue': { default: () => ({ name: 'vue' }) },
-}
+const mockVite = (): void =>
+  mockModules({
+    vite: { defineConfig: (config: object) => config },
+    '@vitejs/plugin-vue': { default: () => ({ name: 'vue' }) },
+  })
 const scripts = { scriptPlugin: (options?: object) => ({ name: 'script', ...options }) }
 const named = (...names: string[]) => names.map((name) => ({ name }))
 
 test('the practice site is one file, and its player gets the site’s own stand-ins for Slidev and for the place of runs', async () => {
-  type Config = { readonly resolve: { readonly alias: { find: string | RegExp; replacement: string }[] } }
-  const { default: config } = await load<{ default: Config }>('practice/vite.config.ts', {
-    ...vite,
-    '../theme/sandbox/script-plugin.ts': scripts,
-  })
+  mockVite()
+  mockModules({ '/slides/theme/sandbox/script-plugin.ts': scripts })
+  const { default: config } = await import('../../slides/practice/vite.config.ts')
   expect(config).toMatchObject({
     plugins: [...named('vue', 'peerlab:readme', 'peerlab:starters'), { isInPage: true }, ...named('peerlab:one-page')],
     server: { fs: { allow: [root] } },
@@ -39,17 +38,20 @@ test('the practice site is one file, and its player gets the site’s own stand-
 })
 
 test('the page for phones is built beside the decks, for any address', async () => {
-  expect(await load('phone/vite.config.ts', vite)).toMatchObject({
+  mockVite()
+  expect(await import('../../slides/phone/vite.config.ts')).toMatchObject({
     default: { base: './', plugins: named('vue'), build: { outDir: join(slides, 'dist', 'phone'), emptyOutDir: true } },
   })
 })
 
 test('a deck finds the components of Slidev, the theme and all modules, and its workers can start in a sandbox', async () => {
-  const { default: config } = await load<{ default: { slidev: { components: { dirs: string[] } } } }>(
-    'theme/vite.config.ts',
-  )
+  const { default: config } = await import('../../slides/theme/vite.config.ts')
   const { dirs } = config.slidev.components
-  expect([dirs.every(existsSync), dirs[0]!.endsWith('builtin')]).toEqual([true, true])
+  expect(
+    dirs.filter((dir) => !existsSync(dir)),
+    'missing directories',
+  ).toEqual([])
+  expect(dirs[0]).toMatch(/builtin$/)
   expect(dirs).toEqual(expect.arrayContaining(['theme', '03-gossip'].map((name) => join(slides, name, 'components'))))
   expect(config).toMatchObject({
     ...{ optimizeDeps: { include: demoDependencies }, build: { cssCodeSplit: false } },
@@ -58,13 +60,13 @@ test('a deck finds the components of Slidev, the theme and all modules, and its 
 })
 
 test('Slidev gets all our plugins, and the labs of the user’s workspace if there is one', async () => {
-  const { default: setUp } = await load<{ default(): object[] }>('theme/setup/vite-plugins.ts', {
+  mockModules({
     '@slidev/types': { defineVitePluginsSetup: (own: unknown) => own },
-    '../sandbox/script-plugin.ts': scripts,
-    '../stage-client/stage-plugin.ts': { stagePlugin: (workspace: string) => ({ workspace }) },
-    '../quoted-paths-plugin.ts': { quotedPathsPlugin: (project: string) => ({ project }) },
+    '/slides/theme/sandbox/script-plugin.ts': scripts,
+    '/slides/theme/stage-client/stage-plugin.ts': { stagePlugin: (workspace: string) => ({ workspace }) },
+    '/slides/theme/quoted-paths-plugin.ts': { quotedPathsPlugin: (project: string) => ({ project }) },
   })
-  onTestFinished(() => void vi.unstubAllEnvs())
+  const { default: setUp } = await import('../../slides/theme/setup/vite-plugins.ts')
   const others = named(
     'peerlab:notes',
     'peerlab:first-slide',

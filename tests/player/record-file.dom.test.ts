@@ -1,51 +1,39 @@
 /** Reading progress and the progress file: nothing is lost between tabs, browsers, or releases. */
-import { expect, test } from 'vitest'
-import type * as Shelves from '../../slides/practice/shelf.ts'
+import { expect, test, vi } from 'vitest'
 import { keyOf } from '../../slides/practice/work.ts'
-import type * as Progress from '../../slides/read/progress.ts'
-import type * as RecordFile from '../../slides/read/record-file.ts'
 import { strings } from '../../slides/read/strings.ts'
-import { load } from './support/load.ts'
-import { stubGlobals, stubWindow } from './support/page.ts'
+import { notifyStorageChange } from '../slides/support/page.ts'
 
-/** Like `localStorage`, it exposes its items as enumerable properties. */
-function storageOf(items: Record<string, string> = {}): object {
-  return Object.setPrototypeOf(items, {
-    getItem: (key: string) => items[key] ?? null,
-    setItem: (key: string, value: string) => void (items[key] = value),
-  }) as object
-}
-
-async function openTab(localStorage: object | undefined) {
-  const window = stubWindow()
-  stubGlobals({ localStorage })
-  const reading = await load<typeof Progress>('read/progress.ts')
-  const shelves = await load<typeof Shelves>('practice/shelf.ts')
-  const standIns = { './progress.ts': reading, '../practice/shelf.ts': shelves }
-  return { window, ...reading, ...shelves, ...(await load<typeof RecordFile>('read/record-file.ts', standIns)) }
+async function openTab(storedItems: Record<string, string> = {}) {
+  for (const [key, value] of Object.entries(storedItems)) localStorage.setItem(key, value)
+  vi.resetModules()
+  return {
+    ...(await import('../../slides/read/progress.ts')),
+    ...(await import('../../slides/practice/shelf.ts')),
+    ...(await import('../../slides/read/record-file.ts')),
+  }
 }
 
 const workOf = (code: string, editedAt?: number): string => JSON.stringify({ files: { 'a.ts': code }, editedAt })
 
 test('merges the answers and sections of two tabs', async () => {
-  const storage = storageOf()
-  const [first, second] = [await openTab(storage), await openTab(storage)]
+  const [first, second] = [await openTab(), await openTab()]
   first.remember({ read: { gossip: 9 }, answers: { a: 1 } })
   second.remember({ read: { gossip: 2 } })
   second.answer('b', 2)
-  first.window.fire('storage', { key: 'peerlab.read' })
+  notifyStorageChange('peerlab.read')
   expect(first.progress.now).toEqual({ read: { gossip: 9 }, answers: { a: 1, b: 2 } })
 })
 
 test.each(['{"read":{"gos', '{"bookmarks":["gos"]}'])('preserves the stored progress %s', async (text) => {
-  const items = { 'peerlab.read': text }
-  const tab = await openTab(storageOf(items))
+  const tab = await openTab({ 'peerlab.read': text })
   tab.answer('a', 1)
-  expect(items['peerlab.read']).toContain('gos')
+  expect(localStorage.getItem('peerlab.read')).toContain('gos')
 })
 
 test('imports and exports progress when the storage is blocked, with a warning', async () => {
-  const tab = await openTab(undefined)
+  vi.stubGlobal('localStorage', undefined)
+  const tab = await openTab()
   tab.answer('a', 1)
   const file = JSON.stringify({ peerlab: 1, read: { read: { gossip: 3 } }, labs: { one: workOf('mine') } })
   expect(tab.importRecord(file)).toContain(strings.record.notSaved)
@@ -63,7 +51,7 @@ test.each([
 ])(
   'opens the $current code and keeps the other when local was edited at $local and imported at $imported',
   async ({ local, imported, current, earlier, message }) => {
-    const tab = await openTab(storageOf({ [keyOf('one')]: workOf('local', local) }))
+    const tab = await openTab({ [keyOf('one')]: workOf('local', local) })
     const messages = tab.importRecord(JSON.stringify({ peerlab: 1, labs: { one: workOf('imported', imported) } }))
     expect(messages).toContain(message('one'))
     expect(tab.shelf.read('one')).toMatchObject({
@@ -74,7 +62,7 @@ test.each([
 )
 
 test('reports the answers and labs that it skipped', async () => {
-  const tab = await openTab(storageOf())
+  const tab = await openTab()
   tab.answer('a', 1)
   const messages = tab.importRecord(JSON.stringify({ peerlab: 1, read: { answers: { a: 2 } }, labs: { one: '{' } }))
   expect(messages).toEqual([strings.record.loaded, strings.record.keptAnswers(1), strings.record.labSkipped('one')])
@@ -86,8 +74,7 @@ test.each([
   ['null', strings.record.notARecord],
   ['{"peerlab":2}', strings.record.newerFormat(2)],
 ])('rejects the file %s without changing anything', async (text, message) => {
-  const items = {}
-  const tab = await openTab(storageOf(items))
+  const tab = await openTab()
   expect(() => tab.importRecord(text)).toThrow(message)
-  expect(Object.keys(items)).toEqual([])
+  expect(Object.keys(localStorage)).toEqual([])
 })

@@ -1,30 +1,26 @@
 /** Questions to the room and its answers, on the slide itself. */
 import { expect, test, vi } from 'vitest'
-import { ref, type Ref } from 'vue'
-import type * as Progress from '../../slides/theme/progress/use-progress.ts'
-import type * as Polls from '../../slides/theme/stage-client/polls.ts'
-import type * as Ballot from '../../slides/theme/stage-client/use-ballot.ts'
-import type * as Volunteers from '../../slides/theme/stage-client/use-volunteers.ts'
+import { ref } from 'vue'
 import { strings } from '../../slides/theme/strings.ts'
 import { placeEntry, progressEntry, questionEntry, shownCodeEntry, volunteersEntry } from '../../stage/messages.ts'
-import { load } from './support/load.ts'
-import { joinRoom, mount } from './support/page.ts'
+import { mockModules } from '../slides/support/mock-modules.ts'
+import { mountComposable } from '../slides/support/page.ts'
+import { joinRoom } from '../slides/support/room.ts'
 
 const asked = { id: 'fanout', text: 'How many?', options: ['1', '2'] }
 
 async function open(context = 'slide', $route: object | undefined = undefined) {
-  const { state, room, takeSaid, tell } = await joinRoom()
-  const source = await load<typeof Polls>('theme/stage-client/polls.ts', { './room-state.ts': state })
+  const { room, takeSaid, tell } = await joinRoom()
+  const source = await import('../../slides/theme/stage-client/polls.ts')
   const [isActive, question] = [ref(true), ref<object>(asked)]
-  const { askRoom } = await load<{ askRoom(question: Ref<object>): void }>('theme/stage-client/ask-room.ts', {
+  mockModules({
     '@slidev/client': {
       useIsSlideActive: () => isActive,
       useSlideContext: () => ({ $page: ref(1), $renderContext: ref(context), $route }),
     },
-    './room-state.ts': state,
-    './polls.ts': source,
   })
-  mount(() => askRoom(question))
+  const { askRoom } = await import('../../slides/theme/stage-client/ask-room.ts')
+  mountComposable(() => askRoom(question))
   return { ...source, room, isActive, question, tell, said: async () => (await takeSaid()).map(({ entry }) => entry) }
 }
 
@@ -55,8 +51,9 @@ test('quick polls come before the question of the slide, which returns after the
   expect(new Set(quickPolls.map(([label]) => label)).size).toBe(6)
   for (const [, poll] of quickPolls) {
     // People either choose or type.
-    expect([poll.text.length > 0, poll.options.length >= 2]).toEqual([true, poll.typed === undefined])
-    if (poll.typed !== undefined) expect(poll.options).toEqual([])
+    expect(poll.text).not.toBe('')
+    if (poll.typed === undefined) expect(poll.options.length).toBeGreaterThanOrEqual(2)
+    else expect(poll.options).toEqual([])
     polls.start(poll)
     await said()
     expect(room.get(questionEntry)).toMatchObject({ ...poll, slide: 1 })
@@ -76,24 +73,26 @@ test.each([
   'a ballot is for participants of a server only (server: %s, leads: %s, known: %j)',
   async (isServed, leads, known, can, looks) => {
     const [me, say, look] = [ref<object | undefined>(known), vi.fn(), vi.fn()]
-    const { useBallot } = await load<typeof Ballot>('theme/stage-client/use-ballot.ts', {
-      './me.ts': { useMe: () => ({ me, say, look }) },
-      './room-state.ts': (await joinRoom(leads)).state,
-      './served.ts': { isServed },
+    await joinRoom(leads)
+    mockModules({
+      '/slides/theme/stage-client/me.ts': { useMe: () => ({ me, say, look }) },
+      '/slides/theme/stage-client/served.ts': { isServed },
     })
+    const { useBallot } = await import('../../slides/theme/stage-client/use-ballot.ts')
     const { canVote, own, vote } = useBallot(() => 'fanout')
-    expect([canVote.value, look.mock.calls.length, own.value]).toEqual([can, looks, undefined])
+    expect(canVote.value).toEqual(can)
+    expect(look).toHaveBeenCalledTimes(looks)
+    expect(own.value).toBeUndefined()
     await vote(1)
     me.value = { votes: { other: 0, fanout: 1 } }
-    expect([say.mock.calls, own.value]).toEqual([[[{ vote: { question: 'fanout', option: 1 } }]], 1])
+    expect(say.mock.calls).toEqual([[{ vote: { question: 'fanout', option: 1 } }]])
+    expect(own.value).toBe(1)
   },
 )
 
 test('the overview has no progress until the server tells it, and then follows it', async () => {
-  const { state, tell } = await joinRoom()
-  const { useProgress } = await load<typeof Progress>('theme/progress/use-progress.ts', {
-    '../stage-client/room-state.ts': state,
-  })
+  const { tell } = await joinRoom()
+  const { useProgress } = await import('../../slides/theme/progress/use-progress.ts')
   const progress = useProgress()
   expect(progress.value).toBeUndefined()
   await tell(progressEntry, { isReadable: true, labs: {} })
@@ -101,13 +100,12 @@ test('the overview has no progress until the server tells it, and then follows i
 })
 
 test('the leader chooses among the volunteers of a lab, and the choice for other labs stays', async () => {
-  const { state, room, tell } = await joinRoom()
-  const { useVolunteers } = await load<typeof Volunteers>('theme/stage-client/use-volunteers.ts', {
-    './room-state.ts': state,
-  })
+  const { room, tell } = await joinRoom()
+  const { useVolunteers } = await import('../../slides/theme/stage-client/use-volunteers.ts')
   const lab = ref<string | undefined>('a')
   const { volunteers, caption, show } = useVolunteers(() => lab.value)
-  expect([volunteers.value, caption.value]).toEqual([[], undefined])
+  expect(volunteers.value).toEqual([])
+  expect(caption.value).toBeUndefined()
   await tell(volunteersEntry, [
     { id: 7, name: 'Ada', number: 1, labs: ['a'] },
     { id: 8, name: 'Bo', number: 2, labs: ['b'] },
@@ -120,7 +118,8 @@ test('the leader chooses among the volunteers of a lab, and the choice for other
   }
   const { runs, number } = strings.volunteers
   expect([7, 8, undefined, 9].map(captionOf)).toEqual([runs('Ada'), undefined, undefined, runs(number(3))])
-  expect([volunteers.value.map(({ id }) => id), room.get(shownCodeEntry)]).toEqual([[7, 9], { a: 9, b: 8 }])
+  expect(volunteers.value.map(({ id }) => id)).toEqual([7, 9])
+  expect(room.get(shownCodeEntry)).toEqual({ a: 9, b: 8 })
   lab.value = undefined
   expect(volunteers.value).toEqual([])
 })

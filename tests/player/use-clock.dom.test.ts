@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest'
 import { ref } from 'vue'
 import { useClock } from '../../slides/theme/player/use-clock.ts'
-import { mount, settle, stubGlobals } from './support/page.ts'
+import { mountComposable, settle } from '../slides/support/page.ts'
 
 const runOf = (end: number, firstMove = 0) => ({ end: ref(end), firstMove: ref(firstMove), isWorking: ref(false) })
 
@@ -10,12 +10,10 @@ const runOf = (end: number, firstMove = 0) => ({ end: ref(end), firstMove: ref(f
 async function play(...runs: readonly ReturnType<typeof runOf>[]) {
   const frames = new Map<number, (time: number) => void>()
   let last = 0
-  stubGlobals({
-    requestAnimationFrame: (callback: (time: number) => void) => frames.set(++last, callback) && last,
-    cancelAnimationFrame: (frame: number) => frames.delete(frame),
-  })
+  vi.stubGlobal('requestAnimationFrame', (callback: (time: number) => void) => frames.set(++last, callback) && last)
+  vi.stubGlobal('cancelAnimationFrame', (frame: number) => frames.delete(frame))
   const isActive = ref(true)
-  const { used: clock, leave } = mount(() => useClock(isActive))
+  const { result: clock, unmount } = mountComposable(() => useClock(isActive))
   const leaves = runs.map(clock.join)
   const now = vi.spyOn(performance, 'now').mockReturnValue(0)
   clock.togglePlay()
@@ -27,7 +25,7 @@ async function play(...runs: readonly ReturnType<typeof runOf>[]) {
     for (const callback of due) callback(time)
     return clock.playhead.value
   }
-  return { clock, show, frames, isActive, leave, leaves }
+  return { clock, show, frames, isActive, unmount, leaves }
 }
 
 test('a frame that is older than the click does not move the playhead, and one after a long time moves it a little', async () => {
@@ -69,7 +67,8 @@ test('numbers change ten times per second, and are exact when the playhead stand
   expect([99, 100, 199, 200, 230].map(readAt)).toEqual([0, 100, 100, 200, 200])
   clock.togglePlay()
   await settle()
-  expect([clock.readout.value, show(300)]).toEqual([230, 230])
+  expect(clock.readout.value).toBe(230)
+  expect(show(300)).toBe(230)
   clock.togglePlay()
   expect(clock.playhead.value).toBe(230)
 })
@@ -79,12 +78,16 @@ test('playing stops at the end once all runs are made, and then begins again at 
   const { clock, show, frames } = await play(runOf(10_000), slow)
   clock.seek(9980)
   slow.isWorking.value = true
-  expect([show(30), clock.isPlaying.value]).toEqual([10_000, true])
+  expect(show(30)).toBe(10_000)
+  expect(clock.isPlaying.value).toBe(true)
   slow.isWorking.value = false
   show(30)
-  expect([clock.isPlaying.value, clock.readout.value, frames.size]).toEqual([false, 10_000, 0])
+  expect(clock.isPlaying.value).toBe(false)
+  expect(clock.readout.value).toBe(10_000)
+  expect(frames.size).toBe(0)
   clock.togglePlay()
-  expect([clock.playhead.value, clock.isPlaying.value]).toEqual([0, true])
+  expect(clock.playhead.value).toBe(0)
+  expect(clock.isPlaying.value).toBe(true)
   clock.seek(10_000)
   clock.togglePlay()
   expect(clock.playhead.value).toBe(10_000)
@@ -94,8 +97,9 @@ test('a slide that is hidden or removed asks for no more frames', async () => {
   const hidden = await play(runOf(10_000))
   hidden.isActive.value = false
   await settle()
-  expect([hidden.frames.size, hidden.clock.isPlaying.value]).toEqual([0, false])
+  expect(hidden.frames.size).toBe(0)
+  expect(hidden.clock.isPlaying.value).toBe(false)
   const removed = await play(runOf(10_000))
-  removed.leave()
+  removed.unmount()
   expect(removed.frames.size).toBe(0)
 })

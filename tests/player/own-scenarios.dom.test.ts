@@ -1,34 +1,31 @@
 /** Scenarios that are not the kit's: from the leader's file, or from the trace of a real network. */
-import { resolveObjectURL } from 'node:buffer'
 import { gzipSync } from 'node:zlib'
 import { findScenario, Run, type Scenario } from '@peerlab/engine'
 import { defaultTopic } from '@peerlab/engine/protocols'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { PubsubTraceWriter } from '../../recording/traces/write-pubsub-trace.ts'
-import type * as LoadTrace from '../../slides/theme/player/load-trace.ts'
-import type * as Source from '../../slides/theme/player/own-scenarios.ts'
-import { load } from './support/load.ts'
-import { stubGlobals } from './support/page.ts'
+import { mockModules } from '../slides/support/mock-modules.ts'
 
 /** A page whose server names this module. */
 async function open(content?: string) {
-  const querySelector = (selector: string) =>
-    content !== undefined && selector === 'meta[name="peerlab:scenario"]' ? { content } : null
-  stubGlobals({ document: { baseURI: 'page://room/slides/', querySelector } })
+  vi.resetModules()
+  location.href = 'http://localhost/slides/'
+  document.head.innerHTML = content === undefined ? '' : `<meta name="peerlab:scenario" content="${content}">`
   const [added, told, ownScenarios] = [[] as string[], [] as string[], new Set<string>()]
-  const source = await load<typeof Source>('theme/player/own-scenarios.ts', {
+  mockModules({
     '@peerlab/engine': { addScenario: ({ id }: Scenario) => added.push(id) },
-    './idle-worker.ts': { ownScenarios, tellWorkers: (url: string) => told.push(url) },
-    'page://room/slides/own.js': { default: { ...findScenario('hello'), id: 'own' } },
-    'page://room/slides/empty.js': {},
+    '/slides/theme/player/idle-worker.ts': { ownScenarios, tellWorkers: (url: string) => told.push(url) },
+    'http://localhost/slides/own.js': { default: { ...findScenario('hello'), id: 'own' } },
+    'http://localhost/slides/empty.js': {},
   })
+  const source = await import('../../slides/theme/player/own-scenarios.ts')
   await source.loadServedScenario()
   await source.loadServedScenario()
   return { added, told, own: [...ownScenarios], problem: source.scenarioProblem }
 }
 
 test('the scenario of the server is loaded once, in the page and in its workers', async () => {
-  expect(await open('own.js')).toEqual({ added: ['own'], told: ['page://room/slides/own.js'], own: ['own'] })
+  expect(await open('own.js')).toEqual({ added: ['own'], told: ['http://localhost/slides/own.js'], own: ['own'] })
 })
 
 test('a page without one loads nothing, and a page with a broken one keeps the reason', async () => {
@@ -46,14 +43,10 @@ test('the files of a trace become one module, whether they are compressed or not
   const observe = () => [new PubsubTraceWriter((line) => lines.push(line), defaultTopic)]
   new Run({ scenario: 'gossipsub', seed: 7, parameters }, { observe }).finish()
   const modules: Blob[] = []
-  const loadScenario = async (url: string) => {
-    modules.push(resolveObjectURL(url) as Blob)
-    URL.revokeObjectURL(url)
-    return { id: 'replay' }
-  }
-  const { loadTrace } = await load<typeof LoadTrace>('theme/player/load-trace.ts', {
-    './own-scenarios.ts': { loadScenario },
-  })
+  vi.spyOn(URL, 'createObjectURL').mockImplementation((blob) => `blob:${modules.push(blob as Blob)}`)
+  const loadScenario = async () => ({ id: 'replay' })
+  mockModules({ '/slides/theme/player/own-scenarios.ts': { loadScenario } })
+  const { loadTrace } = await import('../../slides/theme/player/load-trace.ts')
   // Neither file ends with a line break.
   const last = lines.findLastIndex((line) => line.includes('deliverMessage')) + 1
   const [early, late] = [lines.slice(0, last).join('\n'), lines.slice(last).join('\n')]
@@ -63,7 +56,9 @@ test('the files of a trace become one module, whether they are compressed or not
   })
   await loadTrace([new File([gzipSync(early)], 'early.json'), new File([late], 'late.gz')])
   const [whole, parts] = await Promise.all(modules.map((blob) => blob.text()))
-  expect([modules[0]!.type, whole!.includes('export const noted'), parts]).toEqual(['text/javascript', true, whole])
+  expect(modules[0]!.type).toBe('text/javascript')
+  expect(whole).toEqual(expect.stringContaining('export const noted'))
+  expect(parts).toEqual(whole)
   for (const bytes of [Uint8Array.of(0x1f, 1, 2), Uint8Array.of(1, 0x8b, 2)])
     await expect(loadTrace([new File([bytes], 'odd.json')])).rejects.toThrow('odd.json')
 })

@@ -1,14 +1,17 @@
 /** The sources under a slide, and the lists of them at the end of a deck. */
 import { expect, test } from 'vitest'
-import type * as Source from '../../slides/theme/sources-of.ts'
-import { load } from './support/load.ts'
+import { mockModules } from '../slides/support/mock-modules.ts'
 
 const ids = [...'abcdefghijk']
 const sources = Object.fromEntries([
   ...ids.map((id) => [id, { name: id.toUpperCase(), group: 'Papers' }]),
   ['law', { name: 'LAW', group: 'Law' }],
 ])
-const open = () => load<typeof Source>('theme/sources-of.ts', { '../modules.ts': { sources } })
+
+function open() {
+  mockModules({ '/slides/modules.ts': { sources } })
+  return import('../../slides/theme/sources-of.ts')
+}
 
 test('a slide names its own run first, then its sources, and refuses a source that does not exist', async () => {
   const { namesOf } = await open()

@@ -1,12 +1,10 @@
 /** The practice site judges code inside a worker: what it tells the page, and in which order. */
 import type { Contract, Subject } from '@peerlab/engine/judging'
-import { expect, test } from 'vitest'
-import { contract as hello } from '../../labs/00-hello/contract/index.ts'
+import { expect, test, vi } from 'vitest'
 import { compile } from '../../slides/practice/compile.ts'
-import type * as Source from '../../slides/practice/judge.ts'
 import { loadCode, ownFrames } from '../../slides/practice/load-code.ts'
 import type { LabCode, News, Order } from '../../slides/practice/messages.ts'
-import { globOf, load } from './support/load.ts'
+import { mockModules } from '../slides/support/mock-modules.ts'
 
 function codeOf(source: string, others = {}): LabCode {
   return { lab: '00-hello', class: 'Hello', source, scripts: compile({ 'hello.ts': source, ...others }).scripts }
@@ -17,11 +15,10 @@ const solved = `export class Hello {
   onMessage(from, { type }) { if (type === 'hello') this.host.send(from, { type: 'welcome' }) }
 }`
 
-async function newsOf(order: Order, contract: Partial<Contract> = hello, now = () => 0): Promise<News[]> {
-  const contracts = globOf({ '../../labs/00-hello/contract/index.ts': { contract } })
-  const { judge } = await load<typeof Source>('practice/judge.ts', {
-    './contract-of.ts': await load<object>('practice/contract-of.ts', contracts),
-  })
+async function newsOf(order: Order, contract?: Partial<Contract>, now = () => 0): Promise<News[]> {
+  vi.resetModules()
+  if (contract !== undefined) mockModules({ '/slides/practice/contract-of.ts': { contractOf: () => contract } })
+  const { judge } = await import('../../slides/practice/judge.ts')
   const told: News[] = []
   await judge(order, (news) => told.push(news), now)
   return told
@@ -86,14 +83,16 @@ test('code that comes back gives a sign of life, at most five times per second',
     )
     return told.filter(({ kind }) => kind === 'alive').length
   }
-  expect([await signsAt(1199), await signsAt(1200, 1399), await signsAt(1200, 1400)]).toEqual([0, 1, 2])
+  expect(await signsAt(1199)).toBe(0)
+  expect(await signsAt(1200, 1399)).toBe(1)
+  expect(await signsAt(1200, 1400)).toBe(2)
 })
 
 test('a contract gets results as they are, errors with the student’s own lines only, and no node that it removed', async () => {
   const code = codeOf(
     `${solved}\nexport function f(a) {\n  if (a === 1) throw new Error('one')\n  if (a === 2) throw 2\n  return a\n}`,
   )
-  const use = (subject: Subject): unknown[] => {
+  const use = (subject: Subject): object => {
     subject.create({
       class: 'Hello',
       node: 1,
@@ -104,12 +103,19 @@ test('a contract gets results as they are, errors with the student’s own lines
       options: {},
     })
     const starts = (): boolean => subject.deliver(1, { kind: 'start', now: 0 }).ok
-    return [starts(), subject.remove(1) ?? starts(), ...[0, 1, 2].map((a) => subject.call('f', [a]))]
+    return {
+      startsWhenCreated: starts(),
+      startsWhenRemoved: subject.remove(1) ?? starts(),
+      replies: [0, 1, 2].map((a) => subject.call('f', [a])),
+    }
   }
   const failed = (message: unknown, stack: unknown) => ({ ok: false, error: { name: 'Error', message, stack } })
   const replies = [failed('one', expect.stringMatching(/^ {4}at hello\.ts:6:\d+$/)), failed(expect.any(String), '')]
   expect(await newsOf({ kind: 'questions', code }, using(use))).toEqual([
-    { kind: 'questions', questions: [[true, false, { ok: true, value: 0 }, ...replies]] },
+    {
+      kind: 'questions',
+      questions: [{ startsWhenCreated: true, startsWhenRemoved: false, replies: [{ ok: true, value: 0 }, ...replies] }],
+    },
   ])
 })
 
@@ -124,10 +130,8 @@ test('loaded code has the tools of a lab and one copy of each of its files, and 
       'other.ts': "import { next } from './count.ts'\nexport const first = next()",
     },
   )
-  expect([loadCode(code)['seen'], loadCode(code)['seen']]).toEqual([
-    [1, 2, 32],
-    [1, 2, 32],
-  ])
+  expect(loadCode(code)['seen']).toEqual([1, 2, 32])
+  expect(loadCode(code)['seen']).toEqual([1, 2, 32])
 })
 
 test('the student’s own frames are found in the stacks of all browsers', () => {

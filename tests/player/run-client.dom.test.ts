@@ -3,8 +3,8 @@ import type { RunSpec } from '@peerlab/engine'
 import { expect, test, vi } from 'vitest'
 import { Recorder } from '../../recording/recorder.ts'
 import type { RunClient } from '../../slides/theme/player/run-client.ts'
-import { outcomeOf, pass, settle } from './support/page.ts'
-import { pageWithWorkers } from './support/workers.ts'
+import { outcomeOf, pass, settle } from '../slides/support/page.ts'
+import { pageWithWorkers } from '../slides/support/workers.ts'
 
 const spec = { scenario: 'hello', seed: 1 }
 const ofLab = { ...spec, lab: '00-hello' }
@@ -60,7 +60,8 @@ test('a newer run replaces one that is not finished', async () => {
   const { begin, runOn, client } = await open()
   const { run, worker } = begin(client)
   await runOn(client, { ...spec, seed: 2 })
-  expect([run.error?.name, worker.isEnded]).toEqual(['Superseded', true])
+  expect(run.error?.name).toBe('Superseded')
+  expect(worker.isEnded).toBe(true)
 })
 
 test('a lab’s file runs in a sandbox of its own, and our own protocols never do', async () => {
@@ -99,9 +100,9 @@ test('one idle worker is prepared for the first run, and is known to be ready on
   }
   idle.prepareWorker()
   const progress = { kind: 'progress' }
-  expect([await isReadyAfter(progress), await isReadyAfter(ready), await isReadyAfter(progress)]).toEqual([
-    ...[false, true, true],
-  ])
+  expect(await isReadyAfter(progress)).toBe(false)
+  expect(await isReadyAfter(ready)).toBe(true)
+  expect(await isReadyAfter(progress)).toBe(true)
   expect(workers).toHaveLength(1)
 })
 
@@ -135,11 +136,10 @@ test.each(requests)(
       outcomes.push(outcomeOf(ask(client)))
       await workers[0]!.answer(said)
     }
-    expect([workers[0]!.lab, workers[0]!.asked[0]]).toEqual([
-      kind === 'call' ? calls.lab : undefined,
-      { kind, id: 1, ...body },
-    ])
-    expect([outcomes[0]!.value, outcomes[1]!.error?.message]).toEqual([value, 'no room'])
+    expect(workers[0]!.lab).toEqual(kind === 'call' ? calls.lab : undefined)
+    expect(workers[0]!.asked[0]).toEqual({ kind, id: 1, ...body })
+    expect(outcomes[0]!.value).toEqual(value)
+    expect(outcomes[1]!.error?.message).toBe('no room')
     if (kind === 'inspect') expect(outcomes[2]).toEqual({ value: null })
     else expect(outcomes[2]!.error?.message).toContain('the worker returned no')
   },
@@ -167,13 +167,12 @@ test.each([
     await pass(most - 1)
     await worker.answer({ kind: 'progress', events: 5 })
     await pass(most - 1)
-    expect([run, worker.isEnded]).toEqual([{}, false])
+    expect(run).toEqual({})
+    expect(worker.isEnded).toBe(false)
     await pass(1)
-    expect([run.error?.name, run.error?.message, worker.isEnded]).toEqual([
-      'Error',
-      expect.stringContaining(problem),
-      true,
-    ])
+    expect(run.error?.name).toBe('Error')
+    expect(run.error?.message).toEqual(expect.stringContaining(problem))
+    expect(worker.isEnded).toBe(true)
   },
 )
 
@@ -195,7 +194,8 @@ test('our own protocols may be silent for any time, even beside a question that 
   await worker.say(ready)
   const asked = outcomeOf(client.inspect({ ...question, spec: { ...spec, scenario: 'own' } }))
   await pass(3_600_000)
-  expect([run, asked]).toEqual([{}, {}])
+  expect(run).toEqual({})
+  expect(asked).toEqual({})
 })
 
 test('a worker that fails refuses all open requests, and is not used again', async () => {

@@ -1,20 +1,26 @@
 /** A student's work on the practice page: when it is kept, when it is compiled, and what can be undone. */
 import { expect, test, vi } from 'vitest'
-import type * as Compilers from '../../slides/practice/compiler.ts'
 import type { Files, Lab } from '../../slides/practice/labs.ts'
 import { strings } from '../../slides/practice/strings.ts'
-import type * as Source from '../../slides/practice/use-work.ts'
 import { keyOf, type Work } from '../../slides/practice/work.ts'
-import { load } from './support/load.ts'
-import { FakeWorker, mount, outcomeOf, pass, settle, stopTime, stubGlobals, stubWindow } from './support/page.ts'
+import { mockModules } from '../slides/support/mock-modules.ts'
+import { mountComposable, notifyStorageChange, outcomeOf, pass, settle, stopTime } from '../slides/support/page.ts'
+import { FakeWorker } from '../slides/support/workers.ts'
 
 const starter = { 'a.ts': 'start', 'b.ts': 'help' }
 const lab = { id: 'one', files: ['a.ts', 'b.ts'], exports: ['A', 'B'], starter } as unknown as Lab
 const filesOf = (text: string): Files => ({ ...starter, 'a.ts': text })
 const compiledOf = (scripts: object) => ({ scripts, faults: [] })
 
+const storage = localStorage
+const store = (work: Partial<Work>): void => storage.setItem(keyOf('one'), JSON.stringify(work))
+
+/** Returns true if the browser would ask for confirmation before closing the page. */
+const dispatchClose = (type: string): boolean => !dispatchEvent(new Event(type, { cancelable: true }))
+
 async function compilerWithWorkers() {
   stopTime()
+  vi.resetModules()
   const workers: FakeWorker[] = []
   class Worker extends FakeWorker {
     constructor() {
@@ -22,9 +28,8 @@ async function compilerWithWorkers() {
       workers.push(this)
     }
   }
-  const source = await load<typeof Compilers>('practice/compiler.ts', {
-    './compile-worker.ts?worker&inline': { default: Worker },
-  })
+  mockModules({ '/slides/practice/compile-worker.ts?worker&inline': { default: Worker } })
+  const source = await import('../../slides/practice/compiler.ts')
   /** Lets the worker answer its last request. */
   const finish = async (answer?: object): Promise<void> => {
     await settle()
@@ -34,32 +39,29 @@ async function compilerWithWorkers() {
 }
 
 async function open(before?: Work) {
-  const window = stubWindow()
-  const items = new Map(before && [[keyOf('one'), JSON.stringify(before)]])
-  const setItem = vi.fn((key: string, value: string) => void items.set(key, value))
-  stubGlobals({ localStorage: { getItem: (key: string) => items.get(key) ?? null, setItem } })
-  const { source, workers, finish } = await compilerWithWorkers()
-  const { useWork } = await load<typeof Source>('practice/use-work.ts', {
-    './compiler.ts': source,
-    './shelf.ts': await load<object>('practice/shelf.ts'),
-  })
-  const { used: page, leave } = mount(() => useWork(lab))
-  expect([page.compiled.value, page.isKept.value]).toEqual([compiledOf({}), true])
+  if (before !== undefined) store(before)
+  const setItem = vi.fn((key: string, value: string) => storage.setItem(key, value))
+  vi.stubGlobal('localStorage', { getItem: (key: string) => storage.getItem(key), setItem })
+  const { workers, finish } = await compilerWithWorkers()
+  const { useWork } = await import('../../slides/practice/use-work.ts')
+  const { result: page, unmount } = mountComposable(() => useWork(lab))
+  expect(page.compiled.value).toEqual(compiledOf({}))
+  expect(page.isKept.value).toBe(true)
   await finish()
-  const kept = (): Work | undefined => JSON.parse(items.get(keyOf('one')) ?? 'null') ?? undefined
-  return { page, leave, window, items, setItem, workers, finish, kept }
+  const kept = (): Work | undefined => JSON.parse(storage.getItem(keyOf('one')) ?? 'null') ?? undefined
+  return { page, unmount, setItem, workers, finish, kept }
 }
 
 test('a lab begins with its starter, or with the work that was kept', async () => {
   const { page, kept } = await open()
-  expect([page.work.value, page.isStarter.value, kept()]).toEqual([
-    { files: starter, passed: [], hints: {}, isUntouched: true },
-    true,
-    undefined,
-  ])
+  expect(page.work.value).toEqual({ files: starter, passed: [], hints: {}, isUntouched: true })
+  expect(page.isStarter.value).toBe(true)
+  expect(kept()).toBeUndefined()
   const work = { files: filesOf('mine'), passed: ['a'], hints: { a: 1 } }
   const later = (await open(work)).page
-  expect([later.work.value, later.isStarter.value, later.compiled.value.scripts]).toEqual([work, false, work.files])
+  expect(later.work.value).toEqual(work)
+  expect(later.isStarter.value).toBe(false)
+  expect(later.compiled.value.scripts).toEqual(work.files)
 })
 
 test('typing is kept and compiled once, after a pause', async () => {
@@ -74,7 +76,8 @@ test('typing is kept and compiled once, after a pause', async () => {
   await finish()
   page.settle()
   expect(kept()).toEqual({ files: filesOf('mine'), passed: ['a'], hints: {}, editedAt: expect.any(Number) as number })
-  expect([setItem.mock.calls.length, page.compiled.value.scripts]).toEqual([1, filesOf('mine')])
+  expect(setItem).toHaveBeenCalledTimes(1)
+  expect(page.compiled.value.scripts).toEqual(filesOf('mine'))
 })
 
 const textsOf = (work: Work | undefined) => ({
@@ -111,17 +114,17 @@ test('keeps both versions when Undo is used on work stored by an earlier release
 })
 
 test('keeps both versions, and says so, when two tabs edit a lab at the same time', async () => {
-  const { page, window, items, kept } = await open()
+  const { page, kept } = await open()
   page.change({ files: filesOf('mine') })
-  items.set(keyOf('one'), JSON.stringify({ files: filesOf('theirs') }))
-  window.fire('storage', { key: keyOf('one') })
+  store({ files: filesOf('theirs') })
+  notifyStorageChange(keyOf('one'))
   expect(textsOf(kept())).toEqual({ current: 'mine', versions: ['theirs'] })
   expect(page.notice.value).toBe(strings.versions.conflict)
 })
 
 test('a check result from a stale tab does not overwrite newer code', async () => {
-  const { page, items, kept } = await open()
-  items.set(keyOf('one'), JSON.stringify({ files: filesOf('theirs') }))
+  const { page, kept } = await open()
+  store({ files: filesOf('theirs') })
   page.change({ passed: ['a'] })
   page.settle()
   expect(kept()).toMatchObject({ files: filesOf('theirs'), passed: ['a'] })
@@ -152,43 +155,45 @@ test('a check gets the code as it stands, and nothing if that has a fault or was
   const faulty = codeAfter('(')
   await finish({ scripts: {}, faults: [{}] })
   expect(newest.value).toEqual({ lab: 'one', scripts: filesOf('mine'), class: 'A', source: 'mine' })
-  expect([replaced, faulty]).toStrictEqual([{ value: undefined }, { value: undefined }])
+  expect(replaced).toStrictEqual({ value: undefined })
+  expect(faulty).toStrictEqual({ value: undefined })
 })
 
 test('a window follows what a different window keeps of the same lab', async () => {
-  const { page, window, items, finish } = await open()
-  items.set(keyOf('one'), JSON.stringify({ files: filesOf('theirs') }))
-  window.fire('storage', { key: keyOf('two') })
+  const { page, finish } = await open()
+  store({ files: filesOf('theirs') })
+  notifyStorageChange(keyOf('two'))
   expect(page.isStarter.value).toBe(true)
-  window.fire('storage', { key: keyOf('one') })
+  notifyStorageChange(keyOf('one'))
   await finish()
-  expect([page.work.value.files, page.compiled.value.scripts]).toEqual([filesOf('theirs'), filesOf('theirs')])
-  items.clear()
-  window.fire('storage', { key: keyOf('one') })
+  expect(page.work.value.files).toEqual(filesOf('theirs'))
+  expect(page.compiled.value.scripts).toEqual(filesOf('theirs'))
+  storage.clear()
+  notifyStorageChange(keyOf('one'))
   expect(page.work.value.files, 'the last copy stays on the screen').toEqual(filesOf('theirs'))
 })
 
 test.each(['pagehide', 'beforeunload', 'a different lab'])('the last keys before %s are not lost', async (how) => {
-  const { page, window, leave, kept } = await open()
-  const preventDefault = vi.fn()
+  const { page, unmount, kept } = await open()
   page.change({ files: filesOf('mine') })
-  if (how === 'a different lab') leave()
-  else window.fire(how, { preventDefault })
-  expect([kept()?.files, preventDefault.mock.calls]).toEqual([filesOf('mine'), []])
+  if (how === 'a different lab') unmount()
+  else expect(dispatchClose(how), 'asks for confirmation').toBe(false)
+  expect(kept()?.files).toEqual(filesOf('mine'))
 })
 
 test('a page warns before it is closed if its work could not be kept, and leaves nothing behind', async () => {
-  const { page, window, setItem, leave, workers } = await open()
-  const preventDefault = vi.fn()
+  const { page, setItem, unmount, workers } = await open()
   setItem.mockImplementation(() => {
     throw new Error('full')
   })
   page.change({ files: filesOf('mine') })
-  window.fire('beforeunload', { preventDefault })
-  expect([page.isKept.value, preventDefault.mock.calls.length]).toEqual([false, 1])
-  leave()
+  expect(dispatchClose('beforeunload'), 'asks for confirmation').toBe(true)
+  expect(page.isKept.value).toBe(false)
+  unmount()
   await settle()
-  expect([window.all, workers.map(({ isEnded }) => isEnded), vi.getTimerCount()]).toEqual([[], [true], 0])
+  expect(dispatchClose('beforeunload'), 'asks for confirmation after unmounting').toBe(false)
+  expect(workers).toMatchObject([{ isEnded: true }])
+  expect(vi.getTimerCount()).toBe(0)
 })
 
 test('the compiler works on one text at a time in one worker, and skips outdated texts', async () => {
@@ -201,7 +206,8 @@ test('the compiler works on one text at a time in one worker, and skips outdated
   await finish()
   await finish()
   expect([first, ...later].map(({ value }) => value?.scripts['a.ts'])).toEqual(['1', undefined, '3'])
-  expect([workers.map(({ asked }) => asked.length), vi.getTimerCount()]).toEqual([[2], 0])
+  expect(workers.map(({ asked }) => asked.length)).toEqual([2])
+  expect(vi.getTimerCount()).toBe(0)
 })
 
 test.each([

@@ -1,22 +1,17 @@
 /** What the leader's window asks, types and counts. That it stands in all windows, tests/browser/stage.test.ts shows. */
 import { expect, test, vi } from 'vitest'
-import type * as Votes from '../../slides/theme/components/votes.ts'
-import type * as Countdown from '../../slides/theme/stage-client/countdown.ts'
-import type * as Polls from '../../slides/theme/stage-client/polls.ts'
 import { countdownEntry, placeEntry, questionEntry, votesEntry } from '../../stage/messages.ts'
 import { cases, fc } from '../support/fast-check.ts'
-import { load } from './support/load.ts'
-import { joinRoom } from './support/page.ts'
+import { joinRoom } from '../slides/support/room.ts'
 
 /** A leader's window in a new room. */
 async function open() {
-  const { state, ...window } = await joinRoom()
-  const standIns = { './room-state.ts': state, '../stage-client/room-state.ts': state }
+  const window = await joinRoom()
   return {
     ...window,
-    ...(await load<typeof Votes>('theme/components/votes.ts', standIns)),
-    ...(await load<typeof Countdown>('theme/stage-client/countdown.ts', standIns)),
-    ...(await load<typeof Polls>('theme/stage-client/polls.ts', standIns)),
+    ...(await import('../../slides/theme/components/votes.ts')),
+    ...(await import('../../slides/theme/stage-client/countdown.ts')),
+    ...(await import('../../slides/theme/stage-client/polls.ts')),
   }
 }
 
@@ -27,8 +22,11 @@ test('hands are whole numbers from 0 to 999, whatever is typed, and change no ot
       votes.setHands(id, 3, 0, 8)
       votes.setHands(id, 3, 1, typed)
       const [first, count, last] = votes.of(id, 3).counts
-      expect([first, last]).toEqual([8, 0])
-      expect(Number.isInteger(count) && count! >= 0 && count! <= 999).toBe(true)
+      expect(first).toBe(8)
+      expect(last).toBe(0)
+      expect(count).toSatisfy(Number.isInteger)
+      expect(count).toBeGreaterThanOrEqual(0)
+      expect(count).toBeLessThanOrEqual(999)
       if (Number.isInteger(typed) && typed >= 0 && typed <= 999) expect(count).toBe(typed)
     }),
     cases(200),
@@ -64,7 +62,8 @@ test('a countdown ends at 0, and a new one ends the one before it', async () => 
   expect(after(2)).toEqual([3, undefined])
   countdown.start('two', 5)
   expect(after(2)).toEqual([undefined, 3])
-  expect([after(60), vi.getTimerCount()]).toEqual([[undefined, 0], 0])
+  expect(after(60)).toEqual([undefined, 0])
+  expect(vi.getTimerCount()).toBe(0)
   // Only a start may replace the countdown of a different window.
   expect((await takeSaid()).slice(0, 4).map(({ goesOn }) => goesOn)).toEqual([false, true, true, false])
 })
@@ -88,5 +87,6 @@ test('a question on the spur of the moment is open at its slide, until the leade
   goTo(4)
   expect(polls.open()).toMatchObject({ text: 'Clear?', slide: 4 })
   polls.end()
-  expect([polls.open(), room.get(questionEntry)]).toEqual([undefined, undefined])
+  expect(polls.open()).toBeUndefined()
+  expect(room.get(questionEntry)).toBeUndefined()
 })

@@ -1,9 +1,8 @@
 /** What Slidev's own server and a build get from the stage. The stage itself has its tests in tests/stage. */
 import { EventEmitter } from 'node:events'
 import { expect, test, vi } from 'vitest'
-import type * as Source from '../../slides/theme/stage-client/stage-plugin.ts'
-import { load } from './support/load.ts'
-import { settle } from './support/page.ts'
+import { mockModules } from '../slides/support/mock-modules.ts'
+import { settle } from '../slides/support/page.ts'
 
 type Request = { readonly url: string }
 
@@ -15,23 +14,24 @@ async function open() {
     }
     open = () => () => done.push('room closed')
   }
-  const { stagePlugin } = await load<typeof Source>('theme/stage-client/stage-plugin.ts', {
-    '../../../stage/room.ts': { Room },
-    '../../../course/labs/starter-code.ts': {
+  mockModules({
+    '/stage/room.ts': { Room },
+    '/course/labs/starter-code.ts': {
       readStarterCode: async (root: string, lab: string) => (lab === 'notes' ? undefined : { name: `${root}/${lab}` }),
     },
-    '../../../stage/workspace.ts': {
+    '/stage/workspace.ts': {
       labsIn: () => ['notes', 'one'],
       watchWorkspace: (workspace: string) => () => done.push(`${workspace} not watched`),
       answerLabCode: async (_: string, { url }: Request) => url === '/code',
     },
-    '../../../recording/make-recordings.ts': {
+    '/recording/make-recordings.ts': {
       recordingMaker: () => async (file: string) => {
         if (file.endsWith('broken')) throw new Error('no thread')
         return undefined
       },
     },
   })
+  const { stagePlugin } = await import('../../slides/theme/stage-client/stage-plugin.ts')
   return { plugin: stagePlugin('mine', 'peerlab'), done }
 }
 
@@ -39,7 +39,8 @@ test('an author’s server has a room and watches the workspace until it closes'
   const { plugin, done } = await open()
   const use = vi.fn()
   plugin.configureServer({ httpServer: null, middlewares: { use } })
-  expect([done, use.mock.calls]).toEqual([[], []])
+  expect(done).toEqual([])
+  expect(use).not.toHaveBeenCalled()
   const server = new EventEmitter()
   plugin.configureServer({ httpServer: server as never, middlewares: { use } })
   expect(done.splice(0)).toEqual(['everyone leads: true'])

@@ -1,10 +1,11 @@
 /** A window is at the slide and click of the room, with Slidev's routes. */
 import { expect, test, vi } from 'vitest'
 import { ref } from 'vue'
-import { createMemoryHistory, createRouter, type Router } from 'vue-router'
+import { createMemoryHistory, createRouter } from 'vue-router'
 import { placeEntry, type Place } from '../../stage/messages.ts'
-import { load } from './support/load.ts'
-import { joinRoom, settle } from './support/page.ts'
+import { mockModules } from '../slides/support/mock-modules.ts'
+import { settle } from '../slides/support/page.ts'
+import { joinRoom } from '../slides/support/room.ts'
 
 const slides = ref(['One', 'Two', undefined, 'Four'].map((title, i) => ({ no: i + 1, meta: { slide: { title } } })))
 const pages = ['notes', 'notes-edit', 'overview', 'entry', 'glossary']
@@ -15,22 +16,20 @@ const routes = [
 ].map((route) => ({ ...route, component: {} }))
 
 async function open(leads: boolean, address: string, place?: Place) {
-  const { state, takeSaid, tell } = await joinRoom(leads)
+  const { takeSaid, tell } = await joinRoom(leads)
   if (place !== undefined) await tell(placeEntry, place)
   const [disableBuiltinSync, onSharedUpdate, shareState] = [vi.fn(), vi.fn(), vi.fn()]
-  const { followPlace } = await load<{ followPlace(router: Router): Promise<void> }>(
-    'theme/stage-client/follow-place.ts',
-    {
-      '#slidev/slides': { slides },
-      '@slidev/client': { disableBuiltinSync, onSharedUpdate },
-      './room-state.ts': state,
-      './share-state.ts': { shareState },
-    },
-  )
+  mockModules({
+    '#slidev/slides': { slides },
+    '@slidev/client': { disableBuiltinSync, onSharedUpdate },
+    '/slides/theme/stage-client/share-state.ts': { shareState },
+  })
+  const { followPlace } = await import('../../slides/theme/stage-client/follow-place.ts')
   const router = createRouter({ history: createMemoryHistory(), routes })
   void router.push(address)
   await followPlace(router)
-  expect([disableBuiltinSync.mock.calls.length, shareState.mock.calls.length]).toEqual([1, 1])
+  expect(disableBuiltinSync).toHaveBeenCalledTimes(1)
+  expect(shareState).toHaveBeenCalledTimes(1)
   const at = (): string => router.currentRoute.value.fullPath
   return {
     ...{ at, router, onSharedUpdate },
@@ -73,7 +72,8 @@ test.each([
     expect(at()).toBe(first)
     await roomGoesTo({ slide: 2, clicks: 0 })
     await roomGoesTo(null)
-    expect([at(), await placesSaid()]).toEqual([next, []])
+    expect(at()).toEqual(next)
+    expect(await placesSaid()).toEqual([])
     expect(onSharedUpdate.mock.calls).toEqual([[{ page: 3, clicks: 2 }], [{ page: 2, clicks: 0 }]])
   },
 )
@@ -85,7 +85,8 @@ test('a leader’s window does not pull the room back to a place that it only fo
   await roomGoesTo({ slide: 2, clicks: 0 })
   await settle()
   remove()
-  expect([at(), await placesSaid()]).toEqual(['/2', []])
+  expect(at()).toBe('/2')
+  expect(await placesSaid()).toEqual([])
   for (const to of ['/3', '/2']) await go(to)
   expect(await placesSaid()).toMatchObject([{ slide: 3 }, { slide: 2 }])
 })

@@ -2,8 +2,7 @@
 import { expect, test, vi } from 'vitest'
 import type { LoadedLab } from '../../recording/loaded-lab.ts'
 import type { Order } from '../../slides/practice/messages.ts'
-import { load } from './support/load.ts'
-import { stubGlobals } from './support/page.ts'
+import { mockModules } from '../slides/support/mock-modules.ts'
 
 interface Channel {
   listen(hear: (request: unknown) => void): void
@@ -27,24 +26,26 @@ function sandbox() {
 
 async function ofSlides(isSandboxed: boolean) {
   const box = sandbox()
-  await load('theme/player/worker.ts', {
-    '../sandbox/hide-crypto.ts': {},
-    '../sandbox/inside.ts': { insideSandbox: box.insideSandbox, isSandboxed },
-    '../../../course/labs/bare-realm.ts': { leaveOnlyTheLanguage: box.leaveOnlyTheLanguage },
-    './serve-runs.ts': { serveRuns: box.serveRuns },
+  mockModules({
+    '/slides/theme/sandbox/hide-crypto.ts': {},
+    '/slides/theme/sandbox/inside.ts': { insideSandbox: box.insideSandbox, isSandboxed },
+    '/course/labs/bare-realm.ts': { leaveOnlyTheLanguage: box.leaveOnlyTheLanguage },
+    '/slides/theme/player/serve-runs.ts': { serveRuns: box.serveRuns },
   })
+  await import('../../slides/theme/player/worker.ts')
   return box
 }
 
 async function ofPractice(judge: (order: Order, tell: Channel['tell']) => Promise<void>) {
   const box = sandbox()
-  await load('practice/worker.ts', {
-    '../theme/sandbox/hide-crypto.ts': {},
-    '../theme/sandbox/inside.ts': { insideSandbox: box.insideSandbox },
-    '../../course/labs/bare-realm.ts': { leaveOnlyTheLanguage: box.leaveOnlyTheLanguage },
-    '../theme/player/serve-runs.ts': { serveRuns: box.serveRuns },
-    './judge.ts': { judge },
+  mockModules({
+    '/slides/theme/sandbox/hide-crypto.ts': {},
+    '/slides/theme/sandbox/inside.ts': { insideSandbox: box.insideSandbox },
+    '/course/labs/bare-realm.ts': { leaveOnlyTheLanguage: box.leaveOnlyTheLanguage },
+    '/slides/theme/player/serve-runs.ts': { serveRuns: box.serveRuns },
+    '/slides/practice/judge.ts': { judge },
   })
+  await import('../../slides/practice/worker.ts')
   return box
 }
 
@@ -52,22 +53,26 @@ const send = (data: unknown): void => (globalThis as unknown as { onmessage(even
 
 test('a worker of the slides that is not in a sandbox serves its page, and refuses to run a lab’s file', async () => {
   const [told, heard]: [unknown[], unknown[]] = [[], []]
-  stubGlobals({ onmessage: null, postMessage: (news: object) => told.push(news) })
+  vi.stubGlobal('onmessage', null)
+  vi.stubGlobal('postMessage', (news: object) => told.push(news))
   const [channel, loadLab] = (await ofSlides(false)).serveRuns.mock.lastCall!
   channel.listen((request) => heard.push(request))
   send('request')
   channel.tell({ kind: 'ready' })
-  expect([heard, told]).toEqual([['request'], [{ kind: 'ready' }]])
+  expect(heard).toEqual(['request'])
+  expect(told).toEqual([{ kind: 'ready' }])
   expect(loadLab).toThrow('runs in a sandbox')
 })
 
 test('in a sandbox it runs the file that it was given, and prints its first thousand lines', async () => {
   const printed: string[] = []
-  stubGlobals({ console: Object.create(console, { log: { value: (text: string) => printed.push(text) } }) })
+  vi.stubGlobal('console', Object.create(console, { log: { value: (text: string) => printed.push(text) } }))
   const { begin, print, callLab } = await ofSlides(true)
   begin({ name: 'a.ts', className: 'A', source: '', code: 'var lab = { seven: () => 7 }' })
   for (let line = 1; line <= 1002; line++) print(`${line}`)
-  expect([printed.length, printed.at(-1), await callLab('seven')]).toEqual([1000, '1000', { ok: true, value: 7 }])
+  expect(printed).toHaveLength(1000)
+  expect(printed.at(-1)).toBe('1000')
+  expect(await callLab('seven')).toEqual({ ok: true, value: 7 })
 })
 
 const code = { lab: '00-hello', class: 'A', source: '', scripts: { 'a.ts': 'exports.seven = () => 7' } }
@@ -76,7 +81,8 @@ test('a worker of the practice site runs the code of the editor for a player, an
   const { begin, print, callLab, told } = await ofPractice(async (_, tell) => tell({ kind: 'done' }))
   await begin({ kind: 'runs', code })
   print('hello')
-  expect([await callLab('seven'), told]).toEqual([{ ok: true, value: 7 }, []])
+  expect(await callLab('seven')).toEqual({ ok: true, value: 7 })
+  expect(told).toEqual([])
 })
 
 test('while it judges, it shows the first 4000 characters that the code prints, and tells of its own failure', async () => {
@@ -96,8 +102,9 @@ test('while it judges, it shows the first 4000 characters that the code prints, 
 
 test('the worker that compiles answers files with their scripts', async () => {
   const told: unknown[] = []
-  stubGlobals({ onmessage: null, postMessage: (news: object) => told.push(news) })
-  await load('practice/compile-worker.ts')
+  vi.stubGlobal('onmessage', null)
+  vi.stubGlobal('postMessage', (news: object) => told.push(news))
+  await import('../../slides/practice/compile-worker.ts')
   send({ 'a.ts': 'let a: number' })
   expect(told).toEqual([{ scripts: { 'a.ts': expect.stringMatching(/let a$/) }, faults: [] }])
 })

@@ -4,8 +4,7 @@ import { readManifests } from '../../cli/labs/manifest.ts'
 import type { Manifest } from '../../course/labs/manifest.ts'
 import { onePagePlugin } from '../../slides/practice/one-page-plugin.ts'
 import { readmePlugin } from '../../slides/practice/readme-plugin.ts'
-import type * as Starters from '../../slides/practice/starters-plugin.ts'
-import { load } from './support/load.ts'
+import { mockModules } from '../slides/support/mock-modules.ts'
 
 const defaultOf = (code: string | undefined): unknown => JSON.parse(code!.replace('export default ', ''))
 
@@ -48,12 +47,13 @@ test('each command in a README that the page can do gets a button, in a block an
 
 test('the site has the starter of every file of every lab, and is not built without one', async () => {
   let missing = ''
-  const { startersPlugin } = await load<typeof Starters>('practice/starters-plugin.ts', {
+  mockModules({
     // The real one may ask git.
-    '../../course/labs/starter.ts': {
+    '/course/labs/starter.ts': {
       findStarter: (_root: string, { id }: Manifest, file: string) => (id === missing ? undefined : `${id}/${file}`),
     },
   })
+  const { startersPlugin } = await import('../../slides/practice/starters-plugin.ts')
   const plugin = startersPlugin()
   const id = plugin.resolveId('virtual:starters')!
   const wanted = readManifests().map(({ id: lab, files }) => [
@@ -61,7 +61,8 @@ test('the site has the starter of every file of every lab, and is not built with
     Object.fromEntries(files.map((file) => [file, `${lab}/${file}`])),
   ])
   expect(defaultOf(plugin.load(id))).toEqual(Object.fromEntries(wanted))
-  expect([plugin.resolveId('vue'), plugin.load('virtual:starters')]).toEqual([undefined, undefined])
+  expect(plugin.resolveId('vue')).toBeUndefined()
+  expect(plugin.load('virtual:starters')).toBeUndefined()
   missing = '00-hello'
   expect(() => plugin.load(id)).toThrow('does not have the starter of labs/00-hello/hello.ts')
 })

@@ -1,0 +1,46 @@
+/** The slides and the practice site discover labs and views from their directories. */
+import { mount } from '@vue/test-utils'
+import { expect, test, vi } from 'vitest'
+import { h } from 'vue'
+import { readManifests } from '../../cli/labs/manifest.ts'
+import { courseModules } from '../../slides/modules.ts'
+import { mockModules } from '../slides/support/mock-modules.ts'
+
+const manifests = readManifests()
+
+test('a slide finds the labs of its module without the warm-up, and the lab, file and tasks of a scenario', async () => {
+  const { labsOf, labFor, fileOf, tasksOf } = await import('../../slides/theme/labs.ts')
+  const [warmUp, gossip] = ['00-hello', '03-gossip'].map((id) => manifests.find((each) => each.id === id)!)
+  expect(labsOf(gossip.module)).toEqual(['03-gossip'])
+  expect(labsOf(warmUp.module)).not.toContain('00-hello')
+  expect(fileOf(labFor(gossip.scenario))).toBe(`labs/03-gossip/${gossip.files[0]}`)
+  expect(tasksOf('03-gossip').map(({ id }) => id)).toEqual(gossip.tasks.map(({ id }) => id))
+  expect(tasksOf('none')).toEqual([])
+  expect(() => labFor('none')).toThrow('no lab runs in the scenario "none"')
+  expect(() => fileOf('none')).toThrow('there is no lab "none"')
+})
+
+test('the practice site lists all labs in order, each with its own starter and README', async () => {
+  const ids = manifests.map(({ id }) => id).sort()
+  const starters = Object.fromEntries(ids.map((id) => [id, { 'a.ts': id }]))
+  mockModules({ 'virtual:starters': { default: starters } })
+  const { labs } = await import('../../slides/practice/labs.ts')
+  // Without the site's README plugin, importing a README yields its path.
+  expect(labs).toMatchObject(ids.map((id) => ({ id, starter: { 'a.ts': id }, readme: `/labs/${id}/README.md` })))
+})
+
+test('a scenario has the views that its module brings, and otherwise the network', async () => {
+  for (const { id } of courseModules) mockModules({ [`/slides/${id}/views/index.ts`]: { views: { [id]: [{ id }] } } })
+  const network = { name: 'network' }
+  mockModules({
+    '/slides/theme/components/DemoNetwork.vue': { default: network },
+    '/slides/theme/views/WorldMap.vue': { __esModule: true, default: { render: () => 'The map' } },
+  })
+  const { world } = await import('../../slides/theme/views/view.ts')
+  const { viewsOf } = await import('../../slides/theme/views/views.ts')
+  expect(viewsOf('03-gossip')).toEqual([{ id: '03-gossip' }])
+  expect(viewsOf('none')).toMatchObject([{ id: 'network', component: network }])
+  const page = mount(() => h(world.component))
+  await vi.dynamicImportSettled()
+  expect(page.html()).toBe('The map')
+})

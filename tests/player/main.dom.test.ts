@@ -1,0 +1,152 @@
+/** How the decks, the page for phones and the practice site begin. */
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { isReactive, shallowRef } from 'vue'
+import { stageTag } from '../../stage/messages.ts'
+import { mockModules } from '../slides/support/mock-modules.ts'
+import { pass, setColorScheme, settle, stopTime } from '../slides/support/page.ts'
+
+const slideOf = (title: string, frontmatter: object, noteHTML = '') => ({
+  meta: { clicks: 6, slide: { title, frontmatter, noteHTML } },
+})
+
+/** The evening about NAT has module 7, a break and a lab. */
+const course = [
+  slideOf('Welcome', {}),
+  slideOf('Agenda', { agenda: true }),
+  slideOf('Gossip', { module: '03-gossip' }),
+  slideOf('Push', {}),
+  slideOf('NAT', { module: '07-nat' }, '<p>See slides 1, 2 and 3. Module 3 had it. Module 7 has it.</p>'),
+  slideOf('About a different lab', { lab: '03-gossip' }),
+  slideOf('Quiz', { clicks: 6, recalls: [3, 4, 7] }),
+]
+
+async function startDecks({ shows = '', isServed = true, isAuthor = false, href = 'http://localhost/1' }) {
+  stopTime()
+  const done: string[] = []
+  const note = (name: string) => (): void => void done.push(name)
+  const slides = shallowRef(course as ((typeof course)[number] & { readonly no?: number })[])
+  vi.resetModules()
+  location.href = href
+  vi.stubGlobal('requestAnimationFrame', (callback: () => void) => callback())
+  vi.stubGlobal('viteHot', isAuthor ? {} : undefined)
+  const observe = vi.spyOn(MutationObserver.prototype, 'observe')
+  onTestFinished(() => observe.mock.contexts.forEach((observer) => observer.disconnect()))
+  mockModules({
+    '#slidev/slides': { slides },
+    '@slidev/types': { defineAppSetup: (own: unknown) => own },
+    '/slides/theme/components/Demo.vue': {},
+    '/slides/theme/notes/load-notes.ts': { loadNotes: note('notes') },
+    '/slides/theme/player/idle-worker.ts': { prepareWorker: note('worker') },
+    '/slides/theme/player/own-scenarios.ts': { loadServedScenario: note('scenario') },
+    '/slides/theme/stage-client/connect-to-stage.ts': { connectToStage: note('server') },
+    '/slides/theme/stage-client/connect-windows.ts': { connectWindows: note('windows') },
+    '/slides/theme/stage-client/follow-place.ts': { followPlace: note('follow') },
+    '/slides/theme/stage-client/give-keyboard-back.ts': { giveKeyboardBack: note('keyboard') },
+    '/slides/theme/stage-client/room-state.ts': { joinRoom: (connect: () => void) => connect() },
+    '/slides/theme/stage-client/served.ts': { isServed, shows },
+  })
+  const { default: setUp } = await import('../../slides/theme/setup/main.ts')
+  await setUp({ router: {} })
+  return { done, count: document.documentElement.dataset['slides'], slides: slides.value }
+}
+
+test.each([
+  ['a room', {}, ['server', 'follow'], '6'],
+  ['a published site', { isServed: false }, ['windows'], '6'],
+  ['an author', { isAuthor: true }, ['server'], '7'],
+  ['an author of one module', { isAuthor: true, shows: '03-gossip' }, ['server'], '2'],
+])('the decks of %s connect in their own way, and count the slides that they show', async (_, how, steps, slides) => {
+  const { done, count } = await startDecks(how)
+  expect(done).toEqual(['scenario', 'notes', 'keyboard', ...steps])
+  expect(count).toEqual(slides)
+})
+
+test('a workshop numbers its slides from 1, and fits titles, clicks and notes to what it shows', async () => {
+  const { slides } = await startDecks({ shows: 'evening-nat' })
+  const titles = ['Welcome', 'NAT', 'Quiz', 'Break', 'Lab 07-nat', 'The end']
+  expect(slides).toMatchObject(titles.map((title, i) => ({ no: i + 1, meta: { slide: { no: i + 1, title } } })))
+  expect(slides.map(({ meta }) => meta.clicks)).toEqual([6, 6, 2, 6, 6, 6])
+  expect(slides.slice(1).map(({ meta }) => meta.slide.frontmatter)).toMatchObject([
+    ...[{ module: '07-nat' }, { clicks: 2 }],
+    ...[1, 2, 3].map((agenda) => ({ agenda })),
+  ])
+  expect(slides[1]!.meta.slide.noteHTML).toBe('<p>See slides 2, 2 (left out) and 3. Module 7 has it.</p>')
+  expect(isReactive(slides[0]!.meta)).toBe(true)
+})
+
+test('the simulator starts once, after the first slide is painted; in the playground it starts first', async () => {
+  const { done } = await startDecks({})
+  const workersAfterRendering = async (html: string): Promise<number> => {
+    document.body.innerHTML = html
+    await pass(0)
+    await vi.dynamicImportSettled()
+    return done.filter((step) => step === 'worker').length
+  }
+  expect(await workersAfterRendering('<p>Loading</p>')).toBe(0)
+  expect(await workersAfterRendering('<div class="slidev-layout">1</div>')).toBe(1)
+  expect(await workersAfterRendering('<div class="slidev-layout">2</div>')).toBe(1)
+  expect((await startDecks({ href: 'http://localhost/playground/gossip' })).done[0]).toBe('worker')
+})
+
+test('the routes of Slidev stay, and each page beside the slides loads its own component', async () => {
+  const names = ['Playground', 'Glossary', 'FieldGuide']
+  mockModules({
+    '@slidev/types': { defineRoutesSetup: (own: unknown) => own },
+    ...Object.fromEntries(names.map((name) => [`/slides/theme/pages/${name}.vue`, { default: name }])),
+  })
+  const { default: setUp } = await import('../../slides/theme/setup/routes.ts')
+  const [own, ...pages] = setUp([{ path: '/:no' }])
+  expect([own, ...pages].map((route) => route!.path.split('/')[1])).toEqual([
+    ':no',
+    'playground',
+    'glossary',
+    'systems',
+  ])
+  expect(await Promise.all(pages.map(async (page) => (await page.component()).default))).toEqual(names)
+})
+
+test.each([
+  ['a server of ours', `<meta name="${stageTag}" content="half-day">`, '?shows=other', undefined, true, 'half-day'],
+  ['a server that prints', '', '?shows=03-gossip', {}, true, '03-gossip'],
+  ['a published site', '', '', undefined, false, ''],
+])('a page knows that it is served by %s, and what it shows', async (_, tag, search, hot, isServed, shows) => {
+  document.head.innerHTML = tag
+  location.href = `http://localhost/${search}`
+  vi.stubGlobal('viteHot', hot)
+  const served = await import('../../slides/theme/stage-client/served.ts')
+  expect({ ...served }).toEqual({ isServed, shows })
+})
+
+const app = { default: { render: () => 'The app' } }
+
+test('the phone page follows the system color scheme, and renders once it has joined the session', async () => {
+  document.body.innerHTML = '<div id="app"></div>'
+  let textWhileJoining: string | undefined
+  const joinRoom = async (): Promise<void> => {
+    await settle()
+    textWhileJoining = document.body.textContent
+  }
+  setColorScheme('light')
+  mockModules({ '/slides/phone/App.vue': app, '/slides/theme/stage-client/room-state.ts': { joinRoom } })
+  await import('../../slides/phone/main.ts')
+  expect(textWhileJoining).toBe('')
+  expect(document.body.textContent).toBe('The app')
+  expect(document.documentElement.className).toBe('')
+  setColorScheme('dark')
+  expect(document.documentElement.className).toBe('dark')
+})
+
+test('the practice site follows the system color scheme, and its demos are always active', async () => {
+  document.body.innerHTML = '<div id="app"></div>'
+  setColorScheme('light')
+  mockModules({ '/slides/practice/App.vue': app })
+  await import('../../slides/practice/main.ts')
+  const { useDarkMode, useIsSlideActive, useSlideContext } = await import('../../slides/practice/no-slides.ts')
+  expect(document.body.textContent).toBe('The app')
+  expect(document.documentElement.className).toBe('')
+  setColorScheme('dark')
+  expect(document.documentElement.className).toBe('dark')
+  expect(useDarkMode().isDark.value).toBe(true)
+  expect(useIsSlideActive().value).toBe(true)
+  expect(useSlideContext).toThrow('there is no slide here')
+})

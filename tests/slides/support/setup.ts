@@ -1,0 +1,34 @@
+/** The DOM tests share one process and one window for speed, so we restore both to a blank page around each test. */
+import { config, disableAutoUnmount, enableAutoUnmount } from '@vue/test-utils'
+import { afterEach, beforeEach, vi } from 'vitest'
+import { resizeWindow } from './page.ts'
+
+/** If Vue rethrew these itself, its scheduler would stay blocked for all later tests. */
+const componentErrors: unknown[] = []
+config.global.config.errorHandler = (error) => void componentErrors.push(error)
+
+beforeEach(() => {
+  vi.resetModules()
+  vi.stubGlobal('fetch', () => Promise.reject(new TypeError('Failed to fetch')))
+  vi.spyOn(globalThis, 'addEventListener')
+  location.href = 'http://localhost/'
+  resizeWindow(1280)
+})
+
+afterEach(() => {
+  // Some modules add listeners on import and never remove them.
+  for (const listener of vi.mocked(addEventListener).mock.calls) removeEventListener(...listener)
+  vi.useRealTimers()
+  vi.unstubAllGlobals()
+  vi.unstubAllEnvs()
+  vi.restoreAllMocks()
+  localStorage.clear()
+  document.head.replaceChildren()
+  document.body.replaceChildren()
+  if (componentErrors.length > 0) throw componentErrors.splice(0)[0]
+})
+
+// This file runs once per test file, but Vue Test Utils accepts only one hook at a time.
+disableAutoUnmount()
+// Hooks run in reverse order, so components unmount before the cleanup above.
+enableAutoUnmount(afterEach)
