@@ -1,0 +1,68 @@
+import { mount } from '@vue/test-utils'
+import { expect, test } from 'vitest'
+import { strings } from '../../../slides/phone/strings.ts'
+import { castEntry, demoEntry, lockedEntry, placeEntry, questionEntry, turnoutEntry } from '../../../stage/messages.ts'
+import { click } from '../support/page.ts'
+import { joinAsParticipant } from '../support/participant.ts'
+
+const question = { id: 'q', slide: 1, title: 'Gossip', text: 'How many peers?', options: [], typed: 'text' }
+
+async function open() {
+  const server = await joinAsParticipant()
+  await server.tell(placeEntry, { slide: 1, clicks: 0 })
+  const page = mount((await import('../../../slides/phone/App.vue')).default)
+  await server.accept()
+  return { server, page }
+}
+
+test('shows a question only while the presenter is on its slide', async () => {
+  const { server, page } = await open()
+  await server.tell(questionEntry, question)
+  expect(page.get('main').text()).toContain(question.text)
+  await server.tell(placeEntry, { slide: 2, clicks: 0 })
+  expect(page.get('main').text()).toBe(strings.waiting)
+})
+
+test('does not carry a typed answer over to the next question', async () => {
+  const { server, page } = await open()
+  await server.tell(questionEntry, question)
+  await page.get('main input').setValue('twelve')
+  await server.tell(questionEntry, { ...question, id: 'next' })
+  expect(page.get('main input').element.value).toBe('')
+})
+
+test('fetches the score after an answer is revealed', async () => {
+  const { server, page } = await open()
+  await server.tell(turnoutEntry, { phones: 1, asked: 2, best: [] })
+  await server.accept({ right: 1 })
+  expect(page.get('header').text()).toContain(strings.score(1, 2))
+})
+
+test('shows a server error until the next request succeeds', async () => {
+  const { server, page } = await open()
+  await server.tell(questionEntry, question)
+  await server.reject('The session is full')
+  expect(page.get('[role=alert]').text()).toBe('The session is full')
+  await page.get('main form').trigger('submit')
+  await server.accept()
+  expect(page.text()).not.toContain('The session is full')
+})
+
+test('follows its node through the demo, and offers only the actions that currently apply', async () => {
+  const { server, page } = await open()
+  const moments = [
+    { time: 0, label: 'running', tone: 'idle', to: [] },
+    { time: 50, label: 'crashed', tone: 'dead', to: [] },
+  ]
+  const actions = () => page.findAll('main button').map((each) => each.text())
+  await server.tell(castEntry, { slide: 1, size: 10, version: 1 })
+  await server.accept({ node: { number: 0, moments, acts: { crash: 'Crash', restart: 'Restart' } } })
+  expect(actions()).toEqual(['Crash'])
+  await server.tell(demoEntry(1), { playhead: 50 })
+  expect(page.get('main h1').text()).toBe('crashed')
+  expect(actions()).toEqual(['Restart'])
+  await click(page, 'Restart')
+  expect(server.requests.at(-1)).toEqual({ act: 'restart' })
+  await server.tell(lockedEntry, true)
+  expect(actions()).toEqual([])
+})

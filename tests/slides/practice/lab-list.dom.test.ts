@@ -1,0 +1,37 @@
+import { mount } from '@vue/test-utils'
+import { expect, test } from 'vitest'
+import { pack, unpack } from '../../../slides/practice/hand-in.ts'
+import { strings } from '../../../slides/practice/strings.ts'
+import { keyOf } from '../../../slides/practice/work.ts'
+import { captureDownloads, chooseFile, click, notifyStorageChange, settle } from '../support/page.ts'
+import { labs, mockPracticeSite } from '../support/practice.ts'
+
+const [alpha, beta] = labs
+
+async function open() {
+  mockPracticeSite()
+  return mount((await import('../../../slides/practice/LabList.vue')).default)
+}
+
+test('updates the points when another tab passes a task', async () => {
+  const page = await open()
+  localStorage.setItem(keyOf('alpha'), JSON.stringify({ files: alpha.starter, passed: ['receive'] }))
+  notifyStorageChange(keyOf('alpha'))
+  await settle()
+  expect(page.findAll('.lab-mark').map((mark) => mark.text())).toEqual(['7 of 10 points', '0 of 10 points'])
+})
+
+test('loads the edited labs from an archive, without overwriting work with a starter', async () => {
+  const work = {
+    alpha: { ...alpha.starter, 'alpha.ts': '// from the archive' },
+    beta: { ...beta.starter, 'beta.ts': '// from this browser' },
+  }
+  localStorage.setItem(keyOf('beta'), JSON.stringify({ files: work.beta }))
+  const page = await open()
+  await chooseFile(page, 'labs.zip', pack({ alpha: work.alpha, beta: beta.starter }))
+  expect(page.get('[role=status]').text()).toBe(`${strings.list.loaded(['alpha'])} ${strings.list.skipped(['beta'])}`)
+  const downloads = captureDownloads()
+  await click(page, strings.list.download)
+  const [{ name, blob }] = downloads
+  expect(unpack(name, new Uint8Array(await blob.arrayBuffer()), labs)).toEqual(work)
+})

@@ -1,0 +1,35 @@
+import { mount } from '@vue/test-utils'
+import { expect, test, vi } from 'vitest'
+import { strings } from '../../../slides/practice/strings.ts'
+import { click, settle } from '../support/page.ts'
+
+const files = { 'alpha.ts': '// mine' }
+
+async function open(path: string) {
+  location.href = `http://localhost${path}`
+  const requests: object[] = []
+  vi.stubGlobal('fetch', async (_url: string, request?: { body: string }) => {
+    if (request !== undefined) requests.push(JSON.parse(request.body))
+    return Response.json({ number: 4 })
+  })
+  const { default: RoomButton } = await import('../../../slides/practice/RoomButton.vue')
+  const page = mount(RoomButton, { props: { lab: 'alpha', files, passed: [], isChecking: false } })
+  await settle()
+  await page.setProps({ isChecking: true })
+  await page.setProps({ isChecking: false, passed: ['send'] })
+  return { page, requests }
+}
+
+test('reports the passing tasks after a check, but shares the code only on request', async () => {
+  const { page, requests } = await open('/practice/')
+  expect(requests).toEqual([{ lab: 'alpha', passed: ['send'], from: expect.any(String) }])
+  await click(page, strings.room.hand)
+  expect(requests.at(-1)).toEqual({ lab: 'alpha', files, from: requests[0].from })
+  expect(page.text()).toContain(strings.room.heard(4))
+})
+
+test('shows and sends nothing outside a session', async () => {
+  const { page, requests } = await open('/course/practice/')
+  expect(page.text()).toBe('')
+  expect(requests).toEqual([])
+})

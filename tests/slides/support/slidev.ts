@@ -1,0 +1,17 @@
+import { ref } from 'vue'
+import { mockModules } from './mock-modules.ts'
+
+/** Mocks Slidev with an active slide 1 that our server is serving. Returns the state that a test can change. */
+export function mockSlidev() {
+  const clicks = ref(0)
+  const isActive = ref(true)
+  mockModules({
+    '@slidev/client': {
+      useIsSlideActive: () => isActive,
+      useNav: () => ({ next: () => clicks.value++, isPresenter: ref(true) }),
+      useSlideContext: () => ({ $clicks: clicks, $page: ref(1), $renderContext: ref('slide') }),
+    },
+    '/slides/theme/stage-client/served.ts': { isServed: true, shows: '' },
+  })
+  return { clicks, isActive }
+}

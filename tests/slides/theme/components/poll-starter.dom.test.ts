@@ -1,0 +1,16 @@
+import { mount } from '@vue/test-utils'
+import { expect, test } from 'vitest'
+import { strings } from '../../../../slides/theme/strings.ts'
+import { questionEntry } from '../../../../stage/messages.ts'
+import { click } from '../../support/page.ts'
+import { joinRoom } from '../../support/room.ts'
+
+test('uses a typed question for one poll only', async () => {
+  const { room } = await joinRoom()
+  const page = mount((await import('../../../../slides/theme/components/PollStarter.vue')).default)
+  await page.get('input').setValue(' Ready? ')
+  await click(page, strings.polls.yesOrNo)
+  expect(room.get(questionEntry)).toMatchObject({ text: 'Ready?', options: [strings.polls.yes, strings.polls.no] })
+  await click(page, strings.polls.number)
+  expect(room.get(questionEntry)).toMatchObject({ text: strings.polls.any, typed: 'number' })
+})
