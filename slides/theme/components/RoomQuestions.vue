@@ -4,7 +4,7 @@
 -->
 <script setup lang="ts">
 import { useNav } from '@slidev/client'
-import { computed } from 'vue'
+import { computed, reactive } from 'vue'
 import {
   answersEntry,
   audienceQuestionsEntry,
@@ -36,10 +36,13 @@ const title = computed(() =>
 )
 
 const answers = computed(() => (room.get(answersEntry) ?? {}) as { readonly [id: number]: string })
+/** Answers that are still being typed. Every upvote rerenders the list, which would otherwise reset the field. */
+const drafts = reactive(new Map<number, string>())
 
 /** People take it home, and the report has it. */
 function answer(id: number, event: Event): void {
   room.say(answersEntry, { ...answers.value, [id]: (event.target as HTMLInputElement).value })
+  drafts.delete(id)
 }
 
 /** Shows a question, or takes it off. */
@@ -74,9 +77,10 @@ useKeys({ a: () => toggle(next.value), x: () => remove(next.value?.text) })
         ×
       </button>
       <input
-        :value="answers[question.id]"
+        :value="drafts.get(question.id) ?? answers[question.id]"
         :placeholder="strings.questions.answer"
         :aria-label="strings.questions.answer"
+        @input="drafts.set(question.id, ($event.target as HTMLInputElement).value)"
         @change="answer(question.id, $event)"
       />
     </p>
