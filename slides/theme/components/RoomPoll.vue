@@ -1,6 +1,6 @@
 <!-- A question that the leader asks on the spur of the moment. It covers the slide on all screens; phones have it as well. -->
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { polls } from '../stage-client/polls.ts'
 import { room } from '../stage-client/room-state.ts'
 import { useBallot } from '../stage-client/use-ballot.ts'
@@ -12,6 +12,11 @@ import { votes } from './votes.ts'
 const poll = computed(polls.open)
 const { canVote, own, vote, problem } = useBallot(() => poll.value?.id ?? '')
 const typed = ref('')
+// This component stays mounted from one poll to the next.
+watch(
+  () => poll.value?.id,
+  () => (typed.value = ''),
+)
 
 const shown = computed(() => (poll.value === undefined ? undefined : votes.shown(poll.value.id)))
 const options = computed(() => shownOptions(poll.value?.options ?? [], (shown.value ?? []) as readonly number[]))

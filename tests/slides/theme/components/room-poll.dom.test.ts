@@ -1,0 +1,33 @@
+import { mount } from '@vue/test-utils'
+import { expect, test } from 'vitest'
+import { pollEntry, votesEntry } from '../../../../stage/messages.ts'
+import { joinAsParticipant } from '../../support/participant.ts'
+import { mockSlidev } from '../../support/slidev.ts'
+
+const poll = { id: 'first', slide: 1, title: '', text: 'What was clear?', options: [], typed: 'text' }
+
+async function open() {
+  const server = await joinAsParticipant()
+  mockSlidev()
+  const page = mount((await import('../../../../slides/theme/components/RoomPoll.vue')).default)
+  await server.tell(pollEntry, poll)
+  return { server, page }
+}
+
+test('sends a typed answer, and groups equal answers once the presenter shows them', async () => {
+  const { server, page } = await open()
+  await page.get('input').setValue('gossip')
+  await page.get('form').trigger('submit')
+  expect(server.requests).toEqual([{ vote: { question: 'first', option: 'gossip' } }])
+  await server.tell(votesEntry('first'), ['gossip', 'nat', 'gossip'])
+  expect(page.findAll('.answers span').map((answer) => answer.text())).toEqual(['gossip × 2', 'nat'])
+})
+
+test('keeps a draft while its poll is open, but does not carry it over to the next poll', async () => {
+  const { server, page } = await open()
+  await page.get('input').setValue('gossip')
+  await server.tell(pollEntry, { ...poll })
+  expect(page.get('input').element.value).toBe('gossip')
+  await server.tell(pollEntry, { ...poll, id: 'second' })
+  expect(page.get('input').element.value).toBe('')
+})
