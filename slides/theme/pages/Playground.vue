@@ -14,6 +14,8 @@ const scenario = ref('gossip')
 const link = shallowRef<RunLink>()
 const text = ref('')
 const problem = ref<string>()
+/** What is wrong with files that were dropped, or what was left out of them. */
+const remark = ref<string>()
 /** A new run is a new demo: nothing of the old one stays. */
 const shown = ref(0)
 
@@ -22,6 +24,7 @@ function show(address: string): void {
   try {
     const read = readLink(address)
     problem.value = undefined
+    remark.value = undefined
     link.value = read
     scenario.value = read.spec.scenario
     shown.value++
@@ -34,11 +37,9 @@ function choose(id: string): void {
   scenario.value = id
   link.value = undefined
   problem.value = undefined
+  remark.value = undefined
   shown.value++
 }
-
-/** What is wrong with files that were dropped, or what was left out of them. */
-const remark = ref<string>()
 
 /** Traces of a real network: see `peerlab trace`. */
 async function openFiles(files: readonly File[]): Promise<void> {

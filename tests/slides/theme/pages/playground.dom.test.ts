@@ -1,0 +1,74 @@
+import { mount } from '@vue/test-utils'
+import { expect, test, vi } from 'vitest'
+import { h } from 'vue'
+import { createRouter, createWebHashHistory } from 'vue-router'
+import { mockModules } from '../../support/mock-modules.ts'
+import { settle } from '../../support/page.ts'
+
+/** Like the real demo, it reads its props only once. */
+const Demo = {
+  props: ['scenario', 'link'],
+  setup({ scenario, link }) {
+    return () => h('output', `${scenario}, seed ${link?.spec.seed ?? 'default'}`)
+  },
+}
+
+async function open(path: string) {
+  const loadTrace = vi.fn()
+  mockModules({
+    '/slides/theme/components/Demo.vue': { default: Demo },
+    '/slides/theme/player/load-trace.ts': { loadTrace },
+    '/slides/theme/player/own-scenarios.ts': { loadServedScenario: async () => {}, scenarioProblem: undefined },
+    '/slides/theme/player/run-place.ts': {},
+  })
+  const { default: Playground } = await import('../../../../slides/theme/pages/Playground.vue')
+  const routes = [{ path: '/playground/:run(.*)*', component: Playground }]
+  const router = createRouter({ history: createWebHashHistory(), routes })
+  await router.push(path)
+  const page = mount(Playground, { global: { plugins: [router] } })
+  await settle()
+  async function openLink(link: string): Promise<void> {
+    await page.get('form input').setValue(link)
+    await page.get('form').trigger('submit')
+  }
+  async function dropTrace(): Promise<void> {
+    await page.trigger('drop', { dataTransfer: { files: [new File([], 'trace.json')] } })
+    await settle()
+  }
+  return { page, openLink, dropTrace, loadTrace, demo: () => page.get('output').text() }
+}
+
+test('opens the run in the URL, and drops its seed when another scenario is selected', async () => {
+  const { page, demo } = await open('/playground/hello?seed=7')
+  expect(demo()).toBe('hello, seed 7')
+  await page.get('select').setValue('gossip')
+  expect(demo()).toBe('gossip, seed default')
+})
+
+test('keeps the current run when a link is invalid, and clears the error with the next valid link', async () => {
+  const { page, demo, openLink } = await open('/playground/hello')
+  await openLink('nonsense')
+  expect(page.findAll('[role=alert]')).toHaveLength(1)
+  expect(demo()).toBe('hello, seed default')
+  await openLink('http://localhost/#/playground/gossip?seed=3')
+  expect(page.findAll('[role=alert]')).toHaveLength(0)
+  expect(demo()).toBe('gossip, seed 3')
+})
+
+test('keeps the current run when a dropped trace is unreadable, and says why', async () => {
+  const { page, demo, dropTrace, loadTrace } = await open('/playground/hello')
+  loadTrace.mockRejectedValue(new Error('trace.json is empty'))
+  await dropTrace()
+  expect(page.get('[role=status]').text()).toContain('trace.json is empty')
+  expect(demo()).toBe('hello, seed default')
+})
+
+test.each(['selecting a scenario', 'opening a link'])('removes the notes about a trace after %s', async (action) => {
+  const { page, dropTrace, openLink, loadTrace } = await open('/playground/hello')
+  loadTrace.mockResolvedValue({ id: 'replay', remarks: ['Skipped 3 events'] })
+  await dropTrace()
+  expect(page.text()).toContain('Skipped 3 events')
+  if (action === 'opening a link') await openLink('http://localhost/#/playground/gossip?seed=3')
+  else await page.get('select').setValue('gossip')
+  expect(page.text()).not.toContain('Skipped 3 events')
+})
