@@ -1,6 +1,6 @@
 <!-- What somebody has done in this browser, and in a terminal on the same computer: to be saved, loaded and printed. -->
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, onScopeDispose, ref } from 'vue'
 import { decks } from 'virtual:course'
 import LabMark from '../theme/components/LabMark.vue'
 import { downloadFile } from '../theme/download-file.ts'
@@ -15,6 +15,9 @@ import { strings } from './strings.ts'
 const inTerminal = ref<Awaited<ReturnType<typeof terminalLabs>>>({})
 void terminalLabs(siteAddress()).then((labs) => (inTerminal.value = labs))
 const inBrowser = ref(labsOfBrowser())
+const refreshLabs = (): void => void (inBrowser.value = labsOfBrowser())
+addEventListener('storage', refreshLabs)
+onScopeDispose(() => removeEventListener('storage', refreshLabs))
 const trouble = ref('')
 const importMessages = ref<readonly string[]>([])
 const input = ref<HTMLInputElement>()
@@ -41,7 +44,7 @@ async function load(): Promise<void> {
   if (file === undefined) return
   try {
     importMessages.value = importRecord(await file.text())
-    inBrowser.value = labsOfBrowser()
+    refreshLabs()
     trouble.value = ''
   } catch (error) {
     importMessages.value = []

@@ -1,0 +1,57 @@
+import { mount } from '@vue/test-utils'
+import { expect, test } from 'vitest'
+import manifest from '../../../labs/03-gossip/manifest.json'
+import { keyOf } from '../../../slides/practice/work.ts'
+import { strings } from '../../../slides/read/strings.ts'
+import { mockModules } from '../support/mock-modules.ts'
+import { captureDownloads, chooseFile, click, notifyStorageChange, settle } from '../support/page.ts'
+
+const solved = JSON.stringify({ files: { 'gossip.ts': '// mine' }, passed: manifest.tasks.map(({ id }) => id) })
+const maxPoints = manifest.tasks.reduce((sum, { points }) => sum + points, 0)
+const file = JSON.stringify({ peerlab: 1, read: { read: { '03-gossip': 5 } }, labs: { '03-gossip': solved } })
+
+async function open() {
+  mockModules({
+    'virtual:course': { decks: [{ id: manifest.module, title: 'Gossip', size: 20 }] },
+    '/slides/read/right-answers.ts': {
+      isRight: (question, option) => (question === 'removed' ? undefined : option === 1),
+    },
+  })
+  return mount((await import('../../../slides/read/ProgressPage.vue')).default)
+}
+
+test('counts only the answers to questions that the course still asks', async () => {
+  localStorage.setItem('peerlab.read', JSON.stringify({ answers: { first: 1, second: 0, removed: 1 } }))
+  expect((await open()).text()).toContain(strings.record.answers(1, 2))
+})
+
+test('shows the sections and points from a loaded file, and saves them again', async () => {
+  const page = await open()
+  await chooseFile(page, 'progress.json', file)
+  expect(page.get('tbody').text()).toContain(strings.record.sections(5, 20))
+  expect(page.get('tbody').text()).toContain(`${maxPoints} of ${maxPoints} points`)
+  const downloads = captureDownloads()
+  await click(page, strings.record.save)
+  expect(JSON.parse(await downloads[0].blob.text())).toMatchObject({
+    read: { read: { '03-gossip': 5 } },
+    labs: { '03-gossip': expect.stringContaining('// mine') },
+  })
+})
+
+test('shows the outcome of only the most recently loaded file', async () => {
+  const page = await open()
+  await chooseFile(page, 'progress.json', file)
+  await chooseFile(page, 'broken.json', '{')
+  expect(page.get('[role=alert]').text()).toContain('broken.json')
+  expect(page.text()).not.toContain(strings.record.loaded)
+  await chooseFile(page, 'progress.json', file)
+  expect(page.text()).not.toContain('broken.json')
+})
+
+test('updates the points when a lab is solved in another tab', async () => {
+  const page = await open()
+  localStorage.setItem(keyOf('03-gossip'), solved)
+  notifyStorageChange(keyOf('03-gossip'))
+  await settle()
+  expect(page.get('tbody').text()).toContain(`${maxPoints} of ${maxPoints} points`)
+})
