@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads'
 import type { GraderPrograms } from '../grading/programs/programs.ts'
-import type { LabScript } from '../labs/bundle.ts'
+import type { LabScript } from '../../course/labs/bundle.ts'
 import { Sandbox, type Ending } from '../grading/sandbox/sandbox.ts'
 import type { ArenaAnswer, ArenaOrder, FileRole } from './arena-worker.ts'
 

@@ -11,7 +11,7 @@ import {
 import { lossOf } from '../grading/loss.ts'
 import { graderPrograms } from '../grading/programs/programs.ts'
 import { heapLimit } from '../grading/sandbox/protections.ts'
-import type { LabScript } from '../labs/bundle.ts'
+import type { LabScript } from '../../course/labs/bundle.ts'
 import { answerLimit, ArenaLane, type Lost } from './arena-lane.ts'
 import { fileLimits } from './measured-subject.ts'
 

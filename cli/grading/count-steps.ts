@@ -8,7 +8,7 @@ import {
   type Node,
   type WhileStatement,
 } from 'acorn'
-import { LabProblem } from '../labs/lab-file.ts'
+import { LabProblem } from '../../course/labs/lab-file.ts'
 import { stepName } from './step-name.ts'
 
 /**

@@ -1,5 +1,5 @@
 import { Worker } from 'node:worker_threads'
-import type { LabScript } from '../labs/bundle.ts'
+import type { LabScript } from '../../course/labs/bundle.ts'
 import type { Answer, LoadOrder, Order, Printed, Reference } from './judge-worker.ts'
 import type { GraderPrograms } from './programs/programs.ts'
 import { Sandbox, type Ending, type SandboxOptions } from './sandbox/sandbox.ts'

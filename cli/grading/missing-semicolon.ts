@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { readLabFile } from '../labs/lab-file.ts'
+import { readLabFile } from '../../course/labs/lab-file.ts'
 
 /** What is thrown when a line goes on with the one before it: `rumors is not a function, at gossip.ts:78`. */
 const thrown =

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { LocalSubject } from '@peerlab/engine/judging'
 import { tidyUp } from '../remove-folder.ts'
-import type { Bundle } from './bundle.ts'
+import type { Bundle } from '../../course/labs/bundle.ts'
 
 /** Runs a bundle's module anew at each call: nothing of an earlier run is left in it. */
 export function bundleLoader({ code }: Bundle): {

@@ -1,4 +1,4 @@
-import { LabProblem } from '../../labs/lab-file.ts'
+import { LabProblem } from '../../../course/labs/lab-file.ts'
 import type { Manifest } from '../../labs/manifest.ts'
 import type { CodeFile } from './code-file.ts'
 import type { HandIn } from './hand-in.ts'

@@ -1,5 +1,5 @@
 import { formatNumber } from '../../format.ts'
-import { LabProblem } from '../../labs/lab-file.ts'
+import { LabProblem } from '../../../course/labs/lab-file.ts'
 import type { Manifest } from '../../labs/manifest.ts'
 import { chooseFile, NoWork, type Choice } from './choose-file.ts'
 import { CodeFile, pathless } from './code-file.ts'

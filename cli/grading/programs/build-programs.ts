@@ -70,7 +70,7 @@ function ownPlaces(folder: string): Plugin {
   return {
     name: 'own-places',
     setup(build) {
-      build.onLoad({ filter: /[\\/]cli[\\/].*\.ts$/ }, async ({ path }) => {
+      build.onLoad({ filter: /[\\/](?:cli|course[\\/]labs)[\\/].*\.ts$/ }, async ({ path }) => {
         const place = relative(folder, path).replaceAll(sep, '/')
         const own = `new URL(${JSON.stringify(place)}, import.meta.url).href`
         const text = await readFile(path, 'utf8')

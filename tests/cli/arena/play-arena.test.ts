@@ -8,7 +8,7 @@ import type { ArenaAnswer, ArenaOrder } from '../../../cli/arena/arena-worker.ts
 import { playArena, type ArenaEntry, type ArenaOptions, type Lane } from '../../../cli/arena/play-arena.ts'
 import { graderPrograms } from '../../../cli/grading/programs/programs.ts'
 import { Sandbox } from '../../../cli/grading/sandbox/sandbox.ts'
-import { bundleScript, type LabScript } from '../../../cli/labs/bundle.ts'
+import { bundleScript, type LabScript } from '../../../course/labs/bundle.ts'
 import { writeFiles } from '../support/class.ts'
 import { fakeThreads, newFolder, restoreAfterEach } from '../support/fakes.ts'
 

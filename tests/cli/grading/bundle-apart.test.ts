@@ -4,7 +4,7 @@ import { resolve } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { CouldNotRun } from '../../../cli/failure.ts'
 import { Bundler } from '../../../cli/grading/bundle-apart.ts'
-import { LabProblem } from '../../../cli/labs/lab-file.ts'
+import { LabProblem } from '../../../course/labs/lab-file.ts'
 import { onFakeMachine, programs, type Reaction } from '../support/fake-machine.ts'
 
 const tooMuch = new LabProblem('a.ts cannot be bundled: that takes too much time or memory')

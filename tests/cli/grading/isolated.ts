@@ -8,7 +8,7 @@ import { graderPrograms } from '../../../cli/grading/programs/programs.ts'
 import { askOver } from '../../../cli/grading/sandbox/connection.ts'
 import { RemoteSubject } from '../../../cli/grading/sandbox/remote-subject.ts'
 import { Sandbox } from '../../../cli/grading/sandbox/sandbox.ts'
-import { bundleScript } from '../../../cli/labs/bundle.ts'
+import { bundleScript } from '../../../course/labs/bundle.ts'
 
 /** What the code of the latest sandbox has printed. */
 export let printed = ''

@@ -5,7 +5,7 @@ import { folderOf } from '../../../cli/built-part.ts'
 import { Grader } from '../../../cli/grading/grader.ts'
 import { Lane, type Outcome, type Patience } from '../../../cli/grading/lane.ts'
 import { sourcesOfPrograms } from '../../../cli/grading/programs/programs.ts'
-import type { LabScript } from '../../../cli/labs/bundle.ts'
+import type { LabScript } from '../../../course/labs/bundle.ts'
 import { gossip } from '../support/class.ts'
 import { onFakeMachine, programs, type Machine } from '../support/fake-machine.ts'
 

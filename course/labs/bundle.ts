@@ -1,6 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs'
 import type { SourceMapPayload } from 'node:module'
 import { dirname, isAbsolute, join, relative, sep } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import {
   build,
   type BuildFailure,
@@ -10,7 +11,6 @@ import {
   type OnResolveResult,
   type Plugin,
 } from 'esbuild'
-import { projectRoot } from '../project.ts'
 import { codeFile, LabProblem, readLabFile } from './lab-file.ts'
 
 /** A lab's files as one module, with a source map inside. */
@@ -23,6 +23,8 @@ export interface LabScript {
   readonly code: string
   readonly map: SourceMapPayload
 }
+
+const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
 
 /** In bytes. */
 const maxSize = 1 << 20
@@ -77,7 +79,7 @@ async function bundleWith(
     throw new LabProblem(`${file} is a link to a file outside of its folder; hand in the file itself`)
   }
   // Not the student's folder: esbuild reads what configures it where it works.
-  const workingDir = join(projectRoot, 'cli')
+  const workingDir = join(projectRoot, 'course')
   try {
     const result = await build({
       ...options,

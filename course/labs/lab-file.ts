@@ -1,6 +1,5 @@
 import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs'
 import { decodeText } from '../../shared/decode-text.ts'
-import { formatNumber } from '../format.ts'
 
 /** Of the files in a folder, these may be imported. */
 export const codeFile = /\.(?:[cm]?[jt]s|json)$/
@@ -50,6 +49,6 @@ export function readFileBytes(path: string, name: string, most: number): { bytes
 
 export function tooLarge(name: string, size: number, most: number): LabProblem {
   return new LabProblem(
-    `${name} is too large: it has ${formatNumber(size)} bytes, but at most ${formatNumber(most)} are allowed`,
+    `${name} is too large: it has ${size.toLocaleString('en-US')} bytes, but at most ${most.toLocaleString('en-US')} are allowed`,
   )
 }
