@@ -1,6 +1,4 @@
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { build, type BuildFailure, type Plugin } from 'esbuild'
 import { readText } from '../shared/read-text.ts'
 
 /** What a slide needs to run the lab file of the workspace. */
@@ -17,12 +15,11 @@ export interface LabCode {
   readonly problem?: string
 }
 
-/** The only module that a lab file may import beside files of its own folder. */
-const labToolsName = '@peerlab/engine/lab'
-const labTools = fileURLToPath(new URL('../engine/lab.ts', import.meta.url))
+/** Bundles a file in a lab's directory with everything that it imports. */
+export type BundleFile = (directory: string, file: string) => Promise<Pick<LabCode, 'code' | 'problem'>>
 
 /** Reads a lab's file as it is now. Undefined where the workspace has no such lab. */
-export async function readLabCode(workspace: string, lab: string): Promise<LabCode | undefined> {
+export async function readLabCode(workspace: string, lab: string, bundle: BundleFile): Promise<LabCode | undefined> {
   const manifest = readManifest(workspace, lab)
   if (manifest === undefined) return undefined
   const { file, className } = manifest
@@ -63,39 +60,6 @@ function readManifest(workspace: string, lab: string): { file: string; className
   if (text === undefined) return undefined
   const { files, exports } = JSON.parse(text) as { readonly files: string[]; readonly exports: string[] }
   return { file: files[0]!, className: exports[0]! }
-}
-
-async function bundle(folder: string, file: string): Promise<Pick<LabCode, 'code' | 'problem'>> {
-  try {
-    const { outputFiles } = await build({
-      entryPoints: [join(folder, file)],
-      absWorkingDir: folder,
-      plugins: [asSaved],
-      bundle: true,
-      write: false,
-      format: 'iife',
-      globalName: 'lab',
-      target: 'es2024',
-      minifyWhitespace: true, // deeply nested code is mostly indentation
-      alias: { [labToolsName]: labTools },
-      tsconfigRaw: {},
-      logLevel: 'silent',
-    })
-    return { code: outputFiles![0]!.text }
-  } catch (error) {
-    const [first] = (error as Partial<BuildFailure>).errors ?? []
-    if (first === undefined) throw error
-    const { file: path, line, column } = first.location ?? { file, line: 1, column: 0 }
-    return { problem: `${path}:${line}:${column + 1}: ${first.text}` }
-  }
-}
-
-/** By itself esbuild reads UTF-8 only. */
-const asSaved: Plugin = {
-  name: 'as-saved',
-  setup({ onLoad }) {
-    onLoad({ filter: /\.[cm]?[jt]s$/ }, ({ path }) => ({ contents: readText(path), loader: 'default' }))
-  },
 }
 
 function readIfThere(file: string): string | undefined {

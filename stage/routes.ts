@@ -132,7 +132,7 @@ function sendLabProgress({ request, response }: Exchange, { options }: Stage): v
 async function sendLabCode(exchange: Exchange, { options, labs, site }: Stage): Promise<void> {
   const { request, response, isPresenter } = exchange
   const isGranted = (lab: string): boolean => labs.grantsCode(lab, isPresenter)
-  const isSent = await answerLabCode(options.workspace, request, response, (lab) => labs.shown(lab), isGranted)
+  const isSent = await answerLabCode(options, request, response, (lab) => labs.shown(lab), isGranted)
   if (!isSent) await site.sendFile('decks', exchange)
 }
 

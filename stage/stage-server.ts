@@ -4,7 +4,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { PlayArena } from './arena-of-room.ts'
 import { Audience } from './audience.ts'
 import { contain, messageOf, reportFailure } from './contain.ts'
-import type { BundleSent } from './lab-code.ts'
+import type { BundleFile, BundleSent } from './lab-code.ts'
 import { LabsOfRoom } from './labs-of-room.ts'
 import { hasKey, keepLeaderKey, keyCookie } from './leader-key.ts'
 import { addressEntry, packageEntry, roomPath } from './messages.ts'
@@ -32,6 +32,8 @@ export interface StageOptions {
   readonly record: MakeRecording
   /** Runs nodes on real connections. One run at a time. */
   readonly runLive: () => Promise<unknown>
+  /** Bundles the lab files in the workspace. */
+  readonly bundleFile: BundleFile
   /** Bundles the lab files that participants hand over. */
   readonly bundleSent: BundleSent
   /** Plays the games of labs. Default: there are none. */

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { join } from 'node:path'
 import { contain } from './contain.ts'
-import { readLabCode, type LabCode } from './lab-code.ts'
+import { readLabCode, type BundleFile, type LabCode } from './lab-code.ts'
 import { progressFileIn, readLabProgress } from './lab-progress.ts'
 import { labCodePath, labEntry, progressEntry } from './messages.ts'
 import type { Room } from './room.ts'
@@ -38,7 +38,7 @@ export function watchWorkspace(workspace: string, room: Room): () => void {
  * @param isGranted false leaves the request to the built site, which has the starter code
  */
 export async function answerLabCode(
-  workspace: string,
+  { workspace, bundleFile }: { readonly workspace: string; readonly bundleFile: BundleFile },
   { url = '' }: IncomingMessage,
   response: ServerResponse,
   shown: (lab: string) => LabCode | undefined = () => undefined,
@@ -46,7 +46,7 @@ export async function answerLabCode(
 ): Promise<boolean> {
   const lab = labsIn(workspace).find((id) => url === `/${labCodePath(id)}`)
   if (lab === undefined || !isGranted(lab)) return false
-  const code = shown(lab) ?? (await readLabCode(workspace, lab))
+  const code = shown(lab) ?? (await readLabCode(workspace, lab, bundleFile))
   response.writeHead(code === undefined ? 404 : 200, {
     'content-type': 'application/json',
     'cache-control': 'no-store',

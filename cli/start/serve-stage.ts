@@ -1,4 +1,5 @@
 import { once } from 'node:events'
+import { bundleForSlide } from '../../course/labs/bundle-for-slide.ts'
 import { recordingMaker } from '../../recording/make-recordings.ts'
 import { StageServer, type StageOptions } from '../../stage/stage-server.ts'
 import type { Context } from '../context.ts'
@@ -26,6 +27,7 @@ export async function whileOnStage(
     phone: await builtPhonePage(context),
     record: recordingMaker(isInstalled ? packedRuns : undefined),
     runLive: async () => (await import('../live/run-for-slide.ts')).runForSlide(),
+    bundleFile: bundleForSlide,
     bundleSent,
     arena: { labs: gameLabs().map(({ id }) => id), play: playSent },
     workspace: workspaceRoot,

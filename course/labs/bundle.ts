@@ -1,6 +1,6 @@
 import { existsSync, realpathSync } from 'node:fs'
 import type { SourceMapPayload } from 'node:module'
-import { dirname, isAbsolute, join, relative, sep } from 'node:path'
+import { isAbsolute, join, relative, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import {
   build,
@@ -11,7 +11,8 @@ import {
   type OnResolveResult,
   type Plugin,
 } from 'esbuild'
-import { codeFile, LabProblem, readLabFile } from './lab-file.ts'
+import { LabProblem, readLabFile } from './lab-file.ts'
+import { importProblem, labLibrary, nestingProblem, resolveImport } from './source-rules.ts'
 
 /** A lab's files as one module, with a source map inside. */
 export interface Bundle {
@@ -29,12 +30,6 @@ const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
 /** In bytes. */
 const maxSize = 1 << 20
 
-/** How deep brackets may be nested. What the bundler needs grows with the square of it. */
-const maxNesting = 200
-
-/** The one module that a lab file may import beside its own files. */
-const allowed = '@peerlab/engine/lab'
-
 /** How esbuild marks the files that {@link labFiles} reads. */
 const own = 'lab'
 
@@ -42,12 +37,12 @@ const own = 'lab'
 const entry = 'lab-entry'
 
 /**
- * Makes one module of the lab file in `folder`, for this process: it imports {@link allowed} as it is here, which is loaded
+ * Makes one module of the lab file in `folder`, for this process: it imports {@link labLibrary} as it is here, which is loaded
  * once for all runs. Refuses imports of anything else but files in the folder; so a lab cannot hand in the engine's own
  * protocol.
  */
 export async function bundleLab(folder: string, file: string): Promise<Bundle> {
-  const library = { path: import.meta.resolve(allowed), external: true }
+  const library = { path: import.meta.resolve(labLibrary), external: true }
   const [code] = await bundleWith({ format: 'esm', sourcemap: 'inline' }, library, folder, file)
   return { code: code! }
 }
@@ -104,6 +99,7 @@ async function bundleWith(
 
 /** Finds and reads the student's files, so that esbuild opens none beside them: no package.json, no map, no pipe. */
 function labFiles(root: string, file: string, library: OnResolveResult): Plugin {
+  const isLabFile = (path: string): boolean => existsSync(join(root, path)) && isInside(root, join(root, path))
   return {
     name: 'lab-files',
     setup(build) {
@@ -112,31 +108,21 @@ function labFiles(root: string, file: string, library: OnResolveResult): Plugin 
       )
       // Only for the student's files: esbuild would wait for us at each of the engine's imports.
       build.onResolve({ filter: /.*/, namespace: own }, ({ path, kind, importer }) => {
-        if (path === allowed) return library
-        const target = path.startsWith('.') ? ownFile(root, join(root, dirname(importer), path)) : undefined
-        if (target !== undefined && kind !== 'dynamic-import') {
-          return { path: relative(root, realpathSync(target)).replaceAll(sep, '/'), namespace: own }
-        }
-        return {
-          errors: [{ text: `imports "${path}"; a lab may import only "${allowed}" and files of its own folder` }],
-        }
+        const target = resolveImport({ importer, specifier: path, isDynamic: kind === 'dynamic-import' }, isLabFile)
+        if (target === undefined) return { errors: [{ text: importProblem(path) }] }
+        if (target === labLibrary) return library
+        return { path: relative(root, realpathSync(join(root, target))).replaceAll(sep, '/'), namespace: own }
       })
       build.onLoad({ filter: /.*/, namespace: own }, ({ path }) => load(join(root, path), path))
     },
   }
 }
 
-/** As editors complete imports, `./helper` and `./helper.js` are also helper.ts. */
-function ownFile(root: string, path: string): string | undefined {
-  const names = [path, path.replace(/\.([cm]?)js$/, '.$1ts'), `${path}.ts`, `${path}.js`, join(path, 'index.ts')]
-  return names.find((name) => codeFile.test(name) && existsSync(name) && isInside(root, name))
-}
-
 function load(path: string, name: string): OnLoadResult {
   try {
     const { text } = readLabFile(realpathSync(path), name, maxSize)
-    if (nestingOf(text) > maxNesting)
-      throw new LabProblem(`${name} nests brackets more than ${maxNesting} deep: split the code into functions`)
+    const problem = nestingProblem(name, text)
+    if (problem !== undefined) throw new LabProblem(problem)
     if (name.endsWith('.json')) return { contents: text, loader: 'json' }
     // esbuild follows the last such comment: to a map that maps nothing, and not to where the student's leads.
     const noMap = text.includes('sourceMappingURL=') ? '\n//# sourceMappingURL=data:application/json,{}' : ''
@@ -145,17 +131,6 @@ function load(path: string, name: string): OnLoadResult {
     if (error instanceof LabProblem) return { errors: [{ text: error.message }] }
     throw error
   }
-}
-
-/** Strings and comments are read as code: it needs no more than an estimate. */
-function nestingOf(text: string): number {
-  let depth = 0
-  let deepest = 0
-  for (const [bracket] of text.matchAll(/[([{}\])]/g)) {
-    depth = Math.max(0, depth + ('([{'.includes(bracket) ? 1 : -1))
-    deepest = Math.max(deepest, depth)
-  }
-  return deepest
 }
 
 function isInside(root: string, file: string): boolean {

@@ -1,9 +1,6 @@
 import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs'
 import { decodeText } from '../../shared/decode-text.ts'
 
-/** Of the files in a folder, these may be imported. */
-export const codeFile = /\.(?:[cm]?[jt]s|json)$/
-
 /** What was handed in cannot be judged as it is. The message names the file and the way out. */
 export class LabProblem extends Error {
   override readonly name = 'LabProblem'

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { readLabCode, type LabCode } from '../../stage/lab-code.ts'
 import { readText } from '../../shared/read-text.ts'
+import { bundleForSlide } from './bundle-for-slide.ts'
 import type { Manifest } from './manifest.ts'
 import { findStarter } from './starter.ts'
 
@@ -27,7 +28,7 @@ export async function readStarterCode(root: string, lab: string): Promise<LabCod
       if (starter === undefined) return undefined
       writeFileSync(join(labDir, file), starter)
     }
-    return await readLabCode(workspace, lab)
+    return await readLabCode(workspace, lab, bundleForSlide)
   } finally {
     rmSync(workspace, { recursive: true, force: true })
   }

@@ -1,7 +1,8 @@
 import { parse } from '@babel/parser'
 import { transform } from 'sucrase'
+import { importProblem, nestingProblem, resolveImport } from '../../course/labs/source-rules.ts'
+import { findImports } from './find-imports.ts'
 import type { Files } from './labs.ts'
-import { labTools } from './messages.ts'
 import { strings } from './strings.ts'
 
 /** A place in a file at which it cannot be understood, or imports what a lab may not have. */
@@ -25,30 +26,31 @@ export interface Compiled {
 export function compile(files: Files): Compiled {
   const faults = Object.entries(files).flatMap(([file, text]) => faultsIn(file, text, files))
   if (faults.length > 0) return { scripts: {}, faults }
-  const scripts = Object.entries(files).map(([file, text]) => {
-    const { code } = transform(text, {
-      transforms: ['typescript', 'imports'],
-      disableESTransforms: true,
-      production: true,
-    })
-    return [file, code] as const
-  })
+  const scripts = Object.entries(files).map(([file, text]) => [file, toScript(text)] as const)
   return { scripts: Object.fromEntries(scripts), faults }
+}
+
+function toScript(text: string): string {
+  return transform(text, { transforms: ['typescript', 'imports'], disableESTransforms: true, production: true }).code
 }
 
 /** By a parser of its own: the compiler lets much pass, and says little of the rest. */
 function faultsIn(file: string, text: string, files: Files): Fault[] {
   try {
     const { errors, program } = parse(text, { sourceType: 'module', plugins: ['typescript'], errorRecovery: true })
-    const foreign = program.body.flatMap((statement) => {
-      if (!('source' in statement) || statement.source?.type !== 'StringLiteral') return []
-      const isType = 'importKind' in statement && statement.importKind === 'type'
-      const { value, loc, start } = statement.source
-      if (isType || value === labTools || (value.startsWith('./') && value.slice(2) in files)) return []
-      const message = `imports "${value}"; a lab may import only "${labTools}" and files of its own folder`
-      return [{ file, line: loc!.start.line, column: loc!.start.column + 1, at: start!, message }]
-    })
-    return [...(errors ?? []).map((error) => faultOf(file, error)), ...foreign]
+    if (errors?.length) return errors.map((error) => faultOf(file, error))
+    const message = nestingProblem(file, text)
+    if (message !== undefined) return [{ file, line: 1, column: 1, at: 0, message }]
+
+    const rejected = findImports(program).filter(
+      (found) => resolveImport({ importer: file, ...found }, (path) => path in files) === undefined,
+    )
+    if (rejected.length === 0) return []
+    // The grader never sees imports that are unused or only used as types, because compiling removes them.
+    const remaining = findImports(parse(toScript(text), { sourceType: 'module', errorRecovery: true }).program)
+    return rejected
+      .filter(({ specifier }) => remaining.some((other) => other.specifier === specifier))
+      .map(({ specifier, line, column, at }) => ({ file, line, column, at, message: importProblem(specifier) }))
   } catch (error) {
     return [faultOf(file, error)]
   }

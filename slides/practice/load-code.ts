@@ -1,5 +1,6 @@
 import * as tools from '@peerlab/engine/lab'
-import { labTools, type LabCode } from './messages.ts'
+import { importProblem, labLibrary, resolveImport } from '../../course/labs/source-rules.ts'
+import type { LabCode } from './messages.ts'
 
 type Exports = Record<string, unknown>
 
@@ -14,9 +15,13 @@ export function loadCode({ scripts }: LabCode): Exports {
     // On the script's own first line, and with its name: a stack then names the lines that the student wrote.
     const run = (0, eval)(`(function (exports, require) {${scripts[name]}\n})\n//# sourceURL=${name}`) as (
       exports: Exports,
-      require: (path: string) => object,
+      require: (specifier: string) => object,
     ) => void
-    run(exports, (path) => (path === labTools ? tools : load(path.slice('./'.length))))
+    run(exports, (specifier) => {
+      const target = resolveImport({ importer: name, specifier, isDynamic: false }, (path) => path in scripts)
+      if (target === undefined) throw new Error(`${name} ${importProblem(specifier)}`)
+      return target === labLibrary ? tools : load(target)
+    })
     return exports
   }
   return load(Object.keys(scripts)[0]!)

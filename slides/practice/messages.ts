@@ -2,9 +2,6 @@
 import type { Question, Verdict } from '@peerlab/engine/judging'
 import type { Files } from './labs.ts'
 
-/** The one module that a lab file may import beside its own files: as in the grader, so that nothing works here alone. */
-export const labTools = '@peerlab/engine/lab'
-
 /** A student's code, ready to be loaded. */
 export interface LabCode {
   readonly lab: string

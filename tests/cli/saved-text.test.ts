@@ -10,6 +10,7 @@ import { readKey } from '../../cli/grading/key.ts'
 import { bundleLab } from '../../course/labs/bundle.ts'
 import { findManifest } from '../../cli/labs/manifest.ts'
 import { ProgressFile } from '../../cli/labs/progress.ts'
+import { bundleForSlide } from '../../course/labs/bundle-for-slide.ts'
 import { readLabCode } from '../../stage/lab-code.ts'
 import { Collection } from '../../cli/sweep/collection.ts'
 import { Plan } from '../../cli/sweep/plan.ts'
@@ -73,7 +74,7 @@ describe.each(ways)('saved %s', (_, save) => {
     writeFileSync(join(lab, 'manifest.json'), save(JSON.stringify({ files, exports })))
     writeFileSync(join(lab, name), save(text))
     const lines = (read: string | undefined) => read?.trim().split(/\r?\n/)
-    const { source, code } = (await readLabCode(folder, id))!
+    const { source, code } = (await readLabCode(folder, id, bundleForSlide))!
     expect(lines(source)).toEqual(lines(text))
     expect(code).toContain('"Zo\\xEB"')
     expect((await bundleLab(lab, name)).code).toContain('"Zo\\xEB"')

@@ -213,7 +213,7 @@ describe('code', () => {
     ['const = 3', 1, 7, /unexpected/i],
     ['let a = 1\nlet a = 2', 2, 5, /already been declared/],
     ['export class A {\n  f() {\n', 3, 1, /unexpected/i],
-    ["import { readFileSync } from 'node:fs'", 1, 30, /may import only "@peerlab\/engine\/lab"/],
+    ["import { readFileSync } from 'node:fs'\nreadFileSync()", 1, 30, /may import only "@peerlab\/engine\/lab"/],
     ["export * from './other.ts'", 1, 15, /may import only/],
   ])('that the grader refuses is refused, with its place: %s', (code, line, column, message) => {
     const { scripts, faults } = compile({ 'gossip.ts': code })

@@ -198,11 +198,6 @@ test('a lab’s file is loaded anew for each run, and a slide says why one canno
   await expect(loadLab(missing)).rejects.toThrow('there is no gossip.ts')
   await expect(loadLab({ ...file, problem: 'line 3' })).rejects.toThrow('gossip.ts does not compile\nline 3')
   await expect(loadLab({ ...file, code: 'throw new Error("no")' })).rejects.toThrow('when it is loaded: no')
-  for (const path of ['node:fs', '../other.ts', '@peerlab/engine'])
-    for (const source of [`import a from '${path}'`, `await import("${path}")`, `import '${path}'`])
-      await expect(loadLab({ ...file, source })).rejects.toThrow(`gossip.ts imports "${path}"`)
-  for (const source of ["import { a } from './own.ts'", "import '@peerlab/engine/lab'", "/* import 'x' */"])
-    await expect(loadLab({ ...file, source })).resolves.toBeDefined()
 })
 
 test('two runs differ from when a node fares otherwise, also where the same things happen', () => {

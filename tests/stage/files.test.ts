@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { bundleForSlide } from '../../course/labs/bundle-for-slide.ts'
 import { readLabCode } from '../../stage/lab-code.ts'
 import { hasKey, hasSomeKey, keepLeaderKey, leaderKey } from '../../stage/leader-key.ts'
 import { labEntry, progressEntry } from '../../stage/messages.ts'
@@ -137,12 +138,15 @@ test.skipIf(process.platform === 'win32')(
 test('a slide gets the code of a lab file, or the place of its first error, or only its name where it is missing', async () => {
   const lab = join(folder, 'labs', 'one')
   mkdirSync(lab, { recursive: true })
-  expect(await readLabCode(folder, 'one')).toBeUndefined()
+  expect(await readLabCode(folder, 'one', bundleForSlide)).toBeUndefined()
   writeFileSync(join(lab, 'manifest.json'), JSON.stringify({ files: ['node.ts'], exports: ['Node'] }))
   const named = { name: 'labs/one/node.ts', className: 'Node' }
-  expect(await readLabCode(folder, 'one')).toEqual(named)
-  const read = (source: string) => (writeFileSync(join(lab, 'node.ts'), source), readLabCode(folder, 'one'))
-  expect(await read('export class Node {}')).toMatchObject({ ...named, code: expect.stringMatching(/^var lab=/) })
+  expect(await readLabCode(folder, 'one', bundleForSlide)).toEqual(named)
+  const read = (source: string) => (
+    writeFileSync(join(lab, 'node.ts'), source),
+    readLabCode(folder, 'one', bundleForSlide)
+  )
+  expect(await read('export class Node {}')).toMatchObject({ ...named, code: expect.stringMatching(/^var lab = /m) })
   const source = 'export class Node {}\nlet x = )'
   expect(await read(source)).toEqual({ ...named, source, problem: 'node.ts:2:9: Unexpected ")"' })
 })

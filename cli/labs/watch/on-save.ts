@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { SavedFiles } from '../../../stage/saved-files.ts'
-import { codeFile } from '../../../course/labs/lab-file.ts'
+import { codeFile } from '../../../course/labs/source-rules.ts'
 
 /** Between two looks, in ms. */
 export const interval = 100

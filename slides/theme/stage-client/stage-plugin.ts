@@ -1,4 +1,5 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http'
+import { bundleForSlide } from '../../../course/labs/bundle-for-slide.ts'
 import { readStarterCode } from '../../../course/labs/starter-code.ts'
 import { labCodePath } from '../../../stage/messages.ts'
 import { Room } from '../../../stage/room.ts'
@@ -38,7 +39,8 @@ export function stagePlugin(workspace: string, root: string) {
       middlewares.use((request, response, next) => {
         const answer = async (): Promise<void> => {
           const isAnswered =
-            (await answerLabCode(workspace, request, response)) || (await answerRecorded(record, request, response))
+            (await answerLabCode({ workspace, bundleFile: bundleForSlide }, request, response)) ||
+            (await answerRecorded(record, request, response))
           if (!isAnswered) next()
         }
         answer().catch(next)

@@ -1,5 +1,6 @@
 import { inject } from 'vitest'
 import { projectRoot } from '../../../cli/project.ts'
+import { bundleForSlide } from '../../../course/labs/bundle-for-slide.ts'
 import { bundleSent } from '../../../cli/start/bundle-sent.ts'
 import { recordingMaker } from '../../../recording/make-recordings.ts'
 import { StageServer } from '../../../stage/stage-server.ts'
@@ -18,6 +19,7 @@ export async function serveDeck(deck: string, port: number, store?: Store): Prom
     phone: inject('phoneFolder'),
     record: recordingMaker(),
     runLive: async () => ({}),
+    bundleFile: bundleForSlide,
     bundleSent,
     workspace: projectRoot,
     port,

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path'
 import { WebSocket, type ClientOptions } from 'ws'
 import { projectRoot } from '../../../cli/project.ts'
 import { bundlerOfSent } from '../../../cli/start/bundle-sent.ts'
+import { bundleForSlide } from '../../../course/labs/bundle-for-slide.ts'
 import {
   ownPath,
   phonePath,
@@ -45,6 +46,7 @@ export async function openRoom({ labs = [], files = {}, ...options }: RoomOption
     read: async () => folder,
     record: async () => undefined,
     runLive: async () => ({}),
+    bundleFile: bundleForSlide,
     bundleSent,
     workspace: folder,
     port,

@@ -1,0 +1,13 @@
+import type { BundleFile } from '../../stage/lab-code.ts'
+import { bundleScript } from './bundle.ts'
+import { LabProblem } from './lab-file.ts'
+
+/** Uses the grader's bundler, so that a file runs on a slide only if the grader accepts it. A slide has room for one error. */
+export const bundleForSlide: BundleFile = async (directory, file) => {
+  try {
+    return { code: (await bundleScript(directory, file)).code }
+  } catch (error) {
+    if (!(error instanceof LabProblem)) throw error
+    return { problem: error.message.split('\n')[0]! }
+  }
+}

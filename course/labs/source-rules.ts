@@ -1,0 +1,63 @@
+/**
+ * The rules for a student's source files. The bundler (bundle.ts) applies them for the CLI, the grader, and the slides.
+ * The practice site has its own compiler and applies them in the browser, so this file can't use Node's modules.
+ */
+
+/** The only package that a lab may import. */
+export const labLibrary = '@peerlab/engine/lab'
+
+/** The kinds of files that a lab may import from its own directory. */
+export const codeFile = /\.(?:[cm]?[jt]s|json)$/
+
+/** The bundler's cost grows with the square of the nesting depth. */
+const maxNesting = 200
+
+export interface LabImport {
+  /** The importing file's path, relative to the lab's directory and with forward slashes. */
+  readonly importer: string
+  readonly specifier: string
+  /** Whether it's an `import()` expression. */
+  readonly isDynamic: boolean
+}
+
+/**
+ * Returns {@link labLibrary} or the path of the imported file, or undefined if the import isn't allowed. Editors
+ * complete `helper.ts` as `./helper` or `./helper.js`, so both work.
+ *
+ * @param isLabFile whether a path, relative to the lab's directory, names a file inside that directory
+ */
+export function resolveImport(
+  { importer, specifier, isDynamic }: LabImport,
+  isLabFile: (path: string) => boolean,
+): string | undefined {
+  if (specifier === labLibrary) return labLibrary
+  if (isDynamic || !specifier.startsWith('.')) return undefined
+  const path = `${importer}/../${specifier}`
+  return [path, path.replace(/\.([cm]?)js$/, '.$1ts'), `${path}.ts`, `${path}.js`, `${path}/index.ts`]
+    .map(normalize)
+    .find((candidate) => codeFile.test(candidate) && isLabFile(candidate))
+}
+
+/** The error message for an import that {@link resolveImport} rejects. */
+export function importProblem(specifier: string): string {
+  return `imports "${specifier}"; a lab may import only "${labLibrary}" and files of its own folder`
+}
+
+/** Returns an error message if a file is nested too deeply. It's an estimate that also counts strings and comments. */
+export function nestingProblem(name: string, text: string): string | undefined {
+  let depth = 0
+  for (const [bracket] of text.matchAll(/[([{}\])]/g)) {
+    depth = Math.max(0, depth + ('([{'.includes(bracket) ? 1 : -1))
+    if (depth > maxNesting) return `${name} nests brackets more than ${maxNesting} deep: split the code into functions`
+  }
+  return undefined
+}
+
+function normalize(path: string): string {
+  const segments: string[] = []
+  for (const segment of path.split('/')) {
+    if (segment === '..' && segments.length > 0 && segments.at(-1) !== '..') segments.pop()
+    else if (segment !== '' && segment !== '.') segments.push(segment)
+  }
+  return segments.join('/')
+}
