@@ -51,7 +51,8 @@ test('whoever only shows a file does not play, and a lab without a game says so'
     const window = await room.window()
     expect(window.known.has(arenaEntry(lab))).toBe(false)
     const refused = await room.send({ lab: '04-partitions', files: { 'registers.ts': '' }, plays: true })
-    expect([refused.status, await refused.text()]).toEqual([409, 'The lab 04-partitions has no game.'])
+    expect(refused.status).toBe(409)
+    expect(await refused.text()).toBe('The lab 04-partitions has no game.')
   } finally {
     await room.close()
   }

@@ -26,9 +26,9 @@ const right: readonly (readonly [name: string, value: object])[] = [
 ]
 
 test.each(right)('%s holds what it is for, null, and nothing that differs in one place', (name, value) => {
-  expect([isValidEntry([name, value]), isValidEntry([name, null])]).toEqual([true, true])
-  for (const wrong of unusual(value))
-    expect([JSON.stringify(wrong), isValidEntry([name, wrong])]).toEqual([JSON.stringify(wrong), false])
+  expect(isValidEntry([name, value]), JSON.stringify(value)).toBe(true)
+  expect(isValidEntry([name, null]), 'null').toBe(true)
+  for (const wrong of unusual(value)) expect(isValidEntry([name, wrong]), JSON.stringify(wrong)).toBe(false)
 })
 
 test('a cursor, a countdown and what happens in a run end with their window, and nothing else does', () => {

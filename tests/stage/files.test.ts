@@ -64,8 +64,15 @@ test('the room hears of each change to a lab file and to the progress, and of no
 test('a browser leads with the key for this port alone', () => {
   const request = { headers: { cookie: 'a=b; peerlab-3030=key; peerlab-3031=other' }, socket: { localPort: 3030 } }
   const at = (localPort: number) => ({ ...request, socket: { localPort } }) as unknown as IncomingMessage
-  expect([3030, 3031, 303].map((port) => hasKey(at(port), 'key'))).toEqual([true, false, false])
-  expect([3030, 3031, 303].map((port) => hasSomeKey(at(port)))).toEqual([true, true, false])
+  const ports = [3030, 3031, 303]
+  expect(
+    ports.filter((port) => hasKey(at(port), 'key')),
+    'ports with the right token',
+  ).toEqual([3030])
+  expect(
+    ports.filter((port) => hasSomeKey(at(port))),
+    'ports with any token',
+  ).toEqual([3030, 3031])
 })
 
 test('a file is another one when its text is, even of the same size and time, and not when it was touched', () => {
@@ -93,7 +100,8 @@ test('what is no file, or too large to read again and again, is another one by i
     return files.stateOf([file])
   }
   const isNoticed = (size: number): boolean => save('a'.repeat(size)) !== save('b'.repeat(size))
-  expect([isNoticed(2 ** 20), isNoticed(2 ** 20 + 1)]).toEqual([true, false])
+  expect(isNoticed(2 ** 20), 'a change in a 1 MiB file is noticed').toBe(true)
+  expect(isNoticed(2 ** 20 + 1), 'a change in a larger file is noticed').toBe(false)
   rmSync(file)
   const none = files.stateOf([file])
   mkdirSync(file)
@@ -131,7 +139,9 @@ test.skipIf(process.platform === 'win32')(
       rmSync(lab)
       return state
     }
-    expect([whileUnreadable(), files.stateOf([file]), whileUnreadable()]).toEqual([saved, none, none])
+    expect(whileUnreadable(), 'unreadable after it was saved').toBe(saved)
+    expect(files.stateOf([file]), 'deleted').toBe(none)
+    expect(whileUnreadable(), 'unreadable after it was deleted').toBe(none)
   },
 )
 

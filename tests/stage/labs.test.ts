@@ -120,7 +120,8 @@ test('a folder without a lab in it has no code to show', async () => {
   const empty = await openRoom({ files: { 'labs/notes/todo.txt': '' } })
   onTestFinished(empty.close)
   const response = await fetch(`${empty.url}/${labCodePath('notes')}`, { headers: { cookie: empty.leaderCookie } })
-  expect([response.status, await response.json()]).toEqual([404, null])
+  expect(response.status).toBe(404)
+  expect(await response.json()).toBeNull()
 })
 
 test('when the room has as many computers as it takes, those that are in it go on', async () => {

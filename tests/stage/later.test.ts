@@ -36,12 +36,11 @@ test('those who watch a room hear what is new under a name, or under all that be
   for (const value of said) room.say('results a', value)
   room.say('results b', 4)
   room.say('result', 5)
-  expect(heard).toEqual([
-    [1, [2], null, 3],
-    [1, [2], null, 3, 4],
-  ])
+  expect(heard[0], 'the watcher of one name').toEqual([1, [2], null, 3])
+  expect(heard[1], 'the watcher of a prefix').toEqual([1, [2], null, 3, 4])
   room.say('results b', null)
-  expect(['results a', 'results b'].map((name) => room.get(name))).toEqual([3, undefined])
+  expect(room.get('results a')).toBe(3)
+  expect(room.get('results b')).toBeUndefined()
 })
 
 describe('phones', () => {
@@ -130,7 +129,9 @@ describe('votes', () => {
     expect(() => vote('first')).toThrow('no longer')
     ballots.tell()
     expect(room.get(votesEntry('first'))).toEqual([0, 1])
-    expect([ballots.answered, ballots.rightOf(ann), ballots.rightOf(bo)]).toEqual([1, 1, 0])
+    expect(ballots.answered, 'participants who answered').toBe(1)
+    expect(ballots.rightOf(ann), "Ann's correct answers").toBe(1)
+    expect(ballots.rightOf(bo), "Bo's correct answers").toBe(0)
   })
 
   test('go home in words, with what was right once the leader has shown it', () => {

@@ -16,9 +16,10 @@ const request = (url: string, headers: IncomingMessage['headers'] = {}) => ({ ur
 test('only a page of the same address, or a program, may say something', () => {
   const host = '192.168.1.5:3030'
   const isOwn = (origin?: string): boolean => isOwnPage(request('/', { host, ...(origin !== undefined && { origin }) }))
-  expect([isOwn(), isOwn(`http://${host}`)]).toEqual([true, true])
+  expect(isOwn(), 'no Origin header').toBe(true)
+  expect(isOwn(`http://${host}`), 'the same origin').toBe(true)
   for (const origin of ['http://192.168.1.5', `http://${host}.example`, 'null', '', 'file://']) {
-    expect([origin, isOwn(origin)]).toEqual([origin, false])
+    expect(isOwn(origin), `Origin: ${origin}`).toBe(false)
   }
 })
 
@@ -67,7 +68,8 @@ test('a part of the site is found with and without a slash behind its name', asy
   try {
     for (const part of ['read', 'practice', 'embed']) {
       const { status, url } = await fetch(`${room.url}/${part}`)
-      expect([status, url]).toEqual([200, `${room.url}/${part}/`])
+      expect(status, part).toBe(200)
+      expect(url).toBe(`${room.url}/${part}/`)
     }
     expect((await fetch(`${room.url}/reading`)).status).toBe(404)
   } finally {
@@ -87,7 +89,8 @@ test('a part of the site is built when somebody wants it, once, and says why it 
       expect((await fetch(`${room.url}/practice/${file}.test.ts`)).status).toBe(200)
     expect(built).toBe(1)
     const answer = await fetch(`${room.url}/read/`)
-    expect([answer.status, await answer.text()]).toEqual([500, 'no space on the disk'])
+    expect(answer.status).toBe(500)
+    expect(await answer.text()).toBe('no space on the disk')
   } finally {
     await room.close()
   }

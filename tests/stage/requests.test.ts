@@ -59,8 +59,8 @@ test.each<[path: string, others: number, leader: number, init?: RequestInit]>([
   ['/', 405, 405, { method: 'PUT' }],
   ['/', 200, 200, { method: 'HEAD' }],
 ])('%s is answered with %i, and to the leader with %i', async (path, others, leader, init) => {
-  const statuses = [await ask(path, init), await ask(path, { ...init, ...asLeader() })].map(({ status }) => status)
-  expect(statuses).toEqual([others, leader])
+  expect((await ask(path, init)).status, 'for the audience').toBe(others)
+  expect((await ask(path, { ...init, ...asLeader() })).status, 'for the presenter').toBe(leader)
 })
 
 /** A browser that guesses would take what somebody has typed for a page. */
@@ -77,22 +77,22 @@ test.each<[path: string, type: string, isKept: boolean, init?: RequestInit]>([
   [`${recordedPath}one`, 'application/octet-stream', true],
 ])('%s says that it is %s, and what changes is asked for each time', async (path, type, isKept, init) => {
   const { headers } = await ask(path, init)
-  expect([String(headers.get('content-type')), headers.get('cache-control') !== 'no-store']).toEqual([type, isKept])
+  expect(headers.get('content-type')).toBe(type)
+  expect(headers.get('cache-control') !== 'no-store', 'browsers may cache it').toBe(isKept)
 })
 
 test('a phone is sent to the page for phones, unless it leads or asks for a slide', async () => {
   const phone = { 'user-agent': 'Mozilla/5.0 (iPhone) Mobile' }
-  const answers = [
-    await ask('/', { headers: phone }),
-    await ask('/', asLeader(phone)),
-    await ask('/3', { headers: phone }),
-  ]
-  expect(answers.map(({ headers }) => headers.get('location'))).toEqual(['/phone/', null, null])
+  const redirectOf = async (path: string, init: RequestInit) => (await ask(path, init)).headers.get('location')
+  expect(await redirectOf('/', { headers: phone }), "a participant's phone").toBe('/phone/')
+  expect(await redirectOf('/', asLeader(phone)), "the presenter's phone").toBeNull()
+  expect(await redirectOf('/3', { headers: phone }), 'a link to a slide').toBeNull()
 })
 
 test('a link with the key makes a browser the leader’s, and one with another key does not', async () => {
   const [right, wrong] = [await ask('/3?key=the-leaders-key'), await ask('/3?key=other')]
-  expect([right, wrong].map(({ headers }) => headers.get('location'))).toEqual(['/3', '/3'])
+  expect(right.headers.get('location'), 'with the right token').toBe('/3')
+  expect(wrong.headers.get('location'), 'with a wrong token').toBe('/3')
   expect(right.headers.get('set-cookie')).toContain(`${room.leaderCookie};`)
   expect(wrong.headers.get('set-cookie')).toBeNull()
 })
@@ -100,8 +100,10 @@ test('a link with the key makes a browser the leader’s, and one with another k
 test('a slide’s own address leads to its route, and only files that never change are kept by browsers', async () => {
   expect(await (await ask('/12')).text()).toContain('<base href="/">')
   expect(await (await ask('/')).text()).not.toContain('<base')
-  const kept = await Promise.all(['/', '/own.txt', '/assets/a.js'].map(async (path) => (await ask(path)).headers))
-  expect(kept.map((headers) => /immutable/.test(headers.get('cache-control')!))).toEqual([false, false, true])
+  const cacheControl = async (path: string) => (await ask(path)).headers.get('cache-control')
+  expect(await cacheControl('/')).toBe('no-store')
+  expect(await cacheControl('/own.txt')).toBe('no-cache')
+  expect(await cacheControl('/assets/a.js')).toContain('immutable')
 })
 
 test('the leader runs nodes on real connections, one run at a time, and no other page does', async () => {
@@ -148,12 +150,13 @@ test('where the slides are not shared, a page leads that has them under a name o
   const own = await openRoom({ shared: undefined })
   onTestFinished(own.close)
   const leads = async (host: string) => (await own.window({ host })).welcome()!.leads
-  for (const host of ['localhost:3030', '127.0.0.1', '[::1]:3030'])
-    expect([host, await leads(host)]).toEqual([host, true])
+  for (const host of ['localhost:3030', '127.0.0.1', '[::1]:3030']) expect(await leads(host), host).toBe(true)
   for (const host of ['elsewhere.example', 'localhost.example', '127.0.0.1.example:3030'])
-    expect([host, await leads(host)]).toEqual([host, false])
+    expect(await leads(host), host).toBe(false)
   // Labs are told to nobody: a page learns that without an error, and a command hears how that changes.
   const [asked, told] = [await fetch(own.url + labWorkPath), await fetch(own.url + labWorkPath, { method: 'POST' })]
-  expect([asked.status, told.status, await told.text()]).toEqual([204, 409, expect.stringContaining('--share')])
+  expect(asked.status, 'GET').toBe(204)
+  expect(told.status, 'POST').toBe(409)
+  expect(await told.text()).toContain('--share')
   expect((await ask(labWorkPath)).status).toBe(200)
 })

@@ -95,7 +95,8 @@ test('a browser is one phone, and only once it has sent its cookie back', async 
   const body = JSON.stringify({ vote: { question: 'q', option: 0 } })
   for (let i = 0; i < 5; i++) {
     const answer = await fetch(room.url + ownPath, { method: 'POST', body })
-    expect([answer.status, await answer.text()]).toEqual([409, expect.stringContaining('cookies')])
+    expect(answer.status).toBe(409)
+    expect(await answer.text()).toContain('cookies')
     expect(await (await fetch(room.url + ownPath)).json()).toMatchObject({ number: 0 })
   }
   const phone = room.phone()
@@ -117,6 +118,6 @@ test('a link that begins with the room’s address stays in the room', async () 
   ]) {
     const answer = await fetch(`${room.url}${path}?key=the-leaders-key`, { redirect: 'manual' })
     const location = answer.headers.get('location') ?? '/'
-    expect([path, new URL(location, room.url).origin]).toEqual([path, room.url])
+    expect(new URL(location, room.url).origin, path).toBe(room.url)
   }
 })

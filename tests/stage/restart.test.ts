@@ -70,7 +70,8 @@ test('a new group finds nothing of the last one, and only the leader begins it',
   await phone.say({ name: 'Ann', ask: 'Why?' })
   const begin = (headers = {}) => fetch(room.url + newRoomPath, { method: 'POST', headers })
   const elsewhere = { cookie: room.leaderCookie, origin: 'http://elsewhere.example' }
-  expect([(await begin()).status, (await begin(elsewhere)).status]).toEqual([403, 403])
+  expect((await begin()).status, 'without the token').toBe(403)
+  expect((await begin(elsewhere)).status, 'from another site').toBe(403)
   expect((await phone.me()).name).toBe('Ann')
   expect((await begin({ cookie: room.leaderCookie })).status).toBe(204)
   // Its windows lose their connection, and find another room when they come back.

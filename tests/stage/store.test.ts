@@ -73,7 +73,8 @@ test('a file is a room only if its first line is whole, and any other is never o
     expect(readFileSync(file, 'utf8')).toBe(text)
     return size
   }
-  expect([header, ...others].map(votesOf)).toEqual([1, ...others.map(() => 0)])
+  expect(votesOf(header), 'votes loaded with a valid header').toBe(1)
+  for (const other of others) expect(votesOf(other), `votes loaded with the header ${JSON.stringify(other)}`).toBe(0)
 })
 
 test('a row of the wrong shape is skipped, and stays in the file when the file is rewritten', () => {
@@ -86,7 +87,8 @@ test('a row of the wrong shape is skipped, and stays in the file when the file i
   ]
   appendFileSync(file, `\n${damaged.join('\n')}`)
   const store = new Store(file)
-  expect([...store.table('phones'), ...store.table('entries')]).toEqual([])
+  expect([...store.table('phones')], 'phones').toEqual([])
+  expect([...store.table('entries')], 'entries').toEqual([])
   store.table('large').set('1', 'x'.repeat(5_000_000))
   expect(new Store(file).skippedLines).toEqual(damaged)
 })

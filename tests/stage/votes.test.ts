@@ -56,7 +56,10 @@ test('rubbish counts for nothing and is answered with a reason', async () => {
   const rubbish = ['', '{', 'null', '[]', '7', 'x'.repeat(100_000), vote(3), vote(-1), vote('0'), vote(0, 'else')]
   for (const said of rubbish) {
     const { status, text } = await phone.say(said)
-    if (status !== 200) expect([status, text.length > 10]).toEqual([409, true])
+    if (status === 200) continue
+    const input = JSON.stringify(said).slice(0, 80)
+    expect(status, input).toBe(409)
+    expect(text.length, `length of the reason for refusing ${input}`).toBeGreaterThan(10)
   }
   expect(await phone.say(vote(0), { origin: 'http://elsewhere.example' })).toMatchObject({ status: 403 })
   expect(await phone.me()).toMatchObject({ votes: {} })
@@ -78,7 +81,8 @@ test('a second question on the same slide closes the first one', async () => {
   for (const id of ['fanout', 'second']) window.say(questionEntry, { ...question, id })
   await other.until((shown) => shown?.id === 'second', questionEntry)
   const phone = own.phone()
-  expect([(await phone.say(vote(0))).status, (await phone.say(vote(0, 'second'))).status]).toEqual([409, 200])
+  expect((await phone.say(vote(0))).status, 'a vote on the first question').toBe(409)
+  expect((await phone.say(vote(0, 'second'))).status, 'a vote on the second question').toBe(200)
 })
 
 test('a name stands in the results as one short line of text', async () => {
