@@ -17,7 +17,7 @@ import { terminal, type TerminalOptions } from './terminal.ts'
 const command = new URL('../../../cli/', import.meta.url).href
 const mark = '?workspace'
 /** These do not depend on the workspace. Tests can spy on the one grader, and errors have one class. */
-const shared = /^(?:grading\/|failure|format|output|labs\/(?:bundle|lab-file)\.ts)/
+const shared = /^(?:grading\/|failure|format|output)/
 
 registerHooks({
   resolve(specifier, context, next) {
