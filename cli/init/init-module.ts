@@ -1,12 +1,13 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import { scenarios } from '@peerlab/engine'
 import { isWithin } from '../class/student-files.ts'
 import type { Context } from '../context.ts'
 import { WrongUse } from '../failure.ts'
+import { formatArgument } from '../format.ts'
 import { readPackagedManifests } from '../labs/manifest.ts'
 import { blobId, keepStarter } from '../labs/starter.ts'
-import { isInstalled, projectRoot } from '../project.ts'
+import { isInstalled, projectRoot, workspaceRoot } from '../project.ts'
 import { writeModulePackage } from './module-package.ts'
 import { tsconfig } from './workspace-files.ts'
 
@@ -40,14 +41,26 @@ export function initModule({ out }: Context, folder: string, name: string): void
     mkdirSync(dirname(file), { recursive: true })
     writeFileSync(file, text.replace('"starter": {}', `"starter": { "relay.ts": "${blobId(starter)}" }`))
   }
-  keepStarter(starter)
+  keepStarter(starter, folder)
   writeModulePackage(folder, name)
   out.line(`The module ${name} is in ${folder}:`)
   for (const [path] of written.filter(([path]) => !path.includes('/contract/'))) out.line(`  ${path}`)
   out.line()
-  out.line(`Run it:       npx peerlab run ${name} --seed 7`)
-  out.line(`Check it:     npx peerlab course check ${name}`)
-  out.line(`Present it:   npm install, then npx peerlab start ${name}`)
+  // An installed package finds the module from the current directory, but a clone only looks in its workspace.
+  const isFound = relative(workspaceRoot, folder) === '' || (isInstalled && !process.env['PEERLAB_WORKSPACE'])
+  if (!isFound) out.line(`Select it:    ${workspaceCommand(folder)}`)
+  // Outside a clone, npx can't find the clone's CLI.
+  const peerlab = isInstalled ? 'npx peerlab' : `node ${formatArgument(join(projectRoot, 'cli', 'bin', 'peerlab.js'))}`
+  out.line(`Run it:       ${peerlab} run ${name} --seed 7`)
+  out.line(`Check it:     ${peerlab} course check ${name}`)
+  out.line(`Present it:   npm install, then ${peerlab} start ${name}`)
+}
+
+/** The shell command that makes a directory the workspace for later commands. On Windows, it's for PowerShell. */
+function workspaceCommand(folder: string): string {
+  return process.platform === 'win32'
+    ? `$env:PEERLAB_WORKSPACE = '${folder.replaceAll("'", "''")}'`
+    : `export PEERLAB_WORKSPACE='${folder.replaceAll("'", `'\\''`)}'`
 }
 
 function checkFolder(folder: string): void {

@@ -30,12 +30,12 @@ export function starterText(manifest: Manifest, file: string): string {
   )
 }
 
-const keptStarters = join(workspaceRoot, '.peerlab', 'starters')
+const keptStartersIn = (workspace: string): string => join(workspace, '.peerlab', 'starters')
 
 /** Keeps a starter of one's own module for when somebody has worked in its file: not every folder is in git. */
-export function keepStarter(text: string): void {
-  mkdirSync(keptStarters, { recursive: true })
-  writeFileSync(join(keptStarters, blobId(text)), text)
+export function keepStarter(text: string, workspace = workspaceRoot): void {
+  mkdirSync(keptStartersIn(workspace), { recursive: true })
+  writeFileSync(join(keptStartersIn(workspace), blobId(text)), text)
 }
 
 /** The same for all files of a lab that are still as students get them. */
@@ -52,6 +52,6 @@ export function keepStarters(manifest: Manifest): void {
 }
 
 function keptStarter(blob: string | undefined): string | undefined {
-  const path = join(keptStarters, String(blob))
+  const path = join(keptStartersIn(workspaceRoot), String(blob))
   return existsSync(path) ? readText(path) : undefined
 }

@@ -1,6 +1,6 @@
 /** What `peerlab init` writes. own-module.test.ts works with a new module from beginning to end. */
 import { addScenario, Run, scenarios, type Scenario } from '@peerlab/engine'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type * as Init from '../../cli/init/init-module.ts'
@@ -17,7 +17,7 @@ import slides from '../../slides/package.json' with { type: 'json' }
 import { filesOf, gossip, writeFiles } from './support/class.ts'
 import { newFolder, refusalOf, restoreAfterEach } from './support/fakes.ts'
 import { terminal } from './support/terminal.ts'
-import { beginWithLabs, inWorkspace, namesIn, typed, workspace } from './support/workspace.ts'
+import { beginWithLabs, inWorkspace, typed, workspace } from './support/workspace.ts'
 
 const { initModule } = await inWorkspace<typeof Init>('init/init-module.ts')
 
@@ -40,12 +40,12 @@ describe('a new module', () => {
       title: expect.stringMatching(/^My 2 hops: /),
       starter: { 'relay.ts': blob },
     })
-    expect(namesIn('.peerlab', 'starters')).toEqual([blob])
+    expect(readdirSync(join(folder, '.peerlab', 'starters'))).toEqual([blob])
     expect(out.match(/(?<=^ {2}).*/gm)).toEqual(
       Object.keys(files).filter((path) => path.includes('my-2-hops') && !path.includes('contract')),
     )
     expect(out).toMatch(
-      /^The module my-2-hops is in [^]*\n\n.*run my-2-hops.*\n.*check my-2-hops\n.*start my-2-hops\n$/,
+      /^The module my-2-hops is in [^]*\n\n.*PEERLAB_WORKSPACE.*\n.*run my-2-hops.*\n.*check my-2-hops\n.*start my-2-hops\n$/,
     )
     expect(files).toHaveProperty(['package.json'])
   })
