@@ -1,4 +1,6 @@
 /** Help text and option parsing that several commands share. */
+import type { Command } from 'commander'
+import type { Context } from '../context.ts'
 
 export const moduleHelp = 'A deck name or part of one, such as gossip'
 export const planHelp = "Include only this workshop plan's slides, such as half-day, two-day, or evening-nat"
@@ -18,4 +20,21 @@ export const scenarioArguments = {
 /** Collects the values of a repeatable option. */
 export function collect(value: string, before: readonly string[] = []): readonly string[] {
   return [...before, value]
+}
+
+/** For input that released versions accepted and ignored, so that rejecting it now would break existing scripts. */
+export function warnIgnored({ err }: Context, ignored: readonly string[], command: string, advice: string): void {
+  if (ignored.length === 0) return
+  err.line(`Warning: "${command}" ignores ${new Intl.ListFormat('en-US').format(ignored)}.`)
+  err.line(advice)
+}
+
+/** The flags of those named options that the user passed, such as `--with-notes` for `withNotes`. */
+export function passedFlags(command: Command, names: readonly string[]): readonly string[] {
+  return command.options
+    .filter(
+      (option) =>
+        names.includes(option.attributeName()) && command.getOptionValueSource(option.attributeName()) === 'cli',
+    )
+    .map((option) => option.long!)
 }

@@ -1,6 +1,6 @@
 import type { Context } from '../context.ts'
 import { Command } from '../help/command.ts'
-import { hiddenTestsHelp, moduleHelp } from './common.ts'
+import { hiddenTestsHelp, moduleHelp, passedFlags, warnIgnored } from './common.ts'
 
 interface GraderOptions {
   readonly out?: string
@@ -46,6 +46,11 @@ export function exportCommand(context: Context): Command {
       const { exportDeck } = await import('../export/export-deck.ts')
       await exportDeck(context, { module, output, plan, withClicks, withNotes })
     })
+  command.hook('preSubcommand', (_, child) => {
+    const ignored = passedFlags(command, ['output', 'plan', 'withClicks', 'withNotes'])
+    const advice = ignored.includes('--output') ? 'To choose where to write, use --out.' : 'Remove the PDF options.'
+    warnIgnored(context, ignored, `export ${child.name()}`, advice)
+  })
   for (const child of [element(context), ...graders(context)]) command.addCommand(child)
   return command
 }

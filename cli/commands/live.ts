@@ -1,7 +1,7 @@
 import type { Context } from '../context.ts'
 import { Command } from '../help/command.ts'
 import type { LiveRequest } from '../live/read-live.ts'
-import { collect, interruptedHelp, ownLabHelp, scenarioArguments, setHelp } from './common.ts'
+import { collect, interruptedHelp, ownLabHelp, passedFlags, scenarioArguments, setHelp, warnIgnored } from './common.ts'
 
 type LiveOptions = Omit<LiveRequest, 'what' | 'excess'> & { readonly with?: string }
 
@@ -68,6 +68,14 @@ export function liveCommand(context: Context): Command {
     })
     .action(async (what: string | undefined, options: LiveOptions, command: Command) => {
       if (options.with !== undefined) {
+        const excess = command.args.slice(1).map((argument) => `"${argument}"`)
+        const ignored = [...passedFlags(command, ['nodes', 'seed', 'set', 'lab']), ...excess]
+        warnIgnored(
+          context,
+          ignored,
+          'live --with',
+          'It runs a fixed test, so it only needs the lab and, optionally, --json.',
+        )
         const { runWithStrangers } = await import('../live/strangers/run-with-strangers.ts')
         return await runWithStrangers(context, { what, who: options.with, json: options.json ?? false })
       }

@@ -50,6 +50,21 @@ test.each([
   expect(await typed(line)).toEqual({ code: 2, out: '', err: expect.stringContaining(says) })
 })
 
+test.each([
+  ['export element nope --output a.js', '"export element" ignores --output.\nTo choose where to write, use --out.'],
+  ['export --plan half-day gradescope nope', '"export gradescope" ignores --plan.'],
+  ['export classroom50 nope --with-clicks --with-notes', 'ignores --with-clicks and --with-notes.'],
+  ['live hello --with nobody --nodes 5 --seed 1 --set a=1 --lab a', 'ignores --nodes, --seed, --set, and --lab.'],
+  ['live hello more --with nobody', '"live --with" ignores "more".'],
+])('%s warns about the input that it ignores', async (line, warning) => {
+  expect((await typed(line)).err).toContain(warning)
+})
+
+test.each(['export element nope --out a.js', 'export nope --with-notes', 'live hello --with nobody --json'])(
+  '%s prints no warning',
+  async (line) => expect((await typed(line)).err).not.toContain('Warning'),
+)
+
 test('a room is reported by its date', async () => {
   writeFiles(workspace, { '.peerlab/rooms/2026-01-02-10-00.jsonl': '' })
   expect((await typed('room report 1999')).err).toContain('No room began on "1999"')
