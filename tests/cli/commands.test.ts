@@ -14,7 +14,7 @@ restoreAfterEach()
 beginWithLabs('00-hello', '03-gossip')
 
 test.each([
-  ['build --out labs', 'labs has other files in it'],
+  ['build --out labs', "labs isn't a Peerlab site"],
   ['class new labs --key key', 'labs'],
   ['class grade work --out marks --labs nope', 'no lab "nope"'],
   ['class set ann gossip 1 --why a --out nowhere', 'nowhere'],
