@@ -1,17 +1,12 @@
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import type { Browser } from 'playwright-core'
 import { launchBrowser } from '../browser/launch-browser.ts'
 import type { Context } from '../context.ts'
-import { requireFolder } from '../doctor/check-folder.ts'
 import { CouldNotRun } from '../failure.ts'
 import { formatCount } from '../format.ts'
-import { projectRoot } from '../project.ts'
 import { defaultPort } from '../start/choose-port.ts'
 import { askedDeck, readDecks, type Deck } from '../start/decks.ts'
 import { freePort } from '../start/ports.ts'
-import { whileServing } from '../start/serve-deck.ts'
-import { SlideServer } from '../start/slide-server.ts'
+import { whileOnStage } from '../start/serve-stage.ts'
 import { askedWorkshop } from '../start/workshop.ts'
 import { OutputFile } from './output-file.ts'
 import { printSlides, type PrintOptions, type Printed } from './print-slides.ts'
@@ -28,12 +23,13 @@ export interface ExportRequest {
   readonly withNotes: boolean
 }
 
-/** Serves a deck for printing; see there. */
-export const printServer = fileURLToPath(new URL('print-server.ts', import.meta.url))
-
-/** `peerlab export`: a PDF of a deck, or one of each, with a page for each slide. */
-export async function exportDeck(context: Context, { module, output, plan, ...options }: ExportRequest): Promise<void> {
-  requireFolder(projectRoot)
+/**
+ * `peerlab export`: prints one deck or all of them as PDFs. It uses the built decks, so it doesn't need Slidev.
+ *
+ * @param serve Tests replace this so that they don't have to build the decks.
+ */
+export async function exportDeck(context: Context, request: ExportRequest, serve = whileOnStage): Promise<void> {
+  const { module, output, plan, ...options } = request
   const nameOf = ({ id }: Deck): string => `peerlab-${id}.pdf`
   const workshop = plan === undefined ? undefined : askedWorkshop(plan, module)
   const wanted =
@@ -47,41 +43,32 @@ export async function exportDeck(context: Context, { module, output, plan, ...op
   for (const { file } of files) file.check([plan])
   const browser = await launchBrowser()
   try {
-    for (const { deck, file } of files)
-      await exportOne(context, browser, deck, file, { ...options, shows: workshop?.id })
+    for (const { deck, file } of files) {
+      if (context.err.isTerminal) context.err.line(`Printing ${deck.id} …`)
+      // Leave the default port free for a presentation.
+      const shown = { port: await freePort(defaultPort + 1), shows: deck.id, entry: deck.path }
+      let printed: Printed | undefined
+      await serve(context, shown, async (url) => (printed = await printSlides(browser, url, options)))
+      if (printed === undefined)
+        throw new CouldNotRun('The export was stopped; nothing was written.', 'Start it again later.')
+      save(context, file, printed, options)
+      // An open page would keep using memory, and would connect to the next deck's server.
+      for (const each of browser.contexts()) await each.close()
+    }
   } finally {
     await browser.close()
   }
 }
 
-async function exportOne(
-  { out, err }: Context,
-  browser: Browser,
-  deck: Deck,
-  file: OutputFile,
-  options: PrintOptions,
-): Promise<void> {
-  if (err.isTerminal) err.line(`Printing ${deck.id} …`)
-  const { pdf, pages, broken, unframed } = await print(browser, deck.path, options)
+function save({ out, err }: Context, file: OutputFile, printed: Printed, { withNotes }: PrintOptions): void {
+  const { pdf, pages, broken, unframed } = printed
   file.write(pdf)
   remark(err, broken, 'a demo could not run; the page shows its message.')
   const silent = unframed.filter((slide) => !broken.includes(slide))
   remark(err, silent, 'a demo has no frame set, so the page shows its start. The slide can set one: :at="250" (ms).')
-  out.line(`Wrote ${file.path} (${formatCount(pages, options.withNotes ? 'slides, each with its notes' : 'pages')})`)
+  out.line(`Wrote ${file.path} (${formatCount(pages, withNotes ? 'slides, each with its notes' : 'pages')})`)
 }
 
 function remark(err: Context['err'], slides: readonly number[], what: string): void {
   if (slides.length > 0) err.line(`On ${slides.length === 1 ? 'slide' : 'slides'} ${slides.join(', ')} ${what}`)
-}
-
-async function print(browser: Browser, deck: string, options: PrintOptions): Promise<Printed> {
-  // Not the usual port: a presentation that runs meanwhile keeps it.
-  const server = new SlideServer(deck, await freePort(defaultPort + 1), { program: printServer, isQuiet: true })
-  let printed: Printed | undefined
-  await whileServing(server, async () => {
-    if (!(await server.ready())) return
-    printed = await Promise.race([printSlides(browser, server, options), server.ended().then(() => undefined)])
-  })
-  if (printed !== undefined) return printed
-  throw new CouldNotRun('The export was stopped; nothing was written.', 'Start it again later.')
 }

@@ -1,5 +1,4 @@
 import type { Browser } from 'playwright-core'
-import type { SlideServer } from '../start/slide-server.ts'
 import { addNotes, notesStyle } from './add-notes.ts'
 import { layOutSlides, slideSize, type LayOutOptions } from './lay-out-slides.ts'
 import { survey, type Survey } from './survey.ts'
@@ -22,10 +21,10 @@ export interface Printed {
 /** Prints all slides of a server, each demo at the frame that its slide asks for. */
 export async function printSlides(
   browser: Browser,
-  server: SlideServer,
+  stageUrl: string,
   { withNotes = false, ...options }: PrintOptions = {},
 ): Promise<Printed> {
-  const page = await layOutSlides(browser, server, options)
+  const page = await layOutSlides(browser, stageUrl, options)
   if (withNotes) {
     await page.addStyleTag({ content: notesStyle })
     await page.evaluate(addNotes)

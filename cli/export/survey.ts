@@ -10,15 +10,11 @@ export interface Survey {
   readonly unframed: readonly number[]
 }
 
-/**
- * Shared by the expressions below, which are text because the types of a page are not those of this program. Which frame
- * a demo asks for only its slide knows, by the property `at` (ms); Vue's development mode, which serves the page, keeps
- * it with the element.
- */
+/** Shared by the scripts below, which are strings because this program doesn't have the DOM's types. */
 const reader = `
   const slides = [...document.querySelectorAll('.print-slide-container')]
   const demosOf = (slide) => [...slide.querySelectorAll('.demo, .compare')]
-  const frameOf = (demo) => demo.__vueParentComponent?.vnode.props?.at`
+  const frameOf = (demo) => demo.dataset.frame`
 
 /**
  * A slide is loaded when its layout is there; a demo has its frame when its run is there, which two side by side show by
@@ -47,9 +43,15 @@ export const survey = `(() => {
 /** Whether all slides can be printed. */
 export const isComplete = `(({ pages, unfinished }) => pages > 0 && unfinished.length === 0)(${survey})`
 
-/** Moves each demo to the frame that its slide asks for, as a hand on its scrubber would. */
+/** Seeks each demo to the time in its `at` prop, in ms. Props aren't in the DOM, so we read them from Vue's tree. */
 export const showFrames = `(() => {
   ${reader}
+  const recordFrames = ({ component, children, props, el }) => {
+    if (props?.at !== undefined && el?.matches?.('.demo, .compare')) el.dataset.frame = props.at
+    if (component) recordFrames(component.subTree)
+    else if (Array.isArray(children)) children.filter(Boolean).forEach(recordFrames)
+  }
+  recordFrames(document.querySelector('#app')._vnode)
   for (const demo of slides.flatMap(demosOf)) {
     const scrubber = demo.querySelector('.scrubber')
     if (frameOf(demo) === undefined || scrubber === null) continue

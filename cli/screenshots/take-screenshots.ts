@@ -7,7 +7,6 @@ import { join } from 'node:path'
 import type { Browser } from 'playwright-core'
 import { launchBrowser } from '../browser/launch-browser.ts'
 import { createContext } from '../context.ts'
-import { printServer } from '../export/export-deck.ts'
 import { layOutSlides } from '../export/lay-out-slides.ts'
 import { survey, type Survey } from '../export/survey.ts'
 import { CouldNotRun } from '../failure.ts'
@@ -16,8 +15,7 @@ import { projectRoot } from '../project.ts'
 import { defaultPort } from '../start/choose-port.ts'
 import { askedDeck } from '../start/decks.ts'
 import { freePort } from '../start/ports.ts'
-import { whileServing } from '../start/serve-deck.ts'
-import { SlideServer } from '../start/slide-server.ts'
+import { whileOnStage } from '../start/serve-stage.ts'
 import { picturedSlides } from './pictured-slides.ts'
 import { takePreviews } from './take-previews.ts'
 
@@ -28,24 +26,20 @@ const maxBytes = 250_000
 
 async function takeScreenshots(): Promise<void> {
   mkdirSync(folder, { recursive: true })
-  const server = new SlideServer(deck, await freePort(defaultPort + 1), {
-    program: printServer,
-    isQuiet: true,
-  })
-  await whileServing(server, async () => {
-    if (!(await server.ready())) return
+  const port = await freePort(defaultPort + 1)
+  await whileOnStage(context, { port, shows: '03-gossip', entry: deck }, async (url) => {
     const browser = await launchBrowser()
     try {
-      for (const colorScheme of ['light', 'dark'] as const) await shoot(browser, server, colorScheme)
+      for (const colorScheme of ['light', 'dark'] as const) await shoot(browser, url, colorScheme)
     } finally {
       await browser.close()
     }
   })
 }
 
-async function shoot(browser: Browser, server: SlideServer, colorScheme: 'light' | 'dark'): Promise<void> {
+async function shoot(browser: Browser, url: string, colorScheme: 'light' | 'dark'): Promise<void> {
   const pictures = await picturedSlides(deck)
-  const page = await layOutSlides(browser, server, { colorScheme, slides: pictures.map(({ slide }) => slide).join() })
+  const page = await layOutSlides(browser, url, { colorScheme, slides: pictures.map(({ slide }) => slide).join() })
   const { broken } = await page.evaluate<Survey>(survey)
   for (const { name, slide } of pictures) {
     if (broken.includes(slide)) {

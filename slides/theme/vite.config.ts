@@ -4,6 +4,7 @@ import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { demoDependencies } from './demo-dependencies.ts'
+import { printPlugin } from './print-plugin.ts'
 
 const project = join(dirname(fileURLToPath(import.meta.url)), '..', '..')
 const slidev = dirname(createRequire(import.meta.url).resolve('@slidev/client/package.json'))
@@ -11,6 +12,7 @@ const slidev = dirname(createRequire(import.meta.url).resolve('@slidev/client/pa
 export default {
   // A slide names a component, and Slidev finds it: among its own, the theme's and those of the modules.
   slidev: { components: { dirs: [join(slidev, 'builtin'), ...globSync(join(project, 'slides', '*', 'components'))] } },
+  plugins: [printPlugin],
   optimizeDeps: { include: [...demoDependencies] },
   // One style sheet: twenty small ones cost the first slide more than their bytes.
   build: { cssCodeSplit: false },

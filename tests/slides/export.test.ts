@@ -4,12 +4,12 @@ import { join } from 'node:path'
 import { parse } from '@slidev/parser'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { createContext } from '../../cli/context.ts'
 import { addNotes, notesStyle } from '../../cli/export/add-notes.ts'
-import { printServer } from '../../cli/export/export-deck.ts'
 import { slideSize } from '../../cli/export/lay-out-slides.ts'
 import { printSlides, type Printed } from '../../cli/export/print-slides.ts'
 import { projectRoot } from '../../cli/project.ts'
-import { SlideServer } from '../../cli/start/slide-server.ts'
+import { whileOnStage } from '../../cli/start/serve-stage.ts'
 import { unusedPort } from '../cli/support/ports.ts'
 import { launchBrowser } from '../browser/support/launch-browser.ts'
 import { pagesOf } from '../browser/support/pdf.ts'
@@ -25,7 +25,6 @@ async function slidesOfDeck(): Promise<Awaited<ReturnType<typeof parse>>['slides
 }
 
 let browser: Browser
-let server: SlideServer
 let page: Page
 let printed: Printed
 /** What was asked for, and is not on this computer. */
@@ -33,8 +32,6 @@ const outside: string[] = []
 
 beforeAll(async () => {
   browser = await launchBrowser()
-  server = new SlideServer(deck, await unusedPort(), { program: printServer, isQuiet: true })
-  await server.ready()
   // A leader's own browser may prefer the dark.
   const watched = {
     newPage: async (options: Parameters<Browser['newPage']>[0]) => {
@@ -45,11 +42,12 @@ beforeAll(async () => {
       return page
     },
   } as Browser
-  printed = await printSlides(watched, server, { slides: `${first}-${last}` })
+  await whileOnStage(createContext([]), { port: await unusedPort(), shows: '03-gossip', entry: deck }, async (url) => {
+    printed = await printSlides(watched, url, { slides: `${first}-${last}` })
+  })
 }, 300_000)
 
 afterAll(async () => {
-  server?.stop()
   await browser?.close()
 })
 

@@ -1,20 +1,18 @@
 /** `peerlab export` with a fake browser and a fake server: tests/browser prints real decks. */
 import fs, { readdirSync, readFileSync } from 'node:fs'
 import { EventEmitter } from 'node:events'
-import { basename } from 'node:path'
 import { chromium } from 'playwright-core'
 import { describe, expect, test, vi } from 'vitest'
 import { findBrowser, installedBrowser } from '../../../cli/browser/find-browser.ts'
 import { launchBrowser } from '../../../cli/browser/launch-browser.ts'
 import { addNotes, notesStyle } from '../../../cli/export/add-notes.ts'
-import { exportDeck, printServer } from '../../../cli/export/export-deck.ts'
+import { exportDeck, type ExportRequest } from '../../../cli/export/export-deck.ts'
 import { layOutSlides } from '../../../cli/export/lay-out-slides.ts'
 import { printSlides } from '../../../cli/export/print-slides.ts'
 import { moreTime, showFrames, survey, untilDrawn, type Survey } from '../../../cli/export/survey.ts'
-import { runCommandLine } from '../../../cli/main.ts'
 import { readDecks } from '../../../cli/start/decks.ts'
-import { SlideServer } from '../../../cli/start/slide-server.ts'
-import { fakePorts, fakeProcesses, newFolder, refusalOf, replace, restoreAfterEach } from '../support/fakes.ts'
+import type { whileOnStage } from '../../../cli/start/serve-stage.ts'
+import { fakePorts, newFolder, refusalOf, replace, restoreAfterEach } from '../support/fakes.ts'
 import { terminal } from '../support/terminal.ts'
 
 restoreAfterEach()
@@ -34,36 +32,37 @@ function fakeBrowser(found: Partial<Survey> = {}) {
     ),
     pdf: vi.fn(() => Buffer.from('PDF')),
   })
-  const browser = { newPage: vi.fn(() => page), close: vi.fn() }
+  const browser = { newPage: vi.fn(() => page), contexts: () => [], close: vi.fn() }
   const launch = vi.spyOn(chromium, 'launch').mockResolvedValue(browser as never)
   vi.stubEnv('PEERLAB_BROWSER', process.execPath)
   return { browser, page, steps, launch }
 }
 
 describe('peerlab export', () => {
-  function exporting(found?: Partial<Survey>, isReady = true) {
+  function exporting(found?: Partial<Survey>) {
     process.chdir(newFolder())
     fakePorts()
-    vi.spyOn(SlideServer.prototype, 'ready').mockResolvedValue(isReady)
-    const run = async (line: string, isTTY = false) => {
+    const serve = vi.fn<typeof whileOnStage>(async (_context, _shown, work) => {
+      await work('server/', new Promise(() => {}))
+    })
+    const run = async (request: Partial<ExportRequest>, isTTY = false) => {
       const context = terminal({ isTTY })
-      return { code: await runCommandLine(line.split(' '), context), ...context.said }
+      const defaults = { module: undefined, output: undefined, withClicks: false, withNotes: false }
+      await exportDeck(context, { ...defaults, ...request }, serve)
+      return context.said
     }
-    return { run, servers: fakeProcesses(), ...fakeBrowser(found) }
+    return { run, serve, ...fakeBrowser(found) }
   }
 
-  test('prints one deck from a server of its own, and ends server and browser', async () => {
-    const { run, servers, browser, page, steps } = exporting()
-    expect(await run('export gossip')).toEqual({
-      code: 0,
+  test('prints one deck from its own server, and closes the browser', async () => {
+    const { run, serve, browser, page, steps } = exporting()
+    expect(await run({ module: 'gossip' })).toEqual({
       out: expect.stringMatching(/^Wrote .*peerlab-03-gossip\.pdf \(3 pages\)\n$/),
       err: '',
     })
     expect([readFileSync('peerlab-03-gossip.pdf', 'utf8'), browser.close.mock.calls.length]).toEqual(['PDF', 1])
-    expect(servers.map(({ args, options }) => [...args.slice(2), basename(options.cwd!)])).toEqual([
-      [printServer, 'slides.md', '--port', '3031', '03-gossip'],
-    ])
-    expect(page.goto.mock.lastCall![0]).toMatch(/print\?print=true&range=all&shows=$/)
+    expect(serve.mock.lastCall![1]).toMatchObject({ port: 3031, shows: '03-gossip' })
+    expect(page.goto.mock.lastCall![0]).toBe('server/?print=true&range=all#/print')
     expect(steps).not.toContain(addNotes)
   })
 
@@ -71,16 +70,17 @@ describe('peerlab export', () => {
     const { run } = exporting()
     const folder = newFolder()
     const decks = readDecks().map(({ id }) => id)
-    expect((await run(`export --output ${folder}`, true)).err).toBe(decks.map((id) => `Printing ${id} …\n`).join(''))
+    expect((await run({ output: folder }, true)).err).toBe(decks.map((id) => `Printing ${id} …\n`).join(''))
     expect(readdirSync(folder).sort()).toEqual(decks.map((id) => `peerlab-${id}.pdf`))
   })
 
   test('prints a workshop as one file, with clicks and notes', async () => {
-    const { run, page, steps } = exporting()
-    expect((await run('export --plan half-day --with-clicks --with-notes')).out).toContain(
+    const { run, serve, page, steps } = exporting()
+    expect((await run({ plan: 'half-day', withClicks: true, withNotes: true })).out).toContain(
       'peerlab-half-day.pdf (3 slides, each with its notes)',
     )
-    expect(page.goto.mock.lastCall![0]).toMatch(/print=clicks&range=all&shows=half-day$/)
+    expect(page.goto.mock.lastCall![0]).toContain('print=clicks')
+    expect(serve.mock.lastCall![1].shows).toBe('half-day')
     expect(steps).toEqual([
       moreTime,
       showFrames,
@@ -94,26 +94,22 @@ describe('peerlab export', () => {
 
   test('names slides with a broken demo, and the others that have no frame', async () => {
     const { run } = exporting({ broken: [2], unframed: [2, 3, 5] })
-    expect((await run('export gossip --output a.pdf')).err).toMatch(
+    expect((await run({ module: 'gossip', output: 'a.pdf' })).err).toMatch(
       /^On slide 2 a demo could not run.*\nOn slides 3, 5 a demo has no frame.*\n$/,
     )
   })
 
-  test.each([false, true])('writes nothing if it is stopped, with a server that was ready: %s', async (isReady) => {
-    const { page, browser } = exporting({}, isReady)
-    page.goto.mockImplementation(() => new Promise(() => process.emit('SIGINT')))
-    const request = { module: 'gossip', output: undefined, withClicks: false, withNotes: false }
-    expect(await refusalOf(() => exportDeck(terminal(), request))).toMatch(/^3 The export was stopped/)
-    expect([readdirSync('.'), browser.newPage.mock.calls.length, browser.close.mock.calls.length]).toEqual([
-      [],
-      isReady ? 1 : 0,
-      1,
-    ])
+  test('writes nothing and closes the browser if it is interrupted', async () => {
+    const { run, serve, browser } = exporting()
+    serve.mockResolvedValue()
+    expect(await refusalOf(() => run({ module: 'gossip' }))).toMatch(/^3 The export was stopped/)
+    expect(readdirSync('.')).toEqual([])
+    expect(browser.close).toHaveBeenCalledOnce()
   })
 })
 
 describe('the page that is printed', () => {
-  const server = { url: 'server/', failure: (what: string) => new Error(what) } as SlideServer
+  const server = 'server/'
 
   test('has the size of a slide, light colors, no motion, and an outline', async () => {
     const { browser, page, steps } = fakeBrowser()
@@ -123,7 +119,7 @@ describe('the page that is printed', () => {
       [{ viewport: size, deviceScaleFactor: 2 }],
       [{ media: 'screen', colorScheme: 'light', reducedMotion: 'reduce' }],
       [{ ...size, printBackground: true, preferCSSPageSize: true, tagged: true, outline: true }],
-      ['server/print?print=true&range=all&shows=', { timeout: 180_000 }],
+      ['server/?print=true&range=all#/print', { timeout: 180_000 }],
     ])
     expect([page.waitForFunction.mock.lastCall![2], steps.includes(addNotes)]).toMatchObject([
       { timeout: 180_000 },
@@ -138,21 +134,6 @@ describe('the page that is printed', () => {
     const { browser, page } = fakeBrowser({ unfinished })
     page.waitForFunction.mockRejectedValue(new Error('timeout'))
     await expect(layOutSlides(browser as never, server)).rejects.toThrow(says)
-  })
-
-  test('fails at the first file that the server cannot make, unless it is a lab file', async () => {
-    const { browser, page } = fakeBrowser()
-    page.goto.mockImplementation(async () => {
-      await Promise.resolve()
-      for (const [path, status] of [
-        ['a', 404],
-        ['labs/b', 500],
-        ['c', 500],
-      ] as const)
-        page.emit('response', { url: () => `file:///${path}`, status: () => status })
-      await new Promise(() => {})
-    })
-    await expect(layOutSlides(browser as never, server)).rejects.toThrow('/c has an error')
   })
 })
 

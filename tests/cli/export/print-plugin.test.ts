@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import { printPlugin } from '../../../cli/export/print-plugin.ts'
 import { projectRoot } from '../../../cli/project.ts'
+import { printPlugin } from '../../../slides/theme/print-plugin.ts'
 
 const client = dirname(
   createRequire(join(projectRoot, 'slides', 'package.json')).resolve('@slidev/client/package.json'),
@@ -12,8 +12,9 @@ const client = dirname(
 
 test.each([
   ['internals/PrintSlideClick.vue', '<SlideWrapper render-context="print"'],
-  ['setup/root.ts', 'if (true)'],
-  ['composables/useNav.ts', "searchParams.get('range')"],
+  ['setup/routes.ts', 'if (true)'],
+  ['setup/root.ts', 'context.nav.isPrintMode'],
+  ['composables/useNav.ts', "query.value.get('range')"],
 ])('%s of the installed Slidev is changed, and a Slidev without that place is refused', (file, added) => {
   const [code, id] = [readFileSync(join(client, file), 'utf8'), `/a/@slidev/client/${file}`]
   for (const query of ['', '?v=1a2b']) expect(printPlugin.transform(code, id + query)).toContain(added)
