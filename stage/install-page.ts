@@ -12,7 +12,9 @@ export function answerInstall(
 ): boolean {
   if (url !== installPath && url !== packagePath) return false
   if (file === undefined || !existsSync(file))
-    response.writeHead(404).end('On this computer nobody has run: npm run pack:offline')
+    response
+      .writeHead(404)
+      .end("The presenter hasn't built the offline package.\nIn a clone of Peerlab, run: npm run pack:offline")
   else if (url === packagePath) {
     response.writeHead(200, { 'content-type': 'application/gzip', 'content-length': statSync(file).size })
     createReadStream(file).pipe(response)
@@ -37,11 +39,12 @@ const page = (address: string, ending: '' | '.cmd'): string => `<!doctype html>
   body { max-width: 42rem; margin: 3rem auto; padding: 0 1rem }
   pre { padding: 1rem; overflow-x: auto; border: 1px solid; border-radius: 6px }
 </style>
-<h1>Peerlab on your laptop</h1>
-<p>It comes from the computer of whoever leads, and needs no internet. You need Node 22.13 or newer. In an empty folder:</p>
+<h1>Install Peerlab on your laptop</h1>
+<p>Peerlab downloads from the presenter's computer, so you don't need internet access. With Node 22.13 or newer, run these commands in an empty directory:</p>
 <pre>npm${ending} install --no-audit --allow-remote=root ${address}
 npx${ending} peerlab init</pre>
-${ending === '' ? '<p>In PowerShell write <code>npm.cmd</code> and <code>npx.cmd</code>.</p>' : ''}
-<p>To pass it on: <a href="${packagePath}" download>the file</a>, which <code>npm${ending} install --no-audit ./peerlab.tgz</code> takes.</p>
+${ending === '' ? '<p>In PowerShell, use <code>npm.cmd</code> and <code>npx.cmd</code>.</p>' : ''}
+<p>To share it with a neighbor, <a href="${packagePath}" download>download the package</a>. They can install it with <code>npm${ending} install --no-audit ./peerlab.tgz</code>.</p>
+<p>If your Node is too old, ask the presenter for a build of Node for your system, and add it with <code>npm${ending} install --no-audit --prefix .peerlab/node ./node-&lt;system&gt;.tgz</code>.</p>
 </html>
 `

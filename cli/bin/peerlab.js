@@ -7,6 +7,7 @@ import { spawn, spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { constants } from 'node:os'
+import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 const root = new URL('../../', import.meta.url)
@@ -20,6 +21,11 @@ const lowest = [22, 13]
 const whole = [22, 22]
 /** Node reads no TypeScript of packages, so tsx does. */
 const isInstalled = /\/node_modules\//.test(root.pathname)
+/**
+ * Where users of an old Node can install a newer one. It's a separate npm project, because a build of Node among their own
+ * dependencies would break their module or class repository on every other system.
+ */
+const nodePrefix = join(fileURLToPath(root).split(/[\\/]node_modules[\\/]/)[0], '.peerlab', 'node')
 
 if (!isInstalled && isAtLeast(whole) && !process.versions.node.startsWith('23.')) {
   const { run } = await import('./run.js')
@@ -48,7 +54,7 @@ function ownNodes() {
 function findOwnNode() {
   const program = process.platform === 'win32' ? 'node.exe' : 'node'
   for (const name of Object.keys(ownNodes())) {
-    for (const folder of require.resolve.paths(name) || []) {
+    for (const folder of [join(nodePrefix, 'node_modules'), ...(require.resolve.paths(name) || [])]) {
       const path = `${folder}/${name}/bin/${program}`
       if (existsSync(path)) return path
     }
@@ -60,9 +66,10 @@ function howToGetNode() {
   const system = `${process.platform === 'win32' ? 'win' : process.platform}-${process.arch}`
   const [name, version] = Object.entries(ownNodes()).find(([each]) => each.endsWith(`-${system}`)) || []
   const install = `Install Node ${lowest.join('.')} or newer and try again.`
-  return isInstalled && name !== undefined
-    ? `${install} Or get one for this folder: ${npm} install ${name}@${version}`
-    : install
+  if (!isInstalled || name === undefined) return install
+  const prefix = relative('.', nodePrefix)
+  const quoted = /^[\w./-]+$/.test(prefix) ? prefix : `"${prefix}"`
+  return `${install} Or get one just for Peerlab: ${npm} install --prefix ${quoted} ${name}@${version}`
 }
 
 function runWith(node, needsTsx) {

@@ -57,6 +57,20 @@ describe('the launcher', () => {
     }
   })
 
+  it.skipIf(node === undefined)("suggests a place for Node outside the user's dependencies, and finds it", async () => {
+    const cwd = newFolder()
+    const script = join(cwd, 'node_modules', 'peerlab', 'cli', 'bin', 'peerlab.js')
+    cpSync(launcher, script)
+    writeFileSync(join(script, '..', '..', 'package.json'), JSON.stringify(manifest))
+    const { stderr } = await peerlab([], { script, cwd, node: node! })
+    const [, prefix = '', name = ''] = /npm install --prefix (\S+) ([\w-]+)@/.exec(stderr) ?? []
+    expect(prefix, stderr).toBe('.peerlab/node')
+    const bin = join(cwd, prefix, 'node_modules', name, 'bin')
+    mkdirSync(bin, { recursive: true })
+    writeFileSync(join(bin, 'node'), '#!/bin/sh\necho newer\n', { mode: 0o755 })
+    expect(await peerlab([], { script, cwd, node: node! })).toMatchObject({ code: 0, stdout: 'newer\n' })
+  })
+
   it.skipIf(node === undefined)('hands over to the Node of the project when an older one starts it', async () => {
     const good = await peerlab(['run', 'hello', '--seed', '1', '--json'], { node: node! })
     expect({ code: good.code, stderr: good.stderr }).toEqual({ code: 0, stderr: '' })
