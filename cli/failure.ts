@@ -40,7 +40,7 @@ export function incompleteInstallation(what: string, cause?: unknown): CouldNotR
   return new CouldNotRun(
     `${isInstalled ? 'A package is missing here' : 'The installation is not complete'}: ${what}`,
     isInstalled
-      ? 'Commands for authors, such as live, export and rehearse, only work in a clone of Peerlab. For all others, install it again.'
+      ? 'Run "npm install" to restore it. If your own code imports it, add it with: npm install <package>'
       : 'Run "npm ci" in the folder of Peerlab and try again.',
     cause,
   )

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { writeAtomically } from '../shared/write-atomically.ts'
+import { optionalPackages } from './optional-packages.ts'
 
 type Names = { readonly [name: string]: string }
 
@@ -10,42 +11,51 @@ export interface PackageManifest {
   readonly bin: Names
   readonly dependencies: Names
   readonly optionalDependencies?: Names
+  readonly peerDependencies?: Names | undefined
+  readonly peerDependenciesMeta?: object | undefined
   readonly bundleDependencies: readonly string[]
 }
 
-/** What only authors need. npm would also build again whatever has workspaces or a script called "build". */
-const forAuthors = ['workspaces', 'scripts', 'devDependencies', 'overrides', 'allowScripts']
+/**
+ * Fields that only make sense in a clone. With `workspaces` or a build script, npm would rebuild a package that it
+ * installs from git. `private` stops `npm publish` from publishing a clone's own manifest.
+ */
+const cloneOnlyFields = ['private', 'workspaces', 'scripts', 'devDependencies', 'overrides', 'allowScripts']
 
 /**
- * The command in the project's own manifest. If it were called `peerlab` there, `npx peerlab` would install the clone into
- * npm's cache at each call, which takes seconds; so npx finds the link that `npm ci` has made. Where there is none yet, the
- * shell says that this name is not found. Where somebody has installed the sources from git, npx takes the first command of
- * the package `peerlab`, whatever its name is.
+ * Returns the manifest to publish, given a directory that has either that manifest or a clone's.
+ *
+ * A clone calls its bin `peerlab-needs-npm-ci`. If it were `peerlab`, every `npx peerlab` would spend seconds installing
+ * the clone into npm's cache instead of using the link in node_modules/.bin. If that link doesn't exist yet, npx falls
+ * back to the package's only bin, so the shell's "not found" error contains the fix.
  */
-const nameInClone = 'peerlab-needs-npm-ci'
-
-/** The manifest of a package's folder as others install it. */
-export function readPackedManifest(folder: string): PackageManifest {
-  const { bin, ...manifest } = readManifest(folder)
-  const fields = Object.entries(manifest).filter(([name]) => !forAuthors.includes(name))
-  return { ...Object.fromEntries(fields), bin: { peerlab: Object.values(bin)[0]! } } as unknown as PackageManifest
-}
-
-/** Writes it whole or not at all. */
-export function writeManifest(folder: string, manifest: PackageManifest): void {
-  writeAtomically(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
+export function readPackedManifest(dir: string): PackageManifest {
+  const manifest = JSON.parse(readFileSync(join(dir, 'package.json'), 'utf8')) as PackageManifest
+  if (!('scripts' in manifest)) return manifest
+  const fields = Object.entries(manifest).filter(([name]) => !cloneOnlyFields.includes(name))
+  const peers = Object.values(optionalPackages).flatMap((versions) => Object.entries(versions))
+  return {
+    ...(Object.fromEntries(fields) as PackageManifest),
+    ...repositoryField(),
+    bin: { peerlab: Object.values(manifest.bin)[0]! },
+    peerDependencies: Object.fromEntries(peers.map(([name, version]) => [name, `^${version}`])),
+    peerDependenciesMeta: Object.fromEntries(peers.map(([name]) => [name, { optional: true }])),
+  }
 }
 
 /**
- * Gives the command its own name in the manifest of a clone while `npm pack` reads that, and takes it away again: npm packs
- * the file as it is on the disk.
+ * npm only accepts provenance if `repository` names the repository that built the package, so we take it from GitHub
+ * Actions. Elsewhere, there's no such field.
+ *
+ * @param directory Where the package's source is, if it isn't at the root.
  */
-export function nameCommand(folder: string, isPacking: boolean): void {
-  const manifest = readManifest(folder)
-  const program = manifest.bin[nameInClone]
-  if (program === undefined || isPacking === 'peerlab' in manifest.bin) return
-  writeManifest(folder, { ...manifest, bin: { [nameInClone]: program, ...(isPacking ? { peerlab: program } : {}) } })
+export function repositoryField(directory?: string): { readonly repository?: object } {
+  const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: name } = process.env
+  if (!server || !name) return {}
+  return { repository: { type: 'git', url: `git+${server}/${name}.git`, directory } }
 }
 
-const readManifest = (folder: string): PackageManifest =>
-  JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as PackageManifest
+/** Replaces the directory's package.json atomically. */
+export function writeManifest(dir: string, manifest: object): void {
+  writeAtomically(join(dir, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
+}

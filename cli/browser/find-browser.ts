@@ -42,6 +42,6 @@ async function loadedByPlaywright(): Promise<string | undefined> {
     const path = chromium.executablePath()
     return existsSync(path) ? path : undefined
   } catch {
-    return undefined // it is for those who build Peerlab, and may be missing
+    return undefined // Playwright is optional in an installed package
   }
 }

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import type { Browser } from 'playwright-core'
 import { CouldNotRun } from '../failure.ts'
+import { optionalPackages, requirePackages } from '../optional-packages.ts'
 import { findBrowser, howToGetBrowser, wishedBrowser } from './find-browser.ts'
 
 /**
@@ -20,6 +21,7 @@ const quietFlags = [
 
 /** Starts an installed browser without a window. The caller ends it, after Ctrl-C as well. */
 export async function launchBrowser(): Promise<Browser> {
+  requirePackages('This command', optionalPackages.browser)
   const path = await browserToLaunch()
   const { chromium } = await import('playwright-core')
   try {

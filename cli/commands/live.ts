@@ -67,6 +67,8 @@ export function liveCommand(context: Context): Command {
       },
     })
     .action(async (what: string | undefined, options: LiveOptions, command: Command) => {
+      const { optionalPackages, requirePackages } = await import('../optional-packages.ts')
+      requirePackages('"peerlab live"', optionalPackages.live)
       if (options.with !== undefined) {
         const excess = command.args.slice(1).map((argument) => `"${argument}"`)
         const ignored = [...passedFlags(command, ['nodes', 'seed', 'set', 'lab']), ...excess]

@@ -2,7 +2,6 @@ import { writeFileSync } from 'node:fs'
 import { Command } from 'commander'
 import type { Context } from '../context.ts'
 import { linkOwnNode } from '../link-own-node.ts'
-import { nameCommand } from '../packed-manifest.ts'
 import { projectRoot } from '../project.ts'
 
 const quickWay = `
@@ -21,16 +20,10 @@ export function prepareCommand(context: Context): Command {
   command.option('--all', 'Also build the practice site and the embeddable demos')
   return command.action(async ({ all = false }: { readonly all?: boolean }) => {
     if (process.env['_PACOTE_NO_PREPARE_'] !== undefined) tellTerminal(quickWay)
-    const isPacked = process.env['npm_lifecycle_event'] === 'postpack'
-    if (process.env['npm_package_resolved'] !== undefined && !isPacked) {
-      const { preparePackage } = await import('../packaging/prepare-package.ts')
-      await preparePackage(context)
-      // An installation from git has read the manifest before.
-      if (process.env['npm_command'] === 'pack') nameCommand(projectRoot, true)
-      return
-    }
-    nameCommand(projectRoot, false)
-    if (isPacked) return
+    if (process.env['npm_lifecycle_event'] === 'postpack')
+      return (await import('../packaging/finish-tarball.ts')).finishTarball()
+    if (process.env['npm_package_resolved'] !== undefined)
+      return await (await import('../packaging/prepare-package.ts')).preparePackage(context)
     linkOwnNode(projectRoot)
     if (process.env['npm_lifecycle_event'] === 'prepare') return
     const { builtDecks, builtDemos, builtPhonePage, builtPractice, builtRead } = await import('../start/build-decks.ts')

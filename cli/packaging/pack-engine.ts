@@ -7,6 +7,7 @@ import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
+import { repositoryField, writeManifest } from '../packed-manifest.ts'
 import { projectRoot } from '../project.ts'
 import { tidyUp } from '../remove-folder.ts'
 import { runNpm } from '../run-npm.ts'
@@ -19,9 +20,14 @@ try {
   const emit = ['--noCheck', '--noEmit', 'false', '--incremental', 'false', '--declaration', '--outDir', folder]
   const options = ['-p', source, '--rewriteRelativeImportExtensions', ...emit]
   execFileSync(process.execPath, [compiler, ...options], { stdio: 'inherit' })
-  cpSync(join(source, 'README.md'), join(folder, 'README.md'))
+  // The README's relative links point to sources and docs that this package doesn't have, so only their text stays.
+  const readme = readFileSync(join(source, 'README.md'), 'utf8')
+  writeFileSync(
+    join(folder, 'README.md'),
+    readme.replaceAll(/\[([^\]]+)\]\((?!https?:)[\w./-]+\.(?:ts|md)(?:#[\w-]+)?\)/g, '$1'),
+  )
   cpSync(join(projectRoot, 'LICENSE'), join(folder, 'LICENSE'))
-  writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest(), null, 2)}\n`)
+  writeManifest(folder, manifest())
   const target = resolve(process.argv[2] ?? '.')
   process.stdout.write(runNpm(folder, 'pack', '--silent', '--pack-destination', target))
 } finally {
@@ -41,5 +47,5 @@ function manifest(): object {
     path,
     { types: file.replace(/\.ts$/, '.d.ts'), default: file.replace(/\.ts$/, '.js') },
   ])
-  return { ...all, engines: { node: '>=20' }, exports: Object.fromEntries(built) as object }
+  return { ...all, ...repositoryField('engine'), exports: Object.fromEntries(built) as object }
 }

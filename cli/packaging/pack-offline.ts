@@ -3,16 +3,14 @@
  * without a network. `--to` names another folder than the one from which the stage serves it; `--with-node` puts a Node for
  * each system beside it, for those whose own is too old.
  */
-import { execFileSync } from 'node:child_process'
 import { mkdirSync, rmSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import cli from '../package.json' with { type: 'json' }
 import { offlinePackage } from '../project.ts'
-import { writeAtomically } from '../../shared/write-atomically.ts'
 import { runNpm } from '../run-npm.ts'
 import { writeManifest } from '../packed-manifest.ts'
-import { withUnpacked } from './unpacked.ts'
+import { withUnpacked, writeTarball } from './unpacked.ts'
 
 /** As esbuild names its packages. */
 const systems = ['linux-x64', 'linux-arm64', 'darwin-x64', 'darwin-arm64', 'win32-x64', 'win32-arm64']
@@ -25,7 +23,9 @@ const target = resolve(values.to)
 const file = join(target, basename(offlinePackage))
 mkdirSync(target, { recursive: true })
 
-withUnpacked(positionals[0], (folder, manifest) => {
+withUnpacked(positionals[0], (folder, published) => {
+  // npm looks up optional peers in the registry, even though it doesn't install them.
+  const manifest = { ...published, peerDependencies: undefined, peerDependenciesMeta: undefined }
   const { dependencies } = manifest
   const programs = Object.fromEntries(systems.map((each) => [`@esbuild/${each}`, dependencies['esbuild']!]))
   // npm leaves out what is optional and for another system; what is needed it takes by force.
@@ -35,16 +35,11 @@ withUnpacked(positionals[0], (folder, manifest) => {
   rmSync(join(folder, 'node_modules', '.package-lock.json'), { force: true })
   const bundleDependencies = Object.keys({ ...dependencies, ...programs })
   writeManifest(folder, { ...manifest, optionalDependencies: programs, bundleDependencies })
-  // The folder has only what belongs in the package. `npm pack` takes three times as long to find that out and compress it.
-  const packed = execFileSync('tar', ['-czf', '-', basename(folder)], {
-    cwd: dirname(folder),
-    env: { ...process.env, COPYFILE_DISABLE: '1' }, // macOS would add a hidden file beside each file
-    maxBuffer: Infinity,
-  })
-  writeAtomically(file, packed)
+  writeTarball(folder, file)
 })
 if (values['with-node'] === true) {
   const nodes = Object.entries(cli.optionalDependencies).map(([name, version]) => `${name}@${version}`)
   runNpm(target, 'pack', '--silent', ...nodes)
+  console.log('To use one of these builds of Node: npm install --no-audit --prefix .peerlab/node ./node-<system>.tgz')
 }
 console.log(`${file} installs without a network: npm install --no-audit ./peerlab.tgz`)

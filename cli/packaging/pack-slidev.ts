@@ -5,7 +5,9 @@
 import { cpSync, mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
+import addonManifest from '../../slides/embed/addon/package.json' with { type: 'json' }
 import { createContext } from '../context.ts'
+import { repositoryField, writeManifest } from '../packed-manifest.ts'
 import { projectRoot } from '../project.ts'
 import { tidyUp } from '../remove-folder.ts'
 import { runNpm } from '../run-npm.ts'
@@ -27,6 +29,7 @@ try {
 async function writeAddon(folder: string): Promise<void> {
   cpSync(join(projectRoot, 'slides', 'embed', 'addon'), folder, { recursive: true })
   cpSync(join(projectRoot, 'LICENSE'), join(folder, 'LICENSE'))
+  writeManifest(folder, { ...addonManifest, ...repositoryField('slides/embed/addon') })
   const demos = await builtDemos(createContext([]))
   for (const file of ['peerlab-demo.js', 'simulator.js']) cpSync(join(demos, file), join(folder, 'player', file))
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { shownRuns } from '../../recording/shown-runs.ts'
 import type { Context } from '../context.ts'
 import { buildEngine } from '../engine-build.ts'
+import { graderPackage, packedGraderPackage } from '../export/platforms/grader-lock.ts'
 import { builtPrograms } from '../grading/programs/programs.ts'
 import { readManifests } from '../labs/manifest.ts'
 import { packedRuns, projectRoot } from '../project.ts'
@@ -25,6 +26,7 @@ export async function preparePackage(context: Context): Promise<void> {
   removeFolder(folder('engine'))
   buildEngine(folder('engine'))
   replace(folder('grader'), await builtPrograms())
+  writeFileSync(packedGraderPackage, JSON.stringify(graderPackage()))
   writeFileSync(packedRuns, JSON.stringify(await shownRuns()))
 }
 

@@ -1,5 +1,6 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { repositoryField, writeManifest } from '../packed-manifest.ts'
 import { projectRoot } from '../project.ts'
 
 const slides = join(projectRoot, 'slides')
@@ -20,12 +21,12 @@ export function writeSlidevTheme(folder: string): void {
     (line) => line.includes('@fontsource') || styles.some((name) => line.includes(`./${name}.`)),
   )
   writeFileSync(join(folder, 'styles', 'index.css'), `${kept.join('\n')}\n`)
-  cpSync(join(slides, 'LICENSE'), join(folder, 'LICENSE'))
+  // The theme is all code, so the license of the decks' text doesn't apply.
+  cpSync(join(projectRoot, 'LICENSE'), join(folder, 'LICENSE'))
   cpSync(join(slides, 'embed', 'theme-readme.md'), join(folder, 'README.md'))
   const { private: _, ...manifest } = manifestIn(theme)
   const fonts = Object.entries(manifestIn(slides).dependencies ?? {}).filter(([name]) => name.startsWith('@fontsource'))
-  const all = { ...manifest, dependencies: Object.fromEntries(fonts) }
-  writeFileSync(join(folder, 'package.json'), `${JSON.stringify(all, null, 2)}\n`)
+  writeManifest(folder, { ...manifest, ...repositoryField('slides/theme'), dependencies: Object.fromEntries(fonts) })
 }
 
 function withoutParts(layout: string): string {

@@ -1,11 +1,10 @@
 /** How npx finds the command in a clone; tests/package/every-npm.test.ts tries it with several versions of npm. */
 import { execFileSync } from 'node:child_process'
-import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import cli from '../../cli/package.json' with { type: 'json' }
-import { nameCommand, readPackedManifest } from '../../cli/packed-manifest.ts'
 import { projectRoot } from '../../cli/project.ts'
 
 let folder: string
@@ -21,18 +20,4 @@ it('npx runs the command of a clone, and installs nothing for that', () => {
   const options = { cwd: projectRoot, env, encoding: 'utf8', shell: process.platform === 'win32' } as const
   expect(execFileSync('npx', ['peerlab', '--version'], options)).toContain(`${cli.version}\n`)
   expect(existsSync(join(folder, '_npx'))).toBe(false)
-})
-
-it('a package has the command by its own name, and after packing the manifest is as it was', () => {
-  const manifest = join(folder, 'package.json')
-  copyFileSync(join(projectRoot, 'package.json'), manifest)
-  const before = readFileSync(manifest, 'utf8')
-  nameCommand(folder, true)
-  expect(JSON.parse(readFileSync(manifest, 'utf8'))).toHaveProperty(
-    'bin.peerlab',
-    cli.bin.peerlab.replace('.', './cli'),
-  )
-  expect(readPackedManifest(folder).bin).toEqual({ peerlab: './cli/bin/peerlab.js' })
-  nameCommand(folder, false)
-  expect(readFileSync(manifest, 'utf8')).toBe(before)
 })

@@ -12,7 +12,6 @@ import { linkOwnNode } from '../../cli/link-own-node.ts'
 import type * as Roots from '../../cli/module-roots.ts'
 import { Output, type Stream } from '../../cli/output.ts'
 import manifest from '../../cli/package.json' with { type: 'json' }
-import { nameCommand, readPackedManifest } from '../../cli/packed-manifest.ts'
 import type * as Project from '../../cli/project.ts'
 import { projectRoot } from '../../cli/project.ts'
 import { replacePath } from '../../shared/replace-path.ts'
@@ -141,21 +140,6 @@ test('the link to the engine has code and types for each entry, and is only made
   writeFiles(linked, { 'index.js': 'as it was' })
   linkEngine(join(workspace, 'node_modules', 'peerlab'))
   expect(filesOf(linked)['index.js']).toBe('as it was')
-})
-
-test('a packed manifest has nothing for authors, and one that needs no change is not written', () => {
-  for (const [bin, isPacking] of [
-    [{ other: 'a.js' }, true],
-    [{ 'peerlab-needs-npm-ci': 'a.js' }, false],
-  ] as const) {
-    const text = JSON.stringify({ name: 'a', bin, scripts: {}, workspaces: [] })
-    writeFiles(workspace, { 'package.json': text })
-    nameCommand(workspace, isPacking)
-    expect([readFileSync(join(workspace, 'package.json'), 'utf8'), readPackedManifest(workspace)]).toEqual([
-      text,
-      { name: 'a', bin: { peerlab: 'a.js' } },
-    ])
-  }
 })
 
 let loads = 0

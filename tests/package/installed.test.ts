@@ -1,5 +1,5 @@
 /** What people get who have no clone: the package and the engine, installed in empty folders outside of the project. */
-import { execFile, execFileSync, spawn } from 'node:child_process'
+import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import {
   cpSync,
@@ -19,13 +19,20 @@ import { delimiter, dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { gunzipSync } from 'node:zlib'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { publint } from 'publint'
+import { formatMessage } from 'publint/utils'
+import { afterAll, beforeAll, describe, expect, inject, it, onTestFinished } from 'vitest'
 import { projectRoot } from '../../cli/project.ts'
+import project from '../../package.json' with { type: 'json' }
 import { recordedFile } from '../../recording/name-of.ts'
 import { unpack } from '../../recording/pack.ts'
 import { shownRuns } from '../../recording/shown-runs.ts'
 import { answerInstall } from '../../stage/install-page.ts'
+import { pagesOf } from '../browser/support/pdf.ts'
+import { unzipTo, Workbench } from '../cli/graders/platforms.ts'
 import { unusedPort } from '../cli/support/ports.ts'
+import { findBrowser } from '../support/find-browser.ts'
+import { findDeadLinks } from './dead-links.ts'
 
 const typescript = join(projectRoot, 'node_modules', 'typescript', 'bin', 'tsc')
 const place = mkdtempSync(join(tmpdir(), 'peerlab-package-'))
@@ -72,12 +79,55 @@ function packedIn(folder: string): string {
 
 /** `npm pack`, which the others begin with as well. */
 let packed: string
+/** The engine, and the addon and theme for Slidev. */
+let otherPackages: string
 
 beforeAll(() => {
   const folder = emptyFolder('packed')
   run(projectRoot, 'npm', 'pack', '--silent', '--pack-destination', folder)
   packed = packedIn(folder)
+  otherPackages = emptyFolder('other packages')
+  for (const script of ['pack-engine.ts', 'pack-slidev.ts'])
+    execFileSync(process.execPath, [join(projectRoot, 'cli', 'packaging', script), otherPackages])
 }, 1_800_000)
+
+const tarballOf = (name: string): string =>
+  name === 'peerlab' ? packed : join(otherPackages, `${name}-${project.version}.tgz`)
+
+describe.each(['peerlab', 'peerlab-engine', 'slidev-addon-peerlab', 'slidev-theme-peerlab'])('%s', (name) => {
+  let dir: string
+
+  beforeAll(() => {
+    const cwd = emptyFolder(`${name} unpacked`)
+    execFileSync('tar', ['-xzf', '-'], { cwd, input: readFileSync(tarballOf(name)) })
+    dir = join(cwd, 'package')
+  })
+
+  it('passes publint', async () => {
+    const { messages, pkg } = await publint({ pkgDir: dir, pack: false, level: 'warning' })
+    const problems = messages.map((message) => formatMessage(message, pkg, { color: false }))
+    // The engine's nested manifest is deliberate: it becomes a workspace's manifest in an exported autograder.
+    expect(problems.filter((text) => !text?.startsWith('./engine/package.json has an "exports" field'))).toEqual([])
+  })
+
+  it('has a publishable manifest, and nothing that only a clone needs', () => {
+    const manifest = JSON.parse(readFileSync(join(dir, 'package.json'), 'utf8')) as { readonly bin?: object }
+    const text: unknown = expect.any(String)
+    expect(manifest).toMatchObject({ description: text, license: text, engines: { node: text } })
+    for (const field of ['private', 'scripts', 'workspaces', 'devDependencies'])
+      expect(manifest).not.toHaveProperty(field)
+    expect(Object.keys(manifest.bin ?? {})).toEqual(name === 'peerlab' ? ['peerlab'] : [])
+  })
+
+  it('has a README and its licenses', () => {
+    const ofCourse = name === 'peerlab' ? ['slides/LICENSE', 'labs/LICENSE', 'CHANGELOG.md'] : []
+    expect(['README.md', 'LICENSE', ...ofCourse].filter((path) => !existsSync(join(dir, path)))).toEqual([])
+  })
+
+  it('contains every file that its Markdown pages link to', () => {
+    expect(findDeadLinks(dir)).toEqual([])
+  })
+})
 
 describe('Peerlab, installed from git as it is, with nothing to build', () => {
   let folder: string
@@ -177,7 +227,65 @@ describe('Peerlab, installed from git as it is, with nothing to build', () => {
 
   it('has no package that only authors need', () => {
     const names = readdirSync(join(folder, 'node_modules'))
-    expect(names.filter((name) => /^(?:@slidev|vite|vue|libp2p|@libp2p|node-.*)$/.test(name))).toEqual([])
+    expect(names.filter((name) => /^(?:@slidev|vite|vue|libp2p|@libp2p|playwright-core|node-.*)$/.test(name))).toEqual(
+      [],
+    )
+  })
+
+  // Gradescope's scripts need a Unix shell.
+  it.skipIf(process.platform === 'win32')('exports a Gradescope package that grades a submission', async () => {
+    const bench = new Workbench()
+    onTestFinished(() => bench.dispose())
+    const inBench = (path: string): string => join(bench.folder, path)
+    peerlab(folder, 'export', 'gradescope', '06a-multiaddr', '--out', inBench('grader.zip'))
+    unzipTo(readFileSync(inBench('grader.zip')), inBench('source'))
+    cpSync(join(projectRoot, 'solutions', '06a-multiaddr', 'multiaddr.ts'), inBench('submission/multiaddr.ts'))
+    for (const script of ['source/setup.sh', 'source/run_autograder']) {
+      const ended = await bench.run(inBench(script), [], { AUTOGRADER_ROOT: bench.folder }, bench.folder)
+      expect(ended).toMatchObject({ code: 0, stderr: '' })
+    }
+    expect(JSON.parse(readFileSync(inBench('results/results.json'), 'utf8'))).toHaveProperty('score', 100)
+  })
+})
+
+describe('a command that needs optional packages', () => {
+  let folder: string
+
+  beforeAll(() => {
+    folder = emptyFolder('optional packages')
+    run(folder, 'npm', 'install', packed)
+    peerlab(folder, 'init')
+  })
+
+  /** Expects the command to fail, and returns the arguments of the npm command that its error message suggests. */
+  function suggestedInstall(...args: readonly string[]): string[] {
+    const options = { cwd: folder, env, encoding: 'utf8' } as const
+    const { status, stderr } = spawnSync(process.execPath, [launcherIn(folder), ...args], options)
+    expect({ status, stderr }).toEqual({ status: 3, stderr: expect.stringMatching(/^Error: .* optional package/) })
+    return /npm(?:\.cmd)? (install --save-dev .*)/.exec(stderr)![1]!.split(' ')
+  }
+
+  it('runs live nodes after the install command that it suggests', () => {
+    run(folder, 'npm', ...suggestedInstall('live', 'gossip'))
+    const result: unknown = JSON.parse(peerlab(folder, 'live', 'gossip', '--nodes', '3', '--seed', '7', '--json'))
+    expect(result).toMatchObject({ scenario: 'gossip', nodes: 3 })
+  })
+
+  it('prints a PDF after the install command that it suggests', async () => {
+    const install = suggestedInstall('export', 'futures')
+    expect(suggestedInstall('rehearse')).toEqual(install)
+    run(folder, 'npm', ...install)
+    // If browser tests are running too, their setup may still be installing a browser.
+    const url = inject('browserUrl') as string | undefined
+    const browser = url === undefined ? await findBrowser() : await (await fetch(url)).text()
+    const output = execFileSync(process.execPath, [launcherIn(folder), 'export', 'futures', '--output', 'a.pdf'], {
+      cwd: folder,
+      env: { ...env, PEERLAB_BROWSER: browser },
+      encoding: 'utf8',
+    })
+    const pages = pagesOf(readFileSync(join(folder, 'a.pdf')))
+    expect(pages).toBeGreaterThan(10)
+    expect(output).toContain(`(${pages} pages)`)
   })
 })
 
@@ -214,10 +322,8 @@ it("is installed without a network, by the commands that the leader's computer s
 
 describe('The engine alone', () => {
   it('runs the first lines of its README, and has types that a strict compiler takes', () => {
-    const packed = emptyFolder('engine')
-    execFileSync(process.execPath, [join(projectRoot, 'cli', 'packaging', 'pack-engine.ts'), packed])
     const folder = emptyFolder('engine installed')
-    run(folder, 'npm', 'install', packedIn(packed))
+    run(folder, 'npm', 'install', tarballOf('peerlab-engine'))
     const readme = readFileSync(join(folder, 'node_modules', '@peerlab', 'engine', 'README.md'), 'utf8')
     const [, lines = ''] = /^# .*\n\n```js\n([^]*?)```/.exec(readme) ?? []
     writeFileSync(join(folder, 'first.mjs'), lines)

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { CouldNotRun } from '../../failure.ts'
 import { isInstalled, projectRoot } from '../../project.ts'
 
 /** An entry of package-lock.json, as far as it matters here. */
@@ -19,19 +18,22 @@ interface Lock {
   readonly packages: { readonly [location: string]: Locked }
 }
 
+interface GraderPackage {
+  readonly 'package.json': object
+  readonly 'package-lock.json': object
+}
+
 const workspaces = ['engine', 'cli']
+
+/** npm never packs a lock file, so we save the result of {@link graderPackage} here when we pack. */
+export const packedGraderPackage = join(projectRoot, 'stage', 'dist', 'grader-package.json')
 
 /**
  * The package.json and the lock of a grader: the project without slides and without what only tests need. The lock has
  * the same versions and the same checksums as the project's own, so a grader runs what the tests ran.
  */
-export function graderPackage(): { readonly 'package.json': object; readonly 'package-lock.json': object } {
-  if (isInstalled) {
-    throw new CouldNotRun(
-      'A grader needs the versions from the lock file, which the installed package does not contain.',
-      'Export it from a clone of Peerlab.',
-    )
-  }
+export function graderPackage(): GraderPackage {
+  if (isInstalled) return JSON.parse(readFileSync(packedGraderPackage, 'utf8')) as GraderPackage
   const project = readJson('package.json') as { [field: string]: Names }
   const lock = readJson('package-lock.json') as Lock
   const { name, version, license, type, engines, allowScripts } = project

@@ -83,7 +83,7 @@ it('from an installed Peerlab they get a package without solutions, other labs a
     for (const each of undo) each()
   }
   expect(copied).toEqual(wanted)
-  expect(JSON.parse(Buffer.from(tarball).toString())).toEqual({ bin: { peerlab: 'b.js' } })
+  expect(JSON.parse(Buffer.from(tarball).toString())).toHaveProperty('bin', { peerlab: 'b.js' })
 
   const files = new Map(packagedFiles([gossip], tarball, new Map()))
   expect([...files.keys()]).toContain('labs/03-gossip/gossip.ts')

@@ -1,0 +1,49 @@
+import { existsSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { join } from 'node:path'
+import { CouldNotRun } from './failure.ts'
+import cli from './package.json' with { type: 'json' }
+import { isInstalled, projectRoot } from './project.ts'
+
+/** Package names, each with the version that we test. */
+type Versions = { readonly [name: string]: string }
+
+/**
+ * Packages that only a few commands need. The published package lists them as optional peer dependencies, which npm
+ * doesn't install, so that students get a small download. A clone has all of them.
+ */
+export const optionalPackages: { readonly browser: Versions; readonly live: Versions } = {
+  browser: { 'playwright-core': '1.65.1' },
+  live: Object.fromEntries(
+    Object.entries(cli.dependencies).filter(([name]) => /libp2p|multiformats|bittorrent/.test(name)),
+  ),
+}
+
+/**
+ * Throws an error with the install command if an installed Peerlab can't find all of these packages.
+ *
+ * @param feature The subject of the error message, such as `"peerlab live"`.
+ */
+export function requirePackages(feature: string, versions: Versions): void {
+  if (!isInstalled) return
+  const missing = Object.entries(versions).filter(([name]) => !canImport(name))
+  if (missing.length === 0) return
+  const what = missing.length === 1 ? `the optional package ${missing[0]![0]}` : `${missing.length} optional packages`
+  throw new CouldNotRun(
+    `${feature} needs ${what}, which ${missing.length === 1 ? "isn't" : "aren't"} installed.`,
+    `${installCommand()} ${missing.map(([name, version]) => `${name}@${version}`).join(' ')}`,
+  )
+}
+
+function canImport(name: string): boolean {
+  const dirs = createRequire(import.meta.url).resolve.paths(name) ?? []
+  return dirs.some((dir) => existsSync(join(dir, name, 'package.json')))
+}
+
+/** The packages have to go next to Peerlab. They're dev dependencies so that a published module doesn't inherit them. */
+function installCommand(): string {
+  const npm = process.platform === 'win32' ? 'npm.cmd' : 'npm' // PowerShell may refuse to run npm.ps1
+  const [dir = ''] = projectRoot.split(/[\\/]node_modules[\\/]/)
+  const isGlobal = !existsSync(join(dir, 'package.json'))
+  return isGlobal ? `Run: ${npm} install --global` : `In ${dir}, run: ${npm} install --save-dev`
+}

@@ -1,0 +1,20 @@
+/** `npm run release:version -- <version>` sets the version of every package. With `--check`, it only compares them. */
+import { parseArgs } from 'node:util'
+import { createContext } from '../context.ts'
+import { printFailure } from '../print-failure.ts'
+import { projectRoot } from '../project.ts'
+import { runNpm } from '../run-npm.ts'
+import { checkVersion, parseVersion, writeVersion } from './versions.ts'
+
+try {
+  const { values, positionals } = parseArgs({ allowPositionals: true, options: { check: { type: 'boolean' } } })
+  const version = parseVersion(positionals.join(' '))
+  if (values.check === true) checkVersion(projectRoot, version)
+  else {
+    writeVersion(projectRoot, version)
+    runNpm(projectRoot, 'install', '--ignore-scripts', '--omit-lockfile-registry-resolved')
+  }
+  console.log(`All packages have version ${version}.`)
+} catch (error) {
+  process.exitCode = await printFailure(error, createContext([]))
+}
