@@ -3,6 +3,8 @@ name: Publish the course
 
 on:
   workflow_dispatch:
+  # release.yml calls this for a tag, so the github-pages environment has to allow tags. See docs/releasing.md.
+  workflow_call:
   # To publish each push as well, set the repository variable PUBLISH to true.
   push:
     branches: [main]
@@ -18,7 +20,7 @@ concurrency:
 
 jobs:
   publish:
-    if: github.event_name == 'workflow_dispatch' || vars.PUBLISH == 'true'
+    if: github.event_name == 'workflow_dispatch' || github.ref_type == 'tag' || vars.PUBLISH == 'true'
     runs-on: ubuntu-latest
     timeout-minutes: 30
     environment:

@@ -1,0 +1,122 @@
+# Pushing a tag such as v1.2.3 publishes a release. See docs/releasing.md for the one-time setup.
+name: Release
+
+on:
+  push:
+    tags: ['v[0-9]*']
+
+permissions:
+  contents: read
+
+concurrency:
+  group: release-tag-${{ github.ref_name }}
+  cancel-in-progress: false
+
+env:
+  TAG: ${{ github.ref_name }}
+
+jobs:
+  pack:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          # Other workflows can write to the cache, so a release doesn't use it.
+          package-manager-cache: false
+      - run: npm ci
+      - name: Check that the tag matches the versions
+        run: npm run release:version -- --check "$TAG"
+      - name: Pack
+        run: |
+          mkdir -p dist/npm
+          npm pack --pack-destination dist/npm
+          npm run pack:engine -- dist/npm
+          npm run pack:slidev -- dist/npm
+          npm run pack:offline -- --to dist "dist/npm/peerlab-${TAG#v}.tgz"
+      - uses: actions/upload-artifact@v7
+        with:
+          name: packages
+          path: dist
+          if-no-files-found: error
+          overwrite: true
+
+  test:
+    needs: pack
+    uses: ./.github/workflows/ci.yml
+
+  # The next two jobs have write access, so they don't run any code from the repository or its dependencies.
+  npm:
+    needs: test
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      id-token: write # for provenance and trusted publishing
+    steps:
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24 # Trusted publishing needs npm 11.5.1, and Node 22 comes with npm 10.
+      - uses: actions/download-artifact@v8
+        with:
+          name: packages
+      - name: Publish the packages that aren't on npm yet
+        shell: bash
+        env:
+          # Optional. npm tries trusted publishing first, but that only works for a package that already exists.
+          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
+        run: |
+          if [[ -n $NPM_TOKEN ]]; then
+            registry=$(npm config get registry)
+            npm config set "${registry#https:}:_authToken" "\${NPM_TOKEN}"
+          fi
+          flags=(--provenance --access public)
+          if [[ $TAG == *-* ]]; then flags+=(--tag next); fi
+          for file in ./npm/*.tgz; do
+            spec=$(tar -xzOf "$file" package/package.json | jq -r '.name + "@" + .version')
+            if [[ -n $(npm view "$spec" version 2>/dev/null) ]]; then
+              echo "$spec is already published."
+            else
+              npm publish "$file" "${flags[@]}"
+            fi
+          done
+
+  github:
+    needs: test
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v8
+        with:
+          name: packages
+      - name: Attach the packages to the release
+        shell: bash
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        # It starts as a draft, because an immutable release doesn't accept files after it's published.
+        run: |
+          if ! gh release view "$TAG" >/dev/null 2>&1; then
+            flags=(--draft --verify-tag --generate-notes)
+            if [[ $TAG == *-* ]]; then flags+=(--prerelease); fi
+            gh release create "$TAG" "${flags[@]}"
+          fi
+          attached=$(gh release view "$TAG" --json assets --jq '.assets[] | select(.state == "uploaded") | .name')
+          for file in npm/*.tgz peerlab.tgz; do
+            grep -qxF "$(basename "$file")" <<<"$attached" || gh release upload "$TAG" "$file" --clobber
+          done
+          gh release edit "$TAG" --draft=false
+
+  site:
+    needs: test
+    if: ${{ !contains(github.ref_name, '-') }}
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
+    uses: ./.github/workflows/pages.yml
