@@ -2,10 +2,9 @@
  * `npm run pack:slidev [folder]`: the demos as an addon and the look as a theme, for anybody's Slidev decks. Both are files
  * that npm installs.
  */
-import { cpSync, mkdtempSync } from 'node:fs'
+import { cpSync, mkdtempSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import addonManifest from '../../slides/embed/addon/package.json' with { type: 'json' }
 import { createContext } from '../context.ts'
 import { repositoryField, writeManifest } from '../packed-manifest.ts'
 import { projectRoot } from '../project.ts'
@@ -29,7 +28,8 @@ try {
 async function writeAddon(folder: string): Promise<void> {
   cpSync(join(projectRoot, 'slides', 'embed', 'addon'), folder, { recursive: true })
   cpSync(join(projectRoot, 'LICENSE'), join(folder, 'LICENSE'))
-  writeManifest(folder, { ...addonManifest, ...repositoryField('slides/embed/addon') })
+  const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as object
+  writeManifest(folder, { ...manifest, ...repositoryField('slides/embed/addon') })
   const demos = await builtDemos(createContext([]))
   for (const file of ['peerlab-demo.js', 'simulator.js']) cpSync(join(demos, file), join(folder, 'player', file))
 }
