@@ -40,11 +40,14 @@ const page = (address: string, ending: '' | '.cmd'): string => `<!doctype html>
   pre { padding: 1rem; overflow-x: auto; border: 1px solid; border-radius: 6px }
 </style>
 <h1>Install Peerlab on your laptop</h1>
-<p>Peerlab downloads from the presenter's computer, so you don't need internet access. With Node 22.13 or newer, run these commands in an empty directory:</p>
+<p>Peerlab downloads from the presenter's computer, so you don't need internet access.
+With Node 22.13 or newer, run these commands in an empty directory:</p>
 <pre>npm${ending} install --no-audit --allow-remote=root ${address}
 npx${ending} peerlab init</pre>
 ${ending === '' ? '<p>In PowerShell, use <code>npm.cmd</code> and <code>npx.cmd</code>.</p>' : ''}
-<p>To share it with a neighbor, <a href="${packagePath}" download>download the package</a>. They can install it with <code>npm${ending} install --no-audit ./peerlab.tgz</code>.</p>
-<p>If your Node is too old, ask the presenter for a build of Node for your system, and add it with <code>npm${ending} install --no-audit --prefix .peerlab/node ./node-&lt;system&gt;.tgz</code>.</p>
+<p>To share it with a neighbor, <a href="${packagePath}" download>download the package</a>.
+They can install it with <code>npm${ending} install --no-audit ./peerlab.tgz</code>.</p>
+<p>If your Node is too old, ask the presenter for a build of Node for your system,
+and add it with <code>npm${ending} install --no-audit --prefix .peerlab/node ./node-&lt;system&gt;.tgz</code>.</p>
 </html>
 `
