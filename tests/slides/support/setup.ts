@@ -1,7 +1,11 @@
 /** The DOM tests share one process and one window for speed, so we restore both to a blank page around each test. */
 import { config, disableAutoUnmount, enableAutoUnmount } from '@vue/test-utils'
 import { afterEach, beforeEach, vi } from 'vitest'
+import { createApp } from 'vue'
 import { resizeWindow } from './page.ts'
+
+// The first app starts a timer to wait for Vue's devtools, which a test that counts its fake timers must not see.
+createApp({})
 
 /** If Vue rethrew these itself, its scheduler would stay blocked for all later tests. */
 const componentErrors: unknown[] = []
