@@ -58,20 +58,17 @@ test('upvotes the question of another participant', async () => {
 })
 
 test.each([
-  { draft: '', isAccepted: true, expected: 'Why UDP?' },
-  { draft: 'And TCP?', isAccepted: true, expected: 'And TCP?' },
-  { draft: '', isAccepted: false, expected: '' },
-])(
-  'withdrawing a question leaves $expected in the field (draft: $draft, accepted: $isAccepted)',
-  async ({ draft, isAccepted, expected }) => {
-    const { server, page, input, ask } = await open()
-    await ask(question.text)
-    await server.accept({ asks: [7] })
-    await server.tell(audienceQuestionsEntry, [question])
-    await input.setValue(draft)
-    await click(page, strings.takeBack(question.text))
-    expect(server.requests.at(-1)).toEqual({ takeBack: 7 })
-    await (isAccepted ? server.accept({ asks: [] }) : server.reject('Already shown'))
-    expect(input.element.value).toBe(expected)
-  },
-)
+  ['returns its text to the field', { draft: '', isAccepted: true, expected: 'Why UDP?' }],
+  ['does not overwrite a draft', { draft: 'And TCP?', isAccepted: true, expected: 'And TCP?' }],
+  ['leaves the field empty if the server refuses', { draft: '', isAccepted: false, expected: '' }],
+])('withdrawing a question %s', async (_, { draft, isAccepted, expected }) => {
+  const { server, page, input, ask } = await open()
+  await ask(question.text)
+  await server.accept({ asks: [7] })
+  await server.tell(audienceQuestionsEntry, [question])
+  await input.setValue(draft)
+  await click(page, strings.takeBack(question.text))
+  expect(server.requests.at(-1)).toEqual({ takeBack: 7 })
+  await (isAccepted ? server.accept({ asks: [] }) : server.reject('Already shown'))
+  expect(input.element.value).toBe(expected)
+})

@@ -8,7 +8,7 @@ export function mockSlidev() {
   mockModules({
     '@slidev/client': {
       useIsSlideActive: () => isActive,
-      useNav: () => ({ next: () => clicks.value++, isPresenter: ref(true) }),
+      useNav: () => ({ next: () => clicks.value++, isPresenter: ref(true), slides: ref([]) }),
       useSlideContext: () => ({ $clicks: clicks, $page: ref(1), $renderContext: ref('slide') }),
     },
     '/slides/theme/stage-client/served.ts': { isServed: true, shows: '' },

@@ -40,7 +40,13 @@ export async function pageWithWorkers() {
   const start = (lab?: string): FakeWorker => workers[workers.push(Object.assign(new FakeWorker(), { lab })) - 1]!
   const prepare = vi.fn<() => void>()
   mockModules({
-    '/slides/theme/player/run-place.ts': { startWorker: start, startLabWorker: start, sandboxes: { prepare } },
+    '/slides/theme/player/run-place.ts': {
+      startWorker: start,
+      startLabWorker: start,
+      sandboxes: { prepare },
+      embedAddress: () => undefined,
+      playgroundAddress: () => undefined,
+    },
   })
   const idle = await import('../../../slides/theme/player/idle-worker.ts')
   const client = await import('../../../slides/theme/player/run-client.ts')

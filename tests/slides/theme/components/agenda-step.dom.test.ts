@@ -1,0 +1,32 @@
+import { mount } from '@vue/test-utils'
+import { expect, test, vi } from 'vitest'
+import { strings } from '../../../../slides/theme/strings.ts'
+import { click, pass, settle } from '../../support/page.ts'
+import { joinRoom } from '../../support/room.ts'
+import { mockSlidev } from '../../support/slidev.ts'
+
+/** Without a workshop, the slide is a 15-minute break. */
+async function open() {
+  vi.useFakeTimers({ toFake: ['Date', 'setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] })
+  await joinRoom()
+  const slide = mockSlidev()
+  const page = mount((await import('../../../../slides/theme/components/AgendaStep.vue')).default)
+  return { slide, page, timer: () => page.get('[role=timer]').text() }
+}
+
+test('the timer keeps running when the presenter leaves the slide and returns', async () => {
+  const { slide, timer } = await open()
+  slide.isActive.value = false
+  await pass(60_000)
+  slide.isActive.value = true
+  await settle()
+  expect(timer()).toBe('14:00')
+})
+
+test('extending a break that has run over gives the full five minutes', async () => {
+  const { page, timer } = await open()
+  await pass(17 * 60_000)
+  expect(timer()).toBe('0:00')
+  await click(page, strings.agenda.more)
+  expect(timer()).toBe('5:00')
+})

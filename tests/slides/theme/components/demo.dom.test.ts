@@ -1,0 +1,105 @@
+/** The player's controls and panels, with workers that respond only when the test tells them to. */
+import { mount } from '@vue/test-utils'
+import { expect, test, vi } from 'vitest'
+import { h } from 'vue'
+import { record } from '../../../../recording/record.ts'
+import { clock, strings } from '../../../../slides/theme/player/strings.ts'
+import { mockModules } from '../../support/mock-modules.ts'
+import { button, click, pass, pressKey, settle } from '../../support/page.ts'
+import { pageWithWorkers } from '../../support/workers.ts'
+
+/** happy-dom has no canvas, so each view is a button that asks about node 2. */
+const views = ['first', 'second'].map((id) => ({
+  id,
+  label: `${id} view`,
+  component: {
+    emits: ['why'],
+    render: ({ $emit }) => h('button', { onClick: () => $emit('why', 2, true) }, `${id} node`),
+  },
+}))
+
+async function open() {
+  const { workers } = await pageWithWorkers()
+  mockModules({ '/slides/theme/views/views.ts': { viewsOf: () => views } })
+  vi.stubGlobal('requestAnimationFrame', () => 0)
+  vi.stubGlobal('cancelAnimationFrame', () => {})
+  const { default: Demo } = await import('../../../../slides/theme/components/Demo.vue')
+  const props = { scenario: 'hello', standalone: true, controls: ['size'] }
+  const page = mount(Demo, { props, attachTo: document.body })
+  const lastRequest = () => workers.at(-1).asked.at(-1)
+  const respond = (response: object) => workers.at(-1).answer(response)
+  const finishRun = () => respond({ kind: 'recording', recording: record(lastRequest().spec) })
+  await finishRun()
+  return { page, lastRequest, respond, finishRun }
+}
+
+test('a new seed keeps the changed parameters and rewinds the timeline', async () => {
+  const { page, lastRequest, finishRun } = await open()
+  await page.get('.demo-control input').setValue(5)
+  await pass(60)
+  await finishRun()
+  await page.get('.scrubber').setValue(40)
+  expect(page.get('.demo-bar .time').text()).toBe(clock(40))
+  await click(page, strings.newSeed)
+  await pass(60)
+  expect(lastRequest().spec).toMatchObject({ seed: 2, parameters: { size: 5 } })
+  expect(page.get('.demo-bar .time').text()).toBe(clock(0))
+})
+
+test('shows why a run failed until a retry succeeds', async () => {
+  const { page, respond, finishRun } = await open()
+  await click(page, strings.newSeed)
+  await pass(60)
+  await respond({ kind: 'refused', message: 'Out of memory' })
+  expect(page.get('[role=alert]').text()).toContain('Out of memory')
+  await click(page, strings.tryAgain)
+  await finishRun()
+  expect(page.findAll('[role=alert]')).toHaveLength(0)
+})
+
+test('the event log follows the playhead, and Escape closes the drawer and restores the focus', async () => {
+  const { page } = await open()
+  const more = button(page, strings.more).element
+  more.focus()
+  await click(page, strings.more)
+  await click(page, strings.tabs.log)
+  const rowsAtStart = page.findAll('aside tbody tr').length
+  await page.get('.scrubber').setValue(1000)
+  expect(page.findAll('aside tbody tr').length).toBeGreaterThan(rowsAtStart)
+  pressKey('Escape')
+  await settle()
+  expect(page.findAll('aside')).toHaveLength(0)
+  expect(document.activeElement).toBe(more)
+})
+
+test('asking about a node again replaces the old answer with one for the current time', async () => {
+  const { page, lastRequest, respond } = await open()
+  await click(page, 'first node')
+  await respond({ kind: 'inspected', data: { state: 'silent' } })
+  expect(page.get('[role=dialog]').text()).toContain('silent')
+  await page.get('.scrubber').setValue(40)
+  await click(page, 'first node')
+  expect(lastRequest()).toMatchObject({ kind: 'inspect', node: 2, time: 40 })
+  expect(page.get('[role=dialog]').text()).not.toContain('silent')
+})
+
+test('switches views on a click, and when the slide selects another one', async () => {
+  const { page } = await open()
+  await click(page, 'second view')
+  expect(page.text()).toContain('second node')
+  await page.setProps({ view: 'first' })
+  expect(page.text()).toContain('first node')
+})
+
+test('confirms a copied link briefly, and shows the link if the browser blocks the clipboard', async () => {
+  const { page } = await open()
+  const writeText = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue()
+  await click(page, strings.copyLink)
+  expect(page.text()).toContain(strings.copied)
+  await pass(1500)
+  writeText.mockRejectedValue(new Error('denied'))
+  document.execCommand = () => false
+  await click(page, strings.copyLink)
+  expect(page.text()).not.toContain(strings.copied)
+  expect(page.text()).toContain(strings.copyManually)
+})
