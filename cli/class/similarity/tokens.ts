@@ -1,3 +1,5 @@
+import jsTokens, { type Token as JsToken } from 'js-tokens'
+
 /** A word of a program, as it is compared: names, numbers and texts are only that. */
 export interface Token {
   readonly kind: string
@@ -14,54 +16,49 @@ const keywords = new Set(
   ).split(' '),
 )
 
-/** The kinds of pieces, tried in this order. */
-const pieces = {
-  blank: /\s+|\/\/[^\n]*|\/\*(?:[^*]|\*(?!\/))*(?:\*\/|$)/u,
-  name: /#?[\p{ID_Start}$_][\p{ID_Continue}$\u200c\u200d]*/u,
-  number: /\.?\d(?:[eE][+-]|[\w.])*/u,
-  text: /"(?:[^"\\\n]|\\[^])*"?|'(?:[^'\\\n]|\\[^])*'?|`(?:[^`\\]|\\[^])*`?/u,
-  // The last of all takes any character, so it always goes on.
-  sign: /=>|\?\.|\?\?=?|&&=?|\|\|=?|[=!]==?|[<>]=?|\+\+|--|[-+*/%&|^]=?|\.\.\.|[^]/u,
-}
-
-/** Each piece begins where the last one ended. */
-const piece = new RegExp(
-  Object.entries(pieces)
-    .map(([kind, { source }]) => `(?<${kind}>${source})`)
-    .join('|'),
-  'uyg',
-)
+/** Tokens that a copier can add or remove without changing the program. */
+const trivia = new Set<JsToken['type']>([
+  'WhiteSpace',
+  'LineTerminatorSequence',
+  'SingleLineComment',
+  'MultiLineComment',
+  'HashbangComment',
+])
 
 /**
- * The tokens of TypeScript, as far as comparing needs them: comments and blanks are left out, every name is `n`, every
- * number `0`, every text `s`. Takes any text, and says something sensible of broken programs, too. A text between
- * backticks is one token with all that is in it, and a regular expression may come out as signs.
+ * Tokenizes TypeScript for comparison, even if it has syntax errors. Every identifier becomes `n`, every number `0`, and
+ * every string, regular expression, or whole template literal `s`. Comments, whitespace, semicolons, and commas are dropped.
  */
 export function tokensOf(text: string): Token[] {
   const tokens: Token[] = []
   let line = 1
-  for (const { 0: found, groups = {} } of text.matchAll(piece)) {
-    const { name, number, text: quoted, sign } = groups
-    const kind =
-      name !== undefined
-        ? keywords.has(name)
-          ? name
-          : 'n'
-        : number !== undefined
-          ? '0'
-          : quoted !== undefined
-            ? 's'
-            : sign
-    // Whether somebody writes it or not says nothing.
-    if (kind !== undefined && kind !== ';' && kind !== ',') tokens.push({ kind, line })
-    line += countLines(found)
+  let templateDepth = 0
+  for (const token of tokenize(text)) {
+    if (templateDepth === 0) for (const kind of kindsOf(token)) tokens.push({ kind, line })
+    if (token.type === 'TemplateHead') templateDepth++
+    if (token.type === 'TemplateTail') templateDepth--
+    line += countLines(token.value)
   }
   return tokens
 }
 
-/** A program's names, numbers, texts and signs as they are written, without comments and blanks. */
+/** A program's tokens as they are written, without comments and whitespace. */
 export function* codeIn(text: string): Generator<string> {
-  for (const { 0: found, groups = {} } of text.matchAll(piece)) if (groups['blank'] === undefined) yield found
+  for (const { type, value } of tokenize(text)) if (!trivia.has(type)) yield value
+}
+
+/** The library reads JavaScript, where the slash in TypeScript's `size! / 2` would start a regular expression. */
+function tokenize(text: string): Iterable<JsToken> {
+  return jsTokens(text.replace(/(?<=[\w)\]])!(?=\s*\/[^/*])/g, ' '))
+}
+
+function kindsOf({ type, value }: JsToken): readonly string[] {
+  if (trivia.has(type) || value === ';' || value === ',') return []
+  if (type === 'IdentifierName' || type === 'PrivateIdentifier') return [keywords.has(value) ? value : 'n']
+  if (type === 'NumericLiteral') return ['0']
+  if (type !== 'Punctuator' && type !== 'Invalid') return ['s']
+  // In TypeScript, `>>` usually closes two type arguments, and must match `> >`.
+  return /^>+$/.test(value) ? value.split('') : [value]
 }
 
 function countLines(text: string): number {

@@ -23,6 +23,15 @@ describe('tokens', () => {
     expect(kinds(text).join(' ')).toBe('const n = n ( s 0 ) + s')
   })
 
+  it.each([
+    ['a regular expression that contains a quote', 'a = /["`]/g; b', 'n = s n'],
+    ['nested template literals', '`a ${`b ${c}`} d` + e', 's + n'],
+    ['a division after a non-null assertion', '`${a[0]! / 2}` + b! / c', 's + n / n'],
+    ['nested type arguments', 'a<b<c>>', 'n < n < n > >'],
+  ])('continue correctly after %s', (_, code, expected) => {
+    expect(kinds(code).join(' ')).toBe(expected)
+  })
+
   it('know their lines, behind comments and texts of several lines too', () => {
     expect(tokensOf('a /*\n\n*/ b `\n` c').map(({ line }) => line)).toEqual([1, 3, 3, 4])
   })
