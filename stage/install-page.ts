@@ -1,5 +1,6 @@
 import { createReadStream, existsSync, statSync } from 'node:fs'
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import { html, type Markup } from '../shared/html.ts'
 import { installPath } from './messages.ts'
 
 export const packagePath = '/peerlab.tgz'
@@ -23,13 +24,14 @@ export function answerInstall(
     const host = /^[\w.:[\]-]+$/.exec(headers.host ?? '')?.[0] ?? 'localhost'
     // PowerShell refuses the scripts npm and npx.
     const ending = headers['user-agent']?.includes('Windows') === true ? '.cmd' : ''
-    const text = page(`http://${host}${packagePath}`, ending)
+    const { text } = page(`http://${host}${packagePath}`, ending)
     response.writeHead(200, { 'content-type': 'text/html; charset=utf-8' }).end(text)
   }
   return true
 }
 
-const page = (address: string, ending: '' | '.cmd'): string => `<!doctype html>
+// oxfmt-ignore
+const page = (address: string, ending: '' | '.cmd'): Markup => html`<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
@@ -44,7 +46,7 @@ const page = (address: string, ending: '' | '.cmd'): string => `<!doctype html>
 With Node 22.13 or newer, run these commands in an empty directory:</p>
 <pre>npm${ending} install --no-audit --allow-remote=root ${address}
 npx${ending} peerlab init</pre>
-${ending === '' ? '<p>In PowerShell, use <code>npm.cmd</code> and <code>npx.cmd</code>.</p>' : ''}
+${ending === '' ? html`<p>In PowerShell, use <code>npm.cmd</code> and <code>npx.cmd</code>.</p>` : null}
 <p>To share it with a neighbor, <a href="${packagePath}" download>download the package</a>.
 They can install it with <code>npm${ending} install --no-audit ./peerlab.tgz</code>.</p>
 <p>If your Node is too old, ask the presenter for a build of Node for your system,
