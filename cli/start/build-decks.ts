@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process'
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
@@ -15,6 +15,8 @@ interface Part extends BuiltPart {
   /** The program that builds it, from a package of the slides, and its arguments before the folder. */
   readonly program: readonly [packageName: string, path: string]
   readonly args: readonly string[]
+  /** This part is a copy of another one, with its own output in a subdirectory. */
+  readonly addsTo?: { readonly part: Part; readonly subdirectory: string }
 }
 
 /** What a student writes into `labs/` is no source: the server reads it when a slide asks for it. */
@@ -37,12 +39,20 @@ const practice: Part = {
   program: ['vite', 'bin/vite.js'],
   args: ['build', 'practice', '--emptyOutDir', '--outDir'],
 }
-const read: Part = {
-  name: 'read',
+const book: Part = {
+  name: 'book',
   description: 'the book (about 40 seconds)',
   sources: shared,
   program: ['vite', 'bin/vite.js'],
   args: ['build', 'read', '--emptyOutDir', '--outDir'],
+}
+const read: Part = {
+  name: 'read',
+  description: 'the manual (a few seconds)',
+  sources: [...shared, 'docs', 'README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', 'LICENSE', 'tests/new-module'],
+  program: ['vite', 'bin/vite.js'],
+  args: ['build', 'read/manual', '--emptyOutDir', '--outDir'],
+  addsTo: { part: book, subdirectory: 'manual' },
 }
 const phone: Part = {
   name: 'phone',
@@ -76,7 +86,7 @@ export const builtDecks = (context: Context): Promise<string> => built(decks, co
 /** The folder with the practice site as it is now. */
 export const builtPractice = (context: Context): Promise<string> => built(practice, context)
 
-/** The folder with the course to read alone, as it is now. */
+/** The directory with the current book, and the manual in its `manual/`. */
 export const builtRead = (context: Context): Promise<string> => built(read, context)
 
 /** The folder with the page for phones as it is now. */
@@ -85,11 +95,15 @@ export const builtPhonePage = (context: Context): Promise<string> => built(phone
 /** The folder with the demos for other pages as they are now. */
 export const builtDemos = (context: Context): Promise<string> => built(demos, context)
 
-async function built(part: Part, { err }: Context): Promise<string> {
+async function built(part: Part, context: Context): Promise<string> {
+  const { err } = context
+  const { addsTo } = part
   const make = async (folder: string): Promise<void> => {
     requireFolder(projectRoot)
-    await build(part, folder)
-    compress(folder)
+    if (addsTo !== undefined) cpSync(await built(addsTo.part, context), folder, { recursive: true })
+    const outDir = join(folder, addsTo?.subdirectory ?? '')
+    await build(part, outDir)
+    compress(outDir)
   }
   return await builtPart(part, make, () => {
     if (err.isTerminal || process.env['npm_lifecycle_event'] === 'start')
@@ -127,7 +141,7 @@ export async function runBuilder(what: string, program: readonly string[], cwd: 
 /** A room has one radio network: forty people who come at once get a third of the bytes. */
 function compress(folder: string): void {
   for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
-    if (!/\.(?:js|css|html|svg)$/.test(name)) continue
+    if (!/\.(?:js|json|css|html|svg)$/.test(name)) continue
     const file = join(folder, name)
     writeFileSync(`${file}.gz`, gzipSync(readFileSync(file)))
   }

@@ -1,13 +1,22 @@
 <!-- One search for the whole site. -->
 <script setup lang="ts">
-import { computed, onMounted, ref, watch } from 'vue'
+import { computed, onMounted, ref, shallowRef, watch } from 'vue'
 import { siteAddress } from './addresses.ts'
-import { excerpt, find } from './search-entries.ts'
+import { excerpt, find, loadManualEntries, type SearchEntry } from './search-entries.ts'
 import { strings } from './strings.ts'
 
 const input = ref<HTMLInputElement>()
 const wanted = ref(new URLSearchParams(location.search).get('q') ?? '')
-const found = computed(() => find(wanted.value))
+const manual = shallowRef<readonly SearchEntry[] | 'loading' | 'failed'>('loading')
+loadManualEntries().then(
+  (entries) => (manual.value = entries),
+  () => (manual.value = 'failed'),
+)
+const found = computed(() => find(wanted.value, typeof manual.value === 'string' ? [] : manual.value))
+const status = computed(() => {
+  if (wanted.value.trim() === '') return strings.search.hint
+  return manual.value === 'loading' ? strings.search.loading : strings.search.found(found.value.length)
+})
 /** Whoever comes back from a page finds the same list. */
 watch(wanted, (text) => history.replaceState(null, '', text === '' ? '.' : `?q=${encodeURIComponent(text)}`))
 onMounted(() => input.value!.focus())
@@ -17,7 +26,8 @@ onMounted(() => input.value!.focus())
   <main class="course-page">
     <h1>{{ strings.search.title }}</h1>
     <input ref="input" v-model="wanted" type="search" :aria-label="strings.search.title" />
-    <p role="status">{{ wanted.trim() === '' ? strings.search.hint : strings.search.found(found.length) }}</p>
+    <p role="status">{{ status }}</p>
+    <p v-if="manual === 'failed'" role="alert">{{ strings.search.noManual }}</p>
     <ul>
       <li v-for="{ name, about, path, text } of found" :key="path + name">
         <a :href="siteAddress(path)">{{ name }}</a> <span class="soft">{{ about }}</span>
@@ -52,5 +62,6 @@ li a {
 }
 li p {
   margin: 4px 0 0;
+  overflow-wrap: anywhere;
 }
 </style>

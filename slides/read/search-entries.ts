@@ -4,6 +4,7 @@ import { entries as sections } from 'virtual:search'
 import { systems } from '../../course/field-guide/index.ts'
 import { courseModules } from '../modules.ts'
 import { sitePages } from '../theme/site-menu.ts'
+import { siteAddress } from './addresses.ts'
 
 /** Something that can be found. */
 export interface SearchEntry {
@@ -55,17 +56,27 @@ const entries: readonly SearchEntry[] = [
   })),
 ]
 
+/** The manual is built after the book, so its sections are in a file of their own. Rejects if that can't be loaded. */
+export async function loadManualEntries(): Promise<readonly SearchEntry[]> {
+  const response = await fetch(siteAddress('read/manual/search.json'))
+  return (await response.json()) as readonly SearchEntry[]
+}
+
 /** More are not read. */
 const most = 40
 
 /** What has all of the words: first where its name has them, then where its text does. */
-export function find(wanted: string): readonly SearchEntry[] {
+export function find(wanted: string, manual: readonly SearchEntry[]): readonly SearchEntry[] {
   const words = wanted.toLowerCase().split(/\s+/).filter(Boolean)
   if (words.length === 0) return []
   const has = (text: string): boolean => words.every((word) => text.toLowerCase().includes(word))
-  const inName = entries.filter(({ name }) => has(name))
-  const inText = entries.filter((entry) => !inName.includes(entry) && has(`${entry.name} ${entry.text}`))
-  return [...inName, ...inText].slice(0, most)
+  const sources = [entries, manual].map((source) => {
+    const inName = source.filter(({ name }) => has(name))
+    const inText = source.filter((entry) => !inName.includes(entry) && has(`${entry.name} ${entry.text}`))
+    // Each source has its own limit, so that a word that's common in the course can't crowd out the manual.
+    return [...inName, ...inText].slice(0, most)
+  })
+  return sources.flat().toSorted((a, b) => Number(has(b.name)) - Number(has(a.name)))
 }
 
 /** The piece of a text around the first of the words. */

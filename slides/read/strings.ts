@@ -21,8 +21,17 @@ export const strings = {
   modules: 'Modules',
   search: {
     title: 'Search',
-    hint: 'Modules, words, systems, labs and simulations.',
+    hint: 'Search the modules, glossary, field guide, labs, simulations, and manual.',
+    loading: 'Searching …',
+    noManual: 'These results don’t include the manual, because it couldn’t be loaded. Reload the page to try again.',
     found: (entries: number) => (entries === 0 ? 'Nothing found. Try a shorter word.' : `${entries} found`),
+  },
+  manual: {
+    name: 'Manual',
+    title: 'Peerlab manual',
+    intro: 'How to study, present, teach, and extend the course.',
+    quickStart: 'Begin with the quick start.',
+    absent: 'This copy of Peerlab doesn’t include the manual. For help with a command, run “npx peerlab --help”.',
   },
   record: {
     title: 'My progress',

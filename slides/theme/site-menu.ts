@@ -5,6 +5,7 @@ export const sitePages = [
   { id: 'practice', path: 'practice/', name: 'Labs' },
   { id: 'glossary', path: 'glossary/', name: 'Glossary' },
   { id: 'systems', path: 'systems/', name: 'Field guide' },
+  { id: 'manual', path: 'read/manual/', name: 'Manual' },
   { id: 'search', path: 'read/search/', name: 'Search' },
   { id: 'progress', path: 'read/progress/', name: 'My progress' },
 ] as const

@@ -24,31 +24,4 @@ defineProps<{
   </nav>
 </template>
 
-<style scoped>
-.site-menu {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 0 20px;
-  border-bottom: 1px solid var(--hairline);
-  font: 16px/44px var(--font-text);
-}
-.site-menu a {
-  border: 0;
-  color: var(--ink);
-  text-decoration: none;
-}
-.site-menu a:hover,
-.site-menu a[aria-current] {
-  text-decoration: underline;
-  text-decoration-thickness: 2px;
-  text-underline-offset: 6px;
-}
-.site-menu a[aria-current] {
-  font-weight: 700;
-}
-@media print {
-  .site-menu {
-    display: none;
-  }
-}
-</style>
+<style scoped src="../styles/site-menu.css"></style>

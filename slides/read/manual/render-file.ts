@@ -1,0 +1,37 @@
+import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { join, posix } from 'node:path'
+import { escapeHtml, highlight, renderMarkdown, type Rendered } from './markdown.ts'
+
+/** Renders whatever a link can lead to: a Markdown page, a source file, or a directory. */
+export async function renderFile(root: string, file: string): Promise<Rendered> {
+  const path = join(root, file)
+  if (statSync(path).isDirectory()) return titled(file, listing(path))
+  const text = readFileSync(path, 'utf8').replace(/^\uFEFF/, '')
+  const name = posix.basename(file)
+  // A deck is in Slidev's own dialect, so its source is more useful than a rendering.
+  if (name.endsWith('.md') && name !== 'slides.md') return await renderMarkdown(text)
+  const url = `data:application/octet-stream;base64,${Buffer.from(text).toString('base64')}`
+  const download = `<p><a class="button" href="${url}" download="${escapeHtml(name)}">Download</a></p>`
+  return titled(file, download + (await highlight(text, name.split('.').at(-1)!.toLowerCase())))
+}
+
+function listing(dir: string): string {
+  const items = readdirSync(dir, { recursive: true, encoding: 'utf8' })
+    .filter((path) => statSync(join(dir, path)).isFile())
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => !/(?:^|\/)(?:\.|node_modules\/)/.test(path))
+    .sort()
+    .map((path) => {
+      const href = encodeURI(`${dir.split(/[\\/]/).at(-1)}/${path}`)
+      return `<li><a href="${escapeHtml(href)}">${escapeHtml(path)}</a></li>`
+    })
+  return `<ul>${items.join('')}</ul>`
+}
+
+function titled(file: string, body: string): Rendered {
+  return {
+    html: `<h1 class="file-name">${escapeHtml(file)}</h1>${body}`,
+    sections: [{ level: 1, anchor: '', heading: file, text: '' }],
+    summary: '',
+  }
+}
