@@ -86,8 +86,9 @@ async function open(page: Page, url: string, expected = 'body'): Promise<string[
   return [...alerts, ...errorText].filter((text) => text.trim() !== '')
 }
 
-/** Links that differ only in a section of a chapter or in a search term open the same page. */
-const pageKey = (url: string): string => url.replace(/#\d*$|\?search=.*/, '').replace('index.html', '')
+/** Links that differ only in a section or in a search term open the same page. */
+const pageKey = (url: string): string =>
+  url.replace(/#\d*$|(?<=\/manual\/.*)#.*|\?search=.*/, '').replace('index.html', '')
 
 test('every internal link opens a page with content, no error text, and no console errors', async () => {
   const { root, page, consoleErrors } = await visit()
@@ -110,8 +111,19 @@ test('every internal link opens a page with content, no error text, and no conso
       if (!queue.has(pageKey(link))) queue.set(pageKey(link), { url: link, from: url })
   }
   expect(problems).toEqual([])
-  const reached = ['playground/', 'read/15-futures/', 'practice/#03-gossip', 'api/'].map((path) => root + path)
-  expect([...queue.keys()]).toEqual(expect.arrayContaining(reached))
+  const reached = ['playground/', 'read/15-futures/', 'read/manual/install/', 'practice/#03-gossip', 'api/']
+  expect([...queue.keys()]).toEqual(expect.arrayContaining(reached.map((path) => root + path)))
+})
+
+test("the manual's search box finds a section of the manual and scrolls to it", async () => {
+  const { root, page, consoleErrors } = await visit()
+  await page.goto(`${root}read/manual/install/`)
+  await page.getByRole('searchbox').fill('peerlab sweep')
+  await page.keyboard.press('Enter')
+  await page.getByRole('link', { name: 'peerlab sweep', exact: true }).click()
+  await page.waitForURL(`${root}read/manual/cli-reference/#peerlab-sweep`)
+  await page.waitForFunction(`Math.abs(document.querySelector(':target')?.getBoundingClientRect().top) < 100`)
+  expect(consoleErrors).toEqual([])
 })
 
 test('each kind of page opens on a host that removes trailing slashes and .html', async () => {
@@ -119,6 +131,7 @@ test('each kind of page opens on a host that removes trailing slashes and .html'
   for (const [path, expected] of [
     ['', '.course-page'],
     ['read/03-gossip/index.html?utm_source=news#3).', '.module-page'],
+    ['read/manual/concepts/', '.manual img'],
     ['03-gossip/?fbclid=1', '.slidev-layout'],
     ['practice/#03-gossip.', '.lab-page'],
     ['playground/?utm_source=news', '.playground'],

@@ -1,0 +1,106 @@
+/** The manual as the website shows it. */
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { projectRoot } from '../../cli/project.ts'
+import { manualFiles } from '../../slides/read/manual/manual-files.ts'
+import { readManual, type Manual } from '../../slides/read/manual/read-manual.ts'
+
+/** Builds the manual of a repository that has only these files. */
+async function build(sources: Record<string, string>): Promise<Manual & { readonly text: (path: string) => string }> {
+  const root = mkdtempSync(join(tmpdir(), 'peerlab-manual-'))
+  onTestFinished(() => rmSync(root, { recursive: true }))
+  for (const [path, text] of Object.entries(sources)) {
+    mkdirSync(dirname(join(root, path)), { recursive: true })
+    writeFileSync(join(root, path), text)
+  }
+  const manual = await readManual(root)
+  const files = manualFiles(root, manual, 'style.css')
+  return { ...manual, text: (path) => String(files.get(path) ?? expect.fail(`The manual has no ${path}`)) }
+}
+
+test('the website lists every page in docs/, and all of their links lead somewhere', async () => {
+  const { groups, brokenLinks } = await readManual(projectRoot)
+  const docs = readdirSync(join(projectRoot, 'docs')).filter((name) => name.endsWith('.md'))
+  const listed = groups.flatMap(({ entries }) => entries.map(({ page }) => page.file))
+  expect(listed).toEqual(expect.arrayContaining(docs.map((name) => `docs/${name}`)))
+  expect(brokenLinks).toEqual([])
+})
+
+test("groups the pages as the README's table does, and puts unlisted pages last", async () => {
+  const { groups } = await build({
+    'README.md': '# R\n\n## Documentation\n\n| To | Read |\n|-|-|\n| Study | [Zed](docs/z.md), [`b`](docs/b.md) |\n',
+    'docs/a.md': '# First',
+    'docs/b.md': '# Second',
+    'docs/z.md': '# Last',
+  })
+  expect(groups.map(({ name, entries }) => [name, ...entries.map(({ label }) => label)])).toEqual([
+    ['Study', 'Zed', 'b'],
+    ['More', 'First'],
+  ])
+})
+
+test.each([
+  ['b.md#usage', '../b/#usage'],
+  ['#a', '#a'],
+  ['../engine/', '../files/engine-readme-md/'],
+  ['examples/job.sh', '../files/docs-examples-job-sh/'],
+  ['../labs/01-x/README.md', '../../../practice/#01-x'],
+  ['https://example.org/?a&b', 'https://example.org/?a&amp;b'],
+])('a link to %s leads to %s', async (href, url) => {
+  const { text } = await build({
+    'docs/a.md': `# A\n\n[link](${href})`,
+    'docs/b.md': '# B\n\n## Usage',
+    'docs/examples/job.sh': 'echo',
+    'engine/README.md': '# Engine',
+    'labs/01-x/README.md': '# Lab',
+    'labs/01-x/manifest.json': '{}',
+  })
+  expect(text('a/index.html')).toContain(`<a href="${url}">link</a>`)
+})
+
+test.each([
+  ['[x](b.md)', "b.md, but docs/b.md doesn't exist"],
+  ['[x](#b)', '#b, but docs/a.md has no such heading'],
+  ['[x](../labs/01-x/x.ts)', '../labs/01-x/x.ts, but publishing it could reveal a solution'],
+  ['[x](../../x)', "../../x, but the website doesn't include hidden files"],
+  ['![x](https://example.org/x.png)', 'https://example.org/x.png, but the manual works offline'],
+])('reports %s with its page, and leaves the link out', async (link, problem) => {
+  const { brokenLinks, pages } = await build({ 'docs/a.md': `# A\n\n${link}`, 'labs/01-x/x.ts': '' })
+  expect(brokenLinks).toEqual([expect.stringContaining(`docs/a.md links to ${problem}`)])
+  expect(pages[0]!.html).not.toMatch(/href=|src=/)
+})
+
+test('gives headings the anchors that GitHub does', async () => {
+  const { pages } = await build({ 'docs/a.md': "# A\n## `--seed` & co.\n## Can't: Größe\n## Use\n### Use\n## Use" })
+  const anchors = pages[0]!.sections.map(({ anchor }) => anchor)
+  expect(anchors).toEqual(['a', '--seed--co', 'cant-größe', 'use', 'use-1', 'use-2'])
+})
+
+test('publishes both images of a picture, but ignores markup in code', async () => {
+  const picture = '<picture>\n<source srcset="dark.png">\n<img src="light.png">\n</picture>'
+  const { text, brokenLinks } = await build({
+    'docs/a.md': `# A\n\n${picture}\n\n\`\`\`text\n<img src="example.png">\n\`\`\``,
+    'docs/dark.png': 'dark',
+    'docs/light.png': 'light',
+  })
+  expect(text('a/index.html')).toContain('srcset="../images/docs/dark.png"')
+  expect([text('images/docs/dark.png'), text('images/docs/light.png'), brokenLinks]).toEqual(['dark', 'light', []])
+})
+
+test('indexes each section for the search, including its code', async () => {
+  const { text } = await build({ 'docs/a.md': '# Help\n\n## Ports\n\nIf you *see*:\n\n```text\nEADDRINUSE\n```' })
+  expect(JSON.parse(text('search.json'))).toContainEqual({
+    name: 'Ports',
+    about: 'Manual: Help',
+    path: 'read/manual/a/#ports',
+    text: 'If you see: EADDRINUSE',
+  })
+})
+
+test('a student repository without docs/ gets a page that says so', async () => {
+  const { text } = await build({ 'README.md': '# Our class' })
+  expect(text('index.html')).toContain('doesn’t include the manual')
+  expect(text('search.json')).toBe('[]')
+})
