@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib'
 import { builtPart, folderOf, type BuiltPart } from '../built-part.ts'
 import type { Context } from '../context.ts'
 import { requireFolder } from '../doctor/check-folder.ts'
-import { projectRoot } from '../project.ts'
+import { isInstalled, projectRoot } from '../project.ts'
 import { explainFailure } from './explain-failure.ts'
 
 interface Part extends BuiltPart {
@@ -98,9 +98,11 @@ export const builtDemos = (context: Context): Promise<string> => built(demos, co
 async function built(part: Part, context: Context): Promise<string> {
   const { err } = context
   const { addsTo } = part
+  // An installed package has only the finished part.
+  const base = addsTo === undefined || isInstalled ? undefined : await built(addsTo.part, context)
   const make = async (folder: string): Promise<void> => {
     requireFolder(projectRoot)
-    if (addsTo !== undefined) cpSync(await built(addsTo.part, context), folder, { recursive: true })
+    if (base !== undefined) cpSync(base, folder, { recursive: true })
     const outDir = join(folder, addsTo?.subdirectory ?? '')
     await build(part, outDir)
     compress(outDir)
