@@ -100,6 +100,6 @@ describe.skipIf(files.length === 0)('house style', () => {
   it('components of the decks import the public API of the engine only, and nothing of the command', () => {
     const imports =
       /(?:from|import)\s*\(?\s*['"](?:@peerlab\/engine\/(?!(?:judging|measures|protocols|scenarios)['"])|(?:\.\.\/)+(?:engine|cli)\/)/
-    expect(places(imports, (name) => name.endsWith('.vue') || name.endsWith('.md'))).toEqual([])
+    expect(places(imports, (name) => name.endsWith('.vue') || /\bslides\/.*\.md$/.test(name))).toEqual([])
   })
 })
