@@ -22,13 +22,11 @@ const maxSaid = 400
 export interface SlideServerOptions {
   /** A program that takes the same arguments as Slidev. Default: Slidev. */
   readonly program?: string
-  /** Nothing that it says is shown; all is kept to explain a failure. Default: false. */
-  readonly isQuiet?: boolean
   /** An uncaught error fails one request instead of ending the server. Default: false. */
   readonly survivesErrors?: boolean
 }
 
-/** Slidev's development server in a process of its own: for authors, and for printing. */
+/** Slidev's development server in a process of its own, for authors. */
 export class SlideServer {
   readonly url: string
   readonly #child: ChildProcess
@@ -36,13 +34,11 @@ export class SlideServer {
   #hasExited = false
   #isStopping = false
   #isReady = false
-  readonly #isQuiet: boolean
   readonly #said: string[] = []
 
   /** Starts it. `deck` is the path of a markdown file. */
   constructor(deck: string, port: number, options: SlideServerOptions = {}) {
-    const { program = slidevPath(), isQuiet = false, survivesErrors = false } = options
-    this.#isQuiet = isQuiet
+    const { program = slidevPath(), survivesErrors = false } = options
     this.url = `http://localhost:${port}/`
     const preloads = [new URL('./end-with-parent.ts', import.meta.url)]
     if (survivesErrors) preloads.push(new URL('./keep-serving.ts', import.meta.url))
@@ -109,7 +105,7 @@ export class SlideServer {
     const line = stripVTControlCharacters(text).trim()
     // Where in Vite something happened helps nobody who presents.
     if (line.startsWith('at ') && process.env['PEERLAB_DEBUG'] !== '1') return
-    if (isShown && !this.#isQuiet) process.stderr.write(`${text}\n`)
+    if (isShown) process.stderr.write(`${text}\n`)
     if (line !== '' && this.#said.length < maxSaid) this.#said.push(line)
   }
 

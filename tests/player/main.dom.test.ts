@@ -107,7 +107,7 @@ test('the routes of Slidev stay, and each page beside the slides loads its own c
 
 test.each([
   ['a server of ours', `<meta name="${stageTag}" content="half-day">`, '?shows=other', undefined, true, 'half-day'],
-  ['a server that prints', '', '?shows=03-gossip', {}, true, '03-gossip'],
+  ['a development server', '', '', {}, true, ''],
   ['a published site', '', '', undefined, false, ''],
 ])('a page knows that it is served by %s, and what it shows', async (_, tag, search, hot, isServed, shows) => {
   document.head.innerHTML = tag
