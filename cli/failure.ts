@@ -45,3 +45,8 @@ export function incompleteInstallation(what: string, cause?: unknown): CouldNotR
     cause,
   )
 }
+
+/** Stops the command to ask about something that only the user knows. The way out says how to answer. */
+export function questionTo(message: string, wayOut: string): Failure {
+  return new Failure(exitCodes.checksFailed, message, wayOut)
+}

@@ -1,4 +1,4 @@
-import { exitCodes, Failure } from '../failure.ts'
+import { questionTo, type Failure } from '../failure.ts'
 import { formatCount, formatNumber } from '../format.ts'
 import { safeLine } from '../../shared/safe-text.ts'
 import type { Facts } from './facts.ts'
@@ -7,11 +7,6 @@ import { targetsOf } from './sheets/lab-columns.ts'
 import { hashOf } from './submissions/hand-in.ts'
 
 const anyway = 'To continue anyway: --anyway'
-
-/** Ends the command with something that only the instructor knows, and how to answer. */
-export function questionTo(message: string, wayOut: string): Failure {
-  return new Failure(exitCodes.checksFailed, message, wayOut)
-}
 
 /** Why nearly all marks would mean nothing, and how to go on; undefined where nothing looks like it. */
 export function doubtOf(facts: Facts): Failure | undefined {

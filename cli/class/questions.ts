@@ -45,7 +45,8 @@ function questionsOnClass({ terms, history, kept }: CarriedClass, folder: string
         ]),
     ...unmatched.flatMap(({ owner, lab, points, why }) => [
       `The manual grade of ${safeLine(calledAs(owner), 100)} for ${lab} (${points} points, "${safeLine(why, 200)}") matches no student.`,
-      `Put the student back in the roster or set the grade under their new id. To discard this one, run: npx peerlab class set ${quoted(owner.id)} ${lab} none --out ${quoted(folder)}`,
+      `Put the student back in the roster or set the grade under their new id. ` +
+        `To discard this one, run: npx peerlab class set ${quoted(owner.id)} ${lab} none --out ${quoted(folder)}`,
     ]),
     ...(terms.sheet?.usesScale === true
       ? [

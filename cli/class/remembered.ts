@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { ClassTerms, RememberedOptions } from './class-terms.ts'
-import { questionTo } from './doubts.ts'
+import { questionTo } from '../failure.ts'
 import { dayMillis, type LateRule } from './roster/moments.ts'
 import { ClassState, stateFile } from './state.ts'
 

@@ -1,6 +1,7 @@
 import type { Measurement, Question } from '@peerlab/engine/judging'
 import type { Manifest } from '../labs/manifest.ts'
 import { printable } from './printable.ts'
+import type { Isolation } from './sandbox/isolation.ts'
 
 /** `failed`: wrong behaviour. `crashed`: it threw, or could not be loaded. `missing`: no such file, export or verdict. */
 export type Status = 'passed' | 'failed' | 'timed-out' | 'crashed' | 'missing'
@@ -34,15 +35,6 @@ export interface TaskReport {
   readonly message?: string
   readonly isHidden?: boolean
   readonly seconds: number
-}
-
-/** What stood between the judge and the code, and what did not. */
-export interface Isolation {
-  readonly inForce: readonly string[]
-  /** What this system does not offer, and why. */
-  readonly missing: readonly string[]
-  /** Attacks that all of this does not hold. */
-  readonly doesNotHold: readonly string[]
 }
 
 /** By what a submission was judged; two reports may be compared if these are equal. */

@@ -1,15 +1,8 @@
 import type { Student } from '../roster/student.ts'
-import type { HandIn } from '../submissions/hand-in.ts'
+import type { HandIn, HandInTime } from '../submissions/hand-in.ts'
 import { isChosenBy } from '../submissions/match-students.ts'
 import { labCodeHasher } from './lab-code.ts'
 import type { Ownership } from './ownership.ts'
-
-/** When something was handed in, and who says so. */
-export interface HandInTime {
-  /** In ms since 1970; null where it is not known. */
-  readonly at: number | null
-  readonly from: 'roster' | 'platform' | 'files' | ''
-}
 
 /** Compares two submissions by name. Positive if the first is newer or the roster chooses it, and 0 if nothing decides. */
 export type UploadOrder = (a: string, b: string) => number

@@ -1,21 +1,14 @@
 import type { ClassTerms } from '../class-terms.ts'
 import { formatNumber } from '../../format.ts'
 import { dayMillis, penaltyOf, type LateRule } from '../roster/moments.ts'
-import type { Student } from '../roster/student.ts'
-import type { HandInTime } from './hand-in-times.ts'
+import { deadlineOf, type Student } from '../roster/student.ts'
+import type { HandInTime } from '../submissions/hand-in.ts'
 
 export interface Lateness {
   /** After the student's own deadline, in ms; 0 = in time. */
   readonly late: number
   /** The share of the points that is lost by it, from 0 to 1. */
   readonly penalty: number
-}
-
-/** When a student's work is due, in ms since 1970; null = never. */
-export function deadlineOf({ extension }: Pick<Student, 'extension'>, due: number | null): number | null {
-  if (extension === undefined) return due
-  if ('until' in extension) return extension.until
-  return due === null ? null : due + extension.by
 }
 
 /** The deadline and late penalty that apply to one student's work on one lab. */

@@ -1,6 +1,6 @@
 import type { LabReport } from '../../grading/report.ts'
 import type { Student } from '../roster/student.ts'
-import type { HandInTime } from './hand-in-times.ts'
+import type { HandInTime } from '../submissions/hand-in.ts'
 
 /** A mark that the instructor has set by hand. It stays, however often the class is graded. */
 export interface SetMark {

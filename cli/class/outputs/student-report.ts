@@ -1,5 +1,6 @@
 import { cutText, safeLine, safeText } from '../../../shared/safe-text.ts'
-import type { Isolation, LabReport, TaskReport } from '../../grading/report.ts'
+import type { Isolation } from '../../grading/sandbox/isolation.ts'
+import type { LabReport, TaskReport } from '../../grading/report.ts'
 import { markdownBlock, markdownText } from './markdown.ts'
 import { durationOf } from '../marks/lateness.ts'
 import type { LabMark, Mark } from '../marks/mark.ts'

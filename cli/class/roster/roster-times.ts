@@ -1,7 +1,5 @@
-import { WrongUse, type Failure } from '../../failure.ts'
+import { WrongUse, type Failure, questionTo } from '../../failure.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
-import { questionTo } from '../doubts.ts'
-import { deadlineOf } from '../marks/lateness.ts'
 import { isNothing, unwrapped } from './cells.ts'
 import { namesOf, plainName } from './column-names.ts'
 import { dayMillis, dayOrderOf, hasOffset, interpretDate, readMoment, type MomentOptions } from './moments.ts'
@@ -9,7 +7,7 @@ import { extensionIn, statusIn, worksheetOf, type Worksheet } from './moodle-wor
 import { normalize, parseDate } from './parse-date.ts'
 import type { Table, TableRow } from './read-table.ts'
 import type { Choice, Columns } from './roster-columns.ts'
-import type { Student } from './student.ts'
+import { type Student, deadlineOf } from './student.ts'
 
 /** A time or deadline that we couldn't interpret. It stops the run only if a grade depends on it. */
 export interface TimeProblem {
@@ -145,7 +143,8 @@ export class RosterTimes {
     if (usual === undefined) return
     const column = safeLine(this.#table.header[this.#columns.get('due')![0]!]!)
     const failure = questionTo(
-      `Most students' deadline in ${this.#file} is "${safeLine(usual[0]!)}" (${this.#options.zone ?? 'UTC'}), but --due is ${new Date(this.#due).toISOString()}.`,
+      `Most students' deadline in ${this.#file} is "${safeLine(usual[0]!)}" (${this.#options.zone ?? 'UTC'}), ` +
+        `but --due is ${new Date(this.#due).toISOString()}.`,
       `Check --due and --time-zone. To use the roster's deadlines, add --columns "due=${column}". To ignore them, add --columns "due=".`,
     )
     this.problems.push({ about: 'column', failure })
@@ -170,7 +169,8 @@ export class RosterTimes {
       !isSameMinute(until, deadlineOf({ extension }, this.#due))
     if (isConflict) {
       const failure = questionTo(
-        `${this.#file}, line ${row.line}: the extension "${safeLine(text)}" disagrees with the platform's deadline for this student, "${safeLine(platformText)}".`,
+        `${this.#file}, line ${row.line}: the extension "${safeLine(text)}" disagrees ` +
+          `with the platform's deadline for this student, "${safeLine(platformText)}".`,
         'Remove the wrong one from the roster.',
       )
       this.problems.push({ about: 'deadline', student: id, failure })

@@ -35,3 +35,10 @@ export function studentsOf(terms: {
 }): readonly Student[] {
   return terms.roster ?? terms.submissions.map((submission) => ({ ...studentWithId(submission), submission }))
 }
+
+/** When a student's work is due, in ms since 1970; null = never. */
+export function deadlineOf({ extension }: Pick<Student, 'extension'>, due: number | null): number | null {
+  if (extension === undefined) return due
+  if ('until' in extension) return extension.until
+  return due === null ? null : due + extension.by
+}

@@ -1,5 +1,11 @@
 import { createHash } from 'node:crypto'
-import type { HandInTime } from '../marks/hand-in-times.ts'
+
+/** When a submission was made, and where we got that time from. */
+export interface HandInTime {
+  /** In ms since 1970; null where it is not known. */
+  readonly at: number | null
+  readonly from: 'roster' | 'platform' | 'files' | ''
+}
 
 /** A file of a hand-in. */
 export interface HandInFile {

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import type { Isolation } from '../report.ts'
+import type { Isolation } from './isolation.ts'
 
 /** Of the code's own heap, in MiB. */
 export const heapLimit = 256
