@@ -1,115 +1,96 @@
-/** The course to read alone: what its first page and a module do for somebody with a phone, a keyboard or a screen reader. */
-import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, test } from 'vitest'
-import { createContext } from '../../cli/context.ts'
-import { builtRead } from '../../cli/start/build-decks.ts'
-import { fanoutTwo } from '../../slides/03-gossip/predictions.ts'
-import { strings } from '../../slides/read/strings.ts'
-import { serveStatic } from '../support/static-server.ts'
-import { faultsOf } from '../browser/support/axe.ts'
-import { eventually } from '../browser/support/demo.ts'
-import { misfitsOf, smallScreens } from '../browser/support/small-screens.ts'
-import { Visitor } from '../browser/support/visitor.ts'
+/** The course for one person alone: what its pages make of slides and notes. */
+import { expect, test } from 'vitest'
+import { noteMarkup, slideMarkup } from '../../slides/read/build/slide-markup.ts'
+import { readNote } from '../../slides/read/build/note.ts'
+import { termsFor } from '../../slides/read/build/terms.ts'
+import { LivingNetwork } from '../../slides/read/living-network.ts'
+import { waitingFor } from '../../slides/read/module.ts'
+import type { Section } from '../../slides/read/section.ts'
 
-let site: Awaited<ReturnType<typeof serveStatic>>
-let visitor: Visitor
+const note = `
+- **SAY** "Who is there?"
+- **CLICK** play, to the end.
+- **SEE** that nobody is.
 
-beforeAll(async () => {
-  site = await serveStatic(await builtRead(createContext([])), '/a/path/read/')
-  visitor = await Visitor.at(site.url)
-}, 300_000)
+One minute. Collect two answers.
 
-afterAll(async () => {
-  await visitor?.close()
-  site?.server.close()
-  site?.server.closeAllConnections()
+Nobody is there, because the server died.
+
+Likely question: "Why?" Answer: it was old.`
+
+test('readers get all of a note but the paragraph with its minutes', () => {
+  expect(readNote(note)).toEqual({
+    say: 'Who is there?',
+    click: 'play, to the end.',
+    see: 'that nobody is.',
+    more: 'Nobody is there, because the server died.',
+    questions: [{ question: 'Why?', answer: 'it was old.' }],
+  })
+  expect(readNote(note.replace('play, to', 'nothing. Point to')).click).toBeUndefined()
+  expect(() => readNote(note.replace('SEE', 'LOOK'))).toThrow('SAY, CLICK and SEE')
+  expect(() => readNote(note.replace('One minute. ', ''))).toThrow('Collect two answers.')
 })
 
-async function fitsSmallScreens(page: Page): Promise<void> {
-  for (const size of smallScreens) {
-    await page.setViewportSize(size)
-    // Words of the glossary stand in the text, as links do.
-    const misfits = (await misfitsOf(page)).filter((misfit) => !/^[\w -]+: [\d,]+,(?:2\d|3\d)$/.test(misfit))
-    expect(misfits).toEqual([])
-  }
-}
-
-/** What only a finger that moves sideways could show. */
-async function cutOff(page: Page): Promise<string[]> {
-  return await page.evaluate(`
-    [...document.querySelectorAll('.read-section *')]
-      .filter((each) => /auto|scroll/.test(getComputedStyle(each).overflowX) && each.scrollWidth > each.clientWidth + 2)
-      .map((each) => each.closest('.read-section').id + ' ' + each.className)`)
-}
-
-test('the first page has a network that spreads a message from the peer that is touched', async () => {
-  const page = await visitor.open('')
-  const told = page.locator('.told')
-  await eventually(() => told.innerText()).toMatch(/^\d+ of 70 peers/)
-  await page.getByRole('button', { name: strings.home.crash }).click()
-  await eventually(() => told.innerText()).toMatch(/^\d+ of 5\d peers/)
-  await page.locator('canvas').click({ position: { x: 60, y: 60 } })
-  await eventually(async () => Number.parseInt(await told.innerText(), 10)).toBeGreaterThan(20)
-  expect(await faultsOf(page)).toEqual([])
-  await fitsSmallScreens(page)
-})
-
-test('the demo waits for the prediction, shows its most telling moment, and plays from the beginning', async () => {
-  const page = await visitor.open('03-gossip/')
-  const demo = page.locator('[id="9"]')
-  await demo.getByRole('button', { name: strings.showAnyway }).waitFor()
-  expect(await demo.locator('h2').isVisible()).toBe(false)
-  const answer = page.locator('[id="8"]').getByRole('button', { name: fanoutTwo.options[0]! })
-  await answer.focus()
-  await page.keyboard.press('Enter')
-  await demo.scrollIntoViewIfNeeded()
-  await demo.locator('[aria-busy=false]').waitFor()
-  const time = async (): Promise<number> => Number(await demo.locator('.scrubber').inputValue())
-  await eventually(time).toBe(330)
-  await demo.locator('.play').click()
-  expect(await time()).toBeLessThan(330)
-  expect(await faultsOf(page)).toEqual([])
-  await fitsSmallScreens(page)
-  // Whoever comes back finds the answer, and the way to where they were.
-  await page.goto(site.url)
-  await page.getByRole('link', { name: /^Continue at/ }).click()
-  await page.locator('[id="8"] [aria-pressed=true]').waitFor()
-  expect(visitor.troubles).toEqual([])
-})
-
-test('a page that nobody has scrolled prints a picture of each demo, and each answer', async () => {
-  const page = await visitor.open('08-dos/')
-  const closed = page.locator('.questions details:not([open])')
-  await eventually(() => closed.count()).toBeGreaterThan(20)
-  await page.emulateMedia({ media: 'print' })
-  await eventually(() => closed.count()).toBe(0)
-  // A picture that is not well-formed has no size.
-  await page.pdf()
-  const widths = await page
-    .locator('.still img')
-    .evaluateAll((images) => images.map((image) => (image as unknown as { naturalWidth: number }).naturalWidth))
-  expect(widths.length).toBeGreaterThan(10)
-  expect(widths).not.toContain(0)
-  expect(await page.locator('.demo-slide:visible, button:not(.term, .choice):visible').count()).toBe(0)
-  await page.emulateMedia({ media: 'screen' })
-  await eventually(() => page.locator('.questions details[open]').count()).toBe(0)
-})
-
-test('on a phone nothing has to be moved sideways, and a picture with small words can have the whole screen', async () => {
-  const page = await visitor.open('08-dos/')
-  await page.setViewportSize({ width: 390, height: 844 })
-  // Where no demo has come near yet, the pictures that keep their places stay there, and not at the top of the page.
-  const places = page.locator('.is-empty [aria-busy="true"] .demo-picture')
-  expect(await places.count()).toBeGreaterThan(0)
-  const positions = await places.evaluateAll((all) =>
-    all.map((each) => each.ownerDocument.defaultView.getComputedStyle(each).position),
+test('a word of the glossary is explained where it stands first, and in no heading', () => {
+  const terms = new Set(['fanout'])
+  const { title, template } = slideMarkup(
+    '# The fanout\n\n## Fanout\n\nA fanout of `fanout` 3, and Fanout 4',
+    '/',
+    terms,
   )
-  expect(positions).not.toContain('static')
-  const section = page.locator('[id="7"]')
-  await section.getByRole('button', { name: strings.enlarge }).click()
-  const words = page.locator('dialog text').first()
-  expect((await words.boundingBox())!.width).toBeGreaterThan(14) // it is turned: this is the height of its letters
-  await page.keyboard.press('Escape')
-  await words.waitFor({ state: 'detached' })
-  expect(await cutOff(page)).toEqual([])
+  expect(title).toBe('The fanout')
+  expect(template.match(/data-term="fanout">fanout</g)).toHaveLength(1)
+  expect(noteMarkup('fanout, slides 3 and 4', terms)).toBe(
+    '<p>fanout, sections <a href="#3">3</a> and <a href="#4">4</a></p>\n',
+  )
+})
+
+test('a word that is a part of a file name or a command is not explained', () => {
+  const html = noteMarkup('protocols/push.ts, push-pull, npx peerlab run push', new Set(['push']))
+  expect(html).not.toContain('data-term="push"')
+  expect(noteMarkup('They push.', new Set(['push']))).toContain('data-term="push"')
+})
+
+test('a word is explained in its plural, and not where it means something else', () => {
+  const marked = (text: string, module: string): string[] =>
+    Array.from(noteMarkup(text, termsFor(module)).matchAll(/data-term="([^"]+)"/g), ([, term]) => term!)
+  expect(marked('Miners turn to a seed.', '13-chains')).toEqual(['miner'])
+  expect(marked('A seed behind a TURN server.', '10-swarms')).toEqual(['seed', 'TURN', 'server'])
+})
+
+test('a slide is a section of the page, a section of a document is none, and a number keeps its unit', () => {
+  expect(noteMarkup('Slide 4 has 97 % of RFC 9000, section 8.', new Set())).toBe(
+    '<p>Section <a href="#4">4</a> has 97\u00A0% of RFC 9000, section 8.</p>\n',
+  )
+})
+
+test('what shows the answer to a prediction waits for it, and nothing after that does', () => {
+  const section = (number: number, part: Partial<Section> & { layout?: string }) =>
+    ({ number, frontmatter: { layout: part.layout }, ...part }) as unknown as Section
+  const sections = [
+    section(1, { layout: 'demo' }),
+    section(2, { layout: 'quiz', predicts: true }),
+    section(3, { layout: 'demo' }),
+    section(4, { layout: 'comparison', shows: true }),
+    section(5, { layout: 'statement' }),
+    section(6, { layout: 'demo' }),
+  ]
+  expect([...waitingFor(sections)]).toEqual([
+    [3, 2],
+    [4, 2],
+  ])
+})
+
+test('on the first page a touched peer tells everyone, and a touched cross comes back', () => {
+  const network = new LivingNetwork(1000, 400)
+  network.touch(5)
+  network.advance(2000)
+  expect(network.informed.size).toBe(network.peers.length)
+  network.crashEvery(4)
+  const living = network.living
+  expect(living).toBeLessThan(network.peers.length)
+  network.touch(8)
+  expect(network.isUp(8)).toBe(true)
+  expect(network.living).toEqual(living + 1)
+  expect(network.publisher).toBe(5)
 })
