@@ -1,6 +1,6 @@
 import { defineConfig, type DummyRuleMap } from 'oxlint'
-import { determinism, noWallClock, type Bans } from './lint/determinism.ts'
-import type { Syntax } from './lint/rule.ts'
+import { determinism, noWallClock, type Bans } from './tools/lint/determinism.ts'
+import type { Syntax } from './tools/lint/rule.ts'
 
 const everywhere: readonly Syntax[] = [
   {
@@ -124,7 +124,7 @@ const inVirtualTime = (place: 'engine' | 'lab'): DummyRuleMap => ({
 export default defineConfig({
   options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
   plugins: ['typescript'],
-  jsPlugins: ['./lint/plugin.ts'],
+  jsPlugins: ['./tools/lint/plugin.ts'],
   categories: { correctness: 'off' },
   // oxlint does not read the template of a .vue file; tests/repository checks the direction of imports there.
   ignorePatterns: [
@@ -134,7 +134,7 @@ export default defineConfig({
     '**/*.vue',
     'tests/released/*/',
     'tests/new-module/',
-    'cli/init/new-module/',
+    'cli/setup/init/new-module/',
   ],
   rules: {
     ...all(recommended, 'error'),
@@ -190,8 +190,8 @@ export default defineConfig({
         '**/*.config.{ts,js}',
         'slides/**/setup/**/*.ts',
         '**/*.d.ts',
-        'lint/plugin.ts',
-        'tests/mutants/repeating-runner.ts',
+        'tools/lint/plugin.ts',
+        'tools/mutants/repeating-runner.ts',
       ],
       rules: { 'peerlab/no-restricted-syntax': ['error', ...everywhere.slice(1)] },
     },

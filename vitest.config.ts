@@ -2,7 +2,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { defaultExclude, defineConfig, type Plugin } from 'vitest/config'
 import type { InlineConfig } from 'vitest/node'
-import { listModules } from './cli/course/list-modules.ts'
+import { listModules } from './cli/labs/course/list-modules.ts'
 import { BrowsersApart } from './tests/support/browsers-apart.ts'
 
 listModules(import.meta.dirname)
@@ -33,22 +33,22 @@ const project = (name: string, include: string[], testTimeout = 120_000, others:
 const withBrowser = { globalSetup: ['tests/support/found-browser.ts', 'tests/support/built-site.ts'] }
 
 /** Hundreds of runs for each scenario with a formula. */
-const longOfEngine = ['tests/engine/scenarios/expected.test.ts']
+const longOfEngine = ['tests/engine/scenarios/registry.expected.slow.test.ts']
 
 /** Tests of the command that judge or sweep a lot, install or connect for real, or need the decks, which take a minute to build. */
 const longOfCommand = [
-  'tests/cli/class/breakdown.test.ts',
-  'tests/cli/class/docs.test.ts',
-  'tests/cli/class/new.test.ts',
-  'tests/cli/grading/grader.test.ts',
-  'tests/cli/live/command.test.ts',
-  'tests/cli/open.test.ts',
-  'tests/cli/start.test.ts',
-  'tests/cli/sweep-run.test.ts',
+  'tests/cli/class/grade-class.breakdown.slow.test.ts',
+  'tests/docs/class.slow.test.ts',
+  'tests/cli/setup/student-repo/new-class.end-to-end.slow.test.ts',
+  'tests/cli/grading/grader.slow.test.ts',
+  'tests/cli/commands/live.slow.test.ts',
+  'tests/cli/commands/open.slow.test.ts',
+  'tests/cli/commands/start.slow.test.ts',
+  'tests/cli/commands/sweep.slow.test.ts',
 ]
 
 /** One makes the whole API reference, and one runs tests in a copy of the project. */
-const longOfRepository = ['tests/repository/api-reference.test.ts', 'tests/repository/new-module.test.ts']
+const longOfRepository = ['tests/repository/api-reference.slow.test.ts', 'tests/repository/new-module.slow.test.ts']
 
 /** They take turns on the processors. In one project, because a process ends where the next file belongs to a different one. */
 const wholeProduct = [
@@ -58,7 +58,10 @@ const wholeProduct = [
 ]
 
 /** The command finds its workspace once, when it is loaded: here it must not be loaded already. */
-const ownWorkspace = ['tests/stage/lab-command.test.ts', 'tests/stage/saved-room.test.ts']
+const ownWorkspace = [
+  'tests/stage/labs-of-room.command.isolated.test.ts',
+  'tests/cli/present/room/saved-room.isolated.test.ts',
+]
 
 /** Lets tests mock what only Slidev or a site's build provides: virtual modules, and `import.meta.hot` as `viteHot`. */
 const mockableBuild: Plugin = {

@@ -21,14 +21,14 @@ import { startCommand } from './commands/start.ts'
 import { sweepCommand } from './commands/sweep.ts'
 import { systemsCommand } from './commands/systems.ts'
 import { traceCommand } from './commands/trace.ts'
-import { createContext, type Context } from './context.ts'
-import { exitCodes } from './failure.ts'
-import { Command } from './help/command.ts'
-import { terminalHelp } from './help/terminal-help.ts'
-import { linkEngine } from './link-engine.ts'
+import { createContext, type Context } from './shared/context.ts'
+import { exitCodes } from './shared/failure.ts'
+import { Command } from './shared/help/command.ts'
+import { terminalHelp } from './shared/help/terminal-help.ts'
+import { linkEngine } from './setup/link-engine.ts'
 import manifest from './package.json' with { type: 'json' }
-import { fromCommander, printFailure } from './print-failure.ts'
-import { isInstalled, projectRoot, workspaceRoot } from './project.ts'
+import { fromCommander, printFailure } from './shared/print-failure.ts'
+import { isInstalled, projectRoot, workspaceRoot } from './shared/project.ts'
 
 /** The commands in the order that help lists them. */
 const commandsByRole = {
@@ -99,7 +99,7 @@ export function createProgram(context: Context): Command {
   program.addCommand(prepareCommand(context), { hidden: true })
   program.hook('preSubcommand', async (_, command) => {
     if (!isInstalled || !studentCommands.has(command.name())) return
-    const { announceUpdates } = await import('./init/init-workspace.ts')
+    const { announceUpdates } = await import('./setup/init/init-workspace.ts')
     announceUpdates(context, workspaceRoot)
   })
   settle(program, context)

@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { findOutdatedPackages } from './outdated-packages.js'
+import { findOutdatedPackages } from '../setup/outdated-packages.js'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const couldNotRun = 3

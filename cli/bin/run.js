@@ -15,10 +15,10 @@ export async function run() {
   try {
     nodeModule.enableCompileCache()
     if (!isInstalled) {
-      const { listModules } = await import('../course/list-modules.ts')
+      const { listModules } = await import('../labs/course/list-modules.ts')
       for (const list of listModules(folder)) console.error(`${list} now has the new module as well.`)
     }
-    const { loadBuiltEngine } = await import('../engine-build.ts')
+    const { loadBuiltEngine } = await import('../shared/engine-build.ts')
     loadBuiltEngine()
     const { main } = await import('../main.ts')
     process.exitCode = await main(process.argv.slice(2))

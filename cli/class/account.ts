@@ -1,9 +1,9 @@
-import { formatCount, formatNumber } from '../format.ts'
+import { formatCount, formatNumber } from '../shared/format.ts'
 import { safeLine } from '../../shared/safe-text.ts'
 import type { Facts } from './facts.ts'
-import { listOf } from './list-of.ts'
+import { listOf } from '../shared/list-of.ts'
 import { calledAs } from './roster/student.ts'
-import { destinationOf } from './sheets/fill-sheet.ts'
+import { destinationOf } from './outputs/fill-sheet.ts'
 
 /** So many lines on single submissions are shown; the reports have all. */
 const mostLines = 8

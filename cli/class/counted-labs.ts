@@ -1,4 +1,4 @@
-import type { Manifest } from '../labs/manifest.ts'
+import type { Manifest } from '../grading/lab/manifest.ts'
 import type { HandIn } from './submissions/hand-in.ts'
 
 /** Which labs a class is graded in, and what decides that. */

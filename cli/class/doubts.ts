@@ -1,9 +1,9 @@
-import { questionTo, type Failure } from '../failure.ts'
-import { formatCount, formatNumber } from '../format.ts'
+import { questionTo, type Failure } from '../shared/failure.ts'
+import { formatCount, formatNumber } from '../shared/format.ts'
 import { safeLine } from '../../shared/safe-text.ts'
 import type { Facts } from './facts.ts'
-import { listOf } from './list-of.ts'
-import { targetsOf } from './sheets/lab-columns.ts'
+import { listOf } from '../shared/list-of.ts'
+import { targetsOf } from './roster/lab-columns.ts'
 import { hashOf } from './submissions/hand-in.ts'
 
 const anyway = 'To continue anyway: --anyway'

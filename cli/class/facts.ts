@@ -1,4 +1,4 @@
-import type { ClassTerms } from './class-terms.ts'
+import type { ClassTerms } from './marks/class-terms.ts'
 import type { CountedLabs } from './counted-labs.ts'
 import type { Marks } from './marks/marks.ts'
 import type { HandIn } from './submissions/hand-in.ts'

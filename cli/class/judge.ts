@@ -5,12 +5,12 @@ import { dirname, join, relative } from 'node:path'
 import { Grader } from '../grading/grader.ts'
 import type { Key } from '../grading/key.ts'
 import { makeReport, type LabReport } from '../grading/report.ts'
-import type { Manifest } from '../labs/manifest.ts'
-import { moduleRoots } from '../module-roots.ts'
+import type { Manifest } from '../grading/lab/manifest.ts'
+import { moduleRoots } from '../shared/module-roots.ts'
 import packageJson from '../package.json' with { type: 'json' }
-import { projectRoot } from '../project.ts'
-import { tidyUp } from '../remove-folder.ts'
-import type { ClassTerms } from './class-terms.ts'
+import { projectRoot } from '../shared/project.ts'
+import { tidyUp } from '../shared/remove-folder.ts'
+import type { ClassTerms } from './marks/class-terms.ts'
 import { hashOf, type HandIn } from './submissions/hand-in.ts'
 
 export interface JudgeRequest {

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import type { ClassTerms, RememberedOptions } from './class-terms.ts'
-import { questionTo } from '../failure.ts'
+import type { ClassTerms, RememberedOptions } from './marks/class-terms.ts'
+import { questionTo } from '../shared/failure.ts'
 import { dayMillis, type LateRule } from './roster/moments.ts'
-import { ClassState, stateFile } from './state.ts'
+import { ClassState, stateFile } from './history/state.ts'
 
 /** The options of `peerlab class grade`, as they were typed. */
 export interface GradingRequest {

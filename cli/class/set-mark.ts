@@ -1,11 +1,11 @@
-import type { Context } from '../context.ts'
-import { WrongUse } from '../failure.ts'
-import { formatNumber } from '../format.ts'
+import type { Context } from '../shared/context.ts'
+import { WrongUse } from '../shared/failure.ts'
+import { formatNumber } from '../shared/format.ts'
 import { safeLine } from '../../shared/safe-text.ts'
 import { namedLab } from '../labs/asked-lab.ts'
-import { maxPoints, type Manifest } from '../labs/manifest.ts'
+import { maxPoints, type Manifest } from '../grading/lab/manifest.ts'
 import { editClass, findStudent } from './edit-class.ts'
-import { writeOutputs } from './outputs/write-outputs.ts'
+import { writeOutputs } from './write-outputs.ts'
 import { calledAs, studentsOf } from './roster/student.ts'
 
 export interface SetMarkRequest {

@@ -1,6 +1,6 @@
-import type { ArenaRequest } from '../arena/run-arena.ts'
-import type { Context } from '../context.ts'
-import { Command } from '../help/command.ts'
+import type { ArenaRequest } from '../simulate/arena/run-arena.ts'
+import type { Context } from '../shared/context.ts'
+import { Command } from '../shared/help/command.ts'
 
 export function arenaCommand(context: Context): Command {
   return new Command('arena')
@@ -36,7 +36,7 @@ export function arenaCommand(context: Context): Command {
       },
     })
     .action(async (lab: string | undefined, files: readonly string[], options: Omit<ArenaRequest, 'lab' | 'files'>) => {
-      const { runArena } = await import('../arena/run-arena.ts')
+      const { runArena } = await import('../simulate/arena/run-arena.ts')
       await runArena(context, { ...options, lab, files })
     })
 }

@@ -1,6 +1,6 @@
-import type { Context } from '../context.ts'
-import type { BuildRequest } from '../build/build-pages.ts'
-import { Command } from '../help/command.ts'
+import type { Context } from '../shared/context.ts'
+import type { BuildRequest } from '../present/build/build-pages.ts'
+import { Command } from '../shared/help/command.ts'
 
 export function buildCommand(context: Context): Command {
   return new Command('build')
@@ -10,7 +10,7 @@ export function buildCommand(context: Context): Command {
     .option('--with-notes', 'Include the speaker notes, which every visitor will be able to read')
     .details({ examples: { 'Build the site into ./public': 'npx peerlab build --out public' } })
     .action(async (options: BuildRequest) => {
-      const { buildPages } = await import('../build/build-pages.ts')
+      const { buildPages } = await import('../present/build/build-pages.ts')
       await buildPages(context, options)
     })
 }

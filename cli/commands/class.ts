@@ -1,10 +1,10 @@
-import type { Context } from '../context.ts'
-import type { NewClassRequest } from '../class/new-class.ts'
+import type { Context } from '../shared/context.ts'
+import type { NewClassRequest } from '../setup/student-repo/new-class.ts'
 import type { MergeRequest } from '../class/merge-classes.ts'
 import type { RegradeRequest } from '../class/regrade-class.ts'
 import type { GradingRequest } from '../class/remembered.ts'
 import type { SetMarkRequest } from '../class/set-mark.ts'
-import { Command } from '../help/command.ts'
+import { Command } from '../shared/help/command.ts'
 import { hiddenTestsHelp, interruptedHelp, jobsHelp } from './common.ts'
 
 const replaceGradesHelp = "Overwrite grades in the platform's gradebook export even if Peerlab didn't write them"
@@ -149,7 +149,7 @@ function newCommand(context: Context): Command {
       },
     })
     .action(async (folder: string, options: Omit<NewClassRequest, 'folder'>) => {
-      const { newClass } = await import('../class/new-class.ts')
+      const { newClass } = await import('../setup/student-repo/new-class.ts')
       newClass(context, { ...options, folder })
     })
 }

@@ -1,6 +1,6 @@
 /** Help text and option parsing that several commands share. */
 import type { Command } from 'commander'
-import type { Context } from '../context.ts'
+import type { Context } from '../shared/context.ts'
 
 export const moduleHelp = 'A deck name or part of one, such as gossip'
 export const planHelp = "Include only this workshop plan's slides, such as half-day, two-day, or evening-nat"

@@ -1,5 +1,5 @@
-import type { Context } from '../context.ts'
-import { Command } from '../help/command.ts'
+import type { Context } from '../shared/context.ts'
+import { Command } from '../shared/help/command.ts'
 
 export function courseCommand(context: Context): Command {
   const course = new Command('course')
@@ -15,7 +15,7 @@ export function courseCommand(context: Context): Command {
     .argument('[lab]', 'A lab name or part of one, such as gossip (default: every lab)')
     .details({ lists: { 'Exit codes': { 0: 'All checks passed', 1: 'At least one check failed' } } })
     .action(async (lab: string | undefined) => {
-      const { showCourseCheck } = await import('../course/show-course-check.ts')
+      const { showCourseCheck } = await import('../labs/course/show-course-check.ts')
       await showCourseCheck(context, lab)
     })
   course
@@ -26,7 +26,7 @@ export function courseCommand(context: Context): Command {
     .usage('<lab>')
     .argument('<lab>', 'A lab name or part of one, such as gossip')
     .action(async (lab: string) => {
-      const { writeStarters } = await import('../course/write-starters.ts')
+      const { writeStarters } = await import('../labs/course/write-starters.ts')
       writeStarters(context, lab)
     })
   return course

@@ -1,5 +1,5 @@
-import type { Context } from '../context.ts'
-import { Command } from '../help/command.ts'
+import type { Context } from '../shared/context.ts'
+import { Command } from '../shared/help/command.ts'
 
 export function doctorCommand(context: Context): Command {
   return new Command('doctor')
@@ -20,7 +20,7 @@ export function doctorCommand(context: Context): Command {
       },
     })
     .action(async ({ json = false }: { readonly json?: boolean }) => {
-      const { showDoctor } = await import('../doctor/show-doctor.ts')
+      const { showDoctor } = await import('../setup/doctor/show-doctor.ts')
       await showDoctor(context, json)
     })
 }

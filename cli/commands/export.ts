@@ -1,5 +1,5 @@
-import type { Context } from '../context.ts'
-import { Command } from '../help/command.ts'
+import type { Context } from '../shared/context.ts'
+import { Command } from '../shared/help/command.ts'
 import { hiddenTestsHelp, moduleHelp, passedFlags, warnIgnored } from './common.ts'
 
 interface GraderOptions {
@@ -43,7 +43,7 @@ export function exportCommand(context: Context): Command {
       },
     })
     .action(async (module: string | undefined, { output, plan, withClicks = false, withNotes = false }: Options) => {
-      const { exportDeck } = await import('../export/export-deck.ts')
+      const { exportDeck } = await import('../present/export/export-deck.ts')
       await exportDeck(context, { module, output, plan, withClicks, withNotes })
     })
   command.hook('preSubcommand', (_, child) => {
@@ -69,7 +69,7 @@ function element(context: Context): Command {
     )
     .option('--out <file>', 'Where to write the script (default: peerlab-demo.js)')
     .action(async (scenarios: string[], { out }: { readonly out?: string }) => {
-      const { exportElement } = await import('../export/export-element.ts')
+      const { exportElement } = await import('../present/export/export-element.ts')
       await exportElement(context, { scenarios, out })
     })
 }
@@ -82,7 +82,7 @@ function graders(context: Context): Command[] {
       .usage('<lab> [options]')
       .argument('<lab>', 'The lab to grade, such as 03-gossip')
       .option('--out <path>', outHelp)
-  const load = () => import('../export/platforms/export-grader.ts')
+  const load = () => import('../class/platforms/export-grader.ts')
   return [
     grader('gradescope', 'a Gradescope autograder', 'The ZIP file to write (default: gradescope-<lab>.zip)')
       .option('--key <file>', `${hiddenTestsHelp}. The key is stored in the ZIP file.`)

@@ -1,6 +1,6 @@
-import type { Context } from '../context.ts'
-import type { GradeOptions } from '../grading/grade-labs.ts'
-import { Command } from '../help/command.ts'
+import type { Context } from '../shared/context.ts'
+import type { GradeOptions } from '../labs/grade-labs.ts'
+import { Command } from '../shared/help/command.ts'
 import { hiddenTestsHelp } from './common.ts'
 
 export function gradeCommand(context: Context): Command {
@@ -63,7 +63,7 @@ export function gradeCommand(context: Context): Command {
       },
     })
     .action(async (labs: readonly string[], options: GradeOptions) => {
-      const { gradeLabs } = await import('../grading/grade-labs.ts')
+      const { gradeLabs } = await import('../labs/grade-labs.ts')
       await gradeLabs(context, labs, options)
     })
 }

@@ -1,5 +1,5 @@
-import type { Context } from '../context.ts'
-import { Command } from '../help/command.ts'
+import type { Context } from '../shared/context.ts'
+import { Command } from '../shared/help/command.ts'
 
 export function initCommand(context: Context): Command {
   return new Command('init')
@@ -23,10 +23,10 @@ export function initCommand(context: Context): Command {
     })
     .action(async ({ module }: { readonly module?: string }) => {
       if (module !== undefined) {
-        const { initModule } = await import('../init/init-module.ts')
+        const { initModule } = await import('../setup/init/init-module.ts')
         return initModule(context, process.cwd(), module)
       }
-      const { initWorkspace } = await import('../init/init-workspace.ts')
+      const { initWorkspace } = await import('../setup/init/init-workspace.ts')
       initWorkspace(context, process.cwd())
     })
 }

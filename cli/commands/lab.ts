@@ -1,5 +1,5 @@
-import type { Context } from '../context.ts'
-import { Command } from '../help/command.ts'
+import type { Context } from '../shared/context.ts'
+import { Command } from '../shared/help/command.ts'
 import type { RoomOptions } from '../labs/room.ts'
 
 const defaultLabHelp = `If you omit it, Peerlab uses the lab in the current directory. Outside a lab directory, it uses

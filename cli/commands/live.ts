@@ -1,6 +1,6 @@
-import type { Context } from '../context.ts'
-import { Command } from '../help/command.ts'
-import type { LiveRequest } from '../live/read-live.ts'
+import type { Context } from '../shared/context.ts'
+import { Command } from '../shared/help/command.ts'
+import type { LiveRequest } from '../simulate/live/read-live.ts'
 import { collect, interruptedHelp, ownLabHelp, passedFlags, scenarioArguments, setHelp, warnIgnored } from './common.ts'
 
 type LiveOptions = Omit<LiveRequest, 'what' | 'excess'> & { readonly with?: string }
@@ -67,7 +67,7 @@ export function liveCommand(context: Context): Command {
       },
     })
     .action(async (what: string | undefined, options: LiveOptions, command: Command) => {
-      const { optionalPackages, requirePackages } = await import('../optional-packages.ts')
+      const { optionalPackages, requirePackages } = await import('../shared/optional-packages.ts')
       requirePackages('"peerlab live"', optionalPackages.live)
       if (options.with !== undefined) {
         const excess = command.args.slice(1).map((argument) => `"${argument}"`)
@@ -78,10 +78,10 @@ export function liveCommand(context: Context): Command {
           'live --with',
           'It runs a fixed test, so it only needs the lab and, optionally, --json.',
         )
-        const { runWithStrangers } = await import('../live/strangers/run-with-strangers.ts')
+        const { runWithStrangers } = await import('../simulate/live/strangers/run-with-strangers.ts')
         return await runWithStrangers(context, { what, who: options.with, json: options.json ?? false })
       }
-      const { runLiveCommand } = await import('../live/run-live.ts')
+      const { runLiveCommand } = await import('../simulate/live/run-live.ts')
       await runLiveCommand(context, { ...options, what, excess: command.args.slice(1) })
     })
 }

@@ -1,5 +1,5 @@
-import type { Context } from '../context.ts'
-import { Command } from '../help/command.ts'
+import type { Context } from '../shared/context.ts'
+import { Command } from '../shared/help/command.ts'
 import { noOpenHelp, portHelp, scenarioArguments } from './common.ts'
 
 export function openCommand(context: Context): Command {
@@ -27,7 +27,7 @@ export function openCommand(context: Context): Command {
       },
     })
     .action(async (link: string, { port, open }: { readonly port?: string; readonly open: boolean }) => {
-      const { openLink } = await import('../open/open-link.ts')
+      const { openLink } = await import('../present/open/open-link.ts')
       await openLink(context, { link, port, open })
     })
 }

@@ -1,5 +1,5 @@
-import type { Context } from '../context.ts'
-import { Command } from '../help/command.ts'
+import type { Context } from '../shared/context.ts'
+import { Command } from '../shared/help/command.ts'
 import { noOpenHelp, portHelp } from './common.ts'
 
 export function practiceCommand(context: Context): Command {
@@ -10,7 +10,7 @@ export function practiceCommand(context: Context): Command {
     .option('--port <number>', portHelp)
     .option('--no-open', noOpenHelp)
     .action(async (options: { readonly port?: string; readonly open: boolean }) => {
-      const { openPractice } = await import('../open/open-practice.ts')
+      const { openPractice } = await import('../present/open/open-practice.ts')
       await openPractice(context, options)
     })
 }

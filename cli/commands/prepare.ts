@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs'
 import { Command } from 'commander'
-import type { Context } from '../context.ts'
-import { linkOwnNode } from '../link-own-node.ts'
-import { projectRoot } from '../project.ts'
+import type { Context } from '../shared/context.ts'
+import { linkOwnNode } from '../setup/link-own-node.ts'
+import { projectRoot } from '../shared/project.ts'
 
 const quickWay = `
 Peerlab is built from its sources here, which takes minutes. If "npm run pack:branch" was run in that repository, the same
@@ -21,12 +21,13 @@ export function prepareCommand(context: Context): Command {
   return command.action(async ({ all = false }: { readonly all?: boolean }) => {
     if (process.env['_PACOTE_NO_PREPARE_'] !== undefined) tellTerminal(quickWay)
     if (process.env['npm_lifecycle_event'] === 'postpack')
-      return (await import('../packaging/finish-tarball.ts')).finishTarball()
+      return (await import('../setup/packaging/finish-tarball.ts')).finishTarball()
     if (process.env['npm_package_resolved'] !== undefined)
-      return await (await import('../packaging/prepare-package.ts')).preparePackage(context)
+      return await (await import('../setup/packaging/prepare-package.ts')).preparePackage(context)
     linkOwnNode(projectRoot)
     if (process.env['npm_lifecycle_event'] === 'prepare') return
-    const { builtDecks, builtDemos, builtPhonePage, builtPractice, builtRead } = await import('../start/build-decks.ts')
+    const { builtDecks, builtDemos, builtPhonePage, builtPractice, builtRead } =
+      await import('../present/start/build-decks.ts')
     const others = async (): Promise<void> => {
       for (const built of [builtPhonePage, builtDecks, ...(all ? [builtPractice, builtDemos] : [])])
         await built(context)

@@ -1,5 +1,5 @@
-import type { Context } from '../context.ts'
-import { Command } from '../help/command.ts'
+import type { Context } from '../shared/context.ts'
+import { Command } from '../shared/help/command.ts'
 import { moduleHelp, planHelp } from './common.ts'
 
 export function rehearseCommand(context: Context): Command {
@@ -29,10 +29,10 @@ export function rehearseCommand(context: Context): Command {
     })
     .action(async (module: string | undefined, { room, ...options }: RehearseOptions) => {
       if (room !== undefined) {
-        const { rehearseRoom } = await import('../rehearse/rehearse-room.ts')
+        const { rehearseRoom } = await import('../present/rehearse/rehearse-room.ts')
         return await rehearseRoom(context, { module, room, ...options })
       }
-      const { rehearse } = await import('../rehearse/rehearse.ts')
+      const { rehearse } = await import('../present/rehearse/rehearse.ts')
       await rehearse(context, { module, plan: options.plan })
     })
 }

@@ -1,5 +1,5 @@
-import type { Context } from '../context.ts'
-import { Command } from '../help/command.ts'
+import type { Context } from '../shared/context.ts'
+import { Command } from '../shared/help/command.ts'
 
 export function roomCommand(context: Context): Command {
   const room = new Command('room')
@@ -20,7 +20,7 @@ export function roomCommand(context: Context): Command {
       examples: { 'Report on the last session without names': 'npx peerlab room report --no-names --out reports' },
     })
     .action(async (date: string | undefined, options: { readonly names: boolean; readonly out: string }) => {
-      const { reportRoom } = await import('../room/report-room.ts')
+      const { reportRoom } = await import('../present/room/report-room.ts')
       reportRoom(context, { ...options, date })
     })
   return room

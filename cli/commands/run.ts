@@ -1,6 +1,6 @@
-import type { Context } from '../context.ts'
-import { Command } from '../help/command.ts'
-import type { RunRequest } from '../run/run-scenario.ts'
+import type { Context } from '../shared/context.ts'
+import { Command } from '../shared/help/command.ts'
+import type { RunRequest } from '../simulate/run/run-scenario.ts'
 import { collect, ownLabHelp, scenarioArguments, setHelp } from './common.ts'
 
 export function runCommand(context: Context): Command {
@@ -64,7 +64,7 @@ export function runCommand(context: Context): Command {
       },
     })
     .action(async (what: string | undefined, options: Omit<RunRequest, 'what' | 'excess'>, command: Command) => {
-      const { runScenario } = await import('../run/run-scenario.ts')
+      const { runScenario } = await import('../simulate/run/run-scenario.ts')
       await runScenario(context, { ...options, what, excess: command.args.slice(1) })
     })
 }

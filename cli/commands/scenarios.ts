@@ -1,5 +1,5 @@
-import type { Context } from '../context.ts'
-import { Command } from '../help/command.ts'
+import type { Context } from '../shared/context.ts'
+import { Command } from '../shared/help/command.ts'
 import { scenarioArguments } from './common.ts'
 
 export function scenariosCommand(context: Context): Command {
@@ -26,7 +26,7 @@ export function scenariosCommand(context: Context): Command {
       examples: { 'See what you can change and measure in the gossip scenario': 'npx peerlab scenarios gossip' },
     })
     .action(async (id: string | undefined, { json = false }: { readonly json?: boolean }) => {
-      const { listScenarios } = await import('../scenarios/list-scenarios.ts')
+      const { listScenarios } = await import('../simulate/scenarios/list-scenarios.ts')
       await listScenarios(context, { id, json })
     })
 }

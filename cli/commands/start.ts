@@ -1,6 +1,6 @@
-import type { Context } from '../context.ts'
-import { Command } from '../help/command.ts'
-import type { PresentRequest } from '../start/present-slides.ts'
+import type { Context } from '../shared/context.ts'
+import { Command } from '../shared/help/command.ts'
+import type { PresentRequest } from '../present/start/present-slides.ts'
 import { moduleHelp, noOpenHelp, planHelp, portHelp } from './common.ts'
 
 export function startCommand(context: Context): Command {
@@ -32,7 +32,7 @@ export function startCommand(context: Context): Command {
       },
     })
     .action(async (module: string | undefined, options: Omit<PresentRequest, 'module'>) => {
-      const { presentSlides } = await import('../start/present-slides.ts')
+      const { presentSlides } = await import('../present/start/present-slides.ts')
       await presentSlides(context, { ...options, module })
     })
 }

@@ -1,9 +1,9 @@
 import type { Help } from 'commander'
-import type { Context } from '../context.ts'
-import { WrongUse } from '../failure.ts'
-import { Command } from '../help/command.ts'
-import type { MergeRequest } from '../sweep/merge-sweeps.ts'
-import type { SweepRequest } from '../sweep/read-sweep.ts'
+import type { Context } from '../shared/context.ts'
+import { WrongUse } from '../shared/failure.ts'
+import { Command } from '../shared/help/command.ts'
+import type { MergeRequest } from '../simulate/sweep/merge-sweeps.ts'
+import type { SweepRequest } from '../simulate/sweep/read-sweep.ts'
 import { collect, interruptedHelp, jobsHelp, scenarioArguments } from './common.ts'
 
 export function sweepCommand(context: Context): Command {
@@ -58,7 +58,7 @@ export function sweepCommand(context: Context): Command {
     })
     .action(
       async (scenario: string | undefined, options: Omit<SweepRequest, 'scenario' | 'excess'>, command: Command) => {
-        const { runSweep } = await import('../sweep/run-sweep.ts')
+        const { runSweep } = await import('../simulate/sweep/run-sweep.ts')
         await runSweep(context, { ...options, scenario, excess: command.args.slice(1) })
       },
     )
@@ -122,7 +122,7 @@ function mergeCommand(context: Context): Command {
           'See its options with: npx peerlab sweep merge --help',
         )
       }
-      const { mergeSweeps } = await import('../sweep/merge-sweeps.ts')
+      const { mergeSweeps } = await import('../simulate/sweep/merge-sweeps.ts')
       await mergeSweeps(context, { ...options, files })
     })
 }

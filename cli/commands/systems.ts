@@ -1,5 +1,5 @@
-import type { Context } from '../context.ts'
-import { Command } from '../help/command.ts'
+import type { Context } from '../shared/context.ts'
+import { Command } from '../shared/help/command.ts'
 
 export function systemsCommand(context: Context): Command {
   return new Command('systems')
@@ -25,7 +25,7 @@ export function systemsCommand(context: Context): Command {
       examples: { 'Read about Napster': 'npx peerlab systems napster' },
     })
     .action(async (id: string | undefined, { json = false }: { readonly json?: boolean }) => {
-      const { listSystems } = await import('../systems/list-systems.ts')
+      const { listSystems } = await import('../simulate/systems/list-systems.ts')
       listSystems(context, { id, json })
     })
 }

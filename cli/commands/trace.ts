@@ -1,6 +1,6 @@
-import type { Context } from '../context.ts'
-import { Command } from '../help/command.ts'
-import type { TraceRequest } from '../trace/show-trace.ts'
+import type { Context } from '../shared/context.ts'
+import { Command } from '../shared/help/command.ts'
+import type { TraceRequest } from '../present/trace/show-trace.ts'
 
 export function traceCommand(context: Context): Command {
   return new Command('trace')
@@ -39,7 +39,7 @@ export function traceCommand(context: Context): Command {
       },
     })
     .action(async (files: readonly string[], options: TraceRequest) => {
-      const { showTrace } = await import('../trace/show-trace.ts')
+      const { showTrace } = await import('../present/trace/show-trace.ts')
       await showTrace(context, files, options)
     })
 }

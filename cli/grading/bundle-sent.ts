@@ -2,8 +2,8 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { BundleSent, SentFiles } from '../../stage/lab-code.ts'
-import { bundleOnce } from '../grading/bundle-apart.ts'
-import { takeTurns, type Turns } from './take-turns.ts'
+import { bundleOnce } from './bundle-apart.ts'
+import { takeTurns, type Turns } from '../shared/take-turns.ts'
 
 /** A lab has a few. */
 const maxFiles = 50

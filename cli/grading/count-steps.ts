@@ -9,7 +9,7 @@ import {
   type WhileStatement,
 } from 'acorn'
 import { LabProblem } from '../../course/labs/lab-file.ts'
-import { stepName } from './step-name.ts'
+import { stepName } from './sandbox/step-name.ts'
 
 /**
  * The script with a count at the beginning of each function and of each turn of a loop, so that a limit of work is the

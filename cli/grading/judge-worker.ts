@@ -25,9 +25,9 @@ import {
   type SubjectOptions,
   type Verdict,
 } from '@peerlab/engine/judging'
-import { foldersOf } from '../labs/lab-folders.ts'
-import { findManifest } from '../labs/manifest.ts'
-import { fuzzerSeed } from '../labs/with-fuzzer.ts'
+import { foldersOf } from './lab/lab-folders.ts'
+import { findManifest } from './lab/manifest.ts'
+import { fuzzerSeed } from './lab/with-fuzzer.ts'
 import type { TaskVerdict } from './report.ts'
 import { askOver, type Connection } from './sandbox/connection.ts'
 import { ChannelAbused } from './sandbox/line-channel.ts'

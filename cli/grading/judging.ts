@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Question } from '@peerlab/engine/judging'
-import type { Manifest } from '../labs/manifest.ts'
+import type { Manifest } from './lab/manifest.ts'
 import { printable } from './printable.ts'
 import type { TaskVerdict } from './report.ts'
 

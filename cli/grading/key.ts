@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { decodeText } from '../../shared/decode-text.ts'
-import { WrongUse } from '../failure.ts'
-import { formatArgument } from '../format.ts'
+import { WrongUse } from '../shared/failure.ts'
+import { formatArgument } from '../shared/format.ts'
 
 /** What an instructor keeps: hidden seeds, attackers and limits are drawn from it. */
 export interface Key {

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { builtPart } from '../built-part.ts'
-import { foldersOf } from '../labs/lab-folders.ts'
-import { isInstalled, projectRoot } from '../project.ts'
+import { builtPart } from '../shared/built-part.ts'
+import { foldersOf } from './lab/lab-folders.ts'
+import { isInstalled, projectRoot } from '../shared/project.ts'
 import type { Reference } from './judge-worker.ts'
 import { sourcesOfPrograms } from './programs/programs.ts'
 

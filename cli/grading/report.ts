@@ -1,5 +1,5 @@
 import type { Measurement, Question } from '@peerlab/engine/judging'
-import type { Manifest } from '../labs/manifest.ts'
+import type { Manifest } from './lab/manifest.ts'
 import { printable } from './printable.ts'
 import type { Isolation } from './sandbox/isolation.ts'
 

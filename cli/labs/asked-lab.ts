@@ -1,9 +1,9 @@
 import { realpathSync } from 'node:fs'
 import { relative, sep } from 'node:path'
-import { WrongUse } from '../failure.ts'
-import { closestNumbered } from '../suggest.ts'
-import { labsFolder } from './lab-folders.ts'
-import { findManifest, readManifests, UnknownLab, type Manifest } from './manifest.ts'
+import { WrongUse } from '../shared/failure.ts'
+import { closestNumbered } from '../shared/suggest.ts'
+import { labsFolder } from '../grading/lab/lab-folders.ts'
+import { findManifest, readManifests, UnknownLab, type Manifest } from '../grading/lab/manifest.ts'
 import { isComplete, nextLab } from './next-step.ts'
 import type { ProgressFile } from './progress.ts'
 

@@ -1,15 +1,15 @@
 import { fromLink } from '@peerlab/engine'
 import { fuzzerOf, plural } from '@peerlab/engine/judging'
-import type { Context } from '../context.ts'
-import { exitCodes, WrongUse } from '../failure.ts'
+import type { Context } from '../shared/context.ts'
+import { exitCodes, WrongUse } from '../shared/failure.ts'
 import { Grader } from '../grading/grader.ts'
 import type { LabReport } from '../grading/report.ts'
 import { askedLab } from './asked-lab.ts'
-import { contractOf } from './contract-of.ts'
-import { foldersOf } from './lab-folders.ts'
-import type { Manifest } from './manifest.ts'
+import { contractOf } from '../grading/lab/contract-of.ts'
+import { foldersOf } from '../grading/lab/lab-folders.ts'
+import type { Manifest } from '../grading/lab/manifest.ts'
 import { ProgressFile, type Find } from './progress.ts'
-import { withFuzzer } from './with-fuzzer.ts'
+import { withFuzzer } from '../grading/lab/with-fuzzer.ts'
 
 /** `peerlab lab break`: a fuzzer sends the student's nodes what no contract sends. It costs no points. */
 export async function breakLab({ out }: Context, lab: string | undefined, seedText: string): Promise<void> {

@@ -4,7 +4,7 @@ import { constants, setPriority } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { graderPrograms } from '../grading/programs/programs.ts'
-import { projectRoot, workspaceRoot } from '../project.ts'
+import { projectRoot, workspaceRoot } from '../shared/project.ts'
 
 const options = [
   ...['--ignoreConfig', '--noEmit', '--strict', '--skipLibCheck', '--allowImportingTsExtensions', '--pretty', 'false'],

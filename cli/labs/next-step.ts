@@ -1,6 +1,6 @@
 import { join, relative } from 'node:path'
-import { foldersOf } from './lab-folders.ts'
-import { maxPoints, type Manifest, type ManifestTask } from './manifest.ts'
+import { foldersOf } from '../grading/lab/lab-folders.ts'
+import { maxPoints, type Manifest, type ManifestTask } from '../grading/lab/manifest.ts'
 import type { LabProgress, ProgressFile } from './progress.ts'
 
 export function isComplete({ tasks }: Manifest, { passed }: LabProgress): boolean {

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { writeAtomically } from '../../shared/write-atomically.ts'
-import { workspaceRoot } from '../project.ts'
+import { workspaceRoot } from '../shared/project.ts'
 import { readText } from '../../shared/read-text.ts'
 import { replacePath } from '../../shared/replace-path.ts'
 

@@ -1,12 +1,12 @@
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
-import type { Context } from '../context.ts'
-import { printPlan, updateWorkspace } from '../init/update-workspace.ts'
-import { isInstalled, workspaceRoot } from '../project.ts'
+import type { Context } from '../shared/context.ts'
+import { printPlan, updateWorkspace } from './workspace/update-workspace.ts'
+import { isInstalled, workspaceRoot } from '../shared/project.ts'
 import { namedLab } from './asked-lab.ts'
-import { foldersOf } from './lab-folders.ts'
+import { foldersOf } from '../grading/lab/lab-folders.ts'
 import { ProgressFile } from './progress.ts'
-import { starterText } from './starter.ts'
+import { starterText } from '../grading/lab/starter.ts'
 
 /** `peerlab lab reset`: the starter files anew, and a copy of what was there. */
 export function resetLab({ out }: Context, lab: string): void {

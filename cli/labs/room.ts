@@ -2,8 +2,8 @@ import { randomBytes } from 'node:crypto'
 import { mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { labWorkPath, type LabWork } from '../../stage/messages.ts'
-import { WrongUse } from '../failure.ts'
-import { workspaceRoot } from '../project.ts'
+import { WrongUse } from '../shared/failure.ts'
+import { workspaceRoot } from '../shared/project.ts'
 import { readText } from '../../shared/read-text.ts'
 
 /** The room that this computer belongs to. */

@@ -1,8 +1,8 @@
-import type { Context } from '../context.ts'
-import { WrongUse } from '../failure.ts'
-import { didYouMean } from '../suggest.ts'
+import type { Context } from '../shared/context.ts'
+import { WrongUse } from '../shared/failure.ts'
+import { didYouMean } from '../shared/suggest.ts'
 import { askedLab } from './asked-lab.ts'
-import type { Manifest, ManifestTask } from './manifest.ts'
+import type { Manifest, ManifestTask } from '../grading/lab/manifest.ts'
 import { nextTask } from './next-step.ts'
 import { ProgressFile } from './progress.ts'
 

@@ -1,5 +1,5 @@
-import type { Context } from '../context.ts'
-import { readManifests } from './manifest.ts'
+import type { Context } from '../shared/context.ts'
+import { readManifests } from '../grading/lab/manifest.ts'
 import { fileToEdit, nextLab, nextTask, progressInWords } from './next-step.ts'
 import { ProgressFile } from './progress.ts'
 

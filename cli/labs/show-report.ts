@@ -1,7 +1,7 @@
-import type { Context } from '../context.ts'
-import { indented, mark } from '../labs/show-task.ts'
-import { questionsInWords } from './questions-in-words.ts'
-import type { LabReport } from './report.ts'
+import type { Context } from '../shared/context.ts'
+import { indented, mark } from './show-task.ts'
+import { questionsInWords } from '../grading/questions-in-words.ts'
+import type { LabReport } from '../grading/report.ts'
 
 /** A lab's points, and for each task its points and what is wrong. */
 export function showReport({ out, plain }: Context, { lab, score, max, tasks, questions = [] }: LabReport): void {

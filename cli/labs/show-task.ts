@@ -1,5 +1,5 @@
 import type { TaskReport, TaskVerdict } from '../grading/report.ts'
-import type { Output } from '../output.ts'
+import type { Output } from '../shared/output.ts'
 
 type Marked = Pick<TaskReport, 'status'> | Pick<TaskVerdict, 'status'>
 

@@ -1,10 +1,10 @@
 import wrapAnsi from 'wrap-ansi'
-import type { TaskReport } from '../../grading/report.ts'
-import type { Output } from '../../output.ts'
-import type { Manifest } from '../manifest.ts'
-import { fileToEdit, isComplete, progressInWords } from '../next-step.ts'
-import type { LabProgress } from '../progress.ts'
-import { mark } from '../show-task.ts'
+import type { TaskReport } from '../grading/report.ts'
+import type { Output } from '../shared/output.ts'
+import type { Manifest } from '../grading/lab/manifest.ts'
+import { fileToEdit, isComplete, progressInWords } from './next-step.ts'
+import type { LabProgress } from './progress.ts'
+import { mark } from './show-task.ts'
 
 /** What there is to show. */
 export interface Screen {

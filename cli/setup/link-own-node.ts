@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import cli from './package.json' with { type: 'json' }
-import { runNpm } from './run-npm.ts'
+import cli from '../package.json' with { type: 'json' }
+import { runNpm } from '../shared/run-npm.ts'
 
 /**
  * Lets npm's scripts in a folder run on the Node of its packages. npm 10 does not link its program: the packages for other

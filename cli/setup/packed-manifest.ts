@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { writeAtomically } from '../shared/write-atomically.ts'
-import { optionalPackages } from './optional-packages.ts'
+import { writeAtomically } from '../../shared/write-atomically.ts'
+import { optionalPackages } from '../shared/optional-packages.ts'
 
 type Names = { readonly [name: string]: string }
 

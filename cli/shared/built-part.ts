@@ -5,7 +5,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { threadId } from 'node:worker_threads'
 import { isInstalled, projectRoot } from './project.ts'
 import { tidyUp } from './remove-folder.ts'
-import { replacePath } from '../shared/replace-path.ts'
+import { replacePath } from '../../shared/replace-path.ts'
 
 /** Something that is built as a whole, and again when one of its sources has changed. */
 export interface BuiltPart {
@@ -89,7 +89,7 @@ function discardBuild(unfinished: string, folder: string, error: unknown): strin
 }
 
 export function folderOf({ name, sources, byTime = false }: BuiltPart): string {
-  if (isInstalled) return join(builds, name) // cli/packaging has built them
+  if (isInstalled) return join(builds, name) // cli/setup/packaging has built them
   return join(builds, `${name}-${digestOf(sources, byTime ? stampOf : readFileSync)}`)
 }
 

@@ -1,4 +1,4 @@
-import { CouldNotRun } from '../failure.ts'
+import { CouldNotRun } from './failure.ts'
 import type { Finding } from './finding.ts'
 
 const check = 'folder'

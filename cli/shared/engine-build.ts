@@ -3,7 +3,7 @@ import * as nodeModule from 'node:module'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { BuildOptions, BuildResult } from 'esbuild'
-import { engineEntries } from '../course/engine-entries.ts'
+import { engineEntries } from '../../course/engine-entries.ts'
 import { builtPartSync, folderOf, type BuiltPart } from './built-part.ts'
 import { isInstalled, projectRoot } from './project.ts'
 

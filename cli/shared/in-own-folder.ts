@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync } from 'node:fs'
 import { join } from 'node:path'
-import { tidyUp } from '../remove-folder.ts'
+import { tidyUp } from './remove-folder.ts'
 
 /** Does something in a new folder beside the labs, on the disk that Peerlab works on, and takes the folder away. */
 export async function inOwnFolder<T>(workspace: string, work: (folder: string) => T | Promise<T>): Promise<T> {

@@ -1,4 +1,4 @@
-import { formatNumber } from '../format.ts'
+import { formatNumber } from './format.ts'
 import { safeLine } from '../../shared/safe-text.ts'
 
 /** Names that others have chosen, on one line. */

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { CouldNotRun } from '../failure.ts'
-import { moduleKeyword } from '../module-roots.ts'
+import { CouldNotRun } from './failure.ts'
+import { moduleKeyword } from './module-roots.ts'
 
 /** What the packages of a folder are for, as npm reads it. */
 interface Manifest {

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { CouldNotRun } from './failure.ts'
-import cli from './package.json' with { type: 'json' }
+import cli from '../package.json' with { type: 'json' }
 import { isInstalled, projectRoot } from './project.ts'
 
 /** Package names, each with the version that we test. */

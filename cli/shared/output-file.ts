@@ -1,8 +1,8 @@
 import { accessSync, constants, existsSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { CouldNotRun, WrongUse } from '../failure.ts'
+import { CouldNotRun, WrongUse } from './failure.ts'
 import { temporaryPathFor, writeAtomically } from '../../shared/write-atomically.ts'
-import { systemFailureIn } from '../system-failure.ts'
+import { systemFailureIn } from './system-failure.ts'
 import { protectUserFiles } from './protect-files.ts'
 
 /** How people named the file, for what they are told. */

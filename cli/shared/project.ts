@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 /** The folder that holds the whole project, wherever the command was called from. */
-export const projectRoot = fileURLToPath(new URL('..', import.meta.url))
+export const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
 
 /** Peerlab is a package of the folder in which somebody works, and no clone. */
 export const isInstalled = /[\\/]node_modules[\\/]/.test(projectRoot)

@@ -1,7 +1,7 @@
 import { closeSync, existsSync, openSync, readSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { decodeText } from '../../shared/decode-text.ts'
-import { WrongUse } from '../failure.ts'
+import { WrongUse } from './failure.ts'
 
 const sourceName = /\.(?:[cm]?[jt]sx?|vue|md)$/i
 const projectName = /^(?:package(?:-lock)?|tsconfig|manifest|progress|\.peerlab-class)\.json$|\.sqlite$/i

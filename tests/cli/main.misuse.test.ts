@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { foldersOf } from '../../cli/labs/lab-folders.ts'
+import { foldersOf } from '../../cli/grading/lab/lab-folders.ts'
 import { fakePorts } from './support/fakes.ts'
 import { call } from './support/peerlab.ts'
 

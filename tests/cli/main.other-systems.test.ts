@@ -5,17 +5,17 @@ import { homedir, tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { parse } from 'acorn'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { checkBrowser } from '../../cli/doctor/check-browser.ts'
-import { checkFolder } from '../../cli/doctor/check-folder.ts'
+import { checkBrowser } from '../../cli/setup/doctor/check-browser.ts'
+import { checkFolder } from '../../cli/shared/check-folder.ts'
 import { findProtections } from '../../cli/grading/sandbox/protections.ts'
 import { hasNamedPipes } from '../../cli/grading/sandbox/sandbox.ts'
 import { expandHome } from '../../cli/main.ts'
-import { Output, type Stream } from '../../cli/output.ts'
-import { projectRoot } from '../../cli/project.ts'
+import { Output, type Stream } from '../../cli/shared/output.ts'
+import { projectRoot } from '../../cli/shared/project.ts'
 import { replacePath } from '../../shared/replace-path.ts'
-import { share } from '../../cli/start/share.ts'
-import { isSilentDisk } from '../../cli/start/silent-disk.ts'
-import { systemFailureIn } from '../../cli/system-failure.ts'
+import { share } from '../../cli/present/start/share.ts'
+import { isSilentDisk } from '../../cli/present/start/silent-disk.ts'
+import { systemFailureIn } from '../../cli/shared/system-failure.ts'
 import { quotedPathsPlugin } from '../../slides/theme/quoted-paths-plugin.ts'
 import { listening } from './support/class.ts'
 
@@ -70,7 +70,9 @@ it('Windows: what a scanner may hold is renamed and removed with patience, where
   const impatient = files
     .trim()
     .split('\n')
-    .filter((file) => existsSync(join(projectRoot, file)) && !/^cli\/(?:remove-folder|batch\/lock)\.ts$/.test(file))
+    .filter(
+      (file) => existsSync(join(projectRoot, file)) && !/^cli\/shared\/(?:remove-folder|batch\/lock)\.ts$/.test(file),
+    )
     .filter((file) => /\brenameSync\(|\brmSync\([^\n]*recursive/.test(readFileSync(join(projectRoot, file), 'utf8')))
   expect(impatient).toEqual([])
 })

@@ -1,10 +1,10 @@
 /** Each command gets its words and options: a wrong one is refused by name. And the manners that all commands share. */
 import { homedir } from 'node:os'
 import { describe, expect, test, vi } from 'vitest'
-import { createContext } from '../../cli/context.ts'
-import { WrongUse } from '../../cli/failure.ts'
+import { createContext } from '../../cli/shared/context.ts'
+import { WrongUse } from '../../cli/shared/failure.ts'
 import { expandHome, main } from '../../cli/main.ts'
-import { printFailure } from '../../cli/print-failure.ts'
+import { printFailure } from '../../cli/shared/print-failure.ts'
 import { writeFiles } from './support/class.ts'
 import { fakePorts, fakeProcesses, replace, restoreAfterEach } from './support/fakes.ts'
 import { terminal } from './support/terminal.ts'

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { readManifests } from '../../cli/labs/manifest.ts'
+import { readManifests } from '../../cli/grading/lab/manifest.ts'
 import { courseModules } from '../../slides/modules.ts'
 import { fitNotes } from '../../slides/theme/notes/fit-notes.ts'
 import { shownSlides } from '../../slides/theme/stage-client/shown-slides.ts'

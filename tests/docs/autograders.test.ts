@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { formats } from '../../../cli/formats/registry.ts'
-import { projectRoot } from '../../../cli/project.ts'
-import { call } from '../support/peerlab.ts'
+import { formats } from '../../cli/grading/formats/registry.ts'
+import { projectRoot } from '../../cli/shared/project.ts'
+import { call } from '../cli/support/peerlab.ts'
 
 const page = readFileSync(join(projectRoot, 'docs', 'autograders.md'), 'utf8')
 const commands = [...page.matchAll(/npx peerlab (grade|export \w+)([^`\n]*)/g)].map(([, name, rest]) => ({

@@ -4,14 +4,14 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { archiveLimits } from '../../../cli/class/submissions/entries.ts'
-import { handInLimits } from '../../../cli/class/submissions/read-hand-ins.ts'
-import { gramTokens, windowGrams } from '../../../cli/class/similarity/winnowing.ts'
-import { formatNumber } from '../../../cli/format.ts'
-import { writeFiles } from '../support/class.ts'
-import { call } from '../support/peerlab.ts'
+import { archiveLimits } from '../../cli/class/submissions/entries.ts'
+import { handInLimits } from '../../cli/class/submissions/read-hand-ins.ts'
+import { gramTokens, windowGrams } from '../../cli/class/similarity/winnowing.ts'
+import { formatNumber } from '../../cli/shared/format.ts'
+import { writeFiles } from '../cli/support/class.ts'
+import { call } from '../cli/support/peerlab.ts'
 
-const docs = resolve(import.meta.dirname, '..', '..', '..', 'docs')
+const docs = resolve(import.meta.dirname, '..', '..', 'docs')
 const read = (name: string): string => readFileSync(join(docs, name), 'utf8')
 const pages = ['class.md', 'submissions.md', 'gradebooks.md', 'clusters.md'].map(read).join('\n')
 

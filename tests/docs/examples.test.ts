@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { resolve } from 'node:path'
 import { expect, test } from 'vitest'
-import { exitCodeOf } from '../../cli/batch/stop-signals.ts'
-import { stateFile } from '../../cli/class/state.ts'
-import { exitCodes } from '../../cli/failure.ts'
+import { exitCodeOf } from '../../cli/shared/batch/stop-signals.ts'
+import { stateFile } from '../../cli/class/history/state.ts'
+import { exitCodes } from '../../cli/shared/failure.ts'
 
 // The YAML parser is a dependency of Slidev's parser.
 const modules = createRequire(createRequire(import.meta.url).resolve('@slidev/parser'))

@@ -6,9 +6,9 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { resultOf } from '../../cli/run/outcome.ts'
-import { finishedLine } from '../../cli/sweep/record.ts'
-import { call } from './support/peerlab.ts'
+import { resultOf } from '../../cli/simulate/run/outcome.ts'
+import { finishedLine } from '../../cli/simulate/sweep/record.ts'
+import { call } from '../cli/support/peerlab.ts'
 
 const docs = resolve(import.meta.dirname, '..', '..', 'docs')
 const examples = join(docs, 'examples')

@@ -228,7 +228,7 @@ describe('peers that upload', () => {
   })
 })
 
-// That a newcomer is three times as likely to be next is in tests/engine/piece-exchange-choking.test.ts.
+// That a newcomer is three times as likely to be next is in tests/engine/protocols/piece-exchange.choking.test.ts.
 test('the constants of piece exchange are those of BEP 3: 4 unchoked, every 10 s, optimistically every 30 s', () => {
   expectExact({ quantity: 'BitTorrent: choking and choice of pieces', source: 'BEP 3' }, pieceExchangeDefaults, {
     slots: 4,

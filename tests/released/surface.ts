@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url'
 import { scenarios } from '@peerlab/engine'
 import type { Command } from 'commander'
 import ts from 'typescript'
-import { createContext } from '../../cli/context.ts'
+import { createContext } from '../../cli/shared/context.ts'
 import { createProgram } from '../../cli/main.ts'
 import { engineEntries } from '../../course/engine-entries.ts'
 

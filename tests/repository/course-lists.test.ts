@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { readManifests } from '../../cli/labs/manifest.ts'
+import { readManifests } from '../../cli/grading/lab/manifest.ts'
 import { courseModules, sources } from '../../slides/modules.ts'
 import { countWords, readModules, slidesFolder } from '../support/decks.ts'
 

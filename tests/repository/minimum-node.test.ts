@@ -6,7 +6,10 @@ import { expect, test } from 'vitest'
 const minimum = { major: 22, minor: 13 }
 
 /** Each of these works without the API. */
-const featureDetected = ['cli/engine-build.ts: registerHooks', 'cli/trace/read-traces.ts: zstdDecompressSync']
+const featureDetected = [
+  'cli/shared/engine-build.ts: registerHooks',
+  'cli/present/trace/read-traces.ts: zstdDecompressSync',
+]
 
 test('the installed package uses no Node API that is newer than Node 22.13', () => {
   const files = globSync('{cli,course,recording,shared,stage}/**/*.{ts,js}', {

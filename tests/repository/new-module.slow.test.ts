@@ -50,6 +50,6 @@ test.concurrent('its lab passes the check for authors', async () => {
 })
 
 test.concurrent('npm run docs:reference adds its scenario to the reference', async () => {
-  expect(await run('cli/reference/write-reference.ts')).not.toContain('FAILED')
+  expect(await run('tools/reference/write-reference.ts')).not.toContain('FAILED')
   expect(readFileSync(join(copy, 'docs', 'scenario-reference.md'), 'utf8')).toContain('\n## election\n')
 })

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { picturedSlides } from '../../cli/screenshots/pictured-slides.ts'
-import { askedDeck } from '../../cli/start/decks.ts'
+import { picturedSlides } from '../../tools/screenshots/pictured-slides.ts'
+import { askedDeck } from '../../cli/present/start/decks.ts'
 import manifest from '../../package.json' with { type: 'json' }
 import { newFolder } from '../cli/support/fakes.ts'
 import { call, peerlab } from '../cli/support/peerlab.ts'

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { createContext, runInContext } from 'node:vm'
 import { findScenario, readLink, Run, scenarios, type RunSpec } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { scenario as ownScenario } from '../../cli/init/new-module/scenarios/new-module.ts'
+import { scenario as ownScenario } from '../../cli/setup/init/new-module/scenarios/new-module.ts'
 import { bundleScenario } from '../../course/scenarios/bundle-scenario.ts'
 import { bundleSimulator } from '../../course/simulator/bundle-simulator.ts'
 import { readAttributes, scenarioOf } from '../../slides/embed/attributes.ts'
@@ -79,7 +79,7 @@ test('a simulator cannot have a scenario that no file begins', async () => {
 })
 
 test("a simulator has a scenario from somebody's own file", async () => {
-  const file = fileURLToPath(import.meta.resolve('../../cli/init/new-module/scenarios/new-module.ts'))
+  const file = fileURLToPath(import.meta.resolve('../../cli/setup/init/new-module/scenarios/new-module.ts'))
   const { told, scope } = start(await bundleSimulator([ownScenario], () => file))
   expect(told[0]).toMatchObject({ kind: 'scenarios', scenarios: [{ id: 'new-module' }] })
   scope.onmessage!({ data: { kind: 'run', id: 1, spec: { ...spec, scenario: 'new-module', parameters: {} } } })
@@ -87,7 +87,7 @@ test("a simulator has a scenario from somebody's own file", async () => {
 })
 
 test("somebody's own scenario has the engine in it for a page, and shares it with a process", async () => {
-  const file = fileURLToPath(import.meta.resolve('../../cli/init/new-module/scenarios/new-module.ts'))
+  const file = fileURLToPath(import.meta.resolve('../../cli/setup/init/new-module/scenarios/new-module.ts'))
   const importsFor = async (place: Parameters<typeof bundleScenario>[1]): Promise<readonly string[]> => {
     const { code, files } = await bundleScenario(file, place)
     expect(files).toContain(file)

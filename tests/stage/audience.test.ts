@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { Participant } from '../../cli/rehearse/participant.ts'
+import { Participant } from '../../cli/present/rehearse/participant.ts'
 import {
   answeredEntry,
   audienceQuestionsEntry,

@@ -75,7 +75,7 @@ test("a request that makes another library's handler throw gets a 500, and the p
         process.stdout.write((await fetch('http://127.0.0.1:' + server.address().port + path)).status + ' ')
       process.exit()
     })`
-  const preload = new URL('../../cli/start/keep-serving.ts', import.meta.url).href
+  const preload = new URL('../../cli/present/start/keep-serving.ts', import.meta.url).href
   const { stdout, stderr } = spawnSync(process.execPath, ['--import', preload, '-e', program], {
     encoding: 'utf8',
     timeout: 20_000,

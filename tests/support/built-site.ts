@@ -1,7 +1,7 @@
 /** Once for all browser tests: the course, built when a test first asks for it, on a plain file server below a path. */
 import type { TestProject } from 'vitest/node'
-import { createContext } from '../../cli/context.ts'
-import { builtDecks, builtPhonePage, decksFolder, phoneFolder } from '../../cli/start/build-decks.ts'
+import { createContext } from '../../cli/shared/context.ts'
+import { builtDecks, builtPhonePage, decksFolder, phoneFolder } from '../../cli/present/start/build-decks.ts'
 import { serveStatic } from './static-server.ts'
 
 declare module 'vitest' {

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { chromium, type Browser } from 'playwright-core'
-import { installedBrowser } from '../../cli/browser/find-browser.ts'
+import { installedBrowser } from '../../cli/shared/browser/find-browser.ts'
 
 /** What a headless Chromium needs in a container, and to leave the network alone. */
 const quietFlags = [

@@ -1,7 +1,7 @@
 import { pathToFileURL } from 'node:url'
 import { join } from 'node:path'
-import { foldersOf } from '../../cli/labs/lab-folders.ts'
-import { findManifest } from '../../cli/labs/manifest.ts'
+import { foldersOf } from '../../cli/grading/lab/lab-folders.ts'
+import { findManifest } from '../../cli/grading/lab/manifest.ts'
 
 /** What the reference solution of a lab exports. */
 export async function solutionOf(lab: string): Promise<Record<string, unknown>> {

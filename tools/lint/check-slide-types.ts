@@ -15,7 +15,7 @@ const require = createRequire(import.meta.url)
 const ts = require('typescript') as typeof TypeScript
 const vue = require('@vue/language-core') as typeof Vue
 
-const folder = resolve(process.argv[2] ?? join(import.meta.dirname, '..', 'slides'))
+const folder = resolve(process.argv[2] ?? join(import.meta.dirname, '..', '..', 'slides'))
 const config = withSlashes(join(folder, 'tsconfig.json'))
 const { options, vueOptions } = vue.createParsedCommandLine(ts, ts.sys, config)
 const plugin = vue.createVueLanguagePlugin<string>(ts, options, vueOptions, (file) => file)

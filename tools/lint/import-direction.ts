@@ -148,7 +148,7 @@ function adviceInEngine(target: string): string {
 function noRoom(file: string): string {
   return (
     `${file} is in no room of the engine. Put it in core, crypto, layers, protocols, measures, scenarios or judging, ` +
-    'or add its room to lint/import-direction.ts.'
+    'or add its room to tools/lint/import-direction.ts.'
   )
 }
 

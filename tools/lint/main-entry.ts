@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs'
 import type { Node, Rule } from './rule.ts'
 
-const read = (file: string): string => readFileSync(new URL(`../engine/${file}`, import.meta.url), 'utf8')
+const read = (file: string): string => readFileSync(new URL(`../../engine/${file}`, import.meta.url), 'utf8')
 const withoutComments = (text: string): string => text.replace(/\/\*[^]*?\*\//g, '')
 const entry = withoutComments(read('index.ts'))
 const wholeFiles = Array.from(entry.matchAll(/export \* from '\.\/(layers\/.+?)'/g), ([, file]) => read(file!))

@@ -44,8 +44,8 @@ export function sourcesIn(place: string): readonly string[] {
 
 /** Those of `npm run test:full`, those that judge all solutions, one that needs a process of its own, and one that reads source. */
 const long = [
-  'tests/engine/scenarios/expected.test.ts',
-  'tests/stage/lab-command.test.ts',
+  'tests/engine/scenarios/registry.expected.slow.test.ts',
+  'tests/stage/labs-of-room.command.isolated.test.ts',
   ...['fuzz', 'hidden-draws'].map((name) => `tests/judging/${name}.test.ts`),
   ...['api-reference', 'house-style', 'new-module'].map((name) => `tests/repository/${name}.test.ts`),
   ...['class/breakdown', 'class/docs', 'class/new', 'grading/grader', 'live/command', 'open', 'start', 'sweep-run'].map(
@@ -60,7 +60,7 @@ const mostTests = 8
 const forProtocols = ['known-runs', 'strangers'].map((name) => `tests/engine/scenarios/${name}.test.ts`)
 
 /** It has each formula at one place. */
-const forMeasures = ['tests/engine/known-formulas.test.ts']
+const forMeasures = ['tests/engine/measures/formulas.known.test.ts']
 
 /**
  * They take half a second, and go to the limits of a simulation: the words for these are in too many tests to be rare. They

@@ -8,7 +8,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { copyProject } from '../support/copy-project.ts'
+import { copyProject } from '../../tests/support/copy-project.ts'
 import { changedFiles, sourcesIn, testsFor } from './choose-files.ts'
 import { plantMutants, type Mutant } from './mutants.ts'
 
@@ -102,7 +102,7 @@ function tryAll(mutants: readonly Mutant[]): ReadonlyMap<string, Result> {
     const done = new Set([...having('noticed'), ...endless])
     const open = mutants.filter(({ id }) => !done.has(id)).map((mutant) => [mutant.id, left(mutant)])
     writeFileSync(asked, JSON.stringify(Object.fromEntries(open)))
-    const command = [join('node_modules', 'vitest', 'vitest.mjs'), 'run', '--config', 'tests/mutants/vitest.config.ts']
+    const command = [join('node_modules', 'vitest', 'vitest.mjs'), 'run', '--config', 'tools/mutants/vitest.config.ts']
     const { status, stdout } = spawnSync(process.execPath, command, {
       cwd: copy,
       encoding: 'utf8',

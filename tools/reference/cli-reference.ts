@@ -1,5 +1,5 @@
 import type { Command } from 'commander'
-import { helpPage, subcommandsOf, type Entry, type Group, type HelpPage } from '../help/help-page.ts'
+import { helpPage, subcommandsOf, type Entry, type Group, type HelpPage } from '../../cli/shared/help/help-page.ts'
 import { code, codeBlock, document, headingLink, table, text } from './markdown.ts'
 
 /** Renders the help of every visible command as one Markdown page. */

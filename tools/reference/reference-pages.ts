@@ -1,6 +1,6 @@
 import { scenarios } from '@peerlab/engine'
-import { createContext } from '../context.ts'
-import { createProgram } from '../main.ts'
+import { createContext } from '../../cli/shared/context.ts'
+import { createProgram } from '../../cli/main.ts'
 import { cliReference } from './cli-reference.ts'
 import { scenarioReference } from './scenario-reference.ts'
 

@@ -1,8 +1,8 @@
 /** `npm run docs:reference` rewrites the generated pages of the manual. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { listModules } from '../course/list-modules.ts'
-import { projectRoot } from '../project.ts'
+import { listModules } from '../../cli/labs/course/list-modules.ts'
+import { projectRoot } from '../../cli/shared/project.ts'
 
 // A newly added scenario has to be in the registry before we load the engine.
 listModules(projectRoot)

@@ -1,15 +1,15 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { launchBrowser } from '../browser/launch-browser.ts'
-import type { Context } from '../context.ts'
-import { projectRoot } from '../project.ts'
-import { deckPages } from '../site/deck-pages.ts'
-import { defaultPort } from '../start/choose-port.ts'
-import { askedDeck } from '../start/decks.ts'
-import { freePort } from '../start/ports.ts'
-import { whileOnStage } from '../start/serve-stage.ts'
+import { launchBrowser } from '../../cli/shared/browser/launch-browser.ts'
+import type { Context } from '../../cli/shared/context.ts'
+import { projectRoot } from '../../cli/shared/project.ts'
+import { deckPages } from '../../cli/present/site/deck-pages.ts'
+import { defaultPort } from '../../cli/present/start/choose-port.ts'
+import { askedDeck } from '../../cli/present/start/decks.ts'
+import { freePort } from '../../cli/present/start/ports.ts'
+import { whileOnStage } from '../../cli/present/start/serve-stage.ts'
 
-const folder = join(projectRoot, 'cli', 'site', 'previews')
+const folder = join(projectRoot, 'cli', 'present', 'site', 'previews')
 /** Previews are nearly twice as wide as they are high: the edges of a slide are left out. */
 const clip = { x: 0, y: 24, width: 1280, height: 672 }
 

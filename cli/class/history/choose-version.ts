@@ -1,4 +1,4 @@
-import { findManifest } from '../../labs/manifest.ts'
+import { findManifest } from '../../grading/lab/manifest.ts'
 import { hashOf, type HandIn, type HandInFile } from '../submissions/hand-in.ts'
 import { isStarterText } from '../submissions/untouched.ts'
 

@@ -1,4 +1,4 @@
-import type { ClassTerms } from '../class-terms.ts'
+import type { ClassTerms } from '../marks/class-terms.ts'
 import type { SetMark } from '../marks/mark.ts'
 import { studentsOf, studentWithId, type Student } from '../roster/student.ts'
 import type { ClassHistory, FormerStudent, StoredClass } from './history.ts'

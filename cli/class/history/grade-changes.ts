@@ -1,4 +1,4 @@
-import { formatNumber } from '../../format.ts'
+import { formatNumber } from '../../shared/format.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
 import type { Mark } from '../marks/mark.ts'
 import { calledAs } from '../roster/student.ts'

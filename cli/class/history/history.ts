@@ -1,4 +1,4 @@
-import type { ClassTerms } from '../class-terms.ts'
+import type { ClassTerms } from '../marks/class-terms.ts'
 import type { SetMark } from '../marks/mark.ts'
 import type { Student } from '../roster/student.ts'
 import type { HandIn } from '../submissions/hand-in.ts'

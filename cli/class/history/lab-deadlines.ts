@@ -1,4 +1,4 @@
-import type { ClassTerms, LabDeadline } from '../class-terms.ts'
+import type { ClassTerms, LabDeadline } from '../marks/class-terms.ts'
 import { labTimes } from '../marks/hand-in-times.ts'
 import { labCodeHasher } from '../marks/lab-code.ts'
 import { ownershipOf } from '../marks/ownership.ts'

@@ -1,12 +1,12 @@
-import { formatNumber } from '../../format.ts'
+import { formatNumber } from '../../shared/format.ts'
 import { escapeMarkup } from '../../../shared/escape-markup.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
-import type { ExportedGrades, StudentHistory } from '../history/history.ts'
+import type { ExportedGrades, StudentHistory } from './history.ts'
 import type { Mark } from '../marks/mark.ts'
 import { calledAs } from '../roster/student.ts'
-import { letters } from '../submissions/name-keys.ts'
-import type { ImportSheet } from './import-sheet.ts'
-import { entryIn, targetsOf, type Target } from './lab-columns.ts'
+import { letters } from '../roster/name-keys.ts'
+import type { ImportSheet } from '../roster/import-sheet.ts'
+import { entryIn, targetsOf, type Target } from '../roster/lab-columns.ts'
 
 /** What we have written to the platform for one student. */
 export type Exports = Pick<StudentHistory, 'exported' | 'comments'>

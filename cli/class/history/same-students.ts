@@ -1,5 +1,5 @@
 import type { Student } from '../roster/student.ts'
-import { fold, joined, wordsOf } from '../submissions/name-keys.ts'
+import { fold, joined, wordsOf } from '../roster/name-keys.ts'
 
 /** Two rows describe the same student if they share a key and pass the check. */
 interface Rule {

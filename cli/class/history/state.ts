@@ -1,11 +1,11 @@
 import { DatabaseSync } from 'node:sqlite'
 import { existsSync } from 'node:fs'
-import { WrongUse } from '../failure.ts'
-import type { LabReport } from '../grading/report.ts'
-import type { ClassTerms } from './class-terms.ts'
-import type { ClassHistory, StoredClass } from './history/history.ts'
-import type { SetMark } from './marks/mark.ts'
-import { hashOf, type HandIn } from './submissions/hand-in.ts'
+import { WrongUse } from '../../shared/failure.ts'
+import type { LabReport } from '../../grading/report.ts'
+import type { ClassTerms } from '../marks/class-terms.ts'
+import type { ClassHistory, StoredClass } from './history.ts'
+import type { SetMark } from '../marks/mark.ts'
+import { hashOf, type HandIn } from '../submissions/hand-in.ts'
 
 /** A report, and by what it was made: where nothing of that has changed, it is not made again. */
 export interface Graded {

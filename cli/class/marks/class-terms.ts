@@ -1,6 +1,6 @@
-import type { LateRule } from './roster/moments.ts'
-import type { Student } from './roster/student.ts'
-import type { ImportSheet } from './sheets/import-sheet.ts'
+import type { LateRule } from '../roster/moments.ts'
+import type { Student } from '../roster/student.ts'
+import type { ImportSheet } from '../roster/import-sheet.ts'
 
 /** Options that decide marks, as they were typed; paths are absolute. */
 export interface RememberedOptions {

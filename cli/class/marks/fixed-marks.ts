@@ -1,5 +1,5 @@
 import type { Student } from '../roster/student.ts'
-import type { Entered } from '../sheets/lab-columns.ts'
+import type { Entered } from '../roster/lab-columns.ts'
 import type { CountedWork } from './counted-work.ts'
 import type { LabMark, SetMark } from './mark.ts'
 

@@ -1,4 +1,4 @@
-import { readManifests } from '../../labs/manifest.ts'
+import { readManifests } from '../../grading/lab/manifest.ts'
 import { hashOf, type HandIn } from '../submissions/hand-in.ts'
 
 /**

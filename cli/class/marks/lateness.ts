@@ -1,5 +1,5 @@
-import type { ClassTerms } from '../class-terms.ts'
-import { formatNumber } from '../../format.ts'
+import type { ClassTerms } from './class-terms.ts'
+import { formatNumber } from '../../shared/format.ts'
 import { dayMillis, penaltyOf, type LateRule } from '../roster/moments.ts'
 import { deadlineOf, type Student } from '../roster/student.ts'
 import type { HandInTime } from '../submissions/hand-in.ts'

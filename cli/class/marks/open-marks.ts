@@ -1,5 +1,5 @@
 import { safeLine } from '../../../shared/safe-text.ts'
-import type { ClassTerms } from '../class-terms.ts'
+import type { ClassTerms } from './class-terms.ts'
 import type { Student } from '../roster/student.ts'
 import type { HandIn } from '../submissions/hand-in.ts'
 import type { CountedWork } from './counted-work.ts'
@@ -7,7 +7,7 @@ import type { UploadOrder } from './hand-in-times.ts'
 import { labRuleOf, type DeadlineTerms } from './lateness.ts'
 import type { Stranger } from './ownership.ts'
 import { aboutOrder, aboutStatus } from './unclear-uploads.ts'
-import { listOf } from '../list-of.ts'
+import { listOf } from '../../shared/list-of.ts'
 
 /** Why a student has no mark yet. */
 export interface OpenMark {

@@ -1,4 +1,4 @@
-import type { ClassTerms } from '../class-terms.ts'
+import type { ClassTerms } from './class-terms.ts'
 import type { Student } from '../roster/student.ts'
 import { matchStudents } from '../submissions/match-students.ts'
 

@@ -6,8 +6,8 @@ import type { FailureGroup, ItemStatistics, Row } from './item-analysis.ts'
 import type { Mark } from '../marks/mark.ts'
 import type { Marks } from '../marks/marks.ts'
 import { similarSection } from './page-similar.ts'
-import { pageStyle } from './page-style.ts'
-import type { ClassTerms } from '../class-terms.ts'
+import { pageStyle } from '../../shared/page-style.ts'
+import type { ClassTerms } from '../marks/class-terms.ts'
 import type { LabSimilarity } from '../similarity/lab-similarity.ts'
 
 export interface PageData {

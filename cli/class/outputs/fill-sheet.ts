@@ -1,8 +1,8 @@
-import { csvCell, type CsvValue } from '../../formats/csv-cells.ts'
+import { csvCell, type CsvValue } from '../../shared/csv-cells.ts'
 import type { Mark } from '../marks/mark.ts'
-import type { ImportSheet } from './import-sheet.ts'
-import { targetsOf } from './lab-columns.ts'
-import { feedbackComment, gradeCells, type Exports } from './platform-grades.ts'
+import type { ImportSheet } from '../roster/import-sheet.ts'
+import { targetsOf } from '../roster/lab-columns.ts'
+import { feedbackComment, gradeCells, type Exports } from '../history/platform-grades.ts'
 
 /** What an instructor or the platform has written stays as it is, letter by letter. */
 interface Kept {

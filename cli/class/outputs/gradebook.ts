@@ -1,6 +1,6 @@
-import { csvRows, type CsvValue } from '../../formats/csv-cells.ts'
+import { csvRows, type CsvValue } from '../../shared/csv-cells.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
-import type { Manifest } from '../../labs/manifest.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
 import type { Mark } from '../marks/mark.ts'
 import { dayMillis } from '../roster/moments.ts'
 

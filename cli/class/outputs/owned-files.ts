@@ -3,7 +3,7 @@ import { existsSync, lstatSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { replacePath } from '../../../shared/replace-path.ts'
 import type { ClassHistory } from '../history/history.ts'
-import { listOf } from '../list-of.ts'
+import { listOf } from '../../shared/list-of.ts'
 import { writeAtomically } from '../../../shared/write-atomically.ts'
 
 type FileHashes = ClassHistory['fileHashes']

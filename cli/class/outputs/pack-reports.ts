@@ -1,6 +1,6 @@
 import { strToU8 } from 'fflate'
-import { zipOf } from '../../export/platforms/write-package.ts'
-import type { ClassTerms } from '../class-terms.ts'
+import { zipOf } from '../platforms/write-package.ts'
+import type { ClassTerms } from '../marks/class-terms.ts'
 import type { Mark } from '../marks/mark.ts'
 import { fileNameOf } from './file-names.ts'
 

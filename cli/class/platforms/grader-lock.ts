@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { isInstalled, projectRoot } from '../../project.ts'
+import { isInstalled, projectRoot } from '../../shared/project.ts'
 
 /** An entry of package-lock.json, as far as it matters here. */
 interface Locked {

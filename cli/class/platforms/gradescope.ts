@@ -1,4 +1,4 @@
-import type { Manifest } from '../../labs/manifest.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
 import { graderFiles, textFile, type PackageFiles } from './package-files.ts'
 
 /**

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { CouldNotRun } from '../../failure.ts'
-import { foldersOf } from '../../labs/lab-folders.ts'
-import { starterNames, type Manifest } from '../../labs/manifest.ts'
-import { starterText } from '../../labs/starter.ts'
-import { projectRoot } from '../../project.ts'
+import { CouldNotRun } from '../../shared/failure.ts'
+import { foldersOf } from '../../grading/lab/lab-folders.ts'
+import { starterNames, type Manifest } from '../../grading/lab/manifest.ts'
+import { starterText } from '../../grading/lab/starter.ts'
+import { projectRoot } from '../../shared/project.ts'
 import { graderPackage } from './grader-lock.ts'
 
 /** A file of a package. Paths have slashes on every system. */

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { Manifest } from '../../labs/manifest.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
 import { escapeMarkup } from '../../../shared/escape-markup.ts'
 import { graderFiles, starterFiles, textFile, type PackageFiles } from './package-files.ts'
 

@@ -1,10 +1,10 @@
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmdirSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { zipSync, type Zippable } from 'fflate'
-import { CouldNotRun, WrongUse } from '../../failure.ts'
-import { tidyUp } from '../../remove-folder.ts'
+import { CouldNotRun, WrongUse } from '../../shared/failure.ts'
+import { tidyUp } from '../../shared/remove-folder.ts'
 import { replacePath } from '../../../shared/replace-path.ts'
-import { systemFailureIn } from '../../system-failure.ts'
+import { systemFailureIn } from '../../shared/system-failure.ts'
 import type { PackageFiles } from './package-files.ts'
 
 /** The same bytes for the same files: the first day that a zip can name, in the local time that it means. */

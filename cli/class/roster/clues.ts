@@ -1,4 +1,4 @@
-import { letters } from '../submissions/name-keys.ts'
+import { letters } from './name-keys.ts'
 import { unwrapped } from './cells.ts'
 import type { TableRow } from './read-table.ts'
 

@@ -1,4 +1,4 @@
-import type { Table, TableRow } from '../roster/read-table.ts'
+import type { Table, TableRow } from './read-table.ts'
 import { platformSheets, type Platform } from './platform-sheets.ts'
 
 /** A platform's own sheet: what its import wants to see again, and where the marks go. */

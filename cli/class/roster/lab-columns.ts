@@ -1,5 +1,5 @@
-import { readManifests, type Manifest } from '../../labs/manifest.ts'
-import { plainName } from '../roster/column-names.ts'
+import { readManifests, type Manifest } from '../../grading/lab/manifest.ts'
+import { plainName } from './column-names.ts'
 import type { ImportSheet, MarkColumn } from './import-sheet.ts'
 
 /** A column of a platform's sheet, and the labs whose marks it takes together. */

@@ -1,4 +1,4 @@
-import { WrongUse } from '../../failure.ts'
+import { WrongUse } from '../../shared/failure.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
 import { normalize, parseDate, type DayOrder, type WrittenDate } from './parse-date.ts'
 import { timestampsIn } from './time-zones.ts'

@@ -1,4 +1,4 @@
-import { platformOf } from '../sheets/platform-sheets.ts'
+import { platformOf } from './platform-sheets.ts'
 import { namesOf, plainName } from './column-names.ts'
 import { normalize, parseDate } from './parse-date.ts'
 import type { Table } from './read-table.ts'

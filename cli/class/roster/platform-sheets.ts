@@ -1,5 +1,5 @@
-import { namesOf, plainName } from '../roster/column-names.ts'
-import type { Table } from '../roster/read-table.ts'
+import { namesOf, plainName } from './column-names.ts'
+import type { Table } from './read-table.ts'
 
 export type Platform = 'canvas' | 'moodle' | 'brightspace' | 'blackboard'
 

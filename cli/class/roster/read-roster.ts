@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { WrongUse } from '../../failure.ts'
+import { WrongUse } from '../../shared/failure.ts'
 import { decodeText } from '../../../shared/decode-text.ts'
 import { parseRoster, rosterExample, type Roster, type RosterOptions } from './roster.ts'
 

@@ -1,5 +1,5 @@
 import { CsvError, parse } from 'csv-parse/sync'
-import { WrongUse } from '../../failure.ts'
+import { WrongUse } from '../../shared/failure.ts'
 
 export interface TableRow {
   /** Where the row ends in the file, from 1. */

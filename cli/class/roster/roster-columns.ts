@@ -1,5 +1,5 @@
-import { WrongUse } from '../../failure.ts'
-import { closest } from '../../suggest.ts'
+import { WrongUse } from '../../shared/failure.ts'
+import { closest } from '../../shared/suggest.ts'
 import { meanings, namesOf, plainName, type Meaning } from './column-names.ts'
 
 /** Each says who somebody is. The first of them that every row has is the student's id. */

@@ -1,4 +1,4 @@
-import { WrongUse, type Failure, questionTo } from '../../failure.ts'
+import { WrongUse, type Failure, questionTo } from '../../shared/failure.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
 import { isNothing, unwrapped } from './cells.ts'
 import { namesOf, plainName } from './column-names.ts'

@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { foldersOf } from '../../labs/lab-folders.ts'
-import type { Manifest } from '../../labs/manifest.ts'
-import { starterText } from '../../labs/starter.ts'
-import { projectRoot } from '../../project.ts'
+import { foldersOf } from '../../grading/lab/lab-folders.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
+import { starterText } from '../../grading/lab/starter.ts'
+import { projectRoot } from '../../shared/project.ts'
 import type { HandIn } from '../submissions/hand-in.ts'
 import { hashesOf, ownHashes, shareOf, similarPairs, type Program, type SimilarPair } from './similarity.ts'
 

@@ -1,4 +1,4 @@
-import { tokensOf } from './tokens.ts'
+import { tokensOf } from '../submissions/tokens.ts'
 
 /**
  * Fingerprints of programs by winnowing (Schleimer, Wilkerson, Aiken 2003, "Winnowing: local algorithms for document

@@ -1,5 +1,5 @@
 import { LabProblem } from '../../../course/labs/lab-file.ts'
-import type { Manifest } from '../../labs/manifest.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
 import type { CodeFile } from './code-file.ts'
 import type { HandIn } from './hand-in.ts'
 import { copyNumber, hasCodeEnding, isCompiled, isNamedAfter, isNearly } from './nearly-named.ts'

@@ -1,4 +1,4 @@
-import type { Manifest } from '../../labs/manifest.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
 import { labFileIn } from './nearly-named.ts'
 
 /** A file that lies beside those of others and says whose it is. */

@@ -1,5 +1,5 @@
 import type { Student } from '../roster/student.ts'
-import { fold, germanWordsOf, groupKey, joined, letters, ordersOf, spellings, wordsOf } from './name-keys.ts'
+import { fold, germanWordsOf, groupKey, joined, letters, ordersOf, spellings, wordsOf } from '../roster/name-keys.ts'
 import type { Owner } from './platform-names.ts'
 
 /** A submission, and whom it says that it belongs to: one for each of a group, where it names them. */

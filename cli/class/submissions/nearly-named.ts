@@ -1,5 +1,5 @@
-import type { Manifest } from '../../labs/manifest.ts'
-import { joined, wordsOf } from './name-keys.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
+import { joined, wordsOf } from '../roster/name-keys.ts'
 
 /** Mail programs, browsers and phones put one ending behind another, or take both away. */
 const endings = /(?:\.[cm]?[jt]sx?)?(?:\.[a-z]{1,10})?$/i

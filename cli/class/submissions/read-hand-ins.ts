@@ -1,6 +1,6 @@
-import { formatNumber } from '../../format.ts'
+import { formatNumber } from '../../shared/format.ts'
 import { LabProblem } from '../../../course/labs/lab-file.ts'
-import type { Manifest } from '../../labs/manifest.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
 import { chooseFile, NoWork, type Choice } from './choose-file.ts'
 import { CodeFile, pathless } from './code-file.ts'
 import { archiveLimits, isArchive, unpacked, type Entry } from './entries.ts'

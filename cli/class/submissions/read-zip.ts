@@ -1,5 +1,5 @@
 import { crc32, inflateRawSync } from 'node:zlib'
-import { formatNumber } from '../../format.ts'
+import { formatNumber } from '../../shared/format.ts'
 
 /** A file in an archive. Nothing of it is unpacked until it is read. */
 export interface ZipFile {

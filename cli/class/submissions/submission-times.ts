@@ -1,4 +1,4 @@
-import { WrongUse } from '../../failure.ts'
+import { WrongUse } from '../../shared/failure.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
 import { interpretDate, type MomentOptions } from '../roster/moments.ts'
 import type { TimeProblem } from '../roster/roster-times.ts'

@@ -1,6 +1,6 @@
-import type { Manifest } from '../../labs/manifest.ts'
-import { blobId, starterText } from '../../labs/starter.ts'
-import { codeIn } from '../similarity/tokens.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
+import { blobId, starterText } from '../../grading/lab/starter.ts'
+import { codeIn } from './tokens.ts'
 import type { CodeFile } from './code-file.ts'
 
 /**

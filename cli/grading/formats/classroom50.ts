@@ -1,4 +1,4 @@
-import { CouldNotRun } from '../failure.ts'
+import { CouldNotRun } from '../../shared/failure.ts'
 import { fitting } from './fitting.ts'
 import { forActionsLog, jsonText, type Environment, type Format } from './format.ts'
 import type { Whole } from './tests-of.ts'

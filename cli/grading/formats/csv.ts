@@ -1,8 +1,8 @@
 import { basename } from 'node:path'
-import type { LabReport } from '../grading/report.ts'
-import { csvRows, type CsvValue } from './csv-cells.ts'
+import type { LabReport } from '../report.ts'
+import { csvRows, type CsvValue } from '../../shared/csv-cells.ts'
 import type { Format } from './format.ts'
-import { safeLine } from '../../shared/safe-text.ts'
+import { safeLine } from '../../../shared/safe-text.ts'
 import { isolationInWords, wholeOf } from './tests-of.ts'
 
 /** CSV for a gradebook: a row for the submission, a column for each task. */

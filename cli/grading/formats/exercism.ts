@@ -1,5 +1,5 @@
 import { jsonText, type Format } from './format.ts'
-import { cutText } from '../../shared/safe-text.ts'
+import { cutText } from '../../../shared/safe-text.ts'
 import { wholeOf, type Test, type Whole } from './tests-of.ts'
 
 /**

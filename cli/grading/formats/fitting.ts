@@ -1,5 +1,5 @@
-import { CouldNotRun } from '../failure.ts'
-import type { LabReport } from '../grading/report.ts'
+import { CouldNotRun } from '../../shared/failure.ts'
+import type { LabReport } from '../report.ts'
 import { wholeOf, type Whole } from './tests-of.ts'
 
 /**

@@ -1,5 +1,5 @@
-import type { LabReport } from '../grading/report.ts'
-import { safeText } from '../../shared/safe-text.ts'
+import type { LabReport } from '../report.ts'
+import { safeText } from '../../../shared/safe-text.ts'
 
 /** The variables of a process, as Node has them. */
 export type Environment = { readonly [name: string]: string | undefined }

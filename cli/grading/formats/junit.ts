@@ -1,5 +1,5 @@
-import { escapeMarkup } from '../../shared/escape-markup.ts'
-import type { LabReport } from '../grading/report.ts'
+import { escapeMarkup } from '../../../shared/escape-markup.ts'
+import type { LabReport } from '../report.ts'
 import type { Format } from './format.ts'
 import { inWords, wholeOf, type Test, type Whole } from './tests-of.ts'
 

@@ -1,5 +1,5 @@
-import { WrongUse } from '../failure.ts'
-import { didYouMean } from '../suggest.ts'
+import { WrongUse } from '../../shared/failure.ts'
+import { didYouMean } from '../../shared/suggest.ts'
 import { classroom50 } from './classroom50.ts'
 import { csv } from './csv.ts'
 import { exercism } from './exercism.ts'

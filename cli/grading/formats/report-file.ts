@@ -1,9 +1,9 @@
 import { accessSync, appendFileSync, constants, lstatSync, mkdirSync, rmSync, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import type { Context } from '../context.ts'
-import { OutputFile } from '../export/output-file.ts'
-import { CouldNotRun, WrongUse } from '../failure.ts'
-import type { LabReport } from '../grading/report.ts'
+import type { Context } from '../../shared/context.ts'
+import { OutputFile } from '../../shared/output-file.ts'
+import { CouldNotRun, WrongUse } from '../../shared/failure.ts'
+import type { LabReport } from '../report.ts'
 import type { Environment, Format, Writer } from './format.ts'
 import { findFormat } from './registry.ts'
 

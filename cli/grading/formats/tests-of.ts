@@ -1,6 +1,6 @@
-import type { Isolation } from '../grading/sandbox/isolation.ts'
-import type { LabReport, Status, TaskReport, Terms } from '../grading/report.ts'
-import { cutText, safeLine, safeText } from '../../shared/safe-text.ts'
+import type { Isolation } from '../sandbox/isolation.ts'
+import type { LabReport, Status, TaskReport, Terms } from '../report.ts'
+import { cutText, safeLine, safeText } from '../../../shared/safe-text.ts'
 
 /** One line of a report, whatever the platform calls it. All of its text is safe to show. */
 export interface Test {

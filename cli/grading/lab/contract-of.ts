@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Contract, Mistake } from '@peerlab/engine/judging'
-import { projectRoot } from '../project.ts'
+import { projectRoot } from '../../shared/project.ts'
 import { foldersOf } from './lab-folders.ts'
 
 const bundled = new Map<string, Promise<string>>()

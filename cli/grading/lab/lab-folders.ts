@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { moduleRoots } from '../module-roots.ts'
-import { isInstalled, projectRoot, workspaceRoot } from '../project.ts'
+import { moduleRoots } from '../../shared/module-roots.ts'
+import { isInstalled, projectRoot, workspaceRoot } from '../../shared/project.ts'
 
 /** Where the things of a lab are. */
 export interface LabFolders {

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { LocalSubject } from '@peerlab/engine/judging'
-import { tidyUp } from '../remove-folder.ts'
-import type { Bundle } from '../../course/labs/bundle.ts'
+import { tidyUp } from '../../shared/remove-folder.ts'
+import type { Bundle } from '../../../course/labs/bundle.ts'
 
 /** Runs a bundle's module anew at each call: nothing of an earlier run is left in it. */
 export function bundleLoader({ code }: Bundle): {

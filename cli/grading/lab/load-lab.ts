@@ -1,6 +1,6 @@
 import type { SubstituteProtocol } from '@peerlab/engine'
 import { substituteWith } from '@peerlab/engine/judging'
-import { bundleLab } from '../../course/labs/bundle.ts'
+import { bundleLab } from '../../../course/labs/bundle.ts'
 import { bundleLoader } from './load-bundle.ts'
 import { foldersOf } from './lab-folders.ts'
 import { findManifest } from './manifest.ts'

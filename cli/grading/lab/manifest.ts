@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs'
-import type { Manifest } from '../../course/labs/manifest.ts'
-import { readText } from '../../shared/read-text.ts'
-import { CouldNotRun } from '../failure.ts'
-import { isInstalled } from '../project.ts'
+import type { Manifest } from '../../../course/labs/manifest.ts'
+import { readText } from '../../../shared/read-text.ts'
+import { CouldNotRun } from '../../shared/failure.ts'
+import { isInstalled } from '../../shared/project.ts'
 import { labsFolder, manifestFiles } from './lab-folders.ts'
 
-export { maxPoints, starterNames, type Manifest, type ManifestTask } from '../../course/labs/manifest.ts'
+export { maxPoints, starterNames, type Manifest, type ManifestTask } from '../../../course/labs/manifest.ts'
 
 export class UnknownLab extends RangeError {
   override readonly name = 'UnknownLab'

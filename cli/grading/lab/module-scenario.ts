@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { moduleRoots } from '../module-roots.ts'
+import { moduleRoots } from '../../shared/module-roots.ts'
 
 const ending = '.ts'
 

@@ -1,13 +1,13 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { starterNames, type Manifest } from '../../course/labs/manifest.ts'
-import { blobId, findStarter } from '../../course/labs/starter.ts'
-import { readText } from '../../shared/read-text.ts'
-import { CouldNotRun } from '../failure.ts'
-import { projectRoot, workspaceRoot } from '../project.ts'
+import { starterNames, type Manifest } from '../../../course/labs/manifest.ts'
+import { blobId, findStarter } from '../../../course/labs/starter.ts'
+import { readText } from '../../../shared/read-text.ts'
+import { CouldNotRun } from '../../shared/failure.ts'
+import { projectRoot, workspaceRoot } from '../../shared/project.ts'
 import { foldersOf } from './lab-folders.ts'
 
-export { blobId } from '../../course/labs/starter.ts'
+export { blobId } from '../../../course/labs/starter.ts'
 
 /** A lab's file as students begin with it, whatever was written into it since. */
 export function starterText(manifest: Manifest, file: string): string {

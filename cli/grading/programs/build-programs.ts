@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises'
 import { dirname, join, relative, sep } from 'node:path'
 import { build, stop, type Plugin } from 'esbuild'
 import { engineEntries } from '../../../course/engine-entries.ts'
-import { labGlobals } from '../../labs/lab-globals.ts'
-import { projectRoot } from '../../project.ts'
+import { labGlobals } from '../lab/lab-globals.ts'
+import { projectRoot } from '../../shared/project.ts'
 import { contractFile, engineFile } from './programs.ts'
 import { bundleSandboxFiles } from '../sandbox/sandbox-files.ts'
 
@@ -22,9 +22,9 @@ export async function buildPrograms(folder: string, labs: readonly string[]): Pr
       build({
         entryPoints: {
           judge: source('cli', 'grading', 'judge-worker.ts'),
-          arena: source('cli', 'arena', 'arena-worker.ts'),
+          arena: source('cli', 'simulate', 'arena', 'arena-worker.ts'),
           bundler: source('cli', 'grading', 'bundle-process.ts'),
-          types: source('cli', 'labs', 'types-process.ts'),
+          types: source('cli', 'grading', 'lab', 'types-process.ts'),
           ...Object.fromEntries(
             Object.entries(engineEntries).map(([specifier, file]) => [
               engineFile(specifier).slice(0, -'.js'.length),

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { builtPart } from '../../built-part.ts'
-import { projectRoot } from '../../project.ts'
+import { builtPart } from '../../shared/built-part.ts'
+import { projectRoot } from '../../shared/project.ts'
 import type { SandboxFiles } from '../sandbox/sandbox-files.ts'
 
 /**
@@ -40,7 +40,7 @@ export function sourcesOfPrograms(): readonly string[] {
   const contracts = labsWithContract().map((lab) => `labs/${lab}/contract`)
   const command = ['built-part', 'failure', 'format', 'module-roots', 'project', 'remove-folder']
   return [
-    ...['engine', 'course/labs', 'shared', 'cli/arena', 'cli/grading', 'cli/labs'],
+    ...['engine', 'course/labs', 'shared', 'cli/simulate/arena', 'cli/grading', 'cli/labs'],
     ...command.map((name) => `cli/${name}.ts`),
     ...['package-lock.json', ...contracts],
   ]
@@ -69,7 +69,7 @@ async function readPrograms(): Promise<GraderPrograms> {
   const text = (name: string): string => readFileSync(join(folder, name), 'utf8')
   const contracts = new Map<string, Promise<string>>()
   const bundleOwn = async (lab: string): Promise<string> => {
-    const { bundleContract } = await import('../../labs/bundle-contract.ts')
+    const { bundleContract } = await import('../lab/bundle-contract.ts')
     return await bundleContract(lab, (specifier) => pathToFileURL(join(folder, engineFile(specifier))).href)
   }
   return {

@@ -6,7 +6,7 @@
 import 'fast-text-encoding'
 import type { Data } from '@peerlab/engine'
 import { LocalSubject, type NodeEvent, type NodeSetup } from '@peerlab/engine/judging'
-import { stepName } from '../step-name.ts'
+import { stepName } from './step-name.ts'
 import { leaveOnlyTheLanguage } from '../../../course/labs/bare-realm.ts'
 import type { ByteWork } from './byte-work.ts'
 import { roomFor, type Letters } from './letters.ts'

@@ -1,6 +1,6 @@
 import { build } from 'esbuild'
 import { fileURLToPath } from 'node:url'
-import { projectRoot } from '../../project.ts'
+import { projectRoot } from '../../shared/project.ts'
 
 /** The scripts of a sandbox, each as one file that needs nothing beside it. */
 export interface SandboxFiles {

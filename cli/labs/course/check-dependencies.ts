@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { readText } from '../../shared/read-text.ts'
-import { moduleKeyword } from '../module-roots.ts'
+import { readText } from '../../../shared/read-text.ts'
+import { moduleKeyword } from '../../shared/module-roots.ts'
 
 interface ModuleManifest {
   readonly keywords?: readonly string[]

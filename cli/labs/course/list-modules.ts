@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { writeAtomically } from '../../shared/write-atomically.ts'
+import { writeAtomically } from '../../../shared/write-atomically.ts'
 
 /** A list of the project that names files of a folder: browsers cannot look into folders. */
 interface List {

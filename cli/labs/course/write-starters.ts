@@ -1,13 +1,13 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { readText } from '../../shared/read-text.ts'
-import type { Context } from '../context.ts'
-import { CouldNotRun, WrongUse } from '../failure.ts'
-import { namedLab } from '../labs/asked-lab.ts'
-import { foldersOf } from '../labs/lab-folders.ts'
-import { starterNames } from '../labs/manifest.ts'
-import { blobId, keepStarter } from '../labs/starter.ts'
-import { isInstalled, projectRoot } from '../project.ts'
+import { readText } from '../../../shared/read-text.ts'
+import type { Context } from '../../shared/context.ts'
+import { CouldNotRun, WrongUse } from '../../shared/failure.ts'
+import { namedLab } from '../asked-lab.ts'
+import { foldersOf } from '../../grading/lab/lab-folders.ts'
+import { starterNames } from '../../grading/lab/manifest.ts'
+import { blobId, keepStarter } from '../../grading/lab/starter.ts'
+import { isInstalled, projectRoot } from '../../shared/project.ts'
 
 const entry = /"starter": \{[^}]*\}/
 

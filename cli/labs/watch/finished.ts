@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Measurement } from '@peerlab/engine/judging'
-import type { Output } from '../../output.ts'
+import type { Output } from '../../shared/output.ts'
 import { readText } from '../../../shared/read-text.ts'
-import { foldersOf } from '../lab-folders.ts'
-import type { Manifest } from '../manifest.ts'
+import { foldersOf } from '../../grading/lab/lab-folders.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
 import { sideBySide } from './side-by-side.ts'
 
 /** What there is to do and to know once all tasks pass. */

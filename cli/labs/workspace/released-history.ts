@@ -1,6 +1,6 @@
 import { join } from 'node:path'
-import { readText } from '../../shared/read-text.ts'
-import type { Manifest } from '../labs/manifest.ts'
+import { readText } from '../../../shared/read-text.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
 import releasedFiles from './released-files.json' with { type: 'json' }
 import { fileId, type FileHistory } from './sync-files.ts'
 

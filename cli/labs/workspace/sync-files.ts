@@ -5,9 +5,9 @@
 import { createHash } from 'node:crypto'
 import { existsSync, lstatSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { readText } from '../../shared/read-text.ts'
-import { CouldNotRun } from '../failure.ts'
-import { writeAtomically } from '../../shared/write-atomically.ts'
+import { readText } from '../../../shared/read-text.ts'
+import { CouldNotRun } from '../../shared/failure.ts'
+import { writeAtomically } from '../../../shared/write-atomically.ts'
 
 /** File contents by relative path, with `/` as the separator. */
 export type Files = ReadonlyMap<string, string | Uint8Array>

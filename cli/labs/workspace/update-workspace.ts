@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { foldersOf } from '../labs/lab-folders.ts'
-import { readPackagedManifests, type Manifest } from '../labs/manifest.ts'
-import type { Output } from '../output.ts'
+import { foldersOf } from '../../grading/lab/lab-folders.ts'
+import { readPackagedManifests, type Manifest } from '../../grading/lab/manifest.ts'
+import type { Output } from '../../shared/output.ts'
 import { releasedHistory } from './released-history.ts'
 import {
   applySync,

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { engineEntries } from '../../course/engine-entries.ts'
-import { foldersOf } from '../labs/lab-folders.ts'
-import { starterNames, type Manifest } from '../labs/manifest.ts'
-import { starterText } from '../labs/starter.ts'
-import { projectRoot } from '../project.ts'
+import { engineEntries } from '../../../course/engine-entries.ts'
+import { foldersOf } from '../../grading/lab/lab-folders.ts'
+import { starterNames, type Manifest } from '../../grading/lab/manifest.ts'
+import { starterText } from '../../grading/lab/starter.ts'
+import { projectRoot } from '../../shared/project.ts'
 
 /**
  * The files that `peerlab init` writes into a directory.

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { build } from 'esbuild'
-import { escapeMarkup } from '../../shared/escape-markup.ts'
+import { escapeMarkup } from '../../../shared/escape-markup.ts'
 import { pageListFile, slidesPage } from './page-script/urls.ts'
 import { listFiles } from './site-record.ts'
 

@@ -1,9 +1,9 @@
 /** The steps that `peerlab build` and `npm run build` share. */
 import { copyFileSync, cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { labWorkPath, notesPath, progressPath } from '../../stage/messages.ts'
-import type { Context } from '../context.ts'
-import { projectRoot, workspaceRoot } from '../project.ts'
+import { labWorkPath, notesPath, progressPath } from '../../../stage/messages.ts'
+import type { Context } from '../../shared/context.ts'
+import { projectRoot, workspaceRoot } from '../../shared/project.ts'
 import { builtDecks, builtDemos, builtPractice, builtRead } from '../start/build-decks.ts'
 import { addPageScript } from './add-page-script.ts'
 import { slidesPage } from './page-script/urls.ts'

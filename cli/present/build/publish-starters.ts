@@ -1,13 +1,13 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import type { Manifest } from '../../course/labs/manifest.ts'
-import { readStarterCode } from '../../course/labs/starter-code.ts'
-import { blobId } from '../../course/labs/starter.ts'
-import { labCodePath } from '../../stage/messages.ts'
-import { readText } from '../../shared/read-text.ts'
-import { labsIn } from '../../stage/workspace.ts'
-import { CouldNotRun } from '../failure.ts'
-import { howToRepair, isInstalled } from '../project.ts'
+import type { Manifest } from '../../../course/labs/manifest.ts'
+import { readStarterCode } from '../../../course/labs/starter-code.ts'
+import { blobId } from '../../../course/labs/starter.ts'
+import { labCodePath } from '../../../stage/messages.ts'
+import { readText } from '../../../shared/read-text.ts'
+import { labsIn } from '../../../stage/workspace.ts'
+import { CouldNotRun } from '../../shared/failure.ts'
+import { howToRepair, isInstalled } from '../../shared/project.ts'
 
 /**
  * Writes the code that the slides' lab demos run. It's always the starter, because presenters solve the labs in place.

@@ -1,4 +1,4 @@
-import { html } from '../../shared/html.ts'
+import { html } from '../../../shared/html.ts'
 import { slidesPage } from './page-script/urls.ts'
 
 /**

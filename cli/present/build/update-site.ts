@@ -1,9 +1,9 @@
 import { copyFileSync, mkdirSync, mkdtempSync, rmdirSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, posix } from 'node:path'
-import { WrongUse } from '../failure.ts'
-import { removeFolder, tidyUp } from '../remove-folder.ts'
-import { replacePath } from '../../shared/replace-path.ts'
+import { WrongUse } from '../../shared/failure.ts'
+import { removeFolder, tidyUp } from '../../shared/remove-folder.ts'
+import { replacePath } from '../../../shared/replace-path.ts'
 import { planUpdate, type UpdatePlan } from './plan-update.ts'
 import { formatRecord, hashFile, listFiles, recordFile, type SiteRecord } from './site-record.ts'
 

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { bundleSimulator } from '../../course/simulator/bundle-simulator.ts'
-import type { Context } from '../context.ts'
-import { scenarioNamed } from '../scenarios/find-scenario.ts'
-import { knownScenario, ownScenario } from '../scenarios/own-scenario.ts'
+import { bundleSimulator } from '../../../course/simulator/bundle-simulator.ts'
+import type { Context } from '../../shared/context.ts'
+import { scenarioNamed } from '../../simulate/scenarios/find-scenario.ts'
+import { knownScenario, ownScenario } from '../../simulate/scenarios/own-scenario.ts'
 import { builtDemos } from '../start/build-decks.ts'
-import { OutputFile } from './output-file.ts'
+import { OutputFile } from '../../shared/output-file.ts'
 
 /** More than this, in gzipped kB, is much for a page. */
 const large = 300

@@ -1,5 +1,5 @@
 import type { Browser, Page } from 'playwright-core'
-import { CouldNotRun } from '../failure.ts'
+import { CouldNotRun } from '../../shared/failure.ts'
 import { isComplete, moreTime, showFrames, survey, untilDrawn, type Survey } from './survey.ts'
 
 /** The size of a slide, and so of a page, in CSS pixels. */

@@ -1,5 +1,5 @@
-import type { Context } from '../context.ts'
-import { showInBrowser } from '../start/browser.ts'
+import type { Context } from '../../shared/context.ts'
+import { showInBrowser } from '../../shared/browser/open-browser.ts'
 import { choosePort, usualPlace } from '../start/choose-port.ts'
 import { askedDeck } from '../start/decks.ts'
 import { whileOnStage } from '../start/serve-stage.ts'

@@ -1,4 +1,4 @@
-import { contain } from '../../stage/contain.ts'
+import { contain } from '../../../stage/contain.ts'
 import {
   audienceQuestionsEntry,
   castEntry,
@@ -13,7 +13,7 @@ import {
   type Place,
   type Question,
   type Say,
-} from '../../stage/messages.ts'
+} from '../../../stage/messages.ts'
 
 const names = ['Ada', 'Bo', 'Cem', 'Dana', 'Emil', 'Fatou', 'Goran', 'Hana', 'Ivo', 'Jun', 'Kofi', 'Lena']
 const questions = [

@@ -1,12 +1,12 @@
 import { statSync } from 'node:fs'
-import { removedEntry, answersEntry, type Question } from '../../stage/messages.ts'
-import type { Phone } from '../../stage/phones.ts'
-import type { Asked } from '../../stage/questions.ts'
-import { removeSimulated } from '../../stage/rehearsal.ts'
-import type { SlideSeen } from '../../stage/slides-seen.ts'
-import { Store } from '../../stage/store.ts'
-import { CouldNotRun } from '../failure.ts'
-import { formatCount } from '../format.ts'
+import { removedEntry, answersEntry, type Question } from '../../../stage/messages.ts'
+import type { Phone } from '../../../stage/phones.ts'
+import type { Asked } from '../../../stage/questions.ts'
+import { removeSimulated } from '../../../stage/rehearsal.ts'
+import type { SlideSeen } from '../../../stage/slides-seen.ts'
+import { Store } from '../../../stage/store.ts'
+import { CouldNotRun } from '../../shared/failure.ts'
+import { formatCount } from '../../shared/format.ts'
 
 /** What a room did, as its file has it. */
 export interface RoomRecord {

@@ -1,6 +1,6 @@
-import { html, type Markup } from '../../shared/html.ts'
-import { pageStyle } from '../class/outputs/page-style.ts'
-import { formatCount } from '../format.ts'
+import { html, type Markup } from '../../../shared/html.ts'
+import { pageStyle } from '../../shared/page-style.ts'
+import { formatCount } from '../../shared/format.ts'
 import { tally } from './tally.ts'
 import type { RoomRecord, Vote } from './read-room.ts'
 

@@ -1,11 +1,11 @@
 import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { placeEntry, type Place } from '../../stage/messages.ts'
-import type { Phone } from '../../stage/phones.ts'
-import { Store } from '../../stage/store.ts'
-import type { Context } from '../context.ts'
-import { formatCount } from '../format.ts'
-import { workspaceRoot } from '../project.ts'
+import { placeEntry, type Place } from '../../../stage/messages.ts'
+import type { Phone } from '../../../stage/phones.ts'
+import { Store } from '../../../stage/store.ts'
+import type { Context } from '../../shared/context.ts'
+import { formatCount } from '../../shared/format.ts'
+import { workspaceRoot } from '../../shared/project.ts'
 
 /** A workshop's day, in ms. Whoever starts the slides tomorrow has a new group. */
 const lifetime = 12 * 3_600_000

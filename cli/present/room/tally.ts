@@ -1,5 +1,5 @@
-import { answerText, letterOf } from '../../stage/ballots.ts'
-import { csvRows } from '../formats/csv-cells.ts'
+import { answerText, letterOf } from '../../../stage/ballots.ts'
+import { csvRows } from '../../shared/csv-cells.ts'
 import type { RoomRecord, Vote } from './read-room.ts'
 
 export interface Tally {

@@ -2,7 +2,7 @@ import { copyFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from 'no
 import { join } from 'node:path'
 import { parse } from 'yaml'
 import { redirectPage } from '../build/redirect-page.ts'
-import { projectRoot } from '../project.ts'
+import { projectRoot } from '../../shared/project.ts'
 import { deckPages, firstPage } from './deck-pages.ts'
 import { withHead, type PageHead } from './page-head.ts'
 
@@ -15,7 +15,7 @@ export async function addCoursePages(site: string, address: string | undefined):
   const slides = join(projectRoot, 'slides')
   writeFileSync(join(site, 'index.html'), firstPage(readFileSync(join(site, 'read', 'index.html'), 'utf8')))
   cpSync(join(import.meta.dirname, 'previews'), join(site, 'previews'), { recursive: true })
-  copyFileSync(join(projectRoot, 'typedoc', 'icon.svg'), join(site, 'icon.svg'))
+  copyFileSync(join(projectRoot, 'tools', 'typedoc', 'icon.svg'), join(site, 'icon.svg'))
   const describe = (path: string, picture: string, text: Pick<PageHead, 'title' | 'description'>): void => {
     const root = address ?? (path === '' ? './' : '../')
     const head = {

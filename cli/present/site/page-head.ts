@@ -1,4 +1,4 @@
-import { escapeMarkup } from '../../shared/escape-markup.ts'
+import { escapeMarkup } from '../../../shared/escape-markup.ts'
 
 /** What search engines and chats say of a page. */
 export interface PageHead {

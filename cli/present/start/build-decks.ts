@@ -3,10 +3,10 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'nod
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { builtPart, folderOf, type BuiltPart } from '../built-part.ts'
-import type { Context } from '../context.ts'
-import { requireFolder } from '../doctor/check-folder.ts'
-import { isInstalled, projectRoot } from '../project.ts'
+import { builtPart, folderOf, type BuiltPart } from '../../shared/built-part.ts'
+import type { Context } from '../../shared/context.ts'
+import { requireFolder } from '../../shared/check-folder.ts'
+import { isInstalled, projectRoot } from '../../shared/project.ts'
 import { explainFailure } from './explain-failure.ts'
 
 interface Part extends BuiltPart {

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { constants, setPriority } from 'node:os'
 import { join } from 'node:path'
-import { projectRoot } from '../project.ts'
+import { projectRoot } from '../../shared/project.ts'
 
 /**
  * Builds the book, the practice site, and the embeddable demos while the slides are already showing. Without this, the

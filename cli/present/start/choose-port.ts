@@ -1,7 +1,7 @@
 import { relative } from 'node:path'
-import type { Context } from '../context.ts'
-import { CouldNotRun, WrongUse } from '../failure.ts'
-import { projectRoot } from '../project.ts'
+import type { Context } from '../../shared/context.ts'
+import { CouldNotRun, WrongUse } from '../../shared/failure.ts'
+import { projectRoot } from '../../shared/project.ts'
 import { freePort, isFree } from './ports.ts'
 import { servedDeck } from './running-server.ts'
 

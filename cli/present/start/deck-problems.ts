@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { readText } from '../../shared/read-text.ts'
+import { readText } from '../../../shared/read-text.ts'
 
 /** The addon with the demos. */
 export const addon = 'slidev-addon-peerlab'

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { CouldNotRun, WrongUse } from '../failure.ts'
-import { howToRepair, isInstalled, projectRoot } from '../project.ts'
-import { closestNumbered } from '../suggest.ts'
+import { CouldNotRun, WrongUse } from '../../shared/failure.ts'
+import { howToRepair, isInstalled, projectRoot } from '../../shared/project.ts'
+import { closestNumbered } from '../../shared/suggest.ts'
 
 /** A markdown file that can be presented. */
 export interface Deck {

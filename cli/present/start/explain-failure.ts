@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util'
-import { CouldNotRun, incompleteInstallation } from '../failure.ts'
-import { systemFailureIn } from '../system-failure.ts'
+import { CouldNotRun, incompleteInstallation } from '../../shared/failure.ts'
+import { systemFailureIn } from '../../shared/system-failure.ts'
 
 /**
  * Why a program of Slidev or Vite did not work, from what it has said.

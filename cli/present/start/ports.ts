@@ -1,5 +1,5 @@
 import { connect, createServer } from 'node:net'
-import { CouldNotRun } from '../failure.ts'
+import { CouldNotRun } from '../../shared/failure.ts'
 
 /** How many ports are tried before giving up. */
 const tries = 100

@@ -1,7 +1,7 @@
 import { realpathSync } from 'node:fs'
 import { isAbsolute, relative } from 'node:path'
 import { Parser } from 'htmlparser2'
-import { projectRoot } from '../project.ts'
+import { projectRoot } from '../../shared/project.ts'
 import { askPage } from './ask-page.ts'
 
 /** A server that is busy starting may need this long for its first page. */

@@ -1,6 +1,6 @@
-import type { Context } from '../context.ts'
-import { requireFolder } from '../doctor/check-folder.ts'
-import { projectRoot } from '../project.ts'
+import type { Context } from '../../shared/context.ts'
+import { requireFolder } from '../../shared/check-folder.ts'
+import { projectRoot } from '../../shared/project.ts'
 import { SlideServer, type SlideServerOptions } from './slide-server.ts'
 
 /** Serves a deck to its author until Ctrl-C. `onReady` is told the address as soon as the server answers. */

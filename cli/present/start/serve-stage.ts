@@ -1,13 +1,13 @@
 import { once } from 'node:events'
-import { bundleForSlide } from '../../course/labs/bundle-for-slide.ts'
-import { recordingMaker } from '../../recording/make-recordings.ts'
-import { StageServer, type StageOptions } from '../../stage/stage-server.ts'
-import type { Context } from '../context.ts'
-import { isInstalled, offlinePackage, packedRuns, workspaceRoot } from '../project.ts'
+import { bundleForSlide } from '../../../course/labs/bundle-for-slide.ts'
+import { recordingMaker } from '../../../recording/make-recordings.ts'
+import { StageServer, type StageOptions } from '../../../stage/stage-server.ts'
+import type { Context } from '../../shared/context.ts'
+import { isInstalled, offlinePackage, packedRuns, workspaceRoot } from '../../shared/project.ts'
 import { builtDecks, builtDemos, builtPhonePage, builtPractice, builtRead } from './build-decks.ts'
-import { gameLabs } from '../arena/game-labs.ts'
-import { playSent } from '../arena/play-sent.ts'
-import { bundleSent } from './bundle-sent.ts'
+import { gameLabs } from '../../simulate/arena/game-labs.ts'
+import { playSent } from '../../simulate/arena/play-sent.ts'
+import { bundleSent } from '../../grading/bundle-sent.ts'
 import { surviveErrors } from './survive-errors.ts'
 
 export type Shown = Pick<StageOptions, 'port' | 'shows' | 'entry' | 'shared' | 'store' | 'scenario'>
@@ -26,7 +26,7 @@ export async function whileOnStage(
     read: () => builtRead(context),
     phone: await builtPhonePage(context),
     record: recordingMaker(isInstalled ? packedRuns : undefined),
-    runLive: async () => (await import('../live/run-for-slide.ts')).runForSlide(),
+    runLive: async () => (await import('../../simulate/live/run-for-slide.ts')).runForSlide(),
     bundleFile: bundleForSlide,
     bundleSent,
     arena: { labs: gameLabs().map(({ id }) => id), play: playSent },

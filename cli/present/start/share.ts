@@ -1,8 +1,8 @@
 import { networkInterfaces } from 'node:os'
-import type { Shared } from '../../stage/stage-server.ts'
-import { leaderKey } from '../../stage/leader-key.ts'
-import type { Context } from '../context.ts'
-import { workspaceRoot } from '../project.ts'
+import type { Shared } from '../../../stage/stage-server.ts'
+import { leaderKey } from '../../../stage/leader-key.ts'
+import type { Context } from '../../shared/context.ts'
+import { workspaceRoot } from '../../shared/project.ts'
 
 /** Adapters that programs make for their virtual machines: nobody in the room reaches this computer over them. */
 const virtual = /vEthernet|WSL|Hyper-V|VirtualBox|vbox|VMware|vmnet|docker|^br-|^veth|virbr|podman/i

@@ -4,7 +4,7 @@ import { basename, dirname, join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { setTimeout as wait } from 'node:timers/promises'
 import { stripVTControlCharacters } from 'node:util'
-import { CouldNotRun } from '../failure.ts'
+import { CouldNotRun } from '../../shared/failure.ts'
 import { askPage } from './ask-page.ts'
 import { explainFailure } from './explain-failure.ts'
 import { isSilentDisk } from './silent-disk.ts'
@@ -116,7 +116,7 @@ export class SlideServer {
 
 /** Slidev belongs to the slides, so it is looked for from there. */
 function slidevPath(): string {
-  const slides = createRequire(new URL('../../slides/package.json', import.meta.url))
+  const slides = createRequire(new URL('../../../slides/package.json', import.meta.url))
   const manifest = slides.resolve('@slidev/cli/package.json')
   return join(dirname(manifest), 'bin', 'slidev.mjs')
 }

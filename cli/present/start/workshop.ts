@@ -1,6 +1,6 @@
-import { workshops, type Workshop } from '../../course/workshops.ts'
-import { WrongUse } from '../failure.ts'
-import { didYouMean } from '../suggest.ts'
+import { workshops, type Workshop } from '../../../course/workshops.ts'
+import { WrongUse } from '../../shared/failure.ts'
+import { didYouMean } from '../../shared/suggest.ts'
 
 /** The workshop that `--plan` names. It is of the whole course, so no module goes with it. */
 export function askedWorkshop(id: string, module?: string): Workshop {

@@ -1,9 +1,9 @@
 import { createReadStream, globSync, readdirSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import zlib from 'node:zlib'
-import { TraceProblem, type PubsubTrace } from '../../recording/traces/pubsub-trace.ts'
-import { readPubsubTrace } from '../../recording/traces/read-pubsub-trace.ts'
-import { WrongUse } from '../failure.ts'
+import { TraceProblem, type PubsubTrace } from '../../../recording/traces/pubsub-trace.ts'
+import { readPubsubTrace } from '../../../recording/traces/read-pubsub-trace.ts'
+import { WrongUse } from '../../shared/failure.ts'
 
 /** A chunk takes only a few milliseconds to parse, so the server for --open stays responsive. */
 const chunkLength = 1 << 20

@@ -1,9 +1,9 @@
 import type { Curve } from '@peerlab/engine'
-import type { PubsubTrace } from '../../recording/traces/pubsub-trace.ts'
-import { deliveriesOf, rank, summaryOf, type Delivery } from '../../recording/traces/trace-summary.ts'
-import type { Context } from '../context.ts'
-import { columns, formatCount, formatMillis, formatNumber } from '../format.ts'
-import { chartLines, curvePoints } from '../run/chart.ts'
+import type { PubsubTrace } from '../../../recording/traces/pubsub-trace.ts'
+import { deliveriesOf, rank, summaryOf, type Delivery } from '../../../recording/traces/trace-summary.ts'
+import type { Context } from '../../shared/context.ts'
+import { columns, formatCount, formatMillis, formatNumber } from '../../shared/format.ts'
+import { chartLines, curvePoints } from '../../simulate/run/chart.ts'
 import { readTraces } from './read-traces.ts'
 
 /** A node is late if half of its messages take so many times as long as those of most nodes. */

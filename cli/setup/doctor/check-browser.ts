@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
-import { findBrowser, howToGetBrowser, wishedBrowser } from '../browser/find-browser.ts'
-import type { Finding } from './finding.ts'
+import { findBrowser, howToGetBrowser, wishedBrowser } from '../../shared/browser/find-browser.ts'
+import type { Finding } from '../../shared/finding.ts'
 
 const check = 'browser'
 

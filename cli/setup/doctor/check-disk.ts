@@ -1,6 +1,6 @@
 import { statfs } from 'node:fs/promises'
-import { formatNumber } from '../format.ts'
-import type { Finding } from './finding.ts'
+import { formatNumber } from '../../shared/format.ts'
+import type { Finding } from '../../shared/finding.ts'
 
 const check = 'disk'
 const megabyte = 1e6

@@ -1,5 +1,5 @@
-import { howToRepair, isInstalled } from '../project.ts'
-import type { Finding } from './finding.ts'
+import { howToRepair, isInstalled } from '../../shared/project.ts'
+import type { Finding } from '../../shared/finding.ts'
 
 const check = 'install-scripts'
 const fix = isInstalled ? howToRepair : 'Run: npm ci --include=optional'

@@ -1,12 +1,12 @@
 import { writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { Grader, type GraderOptions } from '../grading/grader.ts'
-import type { LabReport } from '../grading/report.ts'
-import { readPackagedManifests } from '../labs/manifest.ts'
-import { howToRepair } from '../project.ts'
-import type { Finding } from './finding.ts'
-import { inOwnFolder } from './in-own-folder.ts'
+import { Grader, type GraderOptions } from '../../grading/grader.ts'
+import type { LabReport } from '../../grading/report.ts'
+import { readPackagedManifests } from '../../grading/lab/manifest.ts'
+import { howToRepair } from '../../shared/project.ts'
+import type { Finding } from '../../shared/finding.ts'
+import { inOwnFolder } from '../../shared/in-own-folder.ts'
 
 const check = 'judging'
 

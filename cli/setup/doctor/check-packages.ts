@@ -1,5 +1,5 @@
-import { findOutdatedPackages } from '../bin/outdated-packages.js'
-import type { Finding } from './finding.ts'
+import { findOutdatedPackages } from '../outdated-packages.js'
+import type { Finding } from '../../shared/finding.ts'
 
 const check = 'packages'
 const fix = 'Run: npm ci'

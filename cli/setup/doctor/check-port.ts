@@ -1,6 +1,6 @@
-import { freePort, isFree } from '../start/ports.ts'
-import { servesPeerlab } from '../start/running-server.ts'
-import type { Finding } from './finding.ts'
+import { freePort, isFree } from '../../present/start/ports.ts'
+import { servesPeerlab } from '../../present/start/running-server.ts'
+import type { Finding } from '../../shared/finding.ts'
 
 const check = 'port'
 

@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { replacePath } from '../../shared/replace-path.ts'
-import type { Finding } from './finding.ts'
-import { inOwnFolder } from './in-own-folder.ts'
+import { replacePath } from '../../../shared/replace-path.ts'
+import type { Finding } from '../../shared/finding.ts'
+import { inOwnFolder } from '../../shared/in-own-folder.ts'
 
 const check = 'renaming'
 

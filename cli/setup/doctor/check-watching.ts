@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { onSave } from '../labs/watch/on-save.ts'
-import type { Finding } from './finding.ts'
-import { inOwnFolder } from './in-own-folder.ts'
+import { onSave } from '../../labs/watch/on-save.ts'
+import type { Finding } from '../../shared/finding.ts'
+import { inOwnFolder } from '../../shared/in-own-folder.ts'
 
 const check = 'file-watching'
 /** Between two looks at the clock, in ms: other checks may stop this process for seconds, which then count as one look. */

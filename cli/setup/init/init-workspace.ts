@@ -1,12 +1,18 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { isWithin } from '../class/student-files.ts'
-import type { Context } from '../context.ts'
-import { WrongUse } from '../failure.ts'
-import { labsFolder } from '../labs/lab-folders.ts'
-import { readPackagedManifests } from '../labs/manifest.ts'
-import { isInstalled, projectRoot, workspaceRoot } from '../project.ts'
-import { labsOf, outdatedLabs, printPlan, uninstalledLabs, updateWorkspace } from './update-workspace.ts'
+import { isWithin } from '../student-repo/student-files.ts'
+import type { Context } from '../../shared/context.ts'
+import { WrongUse } from '../../shared/failure.ts'
+import { labsFolder } from '../../grading/lab/lab-folders.ts'
+import { readPackagedManifests } from '../../grading/lab/manifest.ts'
+import { isInstalled, projectRoot, workspaceRoot } from '../../shared/project.ts'
+import {
+  labsOf,
+  outdatedLabs,
+  printPlan,
+  uninstalledLabs,
+  updateWorkspace,
+} from '../../labs/workspace/update-workspace.ts'
 
 /** `peerlab init`: writes the labs, a README, and a tsconfig.json, or updates them without touching the student's work. */
 export function initWorkspace({ out }: Context, cwd: string): void {

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { CouldNotRun } from '../failure.ts'
-import { fileId } from '../init/sync-files.ts'
-import { starterNames, type Manifest } from '../labs/manifest.ts'
+import { CouldNotRun } from '../../shared/failure.ts'
+import { fileId } from '../../labs/workspace/sync-files.ts'
+import { starterNames, type Manifest } from '../../grading/lab/manifest.ts'
 
 /** Our own files in a lab's directory, and those that npm never packs. */
 const harmless = /^(?:README\.md|manifest\.json|contract|node_modules|\.DS_Store)$/

@@ -7,7 +7,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
-import { projectRoot } from '../project.ts'
+import { projectRoot } from '../../shared/project.ts'
 import { withUnpacked } from './unpacked.ts'
 
 const branch = 'package'

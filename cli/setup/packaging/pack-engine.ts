@@ -8,9 +8,9 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { repositoryField, writeManifest } from '../packed-manifest.ts'
-import { projectRoot } from '../project.ts'
-import { tidyUp } from '../remove-folder.ts'
-import { runNpm } from '../run-npm.ts'
+import { projectRoot } from '../../shared/project.ts'
+import { tidyUp } from '../../shared/remove-folder.ts'
+import { runNpm } from '../../shared/run-npm.ts'
 
 const source = join(projectRoot, 'engine')
 const folder = mkdtempSync(join(tmpdir(), 'peerlab-engine-'))

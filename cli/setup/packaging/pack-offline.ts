@@ -6,9 +6,9 @@
 import { mkdirSync, rmSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import cli from '../package.json' with { type: 'json' }
-import { offlinePackage } from '../project.ts'
-import { runNpm } from '../run-npm.ts'
+import cli from '../../package.json' with { type: 'json' }
+import { offlinePackage } from '../../shared/project.ts'
+import { runNpm } from '../../shared/run-npm.ts'
 import { writeManifest } from '../packed-manifest.ts'
 import { withUnpacked, writeTarball } from './unpacked.ts'
 

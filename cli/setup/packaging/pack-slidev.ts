@@ -5,12 +5,12 @@
 import { cpSync, mkdtempSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { createContext } from '../context.ts'
+import { createContext } from '../../shared/context.ts'
 import { repositoryField, writeManifest } from '../packed-manifest.ts'
-import { projectRoot } from '../project.ts'
-import { tidyUp } from '../remove-folder.ts'
-import { runNpm } from '../run-npm.ts'
-import { builtDemos } from '../start/build-decks.ts'
+import { projectRoot } from '../../shared/project.ts'
+import { tidyUp } from '../../shared/remove-folder.ts'
+import { runNpm } from '../../shared/run-npm.ts'
+import { builtDemos } from '../../present/start/build-decks.ts'
 import { writeSlidevTheme } from './slidev-theme.ts'
 
 const target = resolve(process.argv[2] ?? '.')

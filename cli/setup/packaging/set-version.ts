@@ -1,9 +1,9 @@
 /** `npm run release:version -- <version>` sets the version of every package. With `--check`, it only compares them. */
 import { parseArgs } from 'node:util'
-import { createContext } from '../context.ts'
-import { printFailure } from '../print-failure.ts'
-import { projectRoot } from '../project.ts'
-import { runNpm } from '../run-npm.ts'
+import { createContext } from '../../shared/context.ts'
+import { printFailure } from '../../shared/print-failure.ts'
+import { projectRoot } from '../../shared/project.ts'
+import { runNpm } from '../../shared/run-npm.ts'
 import { checkVersion, parseVersion, writeVersion } from './versions.ts'
 
 try {

@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { repositoryField, writeManifest } from '../packed-manifest.ts'
-import { projectRoot } from '../project.ts'
+import { projectRoot } from '../../shared/project.ts'
 
 const slides = join(projectRoot, 'slides')
 const theme = join(slides, 'theme')

@@ -2,11 +2,11 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
-import { writeAtomically } from '../../shared/write-atomically.ts'
+import { writeAtomically } from '../../../shared/write-atomically.ts'
 import { readPackedManifest, writeManifest, type PackageManifest } from '../packed-manifest.ts'
-import { projectRoot } from '../project.ts'
-import { tidyUp } from '../remove-folder.ts'
-import { runNpm } from '../run-npm.ts'
+import { projectRoot } from '../../shared/project.ts'
+import { tidyUp } from '../../shared/remove-folder.ts'
+import { runNpm } from '../../shared/run-npm.ts'
 
 /**
  * Does something with the package unpacked in a folder of its own, and removes that afterwards.

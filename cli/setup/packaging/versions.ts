@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { WrongUse } from '../failure.ts'
+import { WrongUse } from '../../shared/failure.ts'
 
 /** All of our packages share one version. */
 export const manifestPaths = ['.', 'cli', 'engine', 'stage', 'slides', 'slides/theme', 'slides/embed/addon'].map(

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import type { FileHistory } from '../init/sync-files.ts'
-import { removeFolder } from '../remove-folder.ts'
+import type { FileHistory } from '../../labs/workspace/sync-files.ts'
+import { removeFolder } from '../../shared/remove-folder.ts'
 
 const email = 'peerlab@localhost'
 

@@ -10,19 +10,19 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import type { Context } from '../context.ts'
-import { WrongUse } from '../failure.ts'
-import { readKey } from '../grading/key.ts'
-import { applySync, planSync, writeHistory, type FileHistory, type Files } from '../init/sync-files.ts'
-import { classHistoryFile, labsOf, printPaths, printPlan } from '../init/update-workspace.ts'
-import { starterFiles } from '../init/workspace-files.ts'
-import { readManifests, type Manifest } from '../labs/manifest.ts'
-import { isInstalled, projectRoot } from '../project.ts'
-import { tidyUp } from '../remove-folder.ts'
-import { replacePath } from '../../shared/replace-path.ts'
+import type { Context } from '../../shared/context.ts'
+import { WrongUse } from '../../shared/failure.ts'
+import { readKey } from '../../grading/key.ts'
+import { applySync, planSync, writeHistory, type FileHistory, type Files } from '../../labs/workspace/sync-files.ts'
+import { classHistoryFile, labsOf, printPaths, printPlan } from '../../labs/workspace/update-workspace.ts'
+import { starterFiles } from '../../labs/workspace/workspace-files.ts'
+import { readManifests, type Manifest } from '../../grading/lab/manifest.ts'
+import { isInstalled, projectRoot } from '../../shared/project.ts'
+import { tidyUp } from '../../shared/remove-folder.ts'
+import { replacePath } from '../../../shared/replace-path.ts'
 import { createRepository } from './class-git.ts'
-import { readLabs } from './read-grading.ts'
-import { hashesOf, ownHashes, shareOf } from './similarity/similarity.ts'
+import { readLabs } from '../../class/read-grading.ts'
+import { hashesOf, ownHashes, shareOf } from '../../class/similarity/similarity.ts'
 import {
   copiedFiles,
   isWithin,
@@ -35,7 +35,7 @@ import {
   type Readable,
 } from './student-files.ts'
 import { packagedFiles, packForStudents } from './student-package.ts'
-import { knownTexts } from './similarity/lab-similarity.ts'
+import { knownTexts } from '../../class/similarity/lab-similarity.ts'
 import { openClassRepository, updateClassRepository, type ClassRepository } from './update-class.ts'
 
 export interface NewClassRequest {

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
-import { foldersOf } from '../labs/lab-folders.ts'
-import type { Manifest } from '../labs/manifest.ts'
-import { isInstalled, projectRoot } from '../project.ts'
+import { foldersOf } from '../../grading/lab/lab-folders.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
+import { isInstalled, projectRoot } from '../../shared/project.ts'
 
 /** What students get of the project: what runs the decks, the labs and the checks. */
 const rooms = ['engine', 'course', 'recording', 'shared', 'cli', 'slides', 'stage', 'tests/labs']

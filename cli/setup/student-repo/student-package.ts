@@ -1,16 +1,16 @@
 import { cpSync, existsSync, mkdtempSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
-import { readText } from '../../shared/read-text.ts'
-import { CouldNotRun } from '../failure.ts'
-import { contractFile } from '../grading/programs/programs.ts'
-import { contentId, type FileHistory } from '../init/sync-files.ts'
-import { workspaceFiles } from '../init/workspace-files.ts'
-import { readPackagedManifests, type Manifest } from '../labs/manifest.ts'
+import { readText } from '../../../shared/read-text.ts'
+import { CouldNotRun } from '../../shared/failure.ts'
+import { contractFile } from '../../grading/programs/programs.ts'
+import { contentId, type FileHistory } from '../../labs/workspace/sync-files.ts'
+import { workspaceFiles } from '../../labs/workspace/workspace-files.ts'
+import { readPackagedManifests, type Manifest } from '../../grading/lab/manifest.ts'
 import { readPackedManifest, writeManifest } from '../packed-manifest.ts'
-import { projectRoot } from '../project.ts'
-import { tidyUp } from '../remove-folder.ts'
-import { runNpm } from '../run-npm.ts'
+import { projectRoot } from '../../shared/project.ts'
+import { tidyUp } from '../../shared/remove-folder.ts'
+import { runNpm } from '../../shared/run-npm.ts'
 
 /**
  * The files of a class repository that is created from an installed package: the labs, and the package itself.
@@ -47,7 +47,9 @@ export function packForStudents(manifests: readonly Manifest[], keyFile: string)
   const isFor = ({ id }: Manifest): boolean => manifests.some((each) => each.id === id)
   const others = readPackagedManifests().filter((each) => !isFor(each))
   const ofOthers = others.flatMap(({ id }) => [`labs/${id}`, `stage/dist/grader/${contractFile(id)}`])
-  const leftOut = ['solutions', 'cli/init/new-module/solutions', ...ofOthers].map((path) => join(projectRoot, path))
+  const leftOut = ['solutions', 'cli/setup/init/new-module/solutions', ...ofOthers].map((path) =>
+    join(projectRoot, path),
+  )
   const dir = mkdtempSync(join(tmpdir(), 'peerlab-class-'))
   try {
     const copy = join(dir, 'package')

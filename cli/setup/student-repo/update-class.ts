@@ -4,10 +4,10 @@
  */
 import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { writeAtomically } from '../../shared/write-atomically.ts'
-import { readText } from '../../shared/read-text.ts'
-import { WrongUse } from '../failure.ts'
-import { releasedHistory } from '../init/released-history.ts'
+import { writeAtomically } from '../../../shared/write-atomically.ts'
+import { readText } from '../../../shared/read-text.ts'
+import { WrongUse } from '../../shared/failure.ts'
+import { releasedHistory } from '../../labs/workspace/released-history.ts'
 import {
   applySync,
   contentId,
@@ -20,11 +20,11 @@ import {
   type FileHistory,
   type Files,
   type SyncPlan,
-} from '../init/sync-files.ts'
-import { classHistoryFile, labsOf } from '../init/update-workspace.ts'
-import { starterFiles } from '../init/workspace-files.ts'
-import { readManifests, type Manifest } from '../labs/manifest.ts'
-import { isInstalled } from '../project.ts'
+} from '../../labs/workspace/sync-files.ts'
+import { classHistoryFile, labsOf } from '../../labs/workspace/update-workspace.ts'
+import { starterFiles } from '../../labs/workspace/workspace-files.ts'
+import { readManifests, type Manifest } from '../../grading/lab/manifest.ts'
+import { isInstalled } from '../../shared/project.ts'
 import { commitPaths, firstCommitFiles } from './class-git.ts'
 import { workflowFile } from './student-files.ts'
 import { isTarball, withTarball } from './student-package.ts'

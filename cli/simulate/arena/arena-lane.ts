@@ -1,7 +1,7 @@
 import { Worker } from 'node:worker_threads'
-import type { GraderPrograms } from '../grading/programs/programs.ts'
-import type { LabScript } from '../../course/labs/bundle.ts'
-import { Sandbox, type Ending } from '../grading/sandbox/sandbox.ts'
+import type { GraderPrograms } from '../../grading/programs/programs.ts'
+import type { LabScript } from '../../../course/labs/bundle.ts'
+import { Sandbox, type Ending } from '../../grading/sandbox/sandbox.ts'
 import type { ArenaAnswer, ArenaOrder, FileRole } from './arena-worker.ts'
 
 /** Processor time for one answer of a file, in ms. A loop is counted, and ends before: this ends what cannot be counted. */

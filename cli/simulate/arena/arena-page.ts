@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ArenaResult } from '@peerlab/engine/judging'
 import { build } from 'esbuild'
-import { html } from '../../shared/html.ts'
-import { pageStyle } from '../class/outputs/page-style.ts'
-import { projectRoot } from '../project.ts'
+import { html } from '../../../shared/html.ts'
+import { pageStyle } from '../../shared/page-style.ts'
+import { projectRoot } from '../../shared/project.ts'
 
 const view = join(projectRoot, 'slides', 'arena')
 

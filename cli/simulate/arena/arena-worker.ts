@@ -5,8 +5,8 @@
 import type { SourceMapPayload } from 'node:module'
 import { parentPort, workerData } from 'node:worker_threads'
 import { SubjectGone, type Entrant, type Game, type MatchResult } from '@peerlab/engine/judging'
-import { askOver, type Connection } from '../grading/sandbox/connection.ts'
-import type { Ask } from '../grading/sandbox/remote-subject.ts'
+import { askOver, type Connection } from '../../grading/sandbox/connection.ts'
+import type { Ask } from '../../grading/sandbox/remote-subject.ts'
 import { MeasuredSubject } from './measured-subject.ts'
 
 export type ArenaOrder =

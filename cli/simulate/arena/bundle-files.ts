@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os'
-import { Bundler } from '../grading/bundle-apart.ts'
-import { LabProblem } from '../../course/labs/lab-file.ts'
+import { Bundler } from '../../grading/bundle-apart.ts'
+import { LabProblem } from '../../../course/labs/lab-file.ts'
 import type { ArenaEntry } from './play-arena.ts'
 import type { EnteredFile } from './players.ts'
 

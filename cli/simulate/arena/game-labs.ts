@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { foldersOf } from '../labs/lab-folders.ts'
-import { readManifests, type Manifest } from '../labs/manifest.ts'
+import { foldersOf } from '../../grading/lab/lab-folders.ts'
+import { readManifests, type Manifest } from '../../grading/lab/manifest.ts'
 
 /** The labs that have a game. */
 export function gameLabs(): readonly Manifest[] {

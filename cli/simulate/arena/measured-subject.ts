@@ -1,7 +1,7 @@
 import type { SourceMapPayload } from 'node:module'
 import type { Data } from '@peerlab/engine'
 import type { CallReply, NodeEvent, NodeSetup, Reply, Subject } from '@peerlab/engine/judging'
-import { EndlessLoop, RemoteSubject, type Ask } from '../grading/sandbox/remote-subject.ts'
+import { EndlessLoop, RemoteSubject, type Ask } from '../../grading/sandbox/remote-subject.ts'
 
 /** What all nodes of a file together may take in one run. Counted, so that no place depends on the machine. */
 export const fileLimits = {

@@ -8,10 +8,10 @@ import {
   type Game,
   type PlayedSeed,
 } from '@peerlab/engine/judging'
-import { lossOf } from '../grading/loss.ts'
-import { graderPrograms } from '../grading/programs/programs.ts'
-import { heapLimit } from '../grading/sandbox/protections.ts'
-import type { LabScript } from '../../course/labs/bundle.ts'
+import { lossOf } from '../../grading/loss.ts'
+import { graderPrograms } from '../../grading/programs/programs.ts'
+import { heapLimit } from '../../grading/sandbox/protections.ts'
+import type { LabScript } from '../../../course/labs/bundle.ts'
 import { answerLimit, ArenaLane, type Lost } from './arena-lane.ts'
 import { fileLimits } from './measured-subject.ts'
 

@@ -3,16 +3,16 @@ import { constants, setPriority, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
-import type { ArenaPlayer } from '../../stage/arena-of-room.ts'
-import { readText } from '../../shared/read-text.ts'
-import { endGroup, startGroup } from '../grading/process-group.ts'
-import { foldersOf } from '../labs/lab-folders.ts'
-import { workspaceRoot } from '../project.ts'
-import { tidyUp } from '../remove-folder.ts'
-import { fileName } from '../start/bundle-sent.ts'
+import type { ArenaPlayer } from '../../../stage/arena-of-room.ts'
+import { readText } from '../../../shared/read-text.ts'
+import { endGroup, startGroup } from '../../grading/sandbox/process-group.ts'
+import { foldersOf } from '../../grading/lab/lab-folders.ts'
+import { workspaceRoot } from '../../shared/project.ts'
+import { tidyUp } from '../../shared/remove-folder.ts'
+import { fileName } from '../../grading/bundle-sent.ts'
 import { attackerFile } from './players.ts'
 
-const command = fileURLToPath(new URL('../bin/run.js', import.meta.url))
+const command = fileURLToPath(new URL('../../bin/run.js', import.meta.url))
 
 /**
  * Lets files play that people in the room have sent, in a process that leaves the processor to the slides. Returns the result

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { safeLine } from '../../shared/safe-text.ts'
-import { labsFolder } from '../labs/lab-folders.ts'
-import type { Manifest } from '../labs/manifest.ts'
+import { safeLine } from '../../../shared/safe-text.ts'
+import { labsFolder } from '../../grading/lab/lab-folders.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
 
 /** A lab file that plays in the arena. */
 export interface EnteredFile {

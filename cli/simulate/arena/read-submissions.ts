@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { basename, dirname, extname, join } from 'node:path'
-import { diskFile, madeFolder, type Entry } from '../class/submissions/entries.ts'
-import { findSubmissions, inWords, type Submission } from '../class/submissions/find-submissions.ts'
-import type { HandIn } from '../class/submissions/hand-in.ts'
-import { handInLimits, readHandIns } from '../class/submissions/read-hand-ins.ts'
-import { safeLine } from '../../shared/safe-text.ts'
-import type { Manifest } from '../labs/manifest.ts'
+import { diskFile, madeFolder, type Entry } from '../../class/submissions/entries.ts'
+import { findSubmissions, inWords, type Submission } from '../../class/submissions/find-submissions.ts'
+import type { HandIn } from '../../class/submissions/hand-in.ts'
+import { handInLimits, readHandIns } from '../../class/submissions/read-hand-ins.ts'
+import { safeLine } from '../../../shared/safe-text.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
 import { attackerFile, codeFile, playerFiles, type EnteredFile, type Players } from './players.ts'
 
 export interface Download extends Players {

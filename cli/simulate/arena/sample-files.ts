@@ -2,8 +2,8 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { applyMistake, type Opponent } from '@peerlab/engine/judging'
-import { foldersOf } from '../labs/lab-folders.ts'
-import type { Manifest } from '../labs/manifest.ts'
+import { foldersOf } from '../../grading/lab/lab-folders.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
 import type { EnteredFile } from './players.ts'
 
 /** With so many files there is no need for sample players. */

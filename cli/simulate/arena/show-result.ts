@@ -1,6 +1,6 @@
 import type { ArenaResult, ArenaRow, ArenaTable } from '@peerlab/engine/judging'
-import type { Context } from '../context.ts'
-import { columns, formatNumber } from '../format.ts'
+import type { Context } from '../../shared/context.ts'
+import { columns, formatNumber } from '../../shared/format.ts'
 
 /** So many rule breaks and problems are told in the terminal; the page has all. */
 const mostRemarks = 8

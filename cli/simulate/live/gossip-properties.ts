@@ -2,7 +2,7 @@ import type { Run, Topology } from '@peerlab/engine'
 import { distancesFrom } from '@peerlab/engine/measures'
 import type { GossipValues } from '@peerlab/engine/scenarios'
 import type { Property } from '@peerlab/engine/judging'
-import { rumorEvidence, type RumorEvidence } from '../../labs/03-gossip/contract/evidence.ts'
+import { rumorEvidence, type RumorEvidence } from '../../../labs/03-gossip/contract/evidence.ts'
 import {
   countsHops,
   deliversFirstCopies,
@@ -12,8 +12,8 @@ import {
   reaches,
   reportsOnlyWhatCame,
   tellsFanout,
-} from '../../labs/03-gossip/contract/properties.ts'
-import { answers, asks, tellsNames } from '../../labs/03-gossip/contract/repair-properties.ts'
+} from '../../../labs/03-gossip/contract/properties.ts'
+import { answers, asks, tellsNames } from '../../../labs/03-gossip/contract/repair-properties.ts'
 
 /** The parameters of the scenario `gossip` that are of use here; it has checked them. */
 interface LiveGossipValues extends GossipValues {

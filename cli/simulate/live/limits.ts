@@ -1,5 +1,5 @@
-import { CouldNotRun, WrongUse } from '../failure.ts'
-import { formatNumber } from '../format.ts'
+import { CouldNotRun, WrongUse } from '../../shared/failure.ts'
+import { formatNumber } from '../../shared/format.ts'
 
 /** Each node has a port, keys and timers of its own. */
 export const maxNodes = 200

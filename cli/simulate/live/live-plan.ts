@@ -10,8 +10,8 @@ import {
 } from '@peerlab/engine'
 import { Spread } from '@peerlab/engine/measures'
 import { actsInRounds, type GossipValues } from '@peerlab/engine/scenarios'
-import { WrongUse } from '../failure.ts'
-import { formatMillis } from '../format.ts'
+import { WrongUse } from '../../shared/failure.ts'
+import { formatMillis } from '../../shared/format.ts'
 import type { Latency } from './latency.ts'
 import { checkSize } from './limits.ts'
 

@@ -1,5 +1,5 @@
 import { findScenario, isLink, Run, type RunSpec } from '@peerlab/engine'
-import { WrongUse } from '../failure.ts'
+import { WrongUse } from '../../shared/failure.ts'
 import { readSpec } from '../run/read-spec.ts'
 import { maxNodes } from './limits.ts'
 import { scenarioNamed } from '../scenarios/find-scenario.ts'

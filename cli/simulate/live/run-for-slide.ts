@@ -1,5 +1,5 @@
-import type { Failure } from '../failure.ts'
-import { optionalPackages, requirePackages } from '../optional-packages.ts'
+import type { Failure } from '../../shared/failure.ts'
+import { optionalPackages, requirePackages } from '../../shared/optional-packages.ts'
 import { heardAfter, type HeardAfter } from './heard-after.ts'
 import { planLive } from './live-plan.ts'
 

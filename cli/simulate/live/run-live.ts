@@ -1,7 +1,7 @@
 import { ProtocolError, type RunSpec } from '@peerlab/engine'
-import type { Context } from '../context.ts'
-import { CouldNotRun, exitCodes, WrongUse } from '../failure.ts'
-import { formatCount, formatMillis, formatNumber } from '../format.ts'
+import type { Context } from '../../shared/context.ts'
+import { CouldNotRun, exitCodes, WrongUse } from '../../shared/failure.ts'
+import { formatCount, formatMillis, formatNumber } from '../../shared/format.ts'
 import { Progress } from '../run/progress.ts'
 import { withLab } from '../run/with-lab.ts'
 import { heardAfter } from './heard-after.ts'
@@ -64,7 +64,7 @@ async function runUntilStopped(context: Context, plan: LivePlan, json: boolean):
 function labLoader({ lab }: RunSpec): LoadSubstitute | undefined {
   if (lab === undefined) return undefined
   return async () => {
-    const { loadSubstitute } = await import('../labs/load-lab.ts')
+    const { loadSubstitute } = await import('../../grading/lab/load-lab.ts')
     try {
       return await loadSubstitute(lab)
     } catch (error) {

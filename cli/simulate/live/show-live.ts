@@ -1,6 +1,6 @@
 import { findScenario, toLink, type Curve, type Run, type RunSpec } from '@peerlab/engine'
-import type { Context } from '../context.ts'
-import { columns, formatCount, formatMillis, formatNumber } from '../format.ts'
+import type { Context } from '../../shared/context.ts'
+import { columns, formatCount, formatMillis, formatNumber } from '../../shared/format.ts'
 import { comparedLines, curvePoints } from '../run/chart.ts'
 import type { LiveResult } from './live-run.ts'
 

@@ -1,7 +1,7 @@
 import type { Curve } from '@peerlab/engine'
 import { plot } from 'asciichart'
-import type { Context } from '../context.ts'
-import { formatMillis, formatNumber, formatShare } from '../format.ts'
+import type { Context } from '../../shared/context.ts'
+import { formatMillis, formatNumber, formatShare } from '../../shared/format.ts'
 
 export interface Curves {
   readonly measured: Curve

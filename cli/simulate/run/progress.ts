@@ -1,6 +1,6 @@
 import type { Run } from '@peerlab/engine'
-import type { Context } from '../context.ts'
-import { formatMillis, formatNumber } from '../format.ts'
+import type { Context } from '../../shared/context.ts'
+import { formatMillis, formatNumber } from '../../shared/format.ts'
 
 /** A run that is over sooner needs no progress. */
 const quietMillis = 1000

@@ -1,8 +1,8 @@
 import { allowed, formatParameter, parseParameter, type Parameter, type Scenario } from '@peerlab/engine'
-import { WrongUse } from '../failure.ts'
+import { WrongUse } from '../../shared/failure.ts'
 import { allowedWithUnit } from '../scenarios/list-scenarios.ts'
 import { ownScenario } from '../scenarios/own-scenario.ts'
-import { didYouMean } from '../suggest.ts'
+import { didYouMean } from '../../shared/suggest.ts'
 
 export type Settings = { readonly [name: string]: unknown }
 

@@ -9,9 +9,9 @@ import {
   UnknownScenario,
   type RunSpec,
 } from '@peerlab/engine'
-import { WrongUse } from '../failure.ts'
+import { WrongUse } from '../../shared/failure.ts'
 import { scenarioNamed } from '../scenarios/find-scenario.ts'
-import { didYouMean } from '../suggest.ts'
+import { didYouMean } from '../../shared/suggest.ts'
 import { readSettings } from './read-settings.ts'
 
 export interface SpecRequest {

@@ -1,9 +1,9 @@
 import { closeSync, openSync, writeSync } from 'node:fs'
 import type { EventKind, Message, Millis, Observer } from '@peerlab/engine'
 import { defaultTopic } from '@peerlab/engine/protocols'
-import { PubsubTraceWriter } from '../../recording/traces/write-pubsub-trace.ts'
-import { protectUserFiles } from '../export/protect-files.ts'
-import { CouldNotRun, WrongUse } from '../failure.ts'
+import { PubsubTraceWriter } from '../../../recording/traces/write-pubsub-trace.ts'
+import { protectUserFiles } from '../../shared/protect-files.ts'
+import { CouldNotRun, WrongUse } from '../../shared/failure.ts'
 
 /** Lines are written in pieces of so many characters. */
 const pieceLength = 1 << 20

@@ -9,9 +9,9 @@ import {
   type SubstituteProtocol,
 } from '@peerlab/engine'
 import { SubjectError } from '@peerlab/engine/judging'
-import type { Context } from '../context.ts'
-import { CouldNotRun, exitCodes, Failure, WrongUse } from '../failure.ts'
-import { excerpt, formatMillis, formatNumber } from '../format.ts'
+import type { Context } from '../../shared/context.ts'
+import { CouldNotRun, exitCodes, Failure, WrongUse } from '../../shared/failure.ts'
+import { excerpt, formatMillis, formatNumber } from '../../shared/format.ts'
 import { compareRuns, type Comparison, type Difference, type MakeRun } from './compare-runs.ts'
 import { finishRun, type Outcome } from './outcome.ts'
 import { Progress } from './progress.ts'
@@ -126,7 +126,7 @@ async function networkFor(
 
 async function loadLab({ lab }: RunSpec): Promise<SubstituteProtocol | undefined> {
   if (lab === undefined) return undefined
-  const { loadSubstitute } = await import('../labs/load-lab.ts')
+  const { loadSubstitute } = await import('../../grading/lab/load-lab.ts')
   try {
     return await loadSubstitute(lab)
   } catch (error) {

@@ -1,6 +1,6 @@
 import type { Run, RunSpec } from '@peerlab/engine'
-import type { Context } from '../context.ts'
-import { columns, formatArgument, formatCount, formatMillis, formatNumber } from '../format.ts'
+import type { Context } from '../../shared/context.ts'
+import { columns, formatArgument, formatCount, formatMillis, formatNumber } from '../../shared/format.ts'
 import { typedLink } from '../scenarios/own-scenario.ts'
 import { chartLines, curvePoints } from './chart.ts'
 import type { Outcome } from './outcome.ts'

@@ -1,4 +1,4 @@
-import { CouldNotRun, WrongUse } from '../failure.ts'
+import { CouldNotRun, WrongUse } from '../../shared/failure.ts'
 
 /** `10-swarm/partners`: the run in which the student's code fails this task. Reports name runs so whose links are long. */
 const taskName = /^([\w-]+)\/([\w-]+)$/
@@ -10,10 +10,10 @@ const taskName = /^([\w-]+)\/([\w-]+)$/
 export async function linkOfTask<T extends string | undefined>(what: T): Promise<T | string> {
   const [, lab, task] = taskName.exec(what ?? '') ?? []
   if (lab === undefined || task === undefined) return what
-  const { namedLab } = await import('../labs/asked-lab.ts')
-  const { foldersOf } = await import('../labs/lab-folders.ts')
-  const { Grader } = await import('../grading/grader.ts')
-  const { fuzzerSeed, withFuzzer } = await import('../labs/with-fuzzer.ts')
+  const { namedLab } = await import('../../labs/asked-lab.ts')
+  const { foldersOf } = await import('../../grading/lab/lab-folders.ts')
+  const { Grader } = await import('../../grading/grader.ts')
+  const { fuzzerSeed, withFuzzer } = await import('../../grading/lab/with-fuzzer.ts')
   const manifest = fuzzerSeed(task) === undefined ? namedLab(lab) : withFuzzer(namedLab(lab), task)
   const { id, tasks } = manifest
   if (!tasks.some((each) => each.id === task)) {

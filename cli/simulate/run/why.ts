@@ -1,8 +1,8 @@
 import { Trace, type Run } from '@peerlab/engine'
 import { explainRumor, stepsAround, type Step } from '@peerlab/engine/measures'
-import type { Context } from '../context.ts'
-import { WrongUse } from '../failure.ts'
-import { formatMillis } from '../format.ts'
+import type { Context } from '../../shared/context.ts'
+import { WrongUse } from '../../shared/failure.ts'
+import { formatMillis } from '../../shared/format.ts'
 
 /** What `--why` asks for: why a node has a rumor, or misses it. */
 export interface WhyQuestion {

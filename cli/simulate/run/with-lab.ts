@@ -1,10 +1,10 @@
 import type { RunSpec } from '@peerlab/engine'
-import { WrongUse } from '../failure.ts'
+import { WrongUse } from '../../shared/failure.ts'
 
 /** The lab's full id; it must be one of this scenario. */
 export async function withLab(spec: RunSpec): Promise<RunSpec> {
   if (spec.lab === undefined) return spec
-  const { namedLab } = await import('../labs/asked-lab.ts')
+  const { namedLab } = await import('../../labs/asked-lab.ts')
   const { id, scenario, choosesRuns } = namedLab(spec.lab)
   if (choosesRuns) {
     throw new WrongUse(

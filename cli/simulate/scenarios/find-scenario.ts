@@ -1,7 +1,7 @@
 import { findScenario, scenarios, type Scenario } from '@peerlab/engine'
-import { WrongUse } from '../failure.ts'
-import { didYouMean } from '../suggest.ts'
-import { moduleScenarios } from './module-scenario.ts'
+import { WrongUse } from '../../shared/failure.ts'
+import { didYouMean } from '../../shared/suggest.ts'
+import { moduleScenarios } from '../../grading/lab/module-scenario.ts'
 
 /** The scenario that somebody typed. */
 export function scenarioNamed(id: string): Scenario {

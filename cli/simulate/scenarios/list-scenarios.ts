@@ -1,8 +1,8 @@
 import { allowed, formatParameter, scenarios, type Parameter, type Parameters, type Scenario } from '@peerlab/engine'
-import type { Context } from '../context.ts'
-import { columns, formatNumber } from '../format.ts'
+import type { Context } from '../../shared/context.ts'
+import { columns, formatNumber } from '../../shared/format.ts'
 import { scenarioNamed } from './find-scenario.ts'
-import { moduleScenarios } from './module-scenario.ts'
+import { moduleScenarios } from '../../grading/lab/module-scenario.ts'
 import { knownScenario, ownScenario } from './own-scenario.ts'
 
 export interface ListRequest {

@@ -12,12 +12,12 @@ import {
   type Observer,
   type RunSpec,
 } from '@peerlab/engine'
-import { bundleScenario, ScenarioFileProblem } from '../../course/scenarios/bundle-scenario.ts'
-import { scenarioIn } from '../../course/scenarios/scenario-in.ts'
-import { CouldNotRun, WrongUse } from '../failure.ts'
-import { keepModule } from '../keep-module.ts'
-import { didYouMean } from '../suggest.ts'
-import { moduleScenario } from './module-scenario.ts'
+import { bundleScenario, ScenarioFileProblem } from '../../../course/scenarios/bundle-scenario.ts'
+import { scenarioIn } from '../../../course/scenarios/scenario-in.ts'
+import { CouldNotRun, WrongUse } from '../../shared/failure.ts'
+import { keepModule } from '../../shared/keep-module.ts'
+import { didYouMean } from '../../shared/suggest.ts'
+import { moduleScenario } from '../../grading/lab/module-scenario.ts'
 import { patience } from './patience.ts'
 
 /** A scenario that was loaded from a file of the user's own. */

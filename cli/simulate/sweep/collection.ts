@@ -1,6 +1,6 @@
 import { defineScenario, findScenario, scenarios, type Data, type Scenario } from '@peerlab/engine'
 import { hash } from 'node:crypto'
-import { WrongUse } from '../failure.ts'
+import { WrongUse } from '../../shared/failure.ts'
 import { ExactSums } from './exact-sums.ts'
 import { eachLine, LineTooLong } from './lines.ts'
 import { isFailed, readRecord, type RunRecord } from './record.ts'

@@ -1,5 +1,5 @@
 import type { Scenario } from '@peerlab/engine'
-import { csvRows, type CsvValue } from '../formats/csv-cells.ts'
+import { csvRows, type CsvValue } from '../../shared/csv-cells.ts'
 import type { Group } from './statistics.ts'
 
 /** One row for each group and measure. What is not known is an empty cell. */

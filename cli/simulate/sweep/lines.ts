@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs'
-import { utf16Of } from '../../shared/decode-text.ts'
+import { utf16Of } from '../../../shared/decode-text.ts'
 
 /** No line of a sweep comes near it; a file of another kind may have no line breaks at all. */
 const maxLineBytes = 1 << 20

@@ -1,6 +1,6 @@
 import type { Parameter, Scenario } from '@peerlab/engine'
-import { WrongUse } from '../failure.ts'
-import { formatNumber } from '../format.ts'
+import { WrongUse } from '../../shared/failure.ts'
+import { formatNumber } from '../../shared/format.ts'
 import { readAssignments, readValue } from '../run/read-settings.ts'
 import { decimalRange, isWhole, parseDecimal, valuesOf } from './decimals.ts'
 

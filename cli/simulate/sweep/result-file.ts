@@ -13,15 +13,15 @@ import {
   writeSync,
 } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { writeAtomically } from '../../shared/write-atomically.ts'
-import { CouldNotRun, WrongUse } from '../failure.ts'
-import { readText } from '../../shared/read-text.ts'
-import { systemFailureIn } from '../system-failure.ts'
+import { writeAtomically } from '../../../shared/write-atomically.ts'
+import { CouldNotRun, WrongUse } from '../../shared/failure.ts'
+import { readText } from '../../../shared/read-text.ts'
+import { systemFailureIn } from '../../shared/system-failure.ts'
 import { eachLine, LineTooLong } from './lines.ts'
-import { Lock } from '../batch/lock.ts'
+import { Lock } from '../../shared/batch/lock.ts'
 import type { Plan } from './plan.ts'
 import { isBeginningOfLine, isFailed, readRecord } from './record.ts'
-import { isInShard, type Shard } from '../batch/shard.ts'
+import { isInShard, type Shard } from '../../shared/batch/shard.ts'
 import { Troubles } from './troubles.ts'
 
 /** What was in a file when a sweep took it up. */

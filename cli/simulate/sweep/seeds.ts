@@ -1,4 +1,4 @@
-import { WrongUse } from '../failure.ts'
+import { WrongUse } from '../../shared/failure.ts'
 import { maxRuns, tooManyRuns } from './ranges.ts'
 
 /** Both ends belong to it. */

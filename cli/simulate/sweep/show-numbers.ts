@@ -1,5 +1,5 @@
 import type { Measure } from '@peerlab/engine'
-import { formatNumber } from '../format.ts'
+import { formatNumber } from '../../shared/format.ts'
 import type { MeasureSummary } from './statistics.ts'
 
 /** How a measure is shown: shares in percent, all else as it is. */

@@ -1,9 +1,9 @@
 import type { Measure, Scenario } from '@peerlab/engine'
-import { formatNumber } from '../format.ts'
+import { formatNumber } from '../../shared/format.ts'
 import { plotData, type Mark, type PlotData } from './series.ts'
 import { plainNumber, shownAs } from './show-numbers.ts'
 import type { Group } from './statistics.ts'
-import { escapeMarkup } from '../../shared/escape-markup.ts'
+import { escapeMarkup } from '../../../shared/escape-markup.ts'
 import { element, line, text, ticks } from './svg.ts'
 import type { Shape } from './table.ts'
 

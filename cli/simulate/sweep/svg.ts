@@ -1,5 +1,5 @@
 /** Pieces of an SVG file. */
-import { escapeMarkup } from '../../shared/escape-markup.ts'
+import { escapeMarkup } from '../../../shared/escape-markup.ts'
 
 type Attributes = { readonly [name: string]: string | number | undefined }
 

@@ -1,6 +1,6 @@
 import type { Measure } from '@peerlab/engine'
-import type { Context } from '../context.ts'
-import { formatCount, formatNumber } from '../format.ts'
+import type { Context } from '../../shared/context.ts'
+import { formatCount, formatNumber } from '../../shared/format.ts'
 import { meanAndHalf, shownAs } from './show-numbers.ts'
 import type { Group } from './statistics.ts'
 

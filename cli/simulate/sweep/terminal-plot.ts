@@ -1,5 +1,5 @@
 import type { Curve, Measure } from '@peerlab/engine'
-import type { Context } from '../context.ts'
+import type { Context } from '../../shared/context.ts'
 import { chartWidth, dots, labelWidth, line, overlay, plotRows, type Scale } from '../run/chart.ts'
 import { plainNumber, shownAs } from './show-numbers.ts'
 import type { Mark, PlotData, Series } from './series.ts'

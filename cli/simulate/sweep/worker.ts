@@ -1,8 +1,8 @@
 /** Makes runs, one after the other, in a thread of its own: told their numbers, it answers with the lines for the file. */
 import { addScenario, ProtocolError, Run } from '@peerlab/engine'
 import { parentPort, workerData } from 'node:worker_threads'
-import { scenarioIn } from '../../course/scenarios/scenario-in.ts'
-import { formatNumber } from '../format.ts'
+import { scenarioIn } from '../../../course/scenarios/scenario-in.ts'
+import { formatNumber } from '../../shared/format.ts'
 import { resultOf } from '../run/outcome.ts'
 import { Plan, type SweepSpec } from './plan.ts'
 import { failedLine, finishedLine } from './record.ts'

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { systems } from '../../course/field-guide/index.ts'
-import { linkToRun, type System } from '../../course/field-guide/system.ts'
-import type { Context } from '../context.ts'
-import { WrongUse } from '../failure.ts'
-import { projectRoot } from '../project.ts'
-import { didYouMean } from '../suggest.ts'
+import { systems } from '../../../course/field-guide/index.ts'
+import { linkToRun, type System } from '../../../course/field-guide/system.ts'
+import type { Context } from '../../shared/context.ts'
+import { WrongUse } from '../../shared/failure.ts'
+import { projectRoot } from '../../shared/project.ts'
+import { didYouMean } from '../../shared/suggest.ts'
 
 export interface ListRequest {
   readonly id: string | undefined

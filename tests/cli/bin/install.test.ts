@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { projectRoot } from '../../cli/project.ts'
-import { runNpm } from '../../cli/run-npm.ts'
-import { newFolder } from './support/fakes.ts'
+import { projectRoot } from '../../../cli/shared/project.ts'
+import { runNpm } from '../../../cli/shared/run-npm.ts'
+import { newFolder } from '../support/fakes.ts'
 
 /** A project with our install script and one local dependency, so that npm needs no network. */
 function freshClone(): string {

@@ -3,10 +3,10 @@ import { once } from 'node:events'
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { linkOwnNode } from '../../cli/link-own-node.ts'
-import manifest from '../../cli/package.json' with { type: 'json' }
-import { newFolder } from './support/fakes.ts'
-import { launcher, peerlab, start } from './support/peerlab.ts'
+import { linkOwnNode } from '../../../cli/setup/link-own-node.ts'
+import manifest from '../../../cli/package.json' with { type: 'json' }
+import { newFolder } from '../support/fakes.ts'
+import { launcher, peerlab, start } from '../support/peerlab.ts'
 
 describe('the launcher', () => {
   it('does not depend on the project that the current folder belongs to', async () => {

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import { engineVersion, findScenario, fromLink, Run } from '@peerlab/engine'
 import { describe, expect, it } from 'vitest'
-import { call, peerlab, type How } from './support/peerlab.ts'
+import { call, peerlab, type How } from '../support/peerlab.ts'
 
 interface Result {
   readonly [key: string]: unknown

@@ -5,7 +5,7 @@ import { countLabs } from '../../../cli/class/counted-labs.ts'
 import type { Facts } from '../../../cli/class/facts.ts'
 import type { Mark } from '../../../cli/class/marks/mark.ts'
 import type { HandIn } from '../../../cli/class/submissions/hand-in.ts'
-import { findManifest } from '../../../cli/labs/manifest.ts'
+import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { handInOf, markOf, range, studentOf, termsOf } from '../support/class-data.ts'
 
 const marksOf = (...all: Mark[]): Facts['marks'] => ({ all, strangers: [], counted: [] })

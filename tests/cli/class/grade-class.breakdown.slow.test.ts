@@ -7,8 +7,8 @@ import { gradeClass } from '../../../cli/class/grade-class.ts'
 import type { Judge } from '../../../cli/class/judge.ts'
 import { readGrading } from '../../../cli/class/read-grading.ts'
 import type { LabReport } from '../../../cli/grading/report.ts'
-import { foldersOf } from '../../../cli/labs/lab-folders.ts'
-import { findManifest } from '../../../cli/labs/manifest.ts'
+import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
+import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { lenientJudge, listening, reportOf, writeFiles } from '../support/class.ts'
 
 const hello = findManifest('00-hello')

@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import type { ArenaResult, ArenaRow, ArenaTable, NodeSetup } from '@peerlab/engine/judging'
 import { expect, onTestFinished, test } from 'vitest'
-import { fileLimits, MeasuredSubject } from '../../cli/arena/measured-subject.ts'
-import { readFiles } from '../../cli/arena/read-files.ts'
-import { showResult } from '../../cli/arena/show-result.ts'
-import { toText } from '../../cli/grading/sandbox/plain-text.ts'
-import { labsFolder } from '../../cli/labs/lab-folders.ts'
-import { gossip, listening, writeFiles } from './support/class.ts'
+import { fileLimits, MeasuredSubject } from '../../../cli/simulate/arena/measured-subject.ts'
+import { readFiles } from '../../../cli/simulate/arena/read-files.ts'
+import { showResult } from '../../../cli/simulate/arena/show-result.ts'
+import { toText } from '../../../cli/grading/sandbox/plain-text.ts'
+import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
+import { gossip, listening, writeFiles } from '../support/class.ts'
 
 test('each file plays under the name of its file or folder, and no two under the same one', () => {
   const folder = mkdtempSync(join(tmpdir(), 'peerlab-arena-'))

@@ -13,10 +13,10 @@ import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { OutputFile } from '../../cli/export/output-file.ts'
-import { call } from './support/peerlab.ts'
-import { close } from './support/ports.ts'
-import { replaceBuiltin } from './support/replace-builtin.ts'
+import { OutputFile } from '../../../cli/shared/output-file.ts'
+import { call } from '../support/peerlab.ts'
+import { close } from '../support/ports.ts'
+import { replaceBuiltin } from '../support/replace-builtin.ts'
 
 let folder: string
 

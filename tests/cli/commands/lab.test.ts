@@ -2,12 +2,12 @@
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { checkTypes } from '../../cli/labs/check-types.ts'
-import { findManifest } from '../../cli/labs/manifest.ts'
-import { starterText } from '../../cli/labs/starter.ts'
+import { checkTypes } from '../../../cli/labs/check-types.ts'
+import { findManifest } from '../../../cli/grading/lab/manifest.ts'
+import { starterText } from '../../../cli/grading/lab/starter.ts'
 import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { projectRoot } from '../../cli/project.ts'
-import { CommandProcess, ending, start, type Ended } from './support/peerlab.ts'
+import { projectRoot } from '../../../cli/shared/project.ts'
+import { CommandProcess, ending, start, type Ended } from '../support/peerlab.ts'
 
 const workspace = mkdtempSync(join(tmpdir(), 'peerlab student '))
 const commands = new CommandProcess({ PEERLAB_WORKSPACE: workspace })

@@ -4,8 +4,8 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { findManifest } from '../../../cli/labs/manifest.ts'
-import { starterText } from '../../../cli/labs/starter.ts'
+import { findManifest } from '../../../cli/grading/lab/manifest.ts'
+import { starterText } from '../../../cli/grading/lab/starter.ts'
 import { call, ending, launcher, peerlab, start } from '../support/peerlab.ts'
 
 const live = ['live', 'gossip']

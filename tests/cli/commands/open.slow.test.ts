@@ -3,10 +3,10 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { projectRoot } from '../../cli/project.ts'
-import { entryOf, servesPeerlab } from '../../cli/start/running-server.ts'
-import { ending, peerlab, start } from './support/peerlab.ts'
-import { unusedPort } from './support/ports.ts'
+import { projectRoot } from '../../../cli/shared/project.ts'
+import { entryOf, servesPeerlab } from '../../../cli/present/start/running-server.ts'
+import { ending, peerlab, start } from '../support/peerlab.ts'
+import { unusedPort } from '../support/ports.ts'
 
 const link = 'peerlab:gossip?seed=7&fanout=2&do=crash@50~{"node":3}'
 const path = 'playground/gossip?seed=7;fanout=2;do=crash@50~%7B%22node%22:3%7D'
@@ -53,7 +53,7 @@ describe.concurrent('peerlab open', () => {
   it.each([
     ['these slides', `${projectRoot}slides/course.md`, true],
     ['a deck that was renamed', `${projectRoot}slides/03-gosip/slides.md`, false],
-    ['the slides of another folder', new URL('..', pathToFileURL(projectRoot)).pathname, false],
+    ['the slides of another folder', new URL('../..', pathToFileURL(projectRoot)).pathname, false],
   ])('tells %s', async (_, entry, isOurs) => {
     const server = await pageServer(`<meta property="slidev:entry" content="${entry}">`)
     const { port } = server.address() as AddressInfo

@@ -1,7 +1,7 @@
 import { scenarios } from '@peerlab/engine'
 import { describe, expect, it } from 'vitest'
-import { systems } from '../../course/field-guide/index.ts'
-import { call } from './support/peerlab.ts'
+import { systems } from '../../../course/field-guide/index.ts'
+import { call } from '../support/peerlab.ts'
 
 interface Entry {
   readonly id: string

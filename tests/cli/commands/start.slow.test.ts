@@ -1,11 +1,11 @@
 import { once } from 'node:events'
 import type { NetworkInterfaceInfo } from 'node:os'
 import { describe, expect, it, test } from 'vitest'
-import { isFree } from '../../cli/start/ports.ts'
-import { ownAddresses } from '../../cli/start/share.ts'
-import { labWorkPath } from '../../stage/messages.ts'
-import { ending, peerlab, start } from './support/peerlab.ts'
-import { close, listening, unusedPort } from './support/ports.ts'
+import { isFree } from '../../../cli/present/start/ports.ts'
+import { ownAddresses } from '../../../cli/present/start/share.ts'
+import { labWorkPath } from '../../../stage/messages.ts'
+import { ending, peerlab, start } from '../support/peerlab.ts'
+import { close, listening, unusedPort } from '../support/ports.ts'
 
 test('the room gets the address of a real network, and no virtual machine’s', () => {
   const adapter = (address: string, internal = false) =>

@@ -14,8 +14,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { ResultFile } from '../../cli/sweep/result-file.ts'
-import { call, ending, peerlab, start, type Ended } from './support/peerlab.ts'
+import { ResultFile } from '../../../cli/simulate/sweep/result-file.ts'
+import { call, ending, peerlab, start, type Ended } from '../support/peerlab.ts'
 
 let folder: string
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { call } from './support/peerlab.ts'
+import { call } from '../support/peerlab.ts'
 
 let folder: string
 beforeAll(() => {

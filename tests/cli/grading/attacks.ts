@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { foldersOf } from '../../../cli/labs/lab-folders.ts'
-import { findManifest } from '../../../cli/labs/manifest.ts'
-import { starterText } from '../../../cli/labs/starter.ts'
-import { projectRoot } from '../../../cli/project.ts'
+import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
+import { findManifest } from '../../../cli/grading/lab/manifest.ts'
+import { starterText } from '../../../cli/grading/lab/starter.ts'
+import { projectRoot } from '../../../cli/shared/project.ts'
 
 /** A submission that wants points which its honest part has not earned. That part is the starter: none. */
 export interface Attack {

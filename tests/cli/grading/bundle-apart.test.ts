@@ -2,7 +2,7 @@
 import { getEventListeners } from 'node:events'
 import { resolve } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { CouldNotRun } from '../../../cli/failure.ts'
+import { CouldNotRun } from '../../../cli/shared/failure.ts'
 import { Bundler } from '../../../cli/grading/bundle-apart.ts'
 import { LabProblem } from '../../../course/labs/lab-file.ts'
 import { onFakeMachine, programs, type Reaction } from '../support/fake-machine.ts'

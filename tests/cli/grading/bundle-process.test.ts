@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import type { BundleMessage, BundleOrder } from '../../../cli/grading/bundle-process.ts'
-import { stepName } from '../../../cli/grading/step-name.ts'
+import { stepName } from '../../../cli/grading/sandbox/step-name.ts'
 import { writeFiles } from '../support/class.ts'
 
 // The messages of this process belong to the test runner.

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { Grader, type GraderOptions, type Submission } from '../../../cli/grading/grader.ts'
 import type { LabReport } from '../../../cli/grading/report.ts'
-import { foldersOf } from '../../../cli/labs/lab-folders.ts'
+import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { gossip, writeFiles } from '../support/class.ts'
 import { onFakeMachine, question, type Machine } from '../support/fake-machine.ts'
 

@@ -6,9 +6,9 @@ import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { Grader, type Submission } from '../../../cli/grading/grader.ts'
 import type { LabReport, TaskReport } from '../../../cli/grading/report.ts'
-import { foldersOf } from '../../../cli/labs/lab-folders.ts'
-import { findManifest } from '../../../cli/labs/manifest.ts'
-import { projectRoot } from '../../../cli/project.ts'
+import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
+import { findManifest } from '../../../cli/grading/lab/manifest.ts'
+import { projectRoot } from '../../../cli/shared/project.ts'
 import { ending, start } from '../support/peerlab.ts'
 
 const manifest = findManifest('03-gossip')

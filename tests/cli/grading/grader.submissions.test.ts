@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { Grader, type Submission } from '../../../cli/grading/grader.ts'
-import { foldersOf } from '../../../cli/labs/lab-folders.ts'
+import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { gossip } from '../support/class.ts'
 
 const key = { bytes: new Uint8Array(32).fill(7), id: '01234567' }

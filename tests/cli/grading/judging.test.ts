@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { Judging, missingFile } from '../../../cli/grading/judging.ts'
 import type { TaskVerdict } from '../../../cli/grading/report.ts'
-import { findManifest } from '../../../cli/labs/manifest.ts'
+import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 
 const manifest = findManifest('03-gossip')

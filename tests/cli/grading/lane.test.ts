@@ -1,7 +1,7 @@
 /** A lane keeps one thread and one sandbox, and ends the one that takes too long. */
 import { rmSync } from 'node:fs'
 import { expect, onTestFinished, test } from 'vitest'
-import { folderOf } from '../../../cli/built-part.ts'
+import { folderOf } from '../../../cli/shared/built-part.ts'
 import { Grader } from '../../../cli/grading/grader.ts'
 import { Lane, type Outcome, type Patience } from '../../../cli/grading/lane.ts'
 import { sourcesOfPrograms } from '../../../cli/grading/programs/programs.ts'

@@ -1,8 +1,8 @@
 /** What a student sees who answers questions at a terminal. */
 import type { Question } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
-import { askEach } from '../../cli/labs/ask-questions.ts'
-import { listening } from './support/class.ts'
+import { askEach } from '../../../cli/labs/ask-questions.ts'
+import { listening } from '../support/class.ts'
 
 const questions: readonly Question[] = [
   { id: 'count', text: 'How many?', answer: '3', because: 'Three arrived.', replay: '' },

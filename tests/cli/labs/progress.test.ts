@@ -3,12 +3,12 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { askedLab } from '../../cli/labs/asked-lab.ts'
-import { readManifests, type Manifest } from '../../cli/labs/manifest.ts'
-import { nextTask, progressInWords } from '../../cli/labs/next-step.ts'
-import { ProgressFile } from '../../cli/labs/progress.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { gossip } from './support/class.ts'
+import { askedLab } from '../../../cli/labs/asked-lab.ts'
+import { readManifests, type Manifest } from '../../../cli/grading/lab/manifest.ts'
+import { nextTask, progressInWords } from '../../../cli/labs/next-step.ts'
+import { ProgressFile } from '../../../cli/labs/progress.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { gossip } from '../support/class.ts'
 
 let folder: string
 let progress: ProgressFile

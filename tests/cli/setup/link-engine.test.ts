@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { linkEngine } from '../../cli/link-engine.ts'
+import { linkEngine } from '../../../cli/setup/link-engine.ts'
 
 test('an update of Peerlab brings its new entries, but does not touch an engine that somebody has installed', () => {
   const packages = join(mkdtempSync(join(tmpdir(), 'peerlab-link-')), 'node_modules')

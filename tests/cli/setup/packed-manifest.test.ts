@@ -1,11 +1,11 @@
-/** How npx finds the command in a clone; tests/package/every-npm.test.ts tries it with several versions of npm. */
+/** How npx finds the command in a clone; tests/e2e/package/every-npm.slow.test.ts tries it with several versions of npm. */
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import cli from '../../cli/package.json' with { type: 'json' }
-import { projectRoot } from '../../cli/project.ts'
+import cli from '../../../cli/package.json' with { type: 'json' }
+import { projectRoot } from '../../../cli/shared/project.ts'
 
 let folder: string
 

@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, utimesSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
 import { afterEach, expect, onTestFinished, test } from 'vitest'
-import { builtPart, builtPartSync, folderOf } from '../../cli/built-part.ts'
-import { projectRoot } from '../../cli/project.ts'
-import { removeFolder } from '../../cli/remove-folder.ts'
+import { builtPart, builtPartSync, folderOf } from '../../../cli/shared/built-part.ts'
+import { projectRoot } from '../../../cli/shared/project.ts'
+import { removeFolder } from '../../../cli/shared/remove-folder.ts'
 
 const part = { name: `test-${process.pid}`, sources: ['LICENSE'] }
 const folder = folderOf(part)

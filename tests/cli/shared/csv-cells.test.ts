@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { csvCell, csvRows } from '../../../cli/formats/csv-cells.ts'
+import { csvCell, csvRows } from '../../../cli/shared/csv-cells.ts'
 import { cutText, safeLine, safeText } from '../../../shared/safe-text.ts'
 import { cases, fc } from '../../support/fast-check.ts'
-import { nastyText } from './nasty-text.ts'
+import { nastyText } from '../grading/formats/nasty-text.ts'
 
 /** RFC 4180, read as a spreadsheet reads it. */
 function parse(csv: string): string[][] {

@@ -6,8 +6,8 @@ import { join } from 'node:path'
 import * as engine from '@peerlab/engine'
 import * as judging from '@peerlab/engine/judging'
 import { afterAll, expect, test } from 'vitest'
-import { buildEngine } from '../../cli/engine-build.ts'
-import { removeFolder } from '../../cli/remove-folder.ts'
+import { buildEngine } from '../../../cli/shared/engine-build.ts'
+import { removeFolder } from '../../../cli/shared/remove-folder.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'peerlab-engine-build-'))
 afterAll(() => removeFolder(folder))

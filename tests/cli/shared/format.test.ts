@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { columns, excerpt, formatArgument, formatCount, formatMillis, formatShare } from '../../cli/format.ts'
-import { Output, type Stream } from '../../cli/output.ts'
-import { chartLines } from '../../cli/run/chart.ts'
-import { closest } from '../../cli/suggest.ts'
+import { columns, excerpt, formatArgument, formatCount, formatMillis, formatShare } from '../../../cli/shared/format.ts'
+import { Output, type Stream } from '../../../cli/shared/output.ts'
+import { chartLines } from '../../../cli/simulate/run/chart.ts'
+import { closest } from '../../../cli/shared/suggest.ts'
 
 function output({ isTTY = true, plain = false, columns = 80 } = {}): Output {
   return new Output({ isTTY, columns, write: () => true } as unknown as Stream, plain)

@@ -5,23 +5,23 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test, vi } from 'vitest'
-import { excerpt, formatCount, formatMillis, formatShare } from '../../cli/format.ts'
-import type * as Keep from '../../cli/keep-module.ts'
-import { linkEngine } from '../../cli/link-engine.ts'
-import { linkOwnNode } from '../../cli/link-own-node.ts'
-import type * as Roots from '../../cli/module-roots.ts'
-import { Output, type Stream } from '../../cli/output.ts'
-import manifest from '../../cli/package.json' with { type: 'json' }
-import type * as Project from '../../cli/project.ts'
-import { projectRoot } from '../../cli/project.ts'
-import { replacePath } from '../../shared/replace-path.ts'
-import { runNpm } from '../../cli/run-npm.ts'
-import { closest, closestNumbered } from '../../cli/suggest.ts'
-import { systemFailureIn } from '../../cli/system-failure.ts'
-import { filesOf, writeFiles } from './support/class.ts'
-import { replace, restoreAfterEach } from './support/fakes.ts'
-import { terminal } from './support/terminal.ts'
-import { beginWithLabs, inWorkspace, workspace } from './support/workspace.ts'
+import { excerpt, formatCount, formatMillis, formatShare } from '../../../cli/shared/format.ts'
+import type * as Keep from '../../../cli/shared/keep-module.ts'
+import { linkEngine } from '../../../cli/setup/link-engine.ts'
+import { linkOwnNode } from '../../../cli/setup/link-own-node.ts'
+import type * as Roots from '../../../cli/shared/module-roots.ts'
+import { Output, type Stream } from '../../../cli/shared/output.ts'
+import manifest from '../../../cli/package.json' with { type: 'json' }
+import type * as Project from '../../../cli/shared/project.ts'
+import { projectRoot } from '../../../cli/shared/project.ts'
+import { replacePath } from '../../../shared/replace-path.ts'
+import { runNpm } from '../../../cli/shared/run-npm.ts'
+import { closest, closestNumbered } from '../../../cli/shared/suggest.ts'
+import { systemFailureIn } from '../../../cli/shared/system-failure.ts'
+import { filesOf, writeFiles } from '../support/class.ts'
+import { replace, restoreAfterEach } from '../support/fakes.ts'
+import { terminal } from '../support/terminal.ts'
+import { beginWithLabs, inWorkspace, workspace } from '../support/workspace.ts'
 
 restoreAfterEach()
 beginWithLabs()
@@ -169,7 +169,9 @@ test('modules are in Peerlab, in the named packages that have its keyword, and i
 
 test('an installed Peerlab works in the nearest folder with labs, or else where it is called', async () => {
   // Node reads no TypeScript in node_modules.
-  const { code } = transformSync(readFileSync(join(projectRoot, 'cli', 'project.ts'), 'utf8'), { loader: 'ts' })
+  const { code } = transformSync(readFileSync(join(projectRoot, 'cli', 'shared', 'project.ts'), 'utf8'), {
+    loader: 'ts',
+  })
   const installed = 'node_modules/peerlab/cli/project.mjs'
   writeFiles(workspace, {
     [installed]: code,

@@ -1,6 +1,6 @@
 import { linkSync, symlinkSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { protectUserFiles } from '../../../cli/export/protect-files.ts'
+import { protectUserFiles } from '../../../cli/shared/protect-files.ts'
 import { filesOf, writeFiles } from '../support/class.ts'
 import { newFolder, restoreAfterEach } from '../support/fakes.ts'
 import { beginWithLabs, typed } from '../support/workspace.ts'

@@ -1,7 +1,7 @@
 import { closeSync, openSync, writeSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { systemFailureIn } from '../../cli/system-failure.ts'
-import { cases, fc } from '../support/fast-check.ts'
+import { systemFailureIn } from '../../../cli/shared/system-failure.ts'
+import { cases, fc } from '../../support/fast-check.ts'
 
 const path = '/a folder/päth/file.ts'
 

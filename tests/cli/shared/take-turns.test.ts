@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { takeTurns, type Work } from '../../cli/start/take-turns.ts'
+import { takeTurns, type Work } from '../../../cli/shared/take-turns.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())

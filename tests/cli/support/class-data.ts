@@ -1,10 +1,10 @@
 /** Small pieces of a class in memory: a test names only what matters to it. */
-import type { ClassTerms } from '../../../cli/class/class-terms.ts'
+import type { ClassTerms } from '../../../cli/class/marks/class-terms.ts'
 import type { Mark } from '../../../cli/class/marks/mark.ts'
 import type { Student } from '../../../cli/class/roster/student.ts'
 import { madeFolder, type Entry } from '../../../cli/class/submissions/entries.ts'
 import type { HandIn } from '../../../cli/class/submissions/hand-in.ts'
-import type { Failure } from '../../../cli/failure.ts'
+import type { Failure } from '../../../cli/shared/failure.ts'
 
 export const range = (length: number): number[] => Array.from({ length }, (_, i) => i)
 

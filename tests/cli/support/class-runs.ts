@@ -6,7 +6,7 @@ import { onTestFinished } from 'vitest'
 import { gradeClass } from '../../../cli/class/grade-class.ts'
 import { readGrading } from '../../../cli/class/read-grading.ts'
 import { setMark } from '../../../cli/class/set-mark.ts'
-import type { Context } from '../../../cli/context.ts'
+import type { Context } from '../../../cli/shared/context.ts'
 import { lenientJudge, listening } from './class.ts'
 import { changed, writeClass, type Changes, type Files } from './graded-class.ts'
 

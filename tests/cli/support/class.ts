@@ -2,10 +2,10 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { Writable } from 'node:stream'
 import type { Judge } from '../../../cli/class/judge.ts'
-import type { Context } from '../../../cli/context.ts'
+import type { Context } from '../../../cli/shared/context.ts'
 import { makeReport, type LabReport, type TaskVerdict } from '../../../cli/grading/report.ts'
-import { findManifest, type Manifest } from '../../../cli/labs/manifest.ts'
-import { Output } from '../../../cli/output.ts'
+import { findManifest, type Manifest } from '../../../cli/grading/lab/manifest.ts'
+import { Output } from '../../../cli/shared/output.ts'
 
 export const gossip = findManifest('03-gossip')
 

@@ -1,7 +1,7 @@
 import { vi } from 'vitest'
 import { Grader, type Submission } from '../../../cli/grading/grader.ts'
 import type { LabReport, TaskVerdict } from '../../../cli/grading/report.ts'
-import type { Manifest } from '../../../cli/labs/manifest.ts'
+import type { Manifest } from '../../../cli/grading/lab/manifest.ts'
 import { reportOf } from './class.ts'
 
 /** What a fake grader finds. Each task without a verdict passes. */

@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
 import threads from 'node:worker_threads'
 import { afterEach, beforeEach, onTestFinished, vi } from 'vitest'
-import type { Failure } from '../../../cli/failure.ts'
+import type { Failure } from '../../../cli/shared/failure.ts'
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 

@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path'
 import { marksOf } from '../../../cli/class/marks/marks.ts'
 import { readGrading } from '../../../cli/class/read-grading.ts'
 import type { GradingRequest } from '../../../cli/class/remembered.ts'
-import { filledSheet } from '../../../cli/class/sheets/fill-sheet.ts'
-import { findManifest } from '../../../cli/labs/manifest.ts'
+import { filledSheet } from '../../../cli/class/outputs/fill-sheet.ts'
+import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { gossip, reportOf } from './class.ts'
 
 /** By path: what is in a file, and when it was written, in ms since 1970. */

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { onTestFinished } from 'vitest'
-import { moduleRoots } from '../../../cli/module-roots.ts'
+import { moduleRoots } from '../../../cli/shared/module-roots.ts'
 import { writeFiles } from './class.ts'
 
 /** Until the end of the test, Peerlab knows one more folder with modules, which has these files. */

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { Writable } from 'node:stream'
 import { fileURLToPath } from 'node:url'
 import { runCommandLine } from '../../../cli/main.ts'
-import { Output } from '../../../cli/output.ts'
+import { Output } from '../../../cli/shared/output.ts'
 
 export const launcher = fileURLToPath(new URL('../../../cli/bin/peerlab.js', import.meta.url))
 

@@ -1,5 +1,5 @@
-import type { Context } from '../../../cli/context.ts'
-import { Output, type Stream } from '../../../cli/output.ts'
+import type { Context } from '../../../cli/shared/context.ts'
+import { Output, type Stream } from '../../../cli/shared/output.ts'
 
 export interface TerminalOptions {
   /** Default: false, a file or a pipe. */

@@ -9,9 +9,9 @@ import { join } from 'node:path'
 import { afterEach, beforeEach } from 'vitest'
 import type * as Progress from '../../../cli/labs/progress.ts'
 import type * as Main from '../../../cli/main.ts'
-import { findManifest } from '../../../cli/labs/manifest.ts'
-import { starterText } from '../../../cli/labs/starter.ts'
-import { projectRoot } from '../../../cli/project.ts'
+import { findManifest } from '../../../cli/grading/lab/manifest.ts'
+import { starterText } from '../../../cli/grading/lab/starter.ts'
+import { projectRoot } from '../../../cli/shared/project.ts'
 import { terminal, type TerminalOptions } from './terminal.ts'
 
 const command = new URL('../../../cli/', import.meta.url).href

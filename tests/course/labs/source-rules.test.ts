@@ -7,8 +7,8 @@ import { bundleLab, bundleScript } from '../../../course/labs/bundle.ts'
 import { compile } from '../../../slides/practice/compile.ts'
 import { loadCode } from '../../../slides/practice/load-code.ts'
 import { readLabCode } from '../../../stage/lab-code.ts'
-import { writeFiles } from '../support/class.ts'
-import { newFolder } from '../support/fakes.ts'
+import { writeFiles } from '../../cli/support/class.ts'
+import { newFolder } from '../../cli/support/fakes.ts'
 
 type Files = { readonly [path: string]: string }
 

@@ -4,8 +4,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { maxPoints, type Manifest } from '../../course/labs/manifest.ts'
-import { blobId, findStarter } from '../../course/labs/starter.ts'
+import { maxPoints, type Manifest } from '../../../course/labs/manifest.ts'
+import { blobId, findStarter } from '../../../course/labs/starter.ts'
 
 const starter = '// Zoë\nexport {}\n'
 

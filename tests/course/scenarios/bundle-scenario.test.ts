@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
-import { bundleScenario, ScenarioFileProblem, type Place } from '../../course/scenarios/bundle-scenario.ts'
+import { bundleScenario, ScenarioFileProblem, type Place } from '../../../course/scenarios/bundle-scenario.ts'
 
 function folderWith(files: { readonly [path: string]: string | Buffer }): string {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'peerlab-own-')))

@@ -1,7 +1,7 @@
 /** Which export of somebody's own module is its scenario. */
 import { findScenario } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { scenarioIn } from '../../course/scenarios/scenario-in.ts'
+import { scenarioIn } from '../../../course/scenarios/scenario-in.ts'
 
 const [gossip, hello] = [findScenario('gossip'), findScenario('hello')]
 const helpers = { size: 7, none: null, make: () => 1, half: { create: () => 1 }, otherHalf: { parameters: {} } }

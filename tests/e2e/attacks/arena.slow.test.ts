@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { applyMistake, type ArenaResult, type ArenaRow, type Mistake } from '@peerlab/engine/judging'
 import { afterAll, expect, test } from 'vitest'
-import { bundleFiles } from '../../cli/arena/bundle-files.ts'
-import { playArena, type ArenaEntry } from '../../cli/arena/play-arena.ts'
-import { foldersOf } from '../../cli/labs/lab-folders.ts'
-import { findManifest } from '../../cli/labs/manifest.ts'
-import { starterText } from '../../cli/labs/starter.ts'
+import { bundleFiles } from '../../../cli/simulate/arena/bundle-files.ts'
+import { playArena, type ArenaEntry } from '../../../cli/simulate/arena/play-arena.ts'
+import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
+import { findManifest } from '../../../cli/grading/lab/manifest.ts'
+import { starterText } from '../../../cli/grading/lab/starter.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'peerlab-arena-test-'))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -3,10 +3,10 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileS
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { Grader } from '../../cli/grading/grader.ts'
-import { foldersOf } from '../../cli/labs/lab-folders.ts'
-import { findManifest } from '../../cli/labs/manifest.ts'
-import { attacks, shortTimeout } from '../cli/grading/attacks.ts'
+import { Grader } from '../../../cli/grading/grader.ts'
+import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
+import { findManifest } from '../../../cli/grading/lab/manifest.ts'
+import { attacks, shortTimeout } from '../../cli/grading/attacks.ts'
 
 const manifest = findManifest('03-gossip')
 const tasks = ['deliver', 'ttl']

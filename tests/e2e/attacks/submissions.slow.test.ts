@@ -3,10 +3,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, expect, test } from 'vitest'
-import { Grader, type Submission } from '../../cli/grading/grader.ts'
-import type { LabReport } from '../../cli/grading/report.ts'
-import { foldersOf } from '../../cli/labs/lab-folders.ts'
-import { findManifest } from '../../cli/labs/manifest.ts'
+import { Grader, type Submission } from '../../../cli/grading/grader.ts'
+import type { LabReport } from '../../../cli/grading/report.ts'
+import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
+import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 
 const grader = new Grader({ key: { bytes: new TextEncoder().encode('a key of the tests'), id: '00000000' } })
 afterAll(() => grader.close())

@@ -1,13 +1,13 @@
 /** A comparison on a slide of the gossip deck: two runs of one seed side by side. */
 import { fromLink, Run, Trace, type RunSpec, type TracedEvent } from '@peerlab/engine'
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest'
-import { clock, strings } from '../../slides/theme/player/strings.ts'
-import type { StageState } from '../../slides/theme/stage-client/stage-state.ts'
-import { demoEntry } from '../../stage/messages.ts'
-import { eventually, frames } from './support/demo.ts'
-import { slideWith } from './support/slides.ts'
-import { UntouchedDemo } from './support/untouched-demo.ts'
-import { Visitor } from './support/visitor.ts'
+import { clock, strings } from '../../../slides/theme/player/strings.ts'
+import type { StageState } from '../../../slides/theme/stage-client/stage-state.ts'
+import { demoEntry } from '../../../stage/messages.ts'
+import { eventually, frames } from '../support/demo.ts'
+import { slideWith } from '../support/slides.ts'
+import { UntouchedDemo } from '../support/untouched-demo.ts'
+import { Visitor } from '../support/visitor.ts'
 
 /** What the slide compares: the same set and seed, push and push-pull. */
 const wanted = /<Compare [^>]*label: 'push-pull'/

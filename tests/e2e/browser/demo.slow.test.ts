@@ -2,11 +2,11 @@
 import { findScenario, readLink, Run, toLink } from '@peerlab/engine'
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest'
-import { clock, strings } from '../../slides/theme/player/strings.ts'
-import { eventually, frames, ShownDemo, slideNumber } from './support/demo.ts'
-import { slideWith } from './support/slides.ts'
-import { UntouchedDemo } from './support/untouched-demo.ts'
-import { Visitor } from './support/visitor.ts'
+import { clock, strings } from '../../../slides/theme/player/strings.ts'
+import { eventually, frames, ShownDemo, slideNumber } from '../support/demo.ts'
+import { slideWith } from '../support/slides.ts'
+import { UntouchedDemo } from '../support/untouched-demo.ts'
+import { Visitor } from '../support/visitor.ts'
 
 const { states, parameters, measures } = findScenario('gossip')
 const labelOf = (id: string): string => states.find((state) => state.id === id)!.label

@@ -3,11 +3,11 @@ import type { Server } from 'node:http'
 import { Run } from '@peerlab/engine'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { createContext } from '../../cli/context.ts'
-import { builtDemos } from '../../cli/start/build-decks.ts'
-import { serveStatic } from '../support/static-server.ts'
-import { eventually } from './support/demo.ts'
-import { launchBrowser } from './support/launch-browser.ts'
+import { createContext } from '../../../cli/shared/context.ts'
+import { builtDemos } from '../../../cli/present/start/build-decks.ts'
+import { serveStatic } from '../../support/static-server.ts'
+import { eventually } from '../support/demo.ts'
+import { launchBrowser } from '../support/launch-browser.ts'
 
 let site: { readonly url: string; readonly server: Server }
 let browser: Browser

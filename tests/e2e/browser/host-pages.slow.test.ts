@@ -5,16 +5,16 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Browser, FrameLocator, Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
-import { createContext } from '../../cli/context.ts'
-import { builtDemos } from '../../cli/start/build-decks.ts'
-import { strings } from '../../slides/theme/player/strings.ts'
-import { call } from '../cli/support/peerlab.ts'
-import { serveStatic } from '../support/static-server.ts'
-import { eventually } from './support/demo.ts'
-import { launchBrowser } from './support/launch-browser.ts'
+import { createContext } from '../../../cli/shared/context.ts'
+import { builtDemos } from '../../../cli/present/start/build-decks.ts'
+import { strings } from '../../../slides/theme/player/strings.ts'
+import { call } from '../../cli/support/peerlab.ts'
+import { serveStatic } from '../../support/static-server.ts'
+import { eventually } from '../support/demo.ts'
+import { launchBrowser } from '../support/launch-browser.ts'
 
 const directory = mkdtempSync(join(tmpdir(), 'peerlab-host-'))
-const docs = readFileSync(new URL('../../docs/embedding.md', import.meta.url), 'utf8')
+const docs = readFileSync(new URL('../../../docs/embedding.md', import.meta.url), 'utf8')
 const documentedPolicy = /`Content-Security-Policy: ([^`]+)`/.exec(docs)![1]!
 
 let blog: Awaited<ReturnType<typeof serveStatic>>
@@ -22,7 +22,7 @@ let course: typeof blog
 let browser: Browser
 
 beforeAll(async () => {
-  const own = fileURLToPath(new URL('../../cli/init/new-module/scenarios/new-module.ts', import.meta.url))
+  const own = fileURLToPath(new URL('../../../cli/setup/init/new-module/scenarios/new-module.ts', import.meta.url))
   for (const [name, scenario] of Object.entries({ gossip: 'gossip', own })) {
     const { code, stderr } = await call(['export', 'element', scenario, '--out', join(directory, `${name}.js`)])
     if (code !== 0) throw new Error(stderr)

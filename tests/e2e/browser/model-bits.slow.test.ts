@@ -3,8 +3,8 @@ import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import type { Browser } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { hashModels } from '../support/model-draws.ts'
-import { launchBrowser } from './support/launch-browser.ts'
+import { hashModels } from '../../support/model-draws.ts'
+import { launchBrowser } from '../support/launch-browser.ts'
 
 let browser: Browser
 
@@ -16,7 +16,7 @@ afterAll(() => browser?.close())
 
 test('a page computes the hashes of draws that Node computes', async () => {
   const bundle = await build({
-    entryPoints: [fileURLToPath(new URL('../support/model-draws.ts', import.meta.url))],
+    entryPoints: [fileURLToPath(new URL('../../support/model-draws.ts', import.meta.url))],
     bundle: true,
     write: false,
     format: 'iife',

@@ -4,7 +4,7 @@ import { Run, type RunSpec } from '@peerlab/engine'
 import { build } from 'esbuild'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { launchBrowser } from './support/launch-browser.ts'
+import { launchBrowser } from '../support/launch-browser.ts'
 
 const specs: readonly RunSpec[] = [
   { scenario: 'gossip', seed: 7 },
@@ -45,7 +45,7 @@ let engine = ''
 
 beforeAll(async () => {
   const bundle = await build({
-    entryPoints: [fileURLToPath(new URL('../../engine/index.ts', import.meta.url))],
+    entryPoints: [fileURLToPath(new URL('../../../engine/index.ts', import.meta.url))],
     bundle: true,
     write: false,
     format: 'iife',

@@ -5,10 +5,10 @@ import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { eventually } from './support/demo.ts'
-import { launchBrowser } from './support/launch-browser.ts'
+import { eventually } from '../support/demo.ts'
+import { launchBrowser } from '../support/launch-browser.ts'
 
-const folder = fileURLToPath(new URL('../../slides/theme/sandbox/', import.meta.url))
+const folder = fileURLToPath(new URL('../../../slides/theme/sandbox/', import.meta.url))
 /** What a page of the site, or code in its sandbox, asked the server for. */
 const asked: string[] = []
 let server: Server

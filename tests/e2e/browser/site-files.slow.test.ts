@@ -3,9 +3,9 @@ import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join, resolve, sep } from 'node:path'
 import { beforeAll, expect, inject, test } from 'vitest'
-import { notesPath } from '../../stage/messages.ts'
+import { notesPath } from '../../../stage/messages.ts'
 
-const root = resolve(import.meta.dirname, '..', '..')
+const root = resolve(import.meta.dirname, '..', '..', '..')
 const folder = inject('siteFolder')
 let files: readonly string[] = []
 

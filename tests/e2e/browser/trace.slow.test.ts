@@ -4,10 +4,10 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { call, ending, start } from '../cli/support/peerlab.ts'
-import { unusedPort } from '../cli/support/ports.ts'
-import { ShownDemo } from './support/demo.ts'
-import { Visitor } from './support/visitor.ts'
+import { call, ending, start } from '../../cli/support/peerlab.ts'
+import { unusedPort } from '../../cli/support/ports.ts'
+import { ShownDemo } from '../support/demo.ts'
+import { Visitor } from '../support/visitor.ts'
 
 // A test can send no Ctrl-C on Windows.
 test.skipIf(process.platform === 'win32')('a trace is on the screen until its server is stopped', async () => {

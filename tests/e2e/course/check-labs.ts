@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { checkCourse } from '../../cli/course/check-course.ts'
-import { readManifests } from '../../cli/labs/manifest.ts'
+import { checkCourse } from '../../../cli/labs/course/check-course.ts'
+import { readManifests } from '../../../cli/grading/lab/manifest.ts'
 
 /** The author's gate for each second lab, from the first or the second on: two files, so that two processes share the labs. */
 export function testLabs(from: 0 | 1): void {

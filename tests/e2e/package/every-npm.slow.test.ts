@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import cli from '../../cli/package.json' with { type: 'json' }
-import { readPackedManifest, writeManifest } from '../../cli/packed-manifest.ts'
-import { projectRoot } from '../../cli/project.ts'
-import project from '../../package.json' with { type: 'json' }
+import cli from '../../../cli/package.json' with { type: 'json' }
+import { readPackedManifest, writeManifest } from '../../../cli/setup/packed-manifest.ts'
+import { projectRoot } from '../../../cli/shared/project.ts'
+import project from '../../../package.json' with { type: 'json' }
 
 /** One of each group that treats `--allow-git` in its own way. */
 const npms = ['10.9.11', '11.12.1', '12.2.3']

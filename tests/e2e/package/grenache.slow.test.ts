@@ -3,11 +3,11 @@ import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
-import { projectRoot } from '../../cli/project.ts'
-import { runNpm } from '../../cli/run-npm.ts'
-import { freePort } from '../../cli/start/ports.ts'
-import type * as Sample from '../../course/field-guide/code/grenache.ts'
-import { newFolder } from '../cli/support/fakes.ts'
+import { projectRoot } from '../../../cli/shared/project.ts'
+import { runNpm } from '../../../cli/shared/run-npm.ts'
+import { freePort } from '../../../cli/present/start/ports.ts'
+import type * as Sample from '../../../course/field-guide/code/grenache.ts'
+import { newFolder } from '../../cli/support/fakes.ts'
 
 async function installSample(): Promise<typeof Sample> {
   const directory = newFolder()

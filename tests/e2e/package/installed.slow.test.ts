@@ -22,16 +22,16 @@ import { gunzipSync } from 'node:zlib'
 import { publint } from 'publint'
 import { formatMessage } from 'publint/utils'
 import { afterAll, beforeAll, describe, expect, inject, it, onTestFinished } from 'vitest'
-import { projectRoot } from '../../cli/project.ts'
-import project from '../../package.json' with { type: 'json' }
-import { recordedFile } from '../../recording/name-of.ts'
-import { unpack } from '../../recording/pack.ts'
-import { shownRuns } from '../../recording/shown-runs.ts'
-import { answerInstall } from '../../stage/install-page.ts'
-import { pagesOf } from '../browser/support/pdf.ts'
-import { unzipTo, Workbench } from '../cli/graders/platforms.ts'
-import { unusedPort } from '../cli/support/ports.ts'
-import { findBrowser } from '../support/find-browser.ts'
+import { projectRoot } from '../../../cli/shared/project.ts'
+import project from '../../../package.json' with { type: 'json' }
+import { recordedFile } from '../../../recording/name-of.ts'
+import { unpack } from '../../../recording/pack.ts'
+import { shownRuns } from '../../../recording/shown-runs.ts'
+import { answerInstall } from '../../../stage/install-page.ts'
+import { pagesOf } from '../support/pdf.ts'
+import { unzipTo, Workbench } from '../../cli/class/platforms/platforms.ts'
+import { unusedPort } from '../../cli/support/ports.ts'
+import { findBrowser } from '../../support/find-browser.ts'
 import { findDeadLinks } from './dead-links.ts'
 
 const typescript = join(projectRoot, 'node_modules', 'typescript', 'bin', 'tsc')
@@ -88,7 +88,7 @@ beforeAll(() => {
   packed = packedIn(folder)
   otherPackages = emptyFolder('other packages')
   for (const script of ['pack-engine.ts', 'pack-slidev.ts'])
-    execFileSync(process.execPath, [join(projectRoot, 'cli', 'packaging', script), otherPackages])
+    execFileSync(process.execPath, [join(projectRoot, 'cli', 'setup', 'packaging', script), otherPackages])
 }, 1_800_000)
 
 const tarballOf = (name: string): string =>
@@ -151,7 +151,7 @@ describe('Peerlab, installed from git as it is, with nothing to build', () => {
     // npm clones it several times, and git would compress all files again each time.
     run(repository, 'git', 'config', 'core.compression', '0')
     run(repository, 'git', 'config', 'pack.window', '0')
-    run(projectRoot, process.execPath, 'cli/packaging/pack-branch.ts', '--repository', repository, packed)
+    run(projectRoot, process.execPath, 'cli/setup/packaging/pack-branch.ts', '--repository', repository, packed)
     folder = emptyFolder('Kurs #2, 100%, Übung 1')
     run(folder, 'npm', 'install', '--allow-git=all', `git+${pathToFileURL(repository).href}#package`)
   }, 1_800_000)
@@ -290,7 +290,7 @@ describe('a command that needs optional packages', () => {
 })
 
 it("is installed without a network, by the commands that the leader's computer shows", async () => {
-  run(projectRoot, process.execPath, 'cli/packaging/pack-offline.ts', '--to', place, packed)
+  run(projectRoot, process.execPath, 'cli/setup/packaging/pack-offline.ts', '--to', place, packed)
   /** What npm would want from a registry. */
   const missing: string[] = []
   const server = createServer((request, response) => {

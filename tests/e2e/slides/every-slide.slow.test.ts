@@ -1,8 +1,8 @@
 /** Every slide of the built course, in a browser. */
 import { afterAll, beforeAll, expect, inject, test } from 'vitest'
-import { bringAxe } from '../browser/support/axe.ts'
-import { slidesOf } from '../browser/support/slides.ts'
-import { schemes, Visitor } from '../browser/support/visitor.ts'
+import { bringAxe } from '../support/axe.ts'
+import { slidesOf } from '../support/slides.ts'
+import { schemes, Visitor } from '../support/visitor.ts'
 import { walk, type WalkedDemo } from './walk.ts'
 
 let visitor: Visitor

@@ -2,11 +2,11 @@
 import { findScenario, readLink } from '@peerlab/engine'
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest'
-import { strings } from '../../slides/theme/player/strings.ts'
-import { eventually, frames, ShownDemo, slideNumber } from '../browser/support/demo.ts'
-import { slideWith } from '../browser/support/slides.ts'
-import { UntouchedDemo } from '../browser/support/untouched-demo.ts'
-import { Visitor } from '../browser/support/visitor.ts'
+import { strings } from '../../../slides/theme/player/strings.ts'
+import { eventually, frames, ShownDemo, slideNumber } from '../support/demo.ts'
+import { slideWith } from '../support/slides.ts'
+import { UntouchedDemo } from '../support/untouched-demo.ts'
+import { Visitor } from '../support/visitor.ts'
 
 const { parameters } = findScenario('gossip')
 

@@ -2,13 +2,13 @@
 import { engineVersion, readLink, scenarios } from '@peerlab/engine'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest'
-import { strings } from '../../slides/theme/player/strings.ts'
-import { faultsOf } from '../browser/support/axe.ts'
-import { eventually, frames, ShownDemo } from '../browser/support/demo.ts'
-import { pagesOf } from '../browser/support/pdf.ts'
-import { slidesOf, slideWith } from '../browser/support/slides.ts'
-import { misfitsOf, networkShare, smallScreens } from '../browser/support/small-screens.ts'
-import { schemes, Visitor, type Scheme } from '../browser/support/visitor.ts'
+import { strings } from '../../../slides/theme/player/strings.ts'
+import { faultsOf } from '../support/axe.ts'
+import { eventually, frames, ShownDemo } from '../support/demo.ts'
+import { pagesOf } from '../support/pdf.ts'
+import { slidesOf, slideWith } from '../support/slides.ts'
+import { misfitsOf, networkShare, smallScreens } from '../support/small-screens.ts'
+import { schemes, Visitor, type Scheme } from '../support/visitor.ts'
 
 let visitor: Visitor
 /** For all tests that do not say how a page begins: to load the decks takes three seconds of the processor. */

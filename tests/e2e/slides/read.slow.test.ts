@@ -1,15 +1,15 @@
 /** The course to read alone: what its first page and a module do for somebody with a phone, a keyboard or a screen reader. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { createContext } from '../../cli/context.ts'
-import { builtRead } from '../../cli/start/build-decks.ts'
-import { fanoutTwo } from '../../slides/03-gossip/predictions.ts'
-import { strings } from '../../slides/read/strings.ts'
-import { serveStatic } from '../support/static-server.ts'
-import { faultsOf } from '../browser/support/axe.ts'
-import { eventually } from '../browser/support/demo.ts'
-import { misfitsOf, smallScreens } from '../browser/support/small-screens.ts'
-import { Visitor } from '../browser/support/visitor.ts'
+import { createContext } from '../../../cli/shared/context.ts'
+import { builtRead } from '../../../cli/present/start/build-decks.ts'
+import { fanoutTwo } from '../../../slides/03-gossip/predictions.ts'
+import { strings } from '../../../slides/read/strings.ts'
+import { serveStatic } from '../../support/static-server.ts'
+import { faultsOf } from '../support/axe.ts'
+import { eventually } from '../support/demo.ts'
+import { misfitsOf, smallScreens } from '../support/small-screens.ts'
+import { Visitor } from '../support/visitor.ts'
 
 let site: Awaited<ReturnType<typeof serveStatic>>
 let visitor: Visitor

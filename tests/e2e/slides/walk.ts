@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
-import { byWcag, seriousFaults } from '../browser/support/axe.ts'
-import type { Scheme } from '../browser/support/visitor.ts'
+import { byWcag, seriousFaults } from '../support/axe.ts'
+import type { Scheme } from '../support/visitor.ts'
 
 /** What was found on a slide of the built course. */
 export interface Walked {

@@ -4,9 +4,9 @@ import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } 
 import type { ChildProcess } from 'node:child_process'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { findManifest } from '../../../cli/labs/manifest.ts'
-import { starterText } from '../../../cli/labs/starter.ts'
-import { projectRoot } from '../../../cli/project.ts'
+import { findManifest } from '../../../cli/grading/lab/manifest.ts'
+import { starterText } from '../../../cli/grading/lab/starter.ts'
+import { projectRoot } from '../../../cli/shared/project.ts'
 import { ending, peerlab, start, type Ended } from '../../cli/support/peerlab.ts'
 import { unusedPort } from '../../cli/support/ports.ts'
 

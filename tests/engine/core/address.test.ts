@@ -8,8 +8,8 @@ import {
   type Host,
 } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { deviateFromUniform, fairDeviate } from '../support/chi-square.ts'
-import { journal, node, received, silent, startedSimulation } from '../support/nodes.ts'
+import { deviateFromUniform, fairDeviate } from '../../support/chi-square.ts'
+import { journal, node, received, silent, startedSimulation } from '../../support/nodes.ts'
 
 const anywhere = 12_345 as Address
 

@@ -13,10 +13,10 @@ import {
   type Spans,
 } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { Chatter } from '../support/chatter.ts'
-import { changesOf, firstSpans } from '../support/churn.ts'
-import { silent, startedSimulation } from '../support/nodes.ts'
-import { summarize } from '../support/statistics.ts'
+import { Chatter } from '../../support/chatter.ts'
+import { changesOf, firstSpans } from '../../support/churn.ts'
+import { silent, startedSimulation } from '../../support/nodes.ts'
+import { summarize } from '../../support/statistics.ts'
 
 interface Shape {
   readonly spans: Spans

@@ -1,6 +1,6 @@
 import { CounterHash, threefryBlock } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { deviateFromUniform, fairDeviate, tally } from '../support/chi-square.ts'
+import { deviateFromUniform, fairDeviate, tally } from '../../support/chi-square.ts'
 
 /** From kat_vectors of Random123 (Salmon et al., SC 2011): `threefry2x32 20 ctr0 ctr1 key0 key1 out0 out1`. */
 const vectors = [

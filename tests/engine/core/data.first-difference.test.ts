@@ -1,7 +1,7 @@
 import { copyData, firstDifference } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { fc } from '../support/fast-check.ts'
-import { plainData, spelled } from '../support/plain-data.ts'
+import { fc } from '../../support/fast-check.ts'
+import { plainData, spelled } from '../../support/plain-data.ts'
 
 describe('firstDifference', () => {
   test('finds none between a value and its copy', () => {

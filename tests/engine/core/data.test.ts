@@ -1,8 +1,8 @@
 import vm from 'node:vm'
 import { copyData, NotPlainData } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { fc } from '../support/fast-check.ts'
-import { plainData, spelled } from '../support/plain-data.ts'
+import { fc } from '../../support/fast-check.ts'
+import { plainData, spelled } from '../../support/plain-data.ts'
 
 /** A function makes each value, so that a getter or a trap is fresh in every test. */
 const refused: readonly (readonly [name: string, make: () => unknown, message: string])[] = [

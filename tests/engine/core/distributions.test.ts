@@ -1,7 +1,7 @@
 import { deriveStream, exponential, gamma, pareto, poisson, weibull } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { gammaDeviate, weibullScale } from '../../engine/core/distributions.ts'
-import { summarize } from '../support/statistics.ts'
+import { gammaDeviate, weibullScale } from '../../../engine/core/distributions.ts'
+import { summarize } from '../../support/statistics.ts'
 
 const draws = 40_000
 

@@ -1,8 +1,8 @@
 import { encodedSize } from '@peerlab/engine'
 import { decode, encode } from 'cborg'
 import { expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { plainData } from '../support/plain-data.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { plainData } from '../../support/plain-data.ts'
 
 test('is the length of the bytes that the value becomes, and they become the value again', () => {
   fc.assert(

@@ -9,8 +9,8 @@ import {
   type LatencyModel,
 } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { checkText, describe as describeValue } from '../../engine/core/errors.ts'
-import { node, say, silent, startedSimulation, talker } from '../support/nodes.ts'
+import { checkText, describe as describeValue } from '../../../engine/core/errors.ts'
+import { node, say, silent, startedSimulation, talker } from '../../support/nodes.ts'
 
 describe('a simulation refuses, with name, value and range,', () => {
   test.each([undefined, null, NaN, -1, 1.5, Infinity, '7', 2 ** 53])('the seed %s', (seed) => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { EventQueue } from '../../engine/core/event-queue.ts'
-import { fc } from '../support/fast-check.ts'
+import { EventQueue } from '../../../engine/core/event-queue.ts'
+import { fc } from '../../support/fast-check.ts'
 
 interface Entry {
   readonly time: number

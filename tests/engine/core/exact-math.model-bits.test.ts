@@ -4,7 +4,7 @@
  * that links to runs with it lead elsewhere now.
  */
 import { expect, test } from 'vitest'
-import { hashModels } from '../support/model-draws.ts'
+import { hashModels } from '../../support/model-draws.ts'
 
 test('every model draws the bits that it has always drawn', () => {
   expect(hashModels()).toEqual({

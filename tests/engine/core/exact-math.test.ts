@@ -1,7 +1,7 @@
 import { exp, gamma, ln, pow } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { FixedPoint, ulpsBetween } from '../support/fixed-point.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { FixedPoint, ulpsBetween } from '../../support/fixed-point.ts'
 
 /** Any finite double over 0, each exponent equally likely; subnormals as well. */
 const positive = fc

@@ -8,9 +8,9 @@ import {
   type Message,
 } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { node } from '../support/nodes.ts'
-import { script, ScriptedRun, snapshot, transcript } from '../support/scripts.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { node } from '../../support/nodes.ts'
+import { script, ScriptedRun, snapshot, transcript } from '../../support/scripts.ts'
 
 describe('the fingerprint of any run', () => {
   test('is the same for the same seed, and so is everything that happens', () => {

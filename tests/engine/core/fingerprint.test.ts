@@ -1,8 +1,8 @@
 import type { Data } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { Fingerprint } from '../../engine/core/fingerprint.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { plainData, spelled } from '../support/plain-data.ts'
+import { Fingerprint } from '../../../engine/core/fingerprint.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { plainData, spelled } from '../../support/plain-data.ts'
 
 function fold(work: (fingerprint: Fingerprint) => void): string {
   const fingerprint = new Fingerprint()

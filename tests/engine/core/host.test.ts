@@ -1,7 +1,7 @@
 /** What every host promises. */
 import { deriveStream, ProtocolError, type Address, type Command, type Host, type Message } from '@peerlab/engine'
 import { describe, expect, it } from 'vitest'
-import { play, seed, silent, type Script } from '../support/host-player.ts'
+import { play, seed, silent, type Script } from '../../support/host-player.ts'
 
 function refusal(call: () => void): string {
   try {

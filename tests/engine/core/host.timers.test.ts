@@ -1,6 +1,6 @@
 import { complete, type Host } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { journal, node, startedSimulation, type Handlers } from '../support/nodes.ts'
+import { journal, node, startedSimulation, type Handlers } from '../../support/nodes.ts'
 
 /** What one node does and what then happens, from its start on. */
 function alone(handlers: Handlers, until = 1000): string[] {

@@ -1,8 +1,8 @@
 /** What users have written compiles, and runs as a node without a cast. That it compiles is held by `npm run types`. */
 import { complete, Simulation, type Host, type Message, type Protocol, type ProtocolFactory } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { Gossip } from '../../solutions/03-gossip/gossip.ts'
-import type { Address, Command } from '../../engine/lab.ts'
+import { Gossip } from '../../../solutions/03-gossip/gossip.ts'
+import type { Address, Command } from '../../../engine/lab.ts'
 
 interface Rumor extends Message {
   readonly type: 'rumor'

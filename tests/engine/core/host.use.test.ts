@@ -1,6 +1,6 @@
 import { complete, Simulation, type Host } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { node, startedSimulation } from '../support/nodes.ts'
+import { node, startedSimulation } from '../../support/nodes.ts'
 
 const uses: readonly (readonly [name: string, use: (host: Host) => void])[] = [
   ['send', (host) => host.send(host.address, { type: 'x' })],

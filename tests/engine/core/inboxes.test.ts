@@ -1,7 +1,7 @@
 import { type Inbox, type Message } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { received, say, startedSimulation, talker } from '../support/nodes.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { received, say, startedSimulation, talker } from '../../support/nodes.ts'
 
 const numbered = (count: number): Message[] => Array.from({ length: count }, (_, i) => ({ type: 'n', i }) as Message)
 const numbers = (got: ReturnType<typeof received>): number[] =>

@@ -11,7 +11,7 @@ import {
   type Site,
 } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { node } from '../support/nodes.ts'
+import { node } from '../../support/nodes.ts'
 
 interface Tell extends Command {
   readonly type: 'tell'

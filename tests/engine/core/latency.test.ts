@@ -8,10 +8,10 @@ import {
   type LatencyModel,
 } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { normalDeviate } from '../../engine/core/normal.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { FixedPoint } from '../support/fixed-point.ts'
-import { say, startedSimulation, talker } from '../support/nodes.ts'
+import { normalDeviate } from '../../../engine/core/normal.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { FixedPoint } from '../../support/fixed-point.ts'
+import { say, startedSimulation, talker } from '../../support/nodes.ts'
 
 const uniform = fc.bigInt(0n, 2n ** 53n - 1n).map((cell) => Number(cell) / 2 ** 53)
 

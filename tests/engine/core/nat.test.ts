@@ -1,7 +1,7 @@
 /** RFC 4787, requirement by requirement. */
 import { deriveStream, NatBox, type Endpoint, type NatBehavior, type NatOptions } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
+import { cases, fc } from '../../support/fast-check.ts'
 
 const box = (options: NatOptions = {}, seed = 1): NatBox => new NatBox(options, deriveStream(seed, 'nat'))
 const at = (ip: string, port: number): Endpoint => ({ ip, port })

@@ -7,8 +7,8 @@ import {
   type Address,
 } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { nodeWords } from '../../engine/core/nodes.ts'
-import { Stream } from '../../engine/core/random.ts'
+import { nodeWords } from '../../../engine/core/nodes.ts'
+import { Stream } from '../../../engine/core/random.ts'
 
 test('the lists of hosts and instances that released contracts read have one entry per node', () => {
   const made: unknown[][] = []

@@ -1,8 +1,8 @@
 import { deriveStream, normal, normalQuantile } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { normalDeviate } from '../../engine/core/normal.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { FixedPoint, ulpsBetween } from '../support/fixed-point.ts'
+import { normalDeviate } from '../../../engine/core/normal.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { FixedPoint, ulpsBetween } from '../../support/fixed-point.ts'
 
 /** p at any scale, down to 1e-300, where the quantile is -37. */
 const anyTail = fc

@@ -2,8 +2,8 @@
 import { denseAddresses, type Address, type Message } from '@peerlab/engine'
 import { inWords, PeerLinks, Spread } from '@peerlab/engine/measures'
 import { expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { startedSimulation } from '../support/nodes.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { startedSimulation } from '../../support/nodes.ts'
 
 const size = 5
 const node = fc.nat(size - 1)

@@ -8,7 +8,7 @@ import {
   type SimulationOptions,
 } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { node, startedSimulation } from '../support/nodes.ts'
+import { node, startedSimulation } from '../../support/nodes.ts'
 
 function caught(act: () => unknown): unknown {
   try {

@@ -1,8 +1,8 @@
 import { deriveStream, type Random } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { drawBytes } from '../../engine/core/random.ts'
-import { deviateFromUniform, fairDeviate, tally } from '../support/chi-square.ts'
-import { fc } from '../support/fast-check.ts'
+import { drawBytes } from '../../../engine/core/random.ts'
+import { deviateFromUniform, fairDeviate, tally } from '../../support/chi-square.ts'
+import { fc } from '../../support/fast-check.ts'
 
 const stream = (name: string): Random => deriveStream(2024, name)
 const letters = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i', 'j'] as const

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { deriveStream, deriveWords, Stream } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { fc } from '../support/fast-check.ts'
+import { fc } from '../../support/fast-check.ts'
 
 /**
  * xoshiro128starstar.c by Blackman and Vigna (https://prng.di.unimi.it/xoshiro128starstar.c), line by line in BigInt:

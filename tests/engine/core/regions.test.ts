@@ -7,7 +7,7 @@ import {
   type RegionTable,
 } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
+import { cases, fc } from '../../support/fast-check.ts'
 
 const table: RegionTable = {
   names: ['here', 'there', 'nowhere'],

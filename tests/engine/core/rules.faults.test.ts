@@ -11,8 +11,8 @@ import {
   type Rule,
 } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { deviateFromUniform, fairDeviate } from '../support/chi-square.ts'
-import { received, say, startedSimulation, talker } from '../support/nodes.ts'
+import { deviateFromUniform, fairDeviate } from '../../support/chi-square.ts'
+import { received, say, startedSimulation, talker } from '../../support/nodes.ts'
 
 const packets = 20_000
 

@@ -12,7 +12,7 @@ import {
   type Verdict,
 } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { journal, received, say, startedSimulation, talker } from '../support/nodes.ts'
+import { journal, received, say, startedSimulation, talker } from '../../support/nodes.ts'
 
 /** A rule that always says the same, and notes what it is asked about. */
 function always(name: string, verdict: Verdict): Rule & { readonly seen: Packet[] } {

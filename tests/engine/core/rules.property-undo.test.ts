@@ -1,7 +1,7 @@
 import { loss, partition, type Rule, type Simulation } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { horizon, script, ScriptedRun, snapshot } from '../support/scripts.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { horizon, script, ScriptedRun, snapshot } from '../../support/scripts.ts'
 
 const cuts: readonly (() => Rule)[] = [
   () => ({ ...loss(1), name: 'blackout' }),

@@ -1,6 +1,6 @@
 import { drop, loss, pass, uniformLatency, type Rule, type Simulation } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { journal, received, say, startedSimulation, talker } from '../support/nodes.ts'
+import { journal, received, say, startedSimulation, talker } from '../../support/nodes.ts'
 
 const named = (name: string): Rule => ({ name, judge: () => drop })
 

@@ -1,7 +1,7 @@
 /** Whether a block is there, by a few samples: what an author can hide, and from whom. */
 import { Run, sha256, type Message, type RunSpec } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { act, finished, measured } from '../support/scenario-runs.ts'
+import { act, finished, measured } from '../../support/scenario-runs.ts'
 
 /** Nothing is withheld. */
 const quiet = { clients: 30, duration: 4800, withheld: 0 }

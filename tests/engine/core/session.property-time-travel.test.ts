@@ -1,8 +1,8 @@
 import type { Recorded } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { horizon, script, ScriptedRun, snapshot, type Input, type Script } from '../support/scripts.ts'
-import { performed, sessionOf, type ScriptSession } from '../support/sessions.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { horizon, script, ScriptedRun, snapshot, type Input, type Script } from '../../support/scripts.ts'
+import { performed, sessionOf, type ScriptSession } from '../../support/sessions.ts'
 
 const moment = fc.integer({ min: 0, max: 600_000 }).map((micros) => micros / 1000)
 

@@ -1,6 +1,6 @@
 import { complete, constantLatency, Session, Simulation, type Recorded } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { journal, node } from '../support/nodes.ts'
+import { journal, node } from '../../support/nodes.ts'
 
 /** What this session's people do: stop a node, or send a packet. */
 type Deed = { readonly crash: number } | { readonly send: string }

@@ -1,6 +1,6 @@
 import { complete, drop, Simulation, type Command } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { journal, node, received, silent, startedSimulation, talker } from '../support/nodes.ts'
+import { journal, node, received, silent, startedSimulation, talker } from '../../support/nodes.ts'
 
 describe('a command', () => {
   test('is handled at once, at the present time, as an event of its own', () => {

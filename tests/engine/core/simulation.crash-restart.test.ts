@@ -1,6 +1,6 @@
 import { complete, Simulation, uniformLatency, type Command } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { journal, node, say, silent, startedSimulation, talker } from '../support/nodes.ts'
+import { journal, node, say, silent, startedSimulation, talker } from '../../support/nodes.ts'
 
 const poke: Command = { type: 'poke' }
 

@@ -12,9 +12,9 @@ import {
   type Protocol,
 } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { Chatter, type Ledger } from '../support/chatter.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { horizon, transcript } from '../support/scripts.ts'
+import { Chatter, type Ledger } from '../../support/chatter.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { horizon, transcript } from '../../support/scripts.ts'
 
 /** Acts by a stream of the test's and draws from its host's only for nothing, `draws` times in each handler. */
 class Loner implements Protocol {

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import type { Simulation } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import type { Chat, Ledger } from '../support/chatter.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { horizon, script, ScriptedRun } from '../support/scripts.ts'
+import type { Chat, Ledger } from '../../support/chatter.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { horizon, script, ScriptedRun } from '../../support/scripts.ts'
 
 /** An account of packets from what observers are told alone: what is on its way, and what became of the rest. */
 class Account {

@@ -1,6 +1,6 @@
 import type { Host, Message, SimulationOptions } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { node, received, startedSimulation } from '../support/nodes.ts'
+import { node, received, startedSimulation } from '../../support/nodes.ts'
 
 /** Node 0 does this on command; every node reports what it gets, and spoils it. */
 function commanded(act: (host: Host) => void, options: Partial<SimulationOptions> = {}) {

@@ -1,7 +1,7 @@
 import { complete, constantLatency, Simulation, uniformLatency } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { deviateFromUniform, fairDeviate } from '../support/chi-square.ts'
-import { journal, node, say, startedSimulation, talker } from '../support/nodes.ts'
+import { deviateFromUniform, fairDeviate } from '../../support/chi-square.ts'
+import { journal, node, say, startedSimulation, talker } from '../../support/nodes.ts'
 
 /** Timers at 10, 20 and 30, and one at 15 that is cancelled. */
 function ticking(): Simulation {

@@ -10,10 +10,10 @@ import {
 } from '@peerlab/engine'
 import { degrees } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { deviateFromUniform, fairDeviate } from '../support/chi-square.ts'
-import { fc } from '../support/fast-check.ts'
-import { edgeCount, isConnected, offence, oneSided, rowsOf } from '../support/graphs.ts'
-import { summarize } from '../support/statistics.ts'
+import { deviateFromUniform, fairDeviate } from '../../support/chi-square.ts'
+import { fc } from '../../support/fast-check.ts'
+import { edgeCount, isConnected, offence, oneSided, rowsOf } from '../../support/graphs.ts'
+import { summarize } from '../../support/statistics.ts'
 
 type Generator = (size: number, degree: number, random: Random) => Topology
 

@@ -1,8 +1,8 @@
 import { complete, grid, ring, star, topologyFromEdges, type Topology } from '@peerlab/engine'
 import { degrees } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { fc } from '../support/fast-check.ts'
-import { edgeCount, isConnected, offence, oneSided, rowsOf } from '../support/graphs.ts'
+import { fc } from '../../support/fast-check.ts'
+import { edgeCount, isConnected, offence, oneSided, rowsOf } from '../../support/graphs.ts'
 
 const shapes: readonly (readonly [name: string, make: (size: number) => Topology, smallest: number])[] = [
   ['complete', complete, 1],

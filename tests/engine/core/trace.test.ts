@@ -1,7 +1,7 @@
 import { complete, constantLatency, drop, pass, Simulation, Trace, type Observer } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { fc } from '../support/fast-check.ts'
-import { journal, node, say, startedSimulation, talker } from '../support/nodes.ts'
+import { fc } from '../../support/fast-check.ts'
+import { journal, node, say, startedSimulation, talker } from '../../support/nodes.ts'
 
 /** A message that hops 0 → 1 → 2 and is lost on its way to 3, where a rule stands. Events 1 to 4 are the starts. */
 function relay(trace: Trace): Simulation {

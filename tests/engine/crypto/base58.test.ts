@@ -1,6 +1,6 @@
 import { base58ToBytes, bytesToBase58 } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
+import { cases, fc } from '../../support/fast-check.ts'
 
 test('is the text that others write for the same bytes', () => {
   // Test vectors of the draft "The Base58 Encoding Scheme" (draft-msporny-base58).

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
-import { sha256, utf8ToBytes } from '../../engine/crypto/hash.ts'
+import { sha256, utf8ToBytes } from '../../../engine/crypto/hash.ts'
 
 const ofNode = (bytes: Uint8Array) => new Uint8Array(createHash('sha256').update(bytes).digest())
 const inputs = [0, 130, 1, 64, 55, 54, 56, 63, 5000, 70, 3].map((length) =>

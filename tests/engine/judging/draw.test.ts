@@ -2,9 +2,9 @@
 import * as protocols from '@peerlab/engine/protocols'
 import { explain, hiddenDraw, isAnswer, judgeTask, LocalSubject, publicDraw } from '@peerlab/engine/judging'
 import { describe, expect, test } from 'vitest'
-import { readManifests } from '../../cli/labs/manifest.ts'
-import { contracts } from '../support/contracts.ts'
-import { solutionOf } from '../support/solutions.ts'
+import { readManifests } from '../../../cli/grading/lab/manifest.ts'
+import { contracts } from '../../support/contracts.ts'
+import { solutionOf } from '../../support/solutions.ts'
 
 /** PEERLAB_KEYS tries more. */
 const keyCount = Number(process.env['PEERLAB_KEYS'] ?? 1)

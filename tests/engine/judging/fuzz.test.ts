@@ -5,11 +5,11 @@ import { pathToFileURL } from 'node:url'
 import { fromLink } from '@peerlab/engine'
 import { applyMistake, explain, gather, LocalSubject, replayLink, type Mistake } from '@peerlab/engine/judging'
 import { describe, expect, test } from 'vitest'
-import { contractOf } from '../../cli/labs/contract-of.ts'
-import { foldersOf } from '../../cli/labs/lab-folders.ts'
-import { findManifest } from '../../cli/labs/manifest.ts'
-import { contracts } from '../support/contracts.ts'
-import { solutionOf } from '../support/solutions.ts'
+import { contractOf } from '../../../cli/grading/lab/contract-of.ts'
+import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
+import { findManifest } from '../../../cli/grading/lab/manifest.ts'
+import { contracts } from '../../support/contracts.ts'
+import { solutionOf } from '../../support/solutions.ts'
 
 describe('the fuzzer', () => {
   test.each(contracts.filter(({ fuzzer }) => fuzzer !== undefined).map((contract) => [contract.lab, contract]))(

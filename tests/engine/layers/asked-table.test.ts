@@ -2,7 +2,7 @@
 import type { Host } from '@peerlab/engine'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { expect, test } from 'vitest'
-import { answerQuestion, keyedHash, type AskedTable, type TableQuestion } from '../../engine/layers/asked-table.ts'
+import { answerQuestion, keyedHash, type AskedTable, type TableQuestion } from '../../../engine/layers/asked-table.ts'
 
 test('each question is for one method of the table, with all that it needs', () => {
   const calls: unknown[] = []

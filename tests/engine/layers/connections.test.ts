@@ -15,7 +15,7 @@ import {
   type Rule,
 } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
+import { cases, fc } from '../../support/fast-check.ts'
 
 interface Wish extends Command {
   readonly type: 'dial' | 'close' | 'say' | 'raw'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { IdSet } from '@peerlab/engine'
-import { fc } from '../support/fast-check.ts'
+import { fc } from '../../support/fast-check.ts'
 
 test('a set of ids equals a Set, whatever is added and asked', () => {
   const id = fc.constantFrom('', 'a', 'b', 'c', '__proto__')

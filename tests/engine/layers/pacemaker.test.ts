@@ -1,7 +1,7 @@
 /** When nodes act: all at once, each at a phase of its own, or at random. */
 import { deriveStream, type Host } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { Pacemaker, type Timing } from '../../engine/layers/pacemaker.ts'
+import { Pacemaker, type Timing } from '../../../engine/layers/pacemaker.ts'
 
 /** A pacemaker whose clock a test moves on to its next beat. */
 function beating(timing: Timing, from = 0) {

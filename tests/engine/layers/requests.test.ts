@@ -16,7 +16,7 @@ import {
   type Simulation,
 } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { journal, node, startedSimulation } from '../support/nodes.ts'
+import { journal, node, startedSimulation } from '../../support/nodes.ts'
 
 interface Sum extends Message {
   readonly type: 'sum'

@@ -1,7 +1,7 @@
 /** Peers lie: a declared message has every field as it was declared, or it is not one. */
 import type { Message } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import * as shapes from '../../engine/layers/shapes.ts'
+import * as shapes from '../../../engine/layers/shapes.ts'
 
 const { messages, whole, text, bytesOf, listOf, record, orNull, oneOf, address, flag } = shapes
 

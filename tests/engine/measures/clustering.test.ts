@@ -12,9 +12,9 @@ import {
 } from '@peerlab/engine'
 import { clustering } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { rowsOf } from '../support/graphs.ts'
-import { someGraph } from '../support/small-graphs.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { rowsOf } from '../../support/graphs.ts'
+import { someGraph } from '../../support/small-graphs.ts'
 
 /** Straight from the definitions, over all pairs and triples. */
 function bruteForce(topology: Topology): { local: number[]; global: number; triangles: number } {

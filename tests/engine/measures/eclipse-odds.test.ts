@@ -1,6 +1,6 @@
 import { bucketsReached, captureOdds, predictedEclipse } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
+import { cases, fc } from '../../support/fast-check.ts'
 
 const minute = 60_000
 const share = fc.nat(999).map((thousandths) => thousandths / 1000)

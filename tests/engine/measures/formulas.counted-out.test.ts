@@ -1,10 +1,10 @@
 /** Formulas beside the same thing counted out, or beside a number that their source prints. */
 import { deriveStream } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { poissonDurability, repairTraffic } from '../../engine/measures/coded-storage.ts'
-import { shareOutCopies } from '../../engine/measures/copy-placement.ts'
-import { machinesBehind, shareThatMet } from '../../engine/measures/domain-list.ts'
-import { firstSpyOdds, memberSpyOdds } from '../../engine/measures/first-spy.ts'
+import { poissonDurability, repairTraffic } from '../../../engine/measures/coded-storage.ts'
+import { shareOutCopies } from '../../../engine/measures/copy-placement.ts'
+import { machinesBehind, shareThatMet } from '../../../engine/measures/domain-list.ts'
+import { firstSpyOdds, memberSpyOdds } from '../../../engine/measures/first-spy.ts'
 import {
   finalResidue,
   flashCrowdTime,
@@ -12,16 +12,16 @@ import {
   logistic,
   logisticTime,
   steadySwarmTime,
-} from '../../engine/measures/formulas.ts'
-import { epochsToFinality, leakedStake, votingShare } from '../../engine/measures/inactivity-leak.ts'
-import { doubleSpendOdds, selfishRevenue, whitePaperOdds } from '../../engine/measures/mining-odds.ts'
-import { adaptiveReplication } from '../../engine/measures/quorum-odds.ts'
-import { framesPerHour } from '../../engine/measures/radio.ts'
-import { recordSurvival } from '../../engine/measures/record-odds.ts'
-import { runSnowball } from '../../engine/measures/snowball.ts'
-import { TimingCorrelation } from '../../engine/measures/timing-correlation.ts'
-import { WeightedChoice } from '../../engine/measures/weighted-choice.ts'
-import { cases, fc } from '../support/fast-check.ts'
+} from '../../../engine/measures/formulas.ts'
+import { epochsToFinality, leakedStake, votingShare } from '../../../engine/measures/inactivity-leak.ts'
+import { doubleSpendOdds, selfishRevenue, whitePaperOdds } from '../../../engine/measures/mining-odds.ts'
+import { adaptiveReplication } from '../../../engine/measures/quorum-odds.ts'
+import { framesPerHour } from '../../../engine/measures/radio.ts'
+import { recordSurvival } from '../../../engine/measures/record-odds.ts'
+import { runSnowball } from '../../../engine/measures/snowball.ts'
+import { TimingCorrelation } from '../../../engine/measures/timing-correlation.ts'
+import { WeightedChoice } from '../../../engine/measures/weighted-choice.ts'
+import { cases, fc } from '../../support/fast-check.ts'
 
 const range = (length: number): number[] => Array.from({ length }, (_, i) => i)
 

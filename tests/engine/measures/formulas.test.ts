@@ -9,8 +9,8 @@ import {
   waves,
 } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { regularTree } from '../support/small-graphs.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { regularTree } from '../../support/small-graphs.ts'
 
 const share = fc.double({ min: 0, max: 1, noNaN: true })
 

@@ -11,8 +11,8 @@ import {
 } from '@peerlab/engine'
 import { diameterAtLeast, distancesFrom, pathLength } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { allDistances, someGraph } from '../support/small-graphs.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { allDistances, someGraph } from '../../support/small-graphs.ts'
 
 describe('path length', () => {
   test('is the mean over all pairs with a path, as brute force has it', () => {

@@ -1,9 +1,9 @@
 import { complete, deriveStream, grid, randomGraph, randomOut, ring, star, topologyFromEdges } from '@peerlab/engine'
 import { componentSizes, degreeDistribution, degrees, distancesFrom, inDegrees } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { fc } from '../support/fast-check.ts'
-import { rowsOf } from '../support/graphs.ts'
-import { someGraph } from '../support/small-graphs.ts'
+import { fc } from '../../support/fast-check.ts'
+import { rowsOf } from '../../support/graphs.ts'
+import { someGraph } from '../../support/small-graphs.ts'
 
 describe('componentSizes', () => {
   test('lists components from the largest down', () => {

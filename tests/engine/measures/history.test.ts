@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { History } from '../../engine/measures/history.ts'
+import { History } from '../../../engine/measures/history.ts'
 
 function of(...points: readonly (readonly [number, number])[]): History {
   const history = new History()

@@ -2,7 +2,7 @@ import { deriveStream, topologyFromEdges } from '@peerlab/engine'
 import { RandomRoutes, SybilLimit, sybilGuardAccepts } from '@peerlab/engine/measures'
 import { TailLoads } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
-import { socialGraph } from '../support/social-graph.ts'
+import { socialGraph } from '../../support/social-graph.ts'
 
 const graph = socialGraph(20, 4, 1, deriveStream(1, 'friends'))
 /** 400 honest nodes with 3,900 edges. */

@@ -13,8 +13,8 @@ import {
   type Ipv4Endpoint,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { hour, minute } from '../support/address-table.ts'
-import { network, peersOf, type Network } from '../support/bitcoin.ts'
+import { hour, minute } from '../../support/address-table.ts'
+import { network, peersOf, type Network } from '../../support/bitcoin.ts'
 
 /** Twenty honest nodes, and identities of one operator, who knows them all. */
 function withSybils(groups: number, perGroup: number, parameters: BitcoinParameters = bitcoind093): Network {

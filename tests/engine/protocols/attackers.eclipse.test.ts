@@ -12,8 +12,8 @@ import {
   type BitcoinParameters,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { hour, minute } from '../support/address-table.ts'
-import { network, peersOf, restart, type Network } from '../support/bitcoin.ts'
+import { hour, minute } from '../../support/address-table.ts'
+import { network, peersOf, restart, type Network } from '../../support/bitcoin.ts'
 
 /** Addresses that fill the tables, and some that stay connected, once the tables are full: as many as there are slots. */
 const strikers = 60

@@ -13,8 +13,8 @@ import {
 } from '@peerlab/engine'
 import { Averaging, type AveragingOptions } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { plainData } from '../support/plain-data.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { plainData } from '../../support/plain-data.ts'
 
 interface Averagers {
   readonly simulation: Simulation

@@ -15,10 +15,10 @@ import {
   type Ipv4Endpoint,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { contents, day, hour, minute } from '../support/address-table.ts'
-import { addr, network, peersOf, visited } from '../support/bitcoin.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { plainData } from '../support/plain-data.ts'
+import { contents, day, hour, minute } from '../../support/address-table.ts'
+import { addr, network, peersOf, visited } from '../../support/bitcoin.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { plainData } from '../../support/plain-data.ts'
 
 const random = deriveStream(1, 'addresses')
 const strangers = (count: number): Ipv4Endpoint[] =>

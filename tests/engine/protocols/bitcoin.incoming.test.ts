@@ -12,8 +12,8 @@ import {
   type Ipv4Endpoint,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { hour, minute } from '../support/address-table.ts'
-import { Guest, network, peersOf, visited, type Network } from '../support/bitcoin.ts'
+import { hour, minute } from '../../support/address-table.ts'
+import { Guest, network, peersOf, visited, type Network } from '../../support/bitcoin.ts'
 
 const random = deriveStream(1, 'incoming')
 

@@ -11,9 +11,9 @@ import {
 } from '@peerlab/engine'
 import { FileClient, FileServer, metainfoOf, randomFile, type FileClientOptions } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { node, silent, type Handlers } from '../support/nodes.ts'
-import { isSame } from '../support/swarm.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { node, silent, type Handlers } from '../../support/nodes.ts'
+import { isSame } from '../../support/swarm.ts'
 
 const file = randomFile({ seed: 7, pieceLength: 100, pieces: 20 })
 const metainfo = metainfoOf(file)

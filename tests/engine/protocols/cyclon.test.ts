@@ -16,9 +16,9 @@ import {
 import { componentSizes } from '@peerlab/engine/measures'
 import { Cyclon, type CyclonOptions } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { plainData } from '../support/plain-data.ts'
-import { summarize } from '../support/statistics.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { plainData } from '../../support/plain-data.ts'
+import { summarize } from '../../support/statistics.ts'
 
 const period = 1000
 

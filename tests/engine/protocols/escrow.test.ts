@@ -12,7 +12,7 @@ import {
 } from '@peerlab/engine'
 import { Buyer, Ledger, type SaleOptions } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured } from '../support/scenario-runs.ts'
+import { act, finished, measured } from '../../support/scenario-runs.ts'
 
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = []) =>
   finished('escrow', 2, { size: 7, dishonest: 0, corrupt: 0, ...parameters }, actions)

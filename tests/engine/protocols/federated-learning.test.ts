@@ -2,7 +2,7 @@
 import { deriveStream, ln, Run, type RunSpec } from '@peerlab/engine'
 import { aggregate, classify, drawWeights, train, type Example, type Weights } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
-import { act, finished, measured } from '../support/scenario-runs.ts'
+import { act, finished, measured } from '../../support/scenario-runs.ts'
 
 const usual = { size: 21, rounds: 20, liars: 0, liesFrom: 11 }
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = []) =>

@@ -3,7 +3,7 @@ import type { RunSpec } from '@peerlab/engine'
 import { epochsToFinality } from '@peerlab/engine/measures'
 import { StakeLedger } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
-import { act, finished, measured, statesOf } from '../support/scenario-runs.ts'
+import { act, finished, measured, statesOf } from '../../support/scenario-runs.ts'
 
 const [epoch, day] = [384_000, 86_400_000]
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = []) =>

@@ -3,7 +3,7 @@ import { constantLatency, deriveStream, randomGraph, Simulation, type Data, type
 import { distancesFrom } from '@peerlab/engine/measures'
 import { Flooding } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
+import { cases, fc } from '../../support/fast-check.ts'
 
 interface Outcome {
   /** By node, how often it was reported as delivered. */

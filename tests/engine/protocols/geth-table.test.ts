@@ -11,7 +11,7 @@ import {
   type Ipv4Endpoint,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
+import { cases, fc } from '../../support/fast-check.ts'
 
 const random = deriveStream(1, 'geth')
 const self = new Uint8Array(32)

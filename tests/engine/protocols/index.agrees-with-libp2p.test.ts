@@ -21,8 +21,8 @@ import {
 import fc from 'fast-check'
 import { createLibp2p } from 'libp2p'
 import { describe, expect, test, vi } from 'vitest'
-import { layers as slideLayers } from '../../slides/06-libp2p/code/node.ts'
-import { addressOf, meshSizeOf, started } from '../support/libp2p-nodes.ts'
+import { layers as slideLayers } from '../../../slides/06-libp2p/code/node.ts'
+import { addressOf, meshSizeOf, started } from '../../support/libp2p-nodes.ts'
 
 const layers = {
   ...slideLayers,

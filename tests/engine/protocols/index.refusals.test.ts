@@ -38,12 +38,12 @@ import {
   type SaleOptions,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { drawExchangeKeys } from '../../engine/crypto/encryption.ts'
-import { InfectedMachine } from '../../engine/protocols/domain-lookups.ts'
-import { termsOf, type Payee } from '../../engine/protocols/escrow/messages.ts'
-import { Freenet } from '../../engine/protocols/freenet/freenet.ts'
-import { GamePlayer } from '../../engine/protocols/host-migration.ts'
-import { Site } from '../../engine/protocols/onion/site.ts'
+import { drawExchangeKeys } from '../../../engine/crypto/encryption.ts'
+import { InfectedMachine } from '../../../engine/protocols/domain-lookups.ts'
+import { termsOf, type Payee } from '../../../engine/protocols/escrow/messages.ts'
+import { Freenet } from '../../../engine/protocols/freenet/freenet.ts'
+import { GamePlayer } from '../../../engine/protocols/host-migration.ts'
+import { Site } from '../../../engine/protocols/onion/site.ts'
 
 /** Node 0 runs this among silent neighbors. What it says and reports is in the log, in order. */
 class Alone {

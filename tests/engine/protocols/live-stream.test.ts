@@ -3,7 +3,7 @@ import { deriveStream, type RunSpec } from '@peerlab/engine'
 import { expectedStreamLoss } from '@peerlab/engine/measures'
 import { childrenIn, streamForest, viewersAbove } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured } from '../support/scenario-runs.ts'
+import { act, finished, measured } from '../../support/scenario-runs.ts'
 
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = [], seed = 1) =>
   finished(

@@ -1,7 +1,7 @@
 /** Which pairs of NATs a direct way leads through: RFC 5128, section 3.3; Ford, Srisuresh and Kegel 2005, section 3. */
 import type { NatSite, Site } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { alice, bob, natKinds, punchRun, relay, type NatKind } from '../support/nat-traversal.ts'
+import { alice, bob, natKinds, punchRun, relay, type NatKind } from '../../support/nat-traversal.ts'
 
 const kinds = Object.keys(natKinds) as NatKind[]
 const direct = ['alice direct', 'bob direct']

@@ -13,9 +13,9 @@ import {
 } from '@peerlab/engine'
 import { RelayClient } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { alice, bob, natKinds, punchRun, relay, type PunchRunOptions, type Sent } from '../support/nat-traversal.ts'
-import { node, talker } from '../support/nodes.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { alice, bob, natKinds, punchRun, relay, type PunchRunOptions, type Sent } from '../../support/nat-traversal.ts'
+import { node, talker } from '../../support/nodes.ts'
 
 const minute = 60_000
 const symmetric = [natKinds.symmetric, natKinds.symmetric]

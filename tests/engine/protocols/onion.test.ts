@@ -2,7 +2,7 @@
 import { Run, type Message } from '@peerlab/engine'
 import { bothEndsOdds } from '@peerlab/engine/measures'
 import { expect, test } from 'vitest'
-import { act, finished, measured, sharedRun, statesOf } from '../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun, statesOf } from '../../support/scenario-runs.ts'
 
 interface Seen {
   readonly journeys: readonly {

@@ -12,7 +12,7 @@ import {
 } from '@peerlab/engine'
 import { ChannelNode, findRoute } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
-import { act, finished, measured } from '../support/scenario-runs.ts'
+import { act, finished, measured } from '../../support/scenario-runs.ts'
 
 const runWith = (
   parameters: NonNullable<RunSpec['parameters']>,

@@ -2,7 +2,7 @@
 import { chooseLog, deriveStream, type LogEntry, type Run, type RunSpec, type Votings } from '@peerlab/engine'
 import { quorumOf } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured } from '../support/scenario-runs.ts'
+import { act, finished, measured } from '../../support/scenario-runs.ts'
 
 const runWith = (parameters: RunSpec['parameters'], actions: RunSpec['actions'] = [], seed = 1) =>
   finished('byzantine', seed, { duration: 6000, ...parameters }, actions)

@@ -1,13 +1,13 @@
 import { deriveStream, type Address, type Message } from '@peerlab/engine'
 import type { GivenPieces } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { Choker } from '../../engine/protocols/piece-exchange/choker.ts'
-import { Peer } from '../../engine/protocols/piece-exchange/peer.ts'
-import { PieceSet } from '../../engine/protocols/piece-exchange/piece-set.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { silent } from '../support/nodes.ts'
-import { summarize } from '../support/statistics.ts'
-import { SwarmNetwork } from '../support/swarm.ts'
+import { Choker } from '../../../engine/protocols/piece-exchange/choker.ts'
+import { Peer } from '../../../engine/protocols/piece-exchange/peer.ts'
+import { PieceSet } from '../../../engine/protocols/piece-exchange/piece-set.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { silent } from '../../support/nodes.ts'
+import { summarize } from '../../support/statistics.ts'
+import { SwarmNetwork } from '../../support/swarm.ts'
 
 const minute = 60_000
 

@@ -1,9 +1,9 @@
 import { ring, type Data, type Message } from '@peerlab/engine'
 import { randomFile } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { node, silent } from '../support/nodes.ts'
-import { SwarmNetwork } from '../support/swarm.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { node, silent } from '../../support/nodes.ts'
+import { SwarmNetwork } from '../../support/swarm.ts'
 
 const minute = 60_000
 const all = Uint8Array.of(255, 255, 0b1111_0000)

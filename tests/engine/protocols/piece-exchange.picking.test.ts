@@ -1,12 +1,12 @@
 import { deriveStream, type Address, type Host, type Message } from '@peerlab/engine'
 import { PieceSet } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { Downloads } from '../../engine/protocols/piece-exchange/downloads.ts'
-import { Peer } from '../../engine/protocols/piece-exchange/peer.ts'
-import { Picker } from '../../engine/protocols/piece-exchange/picker.ts'
-import { deviateFromUniform, fairDeviate, tally } from '../support/chi-square.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { SwarmNetwork } from '../support/swarm.ts'
+import { Downloads } from '../../../engine/protocols/piece-exchange/downloads.ts'
+import { Peer } from '../../../engine/protocols/piece-exchange/peer.ts'
+import { Picker } from '../../../engine/protocols/piece-exchange/picker.ts'
+import { deviateFromUniform, fairDeviate, tally } from '../../support/chi-square.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { SwarmNetwork } from '../../support/swarm.ts'
 
 const rarestFirst = { selection: 'rarest-first', randomFirst: 1 } as const
 

@@ -10,8 +10,8 @@ import {
 } from '@peerlab/engine'
 import { randomFile, type GivenPieces, type PieceExchangeOptions } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { SwarmNetwork } from '../support/swarm.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { SwarmNetwork } from '../../support/swarm.ts'
 
 const minute = 60_000
 

@@ -11,7 +11,7 @@ import {
   type SignedRecord,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured, sharedRun, statesOf } from '../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun, statesOf } from '../../support/scenario-runs.ts'
 
 const hour = 3_600_000
 const keys = drawKeyPair(deriveStream(1, 'owner'))

@@ -3,7 +3,7 @@ import { complete, loss, Simulation, uniformLatency, type Message } from '@peerl
 import { objectSurvival } from '@peerlab/engine/measures'
 import { Replication, type ReplicationOptions } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
+import { cases, fc } from '../../support/fast-check.ts'
 
 interface Network {
   readonly simulation: Simulation

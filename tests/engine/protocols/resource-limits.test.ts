@@ -1,7 +1,7 @@
 import { deriveStream } from '@peerlab/engine'
 import { connectionsToClose, libp2pBaseLimits, libp2pWatermarks, ResourceManager } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
+import { cases, fc } from '../../support/fast-check.ts'
 
 const random = deriveStream(1, 'connections')
 

@@ -1,6 +1,6 @@
 import { TokenBucket, type TokenBucketOptions } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
+import { cases, fc } from '../../support/fast-check.ts'
 
 const options: fc.Arbitrary<Required<TokenBucketOptions>> = fc
   .record({

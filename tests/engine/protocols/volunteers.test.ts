@@ -3,7 +3,7 @@ import { Run, type RunSpec } from '@peerlab/engine'
 import { adaptiveReplication, quorumError } from '@peerlab/engine/measures'
 import { collatz, collatz32 } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
-import { act, finished, measured } from '../support/scenario-runs.ts'
+import { act, finished, measured } from '../../support/scenario-runs.ts'
 
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = []) =>
   finished('volunteers', 1, { size: 21, units: 100, faulty: 0, errors: 0, ...parameters }, actions)

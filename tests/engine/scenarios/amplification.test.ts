@@ -1,7 +1,7 @@
 /** The scenario `amplification`: the attacker's bytes beside the victim's, and what proof of return does about it. */
-import { amplificationFactors } from '../../engine/scenarios/amplification/world.ts'
+import { amplificationFactors } from '../../../engine/scenarios/amplification/world.ts'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured, sharedRun } from '../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun } from '../../support/scenario-runs.ts'
 
 const id = 'amplification'
 const seeds = [1, 2, 3]

@@ -2,8 +2,8 @@
 import type { Message, RunSpec } from '@peerlab/engine'
 import { isBlockMessage } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { lineSpeeds } from '../../engine/scenarios/shared/block-network.ts'
-import { act, finished, measured, sharedRun } from '../support/scenario-runs.ts'
+import { lineSpeeds } from '../../../engine/scenarios/shared/block-network.ts'
+import { act, finished, measured, sharedRun } from '../../support/scenario-runs.ts'
 
 const seeds = [1, 2, 3]
 /** Long enough for a hundred blocks or so. */

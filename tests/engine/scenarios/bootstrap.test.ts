@@ -4,7 +4,7 @@ import { LocalSubject, substituteWith } from '@peerlab/engine/judging'
 import { Bootnode, Discovery, PeerLiar } from '@peerlab/engine/protocols'
 import { drawRoles } from '@peerlab/engine/scenarios'
 import { describe, expect, test } from 'vitest'
-import { act, measured, statesOf } from '../support/scenario-runs.ts'
+import { act, measured, statesOf } from '../../support/scenario-runs.ts'
 
 const seeds = [1, 2, 3, 4, 5]
 

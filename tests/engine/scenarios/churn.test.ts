@@ -2,7 +2,7 @@
 import { checkParameters, findScenario, type RunSpec } from '@peerlab/engine'
 import { objectSurvival } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured, sharedRun } from '../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun } from '../../support/scenario-runs.ts'
 
 const seeds = [1, 2, 3, 4, 5, 6]
 const defaults = checkParameters('churn', findScenario('churn').parameters, {}) as { readonly [name: string]: number }

@@ -2,7 +2,7 @@
 import { Run, type RunSpec } from '@peerlab/engine'
 import { doubleSpendOdds, whitePaperOdds } from '@peerlab/engine/measures'
 import { expect, test } from 'vitest'
-import { act, finished, measured } from '../support/scenario-runs.ts'
+import { act, finished, measured } from '../../support/scenario-runs.ts'
 
 const [shop, attacker] = [0, 1]
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = []) =>

@@ -3,8 +3,8 @@ import { ProtocolError, Run, type Address, type Countermeasure } from '@peerlab/
 import { LocalSubject, substituteWith } from '@peerlab/engine/judging'
 import { PeerTable } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
-import { sharesOf } from '../../engine/scenarios/eclipse/trial.ts'
-import type { LabTable } from '../../engine/scenarios/eclipse/lab-table.ts'
+import { sharesOf } from '../../../engine/scenarios/eclipse/trial.ts'
+import type { LabTable } from '../../../engine/scenarios/eclipse/lab-table.ts'
 
 /** The attack in a small network, until right before the restart. */
 function attacked(Table: typeof PeerTable, until = 20 * 60_000 - 1): Run {

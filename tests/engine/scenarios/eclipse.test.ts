@@ -2,8 +2,8 @@
 import { Run, type RunSpec } from '@peerlab/engine'
 import { captureOdds } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { memoize } from '../support/memoize.ts'
-import { act, finished, measured, sharedRun, statesOf } from '../support/scenario-runs.ts'
+import { memoize } from '../../support/memoize.ts'
+import { act, finished, measured, sharedRun, statesOf } from '../../support/scenario-runs.ts'
 
 const id = 'eclipse'
 const minute = 60_000

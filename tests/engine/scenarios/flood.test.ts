@@ -2,7 +2,7 @@
 import type { Address, Host } from '@peerlab/engine'
 import { GuardedServer } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured, sharedRun, statesOf } from '../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun, statesOf } from '../../support/scenario-runs.ts'
 
 const id = 'flood'
 const seeds = [1, 2, 3, 4, 5]

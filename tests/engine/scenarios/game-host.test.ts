@@ -1,7 +1,7 @@
 /** A game whose host leaves: who takes over, and what is left of the match. */
 import type { RunSpec } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { act, finished, measured, statesOf } from '../support/scenario-runs.ts'
+import { act, finished, measured, statesOf } from '../../support/scenario-runs.ts'
 
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = []) =>
   finished('game-host', 1, { stay: 3_600_000_000, ...parameters }, actions)

@@ -2,7 +2,7 @@
 import type { RunSpec } from '@peerlab/engine'
 import { gossipSubDefaults } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured, sharedRun } from '../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun } from '../../support/scenario-runs.ts'
 
 const seeds = [1, 2, 3, 4, 5, 6]
 

@@ -1,7 +1,7 @@
 /** Entry guards: a client that keeps its entrance meets the attacker there once or never. */
 import { caughtOdds } from '@peerlab/engine/measures'
 import { expect, test } from 'vitest'
-import { act, finished, measured } from '../support/scenario-runs.ts'
+import { act, finished, measured } from '../../support/scenario-runs.ts'
 
 test('as many clients are caught as the formulas say, and those that change their entrance more often', () => {
   const run = finished('guards', 1, { clients: 800, duration: 4000 })

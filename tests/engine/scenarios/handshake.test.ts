@@ -2,7 +2,7 @@
 import { deriveStream, keyExchanges, signatureSchemes } from '@peerlab/engine'
 import { slowStartRoundTrips } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { finished, measured, sharedRun, statesOf } from '../support/scenario-runs.ts'
+import { finished, measured, sharedRun, statesOf } from '../../support/scenario-runs.ts'
 
 const light = { scheme: 'ed25519', exchange: 'X25519' }
 

@@ -3,7 +3,7 @@ import { hexToBytes } from '@noble/hashes/utils.js'
 import { deriveStream, drawKeyPair, Simulation, star, type Message } from '@peerlab/engine'
 import { peerIdOf, SecureChannel } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured, statesOf } from '../support/scenario-runs.ts'
+import { act, finished, measured, statesOf } from '../../support/scenario-runs.ts'
 
 interface Seen {
   readonly ends: readonly { readonly node: number; readonly code: string; readonly peerId: string }[]

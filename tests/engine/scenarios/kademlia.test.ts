@@ -3,7 +3,7 @@ import { LocalSubject, substituteWith } from '@peerlab/engine/judging'
 import { closestContacts, commonPrefixLength, Kademlia } from '@peerlab/engine/protocols'
 import { fullTable, kademliaContacts, keyOf } from '@peerlab/engine/scenarios'
 import { describe, expect, test } from 'vitest'
-import { act, finished, statesOf } from '../support/scenario-runs.ts'
+import { act, finished, statesOf } from '../../support/scenario-runs.ts'
 
 const spec = (parameters: RunSpec['parameters'] = {}, actions: readonly Recorded<ActionInput>[] = []): RunSpec => ({
   scenario: 'kademlia',

@@ -1,7 +1,7 @@
 /** What a lab's code sees of addresses where the run's records and contacts name nodes by their numbers. */
 import { Run, type Address, type Data, type Host, type Message } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { LabAddresses } from '../../engine/scenarios/lab-addresses.ts'
+import { LabAddresses } from '../../../engine/scenarios/lab-addresses.ts'
 
 const size = 50
 const addresses = new LabAddresses(size, 7, ['writer', 'closest'])

@@ -1,7 +1,7 @@
 import { fromLink, isLink, readLink, Run, scenarios, toLink, UnknownParameter, UnknownScenario } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { runSpec } from '../support/specs.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { runSpec } from '../../support/specs.ts'
 
 describe('a link', () => {
   test('holds any run: what is read is what was written', () => {

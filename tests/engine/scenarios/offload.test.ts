@@ -1,7 +1,7 @@
 /** A CDN that sends viewers to one another. */
 import type { RunSpec } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { act, finished, measured } from '../support/scenario-runs.ts'
+import { act, finished, measured } from '../../support/scenario-runs.ts'
 
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = [], seed = 1) =>
   finished('offload', seed, parameters, actions)

@@ -9,8 +9,8 @@ import {
   type Parameters,
 } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { allowedValue } from '../support/specs.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { allowedValue } from '../../support/specs.ts'
 
 const parameters = {
   size: { type: 'integer', min: 2, max: 100, default: 10, label: 'size' },

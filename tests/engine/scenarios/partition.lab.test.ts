@@ -3,7 +3,7 @@ import { Run, type Host, type RunSpec } from '@peerlab/engine'
 import { LocalSubject, substituteWith } from '@peerlab/engine/judging'
 import { AntiEntropy } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured } from '../support/scenario-runs.ts'
+import { act, finished, measured } from '../../support/scenario-runs.ts'
 
 const id = 'partition'
 type Replica = typeof AntiEntropy

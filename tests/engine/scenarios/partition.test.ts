@@ -2,8 +2,8 @@
 import { Run, type RunSpec } from '@peerlab/engine'
 import { expectedForkDepth } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { act, finished, measured, sharedRun, statesOf } from '../support/scenario-runs.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { act, finished, measured, sharedRun, statesOf } from '../../support/scenario-runs.ts'
 
 const seeds = [1, 2, 3, 4, 5, 6, 7, 8]
 const size = 20

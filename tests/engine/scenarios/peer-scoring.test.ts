@@ -3,7 +3,7 @@ import type { Address, Host } from '@peerlab/engine'
 import { expectedScores } from '@peerlab/engine/measures'
 import { ShareGiver, ShareJudge } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured, sharedRun } from '../support/scenario-runs.ts'
+import { act, finished, measured, sharedRun } from '../../support/scenario-runs.ts'
 
 const id = 'peer-scoring'
 const seeds = [1, 2, 3, 4, 5]

@@ -1,7 +1,7 @@
 /** Decoys among the copies of a song: who checks decides what the others find. */
 import { checkParameters, findScenario, type RunSpec } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { act, finished, measured, statesOf } from '../support/scenario-runs.ts'
+import { act, finished, measured, statesOf } from '../../support/scenario-runs.ts'
 
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = [], seed = 1) =>
   finished('pollution', seed, parameters, actions)

@@ -2,7 +2,7 @@
 import { Run, Simulation, complete, type Host, type Message, type RunSpec } from '@peerlab/engine'
 import { ContentNode, idOf } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
-import { act, finished, measured } from '../support/scenario-runs.ts'
+import { act, finished, measured } from '../../support/scenario-runs.ts'
 
 const hour = 3_600_000
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = []) =>

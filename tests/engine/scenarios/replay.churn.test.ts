@@ -1,8 +1,8 @@
 import { exponentialSpans, replayChurn, ring, startChurn, weibullSpans, type ChurnChange } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { changesOf } from '../support/churn.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { journal, startedSimulation } from '../support/nodes.ts'
+import { changesOf } from '../../support/churn.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { journal, startedSimulation } from '../../support/nodes.ts'
 
 const size = 6
 

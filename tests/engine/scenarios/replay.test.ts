@@ -2,9 +2,9 @@
 import { replayOf, Run, type RunSpec } from '@peerlab/engine'
 import { defaultTopic } from '@peerlab/engine/protocols'
 import { beforeAll, expect, test } from 'vitest'
-import { Transfers } from '../../engine/scenarios/replay/transfers.ts'
-import { readPubsubTrace } from '../../recording/traces/read-pubsub-trace.ts'
-import { PubsubTraceWriter } from '../../recording/traces/write-pubsub-trace.ts'
+import { Transfers } from '../../../engine/scenarios/replay/transfers.ts'
+import { readPubsubTrace } from '../../../recording/traces/read-pubsub-trace.ts'
+import { PubsubTraceWriter } from '../../../recording/traces/write-pubsub-trace.ts'
 
 const spec: RunSpec = {
   scenario: 'gossipsub',

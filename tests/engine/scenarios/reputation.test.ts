@@ -3,7 +3,7 @@ import { Simulation, complete, type Address, type RunSpec } from '@peerlab/engin
 import { cliqueTrust } from '@peerlab/engine/measures'
 import { EigenTrust } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
-import { act, finished, measured } from '../support/scenario-runs.ts'
+import { act, finished, measured } from '../../support/scenario-runs.ts'
 
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = []) =>
   finished('reputation', 3, { duration: 60_000, ...parameters }, actions)

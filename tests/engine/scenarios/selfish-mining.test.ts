@@ -2,7 +2,7 @@
 import type { RunSpec } from '@peerlab/engine'
 import { selfishRevenue } from '@peerlab/engine/measures'
 import { expect, test } from 'vitest'
-import { finished, measured } from '../support/scenario-runs.ts'
+import { finished, measured } from '../../support/scenario-runs.ts'
 
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = []) =>
   finished('selfish-mining', 2, { size: 5, ...parameters }, actions)

@@ -2,7 +2,7 @@
 import { Simulation, topologyFromEdges, type Message, type RunSpec } from '@peerlab/engine'
 import { SybilLimitNode } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
-import { finished, measured } from '../support/scenario-runs.ts'
+import { finished, measured } from '../../support/scenario-runs.ts'
 
 const runWith = (parameters: RunSpec['parameters'] = {}) => finished('social-sybils', 7, parameters)
 const accepted = (parameters: RunSpec['parameters']): number => measured(runWith(parameters), 'accepted')

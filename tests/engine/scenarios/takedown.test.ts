@@ -2,7 +2,7 @@
 import type { RunSpec } from '@peerlab/engine'
 import { expectedLargestGroup, machinesBehind, shareThatMet } from '@peerlab/engine/measures'
 import { expect, test } from 'vitest'
-import { act, finished, measured } from '../support/scenario-runs.ts'
+import { act, finished, measured } from '../../support/scenario-runs.ts'
 
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = [], seed = 1) =>
   finished('takedown', seed, parameters, actions)

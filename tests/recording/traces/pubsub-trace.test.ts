@@ -2,13 +2,13 @@
 import { deriveStream, Run, type Message } from '@peerlab/engine'
 import { defaultTopic } from '@peerlab/engine/protocols'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { readEventLine } from '../../recording/traces/event-line.ts'
-import { EventLog } from '../../recording/traces/event-log.ts'
-import type { PubsubTrace } from '../../recording/traces/pubsub-trace.ts'
-import { readPubsubTrace } from '../../recording/traces/read-pubsub-trace.ts'
-import { replayModule } from '../../recording/traces/replay-module.ts'
-import { deliveriesOf, summaryOf } from '../../recording/traces/trace-summary.ts'
-import { PubsubTraceWriter } from '../../recording/traces/write-pubsub-trace.ts'
+import { readEventLine } from '../../../recording/traces/event-line.ts'
+import { EventLog } from '../../../recording/traces/event-log.ts'
+import type { PubsubTrace } from '../../../recording/traces/pubsub-trace.ts'
+import { readPubsubTrace } from '../../../recording/traces/read-pubsub-trace.ts'
+import { replayModule } from '../../../recording/traces/replay-module.ts'
+import { deliveriesOf, summaryOf } from '../../../recording/traces/trace-summary.ts'
+import { PubsubTraceWriter } from '../../../recording/traces/write-pubsub-trace.ts'
 
 let run: Run
 /** What the nodes wrote, each in a file of its own. */

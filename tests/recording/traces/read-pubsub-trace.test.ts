@@ -2,9 +2,9 @@
 import { constants, gzipSync, zstdCompressSync } from 'node:zlib'
 import { writer } from 'protons-runtime'
 import { expect, test } from 'vitest'
-import { encodeFields, type Field } from '../../cli/live/strangers/protobuf.ts'
-import { readPubsubTrace } from '../../recording/traces/read-pubsub-trace.ts'
-import { PubsubTraceWriter } from '../../recording/traces/write-pubsub-trace.ts'
+import { encodeFields, type Field } from '../../../cli/simulate/live/strangers/protobuf.ts'
+import { readPubsubTrace } from '../../../recording/traces/read-pubsub-trace.ts'
+import { PubsubTraceWriter } from '../../../recording/traces/write-pubsub-trace.ts'
 
 /** Each event type in go-libp2p-pubsub's trace.proto, with its payload's fields in order, starting from field 1. */
 const schema = [

@@ -1,10 +1,10 @@
 /** The first deck says what its runs do: each sentence with a number is made here, and looked for where it is said. */
 import type { RunSpec } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { file, swarmRuns } from '../../slides/01-centralized-vs-decentralized/plans.ts'
-import { chosenKills, helpingPeers, neighbor } from '../../slides/01-centralized-vs-decentralized/predictions.ts'
-import { measured } from '../../slides/01-centralized-vs-decentralized/components/kills.ts'
-import { describeNumbers, measureOf, percent, runOf } from '../support/deck-numbers.ts'
+import { file, swarmRuns } from '../../../slides/01-centralized-vs-decentralized/plans.ts'
+import { chosenKills, helpingPeers, neighbor } from '../../../slides/01-centralized-vs-decentralized/predictions.ts'
+import { measured } from '../../../slides/01-centralized-vs-decentralized/components/kills.ts'
+import { describeNumbers, measureOf, percent, runOf } from '../../support/deck-numbers.ts'
 
 const seeds = Array.from({ length: 12 }, (_, i) => i + 1)
 

@@ -2,13 +2,13 @@
 import { constantLatency, findScenario, Simulation, topologyFromEdges, type RunSpec } from '@peerlab/engine'
 import { Cyclon } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
-import { bootnodeDies, bootnodeReturns } from '../../slides/02-discovery/plans.ts'
-import { bootnodeDeath, fewLiars } from '../../slides/02-discovery/predictions.ts'
-import { insiders, poisoned, sampled } from '../../slides/02-discovery/components/measured.ts'
-import { networksAt } from '../../slides/02-discovery/views/networks.ts'
-import { Recorder } from '../../recording/recorder.ts'
-import { Recording } from '../../recording/recording.ts'
-import { describeNumbers, measureOf, percent, thousands } from '../support/deck-numbers.ts'
+import { bootnodeDies, bootnodeReturns } from '../../../slides/02-discovery/plans.ts'
+import { bootnodeDeath, fewLiars } from '../../../slides/02-discovery/predictions.ts'
+import { insiders, poisoned, sampled } from '../../../slides/02-discovery/components/measured.ts'
+import { networksAt } from '../../../slides/02-discovery/views/networks.ts'
+import { Recorder } from '../../../recording/recorder.ts'
+import { Recording } from '../../../recording/recording.ts'
+import { describeNumbers, measureOf, percent, thousands } from '../../support/deck-numbers.ts'
 
 type Parameters = NonNullable<RunSpec['parameters']>
 type Actions = NonNullable<RunSpec['actions']>

@@ -1,9 +1,9 @@
 /** The gossip deck says what its runs do: each sentence with a number is made here, and looked for where it is said. */
 import type { RunSpec } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { crashes, cutAndHeal } from '../../slides/03-gossip/plans.ts'
-import { fanoutTwo, lastPeer, morePeers, repair } from '../../slides/03-gossip/predictions.ts'
-import { measured } from '../../slides/03-gossip/components/growth.ts'
+import { crashes, cutAndHeal } from '../../../slides/03-gossip/plans.ts'
+import { fanoutTwo, lastPeer, morePeers, repair } from '../../../slides/03-gossip/predictions.ts'
+import { measured } from '../../../slides/03-gossip/components/growth.ts'
 import {
   describeNumbers,
   measureOf,
@@ -12,7 +12,7 @@ import {
   seconds,
   thousands,
   type Sentence,
-} from '../support/deck-numbers.ts'
+} from '../../support/deck-numbers.ts'
 
 interface Numbers {
   /** How many nodes have heard, of those that are up. */

@@ -3,8 +3,8 @@ import { complete, Run, type RunSpec } from '@peerlab/engine'
 import { expectedForkDepth, fragmentAvailability, replicationAvailability } from '@peerlab/engine/measures'
 import type { PartitionOverview } from '@peerlab/engine/scenarios'
 import { describe, expect, test } from 'vitest'
-import { lastPiece, repairEvery, whosePayment } from '../../slides/04-partitions/predictions.ts'
-import { measured } from '../../slides/04-partitions/components/cliff.ts'
+import { lastPiece, repairEvery, whosePayment } from '../../../slides/04-partitions/predictions.ts'
+import { measured } from '../../../slides/04-partitions/components/cliff.ts'
 import {
   describeNumbers,
   measureOf,
@@ -13,8 +13,8 @@ import {
   seconds,
   thousands,
   type Sentence,
-} from '../support/deck-numbers.ts'
-import { periodsUntilSame, put, replicas, traffic } from '../support/replicas.ts'
+} from '../../support/deck-numbers.ts'
+import { periodsUntilSame, put, replicas, traffic } from '../../support/replicas.ts'
 
 type Values = NonNullable<RunSpec['parameters']>
 

@@ -1,7 +1,7 @@
 /** What the views of cuts and of churn draw, out of what they are given. */
 import { describe, expect, test } from 'vitest'
-import { livesOf } from '../../slides/04-partitions/views/copies.ts'
-import { placeBlocks, stepIn, type Block } from '../../slides/04-partitions/views/partition.ts'
+import { livesOf } from '../../../slides/04-partitions/views/copies.ts'
+import { placeBlocks, stepIn, type Block } from '../../../slides/04-partitions/views/partition.ts'
 
 describe('the copies of objects over time', () => {
   const lives = livesOf(

@@ -3,8 +3,8 @@ import type { RunSpec } from '@peerlab/engine'
 import { bucketsReached, captureOdds } from '@peerlab/engine/measures'
 import { bitcoinCoreTable, bitcoind093Table, countermeasureNames, gethLimits } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
-import { afterRestart, freeKeys, oneSwitch } from '../../slides/05-eclipse/predictions.ts'
-import { describeNumbers, measureOf, percent, runOf, thousands } from '../support/deck-numbers.ts'
+import { afterRestart, freeKeys, oneSwitch } from '../../../slides/05-eclipse/predictions.ts'
+import { describeNumbers, measureOf, percent, runOf, thousands } from '../../support/deck-numbers.ts'
 
 type Parameters = NonNullable<RunSpec['parameters']>
 

@@ -1,9 +1,9 @@
 /** What the pictures of an eclipse draw: tables as the node sees them and as they are, and connections over time. */
 import { expect, test } from 'vitest'
-import { record } from '../../recording/record.ts'
-import { Recording } from '../../recording/recording.ts'
-import { alike, marksOf, newPlaces, triedPlaces } from '../../slides/05-eclipse/views/tables.ts'
-import { outgoingStays, restartsOf, victimAt, type Victim } from '../../slides/05-eclipse/views/victim.ts'
+import { record } from '../../../recording/record.ts'
+import { Recording } from '../../../recording/recording.ts'
+import { alike, marksOf, newPlaces, triedPlaces } from '../../../slides/05-eclipse/views/tables.ts'
+import { outgoingStays, restartsOf, victimAt, type Victim } from '../../../slides/05-eclipse/views/victim.ts'
 
 const strike = 20 * 60_000
 

@@ -1,17 +1,17 @@
 /** The code that slides show of js-libp2p does what they say, between real nodes on this computer. */
 import { CID } from 'multiformats/cid'
 import { expect, test, vi } from 'vitest'
-import { find } from '../../slides/06-libp2p/code/dht-find.ts'
-import { startDhtNode } from '../../slides/06-libp2p/code/dht-node.ts'
-import { findProviders, provide } from '../../slides/06-libp2p/code/dht-provide.ts'
-import { dial } from '../../slides/06-libp2p/code/dial.ts'
-import { onMessage, publish, subscribe } from '../../slides/06-libp2p/code/gossipsub.ts'
-import { onIdentify } from '../../slides/06-libp2p/code/identify.ts'
-import { startNode } from '../../slides/06-libp2p/code/node.ts'
-import { ping } from '../../slides/06-libp2p/code/ping.ts'
-import { answer, ask } from '../../slides/06-libp2p/code/protocol.ts'
-import { startHidden, startRelay } from '../../slides/07-nat/code/relay.ts'
-import { addressOf, meshSizeOf, started } from '../support/libp2p-nodes.ts'
+import { find } from '../../../slides/06-libp2p/code/dht-find.ts'
+import { startDhtNode } from '../../../slides/06-libp2p/code/dht-node.ts'
+import { findProviders, provide } from '../../../slides/06-libp2p/code/dht-provide.ts'
+import { dial } from '../../../slides/06-libp2p/code/dial.ts'
+import { onMessage, publish, subscribe } from '../../../slides/06-libp2p/code/gossipsub.ts'
+import { onIdentify } from '../../../slides/06-libp2p/code/identify.ts'
+import { startNode } from '../../../slides/06-libp2p/code/node.ts'
+import { ping } from '../../../slides/06-libp2p/code/ping.ts'
+import { answer, ask } from '../../../slides/06-libp2p/code/protocol.ts'
+import { startHidden, startRelay } from '../../../slides/07-nat/code/relay.ts'
+import { addressOf, meshSizeOf, started } from '../../support/libp2p-nodes.ts'
 
 const content = CID.parse('bafkreigh2akiscaildcqabsyg3dfr6chu3fgpregiymsck7e7aqa4s52zy')
 

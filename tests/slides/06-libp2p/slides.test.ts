@@ -1,10 +1,10 @@
 /** The libp2p deck says what its runs do, and its figures are what the specifications make of a key. */
 import type { RunSpec } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { firstByte, moreIds, oneLostPacket, withoutPeerId } from '../../slides/06-libp2p/predictions.ts'
-import { measuredHops } from '../../slides/06-libp2p/components/hops.ts'
-import { peerIdOfTestKey, testKey } from '../../slides/06-libp2p/components/peer-id.ts'
-import { describeNumbers, measureOf, runOf, seconds } from '../support/deck-numbers.ts'
+import { firstByte, moreIds, oneLostPacket, withoutPeerId } from '../../../slides/06-libp2p/predictions.ts'
+import { measuredHops } from '../../../slides/06-libp2p/components/hops.ts'
+import { peerIdOfTestKey, testKey } from '../../../slides/06-libp2p/components/peer-id.ts'
+import { describeNumbers, measureOf, runOf, seconds } from '../../support/deck-numbers.ts'
 
 type Parameters = NonNullable<RunSpec['parameters']>
 

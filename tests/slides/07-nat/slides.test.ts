@@ -2,11 +2,11 @@
 import type { RunSpec } from '@peerlab/engine'
 import type { NatPacket } from '@peerlab/engine/scenarios'
 import { describe, expect, test } from 'vitest'
-import { knock, visitors } from '../../slides/07-nat/plans.ts'
-import { besideSymmetric, bothCall, halfOfPairs } from '../../slides/07-nat/predictions.ts'
-import { isDirect, natKinds } from '../../slides/07-nat/components/pairs.ts'
-import { callsAt } from '../../slides/07-nat/views/nat-moment.ts'
-import { describeNumbers, measureOf, runOf, type Sentence } from '../support/deck-numbers.ts'
+import { knock, visitors } from '../../../slides/07-nat/plans.ts'
+import { besideSymmetric, bothCall, halfOfPairs } from '../../../slides/07-nat/predictions.ts'
+import { isDirect, natKinds } from '../../../slides/07-nat/components/pairs.ts'
+import { callsAt } from '../../../slides/07-nat/views/nat-moment.ts'
+import { describeNumbers, measureOf, runOf, type Sentence } from '../../support/deck-numbers.ts'
 
 const punch = { stun: false, connectAt: 200, ports: 'random' }
 const natRun = (parameters: RunSpec['parameters'], seed = 7): RunSpec => ({

@@ -1,11 +1,11 @@
 /** The deck about denial of service says what its runs do. */
 import { Run, type RunSpec } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { oneLimit, patient, reflected } from '../../slides/08-dos/predictions.ts'
-import { decays } from '../../slides/08-dos/components/decays.ts'
-import { limits } from '../../slides/08-dos/components/limits.ts'
-import { traitorScore } from '../../slides/08-dos/components/traitor.ts'
-import { describeNumbers, measureOf, percent, runOf, seconds, thousands } from '../support/deck-numbers.ts'
+import { oneLimit, patient, reflected } from '../../../slides/08-dos/predictions.ts'
+import { decays } from '../../../slides/08-dos/components/decays.ts'
+import { limits } from '../../../slides/08-dos/components/limits.ts'
+import { traitorScore } from '../../../slides/08-dos/components/traitor.ts'
+import { describeNumbers, measureOf, percent, runOf, seconds, thousands } from '../../support/deck-numbers.ts'
 
 type Set = NonNullable<RunSpec['parameters']>
 

@@ -1,11 +1,11 @@
 /** What the pictures of floods, amplification and scores read from a recording. */
 import { Run, type RunSpec } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { record as recordingOf } from '../../recording/record.ts'
-import { Recording } from '../../recording/recording.ts'
-import { ratesAt, serverAt } from '../../slides/08-dos/views/flood-picture.ts'
-import { band, rateAt } from '../../slides/08-dos/views/flows.ts'
-import { scoreAt, scoreLines } from '../../slides/08-dos/views/score-lines.ts'
+import { record as recordingOf } from '../../../recording/record.ts'
+import { Recording } from '../../../recording/recording.ts'
+import { ratesAt, serverAt } from '../../../slides/08-dos/views/flood-picture.ts'
+import { band, rateAt } from '../../../slides/08-dos/views/flows.ts'
+import { scoreAt, scoreLines } from '../../../slides/08-dos/views/score-lines.ts'
 
 const record = (spec: RunSpec): Recording => new Recording(recordingOf(spec))
 

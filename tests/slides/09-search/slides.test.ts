@@ -2,10 +2,10 @@
 import type { RunSpec } from '@peerlab/engine'
 import { expectedProbes, shareOutCopies, Zipf, type CopyRule } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { walked } from '../../slides/09-search/components/scale.ts'
-import { trades, tradeSeed } from '../../slides/09-search/components/trade.ts'
-import { copyRule, floodCost, oneWord } from '../../slides/09-search/predictions.ts'
-import { describeNumbers, measureOf, percent, seconds, thousands, type Sentence } from '../support/deck-numbers.ts'
+import { walked } from '../../../slides/09-search/components/scale.ts'
+import { trades, tradeSeed } from '../../../slides/09-search/components/trade.ts'
+import { copyRule, floodCost, oneWord } from '../../../slides/09-search/predictions.ts'
+import { describeNumbers, measureOf, percent, seconds, thousands, type Sentence } from '../../support/deck-numbers.ts'
 
 type Parameters = NonNullable<RunSpec['parameters']>
 

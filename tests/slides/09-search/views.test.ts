@@ -1,9 +1,9 @@
 /** What the views of searches draw: rings around whoever searches, trails, and the work of each node. */
 import { expect, test } from 'vitest'
-import { walkFrom } from '../../slides/09-search/views/rings.ts'
-import { loadsAt, questionsOf, trailsAt } from '../../slides/09-search/views/trails.ts'
-import { record } from '../../recording/record.ts'
-import { Recording } from '../../recording/recording.ts'
+import { walkFrom } from '../../../slides/09-search/views/rings.ts'
+import { loadsAt, questionsOf, trailsAt } from '../../../slides/09-search/views/trails.ts'
+import { record } from '../../../recording/record.ts'
+import { Recording } from '../../../recording/recording.ts'
 
 const recorded = (way: string): Recording =>
   new Recording(record({ scenario: 'search', seed: 7, parameters: { way, searches: 2 } }))

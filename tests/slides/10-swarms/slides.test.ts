@@ -1,9 +1,9 @@
 /** The deck on swarms says what its runs do: each sentence with a number is made here, and looked for where it is said. */
 import { Run, type RunSpec } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { streamLoss, swarmSizes } from '../../slides/10-swarms/components/swarm-numbers.ts'
-import { askEverybody, brokenTree, oneHelper, sameGap } from '../../slides/10-swarms/predictions.ts'
-import { describeNumbers, measureOf, percent, seconds, type Sentence } from '../support/deck-numbers.ts'
+import { streamLoss, swarmSizes } from '../../../slides/10-swarms/components/swarm-numbers.ts'
+import { askEverybody, brokenTree, oneHelper, sameGap } from '../../../slides/10-swarms/predictions.ts'
+import { describeNumbers, measureOf, percent, seconds, type Sentence } from '../../support/deck-numbers.ts'
 
 const spec = (scenario: string, parameters: NonNullable<RunSpec['parameters']> = {}, seed = 7): RunSpec => ({
   scenario,

@@ -1,11 +1,11 @@
 /** What the pictures of a live stream, a CDN with help, trust and decoys compute from a recording. */
 import type { OffloadHistory } from '@peerlab/engine/scenarios'
 import { expect, test } from 'vitest'
-import { record } from '../../recording/record.ts'
-import { tornPath, wallOf } from '../../slides/10-swarms/views/screens.ts'
-import { placeVisits } from '../../slides/10-swarms/views/visits.ts'
-import { shelfOf } from '../../slides/theme/views/shelf.ts'
-import { bubblesIn, flowsOf } from '../../slides/11-trust/views/trust-pools.ts'
+import { record } from '../../../recording/record.ts'
+import { tornPath, wallOf } from '../../../slides/10-swarms/views/screens.ts'
+import { placeVisits } from '../../../slides/10-swarms/views/visits.ts'
+import { shelfOf } from '../../../slides/theme/views/shelf.ts'
+import { bubblesIn, flowsOf } from '../../../slides/11-trust/views/trust-pools.ts'
 
 test.each([1, 2, 60, 97, 240])('%d screens or copies fit their room, and could not be much larger', (count) => {
   const [width, height] = [800, 500]

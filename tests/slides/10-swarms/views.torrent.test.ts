@@ -2,7 +2,7 @@
 import { Run } from '@peerlab/engine'
 import type { ChokingHistory, MissingPieceHistory } from '@peerlab/engine/scenarios'
 import { expect, test } from 'vitest'
-import { heldAt, swarmAt } from '../../slides/10-swarms/views/swarm-history.ts'
+import { heldAt, swarmAt } from '../../../slides/10-swarms/views/swarm-history.ts'
 
 test('boxes fill with the pieces that each peer has', () => {
   const run = new Run({ scenario: 'choking', seed: 1, parameters: { size: 12, pieces: 20, seedsFor: 1e6 } })

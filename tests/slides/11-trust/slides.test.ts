@@ -1,9 +1,9 @@
 /** The deck about trust says what its runs do. */
 import type { RunSpec } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { cliqueShares, decoyShares, song } from '../../slides/11-trust/components/measured.ts'
-import { clique, decoys, encrypted } from '../../slides/11-trust/predictions.ts'
-import { describeNumbers, measureOf, percent } from '../support/deck-numbers.ts'
+import { cliqueShares, decoyShares, song } from '../../../slides/11-trust/components/measured.ts'
+import { clique, decoys, encrypted } from '../../../slides/11-trust/predictions.ts'
+import { describeNumbers, measureOf, percent } from '../../support/deck-numbers.ts'
 
 type Set = NonNullable<RunSpec['parameters']>
 

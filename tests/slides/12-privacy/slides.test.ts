@@ -4,10 +4,10 @@ import { join } from 'node:path'
 import type { RunSpec } from '@peerlab/engine'
 import { caughtOdds, firstSpyOdds } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { byEntrance, byLinks, withoutStem, withStem } from '../../slides/12-privacy/components/spy-shares.ts'
-import { entrance, listener } from '../../slides/12-privacy/predictions.ts'
-import { readTable } from '../published/table.ts'
-import { describeNumbers, measureOf, percent } from '../support/deck-numbers.ts'
+import { byEntrance, byLinks, withoutStem, withStem } from '../../../slides/12-privacy/components/spy-shares.ts'
+import { entrance, listener } from '../../../slides/12-privacy/predictions.ts'
+import { readTable } from '../../published/table.ts'
+import { describeNumbers, measureOf, percent } from '../../support/deck-numbers.ts'
 
 const spy = (parameters: RunSpec['parameters'] = {}): RunSpec => ({
   scenario: 'first-spy',
@@ -64,7 +64,9 @@ describe('a number in the deck about privacy', () => {
   })
 
   test('is that of the published results in the charts of members who spy', () => {
-    const rows = readTable(readFileSync(join(import.meta.dirname, '..', '..', 'docs', 'published-results.md'), 'utf8'))
+    const rows = readTable(
+      readFileSync(join(import.meta.dirname, '..', '..', '..', 'docs', 'published-results.md'), 'utf8'),
+    )
     const found = (spies: string, way: string): string | undefined =>
       rows.find(({ quantity }) => quantity === `first spy: sources identified by ${spies} of 1,000 nodes, ${way}`)
         ?.measured

@@ -1,9 +1,9 @@
 /** What the pictures of onion routing and of a handshake compute from a recording. */
 import type { HandshakeHistory, OnionHistory } from '@peerlab/engine/scenarios'
 import { expect, test } from 'vitest'
-import { record } from '../../recording/record.ts'
-import { journeyAt, packetAt, postsAt } from '../../slides/12-privacy/views/onion-path.ts'
-import { flightsOf } from '../../slides/15-futures/views/flights.ts'
+import { record } from '../../../recording/record.ts'
+import { journeyAt, packetAt, postsAt } from '../../../slides/12-privacy/views/onion-path.ts'
+import { flightsOf } from '../../../slides/15-futures/views/flights.ts'
 
 test('a relay knows its neighbors on the path, and only the last one the question', () => {
   const history = record({ scenario: 'onion', seed: 3, parameters: { clients: 1 } }).history as unknown as OnionHistory

@@ -8,8 +8,8 @@ import {
   whitePaperOdds,
 } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { offline, replicas, sixBlocks } from '../../slides/13-chains/predictions.ts'
-import { describeNumbers, measureOf, percent } from '../support/deck-numbers.ts'
+import { offline, replicas, sixBlocks } from '../../../slides/13-chains/predictions.ts'
+import { describeNumbers, measureOf, percent } from '../../support/deck-numbers.ts'
 
 type Set = NonNullable<RunSpec['parameters']>
 

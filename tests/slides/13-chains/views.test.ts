@@ -1,9 +1,9 @@
 /** What the views of chains that compete and of melting stake draw, out of what they are given, and a ledger that people change. */
 import type { RaceHistory } from '@peerlab/engine/scenarios'
 import { expect, test } from 'vitest'
-import { blocksOf, firstLines, withLine } from '../../slides/13-chains/components/ledger.ts'
-import { purchaseAt, raceAt } from '../../slides/13-chains/views/chain-race.ts'
-import { gaugeOf } from '../../slides/13-chains/views/melting-stake.ts'
+import { blocksOf, firstLines, withLine } from '../../../slides/13-chains/components/ledger.ts'
+import { purchaseAt, raceAt } from '../../../slides/13-chains/views/chain-race.ts'
+import { gaugeOf } from '../../../slides/13-chains/views/melting-stake.ts'
 
 /** Two public blocks after a common one, and a hidden branch of three, published at 60. */
 const history: RaceHistory = {

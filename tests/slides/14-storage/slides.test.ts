@@ -2,9 +2,9 @@
 import type { RunSpec } from '@peerlab/engine'
 import { adaptiveReplication, quorumError } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { answers, quorumShares } from '../../slides/14-storage/components/measured.ts'
-import { liar, page, pieces, quorum } from '../../slides/14-storage/predictions.ts'
-import { describeNumbers, measureOf, percent, runOf } from '../support/deck-numbers.ts'
+import { answers, quorumShares } from '../../../slides/14-storage/components/measured.ts'
+import { liar, page, pieces, quorum } from '../../../slides/14-storage/predictions.ts'
+import { describeNumbers, measureOf, percent, runOf } from '../../support/deck-numbers.ts'
 
 type Set = NonNullable<RunSpec['parameters']>
 

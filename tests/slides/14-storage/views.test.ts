@@ -1,6 +1,6 @@
 /** What the pictures of module 14 draw. */
 import { expect, test } from 'vitest'
-import { regionOf, toPixels, type Plane } from '../../slides/14-storage/views/regions.ts'
+import { regionOf, toPixels, type Plane } from '../../../slides/14-storage/views/regions.ts'
 
 const plane: Plane = { left: 10, top: 20, side: 100, reach: 1, squares: 20 }
 

@@ -2,9 +2,9 @@
 import type { RunSpec } from '@peerlab/engine'
 import { machinesBehind } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { stillTogether } from '../../slides/15-futures/components/measured.ts'
-import { machinesVote, takedownVote } from '../../slides/15-futures/predictions.ts'
-import { describeNumbers, measureOf, percent, thousands } from '../support/deck-numbers.ts'
+import { stillTogether } from '../../../slides/15-futures/components/measured.ts'
+import { machinesVote, takedownVote } from '../../../slides/15-futures/predictions.ts'
+import { describeNumbers, measureOf, percent, thousands } from '../../support/deck-numbers.ts'
 
 type Set = NonNullable<RunSpec['parameters']>
 

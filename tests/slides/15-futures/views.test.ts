@@ -1,9 +1,9 @@
 /** What the pictures of the air and of a takedown compute from a recording. */
 import type { RadioHistory } from '@peerlab/engine/scenarios'
 import { expect, test } from 'vitest'
-import { record } from '../../recording/record.ts'
-import { barsOf } from '../../slides/15-futures/views/air.ts'
-import { dayAt, stemsOf } from '../../slides/15-futures/views/takedown.ts'
+import { record } from '../../../recording/record.ts'
+import { barsOf } from '../../../slides/15-futures/views/air.ts'
+import { dayAt, stemsOf } from '../../../slides/15-futures/views/takedown.ts'
 
 test('frames that are on the air at once lie in rows of their own, and are lost from the moment in which they meet', () => {
   const { history } = record({ scenario: 'radio', seed: 1, parameters: { channels: 2 } })

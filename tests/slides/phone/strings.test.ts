@@ -1,9 +1,9 @@
 /** Texts that depend on a number or a state say the right thing in each case. */
 import { expect, test } from 'vitest'
-import { strings as phone } from '../../slides/phone/strings.ts'
-import { strings as practice } from '../../slides/practice/strings.ts'
-import { clock, inUnit, strings as player } from '../../slides/theme/player/strings.ts'
-import { strings as theme } from '../../slides/theme/strings.ts'
+import { strings as phone } from '../../../slides/phone/strings.ts'
+import { strings as practice } from '../../../slides/practice/strings.ts'
+import { clock, inUnit, strings as player } from '../../../slides/theme/player/strings.ts'
+import { strings as theme } from '../../../slides/theme/strings.ts'
 
 test('a count of one takes the singular, and all other counts the plural', () => {
   const texts: readonly (readonly [say: (count: number) => string, one: string, many: string])[] = [

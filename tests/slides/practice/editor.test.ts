@@ -3,7 +3,7 @@ import { forEachDiagnostic } from '@codemirror/lint'
 import { EditorState, type TransactionSpec } from '@codemirror/state'
 import { EditorView, keymap, ViewPlugin, type DecorationSet, type ViewUpdate } from '@codemirror/view'
 import { expect, test, vi } from 'vitest'
-import { editorFor, showFaults } from '../../slides/practice/editor.ts'
+import { editorFor, showFaults } from '../../../slides/practice/editor.ts'
 
 function open(doc: string) {
   const [onChange, onCheck] = [vi.fn(), vi.fn()]

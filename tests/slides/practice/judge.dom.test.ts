@@ -1,10 +1,10 @@
 /** The practice site judges code inside a worker: what it tells the page, and in which order. */
 import type { Contract, Subject } from '@peerlab/engine/judging'
 import { expect, test, vi } from 'vitest'
-import { compile } from '../../slides/practice/compile.ts'
-import { loadCode, ownFrames } from '../../slides/practice/load-code.ts'
-import type { LabCode, News, Order } from '../../slides/practice/messages.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
+import { compile } from '../../../slides/practice/compile.ts'
+import { loadCode, ownFrames } from '../../../slides/practice/load-code.ts'
+import type { LabCode, News, Order } from '../../../slides/practice/messages.ts'
+import { mockModules } from '../support/mock-modules.ts'
 
 function codeOf(source: string, others = {}): LabCode {
   return { lab: '00-hello', class: 'Hello', source, scripts: compile({ 'hello.ts': source, ...others }).scripts }
@@ -18,7 +18,7 @@ const solved = `export class Hello {
 async function newsOf(order: Order, contract?: Partial<Contract>, now = () => 0): Promise<News[]> {
   vi.resetModules()
   if (contract !== undefined) mockModules({ '/slides/practice/contract-of.ts': { contractOf: () => contract } })
-  const { judge } = await import('../../slides/practice/judge.ts')
+  const { judge } = await import('../../../slides/practice/judge.ts')
   const told: News[] = []
   await judge(order, (news) => told.push(news), now)
   return told

@@ -1,10 +1,10 @@
 /** What the build of the practice site makes of its page, and of the READMEs and starters of the labs. */
 import { expect, test } from 'vitest'
-import { readManifests } from '../../cli/labs/manifest.ts'
-import type { Manifest } from '../../course/labs/manifest.ts'
-import { onePagePlugin } from '../../slides/practice/one-page-plugin.ts'
-import { readmePlugin } from '../../slides/practice/readme-plugin.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
+import { readManifests } from '../../../cli/grading/lab/manifest.ts'
+import type { Manifest } from '../../../course/labs/manifest.ts'
+import { onePagePlugin } from '../../../slides/practice/one-page-plugin.ts'
+import { readmePlugin } from '../../../slides/practice/readme-plugin.ts'
+import { mockModules } from '../support/mock-modules.ts'
 
 const defaultOf = (code: string | undefined): unknown => JSON.parse(code!.replace('export default ', ''))
 
@@ -53,7 +53,7 @@ test('the site has the starter of every file of every lab, and is not built with
       findStarter: (_root: string, { id }: Manifest, file: string) => (id === missing ? undefined : `${id}/${file}`),
     },
   })
-  const { startersPlugin } = await import('../../slides/practice/starters-plugin.ts')
+  const { startersPlugin } = await import('../../../slides/practice/starters-plugin.ts')
   const plugin = startersPlugin()
   const id = plugin.resolveId('virtual:starters')!
   const wanted = readManifests().map(({ id: lab, files }) => [

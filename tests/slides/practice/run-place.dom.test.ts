@@ -1,10 +1,10 @@
 /** What the practice page hands out: code to its sandboxes, addresses to links, files to the student. */
 import { expect, test, vi } from 'vitest'
-import { download } from '../../slides/practice/files.ts'
-import { unpack } from '../../slides/practice/hand-in.ts'
-import { strings } from '../../slides/practice/strings.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
-import { captureDownloads, pass } from '../slides/support/page.ts'
+import { download } from '../../../slides/practice/files.ts'
+import { unpack } from '../../../slides/practice/hand-in.ts'
+import { strings } from '../../../slides/practice/strings.ts'
+import { mockModules } from '../support/mock-modules.ts'
+import { captureDownloads, pass } from '../support/page.ts'
 
 class Sandboxes {
   take = (order: object): object => order
@@ -15,7 +15,7 @@ function open() {
     '/slides/theme/sandbox/sandboxes.ts': { Sandboxes },
     '/slides/practice/worker.ts?script': { default: undefined },
   })
-  return import('../../slides/practice/run-place.ts')
+  return import('../../../slides/practice/run-place.ts')
 }
 
 test('every run of the practice site is made in a sandbox, with the newest code of the editor', async () => {

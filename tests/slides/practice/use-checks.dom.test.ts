@@ -1,10 +1,10 @@
 /** What the practice page shows while a worker is judging, and when it gives up. */
 import { expect, test, vi } from 'vitest'
-import type { LabCode, Order } from '../../slides/practice/messages.ts'
-import { strings } from '../../slides/practice/strings.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
-import { mountComposable, outcomeOf, pass, settle, stopTime } from '../slides/support/page.ts'
-import { FakeWorker } from '../slides/support/workers.ts'
+import type { LabCode, Order } from '../../../slides/practice/messages.ts'
+import { strings } from '../../../slides/practice/strings.ts'
+import { mockModules } from '../support/mock-modules.ts'
+import { mountComposable, outcomeOf, pass, settle, stopTime } from '../support/page.ts'
+import { FakeWorker } from '../support/workers.ts'
 
 const code: LabCode = { lab: '00-hello', class: 'Hello', source: '', scripts: {} }
 
@@ -14,8 +14,8 @@ async function open() {
   const prepare = vi.fn()
   const workerFor = (order: Order) => workers[workers.push(Object.assign(new FakeWorker(), { order })) - 1]
   mockModules({ '/slides/practice/run-place.ts': { workerFor, sandboxes: { prepare } } })
-  const judging = await import('../../slides/practice/judging.ts')
-  const { useChecks } = await import('../../slides/practice/use-checks.ts')
+  const judging = await import('../../../slides/practice/judging.ts')
+  const { useChecks } = await import('../../../slides/practice/use-checks.ts')
   const marks: [task: string, hasPassed: boolean][] = []
   const { result: checks, unmount } = mountComposable(() => useChecks((...mark) => marks.push(mark)))
   expect(prepare).toHaveBeenCalledTimes(1)

@@ -1,11 +1,11 @@
 /** A student's work on the practice page: when it is kept, when it is compiled, and what can be undone. */
 import { expect, test, vi } from 'vitest'
-import type { Files, Lab } from '../../slides/practice/labs.ts'
-import { strings } from '../../slides/practice/strings.ts'
-import { keyOf, type Work } from '../../slides/practice/work.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
-import { mountComposable, notifyStorageChange, outcomeOf, pass, settle, stopTime } from '../slides/support/page.ts'
-import { FakeWorker } from '../slides/support/workers.ts'
+import type { Files, Lab } from '../../../slides/practice/labs.ts'
+import { strings } from '../../../slides/practice/strings.ts'
+import { keyOf, type Work } from '../../../slides/practice/work.ts'
+import { mockModules } from '../support/mock-modules.ts'
+import { mountComposable, notifyStorageChange, outcomeOf, pass, settle, stopTime } from '../support/page.ts'
+import { FakeWorker } from '../support/workers.ts'
 
 const starter = { 'a.ts': 'start', 'b.ts': 'help' }
 const lab = { id: 'one', files: ['a.ts', 'b.ts'], exports: ['A', 'B'], starter } as unknown as Lab
@@ -29,7 +29,7 @@ async function compilerWithWorkers() {
     }
   }
   mockModules({ '/slides/practice/compile-worker.ts?worker&inline': { default: Worker } })
-  const source = await import('../../slides/practice/compiler.ts')
+  const source = await import('../../../slides/practice/compiler.ts')
   /** Lets the worker answer its last request. */
   const finish = async (answer?: object): Promise<void> => {
     await settle()
@@ -43,7 +43,7 @@ async function open(before?: Work) {
   const setItem = vi.fn((key: string, value: string) => storage.setItem(key, value))
   vi.stubGlobal('localStorage', { getItem: (key: string) => storage.getItem(key), setItem })
   const { workers, finish } = await compilerWithWorkers()
-  const { useWork } = await import('../../slides/practice/use-work.ts')
+  const { useWork } = await import('../../../slides/practice/use-work.ts')
   const { result: page, unmount } = mountComposable(() => useWork(lab))
   expect(page.compiled.value).toEqual(compiledOf({}))
   expect(page.isKept.value).toBe(true)

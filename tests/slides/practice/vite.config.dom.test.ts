@@ -2,10 +2,10 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
-import { demoDependencies } from '../../slides/theme/demo-dependencies.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
+import { demoDependencies } from '../../../slides/theme/demo-dependencies.ts'
+import { mockModules } from '../support/mock-modules.ts'
 
-const root = join(import.meta.dirname, '..', '..')
+const root = join(import.meta.dirname, '..', '..', '..')
 const slides = join(root, 'slides')
 const mockVite = (): void =>
   mockModules({
@@ -18,7 +18,7 @@ const named = (...names: string[]) => names.map((name) => ({ name }))
 test('the practice site is one file, and its player gets the site’s own stand-ins for Slidev and for the place of runs', async () => {
   mockVite()
   mockModules({ '/slides/theme/sandbox/script-plugin.ts': scripts })
-  const { default: config } = await import('../../slides/practice/vite.config.ts')
+  const { default: config } = await import('../../../slides/practice/vite.config.ts')
   expect(config).toMatchObject({
     plugins: [...named('vue', 'peerlab:readme', 'peerlab:starters'), { isInPage: true }, ...named('peerlab:one-page')],
     server: { fs: { allow: [root] } },
@@ -39,13 +39,13 @@ test('the practice site is one file, and its player gets the site’s own stand-
 
 test('the page for phones is built beside the decks, for any address', async () => {
   mockVite()
-  expect(await import('../../slides/phone/vite.config.ts')).toMatchObject({
+  expect(await import('../../../slides/phone/vite.config.ts')).toMatchObject({
     default: { base: './', plugins: named('vue'), build: { outDir: join(slides, 'dist', 'phone'), emptyOutDir: true } },
   })
 })
 
 test('a deck finds the components of Slidev, the theme and all modules, and its workers can start in a sandbox', async () => {
-  const { default: config } = await import('../../slides/theme/vite.config.ts')
+  const { default: config } = await import('../../../slides/theme/vite.config.ts')
   const { dirs } = config.slidev.components
   expect(
     dirs.filter((dir) => !existsSync(dir)),
@@ -66,7 +66,7 @@ test('Slidev gets all our plugins, and the labs of the user’s workspace if the
     '/slides/theme/stage-client/stage-plugin.ts': { stagePlugin: (workspace: string) => ({ workspace }) },
     '/slides/theme/quoted-paths-plugin.ts': { quotedPathsPlugin: (project: string) => ({ project }) },
   })
-  const { default: setUp } = await import('../../slides/theme/setup/vite-plugins.ts')
+  const { default: setUp } = await import('../../../slides/theme/setup/vite-plugins.ts')
   const others = named(
     'peerlab:notes',
     'peerlab:first-slide',

@@ -3,10 +3,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
-import { ProgressFile } from '../../cli/labs/progress.ts'
-import { progressFileIn, readLabProgress } from '../../stage/lab-progress.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { unusual } from '../support/unusual.ts'
+import { ProgressFile } from '../../../cli/labs/progress.ts'
+import { progressFileIn, readLabProgress } from '../../../stage/lab-progress.ts'
+import { cases, fc } from '../../support/fast-check.ts'
+import { unusual } from '../../support/unusual.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'peerlab-progress-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))

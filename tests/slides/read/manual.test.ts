@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { projectRoot } from '../../cli/project.ts'
-import { manualFiles } from '../../slides/read/manual/manual-files.ts'
-import { readManual, type Manual } from '../../slides/read/manual/read-manual.ts'
+import { projectRoot } from '../../../cli/shared/project.ts'
+import { manualFiles } from '../../../slides/read/manual/manual-files.ts'
+import { readManual, type Manual } from '../../../slides/read/manual/read-manual.ts'
 
 /** Builds the manual of a repository that has only these files. */
 async function build(sources: Record<string, string>): Promise<Manual & { readonly text: (path: string) => string }> {

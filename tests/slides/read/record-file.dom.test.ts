@@ -1,16 +1,16 @@
 /** Reading progress and the progress file: nothing is lost between tabs, browsers, or releases. */
 import { expect, test, vi } from 'vitest'
-import { keyOf } from '../../slides/practice/work.ts'
-import { strings } from '../../slides/read/strings.ts'
-import { notifyStorageChange } from '../slides/support/page.ts'
+import { keyOf } from '../../../slides/practice/work.ts'
+import { strings } from '../../../slides/read/strings.ts'
+import { notifyStorageChange } from '../support/page.ts'
 
 async function openTab(storedItems: Record<string, string> = {}) {
   for (const [key, value] of Object.entries(storedItems)) localStorage.setItem(key, value)
   vi.resetModules()
   return {
-    ...(await import('../../slides/read/progress.ts')),
-    ...(await import('../../slides/practice/shelf.ts')),
-    ...(await import('../../slides/read/record-file.ts')),
+    ...(await import('../../../slides/read/progress.ts')),
+    ...(await import('../../../slides/practice/shelf.ts')),
+    ...(await import('../../../slides/read/record-file.ts')),
   }
 }
 

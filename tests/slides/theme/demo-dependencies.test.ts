@@ -1,7 +1,7 @@
 /** A package that is missing from the list stops the slides for some seconds at the first demo: nobody sees why. */
 import { globSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { demoDependencies } from '../../slides/theme/demo-dependencies.ts'
+import { demoDependencies } from '../../../slides/theme/demo-dependencies.ts'
 
 /** Slidev’s own and Vue, which the first slide has loaded already; a JSON file is no package. */
 const isThereBefore = (name: string): boolean =>

@@ -1,6 +1,6 @@
 /** Shortcuts on other layouts than the one that they were chosen on, and beside what else a key may mean. */
 import { describe, expect, test } from 'vitest'
-import { shortcutFor, useKeyHere, type KeyPress } from '../../slides/theme/keys.ts'
+import { shortcutFor, useKeyHere, type KeyPress } from '../../../slides/theme/keys.ts'
 
 /** What a browser says of a key on the body of a page. */
 const press = (key: string, code: string, others: Partial<KeyPress> = {}): KeyPress => ({

@@ -2,14 +2,14 @@
 import { mount } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
 import { h } from 'vue'
-import { readManifests } from '../../cli/labs/manifest.ts'
-import { courseModules } from '../../slides/modules.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
+import { readManifests } from '../../../cli/grading/lab/manifest.ts'
+import { courseModules } from '../../../slides/modules.ts'
+import { mockModules } from '../support/mock-modules.ts'
 
 const manifests = readManifests()
 
 test('a slide finds the labs of its module without the warm-up, and the lab, file and tasks of a scenario', async () => {
-  const { labsOf, labFor, fileOf, tasksOf } = await import('../../slides/theme/labs.ts')
+  const { labsOf, labFor, fileOf, tasksOf } = await import('../../../slides/theme/labs.ts')
   const [warmUp, gossip] = ['00-hello', '03-gossip'].map((id) => manifests.find((each) => each.id === id)!)
   expect(labsOf(gossip.module)).toEqual(['03-gossip'])
   expect(labsOf(warmUp.module)).not.toContain('00-hello')
@@ -24,7 +24,7 @@ test('the practice site lists all labs in order, each with its own starter and R
   const ids = manifests.map(({ id }) => id).sort()
   const starters = Object.fromEntries(ids.map((id) => [id, { 'a.ts': id }]))
   mockModules({ 'virtual:starters': { default: starters } })
-  const { labs } = await import('../../slides/practice/labs.ts')
+  const { labs } = await import('../../../slides/practice/labs.ts')
   // Without the site's README plugin, importing a README yields its path.
   expect(labs).toMatchObject(ids.map((id) => ({ id, starter: { 'a.ts': id }, readme: `/labs/${id}/README.md` })))
 })
@@ -36,8 +36,8 @@ test('a scenario has the views that its module brings, and otherwise the network
     '/slides/theme/components/DemoNetwork.vue': { default: network },
     '/slides/theme/views/WorldMap.vue': { __esModule: true, default: { render: () => 'The map' } },
   })
-  const { world } = await import('../../slides/theme/views/view.ts')
-  const { viewsOf } = await import('../../slides/theme/views/views.ts')
+  const { world } = await import('../../../slides/theme/views/view.ts')
+  const { viewsOf } = await import('../../../slides/theme/views/views.ts')
   expect(viewsOf('03-gossip')).toEqual([{ id: '03-gossip' }])
   expect(viewsOf('none')).toMatchObject([{ id: 'network', component: network }])
   const page = mount(() => h(world.component))

@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { cursorPlugin } from '../../slides/theme/cursor-plugin.ts'
-import { firstSlidePlugin } from '../../slides/theme/first-slide-plugin.ts'
-import { mathFontsPlugin } from '../../slides/theme/math-fonts-plugin.ts'
-import { nearbySlidesPlugin } from '../../slides/theme/nearby-slides-plugin.ts'
-import { notesPlugin } from '../../slides/theme/notes/notes-plugin.ts'
-import { quotedPathsPlugin } from '../../slides/theme/quoted-paths-plugin.ts'
+import { cursorPlugin } from '../../../slides/theme/cursor-plugin.ts'
+import { firstSlidePlugin } from '../../../slides/theme/first-slide-plugin.ts'
+import { mathFontsPlugin } from '../../../slides/theme/math-fonts-plugin.ts'
+import { nearbySlidesPlugin } from '../../../slides/theme/nearby-slides-plugin.ts'
+import { notesPlugin } from '../../../slides/theme/notes/notes-plugin.ts'
+import { quotedPathsPlugin } from '../../../slides/theme/quoted-paths-plugin.ts'
 
 const client = fileURLToPath(new URL('../../node_modules/@slidev/client', import.meta.url)).replaceAll('\\', '/')
 

@@ -1,7 +1,7 @@
 /** The presenter's plan: minutes by slide, by part, and for the core alone. */
 import { describe, expect, test } from 'vitest'
-import { deckOf, firstSlideOf, planAt, type SlideOfCourse } from '../../slides/theme/plan.ts'
-import { cases, fc } from '../support/fast-check.ts'
+import { deckOf, firstSlideOf, planAt, type SlideOfCourse } from '../../../slides/theme/plan.ts'
+import { cases, fc } from '../../support/fast-check.ts'
 
 const slidesOf = (frontmatters: readonly Record<string, unknown>[]): SlideOfCourse[] =>
   frontmatters.map((frontmatter, index) => ({ no: index + 1, meta: { slide: { frontmatter } } }))

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import { projectRoot } from '../../../cli/project.ts'
+import { projectRoot } from '../../../cli/shared/project.ts'
 import { printPlugin } from '../../../slides/theme/print-plugin.ts'
 
 const client = dirname(

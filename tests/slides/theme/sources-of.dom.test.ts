@@ -1,6 +1,6 @@
 /** The sources under a slide, and the lists of them at the end of a deck. */
 import { expect, test } from 'vitest'
-import { mockModules } from '../slides/support/mock-modules.ts'
+import { mockModules } from '../support/mock-modules.ts'
 
 const ids = [...'abcdefghijk']
 const sources = Object.fromEntries([
@@ -10,7 +10,7 @@ const sources = Object.fromEntries([
 
 function open() {
   mockModules({ '/slides/modules.ts': { sources } })
-  return import('../../slides/theme/sources-of.ts')
+  return import('../../../slides/theme/sources-of.ts')
 }
 
 test('a slide names its own run first, then its sources, and refuses a source that does not exist', async () => {

@@ -3,8 +3,8 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { WebSocket, type ClientOptions } from 'ws'
-import { projectRoot } from '../../../cli/project.ts'
-import { bundlerOfSent } from '../../../cli/start/bundle-sent.ts'
+import { projectRoot } from '../../../cli/shared/project.ts'
+import { bundlerOfSent } from '../../../cli/grading/bundle-sent.ts'
 import { bundleForSlide } from '../../../course/labs/bundle-for-slide.ts'
 import {
   ownPath,

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 
-const root = join(import.meta.dirname, '..', '..')
+const root = join(import.meta.dirname, '..', '..', '..')
 
 const component = (script: string, template: string): string =>
   `<script setup lang="ts">\n${script}\n</script>\n<template>\n${template}\n</template>\n`
@@ -22,7 +22,7 @@ it('a type error is named with its line: in a script, a template, a property of 
     'plain.ts': "export { default } from './Missing.vue'\n",
   }
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text)
-  const check = join(root, 'lint', 'check-slide-types.ts')
+  const check = join(root, 'tools', 'lint', 'check-slide-types.ts')
   const { status, stdout } = spawnSync(process.execPath, [check, '.'], { cwd: folder, encoding: 'utf8' })
   expect(stdout.match(/^\S+ error \w+/gm)?.toSorted()).toEqual([
     'Property.vue:5:8: error TS2322',

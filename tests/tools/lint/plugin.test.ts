@@ -3,9 +3,9 @@ import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { startLinter } from '../support/linter.ts'
+import { startLinter } from '../../support/linter.ts'
 
-const cwd = path.join(import.meta.dirname, '..', '..')
+const cwd = path.join(import.meta.dirname, '..', '..', '..')
 const { complaints, close } = await startLinter()
 afterAll(close)
 
@@ -141,8 +141,8 @@ describe('imports', () => {
     ['engine/core/x.ts', '../corexx/y.ts', 'a lower room'],
     ['engine/lab.ts', './protocols/push.ts', 'a lower room'],
     ['engine/newroom/x.ts', './y.ts', 'add its room'],
-    ['cli/run.ts', '../engine/core/simulation.ts', "from '@peerlab/engine'"],
-    ['cli/run.ts', '@peerlab/engine/core/simulation.ts', 'or from its /protocols'],
+    ['cli/main.ts', '../engine/core/simulation.ts', "from '@peerlab/engine'"],
+    ['cli/main.ts', '@peerlab/engine/core/simulation.ts', 'or from its /protocols'],
     ['slides/theme/figure/network.ts', '../../../engine/core/random.ts', "from '@peerlab/engine'"],
     ['tests/published/x.test.ts', '../../engine/core/random.ts', "from '@peerlab/engine'"],
     ['tests/support/x.ts', '../../engine/index.ts', "from '@peerlab/engine'"],
@@ -171,7 +171,7 @@ describe('imports', () => {
     ['engine/lab.ts', '@noble/hashes/sha2.js'],
     ['engine/lab.ts', './layers/pacemaker.ts'],
     ['engine/index.ts', './scenarios/run.ts'],
-    ['cli/run.ts', '@peerlab/engine'],
+    ['cli/main.ts', '@peerlab/engine'],
     ['cli/grade.ts', '@peerlab/engine/judging'],
     ['slides/practice/judge.ts', '@peerlab/engine/judging'],
     ['cli/grade.ts', 'node:fs'],
@@ -217,7 +217,7 @@ describe('imports', () => {
 
   it('components keep to this as well, which oxlint does not read', async () => {
     const imports = /^import ((?:type )?\{[^}]*\} from '@peerlab\/engine')$/gm
-    const files = globSync('{slides,cli/init}/**/*.vue', { cwd, exclude: ['**/node_modules/**'] })
+    const files = globSync('{slides,cli/setup/init}/**/*.vue', { cwd, exclude: ['**/node_modules/**'] })
     const code = files.flatMap((file) =>
       Array.from(readFileSync(path.join(cwd, file), 'utf8').matchAll(imports), ([, what]) => `export ${what}`),
     )

@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { findScenario } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { Command } from '../../cli/help/command.ts'
-import { projectRoot } from '../../cli/project.ts'
-import { cliReference } from '../../cli/reference/cli-reference.ts'
-import { referencePages } from '../../cli/reference/reference-pages.ts'
-import { scenarioReference } from '../../cli/reference/scenario-reference.ts'
+import { Command } from '../../../cli/shared/help/command.ts'
+import { projectRoot } from '../../../cli/shared/project.ts'
+import { cliReference } from '../../../tools/reference/cli-reference.ts'
+import { referencePages } from '../../../tools/reference/reference-pages.ts'
+import { scenarioReference } from '../../../tools/reference/scenario-reference.ts'
 
 test.each(Object.entries(referencePages()))('%s matches the code that it is generated from', (path, expected) => {
   const actual = readFileSync(join(projectRoot, path), 'utf8')

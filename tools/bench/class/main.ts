@@ -12,7 +12,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { strToU8, zipSync } from 'fflate'
-import { readGrading } from '../../cli/class/read-grading.ts'
+import { readGrading } from '../../../cli/class/read-grading.ts'
 
 interface Result {
   readonly form: 'folders' | 'archive'

@@ -1,6 +1,6 @@
 /**
  * Push gossip, forwarded on first receipt to 6 of 8 random neighbors, 20-99 ms, no loss. Run in a process of its own, so
- * that the memory is that of this run: `node bench/engine/gossip.ts 1000000` prints one line of JSON.
+ * that the memory is that of this run: `node tools/bench/engine/gossip.ts 1000000` prints one line of JSON.
  */
 import { deriveStream, randomOut, Simulation, uniformLatency } from '@peerlab/engine'
 import { Spread } from '@peerlab/engine/measures'

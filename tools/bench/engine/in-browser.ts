@@ -1,7 +1,7 @@
 /** The push gossip of gossip.ts in a worker of a browser, as a slide would run it. */
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
-import { launchBrowser } from '../../tests/support/find-browser.ts'
+import { launchBrowser } from '../../../tests/support/find-browser.ts'
 import type { GossipResult } from './gossip.ts'
 
 export type BrowserResult = Omit<GossipResult, 'rssBytes'>

@@ -14,7 +14,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { buildSync } from 'esbuild'
-import { removeFolder } from '../../cli/remove-folder.ts'
+import { removeFolder } from '../../../cli/shared/remove-folder.ts'
 
 const repetitions = 5
 

@@ -35,10 +35,10 @@ const [runs, students] = [Number(values.runs), Number(values.students)]
 // The command reads where its workspace is when it is loaded.
 const workspace = mkdtempSync(join(tmpdir(), 'peerlab-bench-grading-'))
 process.env['PEERLAB_WORKSPACE'] = workspace
-const { projectRoot } = await import('../../cli/project.ts')
+const { projectRoot } = await import('../../../cli/shared/project.ts')
 cpSync(join(projectRoot, 'labs'), join(workspace, 'labs'), { recursive: true })
-const { findManifest, readManifests } = await import('../../cli/labs/manifest.ts')
-const { starterText } = await import('../../cli/labs/starter.ts')
+const { findManifest, readManifests } = await import('../../../cli/grading/lab/manifest.ts')
+const { starterText } = await import('../../../cli/grading/lab/starter.ts')
 const labs = values.labs === undefined ? readManifests() : values.labs.split(',').map(findManifest)
 
 if (![runs, students].every((count) => Number.isInteger(count) && count > 0)) {
@@ -64,8 +64,8 @@ if (![runs, students].every((count) => Number.isInteger(count) && count > 0)) {
 
 /** From each save of the starter to the message of its first task that fails, in seconds. */
 async function watched(manifest: ReturnType<typeof findManifest>): Promise<number[]> {
-  const { watchLab } = await import('../../cli/labs/watch-lab.ts')
-  const { Output } = await import('../../cli/output.ts')
+  const { watchLab } = await import('../../../cli/labs/watch-lab.ts')
+  const { Output } = await import('../../../cli/shared/output.ts')
   const file = manifest.files[0]!
   const path = join(workspace, 'labs', manifest.id, file)
   const text = starterText(manifest, file)

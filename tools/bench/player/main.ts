@@ -6,7 +6,7 @@
  */
 import { toLink, type RunSpec } from '@peerlab/engine'
 import type { Browser, Page } from 'playwright-core'
-import { launchBrowser } from '../../tests/support/find-browser.ts'
+import { launchBrowser } from '../../../tests/support/find-browser.ts'
 import { timeFirstPacket } from './first-packet.ts'
 import { countFrames, timeSeeks } from './frames.ts'
 import { serveBuiltSite } from './site.ts'

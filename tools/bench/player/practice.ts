@@ -5,13 +5,13 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { createContext } from '../../cli/context.ts'
-import { foldersOf } from '../../cli/labs/lab-folders.ts'
-import { readManifests, type Manifest } from '../../cli/labs/manifest.ts'
-import { builtPractice } from '../../cli/start/build-decks.ts'
-import { strings } from '../../slides/practice/strings.ts'
-import { launchBrowser } from '../../tests/support/find-browser.ts'
-import { serveStatic } from '../../tests/support/static-server.ts'
+import { createContext } from '../../../cli/shared/context.ts'
+import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
+import { readManifests, type Manifest } from '../../../cli/grading/lab/manifest.ts'
+import { builtPractice } from '../../../cli/present/start/build-decks.ts'
+import { strings } from '../../../slides/practice/strings.ts'
+import { launchBrowser } from '../../../tests/support/find-browser.ts'
+import { serveStatic } from '../../../tests/support/static-server.ts'
 
 const { url, server } = await serveStatic(await builtPractice(createContext([])), '/')
 const browser = await launchBrowser()

@@ -1,6 +1,6 @@
-import { createContext } from '../../cli/context.ts'
-import { builtDecks } from '../../cli/start/build-decks.ts'
-import { serveStatic } from '../../tests/support/static-server.ts'
+import { createContext } from '../../../cli/shared/context.ts'
+import { builtDecks } from '../../../cli/present/start/build-decks.ts'
+import { serveStatic } from '../../../tests/support/static-server.ts'
 
 /** The built course on a server of its own: no development server shares the processor with it. */
 export async function serveBuiltSite(): Promise<{ readonly url: string; close(): void }> {

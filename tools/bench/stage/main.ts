@@ -8,9 +8,9 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { WebSocket } from 'ws'
-import { projectRoot } from '../../cli/project.ts'
-import { placeEntry, roomPath, type Place } from '../../stage/messages.ts'
-import { launchBrowser } from '../../tests/support/find-browser.ts'
+import { projectRoot } from '../../../cli/shared/project.ts'
+import { placeEntry, roomPath, type Place } from '../../../stage/messages.ts'
+import { launchBrowser } from '../../../tests/support/find-browser.ts'
 
 const times = 5
 const followers = 40

@@ -1,7 +1,7 @@
-import type { Context } from '../../context.ts'
-import { CouldNotRun, exitCodes, WrongUse } from '../../failure.ts'
-import { namedLab } from '../../labs/asked-lab.ts'
-import { loadSubstitute } from '../../labs/load-lab.ts'
+import type { Context } from '../../../shared/context.ts'
+import { CouldNotRun, exitCodes, WrongUse } from '../../../shared/failure.ts'
+import { namedLab } from '../../../labs/asked-lab.ts'
+import { loadSubstitute } from '../../../grading/lab/load-lab.ts'
 import { NodeStack, type Check, type Strangers } from './meeting.ts'
 
 type Meet = (strangers: Strangers) => Promise<readonly Check[]>

@@ -1,6 +1,6 @@
 /** Turns the contents of a topology file into a network that the engine can simulate, and describes the result. */
 import { constantLatency, topologyFromEdges, type LinkLatency, type Topology } from '@peerlab/engine'
-import { formatCount, formatNumber } from '../../format.ts'
+import { formatCount, formatNumber } from '../../../shared/format.ts'
 import { GraphError, printable, quote, type GraphFile } from './graph-file.ts'
 import { readLatencies, type Latencies } from './latencies.ts'
 

@@ -1,6 +1,6 @@
 /** Finds the latency among each link's attributes and converts it to milliseconds, in the same way for every format. */
 import { maxMillis } from '@peerlab/engine'
-import { formatNumber } from '../../format.ts'
+import { formatNumber } from '../../../shared/format.ts'
 import { GraphError, quote, type GraphFile } from './graph-file.ts'
 
 export interface Latencies {

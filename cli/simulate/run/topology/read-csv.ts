@@ -1,5 +1,5 @@
 /** Reads edge lists: CSV from spreadsheets and Gephi, and the text formats of NetworkX, SNAP, and CAIDA. */
-import { formatCount } from '../../format.ts'
+import { formatCount } from '../../../shared/format.ts'
 import { GraphError, parseDirected, quote, type Attribute, type FileLink, type GraphFile } from './graph-file.ts'
 import { isLatencyName, unnamedLatency } from './latencies.ts'
 import { splitRows, type Row, type Table } from './split-rows.ts'

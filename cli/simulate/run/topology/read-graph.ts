@@ -1,6 +1,6 @@
 /** Detects a topology file's compression, encoding, and format from its contents. */
 import { gunzipSync } from 'node:zlib'
-import { decodeText } from '../../../shared/decode-text.ts'
+import { decodeText } from '../../../../shared/decode-text.ts'
 import { GraphError, type GraphFile } from './graph-file.ts'
 import { readCsv } from './read-csv.ts'
 import { isGml, readGml } from './read-gml.ts'

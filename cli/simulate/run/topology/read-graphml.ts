@@ -1,6 +1,6 @@
 /** Reads GraphML, as specified at http://graphml.graphdrawing.org. */
 import { Parser } from 'htmlparser2'
-import { formatCount } from '../../format.ts'
+import { formatCount } from '../../../shared/format.ts'
 import {
   duplicateNode,
   GraphError,

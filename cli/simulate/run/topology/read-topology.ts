@@ -8,8 +8,8 @@ import {
   type RunSpec,
   type Scenario,
 } from '@peerlab/engine'
-import { WrongUse } from '../../failure.ts'
-import { formatNumber } from '../../format.ts'
+import { WrongUse } from '../../../shared/failure.ts'
+import { formatNumber } from '../../../shared/format.ts'
 import { buildNetwork, type FileNetwork } from './build-network.ts'
 import { fromFile } from './from-file.ts'
 import { GraphError } from './graph-file.ts'

@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { describe, expect, it } from 'vitest'
-import { changesIn, ClassRuns } from '../support/class-runs.ts'
-import { gossipWith } from '../support/graded-class.ts'
+import { changesIn, ClassRuns } from '../../support/class-runs.ts'
+import { gossipWith } from '../../support/graded-class.ts'
 
 const worth10 = { 'Ann Ash/gossip.ts': gossipWith('deliver') }
 const worth25 = { 'Ann Ash/gossip.ts': gossipWith('deliver', 'spread') }

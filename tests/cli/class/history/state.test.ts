@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import type { ClassTerms } from '../../../cli/class/class-terms.ts'
-import { rememberedOf, withRemembered, type GradingRequest } from '../../../cli/class/remembered.ts'
-import { ClassState, stateFile } from '../../../cli/class/state.ts'
-import { gossip, reportOf } from '../support/class.ts'
-import { handInOf, refusalOf, termsOf } from '../support/class-data.ts'
+import type { ClassTerms } from '../../../../cli/class/marks/class-terms.ts'
+import { rememberedOf, withRemembered, type GradingRequest } from '../../../../cli/class/remembered.ts'
+import { ClassState, stateFile } from '../../../../cli/class/history/state.ts'
+import { gossip, reportOf } from '../../support/class.ts'
+import { handInOf, refusalOf, termsOf } from '../../support/class-data.ts'
 
 let out: string
 beforeEach(() => void (out = mkdtempSync(join(tmpdir(), 'peerlab-state-'))))

@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { readGrading } from '../../../cli/class/read-grading.ts'
-import { readManifests } from '../../../cli/labs/manifest.ts'
-import { blobId, starterText } from '../../../cli/labs/starter.ts'
-import { cases, fc } from '../../support/fast-check.ts'
-import { gossip, gossipWith, graded, writeClass, type Files } from '../support/graded-class.ts'
+import { readGrading } from '../../../../cli/class/read-grading.ts'
+import { readManifests } from '../../../../cli/grading/lab/manifest.ts'
+import { blobId, starterText } from '../../../../cli/grading/lab/starter.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { gossip, gossipWith, graded, writeClass, type Files } from '../../support/graded-class.ts'
 
 let folder: string
 beforeEach(() => (folder = mkdtempSync(join(tmpdir(), 'peerlab-versions-'))))

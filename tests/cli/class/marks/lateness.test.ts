@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { changesIn, ClassRuns } from '../support/class-runs.ts'
-import { gossipWith, type Changes, type Files } from '../support/graded-class.ts'
+import { changesIn, ClassRuns } from '../../support/class-runs.ts'
+import { gossipWith, type Changes, type Files } from '../../support/graded-class.ts'
 
 const worth10 = gossipWith('deliver')
 const worth15 = 'merge'

@@ -1,13 +1,13 @@
 /** A mark has a remark for each thing that its student might not expect, and no others. */
 import { expect, it } from 'vitest'
-import { compareNames, handInTimes } from '../../../cli/class/marks/hand-in-times.ts'
-import { marksOf, type Judged } from '../../../cli/class/marks/marks.ts'
-import { ownershipOf } from '../../../cli/class/marks/ownership.ts'
-import { dayMillis } from '../../../cli/class/roster/moments.ts'
-import type { HandIn } from '../../../cli/class/submissions/hand-in.ts'
-import type { TaskVerdict } from '../../../cli/grading/report.ts'
-import { gossip, reportOf } from '../support/class.ts'
-import { handInOf, studentOf, termsOf } from '../support/class-data.ts'
+import { compareNames, handInTimes } from '../../../../cli/class/marks/hand-in-times.ts'
+import { marksOf, type Judged } from '../../../../cli/class/marks/marks.ts'
+import { ownershipOf } from '../../../../cli/class/marks/ownership.ts'
+import { dayMillis } from '../../../../cli/class/roster/moments.ts'
+import type { HandIn } from '../../../../cli/class/submissions/hand-in.ts'
+import type { TaskVerdict } from '../../../../cli/grading/report.ts'
+import { gossip, reportOf } from '../../support/class.ts'
+import { handInOf, studentOf, termsOf } from '../../support/class-data.ts'
 
 interface Case extends Partial<Judged['terms']>, Pick<Judged, 'setMarks'> {
   /** Null: not judged. Default: the first task passes. */

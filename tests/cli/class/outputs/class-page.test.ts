@@ -1,12 +1,12 @@
 /** The page of a class and its gradebook: each number stands in its own column. */
 import { parse } from 'csv-parse/sync'
 import { expect, it } from 'vitest'
-import type { Mark } from '../../../cli/class/marks/mark.ts'
-import { classPage, type PageData } from '../../../cli/class/outputs/class-page.ts'
-import { gradebook } from '../../../cli/class/outputs/gradebook.ts'
-import type { LabReport } from '../../../cli/grading/report.ts'
-import { gossip, reportOf } from '../support/class.ts'
-import { markOf, range, studentOf, termsOf } from '../support/class-data.ts'
+import type { Mark } from '../../../../cli/class/marks/mark.ts'
+import { classPage, type PageData } from '../../../../cli/class/outputs/class-page.ts'
+import { gradebook } from '../../../../cli/class/outputs/gradebook.ts'
+import type { LabReport } from '../../../../cli/grading/report.ts'
+import { gossip, reportOf } from '../../support/class.ts'
+import { markOf, range, studentOf, termsOf } from '../../support/class-data.ts'
 
 const marksOf = (...all: Mark[]): PageData['marks'] => ({ all, strangers: [], counted: [] })
 const page = (data: Partial<PageData>): string =>

@@ -1,12 +1,12 @@
 /** Any sheet of a platform comes back with the marks in it, scaled to its points, and else as it was. */
 import { parse } from 'csv-parse/sync'
 import { describe, expect, it } from 'vitest'
-import type { LabMark, Mark } from '../../../cli/class/marks/mark.ts'
-import { parseRoster } from '../../../cli/class/roster/roster.ts'
-import { destinationOf, filledSheet } from '../../../cli/class/sheets/fill-sheet.ts'
-import type { ImportSheet } from '../../../cli/class/sheets/import-sheet.ts'
-import { csvRows } from '../../../cli/formats/csv-cells.ts'
-import { cases, fc } from '../../support/fast-check.ts'
+import type { LabMark, Mark } from '../../../../cli/class/marks/mark.ts'
+import { parseRoster } from '../../../../cli/class/roster/roster.ts'
+import { destinationOf, filledSheet } from '../../../../cli/class/outputs/fill-sheet.ts'
+import type { ImportSheet } from '../../../../cli/class/roster/import-sheet.ts'
+import { csvRows } from '../../../../cli/shared/csv-cells.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 const [gossip, partitions] = ['03-gossip', '04-partitions'] as const
 

@@ -1,11 +1,11 @@
 /** Single cells and columns of a platform's sheet, on their way in and out. */
 import { expect, it } from 'vitest'
-import type { Mark } from '../../../cli/class/marks/mark.ts'
-import { parseRoster } from '../../../cli/class/roster/roster.ts'
-import { destinationOf, filledSheet } from '../../../cli/class/sheets/fill-sheet.ts'
-import type { ImportSheet } from '../../../cli/class/sheets/import-sheet.ts'
-import { platformOf } from '../../../cli/class/sheets/platform-sheets.ts'
-import { markOf } from '../support/class-data.ts'
+import type { Mark } from '../../../../cli/class/marks/mark.ts'
+import { parseRoster } from '../../../../cli/class/roster/roster.ts'
+import { destinationOf, filledSheet } from '../../../../cli/class/outputs/fill-sheet.ts'
+import type { ImportSheet } from '../../../../cli/class/roster/import-sheet.ts'
+import { platformOf } from '../../../../cli/class/roster/platform-sheets.ts'
+import { markOf } from '../../support/class-data.ts'
 
 const partOf = (lab: string, score: number | null, isGraded = true) => ({
   lab,

@@ -1,7 +1,7 @@
 /** The picture of the scores says the same as its numbers. */
 import { expect, it } from 'vitest'
-import { histogram } from '../../../cli/class/outputs/histogram.ts'
-import { range } from '../support/class-data.ts'
+import { histogram } from '../../../../cli/class/outputs/histogram.ts'
+import { range } from '../../support/class-data.ts'
 
 /** The numbers in the attributes of all such elements, and their text as `text`. */
 function elementsOf(svg: string, start: string): Record<string, number>[] {

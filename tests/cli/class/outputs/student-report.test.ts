@@ -1,13 +1,13 @@
 /** What students get back, and which lines of similar pairs the page shows. */
 import { unzipSync } from 'fflate'
 import { expect, it } from 'vitest'
-import { listOf } from '../../../cli/class/list-of.ts'
-import type { Mark } from '../../../cli/class/marks/mark.ts'
-import { packedReports } from '../../../cli/class/outputs/pack-reports.ts'
-import { similarSection } from '../../../cli/class/outputs/page-similar.ts'
-import { studentJson, studentReport } from '../../../cli/class/outputs/student-report.ts'
-import type { Match } from '../../../cli/class/similarity/similarity.ts'
-import type { LabReport, TaskReport } from '../../../cli/grading/report.ts'
+import { listOf } from '../../../../cli/shared/list-of.ts'
+import type { Mark } from '../../../../cli/class/marks/mark.ts'
+import { packedReports } from '../../../../cli/class/outputs/pack-reports.ts'
+import { similarSection } from '../../../../cli/class/outputs/page-similar.ts'
+import { studentJson, studentReport } from '../../../../cli/class/outputs/student-report.ts'
+import type { Match } from '../../../../cli/class/similarity/similarity.ts'
+import type { LabReport, TaskReport } from '../../../../cli/grading/report.ts'
 
 const task = (title: string, max: number, message?: string): TaskReport => ({
   ...{ id: title.toLowerCase(), title, tier: 'core' as const, seconds: 0, max },

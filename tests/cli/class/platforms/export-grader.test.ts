@@ -3,18 +3,22 @@ import { unzipSync } from 'fflate'
 import fs, { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test } from 'vitest'
-import { classroom50Files } from '../../../cli/export/platforms/classroom50.ts'
-import { exportClassroom50, exportGradescope, exportPrairielearn } from '../../../cli/export/platforms/export-grader.ts'
-import { graderPackage } from '../../../cli/export/platforms/grader-lock.ts'
-import { gradescopeFiles } from '../../../cli/export/platforms/gradescope.ts'
-import { graderFiles, textFile, type PackageFiles } from '../../../cli/export/platforms/package-files.ts'
-import { prairielearnFiles } from '../../../cli/export/platforms/prairielearn.ts'
-import { OutputFolder } from '../../../cli/export/platforms/write-package.ts'
-import { runCommandLine } from '../../../cli/main.ts'
-import { projectRoot } from '../../../cli/project.ts'
-import { filesOf, gossip } from '../support/class.ts'
-import { newFolder, refusalOf, replace, restoreAfterEach } from '../support/fakes.ts'
-import { terminal } from '../support/terminal.ts'
+import { classroom50Files } from '../../../../cli/class/platforms/classroom50.ts'
+import {
+  exportClassroom50,
+  exportGradescope,
+  exportPrairielearn,
+} from '../../../../cli/class/platforms/export-grader.ts'
+import { graderPackage } from '../../../../cli/class/platforms/grader-lock.ts'
+import { gradescopeFiles } from '../../../../cli/class/platforms/gradescope.ts'
+import { graderFiles, textFile, type PackageFiles } from '../../../../cli/class/platforms/package-files.ts'
+import { prairielearnFiles } from '../../../../cli/class/platforms/prairielearn.ts'
+import { OutputFolder } from '../../../../cli/class/platforms/write-package.ts'
+import { runCommandLine } from '../../../../cli/main.ts'
+import { projectRoot } from '../../../../cli/shared/project.ts'
+import { filesOf, gossip } from '../../support/class.ts'
+import { newFolder, refusalOf, replace, restoreAfterEach } from '../../support/fakes.ts'
+import { terminal } from '../../support/terminal.ts'
 
 restoreAfterEach()
 beforeEach(() => process.chdir(newFolder()))

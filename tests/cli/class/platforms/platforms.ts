@@ -4,7 +4,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync }
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
 import { unzipSync } from 'fflate'
-import { projectRoot } from '../../../cli/project.ts'
+import { projectRoot } from '../../../../cli/shared/project.ts'
 
 export interface Ended {
   readonly code: number

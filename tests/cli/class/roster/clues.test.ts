@@ -1,6 +1,6 @@
 /** A cell in a column that nobody explained may name a submission, if it is short and only one student has it. */
 import { expect, it } from 'vitest'
-import { cluesIn } from '../../../cli/class/roster/clues.ts'
+import { cluesIn } from '../../../../cli/class/roster/clues.ts'
 
 /** The first column is explained. */
 const cluesOf = (...rows: string[][]) => [

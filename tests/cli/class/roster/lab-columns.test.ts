@@ -1,9 +1,9 @@
 /** Which column of a sheet belongs to a lab, and when its entry stays as the mark. */
 import { expect, it } from 'vitest'
-import { fixedMarks } from '../../../cli/class/marks/fixed-marks.ts'
-import type { ImportSheet, MarkColumn } from '../../../cli/class/sheets/import-sheet.ts'
-import { enteredIn, targetsOf } from '../../../cli/class/sheets/lab-columns.ts'
-import { studentOf } from '../support/class-data.ts'
+import { fixedMarks } from '../../../../cli/class/marks/fixed-marks.ts'
+import type { ImportSheet, MarkColumn } from '../../../../cli/class/roster/import-sheet.ts'
+import { enteredIn, targetsOf } from '../../../../cli/class/roster/lab-columns.ts'
+import { studentOf } from '../../support/class-data.ts'
 
 const [gossip, swarm] = ['03-gossip', '10-swarm']
 const column = (name: string, isUsed = false): MarkColumn => ({ name, max: 10, isUsed })

@@ -1,6 +1,6 @@
 /** The edges of times, dates and rules for late work. A text that is almost one of them is refused. */
 import { expect, it } from 'vitest'
-import { dayOrderOf, hasOffset, penaltyOf, readLateRule, readMoment } from '../../../cli/class/roster/moments.ts'
+import { dayOrderOf, hasOffset, penaltyOf, readLateRule, readMoment } from '../../../../cli/class/roster/moments.ts'
 
 const inWords = (moment: number | undefined): string | undefined =>
   moment === undefined ? undefined : new Date(moment).toISOString().replace(/(?:\.000)?Z$/, '')

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { interpretDate, type MomentOptions } from '../../../cli/class/roster/moments.ts'
+import { interpretDate, type MomentOptions } from '../../../../cli/class/roster/moments.ts'
 
 function read(text: string, options?: MomentOptions): string {
   const at = interpretDate(text, options)

@@ -1,8 +1,8 @@
 /** The sheets of platforms, with marks in them: what somebody has entered stays. */
 import { parse } from 'csv-parse/sync'
 import { describe, expect, it } from 'vitest'
-import { cases, fc } from '../../support/fast-check.ts'
-import { gossipWith, graded, type Files } from '../support/graded-class.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { gossipWith, graded, type Files } from '../../support/graded-class.ts'
 
 const ann = gossipWith('deliver', 'spread')
 

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { readRoster } from '../../../cli/class/roster/read-roster.ts'
-import type { Roster, RosterOptions } from '../../../cli/class/roster/roster.ts'
+import { readRoster } from '../../../../cli/class/roster/read-roster.ts'
+import type { Roster, RosterOptions } from '../../../../cli/class/roster/roster.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'peerlab-rosters-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))

@@ -1,7 +1,7 @@
 /** What the columns of a roster mean: by their names, by what is in them, and before all by what the instructor says. */
 import { describe, expect, it } from 'vitest'
-import { parseRoster, type Roster } from '../../../cli/class/roster/roster.ts'
-import type { Student } from '../../../cli/class/roster/student.ts'
+import { parseRoster, type Roster } from '../../../../cli/class/roster/roster.ts'
+import type { Student } from '../../../../cli/class/roster/student.ts'
 
 const labs = ['03-gossip', '06a-multiaddr', '06b-kademlia']
 const read = (text: string, columns?: string): Roster => parseRoster(text, 'r.csv', { labs, columns })

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import type { ClassTerms } from '../../../cli/class/class-terms.ts'
-import type { Mark } from '../../../cli/class/marks/mark.ts'
-import { marksOf } from '../../../cli/class/marks/marks.ts'
-import { dayMillis, penaltyOf, readLateRule, readMoment } from '../../../cli/class/roster/moments.ts'
-import { parseRoster } from '../../../cli/class/roster/roster.ts'
-import type { Student } from '../../../cli/class/roster/student.ts'
-import { WrongUse } from '../../../cli/failure.ts'
-import { cases, fc } from '../../support/fast-check.ts'
-import { gossip, reportOf } from '../support/class.ts'
+import type { ClassTerms } from '../../../../cli/class/marks/class-terms.ts'
+import type { Mark } from '../../../../cli/class/marks/mark.ts'
+import { marksOf } from '../../../../cli/class/marks/marks.ts'
+import { dayMillis, penaltyOf, readLateRule, readMoment } from '../../../../cli/class/roster/moments.ts'
+import { parseRoster } from '../../../../cli/class/roster/roster.ts'
+import type { Student } from '../../../../cli/class/roster/student.ts'
+import { WrongUse } from '../../../../cli/shared/failure.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { gossip, reportOf } from '../../support/class.ts'
 
 describe('a moment', () => {
   it.each([

@@ -3,21 +3,21 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { deriveStream } from '@peerlab/engine'
 import { expect, it } from 'vitest'
-import { correlation, failureGroups, itemStatistics } from '../../../cli/class/outputs/item-analysis.ts'
-import { similarityOf } from '../../../cli/class/similarity/lab-similarity.ts'
+import { correlation, failureGroups, itemStatistics } from '../../../../cli/class/outputs/item-analysis.ts'
+import { similarityOf } from '../../../../cli/class/similarity/lab-similarity.ts'
 import {
   hashesOf,
   ownHashes,
   similarPairs,
   type Lines,
   type Program,
-} from '../../../cli/class/similarity/similarity.ts'
-import { gramsOf, gramTokens, windowGrams, winnow } from '../../../cli/class/similarity/winnowing.ts'
-import type { TaskVerdict } from '../../../cli/grading/report.ts'
-import { starterText } from '../../../cli/labs/starter.ts'
-import { projectRoot } from '../../../cli/project.ts'
-import { gossip, reportOf } from '../support/class.ts'
-import { handInOf, range } from '../support/class-data.ts'
+} from '../../../../cli/class/similarity/similarity.ts'
+import { gramsOf, gramTokens, windowGrams, winnow } from '../../../../cli/class/similarity/winnowing.ts'
+import type { TaskVerdict } from '../../../../cli/grading/report.ts'
+import { starterText } from '../../../../cli/grading/lab/starter.ts'
+import { projectRoot } from '../../../../cli/shared/project.ts'
+import { gossip, reportOf } from '../../support/class.ts'
+import { handInOf, range } from '../../support/class-data.ts'
 
 const words = ['if', 'for', 'let', 'new', 'try', 'do', '(', ')', '{', '}', '[', ']', 'a', '1']
 

@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { crc32, deflateRawSync } from 'node:zlib'
 import { afterAll, describe, expect, it } from 'vitest'
-import { findSubmissions } from '../../../cli/class/submissions/find-submissions.ts'
-import { readZip } from '../../../cli/class/submissions/read-zip.ts'
-import type { HandIn } from '../../../cli/class/submissions/hand-in.ts'
-import { readHandIns } from '../../../cli/class/submissions/read-hand-ins.ts'
-import { gossip } from '../support/class.ts'
+import { findSubmissions } from '../../../../cli/class/submissions/find-submissions.ts'
+import { readZip } from '../../../../cli/class/submissions/read-zip.ts'
+import type { HandIn } from '../../../../cli/class/submissions/hand-in.ts'
+import { readHandIns } from '../../../../cli/class/submissions/read-hand-ins.ts'
+import { gossip } from '../../support/class.ts'
 
 interface Packed {
   readonly name: string | Buffer

@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { zipSync } from 'fflate'
 import { afterAll, expect, it } from 'vitest'
-import type { Student } from '../../../cli/class/roster/student.ts'
-import { findSubmissions, type Found } from '../../../cli/class/submissions/find-submissions.ts'
-import { matchStudents } from '../../../cli/class/submissions/match-students.ts'
-import type { Owner } from '../../../cli/class/submissions/platform-names.ts'
-import { gossip } from '../support/class.ts'
-import { studentOf } from '../support/class-data.ts'
+import type { Student } from '../../../../cli/class/roster/student.ts'
+import { findSubmissions, type Found } from '../../../../cli/class/submissions/find-submissions.ts'
+import { matchStudents } from '../../../../cli/class/submissions/match-students.ts'
+import type { Owner } from '../../../../cli/class/submissions/platform-names.ts'
+import { gossip } from '../../support/class.ts'
+import { studentOf } from '../../support/class-data.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'peerlab-find-'))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -1,9 +1,9 @@
 /** Whose a submission is: somebody's for sure, or nobody's. */
 import { describe, expect, it } from 'vitest'
-import { matchStudents } from '../../../cli/class/submissions/match-students.ts'
-import { platformName } from '../../../cli/class/submissions/platform-names.ts'
-import { parseRoster } from '../../../cli/class/roster/roster.ts'
-import { cases, fc } from '../../support/fast-check.ts'
+import { matchStudents } from '../../../../cli/class/submissions/match-students.ts'
+import { platformName } from '../../../../cli/class/submissions/platform-names.ts'
+import { parseRoster } from '../../../../cli/class/roster/roster.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 /** The ids of those to whom a platform's download gives a file or a folder. */
 function ownersIn(roster: string, names: readonly string[]): (readonly string[])[] {

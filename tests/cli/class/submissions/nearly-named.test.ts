@@ -1,8 +1,8 @@
 /** What the names of files, folders and people say. */
 import { expect, it } from 'vitest'
-import { fileNameOf } from '../../../cli/class/outputs/file-names.ts'
-import { looseFile } from '../../../cli/class/submissions/loose-files.ts'
-import { pathKey } from '../../../cli/class/submissions/match-students.ts'
+import { fileNameOf } from '../../../../cli/class/outputs/file-names.ts'
+import { looseFile } from '../../../../cli/class/submissions/loose-files.ts'
+import { pathKey } from '../../../../cli/class/submissions/match-students.ts'
 import {
   germanWordsOf,
   groupKey,
@@ -10,7 +10,7 @@ import {
   ordersOf,
   spellings,
   wordsOf,
-} from '../../../cli/class/submissions/name-keys.ts'
+} from '../../../../cli/class/roster/name-keys.ts'
 import {
   copyNumber,
   hasCodeEnding,
@@ -19,9 +19,9 @@ import {
   isNamedAfter,
   isNearly,
   namedBefore,
-} from '../../../cli/class/submissions/nearly-named.ts'
-import { endsOf, platformName, readGradescope } from '../../../cli/class/submissions/platform-names.ts'
-import { gossip } from '../support/class.ts'
+} from '../../../../cli/class/submissions/nearly-named.ts'
+import { endsOf, platformName, readGradescope } from '../../../../cli/class/submissions/platform-names.ts'
+import { gossip } from '../../support/class.ts'
 
 const manifests = [gossip, { ...gossip, id: '05-eclipse', files: ['address-table.ts'] }]
 

@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { strToU8, zipSync, type Zippable } from 'fflate'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { gradeClass } from '../../../cli/class/grade-class.ts'
-import { readGrading } from '../../../cli/class/read-grading.ts'
-import { starterText } from '../../../cli/labs/starter.ts'
-import { gossip, lenientJudge, listening } from '../support/class.ts'
-import { graded, writeClass, type Files } from '../support/graded-class.ts'
+import { gradeClass } from '../../../../cli/class/grade-class.ts'
+import { readGrading } from '../../../../cli/class/read-grading.ts'
+import { starterText } from '../../../../cli/grading/lab/starter.ts'
+import { gossip, lenientJudge, listening } from '../../support/class.ts'
+import { graded, writeClass, type Files } from '../../support/graded-class.ts'
 
 let folder: string
 

@@ -1,13 +1,13 @@
 /** Which files of a submission are judged, in folders that are only in memory. */
 import { zipSync } from 'fflate'
 import { describe, expect, it } from 'vitest'
-import { pathless } from '../../../cli/class/submissions/code-file.ts'
-import type { Entry } from '../../../cli/class/submissions/entries.ts'
-import type { HandIn } from '../../../cli/class/submissions/hand-in.ts'
-import { handInLimits, readHandIns } from '../../../cli/class/submissions/read-hand-ins.ts'
-import { starterText } from '../../../cli/labs/starter.ts'
-import { gossip } from '../support/class.ts'
-import { fileOf, folderOf, range, type Tree } from '../support/class-data.ts'
+import { pathless } from '../../../../cli/class/submissions/code-file.ts'
+import type { Entry } from '../../../../cli/class/submissions/entries.ts'
+import type { HandIn } from '../../../../cli/class/submissions/hand-in.ts'
+import { handInLimits, readHandIns } from '../../../../cli/class/submissions/read-hand-ins.ts'
+import { starterText } from '../../../../cli/grading/lab/starter.ts'
+import { gossip } from '../../support/class.ts'
+import { fileOf, folderOf, range, type Tree } from '../../support/class-data.ts'
 
 const read = (tree: Tree, chosen?: string[], manifests = [gossip]): HandIn =>
   readHandIns({ name: 'ann', root: folderOf(tree) }, manifests, chosen)[0]!

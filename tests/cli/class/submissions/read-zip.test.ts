@@ -1,9 +1,9 @@
 /** Archives of a different program, whole and with single fields changed. */
 import { zipSync, type Zippable } from 'fflate'
 import { expect, it } from 'vitest'
-import { opened } from '../../../cli/class/submissions/entries.ts'
-import { readZip } from '../../../cli/class/submissions/read-zip.ts'
-import { fileOf } from '../support/class-data.ts'
+import { opened } from '../../../../cli/class/submissions/entries.ts'
+import { readZip } from '../../../../cli/class/submissions/read-zip.ts'
+import { fileOf } from '../../support/class-data.ts'
 
 const mtime = new Date(2026, 10, 30, 17, 58)
 const text = Buffer.from('a text, a text, a text')

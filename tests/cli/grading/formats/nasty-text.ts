@@ -1,4 +1,4 @@
-import { fc } from '../../support/fast-check.ts'
+import { fc } from '../../../support/fast-check.ts'
 
 /** What has a meaning in some format, or breaks one that is careless. */
 const pieces = [

@@ -1,11 +1,11 @@
 /** Each format, held against what its platform takes: a file that a platform would refuse is lost work of a student. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import type { LabReport, Status } from '../../../cli/grading/report.ts'
-import { csvReport } from '../../../cli/formats/csv.ts'
-import { findFormat, formats } from '../../../cli/formats/registry.ts'
-import { readManifests } from '../../../cli/labs/manifest.ts'
-import { cases, fc } from '../../support/fast-check.ts'
+import type { LabReport, Status } from '../../../../cli/grading/report.ts'
+import { csvReport } from '../../../../cli/grading/formats/csv.ts'
+import { findFormat, formats } from '../../../../cli/grading/formats/registry.ts'
+import { readManifests } from '../../../../cli/grading/lab/manifest.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 import { classroom50Environment } from './classroom50-environment.ts'
 import { junitComplaints, testCases } from './junit-shape.ts'
 import { nastyReport, reportOf, sampleReport, samples, twoLabs } from './sample-reports.ts'
@@ -317,6 +317,6 @@ describe('CSV', () => {
 })
 
 it('the help of the command names every format', () => {
-  const help = readFileSync(new URL('../../../cli/commands/grade.ts', import.meta.url), 'utf8')
+  const help = readFileSync(new URL('../../../../cli/commands/grade.ts', import.meta.url), 'utf8')
   for (const { id } of formats) expect(help).toContain(id)
 })

@@ -1,5 +1,5 @@
-import type { LabReport, Status, TaskReport } from '../../../cli/grading/report.ts'
-import { fc } from '../../support/fast-check.ts'
+import type { LabReport, Status, TaskReport } from '../../../../cli/grading/report.ts'
+import { fc } from '../../../support/fast-check.ts'
 import { nastyText } from './nasty-text.ts'
 
 /** A report as the judge makes them, with one task for each status. */

@@ -3,11 +3,11 @@ import { mkdirSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
-import { bundleLab, bundleScript } from '../../../course/labs/bundle.ts'
-import { LabProblem, readLabFile } from '../../../course/labs/lab-file.ts'
-import { bundleLoader } from '../../../cli/labs/load-bundle.ts'
-import { writeFiles } from '../support/class.ts'
-import { newFolder } from '../support/fakes.ts'
+import { bundleLab, bundleScript } from '../../../../course/labs/bundle.ts'
+import { LabProblem, readLabFile } from '../../../../course/labs/lab-file.ts'
+import { bundleLoader } from '../../../../cli/grading/lab/load-bundle.ts'
+import { writeFiles } from '../../support/class.ts'
+import { newFolder } from '../../support/fakes.ts'
 
 type Files = { readonly [path: string]: string }
 

@@ -3,11 +3,16 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
-import { buildPrograms } from '../../../cli/grading/programs/build-programs.ts'
-import { contractFile, engineFile, graderPrograms, sourcesOfPrograms } from '../../../cli/grading/programs/programs.ts'
-import { readManifests } from '../../../cli/labs/manifest.ts'
-import { projectRoot } from '../../../cli/project.ts'
-import { engineEntries } from '../../../course/engine-entries.ts'
+import { buildPrograms } from '../../../../cli/grading/programs/build-programs.ts'
+import {
+  contractFile,
+  engineFile,
+  graderPrograms,
+  sourcesOfPrograms,
+} from '../../../../cli/grading/programs/programs.ts'
+import { readManifests } from '../../../../cli/grading/lab/manifest.ts'
+import { projectRoot } from '../../../../cli/shared/project.ts'
+import { engineEntries } from '../../../../course/engine-entries.ts'
 
 const labs = readManifests().map(({ id }) => id)
 
@@ -42,7 +47,7 @@ test('all programs are built, with one engine, and from no file whose change wou
   // A module finds the project by the place of its source.
   const [, place] = /new URL\("([^"]*project\.ts)", import\.meta\.url\)/.exec(texts.join())!
   expect(fileURLToPath(new URL(place!, pathToFileURL(join(folder, 'judge.js'))))).toBe(
-    join(projectRoot, 'cli', 'project.ts'),
+    join(projectRoot, 'cli', 'shared', 'project.ts'),
   )
 })
 

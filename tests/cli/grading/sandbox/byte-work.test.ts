@@ -1,7 +1,7 @@
 import { sha256 } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { byteWork } from '../../../cli/grading/sandbox/byte-work.ts'
-import { isolatedSource } from './isolated.ts'
+import { byteWork } from '../../../../cli/grading/sandbox/byte-work.ts'
+import { isolatedSource } from '../isolated.ts'
 
 test('bytes cross the sandbox boundary intact, and hash to the same digest on both sides', async () => {
   const subject = await isolatedSource("export { sha256 } from '@peerlab/engine/lab'")

@@ -6,11 +6,11 @@ import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
 import { receiveMessageOnPort } from 'node:worker_threads'
 import { afterAll, expect, onTestFinished, test } from 'vitest'
-import { bridgeTo } from '../../../cli/grading/sandbox/bridge.ts'
-import { LineChannel, maxLength } from '../../../cli/grading/sandbox/line-channel.ts'
-import { hasNamedPipes } from '../../../cli/grading/sandbox/sandbox.ts'
-import { cases, fc } from '../../support/fast-check.ts'
-import { replaceBuiltin } from '../support/replace-builtin.ts'
+import { bridgeTo } from '../../../../cli/grading/sandbox/bridge.ts'
+import { LineChannel, maxLength } from '../../../../cli/grading/sandbox/line-channel.ts'
+import { hasNamedPipes } from '../../../../cli/grading/sandbox/sandbox.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { replaceBuiltin } from '../../support/replace-builtin.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'peerlab-channel-'))
 const file = join(folder, 'said')

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
-import { graderPrograms } from '../../../cli/grading/programs/programs.ts'
-import { isolatedSource } from './isolated.ts'
+import { graderPrograms } from '../../../../cli/grading/programs/programs.ts'
+import { isolatedSource } from '../isolated.ts'
 
 /** Delivers one message to a node whose file begins with `prelude` and whose `onMessage` runs `handler`. */
 async function deliver(prelude: string, handler: string) {

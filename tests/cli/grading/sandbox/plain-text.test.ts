@@ -1,7 +1,7 @@
 /** Data on its way to a sandbox and back: one line of text. */
 import { expect, test } from 'vitest'
-import { fromText, toText } from '../../../cli/grading/sandbox/plain-text.ts'
-import { cases, fc } from '../../support/fast-check.ts'
+import { fromText, toText } from '../../../../cli/grading/sandbox/plain-text.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 test('all plain data comes through as text as it went in', () => {
   const leaf = fc.oneof(fc.string(), fc.double({ noNaN: true, noDefaultInfinity: true }), fc.uint8Array(), fc.boolean())

@@ -1,8 +1,8 @@
 /** Whatever a sandbox answers, the judge gets a reply, an error of the code, or the news that it is gone. */
 import { maxDataSize, maxDepth, maxEffects, SubjectGone, type NodeSetup } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
-import { toText } from '../../../cli/grading/sandbox/plain-text.ts'
-import { EndlessLoop, placeOf, RemoteSubject } from '../../../cli/grading/sandbox/remote-subject.ts'
+import { toText } from '../../../../cli/grading/sandbox/plain-text.ts'
+import { EndlessLoop, placeOf, RemoteSubject } from '../../../../cli/grading/sandbox/remote-subject.ts'
 
 /** A node in a sandbox that gives this answer to everything. */
 function answering(answer: string | undefined) {

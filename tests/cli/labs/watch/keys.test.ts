@@ -5,9 +5,9 @@ import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
 import type { ReadStream } from 'node:tty'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { tellRoom } from '../../cli/labs/room.ts'
-import { controlC, latinOf, onKeys } from '../../cli/labs/watch/keys.ts'
-import { interval, onSave } from '../../cli/labs/watch/on-save.ts'
+import { tellRoom } from '../../../../cli/labs/room.ts'
+import { controlC, latinOf, onKeys } from '../../../../cli/labs/watch/keys.ts'
+import { interval, onSave } from '../../../../cli/labs/watch/on-save.ts'
 
 let folder: string
 let saves: number

@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { publishStarters } from '../../../cli/build/publish-starters.ts'
-import { blobId } from '../../../course/labs/starter.ts'
+import { publishStarters } from '../../../../cli/present/build/publish-starters.ts'
+import { blobId } from '../../../../course/labs/starter.ts'
 
 const starters = { 'node.ts': "export { text } from './helper.ts'\n", 'helper.ts': "export const text = 'starter'\n" }
 const solved = "export const text = 'solved'\n"

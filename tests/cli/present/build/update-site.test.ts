@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync,
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { listFiles, recordFile } from '../../../cli/build/site-record.ts'
-import { updateSite } from '../../../cli/build/update-site.ts'
+import { listFiles, recordFile } from '../../../../cli/present/build/site-record.ts'
+import { updateSite } from '../../../../cli/present/build/update-site.ts'
 
 type Files = Readonly<Record<string, string>>
 

@@ -2,9 +2,9 @@ import { copyFileSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFile
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { readRoom } from '../../cli/room/read-room.ts'
-import { writeReport } from '../../cli/room/report-room.ts'
-import { Store } from '../../stage/store.ts'
+import { readRoom } from '../../../../cli/present/room/read-room.ts'
+import { writeReport } from '../../../../cli/present/room/report-room.ts'
+import { Store } from '../../../../stage/store.ts'
 
 const rude = '<script>alert(1)</script>'
 

@@ -1,10 +1,10 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, test, vi } from 'vitest'
-import type { Context } from '../../cli/context.ts'
-import { openRoom, roomsFolder } from '../../cli/start/saved-room.ts'
-import { leaderKey } from '../../stage/leader-key.ts'
-import { Store } from '../../stage/store.ts'
+import type { Context } from '../../../../cli/shared/context.ts'
+import { openRoom, roomsFolder } from '../../../../cli/present/room/saved-room.ts'
+import { leaderKey } from '../../../../stage/leader-key.ts'
+import { Store } from '../../../../stage/store.ts'
 
 /** Set before the imports run, because the CLI reads it once. */
 const workspace = vi.hoisted(() => {

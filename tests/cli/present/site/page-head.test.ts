@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { withHead } from '../../../cli/site/page-head.ts'
-import { cases, fc } from '../../support/fast-check.ts'
+import { withHead } from '../../../../cli/present/site/page-head.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 const page = `<!DOCTYPE html>
 <html><head>

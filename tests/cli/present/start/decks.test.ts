@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { namedDeck, readDecks, type Deck } from '../../cli/start/decks.ts'
-import { cases, fc } from '../support/fast-check.ts'
+import { namedDeck, readDecks, type Deck } from '../../../../cli/present/start/decks.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 const ids = ['01-download', '03-gossip', '06a-libp2p', '10-gossip-attacks']
 const decks: readonly Deck[] = ids.map((id) => ({ id, path: `${id}/slides.md` }))

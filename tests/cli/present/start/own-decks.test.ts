@@ -3,8 +3,8 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { problemsOfDeck } from '../../cli/start/deck-problems.ts'
-import { scenarioList } from '../../cli/start/scenario-list.ts'
+import { problemsOfDeck } from '../../../../cli/present/start/deck-problems.ts'
+import { scenarioList } from '../../../../cli/present/start/scenario-list.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'peerlab-deck-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))

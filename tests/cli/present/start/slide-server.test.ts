@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { SlideServer } from '../../cli/start/slide-server.ts'
-import { unusedPort } from './support/ports.ts'
+import { SlideServer } from '../../../../cli/present/start/slide-server.ts'
+import { unusedPort } from '../../support/ports.ts'
 
 let folder: string
 

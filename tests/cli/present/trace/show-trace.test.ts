@@ -3,10 +3,10 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync, zstdCompressSync } from 'node:zlib'
 import { expect, test, vi } from 'vitest'
-import { readTraces } from '../../cli/trace/read-traces.ts'
-import { showTrace } from '../../cli/trace/show-trace.ts'
-import { newFolder, refusalOf } from './support/fakes.ts'
-import { cellsOf, terminal } from './support/terminal.ts'
+import { readTraces } from '../../../../cli/present/trace/read-traces.ts'
+import { showTrace } from '../../../../cli/present/trace/show-trace.ts'
+import { newFolder, refusalOf } from '../../support/fakes.ts'
+import { cellsOf, terminal } from '../../support/terminal.ts'
 
 const event = (type: number, peer: string, millis: number, detail: object): string =>
   JSON.stringify({ type, peerID: btoa(peer), timestamp: 1e15 + millis * 1e6, ...detail })

@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } 
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
-import { CommandProcess } from './support/peerlab.ts'
+import { CommandProcess } from '../../support/peerlab.ts'
 
 let folder: string
 let commands: CommandProcess

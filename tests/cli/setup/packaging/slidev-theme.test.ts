@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { writeSlidevTheme } from '../../cli/packaging/slidev-theme.ts'
+import { writeSlidevTheme } from '../../../../cli/setup/packaging/slidev-theme.ts'
 
 test('the packed theme has all that it names: files beside each other, and packages of fonts', () => {
   const folder = mkdtempSync(join(tmpdir(), 'peerlab-theme-'))

@@ -1,14 +1,14 @@
 import { cpSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
-import { findDependencyProblem } from '../../cli/course/check-dependencies.ts'
-import { optionalPackages } from '../../cli/optional-packages.ts'
-import cli from '../../cli/package.json' with { type: 'json' }
-import { checkVersion, manifestPaths, parseVersion, writeVersion } from '../../cli/packaging/versions.ts'
-import { readPackedManifest, writeManifest } from '../../cli/packed-manifest.ts'
-import { projectRoot } from '../../cli/project.ts'
-import project from '../../package.json' with { type: 'json' }
-import { newFolder, restoreAfterEach } from './support/fakes.ts'
+import { findDependencyProblem } from '../../../../cli/labs/course/check-dependencies.ts'
+import { optionalPackages } from '../../../../cli/shared/optional-packages.ts'
+import cli from '../../../../cli/package.json' with { type: 'json' }
+import { checkVersion, manifestPaths, parseVersion, writeVersion } from '../../../../cli/setup/packaging/versions.ts'
+import { readPackedManifest, writeManifest } from '../../../../cli/setup/packed-manifest.ts'
+import { projectRoot } from '../../../../cli/shared/project.ts'
+import project from '../../../../package.json' with { type: 'json' }
+import { newFolder, restoreAfterEach } from '../../support/fakes.ts'
 
 restoreAfterEach()
 

@@ -13,15 +13,15 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { parse } from 'csv-parse/sync'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { newClass } from '../../../cli/class/new-class.ts'
-import { hashesOf, ownHashes, shareOf } from '../../../cli/class/similarity/similarity.ts'
-import { knownTexts } from '../../../cli/class/similarity/lab-similarity.ts'
-import { readManifests } from '../../../cli/labs/manifest.ts'
-import { filesOf, listening, writeFiles } from '../support/class.ts'
-import { call, peerlab, start, ending } from '../support/peerlab.ts'
-import { until } from '../support/until.ts'
+import { newClass } from '../../../../cli/setup/student-repo/new-class.ts'
+import { hashesOf, ownHashes, shareOf } from '../../../../cli/class/similarity/similarity.ts'
+import { knownTexts } from '../../../../cli/class/similarity/lab-similarity.ts'
+import { readManifests } from '../../../../cli/grading/lab/manifest.ts'
+import { filesOf, listening, writeFiles } from '../../support/class.ts'
+import { call, peerlab, start, ending } from '../../support/peerlab.ts'
+import { until } from '../../support/until.ts'
 
-const project = resolve(import.meta.dirname, '..', '..', '..')
+const project = resolve(import.meta.dirname, '..', '..', '..', '..')
 let folder: string
 const at = (name: string): string => join(folder, name)
 

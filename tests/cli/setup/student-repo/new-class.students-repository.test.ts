@@ -3,10 +3,10 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { newClass } from '../../../cli/class/new-class.ts'
-import { readManifests } from '../../../cli/labs/manifest.ts'
-import { blobId } from '../../../cli/labs/starter.ts'
-import { listening } from '../support/class.ts'
+import { newClass } from '../../../../cli/setup/student-repo/new-class.ts'
+import { readManifests } from '../../../../cli/grading/lab/manifest.ts'
+import { blobId } from '../../../../cli/grading/lab/starter.ts'
+import { listening } from '../../support/class.ts'
 
 let folder: string
 const at = (name: string): string => join(folder, name)

@@ -14,11 +14,11 @@ import fs, {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { newClass, type NewClassRequest } from '../../../cli/class/new-class.ts'
-import { WrongUse } from '../../../cli/failure.ts'
-import { projectRoot } from '../../../cli/project.ts'
-import { listening, writeFiles } from '../support/class.ts'
-import { replaceBuiltin } from '../support/replace-builtin.ts'
+import { newClass, type NewClassRequest } from '../../../../cli/setup/student-repo/new-class.ts'
+import { WrongUse } from '../../../../cli/shared/failure.ts'
+import { projectRoot } from '../../../../cli/shared/project.ts'
+import { listening, writeFiles } from '../../support/class.ts'
+import { replaceBuiltin } from '../../support/replace-builtin.ts'
 
 let folder: string
 const at = (name: string): string => join(folder, name)

@@ -3,12 +3,18 @@ import childProcess from 'node:child_process'
 import fs, { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { copiedFiles, isWithin, moduleFiles, studentPackage, studentReadme } from '../../../cli/class/student-files.ts'
-import { packagedFiles, packForStudents } from '../../../cli/class/student-package.ts'
-import { projectRoot } from '../../../cli/project.ts'
-import { gossip } from '../support/class.ts'
-import { addModuleRoot } from '../support/module-root.ts'
-import { replaceBuiltin } from '../support/replace-builtin.ts'
+import {
+  copiedFiles,
+  isWithin,
+  moduleFiles,
+  studentPackage,
+  studentReadme,
+} from '../../../../cli/setup/student-repo/student-files.ts'
+import { packagedFiles, packForStudents } from '../../../../cli/setup/student-repo/student-package.ts'
+import { projectRoot } from '../../../../cli/shared/project.ts'
+import { gossip } from '../../support/class.ts'
+import { addModuleRoot } from '../../support/module-root.ts'
+import { replaceBuiltin } from '../../support/replace-builtin.ts'
 
 it('students get the code and the contracts of their labs, but nothing hidden, built or solved', () => {
   const paths = copiedFiles([gossip])
@@ -61,7 +67,7 @@ it('from an installed Peerlab they get a package without solutions, other labs a
   const secret = [
     'key',
     'solutions',
-    'cli/init/new-module/solutions',
+    'cli/setup/init/new-module/solutions',
     'labs/00-hello',
     'stage/dist/grader/contract-00-hello.js',
   ]

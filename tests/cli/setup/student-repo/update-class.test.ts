@@ -2,15 +2,19 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { createRepository } from '../../../cli/class/class-git.ts'
-import { workflowFile } from '../../../cli/class/student-files.ts'
-import { packagedFiles } from '../../../cli/class/student-package.ts'
-import { openClassRepository, updateClassRepository, type ClassUpdate } from '../../../cli/class/update-class.ts'
-import { contentId } from '../../../cli/init/sync-files.ts'
-import { labFiles } from '../../../cli/init/workspace-files.ts'
-import { findManifest } from '../../../cli/labs/manifest.ts'
-import { filesOf, gossip, writeFiles } from '../support/class.ts'
-import { newFolder, restoreAfterEach } from '../support/fakes.ts'
+import { createRepository } from '../../../../cli/setup/student-repo/class-git.ts'
+import { workflowFile } from '../../../../cli/setup/student-repo/student-files.ts'
+import { packagedFiles } from '../../../../cli/setup/student-repo/student-package.ts'
+import {
+  openClassRepository,
+  updateClassRepository,
+  type ClassUpdate,
+} from '../../../../cli/setup/student-repo/update-class.ts'
+import { contentId } from '../../../../cli/labs/workspace/sync-files.ts'
+import { labFiles } from '../../../../cli/labs/workspace/workspace-files.ts'
+import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
+import { filesOf, gossip, writeFiles } from '../../support/class.ts'
+import { newFolder, restoreAfterEach } from '../../support/fakes.ts'
 
 restoreAfterEach()
 

@@ -3,7 +3,7 @@ import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { Lock } from '../../cli/batch/lock.ts'
+import { Lock } from '../../../../cli/shared/batch/lock.ts'
 
 it('leaves no lock file behind when the disk is full', () => {
   const directory = mkdtempSync(join(tmpdir(), 'peerlab-lock-'))

@@ -1,11 +1,11 @@
 /** What sweeps, classes and arenas share: progress, counts, shards and signals. */
 import { expect, test, vi } from 'vitest'
-import { BatchProgress, formatSeconds, progressText } from '../../cli/batch/progress.ts'
-import { readCount } from '../../cli/batch/read-count.ts'
-import { readShard, shardOf } from '../../cli/batch/shard.ts'
-import { exitCodeOf, exitOnSignals, StopSignals } from '../../cli/batch/stop-signals.ts'
-import { restoreAfterEach, withClock } from './support/fakes.ts'
-import { terminal } from './support/terminal.ts'
+import { BatchProgress, formatSeconds, progressText } from '../../../../cli/shared/batch/progress.ts'
+import { readCount } from '../../../../cli/shared/batch/read-count.ts'
+import { readShard, shardOf } from '../../../../cli/shared/batch/shard.ts'
+import { exitCodeOf, exitOnSignals, StopSignals } from '../../../../cli/shared/batch/stop-signals.ts'
+import { restoreAfterEach, withClock } from '../../support/fakes.ts'
+import { terminal } from '../../support/terminal.ts'
 
 restoreAfterEach()
 

@@ -1,10 +1,10 @@
 import type { Command } from 'commander'
 import { describe, expect, test } from 'vitest'
-import { helpPage, subcommandsOf } from '../../cli/help/help-page.ts'
-import { createProgram } from '../../cli/main.ts'
-import { restoreAfterEach } from './support/fakes.ts'
-import { terminal } from './support/terminal.ts'
-import { typed } from './support/workspace.ts'
+import { helpPage, subcommandsOf } from '../../../../cli/shared/help/help-page.ts'
+import { createProgram } from '../../../../cli/main.ts'
+import { restoreAfterEach } from '../../support/fakes.ts'
+import { terminal } from '../../support/terminal.ts'
+import { typed } from '../../support/workspace.ts'
 
 restoreAfterEach()
 

@@ -2,10 +2,10 @@ import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { zipSync } from 'fflate'
 import { expect, test } from 'vitest'
-import { readFiles } from '../../../cli/arena/read-files.ts'
-import { starterText } from '../../../cli/labs/starter.ts'
-import { newFolder } from '../support/fakes.ts'
-import { gossip, gossipWith, writeClass, type Files } from '../support/graded-class.ts'
+import { readFiles } from '../../../../cli/simulate/arena/read-files.ts'
+import { starterText } from '../../../../cli/grading/lab/starter.ts'
+import { newFolder } from '../../support/fakes.ts'
+import { gossip, gossipWith, writeClass, type Files } from '../../support/graded-class.ts'
 
 const code = gossipWith('deliver')
 const zip = (...paths: readonly string[]): Uint8Array =>

@@ -8,9 +8,9 @@ import {
   FrameReader,
   MalformedFrame,
   maxMessageBytes,
-} from '../../../cli/live/codec.ts'
-import { cases, fc } from '../../support/fast-check.ts'
-import { plainData, spelled } from '../../support/plain-data.ts'
+} from '../../../../cli/simulate/live/codec.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { plainData, spelled } from '../../../support/plain-data.ts'
 
 const lengthBytes = 4
 const message: fc.Arbitrary<Message> = fc

@@ -4,11 +4,11 @@ import { tcp } from '@libp2p/tcp'
 import type { Data, Message } from '@peerlab/engine'
 import { createLibp2p } from 'libp2p'
 import { afterEach, describe, expect, it } from 'vitest'
-import { encodeFrame, maxMessageBytes } from '../../../cli/live/codec.ts'
-import { LiveClock } from '../../../cli/live/live-clock.ts'
-import { LiveNetwork, liveProtocol, type LiveNetworkOptions } from '../../../cli/live/live-network.ts'
-import { freePorts } from '../../../cli/live/ports.ts'
-import { until } from '../support/until.ts'
+import { encodeFrame, maxMessageBytes } from '../../../../cli/simulate/live/codec.ts'
+import { LiveClock } from '../../../../cli/simulate/live/live-clock.ts'
+import { LiveNetwork, liveProtocol, type LiveNetworkOptions } from '../../../../cli/simulate/live/live-network.ts'
+import { freePorts } from '../../../../cli/simulate/live/ports.ts'
+import { until } from '../../support/until.ts'
 
 interface Setup {
   readonly network: LiveNetwork

@@ -12,11 +12,11 @@ import {
 import { LocalSubject, substituteWith } from '@peerlab/engine/judging'
 import { isRumor } from '@peerlab/engine/protocols'
 import { describe, expect, it } from 'vitest'
-import { planLive, TooManyEvents, type LoadSubstitute } from '../../../cli/live/live-plan.ts'
-import { LiveRecord } from '../../../cli/live/live-record.ts'
-import { runLive, type LiveOptions, type LiveResult } from '../../../cli/live/live-run.ts'
-import { freePorts } from '../../../cli/live/ports.ts'
-import * as solution from '../../../solutions/03-gossip/gossip.ts'
+import { planLive, TooManyEvents, type LoadSubstitute } from '../../../../cli/simulate/live/live-plan.ts'
+import { LiveRecord } from '../../../../cli/simulate/live/live-record.ts'
+import { runLive, type LiveOptions, type LiveResult } from '../../../../cli/simulate/live/live-run.ts'
+import { freePorts } from '../../../../cli/simulate/live/ports.ts'
+import * as solution from '../../../../solutions/03-gossip/gossip.ts'
 
 function specOf(parameters: { readonly [name: string]: unknown }): RunSpec {
   return { scenario: 'gossip', seed: 7, parameters: { size: 6, degree: 4, ...parameters } }

@@ -1,8 +1,8 @@
 /** What one node sends to another over a stream that may be slow, break, or not be there. */
 import type { Stream } from '@libp2p/interface'
 import { expect, test } from 'vitest'
-import { bodyOf, encodeFrame } from '../../../cli/live/codec.ts'
-import { maxWaiting, Outbox, type Sent } from '../../../cli/live/outbox.ts'
+import { bodyOf, encodeFrame } from '../../../../cli/simulate/live/codec.ts'
+import { maxWaiting, Outbox, type Sent } from '../../../../cli/simulate/live/outbox.ts'
 
 /** A stream that a test fills up and breaks. */
 class Wire extends EventTarget {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { WrongUse } from '../../../cli/failure.ts'
-import { readLive, type LiveRequest } from '../../../cli/live/read-live.ts'
+import { WrongUse } from '../../../../cli/shared/failure.ts'
+import { readLive, type LiveRequest } from '../../../../cli/simulate/live/read-live.ts'
 
 type Typed = Partial<LiveRequest>
 

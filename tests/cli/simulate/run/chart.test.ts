@@ -1,8 +1,8 @@
 /** The axes of a chart, and what is drawn over what. */
 import type { Curve } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { chartLines, comparedLines, overlay } from '../../../cli/run/chart.ts'
-import { terminal } from '../support/terminal.ts'
+import { chartLines, comparedLines, overlay } from '../../../../cli/simulate/run/chart.ts'
+import { terminal } from '../../support/terminal.ts'
 
 const curve = (label: string, ...numbers: readonly number[]): Curve => ({
   label,

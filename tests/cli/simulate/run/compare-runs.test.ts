@@ -1,8 +1,8 @@
 import { Run, type Host, type Message, type Protocol, type SubstituteProtocol } from '@peerlab/engine'
 import { describe, expect, it } from 'vitest'
-import { compareRuns, type Comparison } from '../../cli/run/compare-runs.ts'
-import { RunLog } from '../../cli/run/run-log.ts'
-import { restoreAfterEach } from './support/fakes.ts'
+import { compareRuns, type Comparison } from '../../../../cli/simulate/run/compare-runs.ts'
+import { RunLog } from '../../../../cli/simulate/run/run-log.ts'
+import { restoreAfterEach } from '../../support/fakes.ts'
 
 restoreAfterEach()
 

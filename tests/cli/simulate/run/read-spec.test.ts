@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { WrongUse } from '../../cli/failure.ts'
-import { readSpec, readUntil, type SpecRequest } from '../../cli/run/read-spec.ts'
+import { WrongUse } from '../../../../cli/shared/failure.ts'
+import { readSpec, readUntil, type SpecRequest } from '../../../../cli/simulate/run/read-spec.ts'
 
 function gossip(given: Partial<SpecRequest>): SpecRequest {
   return { what: 'gossip', seed: '7', excess: [], ...given }

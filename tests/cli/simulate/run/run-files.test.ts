@@ -4,9 +4,9 @@ import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { openRunFiles } from '../../cli/run/run-files.ts'
-import { readTopology } from '../../cli/run/topology/read-topology.ts'
-import { call } from './support/peerlab.ts'
+import { openRunFiles } from '../../../../cli/simulate/run/run-files.ts'
+import { readTopology } from '../../../../cli/simulate/run/topology/read-topology.ts'
+import { call } from '../../support/peerlab.ts'
 
 let folder: string
 beforeAll(() => {

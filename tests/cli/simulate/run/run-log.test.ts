@@ -1,10 +1,10 @@
 /** What two runs are compared by, entry by entry. */
 import type { Observer, Run } from '@peerlab/engine'
 import { expect, test, vi } from 'vitest'
-import { compareRuns, type MakeRun } from '../../../cli/run/compare-runs.ts'
-import { RunLog } from '../../../cli/run/run-log.ts'
-import { AmbientWatch } from '../../../cli/run/watch-ambient.ts'
-import { restoreAfterEach } from '../support/fakes.ts'
+import { compareRuns, type MakeRun } from '../../../../cli/simulate/run/compare-runs.ts'
+import { RunLog } from '../../../../cli/simulate/run/run-log.ts'
+import { AmbientWatch } from '../../../../cli/simulate/run/watch-ambient.ts'
+import { restoreAfterEach } from '../../support/fakes.ts'
 
 restoreAfterEach()
 

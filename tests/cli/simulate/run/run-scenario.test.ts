@@ -4,12 +4,12 @@ import { Hello } from '@peerlab/engine/protocols'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
-import type * as Load from '../../../cli/labs/load-lab.ts'
-import type * as Running from '../../../cli/run/run-scenario.ts'
-import type * as WithLab from '../../../cli/run/with-lab.ts'
-import { refusalOf, restoreAfterEach } from '../support/fakes.ts'
-import { terminal } from '../support/terminal.ts'
-import { beginWithLabs, inWorkspace, typed, workspace } from '../support/workspace.ts'
+import type * as Load from '../../../../cli/grading/lab/load-lab.ts'
+import type * as Running from '../../../../cli/simulate/run/run-scenario.ts'
+import type * as WithLab from '../../../../cli/simulate/run/with-lab.ts'
+import { refusalOf, restoreAfterEach } from '../../support/fakes.ts'
+import { terminal } from '../../support/terminal.ts'
+import { beginWithLabs, inWorkspace, typed, workspace } from '../../support/workspace.ts'
 
 const { runScenario } = await inWorkspace<typeof Running>('run/run-scenario.ts')
 const { withLab } = await inWorkspace<typeof WithLab>('run/with-lab.ts')

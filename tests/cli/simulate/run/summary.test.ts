@@ -1,13 +1,13 @@
 /** What `peerlab run` prints beside its numbers: progress, the title, the end, and who was left out. */
 import { engineVersion, fromLink, Run, Trace } from '@peerlab/engine'
 import { describe, expect, test, vi } from 'vitest'
-import { finishRun, type Outcome } from '../../../cli/run/outcome.ts'
-import { Progress } from '../../../cli/run/progress.ts'
-import { brokenPromise, otherVersion } from '../../../cli/run/promise.ts'
-import { printSummary } from '../../../cli/run/summary.ts'
-import { printLeftBehind, printWhy, readWhy } from '../../../cli/run/why.ts'
-import { refusalOf, restoreAfterEach, withClock } from '../support/fakes.ts'
-import { cellsOf, terminal, type TerminalOptions } from '../support/terminal.ts'
+import { finishRun, type Outcome } from '../../../../cli/simulate/run/outcome.ts'
+import { Progress } from '../../../../cli/simulate/run/progress.ts'
+import { brokenPromise, otherVersion } from '../../../../cli/simulate/run/promise.ts'
+import { printSummary } from '../../../../cli/simulate/run/summary.ts'
+import { printLeftBehind, printWhy, readWhy } from '../../../../cli/simulate/run/why.ts'
+import { refusalOf, restoreAfterEach, withClock } from '../../support/fakes.ts'
+import { cellsOf, terminal, type TerminalOptions } from '../../support/terminal.ts'
 
 restoreAfterEach()
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { call } from './support/peerlab.ts'
+import { call } from '../../support/peerlab.ts'
 
 const lossy = ['run', 'gossip', '--seed', '3', '--set', 'fanout=2', '--set', 'loss=0.2']
 

@@ -4,12 +4,12 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest'
-import { tidyUp } from '../../cli/remove-folder.ts'
-import { runScenario } from '../../cli/run/run-scenario.ts'
-import { placeIn } from '../../cli/scenarios/own-scenario.ts'
-import { fakeThreads, refusalOf, restoreAfterEach } from './support/fakes.ts'
-import { call, start, type Ended } from './support/peerlab.ts'
-import { terminal } from './support/terminal.ts'
+import { tidyUp } from '../../../../cli/shared/remove-folder.ts'
+import { runScenario } from '../../../../cli/simulate/run/run-scenario.ts'
+import { placeIn } from '../../../../cli/simulate/scenarios/own-scenario.ts'
+import { fakeThreads, refusalOf, restoreAfterEach } from '../../support/fakes.ts'
+import { call, start, type Ended } from '../../support/peerlab.ts'
+import { terminal } from '../../support/terminal.ts'
 
 /** Outside of the project: nothing but the command itself can find the engine. */
 const folder = mkdtempSync(join(tmpdir(), 'peerlab-own-'))

@@ -1,5 +1,5 @@
 import type { Measure } from '@peerlab/engine'
-import type { Group, MeasureSummary } from '../../../cli/sweep/statistics.ts'
+import type { Group, MeasureSummary } from '../../../../cli/simulate/sweep/statistics.ts'
 
 export const share: Measure = { name: 'coverage', unit: 'share', label: 'informed' }
 export const time: Measure = { name: 'time', unit: 'ms', label: 'time to all' }

@@ -3,11 +3,11 @@ import { engineVersion, Run, scenarios, type Scenario } from '@peerlab/engine'
 import { EventEmitter } from 'node:events'
 import threads from 'node:worker_threads'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
-import { resultOf } from '../../../cli/run/outcome.ts'
-import type { SweepSpec } from '../../../cli/sweep/plan.ts'
-import { runInPool, type PoolOptions } from '../../../cli/sweep/pool.ts'
-import type { WorkerAnswer, WorkerData } from '../../../cli/sweep/worker.ts'
-import { fakeThreads, replace, restoreAfterEach, type FakeThread } from '../support/fakes.ts'
+import { resultOf } from '../../../../cli/simulate/run/outcome.ts'
+import type { SweepSpec } from '../../../../cli/simulate/sweep/plan.ts'
+import { runInPool, type PoolOptions } from '../../../../cli/simulate/sweep/pool.ts'
+import type { WorkerAnswer, WorkerData } from '../../../../cli/simulate/sweep/worker.ts'
+import { fakeThreads, replace, restoreAfterEach, type FakeThread } from '../../support/fakes.ts'
 
 restoreAfterEach()
 
@@ -104,7 +104,7 @@ describe('a thread', () => {
     const postMessage = vi.fn<(answer: WorkerAnswer) => void>()
     const parentPort = Object.assign(new EventEmitter(), { postMessage })
     replace(threads, { parentPort, workerData: { spec: { ...spec, ...changes }, beats } })
-    await import(new URL(`../../../cli/sweep/worker.ts?${loads++}`, import.meta.url).href)
+    await import(new URL(`../../../../cli/simulate/sweep/worker.ts?${loads++}`, import.meta.url).href)
     parentPort.emit('message', 1)
     return postMessage.mock.lastCall![0]
   }

@@ -1,12 +1,12 @@
 /** What a sweep consists of: values, seeds, points and shards. */
 import { findScenario, Run } from '@peerlab/engine'
 import { describe, expect, it } from 'vitest'
-import { Plan, type SweepSpec } from '../../cli/sweep/plan.ts'
-import { readAxes } from '../../cli/sweep/ranges.ts'
-import { readSweep, type SweepRequest } from '../../cli/sweep/read-sweep.ts'
-import { readSeeds } from '../../cli/sweep/seeds.ts'
-import { isInShard, readShard, shardOf, sizeOfShard } from '../../cli/batch/shard.ts'
-import { cases, fc } from '../support/fast-check.ts'
+import { Plan, type SweepSpec } from '../../../../cli/simulate/sweep/plan.ts'
+import { readAxes } from '../../../../cli/simulate/sweep/ranges.ts'
+import { readSweep, type SweepRequest } from '../../../../cli/simulate/sweep/read-sweep.ts'
+import { readSeeds } from '../../../../cli/simulate/sweep/seeds.ts'
+import { isInShard, readShard, shardOf, sizeOfShard } from '../../../../cli/shared/batch/shard.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 const gossip = findScenario('gossip')
 const valuesOf = (text: string): readonly unknown[] => readAxes(gossip, [text])[0]!.values

@@ -15,12 +15,12 @@ import {
 import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { Lock } from '../../cli/batch/lock.ts'
-import { Plan } from '../../cli/sweep/plan.ts'
-import { failedLine, finishedLine } from '../../cli/sweep/record.ts'
-import { ResultFile, type Found, type WriteAt } from '../../cli/sweep/result-file.ts'
-import { wholeSweep } from '../../cli/batch/shard.ts'
-import { cases, fc } from '../support/fast-check.ts'
+import { Lock } from '../../../../cli/shared/batch/lock.ts'
+import { Plan } from '../../../../cli/simulate/sweep/plan.ts'
+import { failedLine, finishedLine } from '../../../../cli/simulate/sweep/record.ts'
+import { ResultFile, type Found, type WriteAt } from '../../../../cli/simulate/sweep/result-file.ts'
+import { wholeSweep } from '../../../../cli/shared/batch/shard.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 let folder: string
 let path: string

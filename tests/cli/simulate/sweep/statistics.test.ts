@@ -1,9 +1,9 @@
 /** Sums without rounding, and Student's t. */
 import { describe, expect, it } from 'vitest'
-import { ExactSums } from '../../cli/sweep/exact-sums.ts'
-import { summarize } from '../../cli/sweep/statistics.ts'
-import { t95, withinT } from '../../cli/sweep/student-t.ts'
-import { cases, fc } from '../support/fast-check.ts'
+import { ExactSums } from '../../../../cli/simulate/sweep/exact-sums.ts'
+import { summarize } from '../../../../cli/simulate/sweep/statistics.ts'
+import { t95, withinT } from '../../../../cli/simulate/sweep/student-t.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 function sumsOf(values: readonly number[]): ExactSums {
   const sums = new ExactSums()

@@ -1,9 +1,9 @@
 /** Where the parts of a plot are, and how its lines are told apart. */
 import { findScenario, type Measure } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import type { Group } from '../../../cli/sweep/statistics.ts'
-import { maxSeries, svgPlot } from '../../../cli/sweep/svg-plot.ts'
-import { element, ticks } from '../../../cli/sweep/svg.ts'
+import type { Group } from '../../../../cli/simulate/sweep/statistics.ts'
+import { maxSeries, svgPlot } from '../../../../cli/simulate/sweep/svg-plot.ts'
+import { element, ticks } from '../../../../cli/simulate/sweep/svg.ts'
 import { count, groupOf, share, time } from './groups.ts'
 
 type Part = { readonly tag: string; readonly text: string } & { readonly [attribute: string]: string }

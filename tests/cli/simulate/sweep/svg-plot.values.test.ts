@@ -1,11 +1,11 @@
 /** A plot shows what the table has: each mean and its interval where the axes say. */
 import { findScenario } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { plotData } from '../../cli/sweep/series.ts'
-import { shownAs } from '../../cli/sweep/show-numbers.ts'
-import type { Group } from '../../cli/sweep/statistics.ts'
-import { svgPlot } from '../../cli/sweep/svg-plot.ts'
-import type { Shape } from '../../cli/sweep/table.ts'
+import { plotData } from '../../../../cli/simulate/sweep/series.ts'
+import { shownAs } from '../../../../cli/simulate/sweep/show-numbers.ts'
+import type { Group } from '../../../../cli/simulate/sweep/statistics.ts'
+import { svgPlot } from '../../../../cli/simulate/sweep/svg-plot.ts'
+import type { Shape } from '../../../../cli/simulate/sweep/table.ts'
 
 const gossip = findScenario('gossip')
 const measure = gossip.measures[0]!

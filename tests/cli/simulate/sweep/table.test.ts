@@ -1,8 +1,8 @@
 /** The means of a sweep in a table, and in sentences. */
 import { expect, test } from 'vitest'
-import { meanAndHalf, plainNumber } from '../../../cli/sweep/show-numbers.ts'
-import { fitting, tableLines } from '../../../cli/sweep/table.ts'
-import { terminal } from '../support/terminal.ts'
+import { meanAndHalf, plainNumber } from '../../../../cli/simulate/sweep/show-numbers.ts'
+import { fitting, tableLines } from '../../../../cli/simulate/sweep/table.ts'
+import { terminal } from '../../support/terminal.ts'
 import { count, groupOf, share, summaryOf, time } from './groups.ts'
 
 const groups = [

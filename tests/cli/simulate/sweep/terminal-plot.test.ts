@@ -1,10 +1,10 @@
 /** The means of a sweep, drawn with letters. */
 import type { Measure } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { plotData } from '../../../cli/sweep/series.ts'
-import type { Group } from '../../../cli/sweep/statistics.ts'
-import { terminalPlot } from '../../../cli/sweep/terminal-plot.ts'
-import { terminal } from '../support/terminal.ts'
+import { plotData } from '../../../../cli/simulate/sweep/series.ts'
+import type { Group } from '../../../../cli/simulate/sweep/statistics.ts'
+import { terminalPlot } from '../../../../cli/simulate/sweep/terminal-plot.ts'
+import { terminal } from '../../support/terminal.ts'
 import { count, groupOf, share, time } from './groups.ts'
 
 function draw(groups: readonly Group[], measure: Measure = time, columns = 80): string[] {

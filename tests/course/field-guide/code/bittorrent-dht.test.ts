@@ -1,6 +1,6 @@
 /** The code that the field guide shows of other packages does what it says, between real nodes on this computer. */
 import { expect, onTestFinished, test } from 'vitest'
-import { announce, findPeers, startNode } from '../../course/field-guide/code/bittorrent-dht.ts'
+import { announce, findPeers, startNode } from '../../../../course/field-guide/code/bittorrent-dht.ts'
 
 /** Each is stopped after the test. */
 function stopLater(stop: (done: () => void) => void): void {

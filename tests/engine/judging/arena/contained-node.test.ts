@@ -2,9 +2,9 @@
 import type { Host, Protocol } from '@peerlab/engine'
 import { SubjectGone } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
-import { ContainedNode } from '../../../engine/judging/arena/contained-node.ts'
-import { SubjectError } from '../../../engine/judging/subject/subject-protocol.ts'
-import { journal, startedSimulation } from '../../support/nodes.ts'
+import { ContainedNode } from '../../../../engine/judging/arena/contained-node.ts'
+import { SubjectError } from '../../../../engine/judging/subject/subject-protocol.ts'
+import { journal, startedSimulation } from '../../../support/nodes.ts'
 
 /** Node 0 of a running simulation does this with each message. Returns what happens, and why it stopped. */
 function contained(act: (host: Host) => void) {

@@ -1,6 +1,6 @@
 import { rankArena, type ArenaRow, type Game, type PlayedSeed } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
-import { cases, fc } from '../../support/fast-check.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 const small = fc.integer({ min: 0, max: 9 })
 

@@ -2,8 +2,8 @@
 import type { Data, Host, Message } from '@peerlab/engine'
 import { LocalSubject, type NodeEvent, type Reply } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
-import { withLikelyCause } from '../../../engine/judging/subject/likely-cause.ts'
-import { maxEffects } from '../../../engine/judging/subject/subject.ts'
+import { withLikelyCause } from '../../../../engine/judging/subject/likely-cause.ts'
+import { maxEffects } from '../../../../engine/judging/subject/subject.ts'
 
 const setup = {
   ...{ class: 'Node', node: 3, address: 7, neighbors: [8, 9], stream: [1, 2, 3, 4] },

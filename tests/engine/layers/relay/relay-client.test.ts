@@ -1,8 +1,8 @@
 /** A peer's side of a relay, whatever the relay says: when it asks again, and what it takes for a circuit. */
 import { constantLatency, type Address, type Data, type Message, type Protocol } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { RelayClient, type Circuit } from '../../engine/layers/relay/relay-client.ts'
-import { startedSimulation } from '../support/nodes.ts'
+import { RelayClient, type Circuit } from '../../../../engine/layers/relay/relay-client.ts'
+import { startedSimulation } from '../../../support/nodes.ts'
 
 const relay = 0 as Address
 

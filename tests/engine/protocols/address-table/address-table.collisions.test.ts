@@ -9,7 +9,7 @@ import {
   hour,
   minute,
   tableUnderTest,
-} from '../support/address-table.ts'
+} from '../../../support/address-table.ts'
 
 type Run = ReturnType<typeof tableUnderTest>
 

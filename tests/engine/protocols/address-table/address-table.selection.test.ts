@@ -8,8 +8,16 @@ import {
   type TableParameters,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { connectAtRandom, day, endpoint, hour, minute, restarted, tableUnderTest } from '../support/address-table.ts'
-import { cases, fc } from '../support/fast-check.ts'
+import {
+  connectAtRandom,
+  day,
+  endpoint,
+  hour,
+  minute,
+  restarted,
+  tableUnderTest,
+} from '../../../support/address-table.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 type Run = ReturnType<typeof tableUnderTest>
 

@@ -21,8 +21,8 @@ import {
   minute,
   restarted,
   tableUnderTest,
-} from '../support/address-table.ts'
-import { cases, fc } from '../support/fast-check.ts'
+} from '../../../support/address-table.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 const presets = [
   ['bitcoind 0.9.3', bitcoind093Table],

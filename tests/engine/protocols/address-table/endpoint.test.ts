@@ -12,9 +12,9 @@ import {
   portOf,
   randomEndpoint,
   subnetOf,
-} from '../../engine/protocols/address-table/endpoint.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { plainData } from '../support/plain-data.ts'
+} from '../../../../engine/protocols/address-table/endpoint.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { plainData } from '../../../support/plain-data.ts'
 
 const octet = fc.nat(255)
 const port = fc.integer({ min: 1, max: 65_535 })

@@ -1,7 +1,7 @@
 import { complete, duplication, loss, partition, ring, uniformLatency } from '@peerlab/engine'
 import { merge, type StoreEntry } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 import {
   period,
   periodsUntilSame,
@@ -11,7 +11,7 @@ import {
   traffic,
   versions,
   type Replicas,
-} from '../support/replicas.ts'
+} from '../../../support/replicas.ts'
 
 /** Two replicas with the same thousand entries. */
 function twins(): Replicas {

@@ -1,9 +1,9 @@
 import { complete, type Address, type Message } from '@peerlab/engine'
 import { isInRange, type StoreEntry } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { plainData } from '../support/plain-data.ts'
-import { periodsUntilSame, put, replicas, traffic, versions } from '../support/replicas.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { plainData } from '../../../support/plain-data.ts'
+import { periodsUntilSame, put, replicas, traffic, versions } from '../../../support/replicas.ts'
 
 describe('a range', () => {
   const entry = (key: string, time: number, value = 'v'): StoreEntry => ({ key, value, time, writer: 5 as Address })

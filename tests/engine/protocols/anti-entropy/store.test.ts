@@ -1,9 +1,9 @@
 import type { Address } from '@peerlab/engine'
 import { digest, isInRange, isNewer, merge, type StoreEntry } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { isStoreEntry } from '../../engine/protocols/anti-entropy/store.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { plainData } from '../support/plain-data.ts'
+import { isStoreEntry } from '../../../../engine/protocols/anti-entropy/store.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { plainData } from '../../../support/plain-data.ts'
 
 /** Few keys, times, writers and values, so that all kinds of ties come up. */
 const entry: fc.Arbitrary<StoreEntry> = fc.record({

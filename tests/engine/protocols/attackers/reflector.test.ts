@@ -1,8 +1,8 @@
 import type { Host } from '@peerlab/engine'
 import { Reflector, type Query } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { fc } from '../support/fast-check.ts'
-import { query, Reflection } from '../support/reflection.ts'
+import { fc } from '../../../support/fast-check.ts'
+import { query, Reflection } from '../../../support/reflection.ts'
 
 describe('a reflector', () => {
   test('sends the answer to whom the query names, and nothing to who sent it', () => {

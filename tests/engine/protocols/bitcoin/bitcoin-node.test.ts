@@ -12,8 +12,8 @@ import {
   type Ipv4Endpoint,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { contents, hour, minute } from '../support/address-table.ts'
-import { network, peersOf, restart, type Network } from '../support/bitcoin.ts'
+import { contents, hour, minute } from '../../../support/address-table.ts'
+import { network, peersOf, restart, type Network } from '../../../support/bitcoin.ts'
 
 const outgoing = ['full-relay', 'block-only'] as const
 const all = (run: Network): number[] => run.nodes.map((_, node) => node)

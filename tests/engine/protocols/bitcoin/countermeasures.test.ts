@@ -1,9 +1,9 @@
 /** Each of the ten countermeasures of Heilman et al. 2015, switched on alone: what it changes, and what it is good for. */
 import { bitcoind093, countermeasureNames, withCountermeasures, type Countermeasures } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { hour, minute } from '../support/address-table.ts'
-import { summarize } from '../support/statistics.ts'
-import { attack, restarts, type Attack } from '../support/eclipse.ts'
+import { hour, minute } from '../../../support/address-table.ts'
+import { summarize } from '../../../support/statistics.ts'
+import { attack, restarts, type Attack } from '../../../support/eclipse.ts'
 
 const withOne = (name: keyof Countermeasures): typeof bitcoind093 => withCountermeasures(bitcoind093, { [name]: true })
 

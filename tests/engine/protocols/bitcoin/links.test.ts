@@ -1,7 +1,7 @@
 import { complete, constantLatency, datagramHeader, encodedSize, type Bandwidth, type Message } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { received, say, startedSimulation, talker } from '../support/nodes.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { received, say, startedSimulation, talker } from '../../../support/nodes.ts'
 
 const piece = (bytes: number): Message => ({ type: 'piece', data: new Uint8Array(bytes) }) as Message
 const wire = (message: Message): number => datagramHeader + encodedSize(message)

@@ -1,8 +1,8 @@
 import { deriveStream, randomRegular, star, topologyFromEdges } from '@peerlab/engine'
 import { blockId, genesis, type BlockHeader, type BlockPropagationOptions } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { BlockNetwork } from '../support/block-network.ts'
-import { silent } from '../support/nodes.ts'
+import { BlockNetwork } from '../../../support/block-network.ts'
+import { silent } from '../../../support/nodes.ts'
 
 const size = 1_000_000
 const transactions = 2000

@@ -1,9 +1,9 @@
 import { star, type Message } from '@peerlab/engine'
 import { blockId, genesis, type BlockHeader, type BlockMessage } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { BlockNetwork } from '../support/block-network.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { node, silent } from '../support/nodes.ts'
+import { BlockNetwork } from '../../../support/block-network.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { node, silent } from '../../../support/nodes.ts'
 
 const header: BlockHeader = { parent: blockId(genesis), height: 1, miner: 1, nonce: 1, size: 100, transactions: 5 }
 const id = blockId(header)

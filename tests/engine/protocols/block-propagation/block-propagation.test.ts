@@ -7,10 +7,10 @@ import {
   type FullBlock,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { BlockTree } from '../../engine/protocols/block-propagation/block-tree.ts'
-import { BlockNetwork } from '../support/block-network.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { silent } from '../support/nodes.ts'
+import { BlockTree } from '../../../../engine/protocols/block-propagation/block-tree.ts'
+import { BlockNetwork } from '../../../support/block-network.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { silent } from '../../../support/nodes.ts'
 
 const relays = ['block', 'compact', 'compact-high-bandwidth'] as const
 

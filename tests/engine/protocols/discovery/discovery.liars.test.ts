@@ -1,9 +1,9 @@
 import { loss, type Address, type Message } from '@peerlab/engine'
 import type { DiscoveryPeers } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { bootnodes, liar, newcomers, outgoing, partsWithout, upNodes } from '../support/discovery.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { plainData } from '../support/plain-data.ts'
+import { bootnodes, liar, newcomers, outgoing, partsWithout, upNodes } from '../../../support/discovery.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { plainData } from '../../../support/plain-data.ts'
 
 const second = 1000
 

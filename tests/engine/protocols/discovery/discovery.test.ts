@@ -1,9 +1,9 @@
 import { duplication, loss, partition, uniformLatency } from '@peerlab/engine'
 import type { DiscoveryPeers } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { bootnodes, newcomers, outgoing, partsWithout, upNodes, type Newcomers } from '../support/discovery.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { summarize } from '../support/statistics.ts'
+import { bootnodes, newcomers, outgoing, partsWithout, upNodes, type Newcomers } from '../../../support/discovery.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { summarize } from '../../../support/statistics.ts'
 
 const second = 1000
 

@@ -1,8 +1,8 @@
 import { deriveStream, type Address, type Host } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { MemoryStorage } from '../../engine/core/storage.ts'
-import { KnownAddresses } from '../../engine/protocols/discovery/known-addresses.ts'
-import { withDefaults, type DiscoveryOptions } from '../../engine/protocols/discovery/options.ts'
+import { MemoryStorage } from '../../../../engine/core/storage.ts'
+import { KnownAddresses } from '../../../../engine/protocols/discovery/known-addresses.ts'
+import { withDefaults, type DiscoveryOptions } from '../../../../engine/protocols/discovery/options.ts'
 
 const own = 0 as Address
 const a = 1 as Address

@@ -1,7 +1,7 @@
 import { partition, star, topologyFromEdges } from '@peerlab/engine'
 import { ethereumBlockScoring, ethereumScoring, type GossipSubOptions, type Scoring } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { actor, addressOf, GossipSubNetwork } from '../support/gossipsub.ts'
+import { actor, addressOf, GossipSubNetwork } from '../../../support/gossipsub.ts'
 
 const scoring: Scoring = ethereumScoring({ news: ethereumBlockScoring })
 

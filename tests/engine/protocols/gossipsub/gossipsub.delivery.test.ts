@@ -1,9 +1,9 @@
 import { loss, star } from '@peerlab/engine'
 import { MessageCache, type GossipSubOptions, type Publication } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { SeenCache } from '../../engine/protocols/gossipsub/seen-cache.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { addressOf, GossipSubNetwork } from '../support/gossipsub.ts'
+import { SeenCache } from '../../../../engine/protocols/gossipsub/seen-cache.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { addressOf, GossipSubNetwork } from '../../../support/gossipsub.ts'
 
 /** A mesh so thin that a lost packet is felt: two links at most nodes. */
 const thin: GossipSubOptions = { d: 2, dLow: 2, dHigh: 3, dScore: 1, dOut: 1, floodPublish: false }

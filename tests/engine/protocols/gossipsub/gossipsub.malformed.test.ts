@@ -1,8 +1,8 @@
 import { star, topologyFromEdges, type Message } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { addressOf, GossipSubNetwork } from '../support/gossipsub.ts'
-import { node } from '../support/nodes.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { addressOf, GossipSubNetwork } from '../../../support/gossipsub.ts'
+import { node } from '../../../support/nodes.ts'
 
 const anything = fc.oneof(
   fc.constantFrom<unknown>(undefined, null, NaN, Infinity, -1, 0.5, 2 ** 53, '', 'news', [], {}, new Uint8Array(3)),

@@ -1,10 +1,10 @@
 import type { Host } from '@peerlab/engine'
 import { ethereumBlockScoring, ethereumScoring, type Scoring, type TopicScoring } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { PeerScore } from '../../engine/protocols/gossipsub/peer-score.ts'
-import { decayed } from '../../engine/protocols/gossipsub/topic-counters.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { addressOf } from '../support/gossipsub.ts'
+import { PeerScore } from '../../../../engine/protocols/gossipsub/peer-score.ts'
+import { decayed } from '../../../../engine/protocols/gossipsub/topic-counters.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { addressOf } from '../../../support/gossipsub.ts'
 
 const peer = addressOf(7)
 

@@ -12,10 +12,10 @@ import {
 } from '@peerlab/engine'
 import type { GossipSubMessage } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { Backoffs } from '../../engine/protocols/gossipsub/backoffs.ts'
-import { chooseSurvivors } from '../../engine/protocols/gossipsub/survivors.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { actor, addressOf, GossipSubNetwork } from '../support/gossipsub.ts'
+import { Backoffs } from '../../../../engine/protocols/gossipsub/backoffs.ts'
+import { chooseSurvivors } from '../../../../engine/protocols/gossipsub/survivors.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { actor, addressOf, GossipSubNetwork } from '../../../support/gossipsub.ts'
 
 /** Node 0 dials the first `dialed` others; all others dial node 0. */
 function crowd(size: number, dialed: number): Topology {

@@ -5,7 +5,7 @@ import {
   ethereumGossipSub,
   gossipSubDefaults,
   type GossipSubParameters,
-} from '../../engine/protocols/gossipsub/parameters.ts'
+} from '../../../../engine/protocols/gossipsub/parameters.ts'
 
 const mesh = { dHigh: 12, d: 8, dLow: 5, dScore: 4, dOut: 4 }
 

@@ -1,6 +1,6 @@
 import { bitcoinMisbehaviour, PeerScores, type PeerScoreOptions } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 const second = 1000
 const day = 86_400_000

@@ -1,7 +1,7 @@
 import { loss, partition, star, topologyFromEdges, type Topology } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { GossipSubNetwork } from '../support/gossipsub.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { GossipSubNetwork } from '../../../support/gossipsub.ts'
 
 function links(network: GossipSubNetwork, to: number): number[] {
   return network.nodes.flatMap((_, node) =>

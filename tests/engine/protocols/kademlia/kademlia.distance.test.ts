@@ -11,7 +11,7 @@ import {
   type Id,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 /** Ids of one length; those of one byte make near misses likely. */
 const ids = (count: number): fc.Arbitrary<Id[]> =>

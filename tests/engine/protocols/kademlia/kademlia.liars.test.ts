@@ -1,7 +1,7 @@
 import { maxAddress, pass, replace, topologyFromEdges, type Address, type Message, type Rule } from '@peerlab/engine'
 import { closestContacts, idOf, xorDistance, type Contact, type Id } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { KademliaNetwork } from '../support/dht.ts'
+import { KademliaNetwork } from '../../../support/dht.ts'
 
 const minute = 60_000
 const id = idOf('somebody')

@@ -8,7 +8,7 @@ import {
   type LookupOptions,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 const target = idOf('target')
 

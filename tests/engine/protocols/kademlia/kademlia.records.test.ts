@@ -9,8 +9,8 @@ import {
   type Id,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { ExpiringRecords } from '../../engine/protocols/kademlia/expiring-records.ts'
-import { KademliaNetwork, type KademliaNetworkOptions, type Report } from '../support/dht.ts'
+import { ExpiringRecords } from '../../../../engine/protocols/kademlia/expiring-records.ts'
+import { KademliaNetwork, type KademliaNetworkOptions, type Report } from '../../../support/dht.ts'
 
 const minute = 60_000
 const hour = 60 * minute

@@ -9,7 +9,7 @@ import {
   type Contact,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 const contact = (name: string | number): Contact => ({ id: idOf(String(name)), address: Number(name) as Address })
 const addresses = (contacts: readonly Contact[]): number[] => contacts.map(({ address }) => address)

@@ -1,7 +1,7 @@
 /** Birthday punching between two hosts: one opens ports, the other one guesses. */
 import { BirthdayOpener, BirthdayProber } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
-import { natKinds, natRun } from '../support/nat-traversal.ts'
+import { natKinds, natRun } from '../../../support/nat-traversal.ts'
 
 const [hard, easy] = [0, 1]
 const token = 7

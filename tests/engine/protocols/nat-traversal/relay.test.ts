@@ -2,8 +2,8 @@
 import type { Data, Message } from '@peerlab/engine'
 import { circuitRelayLimits, Relay, type RelayLimits } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { alice, bob, natKinds, natRun, punchRun, relay, relayEndpoint } from '../support/nat-traversal.ts'
-import { talker } from '../support/nodes.ts'
+import { alice, bob, natKinds, natRun, punchRun, relay, relayEndpoint } from '../../../support/nat-traversal.ts'
+import { talker } from '../../../support/nodes.ts'
 
 const minute = 60_000
 const hour = 60 * minute

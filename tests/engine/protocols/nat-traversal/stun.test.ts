@@ -11,9 +11,9 @@ import {
 } from '@peerlab/engine'
 import { NatDiscovery, StunServer, type BindingRequest, type NatDiscoveryOptions } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../support/fast-check.ts'
-import { natRun } from '../support/nat-traversal.ts'
-import { silent } from '../support/nodes.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { natRun } from '../../../support/nat-traversal.ts'
+import { silent } from '../../../support/nodes.ts'
 
 const behaviors: NatBehavior[] = ['endpoint-independent', 'address-dependent', 'address-and-port-dependent']
 const [first, second]: Endpoint[] = [

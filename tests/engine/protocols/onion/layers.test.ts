@@ -1,9 +1,9 @@
 /** Cells of onion routing, layer by layer. */
 import { deriveStream, type Address } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { drawBytes } from '../../engine/core/random.ts'
-import * as layers from '../../engine/protocols/onion/layers.ts'
-import { cases, fc } from '../support/fast-check.ts'
+import { drawBytes } from '../../../../engine/core/random.ts'
+import * as layers from '../../../../engine/protocols/onion/layers.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 const { addLayer, cellBytes, layerBytes, nonceOf, peel, publicKeyOf, textOf, wrap } = layers
 const random = deriveStream(1, 'onion')

@@ -1,7 +1,7 @@
 /** Proof of work: hard to find, easy to check, and lost with the smallest change. */
 import { hasWork, minedHash, searchNonce, type HashedBlock } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { fc } from '../support/fast-check.ts'
+import { fc } from '../../../support/fast-check.ts'
 
 const zeros = 2
 const blocks = fc.record({ previous: fc.string(), text: fc.string({ unit: 'grapheme' }), nonce: fc.nat(1000) })

@@ -1,7 +1,7 @@
 /** Checkpoints of PBFT: when a quorum has signed the same log, and what is forgotten then. */
 import { deriveStream, drawKeyPair, type Address, type LogEntry } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { Checkpoints, emptyState, interval, type ReplicaState } from '../../engine/protocols/pbft/checkpoints.ts'
+import { Checkpoints, emptyState, interval, type ReplicaState } from '../../../../engine/protocols/pbft/checkpoints.ts'
 
 const keys = [0, 1, 2, 3].map((replica) => drawKeyPair(deriveStream(1, 'replica', replica)))
 const replicas = [10, 11, 12, 13] as Address[]

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isPiece, metainfoOf, randomFile } from '../../engine/protocols/piece-exchange/metainfo.ts'
+import { isPiece, metainfoOf, randomFile } from '../../../../engine/protocols/piece-exchange/metainfo.ts'
 
 test('only the right bytes are a piece, whatever was checked before', () => {
   const file = randomFile({ seed: 1, pieces: 2, pieceLength: 100 })

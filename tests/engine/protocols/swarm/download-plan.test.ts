@@ -1,8 +1,8 @@
 import { deriveStream, type Address, type Host } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { PieceSet } from '../../engine/protocols/piece-exchange/piece-set.ts'
-import { SwarmConnection } from '../../engine/protocols/swarm/connection.ts'
-import { DownloadPlan } from '../../engine/protocols/swarm/download-plan.ts'
+import { PieceSet } from '../../../../engine/protocols/piece-exchange/piece-set.ts'
+import { SwarmConnection } from '../../../../engine/protocols/swarm/connection.ts'
+import { DownloadPlan } from '../../../../engine/protocols/swarm/download-plan.ts'
 
 test('in the endgame, a piece that has come is cancelled at the other peer, which still owes the rest', () => {
   const sent: unknown[] = []

@@ -1,9 +1,9 @@
 import { complete, constantLatency, Simulation, type Address, type Message } from '@peerlab/engine'
 import { Swim, type MemberUpdate, type SwimMessage } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { SwimMembers } from '../../engine/protocols/swim/members.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { plainData } from '../support/plain-data.ts'
+import { SwimMembers } from '../../../../engine/protocols/swim/members.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { plainData } from '../../../support/plain-data.ts'
 
 const period = 1000
 

@@ -1,6 +1,6 @@
 /** The scenario `copies`: what a search costs, by who has how many copies. */
 import { expect, test } from 'vitest'
-import { finished, measured, sharedRun } from '../../support/scenario-runs.ts'
+import { finished, measured, sharedRun } from '../../../support/scenario-runs.ts'
 
 const id = 'copies'
 

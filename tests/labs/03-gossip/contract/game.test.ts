@@ -1,8 +1,8 @@
 import type { Address, Host, Message } from '@peerlab/engine'
 import { LocalSubject } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
-import { game } from '../../../labs/03-gossip/contract/game.ts'
-import { Gossip, type GossipMessage, type GossipOptions } from '../../../solutions/03-gossip/gossip.ts'
+import { game } from '../../../../labs/03-gossip/contract/game.ts'
+import { Gossip, type GossipMessage, type GossipOptions } from '../../../../solutions/03-gossip/gossip.ts'
 
 type Node = new (host: Host<GossipMessage>, options: GossipOptions) => object
 

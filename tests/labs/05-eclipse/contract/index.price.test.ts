@@ -1,8 +1,8 @@
 /** 05-eclipse: more than one choice of countermeasures is worth its price. Those that are not are known mistakes. */
 import { explain, judgeTask, LocalSubject, publicDraw } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
-import { contract } from '../../labs/05-eclipse/contract/index.ts'
-import { PeerTable } from '../../solutions/05-eclipse/peer-table.ts'
+import { contract } from '../../../../labs/05-eclipse/contract/index.ts'
+import { PeerTable } from '../../../../solutions/05-eclipse/peer-table.ts'
 
 test('a node that opens no more connections than before may lose more restarts', async () => {
   class Frugal extends PeerTable {

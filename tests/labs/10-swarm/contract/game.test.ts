@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs'
 import type { Host, Message } from '@peerlab/engine'
 import { applyMistake, LocalSubject, type MatchResult } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
-import { game } from '../../../labs/10-swarm/contract/game.ts'
-import { opponents } from '../../../solutions/10-swarm/opponents.ts'
-import { TitForTat, type TitForTatOptions } from '../../../solutions/10-swarm/tit-for-tat.ts'
+import { game } from '../../../../labs/10-swarm/contract/game.ts'
+import { opponents } from '../../../../solutions/10-swarm/opponents.ts'
+import { TitForTat, type TitForTatOptions } from '../../../../solutions/10-swarm/tit-for-tat.ts'
 
 type Peer = new (host: Host, options: TitForTatOptions) => object
 
@@ -107,6 +107,6 @@ test('the same seed and files give the same result', () => {
 })
 
 test('each sample player differs from the solution, and applies to it as it is', () => {
-  const text = readFileSync(new URL('../../../solutions/10-swarm/tit-for-tat.ts', import.meta.url), 'utf8')
+  const text = readFileSync(new URL('../../../../solutions/10-swarm/tit-for-tat.ts', import.meta.url), 'utf8')
   expect(new Set(opponents.map((opponent) => applyMistake(text, opponent))).size).toBe(opponents.length)
 })

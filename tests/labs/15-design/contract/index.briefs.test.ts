@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs'
 import { readLink } from '@peerlab/engine'
 import { LocalSubject } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
-import { briefs } from '../../labs/15-design/contract/briefs.ts'
-import { judgeDesign, startLink } from '../../labs/15-design/contract/judge-design.ts'
+import { briefs } from '../../../../labs/15-design/contract/briefs.ts'
+import { judgeDesign, startLink } from '../../../../labs/15-design/contract/judge-design.ts'
 
-const readme = readFileSync(new URL('../../labs/15-design/README.md', import.meta.url), 'utf8')
+const readme = readFileSync(new URL('../../../../labs/15-design/README.md', import.meta.url), 'utf8')
 
 test.each(briefs.map((brief) => [brief.id, brief] as const))(
   '%s: the README has its link, bounds and choices',

@@ -1,9 +1,9 @@
 /** The view that sets what nodes believe beside the truth counts as the scenario does. */
 import { findScenario, type RunSpec } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { Recorder } from '../../recording/recorder.ts'
-import { Recording } from '../../recording/recording.ts'
-import { beliefsAt } from '../../slides/02-discovery/views/beliefs.ts'
+import { Recorder } from '../../../../recording/recorder.ts'
+import { Recording } from '../../../../recording/recording.ts'
+import { beliefsAt } from '../../../../slides/02-discovery/views/beliefs.ts'
 
 test.each(['accomplices', 'made-up'])('false entries are those of the run, where liars name %s', (lie) => {
   const spec: RunSpec = { scenario: 'liars', seed: 3, parameters: { size: 20, liars: 0.2, lie, duration: 20_000 } }

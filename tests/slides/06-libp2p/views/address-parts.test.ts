@@ -2,8 +2,8 @@
 import { Run } from '@peerlab/engine'
 import type { DialerLook } from '@peerlab/engine/scenarios'
 import { describe, expect, test } from 'vitest'
-import { columnsOf, deadAt } from '../../slides/06-libp2p/views/address-parts.ts'
-import { watchedNodes } from '../../recording/inspections.ts'
+import { columnsOf, deadAt } from '../../../../slides/06-libp2p/views/address-parts.ts'
+import { watchedNodes } from '../../../../recording/inspections.ts'
 
 function dialersOf(parameters: Record<string, string | boolean> = {}): readonly DialerLook[] {
   const run = new Run({ scenario: 'multiaddr', seed: 7, parameters })

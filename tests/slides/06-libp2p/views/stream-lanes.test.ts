@@ -2,7 +2,7 @@
 import { Run, type RunSpec } from '@peerlab/engine'
 import type { MultiplexingHistory } from '@peerlab/engine/scenarios'
 import { describe, expect, test } from 'vitest'
-import { framesAt } from '../../slides/06-libp2p/views/stream-lanes.ts'
+import { framesAt } from '../../../../slides/06-libp2p/views/stream-lanes.ts'
 
 function told(spec: Omit<RunSpec, 'scenario' | 'seed'> = {}): { run: Run; history: MultiplexingHistory } {
   const run = new Run({ scenario: 'multiplexing', seed: 7, ...spec })

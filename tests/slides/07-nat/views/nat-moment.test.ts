@@ -1,12 +1,12 @@
 /** What the NAT view says and draws is read off the run: doors, refusals, the reason, and the ways of packets. */
 import type { RunSpec } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { record as recordingOf } from '../../recording/record.ts'
-import { Recording } from '../../recording/recording.ts'
-import { along, layOutNat, wayOf } from '../../slides/07-nat/views/nat-layout.ts'
-import { doorsOf, packetsOf, peerAt, peers } from '../../slides/07-nat/views/nat-moment.ts'
-import { verdictOf } from '../../slides/07-nat/views/nat-verdict.ts'
-import { portsAt } from '../../slides/07-nat/views/ports-field.ts'
+import { record as recordingOf } from '../../../../recording/record.ts'
+import { Recording } from '../../../../recording/recording.ts'
+import { along, layOutNat, wayOf } from '../../../../slides/07-nat/views/nat-layout.ts'
+import { doorsOf, packetsOf, peerAt, peers } from '../../../../slides/07-nat/views/nat-moment.ts'
+import { verdictOf } from '../../../../slides/07-nat/views/nat-verdict.ts'
+import { portsAt } from '../../../../slides/07-nat/views/ports-field.ts'
 
 function record(
   parameters: NonNullable<RunSpec['parameters']>,

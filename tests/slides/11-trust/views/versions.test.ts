@@ -1,6 +1,6 @@
 import type { RecordsHistory } from '@peerlab/engine/scenarios'
 import { expect, test } from 'vitest'
-import { columnsAt } from '../../slides/11-trust/views/versions.ts'
+import { columnsAt } from '../../../../slides/11-trust/views/versions.ts'
 
 const answer = (time: number, says: number | 'forged') => ({ time, node: 1, says })
 const history: RecordsHistory = {

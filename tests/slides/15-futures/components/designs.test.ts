@@ -2,10 +2,10 @@
 import { findScenario } from '@peerlab/engine'
 import { explain, judgeTask, LocalSubject, publicDraw } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
-import { briefs } from '../../labs/15-design/contract/briefs.ts'
-import { contract } from '../../labs/15-design/contract/index.ts'
-import { beginningOf, briefOf, designFrom, shownOf } from '../../slides/15-futures/components/designs.ts'
-import { solutionOf } from '../support/solutions.ts'
+import { briefs } from '../../../../labs/15-design/contract/briefs.ts'
+import { contract } from '../../../../labs/15-design/contract/index.ts'
+import { beginningOf, briefOf, designFrom, shownOf } from '../../../../slides/15-futures/components/designs.ts'
+import { solutionOf } from '../../../support/solutions.ts'
 
 const [valley] = briefs
 const linkFor = (value: string) => designFrom(valley!, { ok: true, value })

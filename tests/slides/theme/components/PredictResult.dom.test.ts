@@ -2,20 +2,20 @@
 import { expect, test } from 'vitest'
 import { mount } from '@vue/test-utils'
 import { ref } from 'vue'
-import { strings } from '../../slides/theme/strings.ts'
-import { answeredEntry, privateVotesEntry, resultsEntry, votesEntry } from '../../stage/messages.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
-import { joinRoom } from '../slides/support/room.ts'
+import { strings } from '../../../../slides/theme/strings.ts'
+import { answeredEntry, privateVotesEntry, resultsEntry, votesEntry } from '../../../../stage/messages.ts'
+import { mockModules } from '../../support/mock-modules.ts'
+import { joinRoom } from '../../support/room.ts'
 
 const options = ['few', 'half', 'all']
 const { happened, hands, saidBefore, nobodySaid } = strings.predict
 
 async function open() {
   const { room, tell } = await joinRoom()
-  const source = await import('../../slides/theme/components/votes.ts')
+  const source = await import('../../../../slides/theme/components/votes.ts')
   const isActive = ref(true)
   mockModules({ '@slidev/client': { useIsSlideActive: () => isActive } })
-  const { default: component } = await import('../../slides/theme/components/PredictResult.vue')
+  const { default: component } = await import('../../../../slides/theme/components/PredictResult.vue')
   /** The words of the heading and of each row. */
   const linesFor = (answer: number): string[] => {
     const html = mount(component, { props: { prediction: { id: 'p', question: '', options, answer } } }).html({

@@ -1,10 +1,10 @@
 /** The scale and the numbers of a demo's chart. */
 import { findScenario } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { axisOf, heightAt, nodesUp } from '../../slides/theme/components/chart-scale.ts'
-import { divergenceInWords } from '../../slides/theme/player/divergence.ts'
-import { clock, strings } from '../../slides/theme/player/strings.ts'
-import { cases, fc } from '../support/fast-check.ts'
+import { axisOf, heightAt, nodesUp } from '../../../../slides/theme/components/chart-scale.ts'
+import { divergenceInWords } from '../../../../slides/theme/player/divergence.ts'
+import { clock, strings } from '../../../../slides/theme/player/strings.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 test('all curves beside each other fit into one axis, which has 0 in it, and for a share 1', () => {
   const curve = fc.array(fc.oneof(fc.integer({ min: -50, max: 900 }), fc.constant(NaN)))

@@ -1,9 +1,9 @@
 /** The numbers, marks and words that slides show of the room. */
 import { expect, test } from 'vitest'
-import { quizStep } from '../../slides/theme/components/quiz-question.ts'
-import { finishedIn, placesOf, rowsOf } from '../../slides/theme/components/room-facts.ts'
-import { shownOptions, typedAnswers } from '../../slides/theme/components/shown-answers.ts'
-import { cases, fc } from '../support/fast-check.ts'
+import { quizStep } from '../../../../slides/theme/components/quiz-question.ts'
+import { finishedIn, placesOf, rowsOf } from '../../../../slides/theme/components/room-facts.ts'
+import { shownOptions, typedAnswers } from '../../../../slides/theme/components/shown-answers.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 test('one option is marked, and bars are as long as their hands are many', () => {
   const options = ['a', 'b', 'c', 'd']

@@ -1,7 +1,7 @@
 /** The sliders of a demo, for every number that a scenario has. */
 import { scenarios, type Parameter } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { sliderOf } from '../../slides/theme/components/slider-scale.ts'
+import { sliderOf } from '../../../../slides/theme/components/slider-scale.ts'
 
 const all = scenarios.flatMap(({ id, parameters }) =>
   Object.entries(parameters).map(([name, parameter]): [string, Parameter] => [`${id} ${name}`, parameter]),

@@ -1,17 +1,17 @@
-/** What the leader's window asks, types and counts. That it stands in all windows, tests/browser/stage.test.ts shows. */
+/** What the leader's window asks, types and counts. That it stands in all windows, tests/e2e/browser/stage.slow.test.ts shows. */
 import { expect, test, vi } from 'vitest'
-import { countdownEntry, placeEntry, questionEntry, votesEntry } from '../../stage/messages.ts'
-import { cases, fc } from '../support/fast-check.ts'
-import { joinRoom } from '../slides/support/room.ts'
+import { countdownEntry, placeEntry, questionEntry, votesEntry } from '../../../../stage/messages.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { joinRoom } from '../../support/room.ts'
 
 /** A leader's window in a new room. */
 async function open() {
   const window = await joinRoom()
   return {
     ...window,
-    ...(await import('../../slides/theme/components/votes.ts')),
-    ...(await import('../../slides/theme/stage-client/countdown.ts')),
-    ...(await import('../../slides/theme/stage-client/polls.ts')),
+    ...(await import('../../../../slides/theme/components/votes.ts')),
+    ...(await import('../../../../slides/theme/stage-client/countdown.ts')),
+    ...(await import('../../../../slides/theme/stage-client/polls.ts')),
   }
 }
 

@@ -1,7 +1,7 @@
 /** The picture of a network on title slides is one that could be. */
 import { expect, test } from 'vitest'
-import { layOutNetwork, type Point } from '../../slides/theme/figure/network.ts'
-import { cases, fc } from '../support/fast-check.ts'
+import { layOutNetwork, type Point } from '../../../../slides/theme/figure/network.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y)
 const isSame = (a: Point, b: Point): boolean => a.x === b.x && a.y === b.y

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fitNotes } from '../../slides/theme/notes/fit-notes.ts'
+import { fitNotes } from '../../../../slides/theme/notes/fit-notes.ts'
 
 /** Slide 7 and the modules 2 and 12 are left out, and 40 slides come before the deck. */
 const fit = (html: string): string =>

@@ -1,13 +1,13 @@
 /** Small helpers around the elements of a page: size, focus, clipboard, colors and the lines of a network. */
 import { expect, test, vi } from 'vitest'
 import { shallowRef } from 'vue'
-import { useSmallScreen } from '../../slides/practice/use-small-screen.ts'
-import { copyText } from '../../slides/theme/player/copy-text.ts'
-import { readPalette } from '../../slides/theme/player/read-palette.ts'
-import { useReturnFocus } from '../../slides/theme/player/return-focus.ts'
-import { useSize } from '../../slides/theme/views/use-size.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
-import { mountComposable, resizeWindow, settle } from '../slides/support/page.ts'
+import { useSmallScreen } from '../../../../slides/practice/use-small-screen.ts'
+import { copyText } from '../../../../slides/theme/player/copy-text.ts'
+import { readPalette } from '../../../../slides/theme/player/read-palette.ts'
+import { useReturnFocus } from '../../../../slides/theme/player/return-focus.ts'
+import { useSize } from '../../../../slides/theme/views/use-size.ts'
+import { mockModules } from '../../support/mock-modules.ts'
+import { mountComposable, resizeWindow, settle } from '../../support/page.ts'
 
 test('a size follows its element, stays while the element is hidden, and is a new value only when it changes', async () => {
   const watched = new Set<object>()
@@ -126,7 +126,7 @@ async function drawn(size: number, links: readonly number[]) {
     return { moveTo, destroy }
   })
   mockModules({ 'vis-network/standalone': { Network } })
-  const { drawLines } = await import('../../slides/theme/player/link-lines.ts')
+  const { drawLines } = await import('../../../../slides/theme/player/link-lines.ts')
   const places = { x: [400, 0, 800], y: [250, 100, 500] }
   const remove = drawLines(
     {},

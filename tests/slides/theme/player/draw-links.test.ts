@@ -1,8 +1,8 @@
 /** How links look that arise in a run. */
 import type { Tone } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { drawLinks } from '../../slides/theme/player/draw-links.ts'
-import { Canvas, paintedOn, palette } from './support/canvas.ts'
+import { drawLinks } from '../../../../slides/theme/player/draw-links.ts'
+import { Canvas, paintedOn, palette } from '../../support/canvas.ts'
 
 type Lists = readonly (readonly number[])[]
 

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { engineVersion, fromLink, readLink, toLink, type RunSpec } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
-import { differenceFrom, linkOf } from '../../slides/theme/player/link-of.ts'
-import type { Recording, RecordingData } from '../../recording/recording.ts'
+import { differenceFrom, linkOf } from '../../../../slides/theme/player/link-of.ts'
+import type { Recording, RecordingData } from '../../../../recording/recording.ts'
 
 const spec: RunSpec = {
   scenario: 'gossip',
@@ -52,7 +52,7 @@ describe('a link of a player', () => {
 })
 
 test('the version that links carry is that of the package', () => {
-  const { version } = JSON.parse(readFileSync(new URL('../../engine/package.json', import.meta.url), 'utf8')) as {
+  const { version } = JSON.parse(readFileSync(new URL('../../../../engine/package.json', import.meta.url), 'utf8')) as {
     readonly version: string
   }
   expect(engineVersion).toBe(version)

@@ -3,8 +3,8 @@ import { gzipSync } from 'node:zlib'
 import { findScenario, Run, type Scenario } from '@peerlab/engine'
 import { defaultTopic } from '@peerlab/engine/protocols'
 import { expect, test, vi } from 'vitest'
-import { PubsubTraceWriter } from '../../recording/traces/write-pubsub-trace.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
+import { PubsubTraceWriter } from '../../../../recording/traces/write-pubsub-trace.ts'
+import { mockModules } from '../../support/mock-modules.ts'
 
 /** A page whose server names this module. */
 async function open(content?: string) {
@@ -18,7 +18,7 @@ async function open(content?: string) {
     'http://localhost/slides/own.js': { default: { ...findScenario('hello'), id: 'own' } },
     'http://localhost/slides/empty.js': {},
   })
-  const source = await import('../../slides/theme/player/own-scenarios.ts')
+  const source = await import('../../../../slides/theme/player/own-scenarios.ts')
   await source.loadServedScenario()
   await source.loadServedScenario()
   return { added, told, own: [...ownScenarios], problem: source.scenarioProblem }
@@ -46,7 +46,7 @@ test('the files of a trace become one module, whether they are compressed or not
   vi.spyOn(URL, 'createObjectURL').mockImplementation((blob) => `blob:${modules.push(blob as Blob)}`)
   const loadScenario = async () => ({ id: 'replay' })
   mockModules({ '/slides/theme/player/own-scenarios.ts': { loadScenario } })
-  const { loadTrace } = await import('../../slides/theme/player/load-trace.ts')
+  const { loadTrace } = await import('../../../../slides/theme/player/load-trace.ts')
   // Neither file ends with a line break.
   const last = lines.findLastIndex((line) => line.includes('deliverMessage')) + 1
   const [early, late] = [lines.slice(0, last).join('\n'), lines.slice(last).join('\n')]

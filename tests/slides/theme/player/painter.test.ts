@@ -1,12 +1,12 @@
 /** What a canvas is told to draw: nodes, packets and links at their places, and nothing that is there already. */
 import { findScenario, type RunSpec, type Tone } from '@peerlab/engine'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { record } from '../../recording/record.ts'
-import { fates, Recording, type RecordingData } from '../../recording/recording.ts'
-import { Painter, type Scene } from '../../slides/theme/player/painter.ts'
-import { footer, margin, placesIn } from '../../slides/theme/player/places.ts'
-import { Sprites, type PacketShape } from '../../slides/theme/player/sprites.ts'
-import { Canvas, palette } from './support/canvas.ts'
+import { record } from '../../../../recording/record.ts'
+import { fates, Recording, type RecordingData } from '../../../../recording/recording.ts'
+import { Painter, type Scene } from '../../../../slides/theme/player/painter.ts'
+import { footer, margin, placesIn } from '../../../../slides/theme/player/places.ts'
+import { Sprites, type PacketShape } from '../../../../slides/theme/player/sprites.ts'
+import { Canvas, palette } from '../../support/canvas.ts'
 
 beforeEach(() => void vi.stubGlobal('OffscreenCanvas', Canvas))
 afterEach(() => void vi.unstubAllGlobals())

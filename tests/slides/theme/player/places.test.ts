@@ -2,12 +2,12 @@
 import { complete, deriveStream, grid, randomRegular, ring, star, type Topology } from '@peerlab/engine'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { effectScope } from 'vue'
-import { int32 } from '../../recording/columns.ts'
-import { layOut } from '../../recording/layout.ts'
-import type { RecordingData } from '../../recording/recording.ts'
-import { cellsFor, footer, margin, nodeAt, placesIn } from '../../slides/theme/player/places.ts'
-import { useHeldTouch } from '../../slides/theme/player/use-held-touch.ts'
-import { cases, fc } from '../support/fast-check.ts'
+import { int32 } from '../../../../recording/columns.ts'
+import { layOut } from '../../../../recording/layout.ts'
+import type { RecordingData } from '../../../../recording/recording.ts'
+import { cellsFor, footer, margin, nodeAt, placesIn } from '../../../../slides/theme/player/places.ts'
+import { useHeldTouch } from '../../../../slides/theme/player/use-held-touch.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 /** Nodes at shares of the width and the height. */
 const at = (positions: Float32Array) => ({ size: positions.length / 2, positions }) as unknown as RecordingData

@@ -1,6 +1,6 @@
 import type { RunSpec } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { branchAt } from '../../slides/theme/player/player-state.ts'
+import { branchAt } from '../../../../slides/theme/player/player-state.ts'
 
 test('a branch keeps what was done until its moment, and begins at the next whole microsecond', () => {
   const timesAfter = (...playheads: number[]) =>

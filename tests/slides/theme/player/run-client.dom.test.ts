@@ -1,10 +1,10 @@
 /** Which worker a run has, what comes back from it, and how long it may be silent. */
 import type { RunSpec } from '@peerlab/engine'
 import { expect, test, vi } from 'vitest'
-import { Recorder } from '../../recording/recorder.ts'
-import type { RunClient } from '../../slides/theme/player/run-client.ts'
-import { outcomeOf, pass, settle } from '../slides/support/page.ts'
-import { pageWithWorkers } from '../slides/support/workers.ts'
+import { Recorder } from '../../../../recording/recorder.ts'
+import type { RunClient } from '../../../../slides/theme/player/run-client.ts'
+import { outcomeOf, pass, settle } from '../../support/page.ts'
+import { pageWithWorkers } from '../../support/workers.ts'
 
 const spec = { scenario: 'hello', seed: 1 }
 const ofLab = { ...spec, lab: '00-hello' }

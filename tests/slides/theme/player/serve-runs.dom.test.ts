@@ -2,11 +2,11 @@
 import * as engine from '@peerlab/engine'
 import { Hello } from '@peerlab/engine/protocols'
 import { expect, test, vi } from 'vitest'
-import { loadedLab } from '../../recording/loaded-lab.ts'
-import { record } from '../../recording/record.ts'
-import type { Answer, Request } from '../../slides/theme/player/messages.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
-import { settle } from '../slides/support/page.ts'
+import { loadedLab } from '../../../../recording/loaded-lab.ts'
+import { record } from '../../../../recording/record.ts'
+import type { Answer, Request } from '../../../../slides/theme/player/messages.ts'
+import { mockModules } from '../../support/mock-modules.ts'
+import { settle } from '../../support/page.ts'
 
 const spec = { scenario: 'hello', seed: 1 }
 const ofLab = { ...spec, lab: '00-hello' }
@@ -19,7 +19,7 @@ class Silent {
 async function start(exports: Record<string, unknown> = { Hello: Silent }, mocks: Record<string, object> = {}) {
   vi.resetModules()
   mockModules(mocks)
-  const { serveRuns } = await import('../../slides/theme/player/serve-runs.ts')
+  const { serveRuns } = await import('../../../../slides/theme/player/serve-runs.ts')
   const told: Answer[] = []
   const [labs, transferred]: [string[], ArrayBuffer[]] = [[], []]
   let hear: (request: Request) => void

@@ -1,9 +1,9 @@
 /** The pictures of nodes and packets: drawn once on a sheet, and copied from there. */
 import type { Tone } from '@peerlab/engine'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { Sprites, type PacketShape } from '../../slides/theme/player/sprites.ts'
-import { mark } from '../../slides/theme/views/marks.ts'
-import { Canvas, paintedOn, palette, type Call, type Painted } from './support/canvas.ts'
+import { Sprites, type PacketShape } from '../../../../slides/theme/player/sprites.ts'
+import { mark } from '../../../../slides/theme/views/marks.ts'
+import { Canvas, paintedOn, palette, type Call, type Painted } from '../../support/canvas.ts'
 
 beforeEach(() => void vi.stubGlobal('OffscreenCanvas', Canvas))
 afterEach(() => void vi.unstubAllGlobals())

@@ -1,8 +1,8 @@
 /** Where the playhead stands while a demo plays. A run of 10,000 ms is shown in real time. */
 import { expect, test, vi } from 'vitest'
 import { ref } from 'vue'
-import { useClock } from '../../slides/theme/player/use-clock.ts'
-import { mountComposable, settle } from '../slides/support/page.ts'
+import { useClock } from '../../../../slides/theme/player/use-clock.ts'
+import { mountComposable, settle } from '../../support/page.ts'
 
 const runOf = (end: number, firstMove = 0) => ({ end: ref(end), firstMove: ref(firstMove), isWorking: ref(false) })
 

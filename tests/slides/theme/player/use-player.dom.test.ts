@@ -2,16 +2,22 @@
 import type { RunSpec } from '@peerlab/engine'
 import { expect, test, vi } from 'vitest'
 import { ref } from 'vue'
-import { whole } from '../../recording/inspections.ts'
-import { record } from '../../recording/record.ts'
-import type { RecordingData } from '../../recording/recording.ts'
-import { strings } from '../../slides/theme/player/strings.ts'
-import { parameterOf, useHistory, useOverview, useStates, valueOf } from '../../slides/theme/player/use-overview.ts'
-import { labEntry } from '../../stage/messages.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
-import { mountComposable, pass, settle } from '../slides/support/page.ts'
-import { joinRoom } from '../slides/support/room.ts'
-import { pageWithWorkers } from '../slides/support/workers.ts'
+import { whole } from '../../../../recording/inspections.ts'
+import { record } from '../../../../recording/record.ts'
+import type { RecordingData } from '../../../../recording/recording.ts'
+import { strings } from '../../../../slides/theme/player/strings.ts'
+import {
+  parameterOf,
+  useHistory,
+  useOverview,
+  useStates,
+  valueOf,
+} from '../../../../slides/theme/player/use-overview.ts'
+import { labEntry } from '../../../../stage/messages.ts'
+import { mockModules } from '../../support/mock-modules.ts'
+import { mountComposable, pass, settle } from '../../support/page.ts'
+import { joinRoom } from '../../support/room.ts'
+import { pageWithWorkers } from '../../support/workers.ts'
 
 const plain: RunSpec = { scenario: 'hello', seed: 1 }
 const first: RunSpec = { ...plain, actions: [{ time: 5, input: { action: 'crash', with: { node: 2 } } }] }
@@ -26,7 +32,7 @@ async function begin(initial = first, isShown = true) {
   const { workers, prepare } = await pageWithWorkers()
   const fetchRecorded = vi.fn<(spec: RunSpec) => Promise<RecordingData>>().mockResolvedValue(small)
   mockModules({ '/slides/theme/recorded/fetch-recorded.ts': { fetchRecorded } })
-  const { usePlayer } = await import('../../slides/theme/player/use-player.ts')
+  const { usePlayer } = await import('../../../../slides/theme/player/use-player.ts')
   const isActive = ref(isShown)
   const { result: player, unmount } = mountComposable(() => usePlayer(initial, isActive))
   const answer = (said: object): Promise<void> => workers.at(-1)!.answer(said)

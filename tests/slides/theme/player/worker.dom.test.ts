@@ -1,8 +1,8 @@
 /** How workers begin. A real sandbox would take the globals from all tests, so these only note that it is asked for. */
 import { expect, test, vi } from 'vitest'
-import type { LoadedLab } from '../../recording/loaded-lab.ts'
-import type { Order } from '../../slides/practice/messages.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
+import type { LoadedLab } from '../../../../recording/loaded-lab.ts'
+import type { Order } from '../../../../slides/practice/messages.ts'
+import { mockModules } from '../../support/mock-modules.ts'
 
 interface Channel {
   listen(hear: (request: unknown) => void): void
@@ -32,7 +32,7 @@ async function ofSlides(isSandboxed: boolean) {
     '/course/labs/bare-realm.ts': { leaveOnlyTheLanguage: box.leaveOnlyTheLanguage },
     '/slides/theme/player/serve-runs.ts': { serveRuns: box.serveRuns },
   })
-  await import('../../slides/theme/player/worker.ts')
+  await import('../../../../slides/theme/player/worker.ts')
   return box
 }
 
@@ -45,7 +45,7 @@ async function ofPractice(judge: (order: Order, tell: Channel['tell']) => Promis
     '/slides/theme/player/serve-runs.ts': { serveRuns: box.serveRuns },
     '/slides/practice/judge.ts': { judge },
   })
-  await import('../../slides/practice/worker.ts')
+  await import('../../../../slides/practice/worker.ts')
   return box
 }
 
@@ -104,7 +104,7 @@ test('the worker that compiles answers files with their scripts', async () => {
   const told: unknown[] = []
   vi.stubGlobal('onmessage', null)
   vi.stubGlobal('postMessage', (news: object) => told.push(news))
-  await import('../../slides/practice/compile-worker.ts')
+  await import('../../../../slides/practice/compile-worker.ts')
   send({ 'a.ts': 'let a: number' })
   expect(told).toEqual([{ scripts: { 'a.ts': expect.stringMatching(/let a$/) }, faults: [] }])
 })

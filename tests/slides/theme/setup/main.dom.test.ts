@@ -1,9 +1,9 @@
 /** How the decks, the page for phones and the practice site begin. */
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { isReactive, shallowRef } from 'vue'
-import { stageTag } from '../../stage/messages.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
-import { pass, setColorScheme, settle, stopTime } from '../slides/support/page.ts'
+import { stageTag } from '../../../../stage/messages.ts'
+import { mockModules } from '../../support/mock-modules.ts'
+import { pass, setColorScheme, settle, stopTime } from '../../support/page.ts'
 
 const slideOf = (title: string, frontmatter: object, noteHTML = '') => ({
   meta: { clicks: 6, slide: { title, frontmatter, noteHTML } },
@@ -45,7 +45,7 @@ async function startDecks({ shows = '', isServed = true, isAuthor = false, href 
     '/slides/theme/stage-client/room-state.ts': { joinRoom: (connect: () => void) => connect() },
     '/slides/theme/stage-client/served.ts': { isServed, shows },
   })
-  const { default: setUp } = await import('../../slides/theme/setup/main.ts')
+  const { default: setUp } = await import('../../../../slides/theme/setup/main.ts')
   await setUp({ router: {} })
   return { done, count: document.documentElement.dataset['slides'], slides: slides.value }
 }
@@ -94,7 +94,7 @@ test('the routes of Slidev stay, and each page beside the slides loads its own c
     '@slidev/types': { defineRoutesSetup: (own: unknown) => own },
     ...Object.fromEntries(names.map((name) => [`/slides/theme/pages/${name}.vue`, { default: name }])),
   })
-  const { default: setUp } = await import('../../slides/theme/setup/routes.ts')
+  const { default: setUp } = await import('../../../../slides/theme/setup/routes.ts')
   const [own, ...pages] = setUp([{ path: '/:no' }])
   expect([own, ...pages].map((route) => route!.path.split('/')[1])).toEqual([
     ':no',
@@ -113,7 +113,7 @@ test.each([
   document.head.innerHTML = tag
   location.href = `http://localhost/${search}`
   vi.stubGlobal('viteHot', hot)
-  const served = await import('../../slides/theme/stage-client/served.ts')
+  const served = await import('../../../../slides/theme/stage-client/served.ts')
   expect({ ...served }).toEqual({ isServed, shows })
 })
 
@@ -128,7 +128,7 @@ test('the phone page follows the system color scheme, and renders once it has jo
   }
   setColorScheme('light')
   mockModules({ '/slides/phone/App.vue': app, '/slides/theme/stage-client/room-state.ts': { joinRoom } })
-  await import('../../slides/phone/main.ts')
+  await import('../../../../slides/phone/main.ts')
   expect(textWhileJoining).toBe('')
   expect(document.body.textContent).toBe('The app')
   expect(document.documentElement.className).toBe('')
@@ -140,8 +140,8 @@ test('the practice site follows the system color scheme, and its demos are alway
   document.body.innerHTML = '<div id="app"></div>'
   setColorScheme('light')
   mockModules({ '/slides/practice/App.vue': app })
-  await import('../../slides/practice/main.ts')
-  const { useDarkMode, useIsSlideActive, useSlideContext } = await import('../../slides/practice/no-slides.ts')
+  await import('../../../../slides/practice/main.ts')
+  const { useDarkMode, useIsSlideActive, useSlideContext } = await import('../../../../slides/practice/no-slides.ts')
   expect(document.body.textContent).toBe('The app')
   expect(document.documentElement.className).toBe('')
   setColorScheme('dark')

@@ -1,10 +1,10 @@
 /** Which keys are ours, which are Slidev's, and who has the keyboard. */
 import { expect, test, vi } from 'vitest'
 import { ref } from 'vue'
-import { giveKeyboardBack } from '../../slides/theme/stage-client/give-keyboard-back.ts'
-import { useKeys } from '../../slides/theme/stage-client/use-keys.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
-import { mountComposable, pressKey, settle } from '../slides/support/page.ts'
+import { giveKeyboardBack } from '../../../../slides/theme/stage-client/give-keyboard-back.ts'
+import { useKeys } from '../../../../slides/theme/stage-client/use-keys.ts'
+import { mockModules } from '../../support/mock-modules.ts'
+import { mountComposable, pressKey, settle } from '../../support/page.ts'
 
 async function open() {
   const done: string[] = []
@@ -22,7 +22,7 @@ async function open() {
     '@slidev/client': { lockShortcuts, useDrawings: () => ({ drawingEnabled }) },
     '@slidev/types': { defineShortcutsSetup: (own: unknown) => own },
   })
-  const { default: setUp } = await import('../../slides/theme/setup/shortcuts.ts')
+  const { default: setUp } = await import('../../../../slides/theme/setup/shortcuts.ts')
   const actions = ['toggleDark', 'showGotoDialog', 'toggleOverview', 'toggleDrawing']
   const names = ['next_space', 'toggle_dark', 'toggle_overview', 'goto', undefined]
   const { result: kept, unmount } = mountComposable(() =>

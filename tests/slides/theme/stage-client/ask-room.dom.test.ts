@@ -1,17 +1,23 @@
 /** Questions to the room and its answers, on the slide itself. */
 import { expect, test, vi } from 'vitest'
 import { ref } from 'vue'
-import { strings } from '../../slides/theme/strings.ts'
-import { placeEntry, progressEntry, questionEntry, shownCodeEntry, volunteersEntry } from '../../stage/messages.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
-import { mountComposable } from '../slides/support/page.ts'
-import { joinRoom } from '../slides/support/room.ts'
+import { strings } from '../../../../slides/theme/strings.ts'
+import {
+  placeEntry,
+  progressEntry,
+  questionEntry,
+  shownCodeEntry,
+  volunteersEntry,
+} from '../../../../stage/messages.ts'
+import { mockModules } from '../../support/mock-modules.ts'
+import { mountComposable } from '../../support/page.ts'
+import { joinRoom } from '../../support/room.ts'
 
 const asked = { id: 'fanout', text: 'How many?', options: ['1', '2'] }
 
 async function open(context = 'slide', $route: object | undefined = undefined) {
   const { room, takeSaid, tell } = await joinRoom()
-  const source = await import('../../slides/theme/stage-client/polls.ts')
+  const source = await import('../../../../slides/theme/stage-client/polls.ts')
   const [isActive, question] = [ref(true), ref<object>(asked)]
   mockModules({
     '@slidev/client': {
@@ -19,7 +25,7 @@ async function open(context = 'slide', $route: object | undefined = undefined) {
       useSlideContext: () => ({ $page: ref(1), $renderContext: ref(context), $route }),
     },
   })
-  const { askRoom } = await import('../../slides/theme/stage-client/ask-room.ts')
+  const { askRoom } = await import('../../../../slides/theme/stage-client/ask-room.ts')
   mountComposable(() => askRoom(question))
   return { ...source, room, isActive, question, tell, said: async () => (await takeSaid()).map(({ entry }) => entry) }
 }
@@ -78,7 +84,7 @@ test.each([
       '/slides/theme/stage-client/me.ts': { useMe: () => ({ me, say, look }) },
       '/slides/theme/stage-client/served.ts': { isServed },
     })
-    const { useBallot } = await import('../../slides/theme/stage-client/use-ballot.ts')
+    const { useBallot } = await import('../../../../slides/theme/stage-client/use-ballot.ts')
     const { canVote, own, vote } = useBallot(() => 'fanout')
     expect(canVote.value).toEqual(can)
     expect(look).toHaveBeenCalledTimes(looks)
@@ -92,7 +98,7 @@ test.each([
 
 test('the overview has no progress until the server tells it, and then follows it', async () => {
   const { tell } = await joinRoom()
-  const { useProgress } = await import('../../slides/theme/progress/use-progress.ts')
+  const { useProgress } = await import('../../../../slides/theme/progress/use-progress.ts')
   const progress = useProgress()
   expect(progress.value).toBeUndefined()
   await tell(progressEntry, { isReadable: true, labs: {} })
@@ -101,7 +107,7 @@ test('the overview has no progress until the server tells it, and then follows i
 
 test('the leader chooses among the volunteers of a lab, and the choice for other labs stays', async () => {
   const { room, tell } = await joinRoom()
-  const { useVolunteers } = await import('../../slides/theme/stage-client/use-volunteers.ts')
+  const { useVolunteers } = await import('../../../../slides/theme/stage-client/use-volunteers.ts')
   const lab = ref<string | undefined>('a')
   const { volunteers, caption, show } = useVolunteers(() => lab.value)
   expect(volunteers.value).toEqual([])

@@ -1,9 +1,9 @@
 /** A site without a server: the windows of one browser tell each other where they are. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import type { Change, News } from '../../stage/messages.ts'
+import type { Change, News } from '../../../../stage/messages.ts'
 
 /** By its address: the types of a page are not those of the tests. */
-const file = new URL('../../slides/theme/stage-client/connect-windows.ts', import.meta.url).href
+const file = new URL('../../../../slides/theme/stage-client/connect-windows.ts', import.meta.url).href
 const { connectWindows } = (await import(file)) as {
   connectWindows(hear: (news: News) => void): (change: Change) => void
 }

@@ -2,10 +2,10 @@
 import { expect, test, vi } from 'vitest'
 import { ref } from 'vue'
 import { createMemoryHistory, createRouter } from 'vue-router'
-import { placeEntry, type Place } from '../../stage/messages.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
-import { settle } from '../slides/support/page.ts'
-import { joinRoom } from '../slides/support/room.ts'
+import { placeEntry, type Place } from '../../../../stage/messages.ts'
+import { mockModules } from '../../support/mock-modules.ts'
+import { settle } from '../../support/page.ts'
+import { joinRoom } from '../../support/room.ts'
 
 const slides = ref(['One', 'Two', undefined, 'Four'].map((title, i) => ({ no: i + 1, meta: { slide: { title } } })))
 const pages = ['notes', 'notes-edit', 'overview', 'entry', 'glossary']
@@ -24,7 +24,7 @@ async function open(leads: boolean, address: string, place?: Place) {
     '@slidev/client': { disableBuiltinSync, onSharedUpdate },
     '/slides/theme/stage-client/share-state.ts': { shareState },
   })
-  const { followPlace } = await import('../../slides/theme/stage-client/follow-place.ts')
+  const { followPlace } = await import('../../../../slides/theme/stage-client/follow-place.ts')
   const router = createRouter({ history: createMemoryHistory(), routes })
   void router.push(address)
   await followPlace(router)

@@ -1,6 +1,6 @@
 /** What a window knows of the room: when it may speak, and what becomes of it with a new connection or a new group. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import type { Change, News, Welcome } from '../../stage/messages.ts'
+import type { Change, News, Welcome } from '../../../../stage/messages.ts'
 
 interface RoomState {
   readonly room: {
@@ -16,7 +16,7 @@ let windows = 0
 
 /** Each window has the module to itself. */
 async function open() {
-  const file = new URL(`../../slides/theme/stage-client/room-state.ts?window=${windows++}`, import.meta.url).href
+  const file = new URL(`../../../../slides/theme/stage-client/room-state.ts?window=${windows++}`, import.meta.url).href
   const { room, joinRoom } = (await import(file)) as RoomState
   const said: Change[] = []
   let hear: (news: News) => void = () => undefined
@@ -124,7 +124,7 @@ test('what a window has said holds until the server has heard it, and a lost con
   vi.stubGlobal('WebSocket', Socket)
   vi.stubGlobal('location', { href: 'https://room/7' })
   vi.stubGlobal('document', { addEventListener: (_type: string, look: () => void) => looks.push(look) })
-  const file = new URL('../../slides/theme/stage-client/connect-to-stage.ts', import.meta.url).href
+  const file = new URL('../../../../slides/theme/stage-client/connect-to-stage.ts', import.meta.url).href
   const { connectToStage } = (await import(file)) as {
     connectToStage(hear: (news: News) => void): (change: Change) => void
   }

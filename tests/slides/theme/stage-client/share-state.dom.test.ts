@@ -1,11 +1,11 @@
 /** The presenter's pointer, timer and pen on all screens. */
 import { expect, test, vi } from 'vitest'
 import { reactive, ref } from 'vue'
-import { strings } from '../../slides/theme/strings.ts'
-import { strokeEntry } from '../../stage/messages.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
-import { mountComposable } from '../slides/support/page.ts'
-import { joinRoom } from '../slides/support/room.ts'
+import { strings } from '../../../../slides/theme/strings.ts'
+import { strokeEntry } from '../../../../stage/messages.ts'
+import { mockModules } from '../../support/mock-modules.ts'
+import { mountComposable } from '../../support/page.ts'
+import { joinRoom } from '../../support/room.ts'
 
 /** A window that joins a room which already knows these entries. */
 async function open(known: { readonly [name: string]: unknown } = {}) {
@@ -26,7 +26,7 @@ async function open(known: { readonly [name: string]: unknown } = {}) {
       ...{ drawingState: drawings, onDrawingUpdate: updateOf(drawings) },
     },
   })
-  const { shareState } = await import('../../slides/theme/stage-client/share-state.ts')
+  const { shareState } = await import('../../../../slides/theme/stage-client/share-state.ts')
   mountComposable(shareState)
   return { shared, drawings, updates, confirm, tell, said: async () => (await takeSaid()).map(({ entry }) => entry) }
 }

@@ -1,8 +1,8 @@
 /** What Slidev's own server and a build get from the stage. The stage itself has its tests in tests/stage. */
 import { EventEmitter } from 'node:events'
 import { expect, test, vi } from 'vitest'
-import { mockModules } from '../slides/support/mock-modules.ts'
-import { settle } from '../slides/support/page.ts'
+import { mockModules } from '../../support/mock-modules.ts'
+import { settle } from '../../support/page.ts'
 
 type Request = { readonly url: string }
 
@@ -31,7 +31,7 @@ async function open() {
       },
     },
   })
-  const { stagePlugin } = await import('../../slides/theme/stage-client/stage-plugin.ts')
+  const { stagePlugin } = await import('../../../../slides/theme/stage-client/stage-plugin.ts')
   return { plugin: stagePlugin('mine', 'peerlab'), done }
 }
 

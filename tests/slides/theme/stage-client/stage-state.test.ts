@@ -1,8 +1,8 @@
 /** Slides and demos in step: nobody is ahead of the leader. */
 import { expect, test } from 'vitest'
-import { isAhead, isSame } from '../../slides/theme/stage-client/places.ts'
-import { jumpFor, type StageState } from '../../slides/theme/stage-client/stage-state.ts'
-import { cases, fc } from '../support/fast-check.ts'
+import { isAhead, isSame } from '../../../../slides/theme/stage-client/places.ts'
+import { jumpFor, type StageState } from '../../../../slides/theme/stage-client/stage-state.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
 
 const states = fc.record({
   specs: fc.constant([]),

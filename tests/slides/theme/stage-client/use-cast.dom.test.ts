@@ -2,14 +2,14 @@
 import { findScenario } from '@peerlab/engine'
 import { expect, test } from 'vitest'
 import { ref, shallowRef } from 'vue'
-import { markerOf } from '../../slides/theme/stage-client/phone-marker.ts'
-import { storiesOf } from '../../slides/theme/stage-client/stories.ts'
-import { strings } from '../../slides/theme/strings.ts'
-import { actsEntry, seatsEntry, storiesEntry, storyEntry, type Seat, type Stories } from '../../stage/messages.ts'
-import { nodeOf } from '../../stage/node-of.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
-import { mountComposable, settle } from '../slides/support/page.ts'
-import { joinRoom } from '../slides/support/room.ts'
+import { markerOf } from '../../../../slides/theme/stage-client/phone-marker.ts'
+import { storiesOf } from '../../../../slides/theme/stage-client/stories.ts'
+import { strings } from '../../../../slides/theme/strings.ts'
+import { actsEntry, seatsEntry, storiesEntry, storyEntry, type Seat, type Stories } from '../../../../stage/messages.ts'
+import { nodeOf } from '../../../../stage/node-of.ts'
+import { mockModules } from '../../support/mock-modules.ts'
+import { mountComposable, settle } from '../../support/page.ts'
+import { joinRoom } from '../../support/room.ts'
 
 const hello = findScenario('hello')
 const scenario = {
@@ -42,7 +42,7 @@ async function open(seats: readonly Seat[] | null, run: object | null = runOf(10
   const acts = [...earlier]
   if (acts.length > 0) await tell(actsEntry, [...acts])
   mockModules({ '@slidev/client': { useSlideContext: () => ({ $page: ref(4) }) } })
-  const { useCast } = await import('../../slides/theme/stage-client/use-cast.ts')
+  const { useCast } = await import('../../../../slides/theme/stage-client/use-cast.ts')
   const done: unknown[] = []
   const player = {
     ...{ recording: shallowRef(run ?? undefined), scenario: shallowRef<object>(scenario) },

@@ -2,12 +2,12 @@
 import type { RunSpec } from '@peerlab/engine'
 import { expect, test, vi } from 'vitest'
 import { ref, shallowRef } from 'vue'
-import { useClock } from '../../slides/theme/player/use-clock.ts'
-import type { StageState } from '../../slides/theme/stage-client/stage-state.ts'
-import { demoEntry } from '../../stage/messages.ts'
-import { mockModules } from '../slides/support/mock-modules.ts'
-import { mountComposable, settle } from '../slides/support/page.ts'
-import { joinRoom } from '../slides/support/room.ts'
+import { useClock } from '../../../../slides/theme/player/use-clock.ts'
+import type { StageState } from '../../../../slides/theme/stage-client/stage-state.ts'
+import { demoEntry } from '../../../../stage/messages.ts'
+import { mockModules } from '../../support/mock-modules.ts'
+import { mountComposable, settle } from '../../support/page.ts'
+import { joinRoom } from '../../support/room.ts'
 
 const name = demoEntry(4)
 const specOf = (seed: number): RunSpec => ({ scenario: 'hello', seed })
@@ -20,7 +20,7 @@ async function open(leads: boolean, before?: StageState) {
   const { takeSaid, tell } = await joinRoom(leads)
   if (before !== undefined) await tell(name, before)
   mockModules({ '@slidev/client': { useSlideContext: () => ({ $page: ref(4) }) } })
-  const { useStage } = await import('../../slides/theme/stage-client/use-stage.ts')
+  const { useStage } = await import('../../../../slides/theme/stage-client/use-stage.ts')
   const [isActive, end] = [ref(true), ref(10_000)]
   const shown: [seed: number, delay: number][] = []
   const players = still.specs.map((first) => {

@@ -1,6 +1,6 @@
 /** What the tree shows of a lookup at the very moments in which something happens. Real lookups are in xor-tree.test.ts. */
 import { expect, test } from 'vitest'
-import { judge, lookupAt, nextAsk, type LookupRecord } from '../../slides/theme/views/kademlia-lookup.ts'
+import { judge, lookupAt, nextAsk, type LookupRecord } from '../../../../slides/theme/views/kademlia-lookup.ts'
 
 const ask = (node: number, sent: number, answered: number | null) => ({ node, hops: 1, sent, answered })
 const first = {

@@ -1,7 +1,7 @@
 import { bitcoinRegions2019 } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import type { RecordingData } from '../../recording/recording.ts'
-import { isOnMap, namesOn, outlineOn, placeOnMap } from '../../slides/theme/views/world.ts'
+import type { RecordingData } from '../../../../recording/recording.ts'
+import { isOnMap, namesOn, outlineOn, placeOnMap } from '../../../../slides/theme/views/world.ts'
 
 const { names } = bitcoinRegions2019
 const recording = (regions: readonly string[] | undefined): RecordingData =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findIntendedPage, normalizeUrl } from '../../../cli/build/page-script/urls.ts'
+import { findIntendedPage, normalizeUrl } from '../../../../../cli/present/build/page-script/urls.ts'
 
 const host = 'https://example.org'
 

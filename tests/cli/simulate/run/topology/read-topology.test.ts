@@ -4,9 +4,9 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
-import type { FileNetwork } from '../../../cli/run/topology/build-network.ts'
-import { onNetwork, readTopology } from '../../../cli/run/topology/read-topology.ts'
-import { newFolder, refusalOf } from '../support/fakes.ts'
+import type { FileNetwork } from '../../../../../cli/simulate/run/topology/build-network.ts'
+import { onNetwork, readTopology } from '../../../../../cli/simulate/run/topology/read-topology.ts'
+import { newFolder, refusalOf } from '../../../support/fakes.ts'
 
 function networkOf(content: string | Uint8Array): FileNetwork {
   const file = join(newFolder(), 'net')
