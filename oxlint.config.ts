@@ -181,7 +181,12 @@ export default defineConfig({
     // A starter has parameters and fields that the student has yet to use.
     { files: ['labs/**/*.ts'], rules: all(['no-unused-vars', 'no-unused-private-class-members'], 'off') },
     {
-      files: ['tests/{engine,published,judging}/**/*.ts', 'engine/judging/*.ts', 'labs/*/contract/**/*.ts'],
+      files: [
+        'tests/{engine,published}/**/*.ts',
+        'tests/labs/*/**/*.ts',
+        'engine/judging/*.ts',
+        'labs/*/contract/**/*.ts',
+      ],
       rules: banned(noWallClock),
     },
     {
@@ -189,6 +194,7 @@ export default defineConfig({
       files: [
         '**/*.config.{ts,js}',
         'slides/**/setup/**/*.ts',
+        'slides/stubs/*/index.js',
         '**/*.d.ts',
         'tools/lint/plugin.ts',
         'tools/mutants/repeating-runner.ts',

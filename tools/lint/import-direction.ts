@@ -67,6 +67,9 @@ const shared = 'What the command and the slides both need is in course/ or recor
 /** What is no entry of the engine's package. */
 const engineInside = /^(?:@peerlab\/)?engine\/(?!(?:judging|measures|protocols|scenarios)$)./
 
+/** From lowest to highest. Each layer of the CLI imports only from itself and from the layers before it. */
+const cliLayers = ['shared', 'grading', 'labs', 'class', 'simulate', 'present', 'setup', 'commands', 'main.ts', 'bin']
+
 /** Rooms that may import all but this. */
 const open: readonly { room: string; but?: RegExp; not: RegExp; instead: string }[] = [
   {
@@ -87,6 +90,12 @@ const open: readonly { room: string; but?: RegExp; not: RegExp; instead: string 
     instead: 'The stage gets what it needs as an argument.',
   },
   { room: 'cli/', not: /^slides\//, instead: shared },
+  { room: 'cli/', not: /^(?:tools|tests)\//, instead: "The package doesn't include it." },
+  ...cliLayers.slice(0, -1).map((layer, index) => ({
+    room: `cli/${layer}`,
+    not: new RegExp(`^cli/(?:${cliLayers.slice(index + 1).join('|')})(?:/|$)`),
+    instead: `Imports in cli/ go one way: ${cliLayers.join(' ← ')}. ${lower}`,
+  })),
   { room: 'slides/', not: /^cli\//, instead: shared },
   ...['course/', 'recording/'].flatMap((room) => [
     { room, not: engineInside, instead: publicOnly },

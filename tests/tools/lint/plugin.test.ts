@@ -133,6 +133,8 @@ describe('imports', () => {
     ['engine/scenarios/x.ts', 'fs', 'runs in browsers too'],
     ['engine/scenarios/x.ts', '@peerlab/engine', 'by its relative path'],
     ['engine/scenarios/x.ts', '../../slides/modules.ts', 'knows nothing of slides'],
+    ['cli/shared/x.ts', '../grading/grader.ts', 'Imports in cli/ go one way'],
+    ['cli/class/marks/x.ts', '../../main.ts', 'Imports in cli/ go one way'],
     ['engine/scenarios/x.ts', '../../cli/main.ts', 'knows nothing of slides, commands'],
     ['engine/scenarios/x.ts', '../../tests/support/nodes.ts', 'labs and tests'],
     ['engine/protocols/x.ts', '../../labs/03-gossip/gossip.ts', 'labs and tests'],
