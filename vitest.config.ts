@@ -7,7 +7,12 @@ import { BrowsersApart } from './tests/support/browsers-apart.ts'
 
 listModules(import.meta.dirname)
 
+/** A test's file suffix says how it runs. Any other test is a quick one that runs in plain Node. */
 const domTests = 'tests/**/*.dom.test.ts'
+const slowTests = 'tests/**/*.slow.test.ts'
+/** These need a process of their own, because the CLI finds its workspace once, when it's loaded. */
+const isolatedTests = 'tests/**/*.isolated.test.ts'
+const studentTests = 'tests/labs/*.test.ts'
 
 const project = (name: string, include: string[], testTimeout = 120_000, others: InlineConfig = {}) => ({
   test: {
@@ -26,42 +31,11 @@ const project = (name: string, include: string[], testTimeout = 120_000, others:
     // Simulations make many objects that soon die, and the other processors have tests of their own.
     execArgv: ['--min-semi-space-size=32', '--initial-old-space-size=1024', '--single-threaded-gc'],
     ...others,
-    exclude: [...defaultExclude, domTests, ...(others.exclude ?? [])],
+    exclude: [...defaultExclude, ...(others.exclude ?? [])],
   },
 })
 
 const withBrowser = { globalSetup: ['tests/support/found-browser.ts', 'tests/support/built-site.ts'] }
-
-/** Hundreds of runs for each scenario with a formula. */
-const longOfEngine = ['tests/engine/scenarios/registry.expected.slow.test.ts']
-
-/** Tests of the command that judge or sweep a lot, install or connect for real, or need the decks, which take a minute to build. */
-const longOfCommand = [
-  'tests/cli/class/grade-class.breakdown.slow.test.ts',
-  'tests/docs/class.slow.test.ts',
-  'tests/cli/setup/student-repo/new-class.end-to-end.slow.test.ts',
-  'tests/cli/grading/grader.slow.test.ts',
-  'tests/cli/commands/live.slow.test.ts',
-  'tests/cli/commands/open.slow.test.ts',
-  'tests/cli/commands/start.slow.test.ts',
-  'tests/cli/commands/sweep.slow.test.ts',
-]
-
-/** One makes the whole API reference, and one runs tests in a copy of the project. */
-const longOfRepository = ['tests/repository/api-reference.slow.test.ts', 'tests/repository/new-module.slow.test.ts']
-
-/** They take turns on the processors. In one project, because a process ends where the next file belongs to a different one. */
-const wholeProduct = [
-  'tests/{attacks,browser,course,package,platforms,slides}/**/*.test.ts',
-  ...longOfCommand,
-  ...longOfRepository,
-]
-
-/** The command finds its workspace once, when it is loaded: here it must not be loaded already. */
-const ownWorkspace = [
-  'tests/stage/labs-of-room.command.isolated.test.ts',
-  'tests/cli/present/room/saved-room.isolated.test.ts',
-]
 
 /** Lets tests mock what only Slidev or a site's build provides: virtual modules, and `import.meta.hot` as `viteHot`. */
 const mockableBuild: Plugin = {
@@ -83,7 +57,6 @@ const dom = async () => ({
   assetsInclude: ['**/README.md'],
   test: {
     ...project('dom', [domTests]).test,
-    exclude: defaultExclude,
     environment: 'happy-dom',
     environmentOptions: { happyDOM: { settings: { navigation: { disableMainFrameNavigation: true } } } },
     setupFiles: ['tests/slides/support/setup.ts'],
@@ -93,32 +66,31 @@ const dom = async () => ({
   },
 })
 
-/** `npm test` runs those whose names do not begin with "full", and `npm run test:full` the others, which take long. */
+const quick = (name: string, directories: string) =>
+  project(name, [`tests/${directories}/**/*.test.ts`], undefined, {
+    exclude: [domTests, slowTests, isolatedTests, studentTests],
+  })
+
+/** `npm run test:full` runs the projects whose names begin with "full", and `npm test` runs the others. */
 const projects = [
-  project('engine', ['tests/engine/**/*.test.ts'], undefined, { exclude: longOfEngine }),
-  project('judging', ['tests/judging/**/*.test.ts']),
-  project('repository', ['tests/repository/**/*.test.ts'], undefined, { exclude: longOfRepository }),
-  project('released', ['tests/released/**/*.test.ts']),
-  project('stage', ['tests/stage/**/*.test.ts'], undefined, { exclude: ownWorkspace }),
-  project('workspace', ownWorkspace, undefined, {
-    isolate: true,
-    experimental: { viteModuleRunner: false },
-  }),
-  project('player', ['tests/player/**/*.test.ts']),
+  quick('engine', '{engine,labs}'),
+  quick('cli', 'cli'),
+  quick('stage', 'stage'),
+  quick('slides', '{slides,recording}'),
+  quick('repository', '!(engine|labs|cli|stage|slides|recording|new-module)'),
   dom,
-  project('decks', ['tests/decks/**/*.test.ts']),
-  project('libp2p', ['tests/libp2p/**/*.test.ts']),
-  project('cli', ['tests/cli/**/*.test.ts'], undefined, { exclude: longOfCommand }),
-  project('full-engine', longOfEngine, 600_000),
-  project('full-published', ['tests/published/**/*.test.ts'], 600_000),
-  project('full-product', wholeProduct, 900_000, withBrowser),
+  project('isolated', [isolatedTests], undefined, { isolate: true, experimental: { viteModuleRunner: false } }),
+  project('full-engine', ['tests/engine/**/*.slow.test.ts'], 600_000),
+  // Each file registers a hook that compares its results with the manual, so it needs its own copy of that module.
+  project('full-published', ['tests/published/*.slow.test.ts'], 600_000, { isolate: true }),
+  project('full-product', [slowTests], 900_000, { ...withBrowser, exclude: ['tests/{engine,published}/**'] }),
 ]
 
 /**
  * Judges the lab files as they stand: for students, and red until they are solved. Vite finds their files while they are
  * written, and loads them anew.
  */
-const labs = project('labs', ['tests/labs/**/*.test.ts'], undefined, { experimental: { viteModuleRunner: true } })
+const labs = project('labs', [studentTests], undefined, { experimental: { viteModuleRunner: true } })
 
 export default defineConfig({
   test: {

@@ -97,7 +97,7 @@ export function digestOf(handIn: HandIn, manifest: Manifest, { grader, key }: Cl
 }
 
 /** What decides marks beside a student's files and the lab's manifest. */
-const graderFolders = ['engine', 'course/labs', 'cli/grading', 'cli/labs']
+const graderFolders = ['engine', 'course/labs', 'cli/grading']
 
 /** The version of all code that decides marks: of its text, because a number may be left as it was. */
 export function graderDigest(): string {

@@ -7,10 +7,9 @@ import { fileURLToPath } from 'node:url'
 const vitest = fileURLToPath(new URL('../../node_modules/vitest/vitest.mjs', import.meta.url))
 const rows = fileURLToPath(new URL('dist/rows.jsonl', import.meta.url))
 mkdirSync(fileURLToPath(new URL('dist', import.meta.url)), { recursive: true })
-// results.ts records a file's rows in a hook that it registers on import, so each file needs its own copy: --isolate.
 const { status } = spawnSync(
   process.execPath,
-  [vitest, 'run', '--project', 'full-published', '--isolate', '--testTimeout', '36000000', ...process.argv.slice(2)],
+  [vitest, 'run', '--project', 'full-published', '--testTimeout', '36000000', ...process.argv.slice(2)],
   { stdio: 'inherit', env: { ...process.env, PEERLAB_PUBLISHED: 'full', PEERLAB_PUBLISHED_ROWS: rows } },
 )
 process.exitCode = status ?? 1

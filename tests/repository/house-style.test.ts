@@ -64,7 +64,7 @@ describe.skipIf(files.length === 0)('house style', () => {
     expect(
       places(
         new RegExp(`\\b(?:${words.join('|')})\\b`),
-        (name) => !/^(?:tests\/new-module\/|cli\/init\/new-module\/)?labs\//.test(name),
+        (name) => !/^(?:tests\/new-module\/|cli\/setup\/init\/new-module\/)?labs\//.test(name),
       ),
     ).toEqual([])
   })

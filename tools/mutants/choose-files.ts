@@ -9,20 +9,20 @@ const list = (...args: string[]): string[] => execFileSync('git', args, { cwd: r
 
 /** Where source is, and the tests for it. Lab files and contracts have known mistakes of their own: `course check`. */
 const rooms: readonly (readonly [source: RegExp, tests: string])[] = [
-  [/^engine\/(?!README).*\.ts$/, 'tests/{engine,judging,decks}/**/*.test.ts'],
+  [/^engine\/(?!README).*\.ts$/, 'tests/{engine,labs,slides}/**/*.test.ts'],
   [/^shared\/.*\.ts$/, 'tests/{shared,cli,stage}/**/*.test.ts'],
-  [/^stage\/.*\.ts$/, 'tests/{stage,player}/**/*.test.ts'],
-  [/^cli\/(?!packaging|screenshots|site).*\.ts$/, 'tests/cli/**/*.test.ts'],
-  [/^course\/(?!field-guide\/code\/).*\.ts$/, 'tests/{cli,player,repository}/**/*.test.ts'],
-  [/^(?:recording|slides\/(?:theme|practice|phone))\/.*\.ts$/, 'tests/{player,decks,repository}/**/*.test.ts'],
+  [/^stage\/.*\.ts$/, 'tests/{stage,slides}/**/*.test.ts'],
+  [/^cli\/(?!setup\/packaging|present\/site).*\.ts$/, 'tests/cli/**/*.test.ts'],
+  [/^course\/(?!field-guide\/code\/).*\.ts$/, 'tests/{course,cli,slides}/**/*.test.ts'],
+  [/^(?:recording|slides\/(?:theme|practice|phone))\/.*\.ts$/, 'tests/{recording,slides,repository}/**/*.test.ts'],
 ]
 const testsOf = (file: string): string | undefined => rooms.find(([source]) => source.test(file))?.[1]
 
 /** A changed one could reach other machines, end other processes, delete other files, or let out what the sandbox holds. */
 const isHarmful = (file: string): boolean =>
-  /^cli\/(?:start|open|live|rehearse|room)\//.test(file) ||
+  /^cli\/(?:present\/(?:start|open|rehearse|room)|simulate\/live)\//.test(file) ||
   /^(?:course\/(?:field-guide\/code\/|labs\/bare-realm)|slides\/theme\/sandbox\/)/.test(file) ||
-  /^cli\/grading\/(?:process-group|sandbox\/(?:close|process|protections|realm|sandbox))/.test(file) ||
+  /^cli\/grading\/sandbox\/(?:close|process|protections|realm|sandbox)/.test(file) ||
   (!file.startsWith('engine/') &&
     /\b(?:fetch|connect|killTree|rmSync)\(|(?:process|child)\.kill\(|new WebSocket\(/.test(read(file)))
 
@@ -42,22 +42,19 @@ export function sourcesIn(place: string): readonly string[] {
   return list('ls-files', '--cached', '--others', '--exclude-standard', '--', place).filter(isSource)
 }
 
-/** Those of `npm run test:full`, those that judge all solutions, one that needs a process of its own, and one that reads source. */
+/** Tests that the mutation runner can't run, that take too long for each mutant, or that read source code as text. */
 const long = [
-  'tests/engine/scenarios/registry.expected.slow.test.ts',
-  'tests/stage/labs-of-room.command.isolated.test.ts',
-  ...['fuzz', 'hidden-draws'].map((name) => `tests/judging/${name}.test.ts`),
-  ...['api-reference', 'house-style', 'new-module'].map((name) => `tests/repository/${name}.test.ts`),
-  ...['class/breakdown', 'class/docs', 'class/new', 'grading/grader', 'live/command', 'open', 'start', 'sweep-run'].map(
-    (name) => `tests/cli/${name}.test.ts`,
-  ),
+  'tests/**/*.{slow,dom,isolated}.test.ts',
+  'tests/{labs,released}/*.test.ts',
+  'tests/engine/judging/{fuzz,draw}.test.ts',
+  'tests/repository/house-style.test.ts',
 ]
 
 /** More test files than this take too long for each change. */
 const mostTests = 8
 
 /** They run every protocol, and send damaged packets to its nodes. */
-const forProtocols = ['known-runs', 'strangers'].map((name) => `tests/engine/scenarios/${name}.test.ts`)
+const forProtocols = ['known-runs', 'strangers'].map((name) => `tests/engine/scenarios/registry.${name}.test.ts`)
 
 /** It has each formula at one place. */
 const forMeasures = ['tests/engine/measures/formulas.known.test.ts']
@@ -66,10 +63,10 @@ const forMeasures = ['tests/engine/measures/formulas.known.test.ts']
  * They take half a second, and go to the limits of a simulation: the words for these are in too many tests to be rare. They
  * come first, and whole runs last, or these would use up the time for a change.
  */
-const forCore = [
-  ...['commands', 'crash-restart', 'host', 'host-use', 'internet', 'links', 'observers', 'protocol-errors', 'refusals'],
-  ...['running', 'session', 'strict-mode', 'timers'],
-].map((name) => `tests/engine/${name}.test.ts`)
+const forCore = globSync(
+  'tests/engine/core/{errors,host*,internet,links,observer,protocol-error,session,simulation*}.test.ts',
+  { cwd: root, exclude: ['**/*.property-*'] },
+).sort()
 
 /**
  * The quick tests of a file: first its own, then those that share most rare words with it, such as names and messages, that
@@ -85,15 +82,15 @@ export function testsFor(file: string): readonly string[] {
   const isCore = file.startsWith('engine/core/')
   const asked = [...wordsByTest].filter(
     ([test]) =>
-      (matchesGlob(test, testsOf(file)!) || steps.get(test) === 1) && !(isCore && /scenario|decks|judging/.test(test)),
+      (matchesGlob(test, testsOf(file)!) || steps.get(test) === 1) &&
+      !(isCore && /scenario|slides|labs|judging/.test(test)),
   )
   const ranked = asked.map(([test, own]) => {
     const about = basename(test, '.test.ts')
     const rare = [...own].reduce((sum, word) => (words.has(word) ? sum + 1 / usesOf.get(word)! : sum), 0)
     // Decks say what their runs do, number by number.
-    const slides = test.startsWith('tests/decks/') ? read(`slides/${about}/slides.md`) : ''
-    const isOfUser = (user: string): boolean =>
-      about === user || about === `${user}-scenario` || slides.includes(`scenario="${user}"`)
+    const slides = about === 'slides' ? read(`slides/${basename(dirname(test))}/slides.md`) : ''
+    const isOfUser = (user: string): boolean => about === user || slides.includes(`scenario="${user}"`)
     const isOwn = about.startsWith(name) || name.startsWith(about)
     const weight = rare + (isOwn ? 10 : 0) + (users.some(isOfUser) ? 2 : 0) + 5 / (steps.get(test) ?? Infinity)
     return { test, weight }
@@ -108,7 +105,7 @@ export function testsFor(file: string): readonly string[] {
 
 const wordsIn = (text: string): ReadonlySet<string> => new Set(text.match(/[a-z]\w{3,}/gi))
 
-const quick = 'tests/{engine,judging,decks,stage,player,repository,cli}/**/*.test.ts'
+const quick = 'tests/**/*.test.ts'
 const wordsByTest = new Map(globSync(quick, { cwd: root, exclude: long }).map((test) => [test, wordsIn(read(test))]))
 
 /** They speak to a whole server, so their imports do not tell which files they reach. */

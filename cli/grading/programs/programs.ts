@@ -38,10 +38,8 @@ export function engineFile(specifier: string): string {
 /** All that the programs are made of, as paths in the project. */
 export function sourcesOfPrograms(): readonly string[] {
   const contracts = labsWithContract().map((lab) => `labs/${lab}/contract`)
-  const command = ['built-part', 'failure', 'format', 'module-roots', 'project', 'remove-folder']
   return [
-    ...['engine', 'course/labs', 'shared', 'cli/simulate/arena', 'cli/grading', 'cli/labs'],
-    ...command.map((name) => `cli/${name}.ts`),
+    ...['engine', 'course/labs', 'shared', 'cli/simulate/arena', 'cli/grading', 'cli/shared'],
     ...['package-lock.json', ...contracts],
   ]
 }

@@ -10,6 +10,7 @@ import { newFolder } from '../support/fakes.ts'
 function freshClone(): string {
   const root = join(newFolder(), 'a clone')
   cpSync(join(projectRoot, 'cli', 'bin'), join(root, 'cli', 'bin'), { recursive: true })
+  cpSync(join(projectRoot, 'cli/setup/outdated-packages.js'), join(root, 'cli/setup/outdated-packages.js'))
   mkdirSync(join(root, 'tool'))
   writeFileSync(join(root, 'tool', 'package.json'), '{ "name": "tool", "version": "1.0.0" }')
   const scripts = { prepare: `node -e "fs.appendFileSync('prepared', 'x')"` }
