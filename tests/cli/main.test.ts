@@ -95,7 +95,8 @@ describe('a failure', () => {
   ])('has its exit code and a way out: %s', async (error, code, says) => {
     vi.stubEnv('PEERLAB_DEBUG', '')
     const context = terminal()
-    expect([await printFailure(error, context), context.said.err]).toEqual([code, expect.stringMatching(says)])
+    expect(await printFailure(error, context)).toEqual(code)
+    expect(context.said.err).toEqual(expect.stringMatching(says))
   })
 
   test('shows the stack of its cause with PEERLAB_DEBUG=1', async () => {
@@ -112,7 +113,8 @@ test('a reader that has seen enough ends the command quietly; other errors of th
   const exit = vi.spyOn(process, 'exit').mockImplementation(() => {
     throw new Error('exit')
   })
-  expect([await main(['--version']), streams.stdout.write.mock.calls.length]).toEqual([0, 1])
+  expect(await main(['--version'])).toBe(0)
+  expect(streams.stdout.write.mock.calls).toHaveLength(1)
   for (const { on } of Object.values(streams)) {
     const hear = on.mock.lastCall![1] as (error: Error) => void
     for (const [code, end] of [
@@ -122,7 +124,8 @@ test('a reader that has seen enough ends the command quietly; other errors of th
       expect(() => hear(Object.assign(new Error('broken'), { code }))).toThrow(end)
   }
   expect(exit.mock.calls).toEqual([[], []])
-  expect([createContext(['run', '--plain']).plain, createContext(['run']).plain]).toEqual([true, false])
+  expect(createContext(['run', '--plain']).plain).toBe(true)
+  expect(createContext(['run']).plain).toBe(false)
 })
 
 test('only a ~ that begins a path is the home folder', () => {

@@ -14,8 +14,10 @@ test('each system has an id of its own, a dated status and a source', () => {
 test('a system is found by any text about it, however it is spelled, and not by its sources', () => {
   for (const system of systems) {
     const { id: _id, status, sources, run: _run, code: _code, ...texts } = system
-    for (const text of [...Object.values(texts), status.text])
-      expect([text, mentions(system, ` ${text.toUpperCase()} `)]).toEqual([text, true])
+    for (const text of [...Object.values(texts), status.text]) {
+      expect(text).toEqual(text)
+      expect(mentions(system, ` ${text.toUpperCase()} `)).toBe(true)
+    }
     expect(mentions(system, sources[0]!.url)).toBe(false)
   }
 })

@@ -9,7 +9,8 @@ const short: Workshop = {
 
 test('a workshop has the modules and the labs of its agenda, and a module is not its lab', () => {
   expect(modulesOf(short)).toEqual(['03-gossip', '01-first'])
-  expect([hasLab(short, '00-hello'), hasLab(short, '03-gossip')]).toEqual([true, false])
+  expect(hasLab(short, '00-hello')).toBe(true)
+  expect(hasLab(short, '03-gossip')).toBe(false)
 })
 
 test.each([
@@ -21,13 +22,15 @@ test.each([
   [{ lab: ['03-gossip', '00-hello'] }, true, true],
   [{ lab: '00-hello', tags: 'optional' }, false, true],
 ])('a slide with %j is among the core slides: %s; among all slides: %s', (frontmatter, inCore, inAll) => {
-  expect([hasSlide(short, frontmatter), hasSlide({ ...short, slides: 'all' }, frontmatter)]).toEqual([inCore, inAll])
+  expect(hasSlide(short, frontmatter)).toEqual(inCore)
+  expect(hasSlide({ ...short, slides: 'all' }, frontmatter)).toEqual(inAll)
 })
 
 test('only a workshop leaves modules out: the whole course and a single deck may mention all of them', () => {
   const numbers = Array.from({ length: 15 }, (_, i) => i + 1)
   const mentioned = (shows: string): number[] => numbers.filter((number) => hasModule(number, shows))
-  expect([mentioned(''), mentioned('03-gossip')]).toEqual([numbers, numbers])
+  expect(mentioned('')).toEqual(numbers)
+  expect(mentioned('03-gossip')).toEqual(numbers)
   for (const workshop of workshops)
     expect(mentioned(workshop.id)).toEqual(modulesOf(workshop).map((id) => Number.parseInt(id)))
 })

@@ -109,7 +109,8 @@ describe('the documentation of a class', () => {
       const text = scriptsOf(name)
       const [merge, ...others] = commandsIn(text).filter((command) => command.includes('class merge'))
       const [grade, ...more] = commandsIn(text).filter((command) => command.includes('class grade'))
-      expect([others, more]).toEqual([[], []])
+      expect(others).toEqual([])
+      expect(more).toEqual([])
       for (const left of ['shard-1', 'shard-2', 'shard-3', 'shard-4', 'marks']) {
         rmSync(join(folder, left), { recursive: true, force: true })
       }

@@ -60,7 +60,8 @@ describe('the scenario of the README', () => {
     expect(world.measures()['suspicions']).toBe(0)
     world.perform('crash', { node: 3 })
     world.simulation.runUntil(30_000)
-    expect([world.state(3), world.state(4)]).toEqual(['down', 'up'])
+    expect(world.state(3)).toBe('down')
+    expect(world.state(4)).toBe('up')
     const suspicions = world.measures()['suspicions']!
     expect(suspicions).toBeGreaterThan(2 * 5)
     expect(suspicions).toBeLessThan(2 * 9)

@@ -49,7 +49,10 @@ function peersAfter(seedRate: number, seed: number): number {
   const run = new Run({ scenario: 'missing-piece', seed, parameters })
   run.finish()
   const { peers, lacking, others } = run.world.measures()
-  if (seedRate < 1) expect([lacking! > 0.99, others! > 0.98]).toEqual([true, true])
+  if (seedRate < 1) {
+    expect(lacking!).toBeGreaterThan(0.99)
+    expect(others!).toBeGreaterThan(0.98)
+  }
   return peers!
 }
 

@@ -241,7 +241,10 @@ describe.each(modules)('the deck $id', ({ id, folder, slides }) => {
   test('shows code that runs and is tested, at most so much of it that a room can read it', () => {
     for (const { content, layout } of slides) {
       const included = [...content.matchAll(/^<<< (.+)$/gm)].map(([, text]) => text!)
-      if (layout === 'code-demo') expect([included.length, content.includes('<Demo ')]).toEqual([1, true])
+      if (layout === 'code-demo') {
+        expect(included).toHaveLength(1)
+        expect(content).toContain('<Demo ')
+      }
       for (const text of included) {
         const [, path = '', from = '', to = ''] = /^(\S+\.ts) ts \{(\d+)-(\d+)\}$/.exec(text) ?? []
         const file = join(folder, path)

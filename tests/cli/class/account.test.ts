@@ -92,7 +92,8 @@ it.each<[work: { [lab: string]: string }, isNamed: boolean, workers: { [lab: str
       ...{ asked: ['hello', 'gossip'].map(findManifest), isNamed },
       ownersOf: (submission) => submission.split('+'),
     })
-    expect([Object.fromEntries(counted.workers), counted.unclear]).toEqual([workers, unclear])
+    expect(Object.fromEntries(counted.workers)).toEqual(workers)
+    expect(counted.unclear).toEqual(unclear)
     expect(counted.manifests.map(({ id }) => id)).toEqual(Object.keys(workers))
   },
 )

@@ -23,13 +23,11 @@ it("a teacher's submission is named and left out, and so is a lab without work",
   const paths = ['ann', 'bob', 'tom', 'x'].map((name) => `${name}/gossip.ts`)
   const all = gathered([...paths, 'tom/next.ts'], 'login,role,Teams\nann,,\nbob,,\ntom,Teacher,')
   expect(all).toMatchObject({ labs: [gossip.id], submissions: ['ann', 'bob', 'x'], asOf: 7, doubt: undefined })
-  expect([all.owners, all.unsure]).toEqual([
-    [
-      ['ann', ['ann']],
-      ['bob', ['bob']],
-    ],
-    [['x', []]],
+  expect(all.owners).toEqual([
+    ['ann', ['ann']],
+    ['bob', ['bob']],
   ])
+  expect(all.unsure).toEqual([['x', []]])
   expect(all.returns).toEqual(all.submissions.map((name) => [name, `${name}/`]))
   expect(all.handIns.map(({ lab }) => lab)).toEqual([gossip.id, gossip.id, gossip.id])
   expect(all.account.join('\n')).toMatch(/which are not graded: tom\.\n[^]*"Teams" is not read/)
@@ -39,10 +37,8 @@ it("a teacher's submission is named and left out, and so is a lab without work",
 it('students are counted, not their submissions; without a roster each submission is a student', () => {
   const paths = ['1 ann/gossip.ts', '2 ann/gossip.ts', '1 ann/next.ts']
   const [known, unknown] = [gathered(paths, 'id\nann'), gathered([...paths, 'a.ts'])]
-  expect([known.account[1], known.doubt]).toEqual([
-    expect.stringContaining('03-gossip (1 student), next (1 student)'),
-    undefined,
-  ])
+  expect(known.account[1]).toEqual(expect.stringContaining('03-gossip (1 student), next (1 student)'))
+  expect(known.doubt).toBeUndefined()
   expect(unknown.doubt).toMatchObject({
     message: expect.stringContaining('them: next (1 student).') as string,
     wayOut: expect.stringContaining('--labs 03-gossip.') as string,

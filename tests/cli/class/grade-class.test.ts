@@ -37,7 +37,8 @@ async function run(command: (context: Context) => unknown) {
   }
   const code = process.exitCode
   process.exitCode = undefined
-  expect([process.listenerCount('SIGINT'), existsSync(at('marks', `${stateFile}.lock`))]).toEqual([listeners, false])
+  expect(process.listenerCount('SIGINT')).toEqual(listeners)
+  expect(existsSync(at('marks', `${stateFile}.lock`))).toBe(false)
   return { out: out.said(), err: err.said(), code, refusal }
 }
 
@@ -81,7 +82,8 @@ describe('class grade', () => {
 
   it('prints only its result to stdout, and warns if there is no key', async () => {
     const { out, err, code } = await grade(1, {})
-    expect([out, code]).toEqual([`1 part judged. Open ${at('marks', 'index.html')}\n`, undefined])
+    expect(out).toBe(`1 part judged. Open ${at('marks', 'index.html')}\n`)
+    expect(code).toBeUndefined()
     expect(err).toMatch(/\nLabs: 03-gossip\.\nWithout --key, .*\nResults go to .*marks, 1 part at a time\.\n$/)
   })
 
@@ -90,7 +92,8 @@ describe('class grade', () => {
     const dry = (changes: Changes) =>
       run((context) => gradeClass(context, readGrading(changed(request, { dryRun: true, ...changes }))))
     expect(await dry({})).toMatchObject({ code: 1, err: '', out: expect.stringContaining('bob: 03-gossip') as string })
-    expect([(await dry({ anyway: true })).code, existsSync(at('marks'))]).toEqual([undefined, false])
+    expect((await dry({ anyway: true })).code).toBeUndefined()
+    expect(existsSync(at('marks'))).toBe(false)
     // Without any file the real judge starts no process.
     rmSync(at('submissions', 'ann'), { recursive: true })
     expect((await dry({})).refusal).toMatch(/^No submission has work/)
@@ -107,7 +110,8 @@ describe('class grade', () => {
     writeFileSync(at('key'), 'x'.repeat(16))
     const { out, err } = await grade(5, { shard: '1/2', key: at('key') })
     expect(err).toMatch(/\nShard 1\/2 has [23] submissions\. Labs: 03-gossip\.\nResults go to/)
-    expect([out, filesOf(at('marks'))]).toEqual([expect.stringContaining('class merge'), {}])
+    expect(out).toEqual(expect.stringContaining('class merge'))
+    expect(filesOf(at('marks'))).toEqual({})
   })
 
   it('names ten parts that could not be judged, each on one line, and ends with 3', async () => {
@@ -176,7 +180,9 @@ it('a judge of a class grades a copy that has only the hand-in, with its key, an
     })
     await judge.close()
     expect(asked).toMatchObject([{ files: { 'a/b/c.ts': 'mine' }, tasks: ['cost'] }])
-    expect([report.terms.key, existsSync(asked[0]!.folder), close.mock.calls.length]).toEqual([key.id, false, 1])
+    expect(report.terms.key).toEqual(key.id)
+    expect(existsSync(asked[0]!.folder)).toBe(false)
+    expect(close.mock.calls).toHaveLength(1)
   } finally {
     for (const spy of [grade, close]) spy.mockRestore()
   }
@@ -251,7 +257,9 @@ describe('class merge', () => {
   it('makes a whole class, and asks nothing that the instructor already answered with --anyway', async () => {
     const terms = { shard: '1/2', roster: [studentOf('bob')], anyway: true }
     const { out, err, code } = await merge([keep('a', terms, { stranger: 'passed' })], at('marks'))
-    expect([out, err, code]).toEqual([`1 part of 1 shard merged. Open ${at('marks', 'index.html')}\n`, '', undefined])
+    expect(out).toBe(`1 part of 1 shard merged. Open ${at('marks', 'index.html')}\n`)
+    expect(err).toBe('')
+    expect(code).toBeUndefined()
     const state = ClassState.open(at('marks', stateFile))
     expect(state.terms).toEqual(termsOf({ ...terms, shard: '1/1', submissions: ['stranger'] }))
     state.close()

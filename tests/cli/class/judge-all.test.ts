@@ -57,10 +57,8 @@ test('so many parts as there are jobs are judged at the same time, by no more ju
   await vi.advanceTimersByTimeAsync(3000)
   await Promise.all([three.over, two.over])
   expect(three.log).toEqual([...'abcdefg'])
-  expect([three.counts, two.counts]).toEqual([
-    { judges: 3, closed: 3, most: 3 },
-    { judges: 2, closed: 2, most: 2 },
-  ])
+  expect(three.counts).toEqual({ judges: 3, closed: 3, most: 3 })
+  expect(two.counts).toEqual({ judges: 2, closed: 2, most: 2 })
 })
 
 test('when it is given up, nothing more is answered or begun, and a judge that goes on has five seconds', async () => {
@@ -71,7 +69,8 @@ test('when it is given up, nothing more is answered or begun, and a judge that g
   expect(isOver()).toBe(false)
   await vi.advanceTimersByTimeAsync(1)
   expect(await over).toBeUndefined()
-  expect([log, counts.closed]).toEqual([['a', 'b'], 2])
+  expect(log).toEqual(['a', 'b'])
+  expect(counts.closed).toBe(2)
 })
 
 test('a judge that cannot be closed is left alone after five seconds', async () => {
@@ -92,7 +91,8 @@ test('where an answer cannot be kept, all judges end with the reason', async () 
   const { log, counts, over } = begin('a b c d e f', { jobs: 2, onAnswer })
   await vi.advanceTimersByTimeAsync(2000)
   expect(await over).toMatchObject({ message: 'no space on the disk' })
-  expect([log, counts.closed]).toEqual([['a', 'b'], 2])
+  expect(log).toEqual(['a', 'b'])
+  expect(counts.closed).toBe(2)
 })
 
 test('a hand-in that cannot be judged has the reason at each task that was asked for, and no points', async () => {

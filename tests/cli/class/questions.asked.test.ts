@@ -23,7 +23,8 @@ const starting = (...starts: string[]): unknown[] =>
 
 it('a question ends the command with 1, unless something worse happened', () => {
   expect(asked([markOf('ann')])).toEqual({ lines: [], code: undefined })
-  expect([asked([open('ann')]).code, asked([open('ann')], [], 3).code]).toEqual([1, 3])
+  expect(asked([open('ann')]).code).toBe(1)
+  expect(asked([open('ann')], [], 3).code).toBe(3)
 })
 
 it('each open thing has a line, and only the first of each kind has an example', () => {
@@ -78,5 +79,6 @@ it('a submission that may belong to two students keeps only their marks open, an
     undefined,
     undefined,
   ])
-  expect([counted, all.map(({ parts: [part] }) => part!.isGraded)]).toEqual([['b'], [false, true, false, false]])
+  expect(counted).toEqual(['b'])
+  expect(all.map(({ parts: [part] }) => part!.isGraded)).toEqual([false, true, false, false])
 })

@@ -120,7 +120,9 @@ it('nobody has 0 points while something is open that may be theirs', () => {
     const { scores } = graded(files, roster)
     for (const name of ['Ann Ash', 'Bob Birch']) {
       const expected = there.includes(name) ? 25 : strangers.length > 0 ? null : 0
-      expect([there, name, scores[name]]).toEqual([there, name, expected])
+      expect(there).toEqual(there)
+      expect(name).toEqual(name)
+      expect(scores[name]).toEqual(expected)
     }
     expect(scores['Cem Cedar']).toBe(strangers.length > 0 || there.includes('Cem Cedar') ? null : 0)
   }

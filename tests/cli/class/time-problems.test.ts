@@ -96,7 +96,8 @@ Participant 2,Bob Birch,"${status}","${due}",,100.00,"Wednesday, 2 December 2026
   it('asks if the usual due date disagrees with --due, and accepts either answer', () => {
     const due = '2026-12-03T18:00'
     expect(() => bob({}, { due })).toThrow("Most students' deadline")
-    expect([bob({}, { due, columns: 'due=Due date' }), bob({}, { due, columns: 'due=' })]).toEqual([20, 25])
+    expect(bob({}, { due, columns: 'due=Due date' })).toBe(20)
+    expect(bob({}, { due, columns: 'due=' })).toBe(25)
   })
 
   it('asks for the time column if the headers are in an unknown language, and then finds the extension', () => {

@@ -145,5 +145,6 @@ test('a result names places, rules that were broken and who could not play, as a
     'cem could not play: it threw',
     'dan stopped in the middle of a run: it stopped',
   ]
-  expect([shown.slice(8), spoken.slice(7)]).toEqual([end, end])
+  expect(shown.slice(8)).toEqual(end)
+  expect(spoken.slice(7)).toEqual(end)
 })

@@ -112,10 +112,8 @@ describe('course check', () => {
     const lab = ownLab()
     await contractOf('mine')
     for (const name of ['labs/mine/README.md', 'solutions/mine/mistakes.ts']) rmSync(join(workspace, name))
-    expect([await problemOf('README', lab), await problemOf('enough', lab)]).toEqual([
-      'there is no README.md',
-      expect.stringContaining('has 0; at least 1'),
-    ])
+    expect(await problemOf('README', lab)).toBe('there is no README.md')
+    expect(await problemOf('enough', lab)).toEqual(expect.stringContaining('has 0; at least 1'))
     await expect(problemOf('valid', { ...lab, scenario: 'gone' })).rejects.toThrow('gone')
     rmSync(join(workspace, 'labs/mine/manifest.json'))
     expect(await problemOf('valid', lab)).toContain('its folder has a different name')
@@ -125,7 +123,8 @@ describe('course check', () => {
     const grader = fakeGrader(() => ({ verdicts: [{ task: 'answer', status: 'failed', message: 'why' }] }))
     ownLab(worth(0))
     const { code, out } = await typed('course check mine', { plain: true })
-    expect([code, out.match(/^mine$/gm)]).toEqual([1, ['mine']])
+    expect(code).toBe(1)
+    expect(out.match(/^mine$/gm)).toEqual(['mine'])
     expect(out.match(/^failed: .*\n.*/gm)).toEqual([
       'failed: the solution gets all points\n    it gets 0 of 60; answer failed: why',
       expect.stringContaining('unnamed is caught\n    the message of answer does not name the mistake'),
@@ -133,10 +132,8 @@ describe('course check', () => {
       'failed: the mistake lost is caught\n    the contract has no task gone',
     ])
     expect(out).toMatch(/\n7 passed, 4 failed\n$/)
-    expect([grader.grade.mock.lastCall![1], grader.close.mock.calls.length]).toEqual([
-      { folder: join(workspace, 'solutions', 'mine') },
-      1,
-    ])
+    expect(grader.grade.mock.lastCall![1]).toEqual({ folder: join(workspace, 'solutions', 'mine') })
+    expect(grader.close.mock.calls).toHaveLength(1)
     expect(namesIn('.peerlab', 'starters')).toEqual([blobId(starter)])
   })
 
@@ -144,10 +141,8 @@ describe('course check', () => {
     fakeGrader()
     const context = terminal()
     await showCourseCheck(context)
-    expect([context.said.out, process.exitCode]).toEqual([
-      expect.stringMatching(/^00-hello\n(?:✓ .*\n){12}12 passed, 0 failed\n$/),
-      undefined,
-    ])
+    expect(context.said.out).toEqual(expect.stringMatching(/^00-hello\n(?:✓ .*\n){12}12 passed, 0 failed\n$/))
+    expect(process.exitCode).toBeUndefined()
   })
 })
 
@@ -161,7 +156,8 @@ describe('a lab of your own', () => {
       projectRoot,
     ])
     expect(await contractOf('mine')).toBe(await contractOf('mine'))
-    expect([(await mistakesOf('mine')).length, await mistakesOf('none')]).toEqual([4, []])
+    expect(await mistakesOf('mine')).toHaveLength(4)
+    expect(await mistakesOf('none')).toEqual([])
     const exportsOf = async (): Promise<string[]> =>
       Object.keys((await import(await bundleContract('mine', 'node'))) as object)
     expect(await exportsOf()).toEqual(['contract', 'mistakes', 'solution'])
@@ -188,7 +184,8 @@ describe('a lab of your own', () => {
     )
     for (const text of ['// the starter', '// my work']) work(text)
     keepStarters(hello)
-    expect([starterText(lab, 'hello.ts'), namesIn('.peerlab', 'starters').length]).toEqual(['// the starter', 1])
+    expect(starterText(lab, 'hello.ts')).toBe('// the starter')
+    expect(namesIn('.peerlab', 'starters')).toHaveLength(1)
     expect(await refusalOf(() => starterText({ ...hello, starter: {} }, 'hello.ts'))).toMatch(/^3 git does not have/)
   })
 })
@@ -207,10 +204,8 @@ describe('course starter', () => {
     const text = readFileSync(path, 'utf8')
     expect(JSON.parse(text)).toEqual({ ...before, starter: { ...before.starter, 'more.ts': blob } })
     expect(namesIn('.peerlab', 'starters')).toContain(blob)
-    expect([(await typed('course starter mine')).out, readFileSync(path, 'utf8')]).toEqual([
-      expect.stringContaining('as they are'),
-      text,
-    ])
+    expect((await typed('course starter mine')).out).toEqual(expect.stringContaining('as they are'))
+    expect(readFileSync(path, 'utf8')).toEqual(text)
     writeFileSync(path, JSON.stringify({ ...before, starter: undefined }))
     expect(await refusalOf(() => writeStarters(terminal(), 'mine'))).toMatch(/^3 .*\nAdd "starter": \{\}/)
   })
@@ -250,7 +245,8 @@ describe('the lists of the project', () => {
       'slides/modules.ts': `${imports('one 1/index.ts', 'two 2/index.ts', 'three 3/index.ts', 'four 4/index.ts')}[\n  one,\n  two,\n  three,\n  four,\n]`,
       'slides/course.md': ['1', '2', '3', '4'].map(slide).join('\n'),
     })
-    expect([listModules(root), filesOf(root)]).toEqual([[], files])
+    expect(listModules(root)).toEqual([])
+    expect(filesOf(root)).toEqual(files)
   })
 
   test('may be missing', () => expect(listModules(newFolder())).toEqual([]))

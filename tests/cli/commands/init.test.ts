@@ -33,7 +33,9 @@ describe('a new module', () => {
     writeFiles(folder, { '.gitignore': 'mine' })
     const { code, out } = await typed('init --module my-2-hops')
     const files = filesOf(folder)
-    expect([code, files['.gitignore'], files['tsconfig.json']]).toEqual([0, 'mine', tsconfig(folder)])
+    expect(code).toBe(0)
+    expect(files['.gitignore']).toBe('mine')
+    expect(files['tsconfig.json']).toEqual(tsconfig(folder))
     expect(JSON.stringify(files)).not.toMatch(/new.module/i)
     const blob = blobId(files['labs/my-2-hops/relay.ts']!)
     expect(jsonAt(folder, 'labs/my-2-hops/manifest.json')).toMatchObject({
@@ -63,11 +65,9 @@ describe('a new module', () => {
     writeFiles(folder, { 'protocols/taken.ts': '' })
     writeFiles(workspace, { 'labs/mine/manifest.json': '{ "id": "mine" }' })
     const refusal = await refusalOf(() => initModule(terminal(), folder, name))
-    expect([refusal[0], refusal, filesOf(folder)]).toEqual([
-      '2',
-      expect.stringMatching(`${says}(?![\\w-])`),
-      { 'protocols/taken.ts': '' },
-    ])
+    expect(refusal[0]).toBe('2')
+    expect(refusal).toEqual(expect.stringMatching(`${says}(?![\\w-])`))
+    expect(filesOf(folder)).toEqual({ 'protocols/taken.ts': '' })
   })
 
   test('is not written into a clone, and neither are the labs', async () => {
@@ -125,10 +125,8 @@ describe('a workspace', () => {
       'tsconfig.json',
       ...['README.md', 'gossip.ts', 'manifest.json'].map((name) => `labs/03-gossip/${name}`),
     ])
-    expect([files['labs/03-gossip/gossip.ts'], JSON.parse(files['labs/03-gossip/manifest.json']!)]).toEqual([
-      starterText(gossip, 'gossip.ts'),
-      gossip,
-    ])
+    expect(files['labs/03-gossip/gossip.ts']).toEqual(starterText(gossip, 'gossip.ts'))
+    expect(JSON.parse(files['labs/03-gossip/manifest.json']!)).toEqual(gossip)
     expect(files['README.md']).toMatch(/\| \[00-hello\].*`hello\.ts` \|\n\| \[03-gossip\].*`gossip\.ts` \|\n/)
   })
 
@@ -140,15 +138,11 @@ describe('a workspace', () => {
         include: string[]
       }
       const [path] = compilerOptions.paths['@peerlab/engine/lab']!
-      expect([path, existsSync(resolve(folder, path))]).toEqual([
-        expect.stringMatching(/^(?:\.\/|\.\.\/\.\.\/)engine/),
-        true,
-      ])
+      expect(path).toEqual(expect.stringMatching(/^(?:\.\/|\.\.\/\.\.\/)engine/))
+      expect(existsSync(resolve(folder, path))).toBe(true)
       expect(Object.values(compilerOptions)).not.toContain(false)
-      expect([compilerOptions, include]).toMatchObject([
-        { strict: true, types: [], lib: ['es2024', 'dom'] },
-        expect.arrayContaining(['labs']),
-      ])
+      expect(compilerOptions).toMatchObject({ strict: true, types: [], lib: ['es2024', 'dom'] })
+      expect(include).toEqual(expect.arrayContaining(['labs']))
     },
   )
 })
@@ -194,7 +188,8 @@ describe('the example in a new module', () => {
     run.finish({ until: 4500 })
     expect(states()).toBe('relay,relay,server,server,server,behind,behind')
     run.finish({ until: 5700 })
-    expect([states().split(',').slice(5), world.inspect(5)]).toMatchObject([['complete', 'complete'], { seen: 15 }])
+    expect(states().split(',').slice(5)).toMatchObject(['complete', 'complete'])
+    expect(world.inspect(5)).toMatchObject({ seen: 15 })
     // Each relay gets 2 subscriptions and 30 posts, and sends 15 posts to each of 2 apps.
     expect(world.measures()).toEqual({ seen: 1, messages: 2 * (2 + 30 + 30) })
   })

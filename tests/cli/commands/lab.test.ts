@@ -33,7 +33,8 @@ describe('lab', () => {
   test('check says what is wrong and how to replay it; without a name it takes the lab of the folder', async () => {
     const check = (): Promise<Ended> => commands.run(['lab', 'check'], { cwd: dirname(file) })
     const failing = await check()
-    expect([failing.code, failing.stdout.match(/✗/g)]).toEqual([1, ['✗']])
+    expect(failing.code).toBe(1)
+    expect(failing.stdout.match(/✗/g)).toEqual(['✗'])
     for (const part of ['property', 'expected', 'happened', 'seed', 'replay', 'npx peerlab lab hint 00-hello']) {
       expect(failing.stdout).toContain(part)
     }

@@ -34,7 +34,8 @@ describe.concurrent('peerlab start', () => {
     const [line] = (await Promise.race([once(child.stdout!, 'data'), ended])) as [string]
     expect(line).toBe(`Peerlab is at http://localhost:${port}/ (Ctrl+C stops it)\n`)
     const page = await fetch(`http://localhost:${port}/`)
-    expect([page.status, await page.text()]).toEqual([200, expect.stringContaining('<title>Peerlab')])
+    expect(page.status).toBe(200)
+    expect(await page.text()).toEqual(expect.stringContaining('<title>Peerlab'))
     // The practice site asks for a room. A refusal would be an error in the browser's console.
     expect((await fetch(`http://localhost:${port}${labWorkPath}`)).status).toBe(204)
     child.kill('SIGINT')

@@ -30,7 +30,9 @@ test.each<[what: string, theirs: Reaction[], ours: Reaction[], result: unknown, 
     bundler.close()
     expect(machine.log).toEqual(['bundle a.ts', 'bundle lab.ts', 'bundle a.ts'].slice(0, attempts))
     expect(machine.orders[0]).toEqual({ folder: resolve('ann'), file: 'a.ts', isCounted: true })
-    expect([machine.alive(), vi.getTimerCount(), getEventListeners(signal, 'abort')]).toEqual([[], 0, []])
+    expect(machine.alive()).toEqual([])
+    expect(vi.getTimerCount()).toBe(0)
+    expect(getEventListeners(signal, 'abort')).toEqual([])
   }),
 )
 
@@ -42,11 +44,14 @@ test('a process that answers gets the next file too, and one that does not is re
     for (let i = 0; i < 3; i++) await bundler.bundle('ann', 'a.ts')
     await expect(bundler.bundle('ben', 'b.ts')).rejects.toThrow('a typo')
     bundler.getReady(programs)
-    expect([machine.started.splice(0), machine.alive(), vi.getTimerCount()]).toEqual([['bundler'], ['bundler'], 0])
+    expect(machine.started.splice(0)).toEqual(['bundler'])
+    expect(machine.alive()).toEqual(['bundler'])
+    expect(vi.getTimerCount()).toBe(0)
     await expect(bundler.bundle('cem', 'c.ts')).rejects.toThrow('too much time or memory')
     expect(machine.alive()).toEqual([])
     expect(await bundler.bundle('ann', 'a.ts')).toEqual({ code: 'the code', map: {} })
-    expect([machine.started, machine.alive()]).toEqual([['bundler', 'bundler'], ['bundler']])
+    expect(machine.started).toEqual(['bundler', 'bundler'])
+    expect(machine.alive()).toEqual(['bundler'])
     bundler.close()
     expect(machine.alive()).toEqual([])
   }))
@@ -58,7 +63,8 @@ test('a process that was started while another one worked is not left behind', (
     bundler.getReady(programs)
     await bundling
     bundler.close()
-    expect([machine.started, machine.alive()]).toEqual([['bundler', 'bundler'], []])
+    expect(machine.started).toEqual(['bundler', 'bundler'])
+    expect(machine.alive()).toEqual([])
   }))
 
 test.runIf(process.platform === 'linux')('a bundler that hangs is a mark only if it had the processor', () =>

@@ -22,7 +22,9 @@ async function grade(machine: Machine, how: Partial<Submission> = {}, options: G
   } finally {
     const left = machine.alive().filter((kind) => kind === 'sandbox')
     await grader.close()
-    expect([left, machine.alive(), vi.getTimerCount()]).toEqual([[], [], 0])
+    expect(left).toEqual([])
+    expect(machine.alive()).toEqual([])
+    expect(vi.getTimerCount()).toBe(0)
   }
 }
 
@@ -60,7 +62,8 @@ test.each<Story>([
 ])('there is a mark if %s', (_, plan, result, orders) =>
   onFakeMachine(async (machine) => {
     machine.plan = plan
-    expect([statusesOf(await grade(machine)), ordersOf(machine)]).toEqual([result, orders])
+    expect(statusesOf(await grade(machine))).toEqual(result)
+    expect(ordersOf(machine)).toEqual(orders)
   }),
 )
 
@@ -137,16 +140,15 @@ test.each(['bundle gossip.ts', 'load', 'load empty', 'deliver', 'question'])(
       machine.plan = { deliver: order === 'load empty' ? ['dies'] : [], [order]: [cancels] }
       const report = await grade(machine, { signal: controller.signal, questions: true })
       expect(statusesOf(report)).toBe(order === 'question' ? 'passed passed' : 'missing missing')
-      expect([machine.log.at(-1), report.questions]).toEqual([order, []])
+      expect(machine.log.at(-1)).toEqual(order)
+      expect(report.questions).toEqual([])
     }),
 )
 
 test('a grading that was canceled before it began gives no order', () =>
   onFakeMachine(async (machine) => {
-    expect([statusesOf(await grade(machine, { signal: AbortSignal.abort() })), machine.log]).toEqual([
-      'missing missing',
-      [],
-    ])
+    expect(statusesOf(await grade(machine, { signal: AbortSignal.abort() }))).toBe('missing missing')
+    expect(machine.log).toEqual([])
   }))
 
 describe('questions', () => {
@@ -160,7 +162,8 @@ describe('questions', () => {
     onFakeMachine(async (machine) => {
       machine.plan = plan
       const { questions } = await grade(machine, { questions: true })
-      expect([questions, ordersOf(machine)]).toEqual([[question].slice(0, count), `load, deliver, spread, ${orders}`])
+      expect(questions).toEqual([question].slice(0, count))
+      expect(ordersOf(machine)).toBe(`load, deliver, spread, ${orders}`)
     }),
   )
 
@@ -195,7 +198,8 @@ test('a file may be in a folder named after the lab, and its failure gets a hint
   onFakeMachine(async (machine) => {
     const own = mkdtempSync(join(tmpdir(), 'peerlab-failures-'))
     onTestFinished(() => rmSync(own, { recursive: true }))
-    expect([statusesOf(await grade(machine, { folder: own })), machine.started]).toEqual(['missing missing', []])
+    expect(statusesOf(await grade(machine, { folder: own }))).toBe('missing missing')
+    expect(machine.started).toEqual([])
     const message = 'TypeError: b is not a function, at gossip.ts:1'
     const throws = { kind: 'verdict', verdict: { task: 'deliver', status: 'crashed', message } } as const
     machine.plan = { deliver: [throws, throws] }
@@ -233,7 +237,8 @@ test('a grader that is ready starts nothing more for the next submission, and us
     expect(machine.started.splice(0).sort()).toEqual(['bundler', 'sandbox', 'thread'])
     const controller = new AbortController()
     await grader.grade(gossip, { folder, tasks, signal: controller.signal })
-    expect([machine.started, machine.alive()]).toEqual([[], ['bundler', 'thread']])
+    expect(machine.started).toEqual([])
+    expect(machine.alive()).toEqual(['bundler', 'thread'])
     await grader.getReady()
     controller.abort() // too late: it concerns only the first submission
     expect(machine.alive()).toEqual(['bundler', 'sandbox', 'thread'])

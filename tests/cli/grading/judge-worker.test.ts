@@ -149,7 +149,8 @@ test('the turn is odd exactly while the sandbox works, and the options of a chec
   const contract = contractOf({ a: async (subject) => ((await subject({ together: true })).call('f', []), {}) })
   await load(contract, { sandbox: (line) => (seen.push(`${turns[0]} ${line.endsWith(together)}`), ok) })
   await judge('a')
-  expect([seen, turns[0]]).toEqual([['1 false', '3 false', '5 true', '7 false'], 8])
+  expect(seen).toEqual(['1 false', '3 false', '5 true', '7 false'])
+  expect(turns[0]).toBe(8)
 })
 
 test('the code may take 30 billion steps in each draw of a task, and in each run of the fuzzer', async () => {

@@ -113,7 +113,8 @@ test('a step is each call and each turn of a loop, and counting changes no resul
   const result = runInNewContext(countSteps(code), { ǂ: () => void steps++ }) as unknown
   expect(result).toBe(runInNewContext(code))
   // 3 turns outside and 6 inside, 3 calls of each of four functions, 3 turns with a call at the end, and isStrict.
-  expect([result, steps]).toEqual([6, 3 + 6 + 12 + 6 + 1])
+  expect(result).toBe(6)
+  expect(steps).toEqual(3 + 6 + 12 + 6 + 1)
   expect(countSteps('for (;;)\n  f(() => 1)', (line) => line === 1)).toBe('for (;;)\n  f(() => 1)')
   expect(countSteps('f(() => 1)\nf(() => 2)', (line) => line === 0)).toBe('f(() => 1)\nf(() => (ǂ(),2))')
   for (const hidden of ['ǂ', '\\u01c2', '\\u{1C2}']) expect(() => countSteps(`let ${hidden}`)).toThrow('is taken')

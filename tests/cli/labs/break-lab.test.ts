@@ -31,12 +31,12 @@ describe('lab break', () => {
   test('without a find says how often it tried, and names the next seed', async () => {
     const grader = fakeGrader(() => ({ measured: [{ name: 'tries', value: 40, limit: 0 }] }))
     const { code, out } = await typed('lab break hello --seed 12')
-    expect([code, out]).toEqual([
-      0,
+    expect(code).toBe(0)
+    expect(out).toEqual(
       expect.stringMatching(
         /your Hello\..*\n\nNothing found in 40 tries with seed 12\.\n.*break 00-hello --seed 13\n$/,
       ),
-    ])
+    )
     expect(grader.grade.mock.calls).toMatchObject([
       [{ id: '00-hello', tasks: [{ id: 'fuzzer-12', points: 0 }] }, { folder: join(workspace, 'labs', '00-hello') }],
     ])
@@ -47,17 +47,13 @@ describe('lab break', () => {
     const find = async (messages: number, message = `it broke\nproperty   with ${messages}\nmore`) => {
       fakeGrader(() => ({ verdicts: [{ task: 'fuzzer-1', status: 'failed', message, replay: linkWith(messages) }] }))
       const { code, out } = await typed('lab break hello')
-      expect([code, out]).toEqual([
-        1,
-        expect.stringMatching(/\nit broke\n[^]*again: npx peerlab lab break 00-hello --seed 1\n/),
-      ])
+      expect(code).toBe(1)
+      expect(out).toEqual(expect.stringMatching(/\nit broke\n[^]*again: npx peerlab lab break 00-hello --seed 1\n/))
       return [progress.of('00-hello').find?.messages, /best find so far took (.*)\n.*"(.*)"/.exec(out)?.slice(1)]
     }
-    expect([await find(0), await find(3), await find(2)]).toEqual([
-      [undefined, undefined],
-      [3, undefined],
-      [2, undefined],
-    ])
+    expect(await find(0)).toEqual([undefined, undefined])
+    expect(await find(3)).toEqual([3, undefined])
+    expect(await find(2)).toEqual([2, undefined])
     for (const messages of [0, 2, 3]) expect(await find(messages)).toEqual([2, ['2 messages: with 2', linkWith(2)]])
     await find(1, 'it broke\nno property  here')
     expect(progress.of('00-hello')).toMatchObject({ passed: [], find: { property: '' } })
@@ -67,10 +63,8 @@ describe('lab break', () => {
     const { grade } = fakeGrader()
     for (const seed of ['-1', '1.5', '', '1'.repeat(16)])
       expect(await refusalOf(() => breakLab(terminal(), 'hello', seed))).toMatch(/^2 --seed is/)
-    expect([(await typed('lab break design')).out, grade.mock.calls]).toEqual([
-      expect.stringMatching(/^.*nothing to fuzz\.\n$/),
-      [],
-    ])
+    expect((await typed('lab break design')).out).toEqual(expect.stringMatching(/^.*nothing to fuzz\.\n$/))
+    expect(grade.mock.calls).toEqual([])
   })
 })
 
@@ -103,11 +97,9 @@ describe('lab questions', () => {
     })
     const context = terminal()
     await askQuestions(context, 'gossip')
-    expect([context.said.out, close.mock.calls.length, grader.close.mock.calls.length]).toEqual([
-      expect.stringMatching(/2 of 2 right\.\n$/),
-      1,
-      2,
-    ])
+    expect(context.said.out).toEqual(expect.stringMatching(/2 of 2 right\.\n$/))
+    expect(close.mock.calls).toHaveLength(1)
+    expect(grader.close.mock.calls).toHaveLength(2)
   })
 
   test('says if the lab has none, and fails if the code cannot finish a run', async () => {

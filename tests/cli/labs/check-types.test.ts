@@ -18,10 +18,8 @@ async function check(lines: readonly string[], pid?: number) {
   const { signal } = new AbortController()
   const complaints = await checkTypes('folder', ['a.ts', 'b.ts'], signal)
   const [, args, options] = execFile.mock.lastCall!
-  expect([args.slice(-3), options]).toEqual([
-    [expect.stringMatching(/globals\.d\.ts$/), 'a.ts', 'b.ts'],
-    { cwd: 'folder', signal },
-  ])
+  expect(args.slice(-3)).toEqual([expect.stringMatching(/globals\.d\.ts$/), 'a.ts', 'b.ts'])
+  expect(options).toEqual({ cwd: 'folder', signal })
   return { complaints, priorities: setPriority.mock.calls }
 }
 

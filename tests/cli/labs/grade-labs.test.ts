@@ -55,7 +55,9 @@ test('without names it judges all graded labs in their own folders, and prints t
   const ids = readManifests().flatMap(({ id, graded }) => (graded ? id : []))
   const { code, said, judged, progress, closed, signals } = await grade([])
   expect([...judged]).toEqual(ids.map((id) => [id, { folder: foldersOf(id).work, questions: false }]))
-  expect([code, progress, closed]).toEqual([0, '', 1])
+  expect(code).toBe(0)
+  expect(progress).toBe('')
+  expect(closed).toBe(1)
   expect(signals).toContain('SIGINT')
   expect(said).toMatch(
     new RegExp(`Judged in isolation.*\ntotal {2}${100 * ids.length} of ${100 * ids.length} points\n$`),
@@ -104,7 +106,9 @@ test('if the grader fails in one lab, the others are shown, and there is no repo
   const { error, said, closed } = await grade(['hello', 'gossip'], { broken: '00-hello', format: 'junit', out })
   expect(error).toBeInstanceOf(CouldNotRun)
   expect(error).toHaveProperty('message', '00-hello could not be judged on this machine: no memory.')
-  expect([said.split('\n')[0], existsSync(out), closed]).toEqual(['03-gossip  100 of 100 points', false, 1])
+  expect(said.split('\n')[0]).toBe('03-gossip  100 of 100 points')
+  expect(existsSync(out)).toBe(false)
+  expect(closed).toBe(1)
   expect(await grade(['hello'], { broken: '00-hello' })).toMatchObject({ error, said: '' })
 })
 
@@ -124,6 +128,7 @@ test('a wrong folder or key is refused before anything is judged', async () => {
   ] as const) {
     const { error, judged } = await grade(labs, options)
     expect(error).toBeInstanceOf(WrongUse)
-    expect([(error as Error).message, judged.size]).toEqual([expect.stringContaining(reason), 0])
+    expect((error as Error).message).toEqual(expect.stringContaining(reason))
+    expect(judged.size).toBe(0)
   }
 })

@@ -135,13 +135,13 @@ test('solution prints the reference, alone or beside your file, and says that a 
     .trimEnd()
     .split('\n')
     .map((row) => row.split(/ *│ ?/))
-  expect([
-    err,
+  expect(err).toBe('')
+  expect(
     rows
       .map(([left]) => left)
       .join(' ')
       .trimEnd(),
-  ]).toEqual(['', 'your gossip.ts one two'])
+  ).toBe('your gossip.ts one two')
   expect(rows.map(([, right]) => right).join('\n')).toBe(`the reference\n${solution.trimEnd()}`)
   rmSync(file)
   expect((await typed('lab solution gossip --beside')).out).toMatch(/^your gossip\.ts +│.*\n +│/)
@@ -186,7 +186,8 @@ test('a broken manifest and missing labs are named, with the way to get them bac
 test('a broken progress file is set aside, and nothing else breaks', async () => {
   mkdirSync(join(workspace, '.peerlab'))
   writeFileSync(progress.path, '{ half')
-  expect([(await typed('lab list')).code, existsSync(progress.path)]).toEqual([0, false])
+  expect((await typed('lab list')).code).toBe(0)
+  expect(existsSync(progress.path)).toBe(false)
 })
 
 test('a task has a sign for each status, and a failure is indented without blanks in empty lines', () => {

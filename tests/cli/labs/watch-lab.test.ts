@@ -78,24 +78,24 @@ describe('lab check', () => {
     let found: Found = { ...failing(1, 3), output: 'hi\n\n' }
     const grader = fakeGrader(() => found)
     const { code, out } = await typed('lab check gossip', { plain: true })
-    expect([code, marksOf(out), progress.of(gossip.id).passed]).toEqual([
-      1,
-      'pfplpppppp',
-      ids.filter((_, i) => i !== 1 && i !== 3),
-    ])
+    expect(code).toBe(1)
+    expect(marksOf(out)).toBe('pfplpppppp')
+    expect(progress.of(gossip.id).passed).toEqual(ids.filter((_, i) => i !== 1 && i !== 3))
     expect(out).toMatch(
       /^Checking \S.*gossip\.ts …\n03-gossip .*\n8 of 10 tasks.*0 of 2 labs done\n[^]*wrong in 1[^]*\nPrinted\n {2}hi\n$/,
     )
     expect(grader.reference).not.toHaveBeenCalled()
     found = { measured: [{ name: 'Packets', value: 4, limit: 5 }] }
     const passed = await typed('lab check gossip', { isTTY: true })
-    expect([passed.code, marksOf(passed.out)]).toEqual([0, '✓'.repeat(10)])
+    expect(passed.code).toBe(0)
+    expect(marksOf(passed.out)).toEqual('✓'.repeat(10))
     expect(passed.out).toMatch(/^03-gossip [^]*yours 4\.00, the reference 3\.00[^]*lab break 03-gossip\n$/)
     const folder = join(workspace, 'labs', gossip.id)
     expect(grader.grade.mock.calls.map(([, submission]) => submission)).toMatchObject(
       [ids[0], ids[1]].map((first) => ({ folder, first, endsWithLoss: true })),
     )
-    expect([grader.close.mock.calls.length, grader.getReady.mock.calls.length]).toEqual([2, 0])
+    expect(grader.close.mock.calls).toHaveLength(2)
+    expect(grader.getReady.mock.calls).toHaveLength(0)
   })
 
   test('keeps the last result while the file cannot be loaded, and shows no types beside that', async () => {
@@ -106,7 +106,9 @@ describe('lab check', () => {
     expect((await typed('lab check gossip')).out).toMatch(/\nTypes, .*\n {2}gossip\.ts:3: No such name\.\n$/)
     found = { problem: 'a bracket is missing' }
     const { code, out } = await typed('lab check gossip', { plain: true })
-    expect([code, marksOf(out), progress.of(gossip.id).passed.length]).toEqual([1, 'pllppppppp', 8])
+    expect(code).toBe(1)
+    expect(marksOf(out)).toBe('pllppppppp')
+    expect(progress.of(gossip.id).passed).toHaveLength(8)
     expect(out).toMatch(/cannot be loaded[^]*\n {2}a bracket is missing\n\n {2}edit .*\n$/)
   })
 
@@ -151,8 +153,11 @@ describe('lab watch', () => {
     expect(await after('x')).toEqual([])
     await quit()
     expect(grader.grade.mock.calls.map(([, { first }]) => first)).toEqual([ids[0], ...Array<string>(4).fill(ids[2]!)])
-    expect([grader.getReady.mock.calls.length, grader.close.mock.calls.length, vi.getTimerCount()]).toEqual([5, 1, 0])
-    expect([process.exitCode, keys.listenerCount('keypress')]).toEqual([undefined, 0])
+    expect(grader.getReady.mock.calls).toHaveLength(5)
+    expect(grader.close.mock.calls).toHaveLength(1)
+    expect(vi.getTimerCount()).toBe(0)
+    expect(process.exitCode).toBeUndefined()
+    expect(keys.listenerCount('keypress')).toBe(0)
   })
 
   test('shows one more hint for each key, and keeps the hints of other tasks', async () => {
@@ -161,11 +166,16 @@ describe('lab watch', () => {
     const { after, quit } = watching()
     const hintsAfter = async (key?: string) =>
       (await after(key)).map((screen) => screen.match(/hint \d of/g)?.length ?? 0)
-    expect([await hintsAfter(), await hintsAfter('h'), await hintsAfter('1')]).toEqual([[0], [1], [2]])
+    expect(await hintsAfter()).toEqual([0])
+    expect(await hintsAfter('h')).toEqual([1])
+    expect(await hintsAfter('1')).toEqual([2])
     found = failing(1)
-    expect([await hintsAfter('r'), await hintsAfter('h')]).toEqual([[0], [1]])
+    expect(await hintsAfter('r')).toEqual([0])
+    expect(await hintsAfter('h')).toEqual([1])
     found = {}
-    expect([await hintsAfter('r'), await hintsAfter('r'), await hintsAfter('h')]).toEqual([[0], [0], []])
+    expect(await hintsAfter('r')).toEqual([0])
+    expect(await hintsAfter('r')).toEqual([0])
+    expect(await hintsAfter('h')).toEqual([])
     expect(progress.of(gossip.id).hints).toEqual({ [ids[0]!]: 2, [ids[1]!]: 1 })
     expect(grader.reference).toHaveBeenCalledOnce()
     await quit()
@@ -191,7 +201,8 @@ describe('lab watch', () => {
       'All tasks pass,printed',
       'All tasks pass,Types,printed',
     ])
-    expect([first[0]!.includes('broken'), marksOf((await after('r'))[0])]).toEqual([false, '✓·········'])
+    expect(first[0]!).not.toContain('broken')
+    expect(marksOf((await after('r'))[0])).toBe('✓·········')
     await quit()
   })
 
@@ -208,10 +219,12 @@ describe('lab watch', () => {
         await after(() => (end === 'judged' ? waiting[0]!.resolve({}) : waiting[0]!.reject(new Error('killed')))),
       ).toEqual([])
       const ended = quit()
-      expect([await after(), grader.close.mock.calls]).toEqual([[], []])
+      expect(await after()).toEqual([])
+      expect(grader.close.mock.calls).toEqual([])
       waiting[1]!.resolve({})
       await ended
-      expect([await after(), progress.of(gossip.id).passed]).toEqual([[], []])
+      expect(await after()).toEqual([])
+      expect(progress.of(gossip.id).passed).toEqual([])
     },
   )
 

@@ -23,7 +23,8 @@ test('a part is built once, however many ask for it meanwhile', async () => {
   const ask = () => builtPart(part, make, () => told++)
   expect(await Promise.all([ask(), ask(), ask()])).toEqual([folder, folder, folder])
   expect(await ask()).toBe(folder)
-  expect([builds, readdirSync(folder)]).toEqual([1, ['built']])
+  expect(builds).toBe(1)
+  expect(readdirSync(folder)).toEqual(['built'])
   // Whoever waits for another's build learns why, and nobody else does.
   expect(told).toBe(3)
 })

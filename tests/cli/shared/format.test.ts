@@ -33,7 +33,8 @@ describe('numbers', () => {
   it('has units in the singular and in the plural', () => {
     const counts = [formatCount(1, 'hops'), formatCount(2, 'hops'), formatCount(0.5, 'share')]
     expect(counts).toEqual(['1 hop', '2 hops', '50 %'])
-    expect([formatMillis(643.21), formatMillis(12_345)]).toEqual(['643.2 ms', '12.35 s'])
+    expect(formatMillis(643.21)).toBe('643.2 ms')
+    expect(formatMillis(12_345)).toBe('12.35 s')
   })
 
   it('lines cells up and keeps what matters of a long line', () => {

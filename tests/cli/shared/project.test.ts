@@ -27,13 +27,13 @@ restoreAfterEach()
 beginWithLabs()
 
 test('numbers change their form exactly at the edges', () => {
-  expect([formatMillis(9999), formatMillis(10_000), formatShare(0.001), formatShare(1.5)]).toEqual([
-    '9,999 ms',
-    '10 s',
-    '0.1 %',
-    '150 %',
-  ])
-  expect([formatCount(1, 'seeds'), formatCount(1, 'ms'), formatCount(3, '')]).toEqual(['1 seed', '1 ms', '3'])
+  expect(formatMillis(9999)).toBe('9,999 ms')
+  expect(formatMillis(10_000)).toBe('10 s')
+  expect(formatShare(0.001)).toBe('0.1 %')
+  expect(formatShare(1.5)).toBe('150 %')
+  expect(formatCount(1, 'seeds')).toBe('1 seed')
+  expect(formatCount(1, 'ms')).toBe('1 ms')
+  expect(formatCount(3, '')).toBe('3')
   expect([0, 5].map((around) => excerpt('0123456789', around, 6))).toEqual(['012345…', '…345678…'])
 })
 
@@ -58,11 +58,9 @@ test('a name is near to an id with or without its number', () => {
 test('each color is different, and a dumb terminal is not written over', () => {
   const { out } = terminal({ isTTY: true, hasColor: true, columns: 0 })
   const painted = [out.bold, out.dim, out.red, out.green, out.yellow, out.cyan].map((paint) => paint('x'))
-  expect([new Set(painted.filter((text) => text.includes('mx'))).size, out.hasColour, out.columns]).toEqual([
-    6,
-    true,
-    80,
-  ])
+  expect(new Set(painted.filter((text) => text.includes('mx'))).size).toBe(6)
+  expect(out.hasColour).toBe(true)
+  expect(out.columns).toBe(80)
   vi.stubEnv('TERM', 'dumb')
   expect(new Output({ isTTY: true } as Stream, false)).toMatchObject({ isTerminal: true, isLive: false })
 })
@@ -98,9 +96,11 @@ test.each([
   replace(childProcess, { execFileSync })
   vi.spyOn(process, 'platform', 'get').mockReturnValue(platform)
   vi.stubEnv('npm_config_local_prefix', 'elsewhere')
-  expect([runNpm('folder', 'a b'), execFileSync.mock.lastCall]).toMatchObject([
-    'said',
-    ['npm', args, { cwd: 'folder', shell, stdio: ['ignore', 'pipe', 'inherit'] }],
+  expect(runNpm('folder', 'a b')).toBe('said')
+  expect(execFileSync.mock.lastCall).toMatchObject([
+    'npm',
+    args,
+    { cwd: 'folder', shell, stdio: ['ignore', 'pipe', 'inherit'] },
   ])
   expect(execFileSync.mock.lastCall![2].env).not.toHaveProperty('npm_config_local_prefix')
 })
@@ -114,7 +114,8 @@ test('the Node of the packages is only linked if it is installed and has no link
     linkOwnNode(workspace)
     return execFileSync.mock.calls.length
   })
-  expect([calls, String(execFileSync.mock.lastCall![1])]).toEqual([[0, 1, 1], expect.stringContaining(own)])
+  expect(calls).toEqual([0, 1, 1])
+  expect(String(execFileSync.mock.lastCall![1])).toEqual(expect.stringContaining(own))
 })
 
 test('the link to the engine has code and types for each entry, and is only made among packages', () => {
@@ -198,10 +199,8 @@ test('modules are kept until the process ends', async () => {
   const once = vi.spyOn(process, 'once').mockReturnValue(process)
   const { keepModule } = await inWorkspace<typeof Keep>(`keep-module.ts?${loads++}`)
   const files = ['a', 'b'].map((code) => new URL(keepModule(code)))
-  expect([files.map((file) => readFileSync(file, 'utf8')), once.mock.calls]).toEqual([
-    ['a', 'b'],
-    [['exit', expect.any(Function)]],
-  ])
+  expect(files.map((file) => readFileSync(file, 'utf8'))).toEqual(['a', 'b'])
+  expect(once.mock.calls).toEqual([['exit', expect.any(Function)]])
   ;(once.mock.lastCall![1] as () => void)()
   expect(files.filter(existsSync)).toEqual([])
 })

@@ -65,9 +65,11 @@ describe('a comparison', () => {
     await demo.playUntil(async () => (await demo.percent(0)) > starts[0]! && (await demo.percent(1)) > starts[1]!)
     await frames(demo.page, 2)
     const time = await demo.time()
-    expect([await demo.percent(0), await demo.percent(1)]).toEqual([percentAt(one, time), percentAt(two, time)])
+    expect(await demo.percent(0)).toEqual(percentAt(one, time))
+    expect(await demo.percent(1)).toEqual(percentAt(two, time))
     await demo.scrub(await demo.end())
-    expect([await demo.percent(0), await demo.percent(1)]).toEqual([percentAt(one, Infinity), percentAt(two, Infinity)])
+    expect(await demo.percent(0)).toEqual(percentAt(one, Infinity))
+    expect(await demo.percent(1)).toEqual(percentAt(two, Infinity))
   })
 
   test('runs both sides again with another seed', async () => {
@@ -96,7 +98,8 @@ test('what is done to a node of one side is done to the same node of the other',
   expect(one.actions).toHaveLength(1)
   await demo.scrub(await demo.end())
   const two = { ...one, parameters: { ...one.parameters, ...other } }
-  expect([await demo.percent(0), await demo.percent(1)]).toEqual([percentAt(one, Infinity), percentAt(two, Infinity)])
+  expect(await demo.percent(0)).toEqual(percentAt(one, Infinity))
+  expect(await demo.percent(1)).toEqual(percentAt(two, Infinity))
   for (const side of [0, 1]) {
     const { size } = new Run(one).session.simulation
     expect(await demo.box.locator('.demo-chart header').nth(side).innerText()).toContain(strings.of(size - 1, size - 1))

@@ -121,7 +121,8 @@ describe('a demo', () => {
     await demo.scrub((forth.at(-2)![0] + forth.at(-1)![0]) / 2)
     for (const [time, status] of forth.slice(0, -1).reverse()) {
       await demo.button(strings.stepBack).click()
-      expect([await demo.time(), await demo.status()]).toEqual([time, status])
+      expect(await demo.time()).toEqual(time)
+      expect(await demo.status()).toEqual(status)
     }
   })
 

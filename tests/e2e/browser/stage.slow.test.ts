@@ -120,8 +120,10 @@ test('a participant gets no file beside the site, and neither key nor notes', as
     'notes.json/',
     '%6eotes.json',
   ]
-  for (const path of answers)
-    expect([path, (await fetch(`http://localhost:${port}/${path}`)).status]).toEqual([path, 404])
+  for (const path of answers) {
+    expect(path).toEqual(path)
+    expect((await fetch(`http://localhost:${port}/${path}`)).status).toBe(404)
+  }
   expect((await fetch(`http://localhost:${port}/`, { method: 'POST' })).status).toBe(405)
   const page = await open('presenter')
   expect(await page.locator('.slidev-presenter').count()).toBe(0)

@@ -121,7 +121,8 @@ describe('the keyboard alone', () => {
         const { outlineStyle, outlineWidth } = element.ownerDocument.defaultView!.getComputedStyle(element)
         return [outlineStyle, parseFloat(outlineWidth)]
       })) as [string, number]
-      expect.soft([style === 'none', width > 0], `the outline of ${String(controls.nth(i))}`).toEqual([false, true])
+      expect.soft(style, `the outline of ${String(controls.nth(i))}`).not.toBe('none')
+      expect.soft(width, `the outline of ${String(controls.nth(i))}`).toBeGreaterThan(0)
     }
   })
 

@@ -120,7 +120,8 @@ describe('churn', () => {
   test('begins with everybody up unless told otherwise', () => {
     const { simulation, changes } = churning(500, { up: exponentialSpans(1e6), down: exponentialSpans(1e6) })
     simulation.runUntil(1)
-    expect([shareUp(simulation), changes]).toEqual([1, []])
+    expect(shareUp(simulation)).toBe(1)
+    expect(changes).toEqual([])
   })
 
   test('is the same in every run of a seed, and another with another seed', () => {
@@ -193,7 +194,8 @@ describe('churn', () => {
     stop()
     stop()
     expect(simulation.run({ until: 100_000 })).toBe('idle')
-    expect([changes.length, shareUp(simulation)]).toEqual([count, up])
+    expect(changes.length).toEqual(count)
+    expect(shareUp(simulation)).toEqual(up)
     expect(count).toBeGreaterThan(50)
     startChurn(simulation, options)()
     simulation.runUntil(200_000)

@@ -29,8 +29,10 @@ test('changes where the bytes do: lengths and numbers just below and at each lim
   const names = lengths
     .slice(0, 4)
     .map((length) => Object.fromEntries(Array.from({ length }, (_, i) => [`n${i}`, true])))
-  for (const value of [...numbers, ...letters, ...long, ...names, null, 0.1, true])
-    expect([value, encodedSize(value)]).toEqual([value, encode(value).length])
+  for (const value of [...numbers, ...letters, ...long, ...names, null, 0.1, true]) {
+    expect(value).toEqual(value)
+    expect(encodedSize(value)).toEqual(encode(value).length)
+  }
 })
 
 test.each([

@@ -103,7 +103,8 @@ describe('a simulation takes what is at the edge:', () => {
       protocol: node(() => ({ onStart: (host) => host.send(host.address, { type: 'x' }) })),
     })
     expect(simulation.run()).toBe('idle')
-    expect([simulation.now, simulation.packets.delivered]).toEqual([0, 1])
+    expect(simulation.now).toBe(0)
+    expect(simulation.packets.delivered).toBe(1)
   })
 
   test('a timer at the end of time', () => {

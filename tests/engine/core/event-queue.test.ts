@@ -93,7 +93,8 @@ describe('the event queue', () => {
             const fields = [kind, node, node - 1, 2 ** 40 + pushed, `subject ${pushed++}`] as const
             model.push({ time, sequence: queue.push(time, ...fields), fields })
           }
-          expect([queue.size, queue.nextTime]).toEqual([model.size, model.nextTime])
+          expect(queue.size).toEqual(model.size)
+          expect(queue.nextTime).toEqual(model.nextTime)
         }
         while (model.size > 0) popBoth()
         expect(queue.pop()).toBe(false)
@@ -123,7 +124,12 @@ describe('the event queue', () => {
     while (queue.pop()) {
       const { sequence, kind, node, peer, cause, subject } = queue
       const i = popped++
-      expect([sequence, kind, node, peer, cause, subject]).toEqual([i + 1, i % 7, i, i + 1, i + 2, `subject ${i}`])
+      expect(sequence).toEqual(i + 1)
+      expect(kind).toEqual(i % 7)
+      expect(node).toEqual(i)
+      expect(peer).toEqual(i + 1)
+      expect(cause).toEqual(i + 2)
+      expect(subject).toBe(`subject ${i}`)
       if (i >= 200 && i < 900) expect(announced).toContain(node)
       for (let more = pushed < 1000 ? 2 : 0; more > 0; more--) push()
     }

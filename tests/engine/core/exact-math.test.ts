@@ -93,8 +93,14 @@ describe('pow', () => {
   })
 
   test('is 0 at base 0, 1 at exponent 0, and 0 where the result is practically 0', () => {
-    expect([pow(0, 0.5), pow(0, 3), pow(7, 0), pow(0, 0), pow(1, 500)]).toEqual([0, 0, 1, 1, 1])
-    expect([pow(0.5, 2000), pow(1e-300, 1e300), pow(1e300, -3)]).toEqual([0, 0, 0])
+    expect(pow(0, 0.5)).toBe(0)
+    expect(pow(0, 3)).toBe(0)
+    expect(pow(7, 0)).toBe(1)
+    expect(pow(0, 0)).toBe(1)
+    expect(pow(1, 500)).toBe(1)
+    expect(pow(0.5, 2000)).toBe(0)
+    expect(pow(1e-300, 1e300)).toBe(0)
+    expect(pow(1e300, -3)).toBe(0)
   })
 
   test.each([

@@ -145,7 +145,8 @@ describe('the fingerprint shows a difference in', () => {
     const command = new Simulation({ seed: 1, topology: complete(1), protocol: protocol(false) })
     command.runUntil(5)
     command.command(0, { type: 'a' })
-    expect([timer.events, command.events]).toEqual([2, 2])
+    expect(timer.events).toBe(2)
+    expect(command.events).toBe(2)
     expect(command.fingerprint).not.toBe(timer.fingerprint)
   })
 

@@ -29,7 +29,8 @@ describe.each(uses)('host.%s', (name, use) => {
       `host.${name} of node 2 was called outside of a handler; begin work in onStart`,
     )
     simulation.run()
-    expect([simulation.fingerprint, simulation.packets.sent]).toEqual([fingerprint, 0])
+    expect(simulation.fingerprint).toEqual(fingerprint)
+    expect(simulation.packets.sent).toBe(0)
   })
 
   test('is refused in the constructor', () => {

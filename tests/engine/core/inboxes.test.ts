@@ -40,15 +40,11 @@ describe('an inbox', () => {
 
   test('loses what has no room: the newest, or the oldest of those that wait', () => {
     const newest = flood({ capacity: 2, service: 3, policy: 'drop-newest' }, 6)
-    expect([numbers(newest.got), newest.lost]).toEqual([
-      [0, 1, 2],
-      [3, 4, 5],
-    ])
+    expect(numbers(newest.got)).toEqual([0, 1, 2])
+    expect(newest.lost).toEqual([3, 4, 5])
     const oldest = flood({ capacity: 2, service: 3, policy: 'drop-oldest' }, 6)
-    expect([numbers(oldest.got), oldest.lost]).toEqual([
-      [0, 4, 5],
-      [1, 2, 3],
-    ])
+    expect(numbers(oldest.got)).toEqual([0, 4, 5])
+    expect(oldest.lost).toEqual([1, 2, 3])
   })
 
   test('at random, gives each that waits the same chance to stay', () => {

@@ -79,7 +79,9 @@ describe('the internet', () => {
   test('leads from a public endpoint to its node, and from any other to none', () => {
     const internet = new Internet(1, [{ ip: '1.0.0.1' }, { nat: 0 }], [{}])
     const nodeAt = (ip: string): number => internet.nodeOf(internet.intern({ ip, port: 4001 }))
-    expect([nodeAt('1.0.0.1'), nodeAt('9.9.9.9'), internet.nodeOf(internet.addressOf(1))]).toEqual([0, -1, -1])
+    expect(nodeAt('1.0.0.1')).toBe(0)
+    expect(nodeAt('9.9.9.9')).toBe(-1)
+    expect(internet.nodeOf(internet.addressOf(1))).toBe(-1)
     expect(internet.nodeOf(1e6 as Address)).toBe(-1)
   })
 

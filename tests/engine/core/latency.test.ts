@@ -98,7 +98,8 @@ describe('latencies of single links', () => {
       { from: 5, to: 5, latency: constantLatency(1) },
     ]
     const directed = withLinkLatencies(constantLatency(10), links, { directed: true })
-    expect([directed.micros(1, 2, () => 0), directed.micros(2, 1, () => 0)]).toEqual([300_000, 40_000])
+    expect(directed.micros(1, 2, () => 0)).toBe(300_000)
+    expect(directed.micros(2, 1, () => 0)).toBe(40_000)
     expect(withLinkLatencies(constantLatency(10), links.slice(2)).micros(5, 5, () => 0)).toBe(1000)
     expect(withLinkLatencies(constantLatency(10), links.slice(0, 1), { directed: true }).micros(2, 1, () => 0)).toBe(
       10_000,
@@ -107,7 +108,8 @@ describe('latencies of single links', () => {
 
   test('lie on top of one another', () => {
     const more = withLinkLatencies(model, [{ from: 2, to: 1, latency: constantLatency(7) }])
-    expect([more.micros(1, 2, () => 0), more.micros(0, 3, () => 0)]).toEqual([7000, 5000])
+    expect(more.micros(1, 2, () => 0)).toBe(7000)
+    expect(more.micros(0, 3, () => 0)).toBe(5000)
   })
 
   test('tell links apart up to the largest network', () => {

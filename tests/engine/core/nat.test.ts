@@ -74,7 +74,8 @@ describe('mapping', () => {
       Endpoint,
       Endpoint,
     ]
-    expect([nat.outbound(first, alice, 0), nat.outbound(second_, alice, 0)]).toEqual([4001, 4002])
+    expect(nat.outbound(first, alice, 0)).toBe(4001)
+    expect(nat.outbound(second_, alice, 0)).toBe(4002)
     // Both have ended: the second host gets the first port now, and a third one takes the other.
     expect(nat.outbound(second_, alice, 130 * second)).toBe(4001)
     expect(nat.outbound({ ...third, port: 4002 }, alice, 130 * second)).toBe(4002)

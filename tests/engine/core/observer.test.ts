@@ -79,7 +79,8 @@ test('the spread of a rumor is that of the nodes which are up, and have what was
         expect(range.filter((i) => spread.has(i))).toEqual(range.filter((i) => rumors.get(latest)?.has(i) === true))
       }
       expect(spread.latest?.id ?? '').toBe(latest)
-      expect([spread.falseClaims, spread.duplicates]).toEqual([falseClaims, duplicates])
+      expect(spread.falseClaims).toEqual(falseClaims)
+      expect(spread.duplicates).toEqual(duplicates)
       const all = [...rumors.values()].reduce((sum, had) => sum + had.size, 0)
       expect(spread.deliveries).toBe(all - rumors.size)
       for (const share of [0.5, 0.95, 1] as const)
@@ -94,9 +95,11 @@ test('where every node is down, nobody has the latest rumor', () => {
   const spread = new Spread(2)
   spread.onEvent(1, 0, 'command', 0, -1, { type: 'publish', id: 'a', payload: 1 })
   spread.onReport(0, 0, 'delivered', { id: 'a', payload: 1 })
-  expect([spread.coverage, spread.uninformed]).toEqual([0.5, 1])
+  expect(spread.coverage).toBe(0.5)
+  expect(spread.uninformed).toBe(1)
   for (const down of [0, 1]) spread.onEvent(2 + down, 1, 'crash', down, -1, undefined)
-  expect([spread.coverage, spread.uninformed]).toEqual([0, 0])
+  expect(spread.coverage).toBe(0)
+  expect(spread.uninformed).toBe(0)
 })
 
 test('two nodes are linked when both say so, and know what they have said since they crashed last', () => {
@@ -132,15 +135,14 @@ test('two nodes are linked when both say so, and know what they have said since 
   )
   const links = new PeerLinks(3, denseAddresses(3))
   for (const detail of [undefined, null, 'x', [1], {}, { peer: '1' }]) links.onReport(0, 0, 'connected', detail)
-  expect([links.linksOf(0).size, links.hasKnown]).toEqual([0, false])
+  expect(links.linksOf(0).size).toBe(0)
+  expect(links.hasKnown).toBe(false)
   links.onReport(5, 0, 'connected', { peer: 1, isOutgoing: true })
   links.onReport(6, 1, 'connected', { peer: 0 })
   expect(links.linksOf(0).get(1 as Address)).toEqual({ isOutgoing: true, since: 5 })
   expect(links.linksOf(1).get(0 as Address)).toEqual({ isOutgoing: false, since: 6 })
-  expect([links.parts(() => true), links.parts((i) => i !== 1)]).toEqual([
-    [2, 1],
-    [1, 1],
-  ])
+  expect(links.parts(() => true)).toEqual([2, 1])
+  expect(links.parts((i) => i !== 1)).toEqual([1, 1])
   links.onReport(7, 1, 'learned', { peer: 2 })
   expect(links.hasKnown).toBe(true)
 })

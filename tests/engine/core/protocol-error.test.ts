@@ -41,7 +41,10 @@ describe('a handler that throws', () => {
   test('ends the run with an error that carries node, time, event and cause', () => {
     const error = caught(() => broken().run()) as ProtocolError
     expect(error).toBeInstanceOf(ProtocolError)
-    expect([error.node, error.time, error.event, error.cause]).toEqual([2, 30, 10, cause])
+    expect(error.node).toBe(2)
+    expect(error.time).toBe(30)
+    expect(error.event).toBe(10)
+    expect(error.cause).toEqual(cause)
     expect(error.message).toBe('node 2 threw at 30 ms (event 10, message): RangeError: ttl ran out')
   })
 
@@ -63,12 +66,10 @@ describe('a handler that throws', () => {
   test('leaves the run where it was for whoever looks: time, events, who is up', () => {
     const simulation = broken()
     caught(() => simulation.run())
-    expect([simulation.now, simulation.events, simulation.isUp(2), simulation.packets.delivered]).toEqual([
-      30,
-      10,
-      true,
-      2,
-    ])
+    expect(simulation.now).toBe(30)
+    expect(simulation.events).toBe(10)
+    expect(simulation.isUp(2)).toBe(true)
+    expect(simulation.packets.delivered).toBe(2)
   })
 
   test('that throws something else than an error is told by what it threw', () => {
@@ -130,7 +131,8 @@ describe('a handler that throws', () => {
     })
     const error = caught(() => simulation.runUntil(0)) as ProtocolError
     expect(error).toBeInstanceOf(ProtocolError)
-    expect([error.node, error.event]).toEqual([1, 2])
+    expect(error.node).toBe(1)
+    expect(error.event).toBe(2)
     expect(caught(() => simulation.run())).toBe(error)
   })
 })

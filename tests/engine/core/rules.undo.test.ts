@@ -67,7 +67,9 @@ describe('installing a rule returns its undo', () => {
     let asked = 0
     const undo = network.addRule({ name: 'once', judge: () => (asked++, undo(), pass) })
     network.addRule(named('behind'))
-    expect([dropper(network), dropper(network), asked]).toEqual(['behind', 'behind', 1])
+    expect(dropper(network)).toBe('behind')
+    expect(dropper(network)).toBe('behind')
+    expect(asked).toBe(1)
   })
 })
 

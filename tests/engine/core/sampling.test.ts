@@ -35,7 +35,8 @@ test('a forged column takes no other one’s place, before the header comes or a
   const rebuilt: unknown[] = []
   const onReport = (_time: number, _node: number, event: string) => void (event === 'rebuilt' && rebuilt.push(event))
   const run = finished('sampling', 1, quiet, forged, { observe: () => [{ onReport }] })
-  expect([rebuilt, measured(run, 'alarms')]).toEqual([[], 0])
+  expect(rebuilt).toEqual([])
+  expect(measured(run, 'alarms')).toBe(0)
 })
 
 test('a keeper that lies hides nothing that another one has', () => {

@@ -212,7 +212,8 @@ describe('going to a moment', () => {
     expect(session.world).toBe(world)
     session.seek(25)
     expect(session.world).not.toBe(world)
-    expect([session.simulation.now, session.simulation.events]).toEqual([25, 4])
+    expect(session.simulation.now).toBe(25)
+    expect(session.simulation.events).toBe(4)
   })
 
   test('replays what was performed before it, and not what was performed after', () => {
@@ -279,8 +280,11 @@ describe('bounds', () => {
 
   test('hold for a session as for a simulation', () => {
     const session = begin([{ time: 25, input: { send: 'a' } }])
-    expect([session.run({ maxEvents: 3 }), session.simulation.events]).toEqual(['events', 3])
-    expect([session.run({ until: 25 }), session.simulation.events]).toEqual(['time', 5])
-    expect([session.run(), session.simulation.now]).toEqual(['idle', 50])
+    expect(session.run({ maxEvents: 3 })).toBe('events')
+    expect(session.simulation.events).toBe(3)
+    expect(session.run({ until: 25 })).toBe('time')
+    expect(session.simulation.events).toBe(5)
+    expect(session.run()).toBe('idle')
+    expect(session.simulation.now).toBe(50)
   })
 })

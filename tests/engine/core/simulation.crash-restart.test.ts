@@ -11,7 +11,9 @@ describe('a node that joins later', () => {
   test('starts at its time, and is down until then', () => {
     const simulation = joining((node) => 30 * node)
     const lines = journal(simulation)
-    expect([simulation.crash(1), simulation.isUp(1), simulation.isUp(0)]).toEqual([false, false, true])
+    expect(simulation.crash(1)).toBe(false)
+    expect(simulation.isUp(1)).toBe(false)
+    expect(simulation.isUp(0)).toBe(true)
     simulation.run()
     expect(lines.filter((line) => line.includes('start'))).toEqual(['0 start 0', '30 start 1', '60 start 2'])
   })
@@ -48,7 +50,8 @@ describe('before the first event', () => {
   test('a crash finds a node that has started, and it stays down', () => {
     const simulation = fresh()
     const lines = journal(simulation)
-    expect([simulation.crash(1), simulation.crash(1)]).toEqual([true, false])
+    expect(simulation.crash(1)).toBe(true)
+    expect(simulation.crash(1)).toBe(false)
     simulation.run()
     expect(lines).toEqual([...starts, '0 crash 1', '50 timer 0 tick', '50 timer 2 tick'])
     expect(simulation.isUp(1)).toBe(false)
@@ -128,7 +131,8 @@ describe('a crash', () => {
 
   test('of a node that is down does nothing and says so', () => {
     const simulation = startedSimulation()
-    expect([simulation.crash(2), simulation.crash(2)]).toEqual([true, false])
+    expect(simulation.crash(2)).toBe(true)
+    expect(simulation.crash(2)).toBe(false)
     expect(simulation.events).toBe(5)
   })
 })
@@ -230,7 +234,8 @@ describe('a restart', () => {
     const simulation = startedSimulation()
     const { events, fingerprint } = simulation
     expect(simulation.restart(0)).toBe(false)
-    expect([simulation.events, simulation.fingerprint]).toEqual([events, fingerprint])
+    expect(simulation.events).toEqual(events)
+    expect(simulation.fingerprint).toEqual(fingerprint)
   })
 })
 

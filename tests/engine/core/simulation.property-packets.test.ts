@@ -135,7 +135,8 @@ describe('in any run', () => {
         const run = new ScriptedRun(plan)
         const account = new Account(run)
         const { packets } = run.finish().simulation
-        expect([packets.inFlight, run.simulation.now]).toEqual([0, horizon])
+        expect(packets.inFlight).toBe(0)
+        expect(run.simulation.now).toEqual(horizon)
         expect([...run.ledger.keys()].filter((id) => !account.fates.has(id))).toEqual([])
         expect([...account.fates.values()].reduce((sum, count) => sum + count, 0)).toBe(packets.sent + packets.copied)
       }),

@@ -103,7 +103,9 @@ describe('storage, in every mode,', () => {
       storage.set('a', 1)
       storage.set('b', null)
       storage.delete('a')
-      expect([storage.keys(), storage.get('a'), storage.get('b')]).toEqual([['b'], undefined, null])
+      expect(storage.keys()).toEqual(['b'])
+      expect(storage.get('a')).toBeUndefined()
+      expect(storage.get('b')).toBeNull()
     })
   })
 

@@ -20,24 +20,37 @@ function ticking(): Simulation {
 describe('run', () => {
   test('stops when nothing is left to do, with the clock at the last event', () => {
     const simulation = ticking()
-    expect([simulation.run(), simulation.now, simulation.lastEventTime]).toEqual(['idle', 30, 30])
+    expect(simulation.run()).toBe('idle')
+    expect(simulation.now).toBe(30)
+    expect(simulation.lastEventTime).toBe(30)
     expect(simulation.nextTime).toBe(Infinity)
   })
 
   test('stops at the time given, after all events of that time, with the clock there', () => {
     const simulation = ticking()
-    expect([simulation.run({ until: 20 }), simulation.now, simulation.events]).toEqual(['time', 20, 3])
-    expect([simulation.run({ until: 25 }), simulation.now, simulation.lastEventTime]).toEqual(['time', 25, 20])
-    expect([simulation.run({ until: 40 }), simulation.now, simulation.lastEventTime]).toEqual(['idle', 40, 30])
+    expect(simulation.run({ until: 20 })).toBe('time')
+    expect(simulation.now).toBe(20)
+    expect(simulation.events).toBe(3)
+    expect(simulation.run({ until: 25 })).toBe('time')
+    expect(simulation.now).toBe(25)
+    expect(simulation.lastEventTime).toBe(20)
+    expect(simulation.run({ until: 40 })).toBe('idle')
+    expect(simulation.now).toBe(40)
+    expect(simulation.lastEventTime).toBe(30)
   })
 
   test('stops after the number of events given, with the clock at the last of them', () => {
     const simulation = ticking()
-    expect([simulation.run({ maxEvents: 2 }), simulation.now, simulation.events]).toEqual(['events', 10, 2])
-    expect([simulation.run({ maxEvents: 0 }), simulation.events]).toEqual(['events', 2])
-    expect([simulation.run({ until: 12, maxEvents: 5 }), simulation.now]).toEqual(['time', 12])
+    expect(simulation.run({ maxEvents: 2 })).toBe('events')
+    expect(simulation.now).toBe(10)
+    expect(simulation.events).toBe(2)
+    expect(simulation.run({ maxEvents: 0 })).toBe('events')
+    expect(simulation.events).toBe(2)
+    expect(simulation.run({ until: 12, maxEvents: 5 })).toBe('time')
+    expect(simulation.now).toBe(12)
     // No more than these two are left.
-    expect([simulation.run({ maxEvents: 2 }), simulation.now]).toEqual(['idle', 30])
+    expect(simulation.run({ maxEvents: 2 })).toBe('idle')
+    expect(simulation.now).toBe(30)
   })
 })
 
@@ -60,7 +73,9 @@ describe('step', () => {
     while (stepped.step());
     const ran = ticking()
     ran.run()
-    expect([stepped.fingerprint, stepped.events, stepped.now]).toEqual([ran.fingerprint, ran.events, ran.now])
+    expect(stepped.fingerprint).toEqual(ran.fingerprint)
+    expect(stepped.events).toEqual(ran.events)
+    expect(stepped.now).toEqual(ran.now)
   })
 })
 
@@ -74,16 +89,23 @@ describe('the clock alone', () => {
 
   test('moves while a packet is on its way, and not past its arrival', () => {
     const simulation = sending()
-    expect([simulation.advance(81), simulation.now, simulation.events]).toEqual([true, 81, 5])
-    expect([simulation.advance(90), simulation.now <= 82, simulation.events]).toEqual([false, true, 5])
+    expect(simulation.advance(81)).toBe(true)
+    expect(simulation.now).toBe(81)
+    expect(simulation.events).toBe(5)
+    expect(simulation.advance(90)).toBe(false)
+    expect(simulation.now).toBeLessThanOrEqual(82)
+    expect(simulation.events).toBe(5)
     simulation.run()
-    expect([simulation.now, simulation.packets.delivered]).toEqual([82, 1])
+    expect(simulation.now).toBe(82)
+    expect(simulation.packets.delivered).toBe(1)
   })
 
   test('moves past what nobody is there for', () => {
     const simulation = sending()
     simulation.crash(1)
-    expect([simulation.advance(90), simulation.now, simulation.packets.dropped]).toEqual([true, 90, 1])
+    expect(simulation.advance(90)).toBe(true)
+    expect(simulation.now).toBe(90)
+    expect(simulation.packets.dropped).toBe(1)
     expect(() => simulation.advance(89)).toThrow('advance to 89 ms: it is 90 ms already')
   })
 })

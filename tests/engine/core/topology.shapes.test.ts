@@ -37,7 +37,8 @@ describe.each(shapes)('%s', (_name, make, smallest) => {
       fc.property(fc.integer({ min: smallest, max: 60 }), (size) => {
         const topology = make(size)
         for (const [node, row] of rowsOf(topology).entries()) {
-          expect([topology.neighborList(node), topology.degree(node)]).toEqual([row, row.length])
+          expect(topology.neighborList(node)).toEqual(row)
+          expect(topology.degree(node)).toEqual(row.length)
           topology.neighborList(node).fill(-1)
           expect([...topology.neighbors(node)]).toEqual(row)
         }

@@ -75,7 +75,8 @@ test('around a time are the steps before it and after it, in their order', () =>
   ] as const) {
     const shown = stepsAround(trace, time, 3).map((step) => step.time)
     expect(shown).toEqual(shown.toSorted((a, b) => a - b))
-    expect([shown.filter((each) => each <= time).length, shown.length]).toEqual([3, 3 + after])
+    expect(shown.filter((each) => each <= time)).toHaveLength(3)
+    expect(shown.length).toEqual(3 + after)
   }
 })
 

@@ -42,7 +42,8 @@ describe('a trace', () => {
       'start 2 0',
       'start 3 0',
     ])
-    expect([trace.length, trace.complete]).toEqual([simulation.events, true])
+    expect(trace.length).toEqual(simulation.events)
+    expect(trace.complete).toBe(true)
   })
 
   test('leads from any event back to what began it, the first cause first', () => {
@@ -109,7 +110,8 @@ describe('a trace', () => {
             ...{ subject: `t${number}`, cause: number - 1 },
           })
         }
-        expect([trace.length, trace.complete]).toEqual([count, count <= limit])
+        expect(trace.length).toEqual(count)
+        expect(trace.complete).toEqual(count <= limit)
         expect(warnings).toBe(count <= limit ? 0 : 1)
         expect(trace.remark === undefined).toBe(count <= limit)
       }),
@@ -160,7 +162,8 @@ describe('observers', () => {
     end()
     end()
     simulation.crash(0)
-    expect([lines.length, others.length]).toEqual([1, 0])
+    expect(lines).toHaveLength(1)
+    expect(others).toHaveLength(0)
   })
 
   test('change nothing: the fingerprint is the same with and without', () => {

@@ -19,7 +19,8 @@ test('becomes the same bytes again, zeros at the start included, and text with o
       fc.pre(bytes.length > 0)
       const text = bytesToBase58(bytes)
       expect(base58ToBytes(text)).toEqual(bytes)
-      expect([base58ToBytes(text + letter), base58ToBytes(letter + text)]).toEqual([undefined, undefined])
+      expect(base58ToBytes(text + letter)).toBeUndefined()
+      expect(base58ToBytes(letter + text)).toBeUndefined()
     }),
     cases(100),
   )

@@ -53,7 +53,8 @@ test.each<[Data | undefined, string]>([
 })
 
 test('up to five nodes are named, and an address without a node is none', () => {
-  expect([who(3), who(-1)]).toEqual(['node 3', 'an address that no node has'])
+  expect(who(3)).toBe('node 3')
+  expect(who(-1)).toBe('an address that no node has')
   expect(names([1, -1, 3, 4, 0])).toBe('node 1, an address that no node has, node 3, node 4, node 0')
   expect(names([1, 2, 3, 4, 5, 6], '')).toBe('1, 2, 3, 4, 5 and 1 more')
 })

@@ -81,8 +81,10 @@ test('a changed message keeps its type or has an odd one, and has one thing wron
       const names = ['a', 'b', 'c'].filter((name) => spelled(after[name]) !== spelled(before[name]))
       expect(names.length).toBeLessThanOrEqual(1)
       expect(Object.values(after)).not.toContain(undefined)
-      if (after.type !== 'known')
-        expect([['constructor', '__proto__', ''], names]).toEqual([expect.arrayContaining([after.type]), []])
+      if (after.type !== 'known') {
+        expect(['constructor', '__proto__', '']).toEqual(expect.arrayContaining([after.type]))
+        expect(names).toEqual([])
+      }
       kinds.add(after.type !== 'known' ? 'type' : names.some((name) => !(name in after)) ? 'gone' : 'changed')
     }),
     cases(300),

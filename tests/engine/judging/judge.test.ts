@@ -127,7 +127,8 @@ test('what breaks a node and comes from nobody is shown as made up, with its byt
   expect(expected).toBe(
     `node 1 to handle a message of type "other": ${text} …, which a stranger had made up or changed`,
   )
-  expect([spec.parameters, spec.actions]).toEqual([{ size: 5 }, [actions[1]]])
+  expect(spec.parameters).toEqual({ size: 5 })
+  expect(spec.actions).toEqual([actions[1]])
 })
 
 test('a timer that breaks a node is shown with the last message before it, unless that had set it', async () => {

@@ -21,8 +21,20 @@ test.each([
     none: ['', 'c', '1', '`', 'greeter', 'length'],
   },
 ])('an answer to $question.text counts by what it means', ({ question, right, wrong, none }) => {
-  for (const text of [...right, ...wrong]) expect([text, isAnswer(question, text)]).toEqual([text, true])
-  for (const text of none) expect([text, isAnswer(question, text)]).toEqual([text, false])
-  for (const text of right) expect([text, isRight(question, text)]).toEqual([text, true])
-  for (const text of [...wrong, ...none]) expect([text, isRight(question, text)]).toEqual([text, false])
+  for (const text of [...right, ...wrong]) {
+    expect(text).toEqual(text)
+    expect(isAnswer(question, text)).toBe(true)
+  }
+  for (const text of none) {
+    expect(text).toEqual(text)
+    expect(isAnswer(question, text)).toBe(false)
+  }
+  for (const text of right) {
+    expect(text).toEqual(text)
+    expect(isRight(question, text)).toBe(true)
+  }
+  for (const text of [...wrong, ...none]) {
+    expect(text).toEqual(text)
+    expect(isRight(question, text)).toBe(false)
+  }
 })

@@ -29,11 +29,9 @@ test('a smaller regular graph is one that exists', () => {
     fc.property(fc.integer({ min: 3, max: 60 }), fc.integer({ min: 1, max: 12 }), (size, degree) => {
       for (const { parameters } of stepsOf({ size, degree })) {
         const smaller = parameters as { readonly size: number; readonly degree: number }
-        expect([smaller.degree >= 1, smaller.degree < smaller.size, smaller.degree <= degree]).toEqual([
-          true,
-          true,
-          true,
-        ])
+        expect(smaller.degree).toBeGreaterThanOrEqual(1)
+        expect(smaller.degree).toBeLessThan(smaller.size)
+        expect(smaller.degree).toBeLessThanOrEqual(degree)
         if (smaller.degree > 1) expect((smaller.size * smaller.degree) % 2).toBe(0)
         // As many neighbors as before, or nearly so.
         expect(smaller.degree).toBeGreaterThanOrEqual(Math.max(1, Math.min(degree, smaller.size - 1) - 1))

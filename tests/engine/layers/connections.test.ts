@@ -91,10 +91,8 @@ describe('a connection', () => {
     const { simulation, talkers, wish } = network()
     wish(0, 'dial', 1)
     simulation.runUntil(10)
-    expect([talkers[0]!.connections.isOpen(1 as Address), talkers[1]!.connections.isOpen(0 as Address)]).toEqual([
-      false,
-      false,
-    ])
+    expect(talkers[0]!.connections.isOpen(1 as Address)).toBe(false)
+    expect(talkers[1]!.connections.isOpen(0 as Address)).toBe(false)
     simulation.runUntil(30)
     wish(0, 'say', 1)
     wish(1, 'say', 0)
@@ -103,7 +101,8 @@ describe('a connection', () => {
     simulation.runUntil(100)
     wish(0, 'say', 1)
     simulation.run()
-    expect([talkers[0]!.heard, talkers[1]!.heard]).toEqual([['hello from 1'], ['hello from 0']])
+    expect(talkers[0]!.heard).toEqual(['hello from 1'])
+    expect(talkers[1]!.heard).toEqual(['hello from 0'])
     expect(talkers[0]!.log).toEqual(['open 1 outbound', 'closed by peer 1 outbound'])
     expect(talkers[1]!.log).toEqual(['open 0 inbound', 'closed 0 inbound'])
   })
@@ -112,7 +111,8 @@ describe('a connection', () => {
     const { simulation, talkers, wish } = network({ rules: [duplication(1)] })
     wish(0, 'dial', 1)
     simulation.runUntil(1000)
-    expect([talkers[0]!.log, talkers[1]!.log]).toEqual([['open 1 outbound'], ['open 0 inbound']])
+    expect(talkers[0]!.log).toEqual(['open 1 outbound'])
+    expect(talkers[1]!.log).toEqual(['open 0 inbound'])
     expect([0, 1].map((node) => talkers[node]!.connections.open.length)).toEqual([1, 1])
   })
 
@@ -123,7 +123,8 @@ describe('a connection', () => {
       wish(1, 'dial', 0)
       simulation.runUntil(1000)
       const [a, b] = [talkers[0]!.connections.open, talkers[1]!.connections.open]
-      expect([a.length, b.length]).toEqual([1, 1])
+      expect(a).toHaveLength(1)
+      expect(b).toHaveLength(1)
       expect(new Set([a[0]!.direction, b[0]!.direction])).toEqual(new Set(['inbound', 'outbound']))
     }
   })
@@ -293,7 +294,8 @@ describe('an attacker who gives another address', () => {
       }
     }
     simulation.runUntil(1000)
-    expect([talkers[1]!.log, talkers[2]!.log]).toEqual([['open 2 outbound'], ['open 1 inbound']])
+    expect(talkers[1]!.log).toEqual(['open 2 outbound'])
+    expect(talkers[2]!.log).toEqual(['open 1 inbound'])
   })
 })
 
@@ -307,7 +309,8 @@ test('what is no packet of this layer is reported and dropped, connected or not'
       wish(0, 'raw', 1, { packet: { type: 'connection', ...JSON.parse(JSON.stringify(fields)) } })
       wish(0, 'raw', 1, { packet: { type: 'other' } })
       simulation.runUntil(200)
-      expect([talkers[1]!.heard, talkers[1]!.log.length]).toEqual([[], before])
+      expect(talkers[1]!.heard).toEqual([])
+      expect(talkers[1]!.log.length).toEqual(before)
     }),
     cases(100),
   )

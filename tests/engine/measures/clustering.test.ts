@@ -61,7 +61,8 @@ describe('clustering', () => {
     const expected = bruteForce(topology)
     const found = clustering(topology)
     expect([...found.local]).toEqual(expected.local)
-    expect([found.triangles, found.global]).toEqual([expected.triangles, expected.global])
+    expect(found.triangles).toEqual(expected.triangles)
+    expect(found.global).toEqual(expected.global)
     expect(found.triangles).toBeGreaterThan(10)
   })
 

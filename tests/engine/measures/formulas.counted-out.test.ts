@@ -75,9 +75,12 @@ test('selfish mining begins to pay at the share that Eyal and Sirer give', () =>
 
 test('finality returns when the stake of those who are away counts for less than half of the others', () => {
   expect(leakedStake(2 ** 12.5)).toBeCloseTo(1 / Math.E, 12)
-  expect([votingShare(0, 9), votingShare(1, 9), votingShare(0.5, 0)]).toEqual([1, 0, 0.5])
+  expect(votingShare(0, 9)).toBe(1)
+  expect(votingShare(1, 9)).toBe(0)
+  expect(votingShare(0.5, 0)).toBe(0.5)
   expect(votingShare(0.5, 2 ** 12.5)).toBeCloseTo(1 / (1 + 1 / Math.E), 12)
-  expect([epochsToFinality(1 / 3), epochsToFinality(1)]).toEqual([0, Infinity])
+  expect(epochsToFinality(1 / 3)).toBe(0)
+  expect(epochsToFinality(1)).toEqual(Infinity)
   for (const away of [0.34, 0.5, 0.7, 0.9]) {
     const counted = Math.floor(32 * leakedStake(epochsToFinality(away)) - 0.75 + 1e-9)
     const share = (ether: number): number => (1 - away) / (1 - away + (away * ether) / 32)
@@ -100,7 +103,8 @@ test('a file for many is there after as many rounds as doubling takes', () => {
   expect([1, 2, 3, 4, 7, 8].map((peers) => flashCrowdTime(peers, 10))).toEqual([1, 1.1, 1.1, 1.2, 1.2, 1.3])
   expect(steadySwarmTime({ upload: 0.1, download: 1, seedsFor: 4 })).toBe(6)
   expect(steadySwarmTime({ upload: 0.1, download: 0.5, seedsFor: 9 })).toBe(2)
-  expect([framesPerHour(1000, 0.01), framesPerHour(1001, 0.01)]).toEqual([36, 35])
+  expect(framesPerHour(1000, 0.01)).toBe(36)
+  expect(framesPerHour(1001, 0.01)).toBe(35)
 })
 
 test('a spy is right as often as a formula says for one link, and for all or no members', () => {
@@ -108,7 +112,9 @@ test('a spy is right as often as a formula says for one link, and for all or no 
   let [odds, unheard] = [0, 1]
   for (let k = 1; k < 60; k++) [odds, unheard] = [odds + unheard / (2 + k), (unheard * 2) / (2 + k)]
   expect(firstSpyOdds(2)).toBeCloseTo(odds, 10)
-  expect([memberSpyOdds(0), memberSpyOdds(1), memberSpyOdds(0.5)]).toEqual([0, 1, Math.log(2)])
+  expect(memberSpyOdds(0)).toBe(0)
+  expect(memberSpyOdds(1)).toBe(1)
+  expect(memberSpyOdds(0.5)).toEqual(Math.log(2))
 })
 
 test('a coded file outlives as many losses as it has pieces to spare, and its repair moves what is missing', () => {
@@ -153,12 +159,10 @@ test('whoever compares times takes who fits, of several who has fitted there bef
   const spy = new TimingCorrelation({ min: 10, max: 30 })
   const [ann, bob, cem] = [1, 2, 3]
   spy.enters(ann, 0)
-  expect([spy.leaves(7, 9), spy.leaves(7, 10), spy.leaves(8, 30), spy.leaves(7, 31)]).toEqual([
-    undefined,
-    ann,
-    ann,
-    undefined,
-  ])
+  expect(spy.leaves(7, 9)).toBeUndefined()
+  expect(spy.leaves(7, 10)).toEqual(ann)
+  expect(spy.leaves(8, 30)).toEqual(ann)
+  expect(spy.leaves(7, 31)).toBeUndefined()
   spy.enters(bob, 100)
   spy.enters(cem, 108)
   expect(spy.leaves(9, 120)).toBe(bob)

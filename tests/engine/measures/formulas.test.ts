@@ -33,7 +33,9 @@ describe('the reach of a flood', () => {
 
 describe('availability', () => {
   test('is the share of time that a node is up', () => {
-    expect([availability(90, 10), availability(5, 5), availability(1, 0)]).toEqual([0.9, 0.5, 1])
+    expect(availability(90, 10)).toBe(0.9)
+    expect(availability(5, 5)).toBe(0.5)
+    expect(availability(1, 0)).toBe(1)
   })
 
   test('refuses spans that cannot be', () => {
@@ -85,10 +87,11 @@ describe('fragments of which some are needed', () => {
   })
 
   test('are exact at the ends of the range, and do not overflow', () => {
-    expect([fragmentAvailability(0, 5, 0), fragmentAvailability(6, 5, 1), fragmentAvailability(5, 5, 1)]).toEqual([
-      1, 0, 1,
-    ])
-    expect([fragmentAvailability(1, 5, 0), fragmentAvailability(0, 0, 0.5)]).toEqual([0, 1])
+    expect(fragmentAvailability(0, 5, 0)).toBe(1)
+    expect(fragmentAvailability(6, 5, 1)).toBe(0)
+    expect(fragmentAvailability(5, 5, 1)).toBe(1)
+    expect(fragmentAvailability(1, 5, 0)).toBe(0)
+    expect(fragmentAvailability(0, 0, 0.5)).toBe(1)
     expect(fragmentAvailability(500_000, 999_999, 0.5)).toBeCloseTo(0.5, 10) // one half or the other
     expect(fragmentAvailability(1_000_000, 1_000_000, 0.5)).toBe(0)
     expect(Math.abs(fragmentAvailability(100, 100, 0.01) / 1e-200 - 1)).toBeLessThan(1e-12)
@@ -159,5 +162,6 @@ test('waves grow until one adds less than half a node, or there are as many as a
   const all = waves(1000, 3, 1000)
   expect(all.length).toBeLessThan(30)
   const added = all.slice(1).map((share, i) => 1000 * (share - all[i]!))
-  expect([added.at(-1)! < 0.5, added.slice(0, -1).every((count) => count >= 0.5)]).toEqual([true, true])
+  expect(added.at(-1)!).toBeLessThan(0.5)
+  expect(added.slice(0, -1).every((count) => count >= 0.5)).toBe(true)
 })

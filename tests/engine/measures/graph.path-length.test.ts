@@ -27,7 +27,8 @@ describe('path length', () => {
         expect(found.mean).toBe(paths.reduce((sum, hops) => sum + hops, 0) / paths.length)
         expect(found.longest).toBe(Math.max(0, ...paths))
         expect(found.connected).toBeCloseTo(size === 1 ? 1 : paths.length / (size * (size - 1)), 12)
-        expect([found.standardError, found.sources]).toEqual([0, size])
+        expect(found.standardError).toBe(0)
+        expect(found.sources).toEqual(size)
       }),
       cases(300),
     )
@@ -119,7 +120,9 @@ describe('the diameter', () => {
       Array.from({ length: 100 }, (_, i) => [i, i + 1] as const),
     )
     expect(diameterAtLeast(line, 50)).toBe(100)
-    expect([diameterAtLeast(complete(30)), diameterAtLeast(star(30)), diameterAtLeast(ring(31))]).toEqual([1, 2, 15])
+    expect(diameterAtLeast(complete(30))).toBe(1)
+    expect(diameterAtLeast(star(30))).toBe(2)
+    expect(diameterAtLeast(ring(31))).toBe(15)
     expect(diameterAtLeast(topologyFromEdges(3, [[0, 1]]), 2)).toBe(0)
   })
 

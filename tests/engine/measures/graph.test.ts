@@ -117,7 +117,8 @@ describe('the distribution of degrees', () => {
         const values = [...inDegrees(topology)]
         expect(counts.reduce((sum, count) => sum + count, 0)).toBe(topology.size)
         expect(mean).toBeCloseTo(values.reduce((sum, value) => sum + value, 0) / topology.size, 12)
-        expect([min, max]).toEqual([Math.min(...values), Math.max(...values)])
+        expect(min).toEqual(Math.min(...values))
+        expect(max).toEqual(Math.max(...values))
         for (const [degree, count] of counts.entries()) {
           expect(count).toBe(values.filter((value) => value === degree).length)
         }

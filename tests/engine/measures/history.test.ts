@@ -28,10 +28,12 @@ test('of more points than are wanted the first and the last stay, and the rest i
   const history = of(...Array.from({ length: 500 }, (_, i) => [i, i % 7] as const))
   const points = history.points(20, 600)
   expect(points).toHaveLength(20)
-  expect([points[0]![0], points.at(-1)![0]]).toEqual([0, 600])
+  expect(points[0]![0]).toBe(0)
+  expect(points.at(-1)![0]).toBe(600)
   expect(points).toEqual([...points].sort((a, b) => a[0] - b[0]))
 })
 
 test('nothing noted has no points', () => {
-  expect([new History().latest, new History().points(5, 10)]).toEqual([undefined, []])
+  expect(new History().latest).toBeUndefined()
+  expect(new History().points(5, 10)).toEqual([])
 })

@@ -163,7 +163,8 @@ describe('the addresses of an attacker', () => {
     const random = deriveStream(1, 'trash')
     for (let i = 0; i < 1000; i++) {
       const trash = trashEndpoint(random)
-      expect([isRoutable(trash), hostOf(trash) >= 240 * 2 ** 24]).toEqual([true, true])
+      expect(isRoutable(trash)).toBe(true)
+      expect(hostOf(trash)).toBeGreaterThanOrEqual(240 * 2 ** 24)
     }
   })
 })

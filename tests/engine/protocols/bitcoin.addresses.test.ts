@@ -55,7 +55,8 @@ describe('an addr', () => {
     const { size } = run.nodes[0]!.table
     say(run, addr([run.endpoints[0]!, '10.0.0.1:8333', '127.0.0.1:8333', '0.0.0.0:8333', news!, news!, news!]))
     expect(run.nodes[0]!.table.size).toBe(size + 1)
-    expect([knows(run, run.endpoints[0]!), knows(run, news!)]).toEqual([false, true])
+    expect(knows(run, run.endpoints[0]!)).toBe(false)
+    expect(knows(run, news!)).toBe(true)
     expect(events(run, 'malformed')).toBe(0)
   })
 
@@ -65,7 +66,8 @@ describe('an addr', () => {
       const run = visited({ strangers: strangers(1), honest: 2 })
       const [news] = trash(1)
       say(run, addr([each, news!]))
-      expect([knows(run, news!), events(run, 'malformed')], each).toEqual([true, 1])
+      expect(knows(run, news!), each).toBe(true)
+      expect(events(run, 'malformed'), each).toBe(1)
     }
   })
 
@@ -83,13 +85,17 @@ describe('an addr', () => {
     const run = visited({ strangers: strangers(1), honest: 2 })
     const before = run.nodes[0]!.table.size
     for (let i = 0; i < 4; i++) say(run, addr(trash(maxAddresses + 1)))
-    expect([run.guests[0]!.peers.length, events(run, 'malformed'), run.nodes[0]!.table.size]).toEqual([1, 4, before])
+    expect(run.guests[0]!.peers).toHaveLength(1)
+    expect(events(run, 'malformed')).toBe(4)
+    expect(run.nodes[0]!.table.size).toEqual(before)
     say(run, addr(trash(maxAddresses + 1)))
-    expect([run.guests[0]!.peers, events(run, 'banned')]).toEqual([[], 1])
+    expect(run.guests[0]!.peers).toEqual([])
+    expect(events(run, 'banned')).toBe(1)
     const dial = { type: 'dial', to: run.endpoints[0]! } as const
     run.tell(0, dial)
     run.simulation.runUntil(run.simulation.now + minute)
-    expect([run.guests[0]!.peers, run.guests[0]!.closed.at(-1)]).toEqual([[], 'refused'])
+    expect(run.guests[0]!.peers).toEqual([])
+    expect(run.guests[0]!.closed.at(-1)).toBe('refused')
     run.simulation.runUntil(run.simulation.now + day)
     run.tell(0, dial)
     run.simulation.runUntil(run.simulation.now + minute)
@@ -99,7 +105,8 @@ describe('an addr', () => {
   test('that is malformed ends the connection to Core at once', () => {
     const run = visited({ strangers: strangers(1), parameters: bitcoinCore })
     say(run, addr(trash(maxAddresses + 1)))
-    expect([run.guests[0]!.peers, events(run, 'banned')]).toEqual([[], 1])
+    expect(run.guests[0]!.peers).toEqual([])
+    expect(events(run, 'banned')).toBe(1)
   })
 
   test('counts only from who is connected', () => {
@@ -174,7 +181,8 @@ describe('getaddr', () => {
     say(run, { type: 'getaddr' })
     const once = heard(run).length
     say(run, { type: 'getaddr' })
-    expect([once > 0, heard(run).length]).toEqual([true, once])
+    expect(once).toBeGreaterThan(0)
+    expect(heard(run).length).toEqual(once)
     run.tell(0, { type: 'leave', to: run.endpoints[0]! })
     run.simulation.runUntil(run.simulation.now + 200)
     run.tell(0, { type: 'dial', to: run.endpoints[0]! })
@@ -297,7 +305,8 @@ describe('large addr that nobody asked for', () => {
     run.simulation.runUntil(run.simulation.now + 200_000)
     const second = trash(1000)
     say(run, addr(second))
-    expect([known(first), known(second)]).toEqual([1, 20])
+    expect(known(first)).toBe(1)
+    expect(known(second)).toBe(20)
   })
 })
 

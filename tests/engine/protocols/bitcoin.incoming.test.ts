@@ -86,12 +86,14 @@ describe('the slots for incoming connections', () => {
     expect(answers).toBe(900)
     run.simulation.command(1200, { type: 'dial', to: run.endpoints[0]! })
     run.simulation.runUntil(run.simulation.now + 1000)
-    expect([peersOf(run, 0, 'incoming'), guest.peers]).toEqual([[run.endpoints[1200]], [run.endpoints[0]]])
+    expect(peersOf(run, 0, 'incoming')).toEqual([run.endpoints[1200]])
+    expect(guest.peers).toEqual([run.endpoints[0]])
     run.simulation.runUntil(minute)
     const before = answers
     const refused = countRefusals(run)
     flood(1199)
-    expect([answers - before, refused()]).toEqual([1199, 199])
+    expect(answers - before).toBe(1199)
+    expect(refused()).toBe(199)
   })
 })
 

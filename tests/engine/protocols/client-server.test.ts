@@ -71,7 +71,9 @@ describe('a client', () => {
     const { simulation, count, isDone } = download({ servers: ['server'] })
     expect(simulation.run({ until: 60_000 })).toBe('idle')
     expect(isDone()).toBe(true)
-    expect([count('piece'), count('complete'), count('duplicate')]).toEqual([20, 1, 0])
+    expect(count('piece')).toBe(20)
+    expect(count('complete')).toBe(1)
+    expect(count('duplicate')).toBe(0)
   })
 
   test('asks for no more pieces at a time than its pipeline holds', () => {
@@ -108,7 +110,8 @@ describe('a client', () => {
         })
         simulation.run()
         expect(isDone()).toBe(true)
-        expect([count('piece'), count('complete')]).toEqual([20, 1])
+        expect(count('piece')).toBe(20)
+        expect(count('complete')).toBe(1)
       }),
       cases(40),
     )
@@ -197,13 +200,16 @@ describe('a client', () => {
     const { simulation, isDone, count } = download({ servers: [wrong, silent, 'server'] })
     simulation.run()
     expect(isDone()).toBe(true)
-    expect([count('bad-piece'), count('timeout')]).toEqual([1, 3])
+    expect(count('bad-piece')).toBe(1)
+    expect(count('timeout')).toBe(3)
   })
 
   test('stops where all servers have lied', () => {
     const { simulation, count, client } = download({ servers: [wrong, wrong] })
     expect(simulation.run({ until: 1e6 })).toBe('idle')
-    expect([count('bad-piece'), count('no-server'), client().pieces.count]).toEqual([2, 1, 0])
+    expect(count('bad-piece')).toBe(2)
+    expect(count('no-server')).toBe(1)
+    expect(client().pieces.count).toBe(0)
   })
 
   test('drops and reports what it did not ask for, and what is malformed', () => {

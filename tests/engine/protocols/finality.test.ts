@@ -37,9 +37,11 @@ test('finality returns when the formula says, whoever is away', () => {
     const expected = epochsToFinality(away)
     const early = finalAfter(Math.floor(0.985 * expected), 100 - 100 * away, 100)
     const late = finalAfter(Math.ceil(1.015 * expected) + 8, 100 - 100 * away, 100)
-    expect([early.final, late.final > 0]).toEqual([0, true])
+    expect(early.final).toBe(0)
+    expect(late.final).toBeGreaterThan(0)
   }
-  expect([epochsToFinality(1 / 3), epochsToFinality(1)]).toEqual([0, Infinity])
+  expect(epochsToFinality(1 / 3)).toBe(0)
+  expect(epochsToFinality(1)).toEqual(Infinity)
 })
 
 test('a cut of a day leaves one history: all move to one chain, and it becomes final', () => {

@@ -54,7 +54,9 @@ describe('the buckets', () => {
     expect(table.remove(nodes[3]!.id, random)).toBe(true)
     expect(table.remove(nodes[3]!.id, random)).toBe(false)
     const { nodes: left, waiting } = table.bucket(16)
-    expect([left.length, waiting.length, left.includes(nodes[3]!)]).toEqual([16, 3, false])
+    expect(left).toHaveLength(16)
+    expect(waiting).toHaveLength(3)
+    expect(left).not.toContain(nodes[3]!)
     expect(nodes.slice(16)).toContain(left.at(-1))
   })
 
@@ -62,11 +64,9 @@ describe('the buckets', () => {
     const table = new GethTable(self)
     const nodes = Array.from({ length: 17 }, () => nodeAt(0))
     for (const node of nodes) table.add(node)
-    expect([table.add(nodes[0]!), table.add(nodes[16]!), table.add({ ...nodes[0]!, id: self })]).toEqual([
-      'known',
-      'known',
-      'known',
-    ])
+    expect(table.add(nodes[0]!)).toBe('known')
+    expect(table.add(nodes[16]!)).toBe('known')
+    expect(table.add({ ...nodes[0]!, id: self })).toBe('known')
   })
 })
 
@@ -103,9 +103,13 @@ describe('subnets', () => {
     const table = new GethTable(self)
     for (let i = 0; i < 16; i++) table.add(nodeAt(0))
     const add = (i: number): string => table.add(nodeAt(0, endpointOf(`45.6.7.${i}:30303`)))
-    expect([add(1), add(2), add(3)]).toEqual(['waits', 'waits', 'subnet-limit'])
+    expect(add(1)).toBe('waits')
+    expect(add(2)).toBe('waits')
+    expect(add(3)).toBe('subnet-limit')
     for (let i = 0; i < 10; i++) table.add(nodeAt(0)) // ten others wait now
-    expect([add(4), add(5), add(6)]).toEqual(['waits', 'waits', 'subnet-limit'])
+    expect(add(4)).toBe('waits')
+    expect(add(5)).toBe('waits')
+    expect(add(6)).toBe('subnet-limit')
   })
 
   test('of the local network are not counted', () => {

@@ -148,7 +148,8 @@ describe('GossipSub', () => {
   test('has the same defaults in js-libp2p, but for D_low: 4 there, as in v1.0, and 5 here, as in Go', async () => {
     const node = await started(createLibp2p({ ...layers, services: { identify: identify(), pubsub: gossipsub() } }))
     const { opts } = node.services.pubsub as unknown as { readonly opts: { readonly Dlo: number } }
-    expect([opts.Dlo, dLow]).toEqual([4, 5])
+    expect(opts.Dlo).toBe(4)
+    expect(dLow).toBe(5)
     expect(opts).toMatchObject({
       D: d,
       Dhi: dHigh,
@@ -184,7 +185,13 @@ describe('GossipSub', () => {
     for (const { services } of [hub!, ...leaves]) services.pubsub.subscribe(topic)
     // Each leaf has no other peer, so all of them want this one in their mesh.
     for (const leaf of leaves) await leaf.dial(addressOf(hub!))
-    await vi.waitFor(() => expect([mesh(), prunes]).toEqual([dHigh, leaves.length - dHigh]), { timeout: 5000 })
+    await vi.waitFor(
+      () => {
+        expect(mesh()).toEqual(dHigh)
+        expect(prunes).toEqual(leaves.length - dHigh)
+      },
+      { timeout: 5000 },
+    )
     expect(most).toBeLessThanOrEqual(dHigh)
   })
 })

@@ -53,9 +53,11 @@ test('blocks without a parent: the oldest goes, and its heirs are linked no more
 test('who knows which block', () => {
   const known = new Announcements()
   for (const id of range(1000)) expect(known.note(ann, `${id}`)).toBe(true)
-  expect([known.note(ann, '0'), known.note(bob, '0')]).toEqual([false, true])
+  expect(known.note(ann, '0')).toBe(false)
+  expect(known.note(bob, '0')).toBe(true)
   known.note(ann, 'one more')
-  expect([known.note(ann, '1'), known.note(ann, '0')]).toEqual([false, true])
+  expect(known.note(ann, '1')).toBe(false)
+  expect(known.note(ann, '0')).toBe(true)
 })
 
 test('blocks that one peer is asked for, and how often a block is asked for', () => {
@@ -82,9 +84,13 @@ test('blocks whose transactions are missing: the oldest goes', () => {
   const isKept = (id: number, from = ann): boolean =>
     relay.onTransactions(from, { type: 'blocktxn', id: `${id}`, payload }) === header
   for (const id of range(100)) expect(relay.complete(ann, `${id}`, header)).toBe(false)
-  expect([isKept(0), isKept(0, bob), isKept(100)]).toEqual([true, false, false])
+  expect(isKept(0)).toBe(true)
+  expect(isKept(0, bob)).toBe(false)
+  expect(isKept(100)).toBe(false)
   relay.complete(ann, '100', header)
-  expect([isKept(0), isKept(1), isKept(100)]).toEqual([false, true, true])
+  expect(isKept(0)).toBe(false)
+  expect(isKept(1)).toBe(true)
+  expect(isKept(100)).toBe(true)
   expect(sent[0]).toEqual({ type: 'getblocktxn', id: '0', indexes: [1, 2] })
 })
 
@@ -96,9 +102,12 @@ test('requests of one peer that wait for the line, each once', () => {
   for (const piece of [...range(1001), 5]) uploads.request(ann, piece)
   uploads.request(bob, 7)
   uploads.cancel(ann, 3)
-  expect([answered, timers]).toEqual([[], ['upload']])
+  expect(answered).toEqual([])
+  expect(timers).toEqual(['upload'])
   host.now = 1e9
-  expect([uploads.onTimer('else'), answered.length, uploads.onTimer('upload')]).toEqual([false, 0, true])
+  expect(uploads.onTimer('else')).toBe(false)
+  expect(answered).toHaveLength(0)
+  expect(uploads.onTimer('upload')).toBe(true)
   expect(answered.slice(0, 3)).toEqual(['1 0', '2 7', '1 1'])
   expect(answered).toHaveLength(1000)
   expect(answered.at(-1)).toBe('1 999')
@@ -129,7 +138,8 @@ test('what a peer says of topics; and what it does not acknowledge is said again
   const channel = new ControlChannel(host)
   const graft = (topic: number, number: number) => ({ type: 'graft', topic: `${topic}`, number }) as Graft
   expect(range(1001).map((topic) => channel.accept(ann, graft(topic, 1)))).toEqual(range(1001).map((i) => i < 1000))
-  expect([channel.accept(ann, graft(0, 1)), channel.accept(ann, graft(0, 2))]).toEqual([false, true])
+  expect(channel.accept(ann, graft(0, 1))).toBe(false)
+  expect(channel.accept(ann, graft(0, 2))).toBe(true)
 
   channel.say(bob, { type: 'graft', topic: 'a' } as Omit<Graft, 'number'>)
   const beats = range(300).filter(() => {

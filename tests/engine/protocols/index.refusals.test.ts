@@ -167,11 +167,17 @@ describe('payment channels:', () => {
     const [paid, failed] = [node(), node()]
     for (const hop of [paid, failed]) {
       hop.after(1, offer(10))
-      for (const from of [1, 3]) expect([hop.after(from, take), hop.after(from, giveBack)]).toEqual([[], []])
+      for (const from of [1, 3]) {
+        expect(hop.after(from, take)).toEqual([])
+        expect(hop.after(from, giveBack)).toEqual([])
+      }
     }
     expect(paid.after(2, take)).toEqual(['balance {"peer":1,"balance":110}', 'update-fulfill-htlc to 1'])
     expect(failed.after(2, giveBack)).toEqual(['balance {"peer":2,"balance":100}', 'update-fail-htlc to 1'])
-    for (const hop of [paid, failed]) expect([hop.after(2, take), hop.after(2, giveBack)]).toEqual([[], []])
+    for (const hop of [paid, failed]) {
+      expect(hop.after(2, take)).toEqual([])
+      expect(hop.after(2, giveBack)).toEqual([])
+    }
   })
 })
 

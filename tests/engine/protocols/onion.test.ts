@@ -73,7 +73,8 @@ test('a relay that sends a client’s own question back has not answered it', ()
 
 test('a VPN is one relay that knows everything: whoever owns it does, too', () => {
   const run = finished('onion', 3, { ...small, hops: 1, owned: 5 })
-  expect([measured(run, 'linked'), measured(run, 'mistaken')]).toEqual([1, 0])
+  expect(measured(run, 'linked')).toBe(1)
+  expect(measured(run, 'mistaken')).toBe(0)
   expect(statesOf(run).slice(0, 2)).toEqual(['known', 'known'])
 })
 

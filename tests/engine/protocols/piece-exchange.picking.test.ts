@@ -35,7 +35,10 @@ describe('a set of pieces', () => {
 
   test('has the first piece in the highest bit of the first byte (BEP 3)', () => {
     const set = new PieceSet(10)
-    for (const piece of [0, 7, 8]) expect([set.add(piece), set.add(piece)]).toEqual([true, false])
+    for (const piece of [0, 7, 8]) {
+      expect(set.add(piece)).toBe(true)
+      expect(set.add(piece)).toBe(false)
+    }
     expect([...set.toBytes()]).toEqual([0b1000_0001, 0b1000_0000])
   })
 
@@ -65,7 +68,11 @@ describe('the next piece', () => {
         const eligible = copies.flatMap((count, piece) => (peers[0]![piece] && open[piece] ? [count] : []))
         const picked = picker.pick(setOf(peers[0]!), never)
         if (eligible.length === 0) expect(picked).toBeUndefined()
-        else expect([open[picked!], peers[0]![picked!], copies[picked!]]).toEqual([true, true, Math.min(...eligible)])
+        else {
+          expect(open[picked!]).toBe(true)
+          expect(peers[0]![picked!]).toBe(true)
+          expect(copies[picked!]).toEqual(Math.min(...eligible))
+        }
       }),
       cases(300),
     )
@@ -105,14 +112,16 @@ describe('the next piece', () => {
     const all = setOf([true, true, true, true])
     picker.countPeer(all, 1)
     for (const piece of [1, 2]) picker.countRequest(piece, 1)
-    expect([picker.isEndgame, picker.pick(all, never)]).toEqual([false, 3])
+    expect(picker.isEndgame).toBe(false)
+    expect(picker.pick(all, never)).toBe(3)
     picker.countRequest(3, 1)
     expect(picker.isEndgame).toBe(true)
     picker.countRequest(1, 1)
     expect(picker.pick(all, (piece) => piece === 2)).toBe(3) // piece 1 was asked for twice
     expect(picker.pick(all, () => true)).toBeUndefined()
     picker.countRequest(2, -1)
-    expect([picker.isEndgame, picker.pick(all, never)]).toEqual([false, 2])
+    expect(picker.isEndgame).toBe(false)
+    expect(picker.pick(all, never)).toBe(2)
     own.add(2)
     picker.got(2)
     expect(picker.isEndgame).toBe(true)

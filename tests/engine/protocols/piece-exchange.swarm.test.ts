@@ -138,7 +138,8 @@ describe('a swarm', () => {
     })
     swarm.runUntil(5000)
     expect(swarm.isDone).toBe(true)
-    expect([swarm.reported('lost').length, swarm.reported('timeout').length]).toEqual([1, 0])
+    expect(swarm.reported('lost')).toHaveLength(1)
+    expect(swarm.reported('timeout')).toHaveLength(0)
     expect(swarm.sentOf('request').length).toBe(21)
   })
 
@@ -163,7 +164,8 @@ describe('a swarm', () => {
     expect(new Set(open)).toEqual(new Set([1]))
     undo()
     swarm.runUntil(20 * minute)
-    expect([swarm.isDone, Math.max(...open)]).toEqual([true, 5])
+    expect(swarm.isDone).toBe(true)
+    expect(Math.max(...open)).toBe(5)
   })
 })
 

@@ -53,7 +53,9 @@ test('a walker goes on until it finds the item, and the hit goes straight to who
   search(0, 'item 5')
   simulation.run()
   expect(reports).toEqual([{ time: 60, node: 0, event: 'found', detail: { id: 's', holders: [5] } }])
-  expect([count('walk'), count('hit'), count('check')]).toEqual([5, 1, 0])
+  expect(count('walk')).toBe(5)
+  expect(count('hit')).toBe(1)
+  expect(count('check')).toBe(0)
 })
 
 test('every so many steps a walker asks, and it ends where the search has ended', () => {

@@ -14,7 +14,8 @@ describe('a limit a peer', () => {
   test('stops the one that floods and none of the others', () => {
     const limiter = new RateLimiter({ perPeer: slow })
     const flood = send(limiter, 666, 1000)
-    expect([allowed(flood), flood.at(-1)]).toEqual([5, 'peer-limit'])
+    expect(allowed(flood)).toBe(5)
+    expect(flood.at(-1)).toBe('peer-limit')
     for (let peer = 0; peer < 10; peer++) expect(allowed(send(limiter, peer, 5))).toBe(5)
     expect(limiter.account(666)).toEqual({ allowed: 5, refused: 995 })
   })
@@ -25,14 +26,17 @@ describe('a limit a peer', () => {
     const verdicts = Array.from({ length: 1000 }, (_, forged) => limiter.judge(forged, 0))
     expect(allowed(verdicts)).toBe(99)
     expect(limiter.judge(5000, 0)).toBe('too-many-peers')
-    expect([limiter.peers, limiter.judge(-1, 0)]).toEqual([100, 'allowed'])
+    expect(limiter.peers).toBe(100)
+    expect(limiter.judge(-1, 0)).toBe('allowed')
   })
 
   test('opens accounts for so many strangers a second, and keeps nothing of the others', () => {
     const limiter = new RateLimiter({ perPeer: slow, newcomers: { burst: 2, tokens: 1, per: 1000 } })
     expect(limiter.judge(1, 0)).toBe('allowed')
     for (let forged = 100; forged < 200; forged++) limiter.judge(forged, 0)
-    expect([limiter.peers, limiter.judge(1, 0), limiter.judge(2, 0)]).toEqual([2, 'allowed', 'too-many-peers'])
+    expect(limiter.peers).toBe(2)
+    expect(limiter.judge(1, 0)).toBe('allowed')
+    expect(limiter.judge(2, 0)).toBe('too-many-peers')
     expect(limiter.judge(2, 1000)).toBe('allowed')
   })
 
@@ -41,7 +45,9 @@ describe('a limit a peer', () => {
     for (const peer of [1, 2, 3]) send(limiter, peer, peer)
     expect(limiter.judge(4, 999)).toBe('too-many-peers')
     expect(limiter.judge(4, 1000)).toBe('allowed') // the bucket of 1 is full
-    expect([limiter.account(1), limiter.account(2)?.allowed, limiter.peers]).toEqual([undefined, 2, 3])
+    expect(limiter.account(1)).toBeUndefined()
+    expect(limiter.account(2)?.allowed).toBe(2)
+    expect(limiter.peers).toBe(3)
   })
 
   test('gives nobody who was forgotten more than a stranger has', () => {
@@ -77,7 +83,8 @@ describe('a limit overall', () => {
       send(limiter, 666, 10, 0, ms)
       if (ms % 1000 === 500 && limiter.judge(1, ms) === 'allowed') honest++
     }
-    expect([honest, limiter.account(666)!.allowed]).toEqual([10, 5 + 9])
+    expect(honest).toBe(10)
+    expect(limiter.account(666)!.allowed).toEqual(5 + 9)
   })
 
   test('takes nothing from a peer that it refuses', () => {

@@ -127,7 +127,8 @@ describe('the scenario', () => {
       )
       return (run.world.inspect(9) as { readonly read: { readonly found: unknown } }).read.found
     }
-    expect([found(2.4), found(3.6)]).toEqual([1, null])
+    expect(found(2.4)).toBe(1)
+    expect(found(3.6)).toBeNull()
     expect(share({ rules: 'ipns' })).toBe(0)
     expect(share({ rules: 'ipns', updateInterval: 600_000, duration: 1_800_000, readers: 5 })).toBeGreaterThan(0.5)
   })

@@ -102,34 +102,33 @@ describe('a token bucket', () => {
     const times: number[] = []
     for (let now = 0; now < 30; now++) if (bucket.take(now)) times.push(now)
     expect(times).toEqual([3, 6, 9, 12, 15, 18, 21, 24, 27])
-    expect([bucket.timeUntil(29.999), bucket.take(29.999), bucket.timeUntil(30), bucket.take(30)]).toEqual([
-      0.001,
-      false,
-      0,
-      true,
-    ])
+    expect(bucket.timeUntil(29.999)).toBe(0.001)
+    expect(bucket.take(29.999)).toBe(false)
+    expect(bucket.timeUntil(30)).toBe(0)
+    expect(bucket.take(30)).toBe(true)
   })
 
   test('gives nothing for the time before it was made', () => {
     const bucket = new TokenBucket({ burst: 10, tokens: 1, per: 1000, initial: 0 }, 60_000)
-    expect([bucket.available(60_999), bucket.available(61_000)]).toEqual([0, 1])
+    expect(bucket.available(60_999)).toBe(0)
+    expect(bucket.available(61_000)).toBe(1)
     expect(() => new TokenBucket({ burst: 10, tokens: 1, per: 1000 }, 60_000).take(59_000)).toThrow('time only grows')
   })
 
   test('takes nothing when there is not enough', () => {
     const bucket = new TokenBucket({ burst: 10, tokens: 1, per: 1000 })
-    expect([bucket.take(0, 11), bucket.take(0, 10), bucket.take(0, 1), bucket.take(0, 0)]).toEqual([
-      false,
-      true,
-      false,
-      true,
-    ])
+    expect(bucket.take(0, 11)).toBe(false)
+    expect(bucket.take(0, 10)).toBe(true)
+    expect(bucket.take(0, 1)).toBe(false)
+    expect(bucket.take(0, 0)).toBe(true)
   })
 
   test('is granted more than fits in, which does not come back by itself', () => {
     const bucket = new TokenBucket({ burst: 1000, tokens: 1, per: 10_000, initial: 1 })
     bucket.grant(0, 1500)
-    expect([bucket.available(0), bucket.available(100_000), bucket.isFull(0 + 100_000)]).toEqual([1501, 1501, true])
+    expect(bucket.available(0)).toBe(1501)
+    expect(bucket.available(100_000)).toBe(1501)
+    expect(bucket.isFull(0 + 100_000)).toBe(true)
     expect(bucket.take(100_000, 1501)).toBe(true)
     expect(bucket.available(100_000 + 20_000_000)).toBe(1000)
   })

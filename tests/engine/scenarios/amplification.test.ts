@@ -22,7 +22,8 @@ describe('an attacker who asks in the name of a victim', () => {
       const attacked = finished(id, seed)
       const left = finished(id, seed, { start: 600_000 })
       expect(measured(attacked, 'delay')).toBeGreaterThan(5 * measured(left, 'delay'))
-      expect([attacked.world.state(1), left.world.state(1)]).toEqual(['drowned', 'fine'])
+      expect(attacked.world.state(1)).toBe('drowned')
+      expect(left.world.state(1)).toBe('fine')
       expect(measured(attacked, 'arrived')).toBeLessThan(measured(attacked, 'victimBytes'))
     }
   })

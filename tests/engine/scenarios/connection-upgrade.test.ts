@@ -30,8 +30,10 @@ describe('before the first byte', () => {
   test('the time is the round trips times the round-trip time, at any round-trip time', () => {
     for (const rtt of [1, 80, 600, 2000]) {
       const { tcpRoundTrips, quicRoundTrips, tcpTime, quicTime, tcpAnswer, quicAnswer } = measures({ rtt })
-      expect([tcpTime, quicTime]).toEqual([tcpRoundTrips! * rtt, quicRoundTrips! * rtt])
-      expect([tcpAnswer, quicAnswer]).toEqual([tcpTime! + rtt, quicTime! + rtt])
+      expect(tcpTime).toEqual(tcpRoundTrips! * rtt)
+      expect(quicTime).toEqual(quicRoundTrips! * rtt)
+      expect(tcpAnswer).toEqual(tcpTime! + rtt)
+      expect(quicAnswer).toEqual(quicTime! + rtt)
     }
   })
 
@@ -87,7 +89,8 @@ describe('what goes wrong', () => {
     for (const seed of seeds) {
       const { tcpAnswer, quicAnswer, tcpRoundTrips } = measures({ loss: 0.15 }, seed)
       expect(tcpAnswer).toBeGreaterThanOrEqual(measures({}, seed)['tcpAnswer']!)
-      expect([tcpRoundTrips, quicAnswer === null]).toEqual([3, false])
+      expect(tcpRoundTrips).toBe(3)
+      expect(quicAnswer).not.toBe(null)
     }
   })
 

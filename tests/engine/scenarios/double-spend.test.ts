@@ -28,7 +28,8 @@ test('the payments that the shop has waited for, and that vanish from its chain,
 test('a shop that waits longer is robbed less often, and nearly half of the hash power is enough for everything', () => {
   const odds = [0, 1, 2, 6, 12].map((confirmations) => doubleSpendOdds({ share: 0.2, confirmations }))
   expect(odds).toEqual([...odds].sort((a, b) => b - a))
-  expect([odds[0], whitePaperOdds({ share: 0.1, confirmations: 0 })]).toEqual([1, 1])
+  expect(odds[0]).toBe(1)
+  expect(whitePaperOdds({ share: 0.1, confirmations: 0 })).toBe(1)
   expect(doubleSpendOdds({ share: 0.4999, confirmations: 20 })).toBeGreaterThan(0.99)
 })
 

@@ -72,7 +72,8 @@ describe('a server with more than a limit for each peer', () => {
     const drip = { attack: 'drip', limit: 'per-peer', floodRate: 2, honestRate: 0.5, parts: 4, patience: 2000 }
     for (const seed of seeds) {
       const run = finished(id, seed, drip)
-      expect([measured(run, 'waiting'), measured(run, 'refused')]).toEqual([20, 0])
+      expect(measured(run, 'waiting')).toBe(20)
+      expect(measured(run, 'refused')).toBe(0)
       expect(measured(run, 'served')).toBeLessThan(0.1)
       expect(served(seed, { ...drip, pace: 250 })).toBeGreaterThan(0.95)
     }

@@ -28,7 +28,8 @@ test('without a check both ends see an encrypted channel, and the router reads e
   expect(ends[0]!.code).not.toBe(ends[1]!.code)
   expect(ends[0]!.peerId).toBe(ends[1]!.peerId) // of the impostor
   for (const { text, sent, read, passed, heard } of sentences.filter((each) => each.heard !== null)) {
-    expect([read, heard]).toEqual([text, text])
+    expect(read).toEqual(text)
+    expect(heard).toEqual(text)
     expect(sent.length / 2).toBe(text.length + 16)
     expect(passed).not.toBe(sent)
   }
@@ -44,7 +45,10 @@ test('who only listens reads nothing, and passes on what it gets', () => {
   expect(run.world.measures()).toMatchObject({ read: 0, encrypted: 1 })
   const { ends, sentences } = seen({ router: 'listens' })
   expect(ends[0]!.code).toBe(ends[1]!.code)
-  for (const { sent, passed, read } of sentences) expect([passed ?? sent, read]).toEqual([sent, null])
+  for (const { sent, passed, read } of sentences) {
+    expect(passed ?? sent).toEqual(sent)
+    expect(read).toBeNull()
+  }
 })
 
 describe.each(['known-key', 'peer-id', 'code'])('whoever checks the %s', (check) => {

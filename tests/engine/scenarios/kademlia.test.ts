@@ -145,7 +145,9 @@ describe('the actions of the scenario', () => {
       for (const ask of asked) {
         const heardAt = heard.find((each) => each.node === ask.node)?.time
         expect(knows.includes(ask.node) || heardAt! <= ask.sent).toBe(true)
-        expect([began <= ask.sent, ask.sent < ask.answered, ask.answered <= ended]).toEqual([true, true, true])
+        expect(began).toBeLessThanOrEqual(ask.sent)
+        expect(ask.sent).toBeLessThan(ask.answered)
+        expect(ask.answered).toBeLessThanOrEqual(ended)
       }
       expect(goal.every((each) => asked.some((ask) => ask.node === each))).toBe(true)
       const again = new Run(run.spec)

@@ -81,7 +81,8 @@ test('who is turned twice, or is the bootnode, stays what it is', () => {
     act(10_000, 'turn', { node: 5 }),
     act(11_000, 'turn', { node: 0 }),
   ])
-  expect([run.world.state(0), run.world.state(5)]).toEqual(['bootnode', 'liar'])
+  expect(run.world.state(0)).toBe('bootnode')
+  expect(run.world.state(5)).toBe('liar')
   expect([0, 5].map((node) => run.session.simulation.incarnation(node))).toEqual([0, 1])
 })
 

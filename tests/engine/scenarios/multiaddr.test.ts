@@ -126,7 +126,8 @@ describe('dials', () => {
         // wss on port 443 without its TLS is WebSocket in the clear, for which nobody listens there.
         return whole[i]! && !has
       })
-      expect([without, broken]).toEqual([without, survives])
+      expect(without).toEqual(without)
+      expect(broken).toEqual(survives)
     }
   })
 
@@ -143,7 +144,8 @@ describe('dials', () => {
 
   test('without a peer id reach anybody; with one they find out an impostor', () => {
     const unverified = (parameters: RunSpec['parameters']) => runWith(parameters).world.measures()['unverified']
-    expect([unverified({}), unverified({ impostor: true })]).toEqual([0, 0])
+    expect(unverified({})).toBe(0)
+    expect(unverified({ impostor: true })).toBe(0)
     expect(unverified({ impostor: true, without: 'p2p' })).toBeGreaterThan(0)
     const { connected } = runWith({ impostor: true }).world.measures()
     expect(connected).toBeLessThan(runWith().world.measures()['connected']!)

@@ -30,7 +30,8 @@ describe('two peers behind NATs', () => {
   test.each(nats)('with %s have a direct way exactly where RFC 5128 says so, whatever the other NAT is', (one) => {
     for (const other of nats) {
       const run = runWith({ alice: one, bob: other, stun: false })
-      expect([other, measure(run, 'direct')]).toEqual([other, measure(run, 'predicted')])
+      expect(other).toEqual(other)
+      expect(measure(run, 'direct')).toEqual(measure(run, 'predicted'))
       expect(run.world.state(alice)).toBe(measure(run, 'direct') === 1 ? 'direct' : 'relayed')
     }
   })
@@ -78,7 +79,8 @@ describe('two peers behind NATs', () => {
     for (const seed of seeds) {
       const share = (mappingLifetime: number): number =>
         measure(runWith({ mappingLifetime, ports: 'random', duration: 90_000, stun: false }, seed), 'direct')
-      expect([share(5000), share(60_000)]).toEqual([0, 1])
+      expect(share(5000)).toBe(0)
+      expect(share(60_000)).toBe(1)
     }
   })
 })

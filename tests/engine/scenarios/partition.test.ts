@@ -163,7 +163,9 @@ describe('the overview', () => {
   test('has all blocks as a tree, where each node is, and on which side a payment counts', () => {
     for (const seed of seeds) {
       const { isCut, near, far, blocks, payments } = overviewAt(seed, 49_000)
-      expect([isCut, near, far]).toEqual([true, 12, 8])
+      expect(isCut).toBe(true)
+      expect(near).toBe(12)
+      expect(far).toBe(8)
       const heights = new Map(blocks!.map(({ id, height }) => [id, height]))
       for (const { parent, height } of blocks!) expect(heights.get(parent) ?? 0).toBe(height - 1)
       expect(blocks!.reduce((sum, { nodes }) => sum + nodes, 0)).toBe(size)
@@ -185,7 +187,8 @@ describe('the overview', () => {
       expect(undone.length).toBeGreaterThan(0)
       expect(undone.filter(({ isHeld }) => isHeld)).toEqual([])
       expect(undone.flatMap((block) => block.payments)).toContain(`p${gone}`)
-      expect([payments[gone]!.near, payments[gone]!.far]).toEqual([0, 0])
+      expect(payments[gone]!.near).toBe(0)
+      expect(payments[gone]!.far).toBe(0)
     }
   })
 

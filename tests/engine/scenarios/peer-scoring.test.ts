@@ -63,7 +63,8 @@ test('a click betrays, and the next one behaves again', () => {
   const run = (...actions: ReturnType<typeof act>[]) => finished(id, 7, { traitors: 0, accidents: 0 }, actions)
   expect(run(act(5000, 'betray', { node: 4 })).world.state(4)).toBe('caught')
   const back = run(act(5000, 'betray', { node: 4 }), act(9000, 'betray', { node: 4 }))
-  expect([back.world.state(4), run().world.state(4)]).toEqual(['trusted', 'trusted'])
+  expect(back.world.state(4)).toBe('trusted')
+  expect(run().world.state(4)).toBe('trusted')
   expect(() => run(act(5000, 'betray', { node: 0 }))).toThrow('betray: node is 0, who keeps the scores')
 })
 

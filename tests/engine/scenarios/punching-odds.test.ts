@@ -74,5 +74,6 @@ test('the NAT of the hard side has as many lines as ports were opened, and each 
 test('a crashed side is not found', () => {
   const actions = [act(1, 'crash', { node: 0 })]
   const run = runWith({ pairs: 1, probes: 2000 }, 7, actions)
-  expect([connected(runWith({ pairs: 1, probes: 2000 })), connected(run)]).toEqual([1, 0])
+  expect(connected(runWith({ pairs: 1, probes: 2000 }))).toBe(1)
+  expect(connected(run)).toBe(0)
 })

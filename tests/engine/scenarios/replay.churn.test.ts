@@ -86,7 +86,8 @@ describe('a replay', () => {
       Array.from({ length: 1000 }, (_, i): ChurnChange => ({ time: i, node: 0, up: i % 2 === 1 })),
     )
     simulation.run()
-    expect([most, simulation.incarnation(0)]).toEqual([1, 500])
+    expect(most).toBe(1)
+    expect(simulation.incarnation(0)).toBe(500)
   })
 
   test('ends where it is told to', () => {

@@ -66,7 +66,8 @@ test('without misplaced trust the clique keeps what it had; one peer that it dec
   const none = { misplaced: 0 }
   expect(measured(runWith(none), 'clique')).toBeCloseTo(0.1, 9)
   const one = runWith(none, [act(10_500, 'deceive', { node: 7 })])
-  expect([one.world.state(7), one.world.state(8)]).toEqual(['honest', 'wary'])
+  expect(one.world.state(7)).toBe('honest')
+  expect(one.world.state(8)).toBe('wary')
   expect(measured(one, 'clique')).toBeGreaterThan(0.105)
   const undone = runWith(none, [act(10_500, 'deceive', { node: 7 }), act(10_600, 'deceive', { node: 7 })])
   expect(measured(undone, 'clique')).toBeCloseTo(0.1, 9)

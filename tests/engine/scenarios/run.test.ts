@@ -34,7 +34,8 @@ describe('a run ends', () => {
 
   test('over, when the duration is reached first, at that time', () => {
     const run = new Run(gossip({ style: 'push-pull', loss: 1, duration: 5000 }))
-    expect([run.finish(), run.session.simulation.now]).toEqual(['over', 5000])
+    expect(run.finish()).toBe('over')
+    expect(run.session.simulation.now).toBe(5000)
   })
 
   test('with a word about who might still have heard, where its duration cuts a rumor off', () => {
@@ -52,13 +53,16 @@ describe('a run ends', () => {
 
   test('at the time that was asked for', () => {
     const run = new Run(gossip({ style: 'push-pull' }))
-    expect([run.finish({ until: 300 }), run.session.simulation.now]).toEqual(['time', 300])
+    expect(run.finish({ until: 300 })).toBe('time')
+    expect(run.session.simulation.now).toBe(300)
   })
 
   test('after the number of events that was asked for', () => {
     const run = new Run(gossip({ style: 'push-pull' }))
-    expect([run.finish({ maxEvents: 25 }), run.session.simulation.events]).toEqual(['events', 25])
-    expect([run.finish({ maxEvents: 0 }), run.session.simulation.events]).toEqual(['events', 25])
+    expect(run.finish({ maxEvents: 25 })).toBe('events')
+    expect(run.session.simulation.events).toBe(25)
+    expect(run.finish({ maxEvents: 0 })).toBe('events')
+    expect(run.session.simulation.events).toBe(25)
   })
 
   test('at the same event whatever the size of its slices, and tells between them', () => {
@@ -79,7 +83,8 @@ describe('a run ends', () => {
   test('only after the actions that are planned', () => {
     const actions = [{ time: 20_000, input: { action: 'publish', with: { node: 3 } } }]
     const run = new Run(gossip({ style: 'push-pull' }, { actions }))
-    expect([run.finish({ until: 15_000 }), run.session.simulation.now]).toEqual(['time', 15_000])
+    expect(run.finish({ until: 15_000 })).toBe('time')
+    expect(run.session.simulation.now).toBe(15_000)
     expect(run.finish()).toBe('over')
     expect(run.session.simulation.now).toBeGreaterThan(20_000)
   })
@@ -180,7 +185,8 @@ describe('a run refuses, with name, value and range,', () => {
       const planned = [{ time: 5, input: { action, with: values as never } }]
       expect(() => new Run(gossip({}, { actions: planned }))).toThrow(message)
     }
-    expect([run.spec.actions, run.session.simulation.events]).toEqual([[], 0])
+    expect(run.spec.actions).toEqual([])
+    expect(run.session.simulation.events).toBe(0)
   })
 
   test.each([[null], [{}], ['noise'], [{ type: 7 }], [{ type: 'x', list: [Infinity] }]])('to inject %j', (message) => {

@@ -25,7 +25,8 @@ test('everybody asks the same in each way, and finds it', () => {
 })
 
 test('an index answers with two messages, and carries them all', () => {
-  expect([of('perSearch', { way: 'index' }), of('busiest', { way: 'index' })]).toEqual([2, 1])
+  expect(of('perSearch', { way: 'index' })).toBe(2)
+  expect(of('busiest', { way: 'index' })).toBe(1)
 })
 
 test('a flood costs each link twice, a ring less, walkers less again; then no node has much to carry', () => {

@@ -125,7 +125,8 @@ describeNumbers('05-eclipse', [
 
 test('the right answer of each prediction is what happens', () => {
   // Before the restart all peers are honest, and afterwards none is: no old one is among them.
-  expect([before('captured'), captured()]).toEqual([0, '8 of 8'])
+  expect(before('captured')).toBe(0)
+  expect(captured()).toBe('8 of 8')
   expect(afterRestart.options[afterRestart.answer]).toBe('none')
   expect(freeKeys.options[freeKeys.answer]).toContain(`about ${Math.round(taken() / 10) * 10}`)
   expect(oneSwitch.question).toContain(odds())

@@ -173,7 +173,8 @@ test('the right answer of each prediction is what the run does', () => {
   const rightOf = ({ options, answer }: typeof firstByte): string => options[answer]!
   expect(rightOf(firstByte)).toBe(`after ${measureOf(upgrade(), 'tcpTime')} ms`)
   expect(rightOf(moreIds)).toBe(`about ${Math.round(measureOf(hundred(10_000), 'hops'))} hops`)
-  expect([measureOf(streams, 'tcpStalled'), rightOf(oneLostPacket)]).toEqual([5, 'all five'])
+  expect(measureOf(streams, 'tcpStalled')).toBe(5)
+  expect(rightOf(oneLostPacket)).toBe('all five')
   expect(without('p2p', 'unverified')).toBeGreaterThan(0)
   expect(rightOf(withoutPeerId)).toContain('anybody may answer')
 })

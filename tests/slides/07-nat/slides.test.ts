@@ -46,7 +46,8 @@ const sentences: readonly Sentence[] = [
     'Only a packet from inside',
     () => {
       const spec = { ...natRun({ connectAt: 60_000, duration: 1000 }), actions: knock }
-      expect([measureOf(spec, 'refused'), measureOf(spec, 'knocks')]).toEqual([1, 0])
+      expect(measureOf(spec, 'refused')).toBe(1)
+      expect(measureOf(spec, 'knocks')).toBe(0)
       return `Two doors appear: ${portsOf(spec, alice)[0]} and ${portsOf(spec, bob)[0]}.`
     },
   ],
@@ -135,7 +136,9 @@ test('a refused call leaves no trace in the status of a node', () => {
 })
 
 test('the right answers of the predictions are what the runs did', () => {
-  expect([measureOf(main, 'refused'), measureOf(main, 'direct'), bothCall.answer]).toEqual([1, 1, 1])
+  expect(measureOf(main, 'refused')).toBe(1)
+  expect(measureOf(main, 'direct')).toBe(1)
+  expect(bothCall.answer).toBe(1)
   const symmetric = natKinds.findIndex(({ name }) => name === 'symmetric')
   expect(besideSymmetric.answer).toBe(isDirect[symmetric]!.indexOf(false))
   expect(halfOfPairs.options[halfOfPairs.answer]).toBe(

@@ -221,7 +221,8 @@ describe('in the charts of the deck', () => {
   test.each(decays)('both errors of the decay $decay are those of 12 runs', ({ decay, harm, lost }) => {
     const mean = (name: string): number =>
       Array.from({ length: 12 }, (_, i) => measureOf(scored(decay, i + 1), name)).reduce((sum, each) => sum + each) / 12
-    expect([Math.round(mean('harm')), Math.round(mean('lost'))]).toEqual([harm, lost])
+    expect(Math.round(mean('harm'))).toEqual(harm)
+    expect(Math.round(mean('lost'))).toEqual(lost)
   })
 })
 

@@ -86,7 +86,9 @@ test('publishes both images of a picture, but ignores markup in code', async () 
     'docs/light.png': 'light',
   })
   expect(text('a/index.html')).toContain('srcset="../images/docs/dark.png"')
-  expect([text('images/docs/dark.png'), text('images/docs/light.png'), brokenLinks]).toEqual(['dark', 'light', []])
+  expect(text('images/docs/dark.png')).toBe('dark')
+  expect(text('images/docs/light.png')).toBe('light')
+  expect(brokenLinks).toEqual([])
 })
 
 test('indexes each section for the search, including its code', async () => {

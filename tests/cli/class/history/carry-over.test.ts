@@ -240,7 +240,8 @@ describe('the results directory', () => {
     await runs.grade('first', onTime)
     writeFileSync(join(runs.out, 'gradebook.csv'), 'my edits')
     const { output } = await runs.grade('late', late)
-    expect([runs.read('backups/1/index.html'), runs.read('backups/2/gradebook.csv')]).toEqual(['my page', 'my edits'])
+    expect(runs.read('backups/1/index.html')).toBe('my page')
+    expect(runs.read('backups/2/gradebook.csv')).toBe('my edits')
     expect(output).toMatch(/backups.2: gradebook\.csv\.\n/)
   })
 

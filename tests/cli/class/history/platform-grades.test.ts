@@ -43,7 +43,8 @@ describe.each<[string, string, (grade: string) => string]>([
   it("keeps the instructor's grade until --replace-grades", async () => {
     const runs = new ClassRuns(rosterWith('0.00'))
     const result = await runs.grade('all', worth10)
-    expect([exported(runs), changesIn(result)]).toEqual(['0.00', []])
+    expect(exported(runs)).toBe('0.00')
+    expect(changesIn(result)).toEqual([])
     expect(result.output).toContain(": 0 (Peerlab's grade is 10)")
     expect(changesIn(await runs.grade('all', {}, { replaceGrades: true }))).toEqual([
       expect.stringMatching(/: 0 → 10$/),

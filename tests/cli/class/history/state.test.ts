@@ -97,7 +97,8 @@ describe('remembered options', () => {
   })
 
   it('are none if the class was never graded, or was graded without options', () => {
-    expect([after()({ due: 'none' }), after({})({})]).toEqual([{}, {}])
+    expect(after()({ due: 'none' })).toEqual({})
+    expect(after({})({})).toEqual({})
   })
 
   it('of the first release are rebuilt from its terms, except for the names of files', () => {

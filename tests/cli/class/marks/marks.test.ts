@@ -150,10 +150,8 @@ it('of several hand-ins the newest work counts, and none behind one that only a 
   expect(counted(absent, unclear, work)).toEqual(['unclear', false])
   expect(counted(broken, unclear)).toEqual(['broken', true])
   expect(counted(absent, untouched)).toEqual(['untouched', false])
-  expect([counted(absent), counted()]).toEqual([
-    ['absent', false],
-    [undefined, false],
-  ])
+  expect(counted(absent)).toEqual(['absent', false])
+  expect(counted()).toEqual([undefined, false])
 })
 
 it('an instructor gets a command for who has no mark, in which no name does anything in a shell', () => {

@@ -143,7 +143,8 @@ it('a submission counts for its owners and their groups; one of an older state w
 it('in an older state without any owners, a submission is matched by its name', () => {
   const students = [studentOf('ann', { name: 'Ash' }), studentOf('bob', { name: 'Ash' })]
   const { owned, strangers } = ownershipOf({}, ['ANN', 'ash'], students)
-  expect([[...owned], strangers]).toEqual([[['ann', ['ANN']]], [{ name: 'ash', perhaps: students }]])
+  expect([...owned]).toEqual([['ann', ['ANN']]])
+  expect(strangers).toEqual([{ name: 'ash', perhaps: students }])
 })
 
 it('the newest submission with work counts, and each lab has its source and its score after the penalty', () => {
@@ -156,5 +157,6 @@ it('the newest submission with work counts, and each lab has its source and its 
   expect(markOf(handInOf('a', { handedInAt: onDay(1) }), newer)).toMatchObject({
     ...{ submission: 'a', sources: ['a', 'b'], parts: [{ points: 10, score: 9 }, { score: 0 }] },
   })
-  expect([markOf(newer).submission, markOf(ann(untouched)).submission]).toEqual(['b', null])
+  expect(markOf(newer).submission).toBe('b')
+  expect(markOf(ann(untouched)).submission).toBeNull()
 })

@@ -82,7 +82,8 @@ it('the page shows 40 kinds of failures and five names for each, and counts the 
     return sectionOf(page({ failures: range(kinds).map(() => failure) }), 'failures')
   }
   const [full, over] = [shown(40, 5), shown(42, 7)]
-  expect([tableOf(full).length, tableOf(over).length]).toEqual([41, 41])
+  expect(tableOf(full)).toHaveLength(41)
+  expect(tableOf(over)).toHaveLength(41)
   expect(wordsOf(full)).toMatch(/ 0, 1, 2, 3, 4$/)
   expect(wordsOf(over)).toMatch(/ 0, 1, 2, 3, 4 and 2 more 2 more kinds\.$/)
 })

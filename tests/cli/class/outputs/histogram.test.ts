@@ -19,11 +19,16 @@ it.each([[[4, 0, 1, 0, 0, 2, 0, 0, 0, 3]], [range(10).map(() => 0)]])(
     const svg = histogram(counts.flatMap((count, i) => range(count).map(() => i / 10))).text
     const [width, height] = /viewBox="0 0 (\d+) (\d+)"/.exec(svg)!.slice(1).map(Number) as [number, number]
     const [{ x1 = 0, x2 = 0, y1 = 0, y2 } = {}] = elementsOf(svg, 'line')
-    expect([x1 > 0, x1 + x2, y1 < height, y2]).toEqual([true, width, true, y1])
+    expect(x1).toBeGreaterThan(0)
+    expect(x1 + x2).toEqual(width)
+    expect(y1).toBeLessThan(height)
+    expect(y2).toEqual(y1)
     const step = (x2 - x1) / 10
     const bars = elementsOf(svg, 'rect')
     for (const [i, { x = 0, y = 0, width: own = 0, height: size = 0 }] of bars.entries()) {
-      expect([x + own / 2, y + size, own < step]).toEqual([x1 + (i + 0.5) * step, y1, true])
+      expect(x + own / 2).toEqual(x1 + (i + 0.5) * step)
+      expect(y + size).toEqual(y1)
+      expect(own).toBeLessThan(step)
       expect(size).toBe((bars[0]!['height']! * counts[i]!) / 4)
     }
     // Each count stands above its bar, and each share below the axis.

@@ -172,12 +172,16 @@ it('the page has 30 similar pairs, 12 stretches of each and 60 lines of a stretc
   }
   const count = (page: string, part: string): number => page.split(part).length - 1
   const full = shown(30, 12, 61)
-  expect([count(full, '<details>'), count(full, 'class="sides"'), count(full, 'line 61')]).toEqual([30, 360, 720])
+  expect(count(full, '<details>')).toBe(30)
+  expect(count(full, 'class="sides"')).toBe(360)
+  expect(count(full, 'line 61')).toBe(720)
   expect(full).toContain('<b>46 %</b> ann and bob')
   expect(full).toMatch(/<pre tabindex="0">\s+2 {2}line 2&#10;/)
   expect(full).not.toMatch(/\d more|…|line 1&|line 62/)
   const over = shown(31, 13, 62)
-  expect([count(over, '<details>'), count(over, 'class="sides"'), count(over, 'line 62')]).toEqual([30, 360, 0])
+  expect(count(over, '<details>')).toBe(30)
+  expect(count(over, 'class="sides"')).toBe(360)
+  expect(count(over, 'line 62')).toBe(0)
   for (const rest of ['1 more pairs', '1 more.', '&#10; …']) expect(over).toContain(rest)
   expect(shown(0, 0, 0)).toContain('No two are so similar')
   expect(shown(1, 1, 3)).toMatch(/1 stretch\b/)

@@ -97,10 +97,8 @@ test('a question for PrairieLearn is graded without a network, keeps its id, and
   })
   const page = textOf(files, 'question/question.html')
   expect(page.match(/\d+(?= points\)<\/li>)/g)!.map(Number)).toEqual(gossip.tasks.map(({ points }) => points))
-  expect([page, textOf(files, 'image/Dockerfile')]).toEqual([
-    expect.stringContaining('<pl-file-editor file-name="gossip.ts"'),
-    expect.stringContaining('--tag my/image'),
-  ])
+  expect(page).toEqual(expect.stringContaining('<pl-file-editor file-name="gossip.ts"'))
+  expect(textOf(files, 'image/Dockerfile')).toEqual(expect.stringContaining('--tag my/image'))
 })
 
 describe('the command', () => {
@@ -122,7 +120,8 @@ describe('the command', () => {
     const paths = Object.keys(
       name.endsWith('.zip') ? unzipSync(readFileSync(name)) : filesOf(join(process.cwd(), name)),
     )
-    expect([paths, context.said.out]).toEqual([expect.arrayContaining([file]), expect.stringMatching(says)])
+    expect(paths).toEqual(expect.arrayContaining([file]))
+    expect(context.said.out).toEqual(expect.stringMatching(says))
     expect(context.said.out).toContain(`${name} (${paths.length} files)\n`)
   })
 
@@ -179,10 +178,12 @@ describe('the lock of a grader', () => {
   function packagesOf(packages: object): readonly string[] {
     replace(fs, { readFileSync: () => JSON.stringify({ name: 'p', lockfileVersion: 3, packages }) })
     const { 'package.json': head, 'package-lock.json': lock } = graderPackage()
-    expect([head, lock]).toMatchObject([
-      { name: 'p', private: true },
-      { requires: true, lockfileVersion: 3, packages: { '': { workspaces: ['engine', 'cli'] } } },
-    ])
+    expect(head).toMatchObject({ name: 'p', private: true })
+    expect(lock).toMatchObject({
+      requires: true,
+      lockfileVersion: 3,
+      packages: { '': { workspaces: ['engine', 'cli'] } },
+    })
     return Object.keys((lock as { readonly packages: object }).packages)
   }
 

@@ -178,7 +178,8 @@ describe('the lock of a grader', () => {
 describe('what is written', () => {
   it('is a zip with the scripts at its root, which are executable', () => {
     const modes = modesIn(zipOf(gradescopeFiles(lab, undefined)))
-    expect([modes.get('setup.sh'), modes.get('run_autograder')]).toEqual([0o755, 0o755])
+    expect(modes.get('setup.sh')).toBe(0o755)
+    expect(modes.get('run_autograder')).toBe(0o755)
     expect(modes.get('peerlab/package.json')).toBe(0o644)
   })
 

@@ -44,13 +44,15 @@ it('an entry stays only if none of its labs has work or a mark by hand', () => {
     ['bob', ['1', '']],
   ] as const
   const entered = enteredIn({ ...sheet, entries }, [gossip, swarm])
-  expect([entered.get('bob'), enteredIn(sheet, [gossip]).size]).toEqual([[], 0])
+  expect(entered.get('bob')).toEqual([])
+  expect(enteredIn(sheet, [gossip]).size).toBe(0)
   const byHand = { student: 'ann', lab: swarm, points: 5, why: '', at: '' }
   const fixed = (isWork: boolean, setMarks: (typeof byHand)[] = []) => {
     const work = [{ lab: gossip, handIn: undefined, isWork }]
     return Object.fromEntries(fixedMarks({ student: studentOf('ann'), work, setMarks, entered: entered.get('ann')! }))
   }
   const stays = { points: null, score: null, isGraded: false, entered: 'EX' }
-  expect([fixed(false), fixed(true)]).toEqual([{ [gossip]: stays, [swarm]: stays }, {}])
+  expect(fixed(false)).toEqual({ [gossip]: stays, [swarm]: stays })
+  expect(fixed(true)).toEqual({})
   expect(fixed(false, [byHand])).toEqual({ [swarm]: { points: 5, score: 5, isGraded: true, byHand } })
 })

@@ -85,7 +85,8 @@ describe('a row', () => {
     const long = 'x'.repeat(50)
     const text = `note,id,name,role\n,a,,\n,t,,Teacher\n,,Test Student,\n7,,Average,\n${long},,,\n,,Points Possible,`
     const { students, others, remarks } = roster(text)
-    expect([students.map(({ id }) => id), others.map(({ id }) => id)]).toEqual([['a'], ['line 3', 'line 4']])
+    expect(students.map(({ id }) => id)).toEqual(['a'])
+    expect(others.map(({ id }) => id)).toEqual(['line 3', 'line 4'])
     expect(remarks).toEqual([
       expect.stringContaining(
         `: "t" (line 3), "Test Student" (line 4), "Average" (line 5), "${long.slice(10)}" (line 6).`,
@@ -160,9 +161,7 @@ it('a file is refused if it is missing, a workbook or too large, and a guessed e
   const text = 'id,name\na,Ann\nz,Zoë'
   expect(remarksOn(`${text}\nTotal,`)).toMatch(/read as windows-1252, which makes a name "Zoë"; .*\|Rows of the roster/)
   expect(remarksOn('id\nzoë')).toContain('read as windows-1252; ')
-  expect([
-    remarksOn(text, 'utf8'),
-    remarksOn(`\ufeff${text}`, 'utf16le'),
-    remarksOn(text, 'latin1', { encoding: 'latin2' }),
-  ]).toEqual(['', '', ''])
+  expect(remarksOn(text, 'utf8')).toBe('')
+  expect(remarksOn(`\ufeff${text}`, 'utf16le')).toBe('')
+  expect(remarksOn(text, 'latin1', { encoding: 'latin2' })).toBe('')
 })

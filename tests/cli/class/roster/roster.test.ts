@@ -65,8 +65,10 @@ describe('a moment', () => {
       }),
       cases(100),
     )
-    for (const clock of ['24:00', '12:60', '13:00 AM', '12:00:60', '12', 'noon'])
-      expect([clock, readMoment(`2026-11-30 ${clock}`)]).toEqual([clock, undefined])
+    for (const clock of ['24:00', '12:60', '13:00 AM', '12:00:60', '12', 'noon']) {
+      expect(clock).toEqual(clock)
+      expect(readMoment(`2026-11-30 ${clock}`)).toBeUndefined()
+    }
   })
 
   it('without an offset is what the clocks of a zone show, in winter and in summer', () => {
@@ -222,6 +224,7 @@ describe('marks', () => {
 
   it('are one for each submission where there is no roster', () => {
     const { of } = marks(null, { 'some one': [0, 1], other: [0, 2] })
-    expect([of('some one').score, of('other').score]).toEqual([10, 25])
+    expect(of('some one').score).toBe(10)
+    expect(of('other').score).toBe(25)
   })
 })

@@ -83,10 +83,8 @@ it('pairs are ordered by their share, then by their size, then by their names', 
       anyPair,
     ).map(({ left, right }) => left.name + right.name)
   expect(names('abyzef')).toEqual(['ef', 'yz', 'ab'])
-  expect([names('xwv'), names('vwx')]).toEqual([
-    ['wv', 'xv', 'xw'],
-    ['vw', 'vx', 'wx'],
-  ])
+  expect(names('xwv')).toEqual(['wv', 'xv', 'xw'])
+  expect(names('vwx')).toEqual(['vw', 'vx', 'wx'])
 })
 
 it('the hashes of a list of texts are those of each text, whatever was asked before', () => {
@@ -94,7 +92,8 @@ it('the hashes of a list of texts are those of each text, whatever was asked bef
     new Set(all.flatMap((letters) => gramsOf(textOf(letters)).map(({ hash }) => hash)))
   for (const list of [['a', 'b'], ['a', 'c'], ['a'], ['a', 'b', 'c'], ['a', 'b']])
     expect(hashesOf(list.map(textOf))).toEqual(hashes(...list))
-  expect([hashes('a').size, hashes('ab').size]).toEqual([1, gramTokens + 1])
+  expect(hashes('a').size).toBe(1)
+  expect(hashes('ab').size).toEqual(gramTokens + 1)
 })
 
 it.each<[what: string, hashes: number[], without: number[], chosen: number[]]>([

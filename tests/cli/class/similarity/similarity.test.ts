@@ -132,7 +132,9 @@ describe('similar pairs', () => {
       common: [starter],
     })
     expect(others).toEqual([])
-    expect([pair!.left.name, pair!.right.name, pair!.share]).toEqual(['ann', 'bob', 1])
+    expect(pair!.left.name).toBe('ann')
+    expect(pair!.right.name).toBe('bob')
+    expect(pair!.share).toBe(1)
     expect(pair!.matches[0]).toEqual({
       left: { path: 'gossip.ts', from: 1, to: own.split('\n').length },
       right: { path: 'gossip.ts', from: 1, to: renamed.split('\n').length },

@@ -183,8 +183,10 @@ describe('a starter that nobody has touched', () => {
     const old = 'export class Old {}'
     const says = (manifest: unknown) => isUntouched(old, file('manifest.json', JSON.stringify(manifest)))
     expect(says({ starter: { 'gossip.ts': blobId(old) } })).toBe(true)
-    for (const other of [null, 7, {}, { starter: null }, { starter: { 'gossip.ts': 'a' } }])
-      expect([other, says(other)]).toEqual([other, false])
+    for (const other of [null, 7, {}, { starter: null }, { starter: { 'gossip.ts': 'a' } }]) {
+      expect(other).toEqual(other)
+      expect(says(other)).toBe(false)
+    }
     expect(isUntouched(old, file('manifest.json', '{'))).toBe(false)
   })
 })

@@ -68,11 +68,10 @@ it('loose files are grouped by their owner, and code without a name in it needs 
     ['cem (1)', 'cem (1)/', 'gossip.ts'],
   ]
   const [known, unknown] = [find(paths, true), find(paths, false)]
-  expect([filesOf(known), known.notRead.map(({ name }) => name)]).toEqual([
-    [['ann.v2', 'ann.v2/', 'ann.v2.ts'], ...named],
-    ['ann.pdf'],
-  ])
-  expect([filesOf(unknown), unknown.notRead.map(({ name }) => name).sort()]).toEqual([named, ['ann.pdf', 'ann.v2.ts']])
+  expect(filesOf(known)).toEqual([['ann.v2', 'ann.v2/', 'ann.v2.ts'], ...named])
+  expect(known.notRead.map(({ name }) => name)).toEqual(['ann.pdf'])
+  expect(filesOf(unknown)).toEqual(named)
+  expect(unknown.notRead.map(({ name }) => name).sort()).toEqual(['ann.pdf', 'ann.v2.ts'])
   expect(known.submissions[2]!.owners).toEqual([{ facts: [['cem (1)', 'cem']] }])
 })
 
@@ -205,5 +204,6 @@ it.each([
     { name: '!', owners: [] },
   ]
   const matches = matchStudents(claims, [studentOf('ann', { submission })])
-  expect([Object.fromEntries(matches.files), [...matches.owners.keys()]]).toEqual([files, Object.keys(files)])
+  expect(Object.fromEntries(matches.files)).toEqual(files)
+  expect([...matches.owners.keys()]).toEqual(Object.keys(files))
 })

@@ -62,16 +62,16 @@ it.each([
 
 it('names are compared without accents, zeros at the start, words for a group, and signs of a path', () => {
   expect(wordsOf(" Łukasz  O'Weiß-")).toEqual(['lukasz', 'o', 'weiss'])
-  expect([germanWordsOf('MU\u0308LLER'), germanWordsOf('Miller')]).toEqual([['mueller'], []])
+  expect(germanWordsOf('MU\u0308LLER')).toEqual(['mueller'])
+  expect(germanWordsOf('Miller')).toEqual([])
   expect(['007', '000', '1007', '007a', 'a007'].map(letters)).toEqual(['7', '0', '1007', '007a', 'a007'])
-  expect([spellings('Müller'), spellings('李')]).toEqual([['muller', 'mueller', 'mller'], ['李']])
+  expect(spellings('Müller')).toEqual(['muller', 'mueller', 'mller'])
+  expect(spellings('李')).toEqual(['李'])
   expect(ordersOf('a b c')).toEqual(['a b c', 'b c a', 'c a b'])
   expect(['The Team 05', 'Team', 'Steam Teams'].map(groupKey)).toEqual(['5', 'team', 'steamteams'])
   expect(['.\\./Ann//', ' A.zip/./b.ZIP'].map(pathKey)).toEqual(['ann', 'a.zip/./b'])
-  expect([endsOf('a-b_c-'), endsOf('a-b-c', 2)]).toEqual([
-    ['a-b_c-', 'b_c-', 'c-'],
-    ['a-b-c', 'b-c'],
-  ])
+  expect(endsOf('a-b_c-')).toEqual(['a-b_c-', 'b_c-', 'c-'])
+  expect(endsOf('a-b-c', 2)).toEqual(['a-b-c', 'b-c'])
 })
 
 it.each([

@@ -78,7 +78,10 @@ it('a size of 64 bits is found after other extra fields, and a pointer to a miss
 it('an opened archive is a folder, in which a file may have exactly the allowed size', () => {
   const folder = opened(fileOf('a.zip.ZIP', pack({ b: text, 'c/d': text })))
   const [file, inner, ...others] = folder.entries()
-  expect([folder.name, file!.kind, inner!.kind, others]).toEqual(['a.zip', 'file', 'folder', []])
+  expect(folder.name).toBe('a.zip')
+  expect(file!.kind).toBe('file')
+  expect(inner!.kind).toBe('folder')
+  expect(others).toEqual([])
   expect(file!.read('b', text.length)).toEqual({ bytes: text, time: mtime.getTime() })
   expect(() => file!.read('b', text.length - 1)).toThrow('b is too large')
   for (const wrong of [() => file!.entries(), () => inner!.read('c', 1)])

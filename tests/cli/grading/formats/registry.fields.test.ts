@@ -60,11 +60,9 @@ describe('several labs as a whole', () => {
     const both = (status: 'missing' | 'failed', second: string) =>
       wholeOf([reportOf(unloadable[0]!.tasks.map((task, i) => ({ ...task, status, message: i === 0 ? 'a' : second })))])
         .nothingRan
-    expect([both('missing', 'a'), both('missing', 'b'), both('failed', 'a')]).toEqual([
-      'missing\na',
-      undefined,
-      undefined,
-    ])
+    expect(both('missing', 'a')).toBe('missing\na')
+    expect(both('missing', 'b')).toBeUndefined()
+    expect(both('failed', 'a')).toBeUndefined()
   })
 
   test('have a message only for what did not pass', () => {
@@ -217,15 +215,11 @@ test('a log gets the messages without commands for the runner', () => {
 })
 
 test('text keeps its line breaks and its length where it may', () => {
-  expect([safeText('a\rb\r\nc'), safeLine(' a \n b '), safeText('\x1b]0;title\x1b\\a\x1b[1 qb')]).toEqual([
-    'a\nb\nc',
-    'a b',
-    'ab',
-  ])
-  expect([cutText('abcde', 5), cutText('abcdef', 5), cutText('😀bcdef', 4, '…'), cutText('abc', 2)]).toEqual([
-    'abcde',
-    'a […]',
-    '😀b…',
-    ' [',
-  ])
+  expect(safeText('a\rb\r\nc')).toBe('a\nb\nc')
+  expect(safeLine(' a \n b ')).toBe('a b')
+  expect(safeText('\x1b]0;title\x1b\\a\x1b[1 qb')).toBe('ab')
+  expect(cutText('abcde', 5)).toBe('abcde')
+  expect(cutText('abcdef', 5)).toBe('a […]')
+  expect(cutText('😀bcdef', 4, '…')).toBe('😀b…')
+  expect(cutText('abc', 2)).toBe(' [')
 })

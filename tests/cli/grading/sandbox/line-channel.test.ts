@@ -54,7 +54,8 @@ test('a line end that is left from an earlier line does not end the next one', (
   const read = (_: number, into: Buffer): number => into.write(parts.shift()!)
   onTestFinished(replaceBuiltin(fs, 'readSync', read))
   const channel = new LineChannel({ input: -1, output: -1 })
-  expect([channel.read(), channel.read()]).toEqual(['a long line', 'short'])
+  expect(channel.read()).toBe('a long line')
+  expect(channel.read()).toBe('short')
 })
 
 test('a line is written whole where each call takes only some of its bytes', () => {
@@ -63,11 +64,14 @@ test('a line is written whole where each call takes only some of its bytes', () 
   const undo = replaceBuiltin(fs, 'writeSync', write)
   const isWritten = new LineChannel({ input: -1, output: -1 }).write('äb')
   undo()
-  expect([isWritten, Buffer.from(taken).toString()]).toEqual([true, 'äb\n'])
+  expect(isWritten).toBe(true)
+  expect(Buffer.from(taken).toString()).toBe('äb\n')
 })
 
 test('an answer may be an empty line', () => {
-  expect([readOf('\n'), readOf(''), readOf('\n\n')]).toEqual(['', undefined, 'ChannelAbused'])
+  expect(readOf('\n')).toBe('')
+  expect(readOf('')).toBeUndefined()
+  expect(readOf('\n\n')).toBe('ChannelAbused')
 })
 
 test.skipIf(!hasNamedPipes())('nothing can be said to somebody who is gone', () => {
@@ -133,5 +137,6 @@ test('a bridge carries one answer for each question, in any parts, and says who 
     [most, '\n'],
     [most, 'x'],
   ])
-  expect([whole === most, more]).toEqual([true, null])
+  expect(whole).toBe(most)
+  expect(more).toBeNull()
 })

@@ -42,10 +42,8 @@ test('what a sandbox answers is a reply, or an error of the code in one line wit
   const effect = { do: 'report', event: 'a', detail: new Uint8Array([1, 2]) }
   const right = answering(toText({ ok: true, effects: [effect], changed: 'x'.repeat(600), printed: 'hello', steps: 7 }))
   expect(right.create()).toEqual({ ok: true, effects: [effect], changed: `${'x'.repeat(500)} …` })
-  expect([right.printed, right.steps]).toEqual([
-    ['hello', 'hello'],
-    [7, 7],
-  ])
+  expect(right.printed).toEqual(['hello', 'hello'])
+  expect(right.steps).toEqual([7, 7])
   const most = (count: number) => toText({ ok: true, effects: Array.from({ length: count }, () => null) })
   expect([most(maxEffects), most(maxEffects + 1)].map((said) => answering(said).create().ok)).toEqual([true, false])
   for (const other of ['', '7', 'null', '{}', '{"ok":true}', '{"ok":true,"effects":{}}', '{"ok":1,"effects":[]}'])
@@ -83,7 +81,9 @@ test('a function gets its arguments and returns plain data, and fields of a wron
   )
   expect(subject.call('f', [2])).toEqual({ ok: true, value: [1] })
   expect(asked).toEqual(['begin 0 ', 'call -1 ["f",[2]]'])
-  expect([create(), printed, steps]).toStrictEqual([{ ok: true, effects: [] }, [], []])
+  expect(create()).toStrictEqual({ ok: true, effects: [] })
+  expect(printed).toStrictEqual([])
+  expect(steps).toStrictEqual([])
   subject.deliver(4, { kind: 'start', now: 0 })
   expect(asked.at(-1)).toBe('deliver 4 [4,{"kind":"start","now":0}]')
   expect(answering('{"ok":true,"effects":"no"}').create()).toMatchObject({

@@ -60,7 +60,8 @@ describe('peerlab export', () => {
       out: expect.stringMatching(/^Wrote .*peerlab-03-gossip\.pdf \(3 pages\)\n$/),
       err: '',
     })
-    expect([readFileSync('peerlab-03-gossip.pdf', 'utf8'), browser.close.mock.calls.length]).toEqual(['PDF', 1])
+    expect(readFileSync('peerlab-03-gossip.pdf', 'utf8')).toBe('PDF')
+    expect(browser.close.mock.calls).toHaveLength(1)
     expect(serve.mock.lastCall![1]).toMatchObject({ port: 3031, shows: '03-gossip' })
     expect(page.goto.mock.lastCall![0]).toBe('server/?print=true&range=all#/print')
     expect(steps).not.toContain(addNotes)
@@ -121,10 +122,8 @@ describe('the page that is printed', () => {
       [{ ...size, printBackground: true, preferCSSPageSize: true, tagged: true, outline: true }],
       ['server/?print=true&range=all#/print', { timeout: 180_000 }],
     ])
-    expect([page.waitForFunction.mock.lastCall![2], steps.includes(addNotes)]).toMatchObject([
-      { timeout: 180_000 },
-      false,
-    ])
+    expect(page.waitForFunction.mock.lastCall![2]).toMatchObject({ timeout: 180_000 })
+    expect(steps).not.toContain(addNotes)
   })
 
   test.each([
@@ -146,7 +145,8 @@ describe('the browser', () => {
     vi.stubEnv('PEERLAB_BROWSER', 'mine')
     for (const first of [0, 1, 2, 3]) {
       having(...all.slice(first))
-      expect([await findBrowser(), installedBrowser()]).toEqual([all[first], all.slice(0, 2)[first]])
+      expect(await findBrowser()).toEqual(all[first])
+      expect(installedBrowser()).toEqual(all.slice(0, 2)[first])
     }
   })
 

@@ -66,12 +66,10 @@ test('four topics are named, each in one short line; without deliveries there ar
   expect(await titleOf('a\n', 'b', 'c', 'd'.repeat(81))).toBe(`1 node, 0 ms, topics a\\n, b, c, ${'d'.repeat(80)}`)
   expect(await titleOf(...'abcdef')).toBe('1 node, 0 ms, topics a, b, c, d, 2 more')
   const { parts, err } = await shown([event(4, 'ann', 0, { addPeer: { peerID: btoa('bob') } }), '{"type":'])
-  expect([parts[0], parts.length, parts[1]!.length, err]).toEqual([
-    ['1 node, 0 ms'],
-    2,
-    6,
-    expect.stringMatching(/^Read 1 event from 1 JSON file\.\nNote: .+ on line 2\.\n$/),
-  ])
+  expect(parts[0]).toEqual(['1 node, 0 ms'])
+  expect(parts).toHaveLength(2)
+  expect(parts[1]!).toHaveLength(6)
+  expect(err).toEqual(expect.stringMatching(/^Read 1 event from 1 JSON file\.\nNote: .+ on line 2\.\n$/))
 })
 
 test.each<[delays: readonly number[], late: readonly string[]]>([
@@ -132,8 +130,6 @@ test.each<[content: Uint8Array, says: string]>([
   [zstdCompressSync('a\b\n'), 'invalid JSON'],
 ])('a file that is not a trace is refused before anything begins (%#)', async (content, says) => {
   const begun = vi.fn()
-  expect([await refusalOf(() => readTraces([fileOf(content)], begun)), begun.mock.calls]).toEqual([
-    expect.stringMatching(`^2 .*${says}`),
-    [],
-  ])
+  expect(await refusalOf(() => readTraces([fileOf(content)], begun))).toEqual(expect.stringMatching(`^2 .*${says}`))
+  expect(begun.mock.calls).toEqual([])
 })

@@ -40,7 +40,9 @@ async function doctor(line: string, disk?: unknown) {
   let isOver = false
   void ended.finally(() => (isOver = true))
   while (!isOver) await setImmediate(vi.advanceTimersByTime(100))
-  expect([namesIn('.peerlab'), close.mock.calls.length > 0, vi.getTimerCount()]).toEqual([[], true, 0])
+  expect(namesIn('.peerlab')).toEqual([])
+  expect(close.mock.calls.length).toBeGreaterThan(0)
+  expect(vi.getTimerCount()).toBe(0)
   return await ended
 }
 
@@ -57,23 +59,22 @@ test('--json has the documented checks and keys, and a fix only where something 
     'port',
     'file-watching',
   ]
-  expect([code, JSON.parse(out)]).toEqual([
-    1,
-    [
-      ...names.map((check) => ({ check, ok: true, message: expect.stringMatching(/^[^\n]+$/) as string, fix: null })),
-      {
-        check: 'disk',
-        ok: false,
-        message: 'The check "disk" could not run: broken',
-        fix: expect.stringContaining('npm ci'),
-      },
-    ],
+  expect(code).toBe(1)
+  expect(JSON.parse(out)).toEqual([
+    ...names.map((check) => ({ check, ok: true, message: expect.stringMatching(/^[^\n]+$/) as string, fix: null })),
+    {
+      check: 'disk',
+      ok: false,
+      message: 'The check "disk" could not run: broken',
+      fix: expect.stringContaining('npm ci'),
+    },
   ])
 })
 
 test('each check has one line, and the exit code is 0 if all is well', async () => {
   const { code, out } = await doctor('doctor')
-  expect([code, out]).toEqual([0, expect.stringMatching(/^(?:✓ .*\n){9}✓ 1,000 MB are free on the disk of \S+\n$/)])
+  expect(code).toBe(0)
+  expect(out).toEqual(expect.stringMatching(/^(?:✓ .*\n){9}✓ 1,000 MB are free on the disk of \S+\n$/))
   expect(process.listenerCount('SIGINT')).toBe(1)
   expect(out).toContain('✓ A lab file was judged in its sandbox.\n')
 })
@@ -114,7 +115,8 @@ test('the folder that is renamed has new files, and no listener stays behind', a
   const listeners = process.listenerCount('exit')
   let names: readonly string[] = []
   await checkRenaming(newFolder(), (from) => void (names = readdirSync(from)))
-  expect([names.length, process.listenerCount('exit')]).toEqual([20, listeners])
+  expect(names).toHaveLength(20)
+  expect(process.listenerCount('exit')).toEqual(listeners)
 })
 
 test('a folder with special signs is only refused if slides must be built there', () => {

@@ -63,7 +63,8 @@ it("the same files give the same commit, whatever the instructor's git is set to
   // An empty folder is as good as none.
   mkdirSync(at('again'))
   expect(make('again', {}, { GIT_DIR: at('other'), GIT_AUTHOR_NAME: 'Ann' })).toContain('which was not changed')
-  expect([read('secret/key'), git('again', 'rev-parse', 'HEAD')]).toEqual([key, commit])
+  expect(read('secret/key')).toEqual(key)
+  expect(git('again', 'rev-parse', 'HEAD')).toEqual(commit)
   expect(readdirSync(folder).sort()).toEqual(['again', 'first', 'secret'])
 })
 
@@ -98,11 +99,9 @@ it.each([
   symlinkSync(at('full'), at('link'), 'junction')
   expect(() => make(name, { key: at(key) })).toThrow(WrongUse)
   expect(() => make(name, { key: at(key) })).toThrow(why)
-  expect([readdirSync(folder).sort(), read('full/mine.txt'), read('file')]).toEqual([
-    ['file', 'full', 'link'],
-    'mine',
-    'mine',
-  ])
+  expect(readdirSync(folder).sort()).toEqual(['file', 'full', 'link'])
+  expect(read('full/mine.txt')).toBe('mine')
+  expect(read('file')).toBe('mine')
 })
 
 it('a class needs a key, and a folder outside of the project', () => {

@@ -47,7 +47,8 @@ it('their package.json has their own commands, and all else stays', () => {
   const { scripts, ...rest } = JSON.parse(studentPackage(JSON.stringify({ ...kept, scripts: { lint: 'a' } }))) as {
     scripts: object
   }
-  expect([rest, Object.keys(scripts)]).toEqual([kept, ['start', 'practice', 'test', 'test:labs']])
+  expect(rest).toEqual(kept)
+  expect(Object.keys(scripts)).toEqual(['start', 'practice', 'test', 'test:labs'])
 })
 
 it('their README names the first lab in its commands, each lab with its files, and what resembles a solution', () => {

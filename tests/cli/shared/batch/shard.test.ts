@@ -55,10 +55,8 @@ test('a count is a whole number from 1, and at most 1,024 for jobs', () => {
 })
 
 test('a run stays in its shard from release to release, so that old files can be continued', () => {
-  expect([readShard(' 10/12 '), readShard('1/1')]).toEqual([
-    { number: 10, count: 12 },
-    { number: 1, count: 1 },
-  ])
+  expect(readShard(' 10/12 ')).toEqual({ number: 10, count: 12 })
+  expect(readShard('1/1')).toEqual({ number: 1, count: 1 })
   expect(Array.from({ length: 15 }, (_, run) => shardOf(run, 5)).join('')).toBe('345124512334512')
 })
 
@@ -67,8 +65,11 @@ test('the first reason to stop counts', () => {
   process.emit('SIGTERM')
   stop.now('lock')
   stop.end()
-  expect([stop.by, stop.signal.aborted, process.listenerCount('SIGTERM')]).toEqual(['SIGTERM', true, 0])
-  expect([exitCodeOf('lock'), exitCodeOf(undefined)]).toEqual([3, 3])
+  expect(stop.by).toBe('SIGTERM')
+  expect(stop.signal.aborted).toBe(true)
+  expect(process.listenerCount('SIGTERM')).toBe(0)
+  expect(exitCodeOf('lock')).toBe(3)
+  expect(exitCodeOf(undefined)).toBe(3)
 })
 
 test('the signals that are named end the process, with the codes of a shell', () => {

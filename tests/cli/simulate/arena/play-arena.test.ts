@@ -138,14 +138,14 @@ describe('with fake lanes', () => {
   test('there is no second round without a winner, or if the winner cannot play against itself', async () => {
     useGame()
     const none = await play({ seeds: [1], lanes: 5 }, (seed, [file]) => (seed === 0 ? undefined : file), true)
-    expect([none.asked, rowsOf(none.result)[1]]).toEqual([
-      ['0: 1234', '1: 123', '1: 23', '1: 3'],
-      expect.stringContaining('did not end within 10 s'),
-    ])
+    expect(none.asked).toEqual(['0: 1234', '1: 123', '1: 23', '1: 3'])
+    expect(rowsOf(none.result)[1]).toEqual(expect.stringContaining('did not end within 10 s'))
     const { result, asked } = await play({ seeds: [1, 2, 3] }, (seed, [file]) =>
       seed === 2 && file === 3 ? 3 : undefined,
     )
-    expect([result.copies, none.result.copies, asked.slice(-2)]).toEqual([undefined, undefined, ['1: 333', '2: 333']])
+    expect(result.copies).toBeUndefined()
+    expect(none.result.copies).toBeUndefined()
+    expect(asked.slice(-2)).toEqual(['1: 333', '2: 333'])
   })
 })
 
@@ -166,15 +166,15 @@ describe('a lane', () => {
       kill.mock.calls.length
     )
     // In an even turn the thread itself works. The first two looks only notice that a turn is long.
-    expect([
-      killsAfter(2, 2 * answerLimit),
-      killsAfter(3, answerLimit),
-      killsAfter(5, answerLimit + 250),
-      killsAfter(5, 250),
-    ]).toEqual([0, 0, 0, 1])
+    expect(killsAfter(2, 2 * answerLimit)).toBe(0)
+    expect(killsAfter(3, answerLimit)).toBe(0)
+    expect(killsAfter(5, answerLimit + 250)).toBe(0)
+    expect(killsAfter(5, 250)).toBe(1)
     clearInterval(working)
     threads[0]!.emit('message', 'the answer')
-    expect([await answer, vi.getTimerCount(), threads[0]!.listenerCount('error')]).toEqual(['the answer', 0, 0])
+    expect(await answer).toBe('the answer')
+    expect(vi.getTimerCount()).toBe(0)
+    expect(threads[0]!.listenerCount('error')).toBe(0)
     expect(await lane.lose(7)).toMatchObject({ isLate: true, code: null })
     await lane.close()
     expect(threads[0]!.isEnded).toBe(true)

@@ -56,7 +56,10 @@ describe('peerlab arena', () => {
     const { tables, seeds } = JSON.parse(out) as ArenaResult
     const names = (are: boolean): string[] =>
       tables[0]!.rows.flatMap(({ name, isSample }) => (isSample === are ? [name] : []))
-    expect([names(false).join(' '), names(true).length > 0, seeds, err]).toEqual([own, hasSamples, [4, 7], ''])
+    expect(names(false).join(' ')).toEqual(own)
+    expect(names(true).length > 0).toEqual(hasSamples)
+    expect(seeds).toEqual([4, 7])
+    expect(err).toBe('')
     expect(tables[0]!.rows.filter(({ name, problem }) => problem !== `${name.replace('yours', 'gossip')}.ts`)).toEqual(
       [],
     )
@@ -67,15 +70,14 @@ describe('peerlab arena', () => {
     fakeArena()
     const page = join(workspace, '.peerlab', 'arena', '03-gossip.html')
     const { out, err } = await typed('arena gossip --no-samples', { isTTY: true })
-    expect([out, err]).toEqual([expect.stringMatching(/yours could not play[^]*03-gossip\.html"\n$/), ''])
+    expect(out).toEqual(expect.stringMatching(/yours could not play[^]*03-gossip\.html"\n$/))
+    expect(err).toBe('')
     expect(readFileSync(page, 'utf8')).toContain('20 runs, each in a different network')
     process.chdir(newFolder())
     const json = await typed('arena gossip --no-samples --json --seeds 1..1000 --page a.html')
-    expect([(JSON.parse(json.out) as ArenaResult).seeds.length, json.err, readdirSync('.')]).toEqual([
-      1000,
-      expect.stringContaining('a.html'),
-      ['a.html'],
-    ])
+    expect((JSON.parse(json.out) as ArenaResult).seeds).toHaveLength(1000)
+    expect(json.err).toEqual(expect.stringContaining('a.html'))
+    expect(readdirSync('.')).toEqual(['a.html'])
     expect(process.listenerCount('SIGINT')).toBeGreaterThan(0)
   })
 
@@ -141,7 +143,8 @@ test('the page has the result and its own script, and no name of a player become
   const result = resultWith([row('</script><b>', null)])
   const page = await arenaPage(result)
   const [, data, script] = /id="result">(.*)<\/script>\n<script>([^]*)<\/script>/.exec(page)!
-  expect([JSON.parse(data!), page.match(/<\/script/g)!.length]).toEqual([result, 2])
+  expect(JSON.parse(data!)).toEqual(result)
+  expect(page.match(/<\/script/g)!).toHaveLength(2)
   expect(script).not.toMatch(/^import |\brequire\(|\n {2}/m)
   for (const part of [/a, one run</, /<li>&\w*#?\d*;1 s<\/li>/, /<style>[^]*\.arena[^]*<\/style>/])
     expect(page).toMatch(part)
@@ -158,10 +161,8 @@ test('several tables have titles, and eight remarks are told before the others a
   )
   const remarks = (length: number): string[] =>
     linesOf(Array.from({ length }, () => row('a', 'why'))).slice(length + 6, -2)
-  expect([remarks(8), remarks(10)]).toEqual([
-    Array(8).fill('a could not play: why'),
-    [...remarks(8), '… and 2 more: see the page.'],
-  ])
+  expect(remarks(8)).toEqual(Array(8).fill('a could not play: why'))
+  expect(remarks(10)).toEqual([...remarks(8), '… and 2 more: see the page.'])
 })
 
 describe('files that a room has sent', () => {
@@ -182,10 +183,8 @@ describe('files that a room has sent', () => {
     expect(await playSent('05-eclipse', players as never, 3)).toBe('{"the":"result"}')
     expect(written).toEqual({ '0/-a-b.c-/table.ts': given, '1/Bob/attacker.ts': 'mine' })
     const { args, options } = started[0]!
-    expect([args.slice(1, -2).join(' '), args.slice(-2).some(existsSync)]).toEqual([
-      'arena 05-eclipse --json --seeds 1..3',
-      false,
-    ])
+    expect(args.slice(1, -2).join(' ')).toBe('arena 05-eclipse --json --seeds 1..3')
+    expect(args.slice(-2).some(existsSync)).toBe(false)
     expect(options).toMatchObject({ stdio: ['ignore', 'pipe', 'pipe'] })
   })
 

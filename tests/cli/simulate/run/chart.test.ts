@@ -25,22 +25,19 @@ test.each([
       .join(),
   ).toBe('100 %,,,,50 %,,,,0 %')
   expect(lines.slice(9)).toEqual([`${' '.repeat(9)}100 ms${' '.repeat(width - 12)}200 ms`, `${' '.repeat(9)}── up`])
-  expect([lines[8], lines[0]]).toEqual([
-    expect.stringMatching(/^ {4}0 % ┼─*╯$/),
-    expect.stringMatching(/^ {2}100 % ┼ +╭─*$/),
-  ])
+  expect(lines[8]).toEqual(expect.stringMatching(/^ {4}0 % ┼─*╯$/))
+  expect(lines[0]).toEqual(expect.stringMatching(/^ {2}100 % ┼ +╭─*$/))
   expect(lines[0]).toHaveLength(width + 8)
 })
 
 test('a second curve is dotted behind the first, and named in the legend', () => {
   const lines = comparedLines(terminal(), rising, curve('level', 100, 0.5, 200, 0.5))
   expect(lines.slice(0, 9).map((row) => row.includes('·'))).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8].map((row) => row === 4))
-  expect([lines[4], lines[10]!.trim()]).toEqual([expect.stringMatching(/·╭─+╯·+$/), '── up   ·· level'])
+  expect(lines[4]).toEqual(expect.stringMatching(/·╭─+╯·+$/))
+  expect(lines[10]!.trim()).toBe('── up   ·· level')
   const axis = ' '.repeat(9)
-  expect([
-    overlay(`${axis} ab  c`, `${axis}.. . . ..`, (text) => `<${text}>`),
-    overlay(`${axis} a `, '', String),
-  ]).toEqual(['.<ab>. <c> ..', ' a'])
+  expect(overlay(`${axis} ab  c`, `${axis}.. . . ..`, (text) => `<${text}>`)).toBe('.<ab>. <c> ..')
+  expect(overlay(`${axis} a `, '', String)).toBe(' a')
 })
 
 test('in words both curves are read at five moments, from the first point of either to the last', () => {
@@ -73,5 +70,6 @@ test('a curve that is level early is shown as long as the other one changes', ()
 })
 
 test('there is no chart of nothing, or of one moment', () => {
-  expect([spoken(curve('up')), spoken(curve('up', 5, 0, 5, 1))]).toEqual([[], []])
+  expect(spoken(curve('up'))).toEqual([])
+  expect(spoken(curve('up', 5, 0, 5, 1))).toEqual([])
 })

@@ -119,7 +119,8 @@ describe('the log of a run', () => {
     const textsOf = (kind: string): readonly string[] =>
       entries.filter((each) => each.kind === kind).map(({ text }) => text)
     // A packet that is lost as it leaves is only a loss.
-    expect([textsOf('send').length, textsOf('drop').length]).toEqual([packets.sent - packets.dropped, packets.dropped])
+    expect(textsOf('send').length).toEqual(packets.sent - packets.dropped)
+    expect(textsOf('drop').length).toEqual(packets.dropped)
     for (const [kind, form] of [
       ['start', /^start$/],
       ['send', /^sends to node \d+ \{.+\}, to arrive at [\d.]+ ms$/],

@@ -70,7 +70,9 @@ describe('what is to be run', () => {
 
 describe('--until', () => {
   it('is a virtual time from 0, with or without a fraction, or no bound', () => {
-    expect([readUntil('0'), readUntil('12.5'), readUntil(undefined)]).toEqual([0, 12.5, undefined])
+    expect(readUntil('0')).toBe(0)
+    expect(readUntil('12.5')).toBe(12.5)
+    expect(readUntil(undefined)).toBeUndefined()
   })
 
   it.each(['-1', 'soon', '', 'Infinity', '1e13'])('cannot be "%s"', (text) => {

@@ -79,5 +79,6 @@ test('each clock and source of randomness is noted with its first event, and sti
     'crypto.randomUUID 3',
     'Math.random 4',
   ])
-  expect([Object.hasOwn(crypto, 'randomUUID'), Object.keys(Math)]).toEqual([false, []])
+  expect(Object.hasOwn(crypto, 'randomUUID')).toBe(false)
+  expect(Object.keys(Math)).toEqual([])
 })

@@ -48,10 +48,10 @@ describe('--check', () => {
 
   test('passes with a note if a clock was read without effect', async () => {
     const { code, out } = await runWith('Date.now()', '--check')
-    expect([code, out]).toEqual([
-      0,
+    expect(code).toBe(0)
+    expect(out).toEqual(
       expect.stringMatching(/\n\n✓ two more runs.*\nNote: Date\.now was called in event \d+\..* use host\.now\.\n$/),
-    ])
+    )
   })
 })
 
@@ -62,12 +62,12 @@ describe('an error in a run', () => {
 
   test('of a lab is told with one full stop and without the names of the engine', async () => {
     const { code, err } = await runWith("throw new Error('a.b is wrong.')")
-    expect([code, err]).toEqual([
-      3,
+    expect(code).toBe(3)
+    expect(err).toEqual(
       expect.stringMatching(
         /^Error: .*node 1.* a\.b is wrong\.\nIt happened in labs\/00-hello\/hello\.ts, line 4\.\n$/,
       ),
-    ])
+    )
     expect(err).not.toContain('SubjectError')
   })
 
@@ -102,7 +102,8 @@ test('JSON is all that is printed, whatever else was asked for', async () => {
 test('the nodes that were left out are only named until somebody asks why', async () => {
   const says = async (more: string) =>
     (await typed(`run peerlab:gossip?seed=3&size=20&fanout=1${more}`)).out.match(/^(?:Nodes that|Why|Around|Check)/gm)
-  expect([await says(''), await says(' --why 1')]).toEqual([['Nodes that'], ['Why']])
+  expect(await says('')).toEqual(['Nodes that'])
+  expect(await says(' --why 1')).toEqual(['Why'])
 })
 
 test('a large network is announced on a terminal, and the line is gone before an error is told', async () => {
@@ -112,7 +113,8 @@ test('a large network is announced on a terminal, and the line is gone before an
   const errOf = async (size: number): Promise<string[]> =>
     (await typed(`run gossip --set size=${size}`, { isTTY: true })).err.split('\r\x1b[K')
   const error = expect.stringMatching(/^Error: too large/) as string
-  expect([await errOf(49_999), await errOf(50_000)]).toEqual([[error], ['', 'Setting up 50,000 nodes …', error]])
+  expect(await errOf(49_999)).toEqual([error])
+  expect(await errOf(50_000)).toEqual(['', 'Setting up 50,000 nodes …', error])
 })
 
 test('a lab has to belong to the scenario', async () => {

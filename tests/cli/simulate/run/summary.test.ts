@@ -27,14 +27,12 @@ describe('the summary', () => {
 
   test('has a title with what was changed, then measures, a chart, and how to replay the run', () => {
     const [title, measures, chart, end, more] = summaryOf('hello?seed=2&size=3&do=crash@900~{}')
-    expect([title, cellsOf(measures!.split('\n')), more]).toEqual([
-      'Hello, seed 2, with size=3, 1 action',
-      [
-        ['nodes that answered', '2 nodes'],
-        ['messages', '4'],
-      ],
-      undefined,
+    expect(title).toBe('Hello, seed 2, with size=3, 1 action')
+    expect(cellsOf(measures!.split('\n'))).toEqual([
+      ['nodes that answered', '2 nodes'],
+      ['messages', '4'],
     ])
+    expect(more).toBeUndefined()
     expect(chart).toMatch(/── answered$/)
     expect(end).toMatch(
       /^Ended after 900 ms .* events: nothing is left to do\. .*\nFingerprint \w+:.*\nReplay it: .*seed=2.*crash.*"\n$/,
@@ -134,10 +132,8 @@ describe('nodes without the rumor', () => {
 
   test('are named up to twelve, and the others are counted', () => {
     const twelve = 'Nodes that have not heard: 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12'
-    expect([named(13, 12), named(15, 14)]).toEqual([
-      `${twelve}. Ask why with --why 1\n`,
-      `${twelve} and 2 more. Ask why with --why 1\n`,
-    ])
+    expect(named(13, 12)).toBe(`${twelve}. Ask why with --why 1\n`)
+    expect(named(15, 14)).toBe(`${twelve} and 2 more. Ask why with --why 1\n`)
     expect(named(10_000, 1)).toContain('9999')
   })
 

@@ -24,10 +24,8 @@ async function partsOf(id: string | undefined, plain = false): Promise<string[][
 
 test('a scenario has a table of parameters with defaults and ranges, one of measures, and a command', async () => {
   const [head, parameters, measures, end] = await partsOf('hello')
-  expect([head, end]).toEqual([
-    ['hello: Hello', `  ${findScenario('hello').summary}`],
-    ['Run it with: npx peerlab run hello --seed 7'],
-  ])
+  expect(head).toEqual(['hello: Hello', `  ${findScenario('hello').summary}`])
+  expect(end).toEqual(['Run it with: npx peerlab run hello --seed 7'])
   expect(cellsOf(parameters!.slice(1))).toEqual([
     ['size', '8', '2 to 1,000 nodes', 'size'],
     ['latency', '50', '0 to 10,000 ms', 'mean latency'],
@@ -41,18 +39,17 @@ test('a scenario has a table of parameters with defaults and ranges, one of meas
 
 test('with --plain each of them is a sentence', async () => {
   const [head, parameters, measures] = await partsOf('hello', true)
-  expect([head![1], parameters![1], measures![1]]).toEqual([
-    findScenario('hello').summary,
-    'size: size; a whole number from 2 to 1000 (nodes); default 8.',
-    'answers: nodes that answered; unit nodes.',
-  ])
+  expect(head![1]).toEqual(findScenario('hello').summary)
+  expect(parameters![1]).toBe('size: size; a whole number from 2 to 1000 (nodes); default 8.')
+  expect(measures![1]).toBe('answers: nodes that answered; unit nodes.')
   expect(allowedWithUnit(findScenario('gossip').parameters['loss']!)).toMatch(/0 to 1$/)
 })
 
 test('the options of a choice have a line of their own, and a switch says what it takes', async () => {
   const rows = cellsOf((await partsOf('gossip'))[1]!)
   const at = rows.findIndex(([name]) => name === 'style')
-  expect([rows[at]!.length, rows[at + 1]]).toEqual([3, [expect.stringContaining('flood')]])
+  expect(rows[at]!).toHaveLength(3)
+  expect(rows[at + 1]).toEqual([expect.stringContaining('flood')])
   const withSwitch = scenarios.find(({ parameters }) =>
     Object.values(parameters).some(({ type }) => type === 'boolean'),
   )!
@@ -61,14 +58,13 @@ test('the options of a choice have a line of their own, and a switch says what i
 
 test('the list has two lines for each scenario, and ends with an example', async () => {
   const [list, end] = await partsOf(undefined)
-  expect([list!.length, end!.join('\n')]).toEqual([
-    2 * scenarios.length,
-    expect.stringMatching(/scenarios (\S+)\n.* run \1 --seed 7$/),
-  ])
+  expect(list!.length).toEqual(2 * scenarios.length)
+  expect(end!.join('\n')).toEqual(expect.stringMatching(/scenarios (\S+)\n.* run \1 --seed 7$/))
 })
 
 test('the scenarios of a module are the TypeScript files in its folder, and a path is not a name', () => {
-  expect([moduleScenarios(), moduleScenario('ring-2')]).toEqual([[], undefined])
+  expect(moduleScenarios()).toEqual([])
+  expect(moduleScenario('ring-2')).toBeUndefined()
   writeFiles(workspace, { 'scenarios/ring-2.ts': '', 'scenarios/notes.md': '', 'scenarios/parts/a.ts': '' })
   expect(moduleScenarios()).toEqual(['ring-2'])
   expect(['ring-2', 'parts/a', 'notes'].map(moduleScenario)).toEqual([

@@ -181,7 +181,8 @@ describe('a scenario from a file of the user', () => {
     const before = beats[0]!
     await run('./ring.ts')
     await run('hello')
-    expect([typed, beats[0]! - before]).toEqual(['./ring.ts', events])
+    expect(typed).toBe('./ring.ts')
+    expect(beats[0]! - before).toEqual(events)
   })
 
   it.each([
@@ -209,11 +210,9 @@ describe('a scenario from a file of the user', () => {
   it('has the line of an error from its first cause, whatever signs its name has', () => {
     const at = (line: number, cause?: Error): Error =>
       Object.assign(new Error('', { cause }), { stack: `at /x/a+b.ts:${line}:1` })
-    expect([placeIn(at(12, at(34)), 'a+b.ts'), placeIn(at(12), 'b.ts'), placeIn('text', 'a+b.ts')]).toEqual([
-      'It happened in a+b.ts, line 34.',
-      undefined,
-      undefined,
-    ])
+    expect(placeIn(at(12, at(34)), 'a+b.ts')).toBe('It happened in a+b.ts, line 34.')
+    expect(placeIn(at(12), 'b.ts')).toBeUndefined()
+    expect(placeIn('text', 'a+b.ts')).toBeUndefined()
   })
 
   it('is looked for by the name that was probably meant', async () => {

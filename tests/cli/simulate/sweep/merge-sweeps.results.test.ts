@@ -185,12 +185,10 @@ describe('the CSV', () => {
     expect(Number(cell(row, 'mean'))).toBe(mean)
     expect(Number(cell(row, 'low_95'))).toBe(mean! - halfWidth!)
     const none = rows.find((each) => cell(each, 'fanout') === '1' && cell(each, 'measure') === 'time100')!
-    expect([cell(none, 'n'), cell(none, 'not_reached'), cell(none, 'mean'), cell(none, 'max')]).toEqual([
-      '0',
-      '8',
-      '',
-      '',
-    ])
+    expect(cell(none, 'n')).toBe('0')
+    expect(cell(none, 'not_reached')).toBe('8')
+    expect(cell(none, 'mean')).toBe('')
+    expect(cell(none, 'max')).toBe('')
   })
 
   it('quotes what must be, and no text in it is a formula of a spreadsheet', async () => {

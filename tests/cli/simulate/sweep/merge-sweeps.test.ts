@@ -198,18 +198,17 @@ describe('the runs of files', () => {
 
   test('include a last line without a line break', async () => {
     const collection = await collect([run(1)], JSON.stringify(run(2)))
-    expect([groupBy(collection, [])[0]!.runs, collection.torn]).toEqual([2, []])
+    expect(groupBy(collection, [])[0]!.runs).toBe(2)
+    expect(collection.torn).toEqual([])
   })
 
   test('may be none', async () => {
     const none = await collect([])
-    expect([none.scenario, none.version, variedIn(none).size, gapsIn(none), skippedSeeds(none)]).toEqual([
-      null,
-      null,
-      0,
-      [],
-      { count: 0, seeds: [] },
-    ])
+    expect(none.scenario).toBeNull()
+    expect(none.version).toBeNull()
+    expect(variedIn(none).size).toBe(0)
+    expect(gapsIn(none)).toEqual([])
+    expect(skippedSeeds(none)).toEqual({ count: 0, seeds: [] })
   })
 
   test('are not in a folder, or in a file with an endless line', async () => {

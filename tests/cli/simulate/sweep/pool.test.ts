@@ -67,10 +67,8 @@ describe('the pool', () => {
   test('stops when it is told to, and starts nothing after that', async () => {
     const stop = new AbortController()
     const made = fakeThreads(() => stop.abort())
-    expect([await answersTo([0], { signal: stop.signal }), await answersTo([0], { signal: stop.signal })]).toEqual([
-      [],
-      [],
-    ])
+    expect(await answersTo([0], { signal: stop.signal })).toEqual([])
+    expect(await answersTo([0], { signal: stop.signal })).toEqual([])
     expect(made.map(({ isEnded }) => isEnded)).toEqual([true])
   })
 
@@ -90,7 +88,8 @@ describe('the pool', () => {
     vi.advanceTimersByTime(999)
     expect(silent).toEqual([])
     vi.advanceTimersByTime(1)
-    expect([silent, vi.getTimerCount()]).toEqual([isOwn ? [9] : [], 0])
+    expect(silent).toEqual(isOwn ? [9] : [])
+    expect(vi.getTimerCount()).toBe(0)
     answer(9, made[0]!)
     await ended
   })

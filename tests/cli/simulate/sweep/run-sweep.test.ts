@@ -78,8 +78,11 @@ test('a second sweep only runs what is missing, and says what it found', async (
   ])
   expect(second.out[0]).toBe('3 runs are in FILE, 2 of them new.')
   expect((await sweep({ seeds: '1..3' })).err.slice(2)).toEqual(['3 runs of this sweep are already there.'])
-  expect([seeds, threads.length, readFileSync(file, 'utf8').split('\n').length]).toEqual([[1, 2, 3], 3, 4])
-  expect([existsSync(`${file}.lock`), process.listenerCount('SIGINT')]).toEqual([false, 0])
+  expect(seeds).toEqual([1, 2, 3])
+  expect(threads).toHaveLength(3)
+  expect(readFileSync(file, 'utf8').split('\n')).toHaveLength(4)
+  expect(existsSync(`${file}.lock`)).toBe(false)
+  expect(process.listenerCount('SIGINT')).toBe(0)
 })
 
 test('shards together run each seed once', async () => {
@@ -109,13 +112,15 @@ test('failed runs are counted by kind, five kinds are named, and none is tried a
 test('at most 1,000 kinds of trouble are kept, and all are counted', () => {
   const troubles = new Troubles()
   for (let i = 0; i <= 1000; i++) troubles.add({ scenario: 'hello', seed: i, parameters: {} }, 'x'.repeat(i))
-  expect([troubles.count, troubles.groups.size]).toEqual([1001, 1000])
+  expect(troubles.count).toBe(1001)
+  expect(troubles.groups.size).toBe(1000)
 })
 
 test('a run that this machine could not make has no line, and is tried again', async () => {
   const { sweep, seeds } = sweeping((seed) => (seed === 2 ? { lost: 'no memory' } : undefined))
   const { code, out, err } = await sweep({ seeds: '1..3' })
-  expect([code, out[0]]).toEqual([3, '2 runs are in FILE.'])
+  expect(code).toBe(3)
+  expect(out[0]).toBe('2 runs are in FILE.')
   expect(err.slice(2).join('\n')).toMatch(
     /^1 run could not run on this machine.*\n {2}no memory\n.*seed=2"\n.*fewer --jobs/,
   )
@@ -130,7 +135,9 @@ test.each([
 ] as const)('%s keeps the finished runs, and ends with %i', async (signal, code) => {
   const { sweep } = sweeping((seed) => (seed === 3 ? (process.emit(signal), 'silent') : undefined))
   const ended = await sweep({ seeds: '1..5' })
-  expect([ended.code, ended.out, ended.err[2]]).toEqual([code, [], 'Stopped. 2 of 5 runs are in FILE'])
+  expect(ended.code).toEqual(code)
+  expect(ended.out).toEqual([])
+  expect(ended.err[2]).toBe('Stopped. 2 of 5 runs are in FILE')
 })
 
 test('a stop while the file is read changes nothing, and the file of a different sweep is refused', async () => {
@@ -140,8 +147,11 @@ test('a stop while the file is read changes nothing, and the file of a different
   const take = Lock.take.bind(Lock)
   vi.spyOn(Lock, 'take').mockImplementation((...args) => (process.emit('SIGINT'), take(...args)))
   const { code, err } = await sweep({ seeds: '1..2' })
-  expect([code, err[2], seeds]).toEqual([130, 'Stopped before anything ran; FILE was not changed.', [1]])
-  expect([existsSync(`${file}.lock`), process.listenerCount('SIGINT')]).toEqual([false, 0])
+  expect(code).toBe(130)
+  expect(err[2]).toBe('Stopped before anything ran; FILE was not changed.')
+  expect(seeds).toEqual([1])
+  expect(existsSync(`${file}.lock`)).toBe(false)
+  expect(process.listenerCount('SIGINT')).toBe(0)
 })
 
 test('a sweep that loses its lock stops, and says so', async () => {

@@ -23,8 +23,11 @@ describe('exact sums', () => {
           .map(({ value }) => value)
         const [whole, parts] = [sumsOf(values), sumsOf(shuffled.slice(0, cut % values.length))]
         parts.addAll(sumsOf(shuffled.slice(cut % values.length)))
-        expect([parts.count, parts.min, parts.max]).toEqual([whole.count, whole.min, whole.max])
-        expect([parts.mean, parts.variance]).toEqual([whole.mean, whole.variance])
+        expect(parts.count).toEqual(whole.count)
+        expect(parts.min).toEqual(whole.min)
+        expect(parts.max).toEqual(whole.max)
+        expect(parts.mean).toEqual(whole.mean)
+        expect(parts.variance).toEqual(whole.variance)
       }),
       cases(300),
     )

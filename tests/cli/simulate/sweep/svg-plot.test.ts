@@ -57,7 +57,8 @@ test('axes have their titles in the middle, and ticks under the points', () => {
   const { all, axes, grid, texts, xTicks, xLabels } = plot(byFanout(0, 20, 50))
   const [left, right, bottom] = ['x1', 'x2', 'y1'].map((name) => at(axes[0], name)) as [number, number, number]
   const xs = all('circle').map((circle) => at(circle, 'cx'))
-  expect([xs[0]! - left, right - xs[2]!]).toEqual([24, 24])
+  expect(xs[0]! - left).toBe(24)
+  expect(right - xs[2]!).toBe(24)
   expect(xTicks.map((tick) => [at(tick, 'x1'), at(tick, 'y1'), at(tick, 'y2') > bottom])).toEqual(
     xs.map((x) => [x, bottom, true]),
   )
@@ -102,7 +103,8 @@ test.each<[means: readonly (number | null)[], from: string, to: string]>([
   [[null, 90, 100], '90', '100'],
 ])('the axis begins at 0 unless all means are close to each other: %j', (means, from, to) => {
   const { yLabels, grid, axes, svg } = plot(byFanout(...means))
-  expect([yLabels[0]!.text, yLabels.at(-1)!.text]).toEqual([from, to])
+  expect(yLabels[0]!.text).toEqual(from)
+  expect(yLabels.at(-1)!.text).toEqual(to)
   expect([grid[0], grid.at(-1)].map((each) => at(axes[0], 'y1') - at(each, 'y1'))).toEqual([0, 300])
   expect(svg).not.toMatch(/NaN|undefined|null/)
 })
@@ -129,7 +131,9 @@ test('words all have a tick and no line between them; long ones stand in two row
 
 test('a point without a mean is left out, and one point is not a line', () => {
   const { all } = plot(byFanout(null, 5))
-  expect([all('circle').length, all('polyline').length, all('path').length]).toEqual([1, 0, 0])
+  expect(all('circle')).toHaveLength(1)
+  expect(all('polyline')).toHaveLength(0)
+  expect(all('path')).toHaveLength(0)
 })
 
 test('an interval has its bar on the point, and one panel with missing runs brings the note', () => {
@@ -155,14 +159,13 @@ test('no two lines look the same, and the legend shows each with its color, dash
   for (const [i, sample] of samples.entries()) {
     const [, cx, cy, x = cx, y = cy, shape, fill] = inLegend[i]!
     const middle = (at(sample, 'x1') + at(sample, 'x2')) / 2
-    expect([Number(x), Number(y), shape, fill]).toEqual([
-      middle,
-      at(sample, 'y1'),
-      symbols[2 * i]![5],
-      sample['stroke'],
-    ])
+    expect(Number(x)).toEqual(middle)
+    expect(Number(y)).toEqual(at(sample, 'y1'))
+    expect(shape).toEqual(symbols[2 * i]![5])
+    expect(fill).toEqual(sample['stroke'])
     const [label] = texts(`loss=${i}`)
-    expect([at(label, 'x') > at(sample, 'x2'), at(label, 'y') - at(sample, 'y2')]).toEqual([true, 5])
+    expect(at(label, 'x')).toBeGreaterThan(at(sample, 'x2'))
+    expect(at(label, 'y') - at(sample, 'y2')).toBe(5)
   }
   const legendLines = (number: number): number => plot(lines(number)).texts('loss=').length
   expect([1, 2].map(legendLines)).toEqual([0, 2])

@@ -27,7 +27,9 @@ test('the parameter with the most numbers goes to the right, or the one that was
     [4, '4', 3.9, 4.1],
   ])
   const ordered = plotData(shapeOf(['style', 'fanout'], true), groups, measure)!
-  expect([ordered.across, ordered.isNumeric, ordered.series.length]).toEqual(['style', false, 3])
+  expect(ordered.across).toBe('style')
+  expect(ordered.isNumeric).toBe(false)
+  expect(ordered.series).toHaveLength(3)
   expect(ordered.series[0]!.marks.map(({ x, label }) => [x, label])).toEqual([
     [0, 'push'],
     [1, 'pull'],
@@ -58,7 +60,8 @@ test('points, intervals and the numbers at the axes are on one scale', () => {
   const bars = numbers(/<path d="M[\d.]+ ([\d.]+)h10m-5 0V([\d.]+)/g)
   for (const [i, [from, to]] of bars.entries()) {
     const [, y] = [first, second, third][i]!
-    expect([from! - y!, y! - to!]).toEqual([expect.closeTo(pixels / 10, 0), expect.closeTo(pixels / 10, 0)])
+    expect(from! - y!).toEqual(expect.closeTo(pixels / 10, 0))
+    expect(y! - to!).toEqual(expect.closeTo(pixels / 10, 0))
   }
   expect(bars).toHaveLength(3)
   // Only the last point lacks runs.

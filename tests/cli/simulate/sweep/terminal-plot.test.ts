@@ -17,13 +17,16 @@ const labelsOf = (lines: readonly string[]): string[] => lines.slice(1, 10).map(
 
 test('the mean runs between the ends of its interval, on an axis from the lowest to the highest', () => {
   const lines = draw(rising, share)
-  expect([lines.length, lines[0], labelsOf(lines).join()]).toEqual([12, 'informed (%)', '80,,,,40,,,,0'])
+  expect(lines).toHaveLength(12)
+  expect(lines[0]).toBe('informed (%)')
+  expect(labelsOf(lines).join()).toBe('80,,,,40,,,,0')
   const column = (x: number): string =>
     lines
       .slice(1, 10)
       .map((row) => row[x] ?? ' ')
       .join('')
-  expect([column(10), column(66)]).toEqual(['    · ─ ·', '· ─ ·    '])
+  expect(column(10)).toBe('    · ─ ·')
+  expect(column(66)).toBe('· ─ ·    ')
   expect(lines[10]).toMatch(/^ {9}2 +fanout 10$/)
   expect(lines[11]).toMatch(/^ {9}── mean/)
 })
@@ -34,7 +37,8 @@ test.each([
   [200, 69],
 ])('in %i columns it is %i wide', (columns, width) => {
   const lines = draw(rising, share, columns)
-  expect([lines[10]!.length, lines[1]!.length + 1]).toEqual([width, width])
+  expect(lines[10]!.length).toEqual(width)
+  expect(lines[1]!.length + 1).toEqual(width)
 })
 
 test.each([
@@ -45,7 +49,8 @@ test.each([
     [1, 2].map((fanout) => groupOf({ fanout }, mean)),
     count,
   )
-  expect([lines[0], labelsOf(lines).filter(Boolean).join()]).toEqual(['messages', labels])
+  expect(lines[0]).toBe('messages')
+  expect(labelsOf(lines).filter(Boolean).join()).toEqual(labels)
   expect(lines.slice(1, 10).map((row) => /[─·]/.test(row))).toEqual(labelsOf(lines).map((_, row) => row === 4))
 })
 

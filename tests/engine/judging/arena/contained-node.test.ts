@@ -67,7 +67,8 @@ test('a protocol need not have every handler', () => {
   simulation.inject(1, 0, { type: 'x' })
   simulation.run()
   simulation.command(0, { type: 'x' })
-  expect([stops, simulation.now]).toEqual([[], 11])
+  expect(stops).toEqual([])
+  expect(simulation.now).toBe(11)
 })
 
 test('only what has really happened can be reported', () => {
@@ -80,7 +81,8 @@ test('a node that throws falls silent, and its error has the place in its file',
     host.report('true')
     throw new SubjectError(failure)
   })
-  expect([happens(), happens()]).toEqual([['10 report 0 true'], []])
+  expect(happens()).toEqual(['10 report 0 true'])
+  expect(happens()).toEqual([])
   expect(stops).toEqual(['10: TypeError: no, at peer.ts:31'])
   const { stack: _, ...placeless } = failure
   for (const [error, text] of [

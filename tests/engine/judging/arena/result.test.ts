@@ -154,6 +154,7 @@ test('who misses what a role needs comes after all others, and a role that nobod
 test('where no file can play, nobody wins', () => {
   const broken = { name: 'broken', isSample: false, role: undefined }
   const { tables, replays } = rankArena(game, [broken], [])
-  expect([tables[0]!.certainty, replays]).toEqual(['No file could play.', []])
+  expect(tables[0]!.certainty).toBe('No file could play.')
+  expect(replays).toEqual([])
   expect(tables[0]!.rows[0]).toMatchObject({ place: 1, problem: null })
 })

@@ -47,7 +47,8 @@ describe.each(['oldest-of-four', 'fixed-position'] as const)('with eviction %s, 
       run.clock.now += hour
       connect(run, newcomer)
       run.table.settleTests()
-      expect([isTried(run, old), isTried(run, newcomer)]).toEqual([true, false])
+      expect(isTried(run, old)).toBe(true)
+      expect(isTried(run, newcomer)).toBe(false)
     }
   })
 
@@ -57,10 +58,13 @@ describe.each(['oldest-of-four', 'fixed-position'] as const)('with eviction %s, 
     run.table.attempt(old)
     run.clock.now += collisionLimits.patience - 1
     run.table.settleTests()
-    expect([isTried(run, old), isTried(run, newcomer)]).toEqual([true, false])
+    expect(isTried(run, old)).toBe(true)
+    expect(isTried(run, newcomer)).toBe(false)
     run.clock.now += 1
     run.table.settleTests()
-    expect([isTried(run, old), isTried(run, newcomer), run.table.drawTest()]).toEqual([false, true, undefined])
+    expect(isTried(run, old)).toBe(false)
+    expect(isTried(run, newcomer)).toBe(true)
+    expect(run.table.drawTest()).toBeUndefined()
     checkTable(run.table)
   })
 })
@@ -71,7 +75,9 @@ test('who had a connection within four hours need not be tested: the newcomer st
   run.table.settleTests()
   run.clock.now += 10 * hour
   run.table.settleTests()
-  expect([isTried(run, old), isTried(run, newcomer), run.table.drawTest()]).toEqual([true, false, undefined])
+  expect(isTried(run, old)).toBe(true)
+  expect(isTried(run, newcomer)).toBe(false)
+  expect(run.table.drawTest()).toBeUndefined()
 })
 
 test('where nobody dials for forty minutes, the old one goes', () => {
@@ -81,7 +87,8 @@ test('where nobody dials for forty minutes, the old one goes', () => {
   expect(isTried(run, old)).toBe(true)
   run.clock.now += 1
   run.table.settleTests()
-  expect([isTried(run, old), isTried(run, newcomer)]).toEqual([false, true])
+  expect(isTried(run, old)).toBe(false)
+  expect(isTried(run, newcomer)).toBe(true)
 })
 
 test('no more than ten wait, and no one waits twice: an attacker has to wait for the tests', () => {
@@ -134,7 +141,9 @@ test('a newcomer takes a place that has become free, and forgets what it waits f
   run.clock.now += minute
   run.table.settleTests()
   // One of the two has the place; the other waited for somebody who has left, and stays in new.
-  expect([isTried(run, newcomer), isTried(run, third), isTried(run, old)]).toEqual([true, false, false])
+  expect(isTried(run, newcomer)).toBe(true)
+  expect(isTried(run, third)).toBe(false)
+  expect(isTried(run, old)).toBe(false)
   expect(run.table.drawTest()).toBeUndefined()
   checkTable(run.table)
 })

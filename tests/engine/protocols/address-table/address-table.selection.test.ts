@@ -60,9 +60,11 @@ describe('AddressTable.select, the choice between the tables', () => {
 
   test('is none where one is empty, or only new ones are asked for', () => {
     const run = tableUnderTest()
-    expect([run.table.select(), run.table.select({ newOnly: true })]).toEqual([undefined, undefined])
+    expect(run.table.select()).toBeUndefined()
+    expect(run.table.select({ newOnly: true })).toBeUndefined()
     const [tried] = connectAtRandom(run, 1)
-    expect([run.table.select({ outgoing: 8 }), run.table.select({ newOnly: true })]).toEqual([tried, undefined])
+    expect(run.table.select({ outgoing: 8 })).toEqual(tried)
+    expect(run.table.select({ newOnly: true })).toBeUndefined()
     const heard = trashEndpoint(run.random)
     run.table.add(heard, tried!, 0)
     for (let i = 0; i < 20; i++) expect(run.table.select({ newOnly: true })).toBe(heard)

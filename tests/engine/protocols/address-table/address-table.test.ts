@@ -38,7 +38,9 @@ describe('an address that is heard of', () => {
     clock.now = 10 * hour
     expect(table.add(some, source, 9 * hour)).toBe(true)
     expect(table.find(some)).toMatchObject({ endpoint: some, source, time: 7 * hour, attempts: 0, inTried: false })
-    expect([table.newCount, table.triedCount, table.size]).toEqual([1, 0, 1])
+    expect(table.newCount).toBe(1)
+    expect(table.triedCount).toBe(0)
+    expect(table.size).toBe(1)
   })
 
   test('is taken by its word when it speaks of itself', () => {
@@ -131,7 +133,8 @@ describe('an address that a connection succeeded with', () => {
     })
     run.table.good(some)
     expect(run.table.add(some, source, 2 * hour)).toBe(false)
-    expect([run.table.newCount, run.table.triedCount]).toEqual([0, 1])
+    expect(run.table.newCount).toBe(0)
+    expect(run.table.triedCount).toBe(1)
     checkTable(run.table)
   })
 
@@ -147,7 +150,8 @@ describe('an address that a connection succeeded with', () => {
     table.good(some)
     table.attempt(some)
     table.connected(some)
-    expect([table.size, table.find(some)]).toEqual([0, undefined])
+    expect(table.size).toBe(0)
+    expect(table.find(some)).toBeUndefined()
   })
 
   test('is made fresh while the connection lasts, in steps of twenty minutes', () => {
@@ -172,7 +176,9 @@ describe('a full bucket', () => {
       const newcomer = randomEndpoint(run.random, 8333)
       connect(run, newcomer)
       const left = addresses.filter((address) => !run.table.find(address)!.inTried)
-      expect([run.table.triedCount, run.table.newCount, left.length]).toEqual([8, 1, 1])
+      expect(run.table.triedCount).toBe(8)
+      expect(run.table.newCount).toBe(1)
+      expect(left).toHaveLength(1)
       // Three of eight are younger than the oldest of four, whichever four.
       expect(addresses.indexOf(left[0]!)).toBeLessThan(5)
       checkTable(run.table)
@@ -212,7 +218,8 @@ describe('a full bucket', () => {
     for (const [i, address] of addresses.entries()) run.table.add(address, address, i - day)
     run.table.add(randomEndpoint(run.random, 8333), source, 0)
     const gone = addresses.filter((address) => run.table.find(address) === undefined)
-    expect([gone.length, run.table.newCount]).toEqual([1, 8])
+    expect(gone).toHaveLength(1)
+    expect(run.table.newCount).toBe(8)
     expect(addresses.indexOf(gone[0]!)).toBeLessThan(5)
   })
 
@@ -272,18 +279,20 @@ test('terrible is who was not seen for long, came from the future, or failed too
   const entry = { endpoint: some, source, time: now, ...never, inTried: false, newBuckets: [] }
   const terrible = (change: object): boolean => isTerrible({ ...entry, ...change }, now, 30 * day)
   expect(terrible({})).toBe(false)
-  expect([terrible({ time: now - 30 * day }), terrible({ time: now - 30 * day - 1 })]).toEqual([false, true])
-  expect([terrible({ time: now + 10 * minute }), terrible({ time: now + 10 * minute + 1 })]).toEqual([false, true])
-  expect([terrible({ attempts: 2 }), terrible({ attempts: 3 })]).toEqual([false, true])
+  expect(terrible({ time: now - 30 * day })).toBe(false)
+  expect(terrible({ time: now - 30 * day - 1 })).toBe(true)
+  expect(terrible({ time: now + 10 * minute })).toBe(false)
+  expect(terrible({ time: now + 10 * minute + 1 })).toBe(true)
+  expect(terrible({ attempts: 2 })).toBe(false)
+  expect(terrible({ attempts: 3 })).toBe(true)
   const succeeded = { lastSuccess: now - 7 * day - 1 }
-  expect([terrible({ ...succeeded, attempts: 9 }), terrible({ ...succeeded, attempts: 10 })]).toEqual([false, true])
+  expect(terrible({ ...succeeded, attempts: 9 })).toBe(false)
+  expect(terrible({ ...succeeded, attempts: 10 })).toBe(true)
   expect(terrible({ lastSuccess: now - 7 * day, attempts: 10 })).toBe(false)
   // A try of the last minute may still succeed.
   const old = { time: now - 40 * day }
-  expect([terrible({ ...old, lastTry: now - minute }), terrible({ ...old, lastTry: now - minute - 1 })]).toEqual([
-    false,
-    true,
-  ])
+  expect(terrible({ ...old, lastTry: now - minute })).toBe(false)
+  expect(terrible({ ...old, lastTry: now - minute - 1 })).toBe(true)
 })
 
 describe('a group of addresses', () => {
@@ -325,7 +334,9 @@ describe('a restart', () => {
     run.table.attempt(first)
     const { table } = restarted(run)
     expect(contents(table)).toEqual(contents(run.table))
-    expect([table.key, table.find(first)!.lastTry, table.find(first)!.attempts]).toEqual([run.table.key, undefined, 1])
+    expect(table.key).toEqual(run.table.key)
+    expect(table.find(first)!.lastTry).toBeUndefined()
+    expect(table.find(first)!.attempts).toBe(1)
     checkTable(table)
   })
 

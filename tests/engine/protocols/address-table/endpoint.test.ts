@@ -28,11 +28,9 @@ describe('an endpoint', () => {
         expect(formatEndpoint(endpoint)).toBe(text)
         const [a, b, c, d] = octets
         expect(hostOf(endpoint)).toBe(((a * 256 + b) * 256 + c) * 256 + d)
-        expect([portOf(endpoint), groupOf(endpoint), subnetOf(endpoint)]).toEqual([
-          port,
-          a * 256 + b,
-          (a * 256 + b) * 256 + c,
-        ])
+        expect(portOf(endpoint)).toEqual(port)
+        expect(groupOf(endpoint)).toEqual(a * 256 + b)
+        expect(subnetOf(endpoint)).toEqual((a * 256 + b) * 256 + c)
         expect(pack(hostOf(endpoint), portOf(endpoint))).toBe(endpoint)
         expect(Number.isSafeInteger(endpoint) && endpoint < 2 ** 48).toBe(true)
       }),
@@ -116,7 +114,9 @@ test('a random endpoint is routable and has the port', () => {
   const random = deriveStream(1, 'endpoints')
   for (let i = 0; i < 1000; i++) {
     const endpoint = randomEndpoint(random, 8333)
-    expect([isRoutable(endpoint), portOf(endpoint), hostOf(endpoint) < 224 * 2 ** 24]).toEqual([true, 8333, true])
+    expect(isRoutable(endpoint)).toBe(true)
+    expect(portOf(endpoint)).toBe(8333)
+    expect(hostOf(endpoint)).toBeLessThan(224 * 2 ** 24)
   }
 })
 

@@ -230,7 +230,8 @@ describe('traffic', () => {
       },
     })
     expect(periodsUntilSame(run)).toBeLessThan(20)
-    expect([ranges, entries]).toEqual([16, 32])
+    expect(ranges).toBe(16)
+    expect(entries).toBe(32)
     expect(run.nodes[1]!.entries.length).toBe(3000)
   })
 })

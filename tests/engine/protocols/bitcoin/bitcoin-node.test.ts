@@ -99,7 +99,8 @@ test('of the addresses of one group a node connects to one, however many it know
   for (const each of strangers) run.nodes[0]!.table.add(each, each, 0)
   run.simulation.runUntil(10 * minute)
   const groups = peersOf(run, 0, 'full-relay').map(groupOf)
-  expect([groups.length, new Set(groups).size]).toEqual([3, 3])
+  expect(groups).toHaveLength(3)
+  expect(new Set(groups).size).toBe(3)
 })
 
 describe('a restart', () => {
@@ -117,7 +118,8 @@ describe('a restart', () => {
     expect(run.nodes[0]).not.toBe(before)
     run.simulation.runUntil(7 * minute)
     const peers = peersOf(run, 0, 'full-relay')
-    expect([peers.length, known.has(peers[0]!)]).toEqual([8, true])
+    expect(peers).toHaveLength(8)
+    expect(known.has(peers[0]!)).toBe(true)
   })
 
   test('after a crash has what was saved, at most fifteen minutes ago', () => {

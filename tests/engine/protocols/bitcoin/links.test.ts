@@ -81,10 +81,8 @@ describe('an access line', () => {
     say(simulation, 0, 1, piece(10), piece(20))
     simulation.run()
     const bytes = wire(piece(10)) + wire(piece(20))
-    expect([simulation.bytes(0), simulation.bytes(1)]).toEqual([
-      { sent: bytes, received: 0 },
-      { sent: 0, received: bytes },
-    ])
+    expect(simulation.bytes(0)).toEqual({ sent: bytes, received: 0 })
+    expect(simulation.bytes(1)).toEqual({ sent: 0, received: bytes })
   })
 
   test('changes nothing where nothing holds packets up', () => {

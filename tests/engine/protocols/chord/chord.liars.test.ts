@@ -124,7 +124,8 @@ describe('a third of the nodes lie, and lookups of the others find the owner amo
       lookup(network, from, keys[0]!)
       if (attempts.length === 0) continue
       deceptions++
-      expect([attempts.length, new Set(attempts).size], 'one request, in two attempts').toEqual([2, 1])
+      expect(attempts, 'one request, in two attempts').toHaveLength(2)
+      expect(new Set(attempts).size, 'one request, in two attempts').toBe(1)
     }
     expect(deceptions).toBeGreaterThan(5)
   })

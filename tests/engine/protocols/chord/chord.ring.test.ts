@@ -58,12 +58,11 @@ describe('on the ring', () => {
       expect(isStrictlyBetween(id!, after!, before!)).toBe(expected)
     })
     const [id, other] = [Uint8Array.of(7), Uint8Array.of(9)]
-    expect([isStrictlyBetween(id, id, other), isStrictlyBetween(other, id, other)]).toEqual([false, false])
-    expect([isBetween(id, id, id), isStrictlyBetween(id, id, id), isStrictlyBetween(other, id, id)]).toEqual([
-      true,
-      false,
-      true,
-    ])
+    expect(isStrictlyBetween(id, id, other)).toBe(false)
+    expect(isStrictlyBetween(other, id, other)).toBe(false)
+    expect(isBetween(id, id, id)).toBe(true)
+    expect(isStrictlyBetween(id, id, id)).toBe(false)
+    expect(isStrictlyBetween(other, id, id)).toBe(true)
   })
 
   test('adding a power of two goes so far clockwise, and over the end to the beginning', () => {

@@ -49,5 +49,9 @@ test('outbound peers are fewer than the smallest mesh, and at most half of the u
     while (isAllowed(dOut + 1)) dOut++
     return dOut
   }
-  expect([most(8, 5), most(8, 3), most(9, 9), most(8, 1), most(8, 0)]).toEqual([4, 2, 4, 0, 0])
+  expect(most(8, 5)).toBe(4)
+  expect(most(8, 3)).toBe(2)
+  expect(most(9, 9)).toBe(4)
+  expect(most(8, 1)).toBe(0)
+  expect(most(8, 0)).toBe(0)
 })

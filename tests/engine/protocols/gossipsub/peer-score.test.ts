@@ -8,26 +8,34 @@ const day = 86_400_000
 describe('a score', () => {
   test('is 0 for a stranger, and moves with what the peer did', () => {
     const scores = new PeerScores()
-    expect([scores.of(1, 0), scores.isGraylisted(1, 0)]).toEqual([0, false])
+    expect(scores.of(1, 0)).toBe(0)
+    expect(scores.isGraylisted(1, 0)).toBe(false)
     scores.reward(1, 30, 0)
     scores.penalize(1, 50, 0)
     scores.penalize(2, 1, 0)
-    expect([scores.of(1, 0), scores.of(2, 0), scores.of(3, 0)]).toEqual([-20, -1, 0])
+    expect(scores.of(1, 0)).toBe(-20)
+    expect(scores.of(2, 0)).toBe(-1)
+    expect(scores.of(3, 0)).toBe(0)
   })
 
   test('fades once in each interval, towards 0 from both sides, and is 0 in the end', () => {
     const scores = new PeerScores({ decay: 0.5 })
     scores.penalize(1, 80, 0)
     scores.reward(2, 80, 0)
-    expect([scores.of(1, 999), scores.of(1, 1000), scores.of(1, 2999), scores.of(2, 2000)]).toEqual([-80, -40, -20, 20])
-    expect([scores.of(1, 12 * second), scores.of(1, 13 * second)]).toEqual([-80 / 4096, 0])
+    expect(scores.of(1, 999)).toBe(-80)
+    expect(scores.of(1, 1000)).toBe(-40)
+    expect(scores.of(1, 2999)).toBe(-20)
+    expect(scores.of(2, 2000)).toBe(20)
+    expect(scores.of(1, 12 * second)).toEqual(-80 / 4096)
+    expect(scores.of(1, 13 * second)).toBe(0)
   })
 
   test('fades on the hour, not from the deed: two peers judged in one interval fade together', () => {
     const scores = new PeerScores({ decay: 0.5 })
     scores.penalize(1, 8, 10)
     scores.penalize(2, 8, 990)
-    expect([scores.of(1, 1000), scores.of(2, 1000)]).toEqual([-4, -4])
+    expect(scores.of(1, 1000)).toBe(-4)
+    expect(scores.of(2, 1000)).toBe(-4)
   })
 
   test('is the same to the last bit, whoever looked at it when', () => {
@@ -53,7 +61,8 @@ describe('a score', () => {
     const scores = new PeerScores({ cap: 50, decay: 1 })
     for (let i = 0; i < 1000; i++) scores.reward(1, 10, i)
     expect(scores.of(1, 1000)).toBe(50)
-    expect([scores.penalize(1, 149, 1000), scores.penalize(1, 1, 1000)]).toEqual([false, true])
+    expect(scores.penalize(1, 149, 1000)).toBe(false)
+    expect(scores.penalize(1, 1, 1000)).toBe(true)
   })
 })
 
@@ -61,7 +70,8 @@ describe('the graylist', () => {
   test('keeps who goes on for as long as that, where offences on it count', () => {
     const out = [false, true].map((countsOnGraylist) => {
       const scores = new PeerScores({ decay: 0.5, graylistAt: -100, countsOnGraylist })
-      expect([scores.penalize(1, 100, 0), scores.penalize(1, 700, 0)]).toEqual([true, false])
+      expect(scores.penalize(1, 100, 0)).toBe(true)
+      expect(scores.penalize(1, 700, 0)).toBe(false)
       return [1000, 2000, 3000, 4000].filter((now) => scores.isGraylisted(1, now)).length
     })
     expect(out).toEqual([0, 3])
@@ -87,7 +97,8 @@ describe('the graylist', () => {
     const verdicts = [0, 1, 2, 3, 4].map((weeks) => scores.penalize(1, 20, weeks * 7 * day))
     expect(verdicts).toEqual([false, false, false, false, true])
     const banned = 28 * day
-    expect([scores.isGraylisted(1, banned + day - 1), scores.isGraylisted(1, banned + day)]).toEqual([true, false])
+    expect(scores.isGraylisted(1, banned + day - 1)).toBe(true)
+    expect(scores.isGraylisted(1, banned + day)).toBe(false)
     expect(scores.of(1, banned + day)).toBe(0)
     scores.reward(1, 1000, banned + day)
     expect(scores.of(1, banned + day)).toBe(0)
@@ -97,11 +108,9 @@ describe('the graylist', () => {
     const scores = new PeerScores({ graylistFor: 10 * second })
     scores.penalize(1, 100, 0)
     scores.reward(1, 100, 0)
-    expect([scores.penalize(1, 500, 0), scores.of(1, 0), scores.isGraylisted(1, 10 * second)]).toEqual([
-      false,
-      0,
-      false,
-    ])
+    expect(scores.penalize(1, 500, 0)).toBe(false)
+    expect(scores.of(1, 0)).toBe(0)
+    expect(scores.isGraylisted(1, 10 * second)).toBe(false)
   })
 
   test('catches who strikes fast and rests if the decay is slow, and not if it is fast', () => {
@@ -110,7 +119,8 @@ describe('the graylist', () => {
       // An offence, then half a minute of peace, again and again.
       return Array.from({ length: 20 }, (_, i) => scores.penalize(1, 40, i * 30 * second)).includes(true)
     }
-    expect([strikes(0.99), strikes(0.8)]).toEqual([true, false])
+    expect(strikes(0.99)).toBe(true)
+    expect(strikes(0.8)).toBe(false)
   })
 })
 
@@ -121,7 +131,10 @@ describe('the memory', () => {
     scores.penalize(2, 50, 0)
     scores.reward(3, 2, 0)
     for (let stranger = 10; stranger < 100; stranger++) scores.penalize(stranger, 1, 0)
-    expect([scores.peers, scores.isGraylisted(1, 0), scores.of(2, 0), scores.of(3, 0)]).toEqual([3, true, -50, 0])
+    expect(scores.peers).toBe(3)
+    expect(scores.isGraylisted(1, 0)).toBe(true)
+    expect(scores.of(2, 0)).toBe(-50)
+    expect(scores.of(3, 0)).toBe(0)
   })
 })
 
@@ -129,7 +142,8 @@ test('a ban is remembered, though the score begins anew at 0', () => {
   const scores = new PeerScores({ ...bitcoinMisbehaviour, maxPeers: 2 })
   scores.penalize(1, 100, 0)
   for (let stranger = 10; stranger < 20; stranger++) scores.penalize(stranger, 50, 0)
-  expect([scores.of(1, 0), scores.isGraylisted(1, 0)]).toEqual([0, true])
+  expect(scores.of(1, 0)).toBe(0)
+  expect(scores.isGraylisted(1, 0)).toBe(true)
 })
 
 describe('scores refuse', () => {

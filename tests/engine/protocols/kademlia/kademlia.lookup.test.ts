@@ -30,7 +30,8 @@ describe('a lookup', () => {
     expect(lookup.next()).toEqual([])
     lookup.answered(ranked[20]!, [])
     expect(ranks(lookup.next())).toEqual([30])
-    expect([lookup.asked, lookup.isOver]).toEqual([3, false])
+    expect(lookup.asked).toBe(3)
+    expect(lookup.isOver).toBe(false)
   })
 
   test('asks next who is closest now', () => {
@@ -47,7 +48,9 @@ describe('a lookup', () => {
     lookup.answered(ranked[6]!, those(7, 6, 5))
     expect(ranks(lookup.next())).toEqual([7])
     lookup.answered(ranked[7]!, those(5, 6))
-    expect([lookup.next(), lookup.isOver, ranks(lookup.closest)]).toEqual([[], true, [5, 6, 7]])
+    expect(lookup.next()).toEqual([])
+    expect(lookup.isOver).toBe(true)
+    expect(ranks(lookup.closest)).toEqual([5, 6, 7])
   })
 
   test('does not ask who is farther than k others that are there', () => {
@@ -55,7 +58,8 @@ describe('a lookup', () => {
     expect(ranks(lookup.next())).toEqual([1, 2])
     lookup.answered(ranked[1]!, [])
     lookup.answered(ranked[2]!, [])
-    expect([lookup.next(), lookup.isOver]).toEqual([[], true])
+    expect(lookup.next()).toEqual([])
+    expect(lookup.isOver).toBe(true)
   })
 
   test('does without those that fail: the next closest take their places', () => {
@@ -65,7 +69,9 @@ describe('a lookup', () => {
     expect(ranks(lookup.next())).toEqual([3])
     lookup.answered(ranked[2]!, [])
     lookup.failed(ranked[3]!)
-    expect([lookup.isOver, ranks(lookup.closest), lookup.asked]).toEqual([true, [2], 3])
+    expect(lookup.isOver).toBe(true)
+    expect(ranks(lookup.closest)).toEqual([2])
+    expect(lookup.asked).toBe(3)
   })
 
   test('does not wait for those that closer ones have put out of the k closest', () => {
@@ -76,7 +82,8 @@ describe('a lookup', () => {
     lookup.answered(ranked[1]!, [])
     lookup.next()
     lookup.answered(ranked[2]!, [])
-    expect([lookup.isOver, ranks(lookup.closest)]).toEqual([true, [1, 2]])
+    expect(lookup.isOver).toBe(true)
+    expect(ranks(lookup.closest)).toEqual([1, 2])
     lookup.answered(ranked[50]!, those(0))
     expect(lookup.isOver).toBe(false)
   })
@@ -95,7 +102,10 @@ describe('a lookup', () => {
 
   test('that knows nobody is over at once, and found nothing', () => {
     const lookup = new IterativeLookup(target, [])
-    expect([lookup.next(), lookup.isOver, lookup.closest, lookup.hops]).toEqual([[], true, [], 0])
+    expect(lookup.next()).toEqual([])
+    expect(lookup.isOver).toBe(true)
+    expect(lookup.closest).toEqual([])
+    expect(lookup.hops).toBe(0)
   })
 
   test('counts the hops to the closest that answered', () => {
@@ -108,7 +118,8 @@ describe('a lookup', () => {
     lookup.answered(ranked[20]!, those(3))
     lookup.next()
     lookup.failed(ranked[3]!)
-    expect([lookup.hops, ranks(lookup.closest)]).toEqual([2, [20, 40]])
+    expect(lookup.hops).toBe(2)
+    expect(ranks(lookup.closest)).toEqual([20, 40])
   })
 
   test('takes the same id at two addresses for two contacts: a liar cannot hide the true one', () => {
@@ -131,7 +142,8 @@ describe('a lookup', () => {
     for (let chosen = lookup.next(); chosen.length > 0 && lookup.asked < 100; chosen = lookup.next()) {
       for (const contact of chosen) lookup.answered(contact, [closer(), closer(), closer()])
     }
-    expect([lookup.asked, lookup.isOver]).toEqual([30, true])
+    expect(lookup.asked).toBe(30)
+    expect(lookup.isOver).toBe(true)
   })
 
   test('is told only of those whom it asked, and once', () => {

@@ -288,7 +288,8 @@ describe('a value', () => {
   test('that has expired makes place for another', () => {
     const network = quiet({ size: 3, maxRecords: 1, republishInterval: 1000 * hour })
     const put = (byte: number): unknown => network.do(1, { type: 'put', value: Uint8Array.of(byte) }).detail['stored']
-    expect([put(1), put(2)]).toEqual([2, 0])
+    expect(put(1)).toBe(2)
+    expect(put(2)).toBe(0)
     network.simulation.runUntil(49 * hour)
     expect(put(3)).toBe(2)
   })
@@ -348,9 +349,12 @@ describe('expiring records', () => {
     const records = new ExpiringRecords<string>(10)
     records.set(song, 1, 'a', 100)
     records.set(song, 2, 'b', 200)
-    expect([records.get(song, 99), records.get(song, 100), records.get(song, 200)]).toEqual([['a', 'b'], ['b'], []])
+    expect(records.get(song, 99)).toEqual(['a', 'b'])
+    expect(records.get(song, 100)).toEqual(['b'])
+    expect(records.get(song, 200)).toEqual([])
     records.set(song, 1, 'c', 300)
-    expect([records.get(song, 250), records.size]).toEqual([['c'], 2])
+    expect(records.get(song, 250)).toEqual(['c'])
+    expect(records.size).toBe(2)
     expect(records.get(idOf('other'), 0)).toEqual([])
   })
 
@@ -366,7 +370,8 @@ describe('expiring records', () => {
     expect(records.set(idOf('other'), 1, 'b', 100)).toBe(true)
     expect(records.set(song, 2, 'c', 100)).toBe(false)
     expect(records.set(song, 1, 'd', 200)).toBe(true)
-    expect([records.size, records.get(song, 0)]).toEqual([2, ['d']])
+    expect(records.size).toBe(2)
+    expect(records.get(song, 0)).toEqual(['d'])
   })
 
   test('make room when they are pruned', () => {
@@ -376,8 +381,10 @@ describe('expiring records', () => {
     records.prune(99)
     expect(records.size).toBe(2)
     records.prune(100)
-    expect([records.size, records.get(song, 0)]).toEqual([1, ['b']])
+    expect(records.size).toBe(1)
+    expect(records.get(song, 0)).toEqual(['b'])
     records.prune(1000)
-    expect([records.size, records.set(song, 3, 'c', 2000)]).toEqual([0, true])
+    expect(records.size).toBe(0)
+    expect(records.set(song, 3, 'c', 2000)).toBe(true)
   })
 })

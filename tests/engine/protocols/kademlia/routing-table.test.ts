@@ -36,7 +36,8 @@ describe('a k-bucket', () => {
 
   test('has room again when one is removed, at the end', () => {
     const bucket = bucketOf(1, 2, 3)
-    expect([bucket.remove(contact(2)), bucket.remove(contact(2))]).toEqual([true, false])
+    expect(bucket.remove(contact(2))).toBe(true)
+    expect(bucket.remove(contact(2))).toBe(false)
     expect(bucket.seen(contact(4), 9)).toBeUndefined()
     expect(addresses(bucket.contacts)).toEqual([1, 3, 4])
   })
@@ -114,7 +115,9 @@ describe('a routing table', () => {
 
   test('knows nobody at first, and says so', () => {
     const table = new RoutingTable(idOf('self'))
-    expect([table.closest(idOf('x'), 20), table.bucket(0), table.depth]).toEqual([[], [], 0])
+    expect(table.closest(idOf('x'), 20)).toEqual([])
+    expect(table.bucket(0)).toEqual([])
+    expect(table.depth).toBe(0)
     expect(table.remove(contact(1))).toBe(false)
   })
 

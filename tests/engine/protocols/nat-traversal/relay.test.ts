@@ -197,7 +197,8 @@ describe('a circuit', () => {
     }
     kibibyte(alice, 'bob', 120)
     kibibyte(bob, 'alice', 120)
-    expect([run.reportsOf(bob, 'heard').length, run.reportsOf(alice, 'heard').length]).toEqual([120, 120])
+    expect(run.reportsOf(bob, 'heard')).toHaveLength(120)
+    expect(run.reportsOf(alice, 'heard')).toHaveLength(120)
     kibibyte(alice, 'bob', 8)
     expect(run.reportsOf(relay, 'circuit-closed').map(({ detail }) => detail['reason'])).toEqual(['bytes'])
     expect(run.reportsOf(bob, 'heard').length).toBeLessThan(128)
@@ -211,7 +212,8 @@ describe('a circuit', () => {
     run.simulation.restart(relay)
     run.tell(alice, { type: 'say', peer: 'bob', payload: 1 })
     run.simulation.runUntil(run.simulation.now + 1000)
-    expect([run.reportsOf(alice, 'closed').length, run.reportsOf(bob, 'closed').length]).toEqual([1, 0])
+    expect(run.reportsOf(alice, 'closed')).toHaveLength(1)
+    expect(run.reportsOf(bob, 'closed')).toHaveLength(0)
   })
 
   test('is opened once for a request that comes twice', () => {

@@ -100,7 +100,8 @@ describe('discovery', () => {
     simulation.restart(client)
     simulation.run()
     const [once, again, ...more] = reportsOf(client, 'nat-discovered')
-    expect([again!.detail, more]).toEqual([once!.detail, []])
+    expect(again!.detail).toEqual(once!.detail)
+    expect(more).toEqual([])
   })
 
   test('gets the same result where one packet in twenty is lost, by asking again', () => {

@@ -28,7 +28,8 @@ test('each hop opens its own layer and no other, up to a question that fills its
       let cell = wrap(text, site, path)
       expect(cell.length).toBe(cellBytes)
       for (const [i, hop] of path.entries()) {
-        expect([publicKeyOf(cell), nonceOf(cell)]).toEqual([hop.publicKey, hop.nonce])
+        expect(publicKeyOf(cell)).toEqual(hop.publicKey)
+        expect(nonceOf(cell)).toEqual(hop.nonce)
         expect(peel(cell, hops[(i + 1) % 3]!.secret)).toBeNull()
         const { command, address, inside } = peel(cell, hop.secret)!
         const next = path[i + 1]

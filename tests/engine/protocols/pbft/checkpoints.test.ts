@@ -19,7 +19,8 @@ test('a replica votes after each interval, and not in between', () => {
   expect([0, 1, interval - 1, interval + 1].map((length) => at(0).voteFor(logOf(length)))).toEqual(
     Array(4).fill(undefined),
   )
-  expect([vote(0).sequence, vote(0, 3 * interval).sequence]).toEqual([interval, 3 * interval])
+  expect(vote(0).sequence).toEqual(interval)
+  expect(vote(0, 3 * interval).sequence).toEqual(3 * interval)
 })
 
 test('a checkpoint is stable with the third of four equal votes, and settles what came up to it', () => {
@@ -34,7 +35,9 @@ test('a checkpoint is stable with the third of four equal votes, and settles wha
   expect(own.hear({ ...vote(2), sequence: interval + 1 }, replicas[2]!, before)).toBe(before)
   const { accepted, prepared, checkpoint, log } = own.hear(vote(3), replicas[3]!, before)
   expect([accepted, prepared]).toEqual(Array(2).fill([interval + 1, 2 * interval, 2 * interval + 1].map(entry)))
-  expect([checkpoint.sequence, checkpoint.digest, log]).toEqual([interval, vote(0).digest, before.log])
+  expect(checkpoint.sequence).toEqual(interval)
+  expect(checkpoint.digest).toEqual(vote(0).digest)
+  expect(log).toEqual(before.log)
   expect(checkpoint.signatures.map(({ replica }) => replica)).toEqual([0, 1, 3])
 })
 

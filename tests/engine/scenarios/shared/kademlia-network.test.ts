@@ -286,9 +286,11 @@ describe('a full bucket', () => {
     const pings: [number, number][] = []
     network.simulation.observe({ onSend: (_t, from, to, { type }) => type === 'ping' && pings.push([from, to]) })
     meet(first)
-    expect([pings, known(network)]).toEqual([[], [first]])
+    expect(pings).toEqual([])
+    expect(known(network)).toEqual([first])
     meet(second)
-    expect([pings, known(network)]).toEqual([[[0, first]], [first]])
+    expect(pings).toEqual([[0, first]])
+    expect(known(network)).toEqual([first])
   })
 
   test('gives the place of one that does not answer to the newcomer, though it answered before', () => {

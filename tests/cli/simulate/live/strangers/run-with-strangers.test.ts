@@ -109,7 +109,9 @@ test('fields of a protobuf come back, and what is cut off is refused', () => {
     [300, 0],
   ])
   const fields = new Fields(bytes)
-  expect([fields.number(1), fields.number(300), fields.number(7)]).toEqual([2 ** 40 + 5, 0, 0])
+  expect(fields.number(1)).toEqual(2 ** 40 + 5)
+  expect(fields.number(300)).toBe(0)
+  expect(fields.number(7)).toBe(0)
   expect(fields.all(2)).toEqual([new TextEncoder().encode('é'), Uint8Array.of(0, 255)])
   for (let length = 1; length < bytes.length; length++) {
     // It may end between two fields.

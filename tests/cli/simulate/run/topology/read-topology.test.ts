@@ -214,11 +214,9 @@ test('a run gets the size, the links and the latencies of the file; other links 
   const { spec, adapt } = onNetwork({ scenario: 'gossip', seed: 1, parameters: { loss: 0.5 } }, network)
   expect(spec).toEqual({ scenario: 'gossip', seed: 1, parameters: { loss: 0.5, size: 3, topology: 'ring' } })
   const { topology, latency } = adapt({ latency: constantLatency(9) } as NetworkOptions)
-  expect([topology, latency!.micros(0, 1, () => 0), latency!.micros(1, 0, () => 0)]).toEqual([
-    network.topology,
-    5000,
-    9000,
-  ])
+  expect(topology).toEqual(network.topology)
+  expect(latency!.micros(0, 1, () => 0)).toBe(5000)
+  expect(latency!.micros(1, 0, () => 0)).toBe(9000)
   expect(adapt({} as NetworkOptions)).toEqual({ topology })
   expect(await refusalOf(() => readTopology(join(newFolder(), 'gone')))).toMatch(/^2 .*gone cannot be read: ENOENT/)
 })
