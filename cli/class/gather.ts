@@ -48,10 +48,10 @@ export interface GatheringOptions extends Pick<ClassTerms, 'due' | 'late' | 'any
 }
 
 /** Finds the submissions in a platform's download, reads what they have for the labs, and gives them to their students. */
-export function gather(path: string, options: GatheringOptions): Gathered {
+export async function gather(path: string, options: GatheringOptions): Promise<Gathered> {
   const { manifests: asked, isNamed, roster, due, late, zone, order, now, anyway, earlier } = options
   const people = roster ?? null
-  const found = findSubmissions(path, { manifests: asked, people })
+  const found = await findSubmissions(path, { manifests: asked, people })
   if (found.submissions.length === 0) {
     throw new WrongUse(
       `There are no submissions in ${path}.`,
@@ -62,11 +62,12 @@ export function gather(path: string, options: GatheringOptions): Gathered {
   const others = new Set(roster?.others.map(({ id }) => id))
   const isOther = ({ name }: Submission): boolean => matches?.owners.get(name)?.every((id) => others.has(id)) === true
   const submissions = found.submissions.filter((submission) => !isOther(submission))
-  const all = submissions.flatMap((submission) =>
-    readHandIns(submission, asked, matches?.files.get(submission.name)).map((handIn) =>
-      withPlatformTime(handIn, submission, { zone, order }),
-    ),
-  )
+  const all: HandIn[] = []
+  // One at a time, so that only one submission's archives are in memory.
+  for (const submission of submissions) {
+    const handIns = await readHandIns(submission, asked, matches?.files.get(submission.name))
+    all.push(...handIns.map((handIn) => withPlatformTime(handIn, submission, { zone, order })))
+  }
   const earlierOwners = new Map(earlier?.terms.owners)
   const ownersOf = (name: string): readonly string[] => matches?.owners.get(name) ?? earlierOwners.get(name) ?? [name]
   const earlierWork = (earlier?.handIns ?? []).filter(({ lab }) => asked.some(({ id }) => id === lab))

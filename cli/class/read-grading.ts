@@ -33,7 +33,7 @@ export interface ClassPlan extends Gathered, Pick<ClassTerms, 'judgedBy' | 'aske
  *
  * @param now in ms since 1970
  */
-export function readGrading(typed: GradingRequest, now = Date.now()): ClassPlan {
+export async function readGrading(typed: GradingRequest, now = Date.now()): Promise<ClassPlan> {
   const { out = '', dryRun = false, replaceGrades = false, anyway } = typed
   if (out === '' && !dryRun) throw new WrongUse('A class needs a folder for its results.', 'For example: --out marks')
   const shard = readShard(typed.shard)
@@ -61,7 +61,7 @@ export function readGrading(typed: GradingRequest, now = Date.now()): ClassPlan 
   }
   const secret = key === undefined ? undefined : readKey(key)
   const isNamed = request.labs !== undefined
-  const gathered = gather(resolve(request.submissions), {
+  const gathered = await gather(resolve(request.submissions), {
     ...{ manifests, isNamed, roster, due, late, zone, order, now, earlier },
     ...(anyway === undefined ? {} : { anyway }),
   })

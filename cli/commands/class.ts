@@ -113,7 +113,7 @@ function gradeCommand(context: Context): Command {
     .action(async (submissions: string, options: Omit<GradingRequest, 'submissions'>) => {
       const { gradeClass } = await import('../class/grade-class.ts')
       const { readGrading } = await import('../class/read-grading.ts')
-      await gradeClass(context, readGrading({ ...options, submissions }))
+      await gradeClass(context, await readGrading({ ...options, submissions }))
     })
 }
 

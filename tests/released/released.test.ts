@@ -66,7 +66,7 @@ describe.each(releases.map(({ name }) => name))('of the release %s', (release) =
       parse(read('marks/gradebook.csv'), { columns: true }) as { readonly id: string; readonly score: string }[]
     const before = scores()
     const silent = new Output(new Writable({ write: (_chunk, _encoding, done) => done() }), true)
-    const plan = readGrading({
+    const plan = await readGrading({
       submissions: join(folder, 'class-in'),
       out: join(folder, 'marks'),
       key: join(folder, 'class.key'),

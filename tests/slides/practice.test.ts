@@ -43,16 +43,16 @@ const works = fc
   ) as fc.Arbitrary<FilesByLab>
 
 describe('a download', () => {
-  test('has every file where the grader of a class looks for it, and can be loaded back in', () => {
+  test('has every file where the grader of a class looks for it, and can be loaded back in', async () => {
     let count = 0
-    fc.assert(
-      fc.property(works, (labs) => {
+    await fc.assert(
+      fc.asyncProperty(works, async (labs) => {
         const archive = pack(labs)
         const submission = `${count++}`
         extract(archive, submission)
         for (const [lab, files] of Object.entries(labs)) {
           const root = diskFolder(join(folder, submission))
-          const [handIn] = readHandIns({ name: submission, root }, [findManifest(lab)])
+          const [handIn] = await readHandIns({ name: submission, root }, [findManifest(lab)])
           expect(Object.fromEntries(handIn!.files.map((file) => [file.path, file.text]))).toEqual(files)
         }
         expect(unpack('all.zip', archive, manifests)).toEqual(labs)

@@ -53,13 +53,13 @@ export function isArchive({ name, kind }: Entry): boolean {
 }
 
 /** An archive as a folder. Throws where it cannot be read. */
-export function opened(archive: Entry): Entry {
+export async function opened(archive: Entry): Promise<Entry> {
   return unpacked(archive.name, archive.read(archive.name, archiveLimits.bytes).bytes)
 }
 
 /** What an archive has in it, as {@link opened}. */
-export function unpacked(name: string, archive: Uint8Array): Entry {
-  return madeFolder(name.replace(/\.zip$/i, ''), entriesOf(readZip(archive, archiveLimits.files), 0))
+export async function unpacked(name: string, archive: Uint8Array): Promise<Entry> {
+  return madeFolder(name.replace(/\.zip$/i, ''), entriesOf(await readZip(archive, archiveLimits.files), 0))
 }
 
 /** The files that have the same way down to this depth, as files and folders. */

@@ -57,9 +57,9 @@ const perhapsWork = /\.(?:[cm]?[jt]sx?|zip|rar|7z|gz|tgz|tar|xz|bz2)$/i
  * which most submissions belong to students, and without a roster the one at which the work of several lies. A folder that
  * is nobody's and has those of students in it, such as one for each lesson, is looked into.
  */
-export function findSubmissions(path: string, search: Search): Found {
+export async function findSubmissions(path: string, search: Search): Promise<Found> {
   let best: { readonly found: Found; readonly score: number } | undefined
-  let level: Entry | undefined = openedPath(path)
+  let level: Entry | undefined = await openedPath(path)
   const outside: Entry[] = []
   const drafts: string[] = []
   for (let around = 0; level !== undefined && around <= mostAround; around++) {
@@ -69,9 +69,9 @@ export function findSubmissions(path: string, search: Search): Found {
     const score = scoreOf(found.submissions, search)
     if (best === undefined || score > best.score || best.found.submissions.length === 0) best = { found, score }
     outside.push(...entriesOf(level).filter((entry) => entry.kind !== 'folder' && !isArchive(entry)))
-    level = onlyFolderIn(level)
+    level = await onlyFolderIn(level)
   }
-  return withStrayFiles(lookedInto(best!.found, search, mostAround), search)
+  return withStrayFiles(await lookedInto(best!.found, search, mostAround), search)
 }
 
 /** If all we have from a student is a file such as `Ann Ash.pdf`, it becomes their submission, so they don't get a silent zero. */
@@ -97,11 +97,11 @@ export function matchPeople(submissions: readonly Submission[], { students, othe
   return matchStudents(submissions, [...students, ...others], clues)
 }
 
-function openedPath(path: string): Entry {
+async function openedPath(path: string): Promise<Entry> {
   const stats = lstatSync(path, { throwIfNoEntry: false })
   const file = diskFile(path, basename(path))
   try {
-    if (stats?.isFile() === true && isArchive(file)) return opened(file)
+    if (stats?.isFile() === true && isArchive(file)) return await opened(file)
   } catch (error) {
     throw new WrongUse(
       `${path} cannot be opened: ${inWords(error)}.`,
@@ -114,16 +114,16 @@ function openedPath(path: string): Entry {
   throw new WrongUse(`There is no folder ${path}.`, 'Name the folder with the submissions, or its archive.')
 }
 
-function onlyFolderIn(folder: Entry): Entry | undefined {
+async function onlyFolderIn(folder: Entry): Promise<Entry | undefined> {
   const inner = entriesOf(folder).filter((entry) => entry.kind === 'folder' || isArchive(entry))
   return inner.length === 1 ? asFolder(inner[0]!) : undefined
 }
 
 /** Undefined for what is no folder, and for an archive that cannot be opened: that is named with the submissions. */
-function asFolder(entry: Entry): Entry | undefined {
+async function asFolder(entry: Entry): Promise<Entry | undefined> {
   if (entry.kind === 'folder') return entry
   try {
-    return isArchive(entry) ? opened(entry) : undefined
+    return isArchive(entry) ? await opened(entry) : undefined
   } catch {
     return undefined
   }
@@ -142,17 +142,19 @@ function teamsDraftsIn(entries: readonly Entry[]): Entry | undefined {
 }
 
 /** With the submissions of students in the place of folders that are only around them. */
-function lookedInto(found: Found, search: Search, depth: number): Found {
+async function lookedInto(found: Found, search: Search, depth: number): Promise<Found> {
   if (search.people === null || depth === 0) return found
   const { unsure } = matchPeople(found.submissions, search.people)
-  const parts = found.submissions.map((submission): Found => {
+  const lookInto = async (submission: Submission): Promise<Found> => {
     const itself = { submissions: [submission], notRead: [], drafts: [] }
-    const folder = unsure.get(submission.name)?.length === 0 ? asFolder(submission.root) : undefined
+    const folder = unsure.get(submission.name)?.length === 0 ? await asFolder(submission.root) : undefined
     if (folder === undefined) return itself
-    const inner = lookedInto(submissionsIn(folder, search, `${submission.name}/`), search, depth - 1)
+    const inner = await lookedInto(submissionsIn(folder, search, `${submission.name}/`), search, depth - 1)
     const { owners } = matchPeople(inner.submissions, search.people!)
     return owners.size > inner.submissions.length / 2 ? inner : itself
-  })
+  }
+  const parts: Found[] = []
+  for (const submission of found.submissions) parts.push(await lookInto(submission))
   return {
     submissions: parts.flatMap(({ submissions }) => submissions),
     notRead: [...found.notRead, ...parts.flatMap(({ notRead }) => notRead)],

@@ -34,25 +34,26 @@ const contractFolder = 'contract'
  *
  * @param chosen files of it that the roster names, by their paths as `pathKey` has them: no other is judged
  */
-export function readHandIns(
+export async function readHandIns(
   { name, root }: Pick<Submission, 'name' | 'root'>,
   manifests: readonly Manifest[],
   chosen: readonly string[] = [],
-): HandIn[] {
+): Promise<HandIn[]> {
   const search = new Search(chosen)
-  const attempt = <T>(act: () => T): T | Pick<HandIn, 'trouble' | 'missing'> => {
-    try {
-      return act()
-    } catch (error) {
-      if (error instanceof NoWork) return { trouble: error.message, missing: error.missing }
-      return { trouble: error instanceof LabProblem ? error.message : `it cannot be read: ${pathless(error)}` }
-    }
-  }
-  const trouble = attempt(() => search.root(root))
+  const trouble = await search.root(root).catch(troubleOf)
   return manifests.map((manifest): HandIn => {
-    const read = trouble ?? attempt(() => search.handIn(manifest, manifests.length === 1))
-    return { submission: name, lab: manifest.id, files: [], ...read }
+    const empty = { submission: name, lab: manifest.id, files: [] }
+    try {
+      return { ...empty, ...(trouble ?? search.handIn(manifest, manifests.length === 1)) }
+    } catch (error) {
+      return { ...empty, ...troubleOf(error) }
+    }
   })
+}
+
+function troubleOf(error: unknown): Pick<HandIn, 'trouble' | 'missing'> {
+  if (error instanceof NoWork) return { trouble: error.message, missing: error.missing }
+  return { trouble: error instanceof LabProblem ? error.message : `it cannot be read: ${pathless(error)}` }
 }
 
 /** Looks through one submission, and stops at the first bound. */
@@ -69,13 +70,13 @@ class Search {
     this.#chosen = chosen
   }
 
-  root(root: Entry): undefined {
+  async root(root: Entry): Promise<undefined> {
     if (root.kind === 'link') throw new LabProblem('the submission is a link, not a folder')
-    if (isArchive(root)) this.#archive(root, '', 0)
-    else this.#folder(root, '', 0)
+    if (isArchive(root)) await this.#archive(root, '', 0)
+    else await this.#folder(root, '', 0)
   }
 
-  #folder(folder: Entry, path: string, depth: number): void {
+  async #folder(folder: Entry, path: string, depth: number): Promise<void> {
     const { entries: most, depth: deepest } = handInLimits
     if (depth > deepest) throw new LabProblem(`its folders are more than ${deepest} deep`)
     const entries = folder.entries()
@@ -86,8 +87,8 @@ class Search {
       const { name, kind } = entry
       if (name.startsWith('.') || skippedFolders.has(name)) continue
       const isOurs = (isCourse && courseFolders.has(name)) || (isLab && name === contractFolder)
-      if (kind === 'folder' && !isOurs) this.#folder(entry, `${path}${name}/`, depth + 1)
-      if (isArchive(entry)) this.#archive(entry, path, depth + 1)
+      if (kind === 'folder' && !isOurs) await this.#folder(entry, `${path}${name}/`, depth + 1)
+      if (isArchive(entry)) await this.#archive(entry, path, depth + 1)
       else if (kind === 'file' && lockedAway.test(name))
         this.#closed.push(`${path}${name} is not opened: hand in a ZIP archive`)
       else if (kind !== 'folder' || codeFile.test(name))
@@ -95,7 +96,7 @@ class Search {
     }
   }
 
-  #archive(archive: Entry, path: string, depth: number): void {
+  async #archive(archive: Entry, path: string, depth: number): Promise<void> {
     if (++this.#archives > handInLimits.archives) {
       throw new LabProblem(`it has more than ${handInLimits.archives} archives`)
     }
@@ -103,12 +104,12 @@ class Search {
     try {
       const { bytes } = archive.read(archive.name, this.#left)
       this.#left -= bytes.length
-      folder = unpacked(archive.name, bytes)
+      folder = await unpacked(archive.name, bytes)
     } catch (error) {
       this.#closed.push(`${path}${archive.name} cannot be opened: ${pathless(error)}`)
       return
     }
-    this.#folder(folder, `${path}${folder.name}/`, depth)
+    await this.#folder(folder, `${path}${folder.name}/`, depth)
   }
 
   /** @param isOnly no other lab is judged, so a file that the roster names is meant for this one */

@@ -1,4 +1,5 @@
 import { crc32, inflateRawSync } from 'node:zlib'
+import { fromBufferPromise, type Entry } from 'yauzl'
 import { formatNumber } from '../../shared/format.ts'
 
 /** A file in an archive. Nothing of it is unpacked until it is read. */
@@ -13,79 +14,55 @@ export interface ZipFile {
   read(): Uint8Array
 }
 
-const signatures = { end: 0x06054b50, end64: 0x06064b50, locator: 0x07064b50, entry: 0x02014b50, file: 0x04034b50 }
-/** With a comment of 64 KiB behind it, the directory's end is at most so far from the archive's. */
-const endLength = 22
-const longestComment = 0xffff
-/** In the place of a number that stands in 64 bits elsewhere. */
-const elsewhere = 0xffffffff
+const endSignature = 'PK\x05\x06'
+const endRecordLength = 22
+const encrypted = 'it is locked with a password; pack it without one'
 
-/**
- * The files of a ZIP archive, from its directory (APPNOTE 4.3). Unpacking one at a time keeps a class with hundreds of
- * archives small in memory, and Node's own inflate stops at the size that the directory says, so no archive is a bomb.
- *
- * We don't use a library because the search for submissions is synchronous, and the synchronous libraries misread real uploads.
- * fflate 0.8 returns corrupted files without an error and has no timestamps. adm-zip 0.6 rejects duplicate names and some valid
- * ZIP64 offsets, and needs over 1 GB of memory for 60,000 files.
- */
-export function readZip(archive: Uint8Array, mostFiles: number): ZipFile[] {
-  const bytes = Buffer.from(archive.buffer, archive.byteOffset, archive.length)
-  const { count, start } = directoryOf(bytes)
-  if (count > mostFiles)
-    throw new Error(`it has ${formatNumber(count)} files, and at most ${formatNumber(mostFiles)} are read`)
+/** Lists an archive's files without decompressing them. Throws if it's unreadable or has more than `maxFiles` entries. */
+export async function readZip(archive: Uint8Array, maxFiles: number): Promise<ZipFile[]> {
+  const bytes = trimToEndRecord(Buffer.from(archive.buffer, archive.byteOffset, archive.length))
+  // With these options on, yauzl would reject the whole archive because of one unusual name or one damaged file.
+  const options = { decodeStrings: false, validateEntrySizes: false }
+  const zip = await fromBufferPromise(bytes, options).catch(rethrowDirectoryError)
+  if (zip.entryCount > maxFiles)
+    throw new Error(`it has ${formatNumber(zip.entryCount)} files, and at most ${formatNumber(maxFiles)} are read`)
   const files: ZipFile[] = []
-  for (let i = 0, at = start; i < count; i++) {
-    if (at + 46 > bytes.length || bytes.readUInt32LE(at) !== signatures.entry)
-      throw new Error('its directory is damaged')
-    const [name = 0, extra = 0, comment = 0] = [28, 30, 32].map((field) => bytes.readUInt16LE(at + field))
-    const path = pathOf(bytes.subarray(at + 46, at + 46 + name))
-    const more = bytes.subarray(at + 46 + name, at + 46 + name + extra)
-    if (path !== undefined) files.push(fileAt(bytes, at, more, path))
-    at += 46 + name + extra + comment
+  try {
+    for await (const entry of zip.eachEntry()) {
+      const path = pathOf(entry.fileNameRaw)
+      if (path === undefined) continue
+      const header = await zip.readLocalFileHeaderPromise(entry, { minimal: true }).catch(() => undefined)
+      const data = header && bytes.subarray(header.fileDataStart, header.fileDataStart + entry.compressedSize)
+      // Stored classes identify a version by its time, which has always been the DOS time in whole minutes.
+      const time = entry.getLastModDate({ forceDosFormat: true }).setSeconds(0)
+      files.push({ path, size: entry.uncompressedSize, time, read: () => extract(entry, data) })
+    }
+  } catch (error) {
+    rethrowDirectoryError(error)
   }
   return files
 }
 
-/** How many entries the directory has, and where it starts. */
-function directoryOf(bytes: Buffer): { readonly count: number; readonly start: number } {
-  let end = bytes.length - endLength
-  while (end >= 0 && bytes.readUInt32LE(end) !== signatures.end) {
-    if (--end < bytes.length - endLength - longestComment) end = -1
-  }
-  if (end < 0) throw new Error('it is not a ZIP archive, or only the start of one')
-  const locator = end - 20
-  if (locator >= 0 && bytes.readUInt32LE(locator) === signatures.locator) {
-    const end64 = Number(bytes.readBigUInt64LE(locator + 8))
-    if (end64 + 56 > bytes.length || bytes.readUInt32LE(end64) !== signatures.end64)
-      throw new Error('its directory is damaged')
-    const [count, start] = [32, 48].map((field) => Number(bytes.readBigUInt64LE(end64 + field)))
-    return { count: count!, start: start! }
-  }
-  return { count: bytes.readUInt16LE(end + 10), start: bytes.readUInt32LE(end + 16) }
+/** yauzl rejects bytes after the end record, but some tools, such as bsdtar, pad their output. */
+function trimToEndRecord(bytes: Buffer): Buffer {
+  const start = bytes.lastIndexOf(endSignature, -endRecordLength)
+  if (start < 0) throw new Error('it is not a ZIP archive, or only the start of one')
+  const commentStart = start + endRecordLength
+  return bytes.subarray(0, commentStart + bytes.readUInt16LE(commentStart - 2))
 }
 
-function fileAt(bytes: Buffer, at: number, extra: Buffer, path: readonly string[]): ZipFile {
-  const [flags = 0, method = 0, clock = 0, day = 0] = [8, 10, 12, 14].map((field) => bytes.readUInt16LE(at + field))
-  const sum = bytes.readUInt32LE(at + 16)
-  const [size = 0, packed = 0, start = 0] = inFull(
-    [24, 20, 42].map((field) => bytes.readUInt32LE(at + field)),
-    extra,
-  )
-  return {
-    path,
-    size,
-    time: new Date((day >> 9) + 1980, ((day >> 5) & 15) - 1, day & 31, clock >> 11, (clock >> 5) & 63).getTime(),
-    read: () => {
-      if ((flags & 1) === 1) throw new Error('it is locked with a password; pack it without one')
-      if (method !== 0 && method !== 8) throw new Error('it uses a rare compression method; choose ZIP with "deflate"')
-      if (start + 30 > bytes.length || bytes.readUInt32LE(start) !== signatures.file) throw damaged()
-      const from = start + 30 + bytes.readUInt16LE(start + 26) + bytes.readUInt16LE(start + 28)
-      const content = bytes.subarray(from, from + packed)
-      const unpacked = method === 0 ? content : inflated(content, size)
-      if (unpacked.length !== size || crc32(unpacked) !== sum) throw damaged()
-      return unpacked
-    },
-  }
+function rethrowDirectoryError(cause: unknown): never {
+  throw new Error(String(cause).includes('encryption') ? encrypted : 'its directory is damaged', { cause })
+}
+
+/** yauzl doesn't verify checksums, and its streams would make every read asynchronous. */
+function extract(entry: Entry, data: Buffer | undefined): Buffer {
+  if (entry.isEncrypted()) throw new Error(encrypted)
+  if (!entry.canDecodeFileData()) throw new Error('it uses a rare compression method; choose ZIP with "deflate"')
+  if (data === undefined) throw damaged()
+  const content = entry.compressionMethod === 0 ? data : inflated(data, entry.uncompressedSize)
+  if (content.length !== entry.uncompressedSize || crc32(content) !== entry.crc32) throw damaged()
+  return content
 }
 
 function inflated(content: Buffer, size: number): Buffer {
@@ -98,18 +75,6 @@ function inflated(content: Buffer, size: number): Buffer {
 
 function damaged(cause?: unknown): Error {
   return new Error('it is damaged in the archive; download or pack it again', { cause })
-}
-
-/** Numbers that had no room in 32 bits stand in the extra field 1, in this order (APPNOTE 4.5.3). */
-function inFull(numbers: readonly number[], extra: Buffer): number[] {
-  let at = 0
-  while (at + 4 <= extra.length && extra.readUInt16LE(at) !== 1) at += 4 + extra.readUInt16LE(at + 2)
-  at += 4
-  return numbers.map((number) => {
-    if (number !== elsewhere || at + 8 > extra.length) return number
-    at += 8
-    return Number(extra.readBigUInt64LE(at - 8))
-  })
 }
 
 /**

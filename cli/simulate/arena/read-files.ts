@@ -14,29 +14,32 @@ import { readArchive, readSubmissions } from './read-submissions.ts'
  *
  * @param scratch a temporary directory for copies of the submitted code
  */
-export function readFiles(manifest: Manifest, paths: readonly string[], scratch: string): Players {
-  const found = paths.map((path) => {
-    const players = playersAt(manifest, path, scratch)
-    if (players.files.length > 0) return players
-    throw new WrongUse(
-      [`${formatArgument(path)} has no file of the lab ${manifest.id}.`, ...players.notes.slice(0, 10)].join('\n'),
-      `Pass files such as ${manifest.files[0]!}, or a directory or ZIP file of submissions.`,
-    )
-  })
+export async function readFiles(manifest: Manifest, paths: readonly string[], scratch: string): Promise<Players> {
+  const found: Players[] = []
+  for (const path of paths) {
+    const players = await playersAt(manifest, path, scratch)
+    if (players.files.length === 0) {
+      throw new WrongUse(
+        [`${formatArgument(path)} has no file of the lab ${manifest.id}.`, ...players.notes.slice(0, 10)].join('\n'),
+        `Pass files such as ${manifest.files[0]!}, or a directory or ZIP file of submissions.`,
+      )
+    }
+    found.push(players)
+  }
   return { files: withOwnNames(found.flatMap(({ files }) => files)), notes: found.flatMap(({ notes }) => notes) }
 }
 
-function playersAt(manifest: Manifest, typed: string, scratch: string): Players {
+async function playersAt(manifest: Manifest, typed: string, scratch: string): Promise<Players> {
   const path = resolve(typed)
   const stats = statSync(path, { throwIfNoEntry: false })
   if (stats === undefined) throw new WrongUse(`There is no file or folder ${formatArgument(typed)}.`)
   const isArchive = stats.isFile() && /\.zip$/i.test(path)
   if (stats.isFile() && !isArchive) return { files: codeFile.test(path) ? [entered(manifest, path)] : [], notes: [] }
 
-  const own = isArchive ? readArchive(manifest, path, scratch) : { files: playerFiles(manifest, path), notes: [] }
+  const own = isArchive ? await readArchive(manifest, path, scratch) : { files: playerFiles(manifest, path), notes: [] }
   // A copy of the course has the lab's file in other directories too, such as the solutions. Those aren't players.
   if (!isArchive && own.files.some(({ folder }) => folder !== path)) return own
-  const { submissions, ...download } = readSubmissions(manifest, path, scratch)
+  const { submissions, ...download } = await readSubmissions(manifest, path, scratch)
   if (own.files.length === 0) return download
   if (isArchive)
     return submissions.length < 2 || submissions.some((name) => isLabFolder(name, [manifest])) ? own : download

@@ -19,13 +19,14 @@ export interface Download extends Players {
  *
  * @param scratch a temporary directory for copies of the submitted code
  */
-export function readSubmissions(manifest: Manifest, path: string, scratch: string): Download {
-  const { submissions, notRead, drafts } = findSubmissions(path, { manifests: [manifest], people: null })
+export async function readSubmissions(manifest: Manifest, path: string, scratch: string): Promise<Download> {
+  const { submissions, notRead, drafts } = await findSubmissions(path, { manifests: [manifest], people: null })
   const all = [
     ...submissions.map((each) => ({ key: each.name, read: () => fromSubmission(manifest, each, path, scratch) })),
     ...notRead.map((each) => ({ key: each.name, read: () => fromLooseFile(each, path, scratch) })),
   ]
-  const found = all.toSorted((a, b) => (a.key < b.key ? -1 : 1)).map(({ read }) => read())
+  const found: Players[] = []
+  for (const { read } of all.toSorted((a, b) => (a.key < b.key ? -1 : 1))) found.push(await read())
   return {
     submissions: submissions.map(({ name }) => name),
     files: found.flatMap(({ files }) => files),
@@ -37,26 +38,26 @@ export function readSubmissions(manifest: Manifest, path: string, scratch: strin
 }
 
 /** Reads a ZIP file as one person's submission. */
-export function readArchive(manifest: Manifest, path: string, scratch: string): Players {
+export async function readArchive(manifest: Manifest, path: string, scratch: string): Promise<Players> {
   const name = basename(path)
   return fromSubmission(manifest, { name, owners: [], root: madeFolder('', [diskFile(path, name)]) }, path, scratch)
 }
 
-function fromSubmission(
+async function fromSubmission(
   manifest: Manifest,
   submission: Pick<Submission, 'name' | 'owners' | 'root'>,
   path: string,
   scratch: string,
-): Players {
+): Promise<Players> {
   const name = safeLine(submission.owners[0]?.person ?? submission.name.replace(/\.zip$/i, ''), 40)
   // Grading never follows links, but a directory of links is a handy way to set up an arena.
   const linked = submission.root.kind === 'link' ? playerFiles(manifest, join(path, submission.name)) : []
   if (linked.length > 0) return { files: linked, notes: [] }
 
-  const [main, attacker] = readHandIns(submission, [
+  const [main, attacker] = (await readHandIns(submission, [
     manifest,
     { ...manifest, files: [attackerFile], exports: ['Attacker'] },
-  ]) as [HandIn, HandIn]
+  ])) as [HandIn, HandIn]
   const files: EnteredFile[] = []
   const notes: string[] = []
   const enter = (player: string, file: string, { files: code, trouble, remarks = [] }: HandIn): void => {

@@ -49,7 +49,7 @@ export async function runArena(context: Context, request: ArenaRequest): Promise
   const folder = mkdtempSync(join(tmpdir(), 'peerlab-arena-'))
   process.once('exit', () => tidyUp(folder))
   const paths = request.files.length === 0 ? [join(labsFolder, manifest.id)] : request.files
-  const { files: own, notes } = readFiles(manifest, request.onlySamples === true ? [] : paths, folder)
+  const { files: own, notes } = await readFiles(manifest, request.onlySamples === true ? [] : paths, folder)
   const page = request.json === true && request.page === undefined ? undefined : pageFile(manifest, request.page)
   for (const note of notes) err.line(note)
   const samples = (request.samples ?? own.length < company) ? await writeSamples(manifest, folder) : []

@@ -9,7 +9,11 @@ import { gossip, writeFiles } from '../support/class.ts'
 
 const next = { ...gossip, id: 'next', files: ['next.ts'], exports: ['Next'] }
 
-function gathered(paths: readonly string[], roster?: string, more: Partial<GatheringOptions> = {}): Gathered {
+async function gathered(
+  paths: readonly string[],
+  roster?: string,
+  more: Partial<GatheringOptions> = {},
+): Promise<Gathered> {
   const folder = mkdtempSync(join(tmpdir(), 'peerlab-gather-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   writeFiles(folder, Object.fromEntries(paths.map((path) => [path, path])))
@@ -19,9 +23,9 @@ function gathered(paths: readonly string[], roster?: string, more: Partial<Gathe
   })
 }
 
-it("a teacher's submission is named and left out, and so is a lab without work", () => {
+it("a teacher's submission is named and left out, and so is a lab without work", async () => {
   const paths = ['ann', 'bob', 'tom', 'x'].map((name) => `${name}/gossip.ts`)
-  const all = gathered([...paths, 'tom/next.ts'], 'login,role,Teams\nann,,\nbob,,\ntom,Teacher,')
+  const all = await gathered([...paths, 'tom/next.ts'], 'login,role,Teams\nann,,\nbob,,\ntom,Teacher,')
   expect(all).toMatchObject({ labs: [gossip.id], submissions: ['ann', 'bob', 'x'], asOf: 7, doubt: undefined })
   expect(all.owners).toEqual([
     ['ann', ['ann']],
@@ -34,9 +38,9 @@ it("a teacher's submission is named and left out, and so is a lab without work",
   expect(all).not.toHaveProperty('sheet')
 })
 
-it('students are counted, not their submissions; without a roster each submission is a student', () => {
+it('students are counted, not their submissions; without a roster each submission is a student', async () => {
   const paths = ['1 ann/gossip.ts', '2 ann/gossip.ts', '1 ann/next.ts']
-  const [known, unknown] = [gathered(paths, 'id\nann'), gathered([...paths, 'a.ts'])]
+  const [known, unknown] = [await gathered(paths, 'id\nann'), await gathered([...paths, 'a.ts'])]
   expect(known.account[1]).toEqual(expect.stringContaining('03-gossip (1 student), next (1 student)'))
   expect(known.doubt).toBeUndefined()
   expect(unknown.doubt).toMatchObject({
@@ -44,13 +48,14 @@ it('students are counted, not their submissions; without a roster each submissio
     wayOut: expect.stringContaining('--labs 03-gossip.') as string,
   })
   expect(unknown.account.slice(2)).toEqual(['Files that belong to no submission: a.ts.'])
-  expect(gathered(['a/gossip.ts', 'b/next.ts']).doubt?.wayOut).toContain('--labs 03-gossip,next.')
-  expect(() => gathered(['list.pdf'])).toThrow('There are no submissions')
+  expect((await gathered(['a/gossip.ts', 'b/next.ts'])).doubt?.wayOut).toContain('--labs 03-gossip,next.')
+  await expect(gathered(['list.pdf'])).rejects.toThrow('There are no submissions')
 })
 
-it('an open mark counts as nothing handed in only with --anyway', () => {
-  const scores = [{}, { anyway: true }].map((more) => gathered(['ann/a.ts'], undefined, more).marks.all[0]!.score)
-  expect(scores).toEqual([null, 0])
+it('an open mark counts as nothing handed in only with --anyway', async () => {
+  const score = async (anyway: boolean) => (await gathered(['ann/a.ts'], undefined, { anyway })).marks.all[0]!.score
+  expect(await score(false)).toBeNull()
+  expect(await score(true)).toBe(0)
 })
 
 const attempt = 'lab_ann_attempt_2026-11-30-17-58-12_gossip.ts'
@@ -62,9 +67,9 @@ it.each<[what: string, path: string, time: string, zone: string | undefined, at:
     ['the roster has none', 'ann/gossip.ts', '2026-11-30 10:00', undefined, undefined, true],
     ['the roster has one', 'ann/gossip.ts', '2026-11-30 10:00Z', undefined, undefined, false],
   ],
-)('the time zone is asked for only if a time needs it: %s', (_, path, time, zone, at, isAsked) => {
+)('the time zone is asked for only if a time needs it: %s', async (_, path, time, zone, at, isAsked) => {
   const rules = { zone, due: Date.UTC(2200, 0), late: { share: 0.1, unit: 1, most: 1 } }
-  const { handIns, doubt } = gathered([path, 'bob/gossip.ts'], `id,timestamp\nann,${time}\nbob,`, rules)
+  const { handIns, doubt } = await gathered([path, 'bob/gossip.ts'], `id,timestamp\nann,${time}\nbob,`, rules)
   expect(handIns.find(({ submission }) => submission !== 'bob')!.handedInAt).toBe(at)
   expect(doubt?.message.includes('no time zone') ?? false).toBe(isAsked)
 })

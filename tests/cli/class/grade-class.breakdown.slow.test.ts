@@ -31,7 +31,12 @@ afterEach(() => {
 
 async function grade(judge?: Judge): Promise<string> {
   const { context, said } = listening()
-  const plan = readGrading({ submissions: join(folder, 'in'), out: join(folder, 'out'), labs: hello.id, jobs: '1' })
+  const plan = await readGrading({
+    submissions: join(folder, 'in'),
+    out: join(folder, 'out'),
+    labs: hello.id,
+    jobs: '1',
+  })
   await gradeClass(context, plan, judge && (() => judge))
   return said()
 }

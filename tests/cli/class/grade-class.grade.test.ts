@@ -36,7 +36,7 @@ interface Graded {
 async function grade(out: string, more: Partial<GradingRequest> = {}, judge = lenientJudge()): Promise<Graded> {
   const { context, said } = listening()
   const request = { submissions: at('submissions'), out: at(out), labs: 'gossip,hello', jobs: '2', ...more }
-  await gradeClass(context, readGrading(request), () => judge)
+  await gradeClass(context, await readGrading(request), () => judge)
   return { said: said(), judge }
 }
 

@@ -29,7 +29,7 @@ afterEach(() => {
 
 async function grade(changes: Changes = {}): Promise<string> {
   const { context, said } = listening()
-  await gradeClass(context, readGrading(changed(request, changes)), () => lenientJudge())
+  await gradeClass(context, await readGrading(changed(request, changes)), () => lenientJudge())
   return said()
 }
 

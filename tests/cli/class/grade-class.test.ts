@@ -77,7 +77,9 @@ async function withLostLock<T>(command: (judge: Judge) => Promise<T>): Promise<T
 describe('class grade', () => {
   const grade = (count: number, changes: Changes, judge: Judge = lenientJudge()) => {
     const request = writeClass(folder, Object.fromEntries(range(count).map((i) => [`s${i}/gossip.ts`, 'deliver'])))
-    return run((context) => gradeClass(context, readGrading(changed(request, { jobs: '1', ...changes })), () => judge))
+    return run(async (context) =>
+      gradeClass(context, await readGrading(changed(request, { jobs: '1', ...changes })), () => judge),
+    )
   }
 
   it('prints only its result to stdout, and warns if there is no key', async () => {
@@ -90,7 +92,7 @@ describe('class grade', () => {
   it('asks about open marks unless --anyway is given, and has a judge of its own', async () => {
     const request = writeClass(folder, { 'ann/gossip.ts': 'a', 'bob/notes.md': '' })
     const dry = (changes: Changes) =>
-      run((context) => gradeClass(context, readGrading(changed(request, { dryRun: true, ...changes }))))
+      run(async (context) => gradeClass(context, await readGrading(changed(request, { dryRun: true, ...changes }))))
     expect(await dry({})).toMatchObject({ code: 1, err: '', out: expect.stringContaining('bob: 03-gossip') as string })
     expect((await dry({ anyway: true })).code).toBeUndefined()
     expect(existsSync(at('marks'))).toBe(false)
@@ -143,19 +145,19 @@ describe('class grade', () => {
     [{ dateOrder: 'year-first' }, '--date-order cannot be "year-first"'],
     [{ due: 'friday' }, 'Invalid --due: "friday"'],
     [{ late: '1%/day' }, '--late needs to know when'],
-  ])('refuses %j', (changes, reason) => {
-    expect(() => readGrading(changed({ submissions: folder, out: at('marks') }, changes))).toThrow(reason)
+  ])('refuses %j', async (changes, reason) => {
+    await expect(readGrading(changed({ submissions: folder, out: at('marks') }, changes))).rejects.toThrow(reason)
   })
 
-  it('needs no --due for --late if a student has a date of their own, and no --out for a dry run', () => {
-    const plan = (extensions: string, changes: Changes) => {
+  it('needs no --due for --late if a student has a date of their own, and no --out for a dry run', async () => {
+    const plan = async (extensions: string, changes: Changes) => {
       const request = writeClass(folder, { 'a/gossip.ts': 'deliver' }, `id,extension\nb,\na,${extensions}`)
       return readGrading(changed(request, { late: '1%/day', dryRun: true, out: undefined, ...changes }))
     }
-    expect(plan('2026-11-30', { jobs: '7' })).toMatchObject({ due: null, jobs: 7, dryRun: true })
-    expect(() => plan('3', {})).toThrow('--late needs to know when')
+    expect(await plan('2026-11-30', { jobs: '7' })).toMatchObject({ due: null, jobs: 7, dryRun: true })
+    await expect(plan('3', {})).rejects.toThrow('--late needs to know when')
     const due = { due: '04/12/2026 10:00', dateOrder: 'month_first', timeZone: 'Asia/Tokyo' }
-    expect(plan('3', due).due).toBe(Date.UTC(2026, 3, 12, 1))
+    expect((await plan('3', due)).due).toBe(Date.UTC(2026, 3, 12, 1))
     expect(readLabs(' gossip , hello').map(({ id }) => id)).toEqual(['00-hello', '03-gossip'])
   })
 })

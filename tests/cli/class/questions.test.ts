@@ -22,7 +22,7 @@ const ann = gossipWith('deliver', 'spread')
 
 async function grade(request: GradingRequest): Promise<string> {
   const { context, said } = listening()
-  await gradeClass(context, readGrading(request), () => lenientJudge())
+  await gradeClass(context, await readGrading(request), () => lenientJudge())
   return said()
 }
 
@@ -84,7 +84,7 @@ it('shards that were graded before and after the deadline have, once they are me
   const out = [1, 2].map((number) => join(folder, `shard-${number}`))
   for (const [i, day] of [29, 31].entries()) {
     const shard = { ...request, shard: `${i + 1}/2`, out: out[i]! }
-    await gradeClass(listening().context, readGrading(shard, Date.UTC(2026, 10, day + 1)), () => lenientJudge())
+    await gradeClass(listening().context, await readGrading(shard, Date.UTC(2026, 10, day + 1)), () => lenientJudge())
   }
   for (const folders of [out, out.toReversed()]) {
     const { context, said } = listening()
@@ -95,18 +95,18 @@ it('shards that were graded before and after the deadline have, once they are me
   expect(() => mergeClasses(listening().context, { folders: out, out: out[1]! })).toThrow('is one of the shards')
 })
 
-it('what the roster names and nobody finds is asked for', () => {
+it('what the roster names and nobody finds is asked for', async () => {
   const files = { 'Ann Ash_51_assignsubmission_file_/gossip.ts': ann, 'Eve_52_assignsubmission_file_/gossip.ts': ann }
   const roster = (submission: string): string => `id,name,submission\n1,Ann Ash,\n2,Bob Birch,${submission}\n`
-  const { scores, remarks } = graded(files, roster('archive 7'))
+  const { scores, remarks } = await graded(files, roster('archive 7'))
   expect(scores).toEqual({ 'Ann Ash': 25, 'Bob Birch': null })
   expect(remarks['Bob Birch']).toContain('the roster says that "archive 7" is theirs, but it was not found')
   for (const known of ['52', 'Eve_52', './Eve_52_assignsubmission_file_/', 'eve_52/gossip.ts']) {
-    expect(graded(files, roster(known)).scores).toEqual({ 'Ann Ash': 25, 'Bob Birch': 25 })
+    expect((await graded(files, roster(known))).scores).toEqual({ 'Ann Ash': 25, 'Bob Birch': 25 })
   }
 })
 
-it('nobody has 0 points while something is open that may be theirs', () => {
+it('nobody has 0 points while something is open that may be theirs', async () => {
   const students = ['Ann Ash', 'Bob Birch', 'Cem Cedar', 'Cem Cedar']
   const roster = `id,name\n${students.map((name, i) => `s${i},${name}\n`).join('')}`
   const subsets = ['Ann Ash', 'Bob Birch', 'Cem Cedar', 'who', 'Eve'].reduce<string[][]>(
@@ -117,7 +117,7 @@ it('nobody has 0 points while something is open that may be theirs', () => {
     const strangers = there.filter((name) => name === 'who' || name === 'Eve')
     if (strangers.length + Number(there.includes('Cem Cedar')) > there.length / 2) continue
     const files: Files = Object.fromEntries(there.map((name) => [`${name}/gossip.ts`, ann]))
-    const { scores } = graded(files, roster)
+    const { scores } = await graded(files, roster)
     for (const name of ['Ann Ash', 'Bob Birch']) {
       const expected = there.includes(name) ? 25 : strangers.length > 0 ? null : 0
       expect(there).toEqual(there)
@@ -133,12 +133,12 @@ describe('labs that nobody has named', () => {
   const work = { 'ann/gossip.ts': ann, 'bob/gossip.ts': ann, 'cem/gossip.ts': ann }
   const store = 'export class AntiEntropy {}'
 
-  it('are asked for where only some have worked on one', () => {
+  it('are asked for where only some have worked on one', async () => {
     const files = { ...work, 'ann/store.ts': store }
-    expect(() => graded(files, clean, { labs: undefined })).toThrow(
+    await expect(graded(files, clean, { labs: undefined })).rejects.toThrow(
       'Do these labs also count? Only some students have work for them: 04-partitions (1 student).',
     )
-    expect(graded(files, clean, { labs: 'gossip' }).scores).toMatchObject({ 'Cem Cedar': 25 })
+    expect((await graded(files, clean, { labs: 'gossip' })).scores).toMatchObject({ 'Cem Cedar': 25 })
   })
 
   it('are those that are graded; named ones come in the order of the course', () => {
@@ -146,9 +146,9 @@ describe('labs that nobody has named', () => {
     expect(readLabs('partitions, hello,gossip').map(({ id }) => id)).toEqual(['00-hello', '03-gossip', '04-partitions'])
   })
 
-  it('count where most have worked on them', () => {
+  it('count where most have worked on them', async () => {
     const files = { ...work, 'ann/store.ts': store, 'bob/store.ts': store }
-    expect(graded(files, clean, { labs: undefined }).account).toContain(
+    expect((await graded(files, clean, { labs: undefined })).account).toContain(
       'Changed work was found for 03-gossip (3 students), 04-partitions (2 students).',
     )
   })
@@ -170,31 +170,35 @@ Participant 53,Cem Cedar,${status},,-,-
     ['English', 'Submitted - 1 day late - Extension granted until: Friday, 4 December 2026, 6:00 PM'],
     ['German', 'Abgegeben - Erweiterung der Abgabe möglich bis: Freitag, 4. Dezember 2026, 18:00'],
     ['Spanish', 'Enviado - Plazo ampliado hasta: viernes, 4 de diciembre de 2026, 18:00'],
-  ])('that Moodle writes behind the status counts, in %s', (_, status) => {
+  ])('that Moodle writes behind the status counts, in %s', async (_, status) => {
     const sheet = worksheet(`"${status}"`)
-    const running = graded(files, sheet, rules)
+    const running = await graded(files, sheet, rules)
     expect(running.scores).toEqual({ 'Ann Ash': 25, 'Bob Birch': null, 'Cem Cedar': null })
     expect(running.remarks['Cem Cedar']).toBe('no mark yet: work is due on 2026-12-04T18:00:00.000Z')
     expect(running.sheet).toMatch(/Bob Birch.*,\r\n/)
-    const over = graded(files, sheet, { ...rules, now: Date.UTC(2026, 11, 5) })
+    const over = await graded(files, sheet, { ...rules, now: Date.UTC(2026, 11, 5) })
     expect(over.scores).toEqual({ 'Ann Ash': 25, 'Bob Birch': 25, 'Cem Cedar': 0 })
   })
 
-  it('is none where the status only says how late something was', () => {
-    const { scores } = graded(files, worksheet('Submitted - 1 day 18 hours late'), rules)
+  it('is none where the status only says how late something was', async () => {
+    const { scores } = await graded(files, worksheet('Submitted - 1 day 18 hours late'), rules)
     expect(scores).toEqual({ 'Ann Ash': 25, 'Bob Birch': 20, 'Cem Cedar': 0 })
   })
 
-  it('is until the day that the instructor says, where day and month may be either', () => {
+  it('is until the day that the instructor says, where day and month may be either', async () => {
     const roster = 'id,name,extension\n1,Ann Ash,\n2,Bob Birch,04/12/2026\n'
-    const scoreOf = (dateOrder: string) =>
-      graded(files, roster, { due: '2026-11-30', now, dateOrder }).scores['Bob Birch']
-    expect(['day-first', 'month-first'].map(scoreOf)).toEqual([null, 25])
-    expect(() => scoreOf('year-first')).toThrow('--date-order cannot be "year-first"')
+    const scoreOf = async (dateOrder: string) =>
+      (await graded(files, roster, { due: '2026-11-30', now, dateOrder })).scores['Bob Birch']
+    expect(await scoreOf('day-first')).toBeNull()
+    expect(await scoreOf('month-first')).toBe(25)
+    await expect(scoreOf('year-first')).rejects.toThrow('--date-order cannot be "year-first"')
   })
 
-  it('of days, in a column of the roster, leaves no mark while it is running', () => {
+  it('of days, in a column of the roster, leaves no mark while it is running', async () => {
     const roster = 'id,name,extension\n1,Ann Ash,\n2,Bob Birch,5\n'
-    expect(graded(files, roster, { due: '2026-11-30', now }).scores).toEqual({ 'Ann Ash': 25, 'Bob Birch': null })
+    expect((await graded(files, roster, { due: '2026-11-30', now })).scores).toEqual({
+      'Ann Ash': 25,
+      'Bob Birch': null,
+    })
   })
 })

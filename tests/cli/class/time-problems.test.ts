@@ -12,33 +12,38 @@ const onTime = (text: string) => ({ text, time: Date.UTC(2026, 10, 1) })
 describe('a submission time in the roster', () => {
   const files = { 'ann/gossip.ts': onTime(newer) }
 
-  it.each(['yesterday', '04/12/2026 10:00'])('is only mentioned if %j is unreadable and lateness is free', (time) => {
-    const { scores, account } = graded(files, `id,Timestamp\nann,${time}`)
-    expect(scores).toEqual({ ann: 25 })
-    expect(account).toMatch(/line 2: the submission time .* No grade depends on this/)
-  })
+  it.each(['yesterday', '04/12/2026 10:00'])(
+    'is only mentioned if %j is unreadable and lateness is free',
+    async (time) => {
+      const { scores, account } = await graded(files, `id,Timestamp\nann,${time}`)
+      expect(scores).toEqual({ ann: 25 })
+      expect(account).toMatch(/line 2: the submission time .* No grade depends on this/)
+    },
+  )
 
-  it('stops the run if it is unreadable and lateness costs points, even with --anyway', () => {
-    expect(() => graded(files, 'id,Timestamp\nann,yesterday', { ...penalty, anyway: true })).toThrow(
+  it('stops the run if it is unreadable and lateness costs points, even with --anyway', async () => {
+    await expect(graded(files, 'id,Timestamp\nann,yesterday', { ...penalty, anyway: true })).rejects.toThrow(
       'line 2: the submission time "yesterday"',
     )
   })
 
-  it("stops the run if it is unreadable and decides which of a group's submissions counts", () => {
+  it("stops the run if it is unreadable and decides which of a group's submissions counts", async () => {
     const both = { ...files, 'bob/gossip.ts': older }
-    expect(() => graded(both, 'id,group,Timestamp\nann,red,yesterday\nbob,red,today', { anyway: true })).toThrow(
-      '"yesterday"',
+    await expect(
+      graded(both, 'id,group,Timestamp\nann,red,yesterday\nbob,red,today', { anyway: true }),
+    ).rejects.toThrow('"yesterday"')
+  })
+
+  it('stops the run in a repeated daylight saving hour only if the penalty depends on it', async () => {
+    const sheet = 'id,Timestamp\nann,2026-10-25 02:30'
+    expect((await graded(files, sheet, penalty)).scores).toEqual({ ann: 25 })
+    await expect(graded(files, sheet, { ...penalty, due: '2026-10-25T01:00Z' })).rejects.toThrow(
+      'when the clocks change',
     )
   })
 
-  it('stops the run in a repeated daylight saving hour only if the penalty depends on it', () => {
-    const sheet = 'id,Timestamp\nann,2026-10-25 02:30'
-    expect(graded(files, sheet, penalty).scores).toEqual({ ann: 25 })
-    expect(() => graded(files, sheet, { ...penalty, due: '2026-10-25T01:00Z' })).toThrow('when the clocks change')
-  })
-
-  it('causes no warning about time zones if --time-zone is set', () => {
-    expect(graded(files, 'id,Timestamp\nann,2026-11-30 10:00', penalty).account).not.toContain('time zone')
+  it('causes no warning about time zones if --time-zone is set', async () => {
+    expect((await graded(files, 'id,Timestamp\nann,2026-11-30 10:00', penalty)).account).not.toContain('time zone')
   })
 })
 
@@ -58,8 +63,8 @@ describe("Moodle's worksheet", () => {
   }): string => `${header}
 Participant 1,Ann Ash,Submitted for grading,"${usual}",,100.00,"Monday, 30 November 2026, 5:00 PM",-,,
 Participant 2,Bob Birch,"${status}","${due}",,100.00,"Wednesday, 2 December 2026, 5:00 PM",-,"${text}",${extension}`
-  const bob = (cells: Parameters<typeof worksheet>[0], options = {}) =>
-    graded(files, worksheet(cells), { ...penalty, ...options }).scores['Bob Birch']
+  const bob = async (cells: Parameters<typeof worksheet>[0], options = {}) =>
+    (await graded(files, worksheet(cells), { ...penalty, ...options })).scores['Bob Birch']
 
   it.each([
     ['an override', { due: later }],
@@ -72,12 +77,12 @@ Participant 2,Bob Birch,"${status}","${due}",,100.00,"Wednesday, 2 December 2026
     ],
     ['an extension in Chinese', { status: '已提交请评分 - 延期到：2026年12月04日 星期五 18:00' }],
     ['an extension in Korean', { status: '제출 - 금요일, 4 12월 2026, 6:00 PM 까지 연장되었습니다.' }],
-  ])('applies %s', (_, cells) => {
-    expect(bob(cells)).toBe(25)
+  ])('applies %s', async (_, cells) => {
+    expect(await bob(cells)).toBe(25)
   })
 
-  it('ignores an extension that the student typed into the online text', () => {
-    expect(bob({ text: granted })).toBe(20)
+  it('ignores an extension that the student typed into the online text', async () => {
+    expect(await bob({ text: granted })).toBe(20)
   })
 
   it.each([
@@ -89,54 +94,56 @@ Participant 2,Bob Birch,"${status}","${due}",,100.00,"Wednesday, 2 December 2026
     ['an unreadable override', { due: 'next week' }, 'the deadline "next week"'],
     ['two extensions that disagree', { status: granted, extension: '1' }, 'the extension "1" disagrees'],
     ['a due date under an unknown header', { header: english.replace('Due date', 'Frist'), due: later }, '"Frist"'],
-  ])('stops at %s', (_, cells, message) => {
-    expect(() => bob(cells)).toThrow(message)
+  ])('stops at %s', async (_, cells, message) => {
+    await expect(bob(cells)).rejects.toThrow(message)
   })
 
-  it('asks if the usual due date disagrees with --due, and accepts either answer', () => {
+  it('asks if the usual due date disagrees with --due, and accepts either answer', async () => {
     const due = '2026-12-03T18:00'
-    expect(() => bob({}, { due })).toThrow("Most students' deadline")
-    expect(bob({}, { due, columns: 'due=Due date' })).toBe(20)
-    expect(bob({}, { due, columns: 'due=' })).toBe(25)
+    await expect(bob({}, { due })).rejects.toThrow("Most students' deadline")
+    expect(await bob({}, { due, columns: 'due=Due date' })).toBe(20)
+    expect(await bob({}, { due, columns: 'due=' })).toBe(25)
   })
 
-  it('asks for the time column if the headers are in an unknown language, and then finds the extension', () => {
+  it('asks for the time column if the headers are in an unknown language, and then finds the extension', async () => {
     const cells = { header: 'A,B,C,D,E,F,G,H,I,J', status: granted }
-    expect(() => bob(cells, { columns: 'id=A,name=B' })).toThrow('The column "G"')
-    expect(bob(cells, { columns: 'id=A,name=B,handed_in=G' })).toBe(25)
+    await expect(bob(cells, { columns: 'id=A,name=B' })).rejects.toThrow('The column "G"')
+    expect(await bob(cells, { columns: 'id=A,name=B,handed_in=G' })).toBe(25)
   })
 
   it.each([
     ['Submitted for grading', null],
     ['Erneut geöffnet', null],
     ['No submission', 0],
-  ])('gives a student with the status %j and no files the grade %s', (status, score) => {
-    expect(graded({ 'Ann Ash/gossip.ts': newer }, worksheet({ status })).scores['Bob Birch']).toBe(score)
+  ])('gives a student with the status %j and no files the grade %s', async (status, score) => {
+    expect((await graded({ 'Ann Ash/gossip.ts': newer }, worksheet({ status }))).scores['Bob Birch']).toBe(score)
   })
 
-  it('grades a draft and says so', () => {
-    expect(graded(files, worksheet({ status: 'Brouillon (non remis)' })).account).toMatch(/Drafts .*: Bob Birch/)
+  it('grades a draft and says so', async () => {
+    expect((await graded(files, worksheet({ status: 'Brouillon (non remis)' }))).account).toMatch(
+      /Drafts .*: Bob Birch/,
+    )
   })
 })
 
 it.each([
   ['Deadline', '2026-12-04'],
   ['Extension (days)', '3'],
-])('asks about an unread column %j if lateness costs points', (header, cell) => {
+])('asks about an unread column %j if lateness costs points', async (header, cell) => {
   const grade = (options = {}) => graded({ 'ann/gossip.ts': onTime(newer) }, `id,${header}\nann,${cell}`, options)
-  expect(() => grade(penalty)).toThrow(`The column "${header}"`)
-  expect(grade().scores).toEqual({ ann: 25 })
+  await expect(grade(penalty)).rejects.toThrow(`The column "${header}"`)
+  expect((await grade()).scores).toEqual({ ann: 25 })
 })
 
 it.each([
   ['two columns have the same name', 'Timestamp,id,Timestamp\n2026-12-02 10:00,ann,2026-11-01 10:00', 'Timestamp'],
   ["Google Forms' header is in an unknown language", 'Aikaleima,id\n2026-12-02 10:00,ann', 'Aikaleima'],
   ["Microsoft Forms' header is in an unknown language", 'id,Alku,Loppu\nann,2026-12-02 9:00,2026-12-02 10:00', 'Loppu'],
-])('asks for the submission times only if lateness costs points and %s', (_, sheet, column) => {
-  const grade = (options = {}) => graded({ 'ann/gossip.ts': onTime(newer) }, sheet, options).scores
-  expect(grade()).toEqual({ ann: 25 })
-  expect(() => grade(penalty)).toThrow(`The column "${column}"`)
-  expect(grade({ ...penalty, columns: `handed_in=${column}` })).toEqual({ ann: 20 })
+])('asks for the submission times only if lateness costs points and %s', async (_, sheet, column) => {
+  const grade = async (options = {}) => (await graded({ 'ann/gossip.ts': onTime(newer) }, sheet, options)).scores
+  expect(await grade()).toEqual({ ann: 25 })
+  await expect(grade(penalty)).rejects.toThrow(`The column "${column}"`)
+  expect(await grade({ ...penalty, columns: `handed_in=${column}` })).toEqual({ ann: 20 })
 })
 
 describe('two uploads from one student', () => {
@@ -151,21 +158,21 @@ describe('two uploads from one student', () => {
     ['9 nov. 2026 17 h 58', '10 nov. 2026 09 h 05'],
     ['30 de noviembre de 2026 958', '30 de noviembre de 2026 1005'],
     ['2026年11月9日 1758', '2026年11月10日 0905'],
-  ])('are ordered by the times in their Brightspace names: %s', (first, second) => {
-    expect(graded(uploads(first, second), roster).scores).toEqual({ 'Ann Ash': 25 })
+  ])('are ordered by the times in their Brightspace names: %s', async (first, second) => {
+    expect((await graded(uploads(first, second), roster)).scores).toEqual({ 'Ann Ash': 25 })
   })
 
   it.each([
     ['the times in their names are unreadable', unreadable],
     ['their files have the same date', { 'ann/gossip.ts': onTime(older), 'ann final/gossip.ts': onTime(newer) }],
-  ])('get no grade if %s', (_, files) => {
-    const { scores, remarks } = graded(files, roster)
+  ])('get no grade if %s', async (_, files) => {
+    const { scores, remarks } = await graded(files, roster)
     expect(scores).toEqual({ 'Ann Ash': null })
     expect(remarks['Ann Ash']).toContain('nothing shows which one is newer')
   })
 
-  it('are resolved by naming one in the roster', () => {
-    const { scores, account } = graded(
+  it('are resolved by naming one in the roster', async () => {
+    const { scores, account } = await graded(
       unreadable,
       'id,name,submission\nann,Ann Ash,81-67 - Ann Ash - 30 Xyzzy 2026 958',
     )
@@ -173,8 +180,8 @@ describe('two uploads from one student', () => {
     expect(account).not.toContain('without a student')
   })
 
-  it('stop the run if their times are unreadable and lateness costs points', () => {
-    expect(() => graded(unreadable, roster, penalty)).toThrow('the time "30 Xyzzy 2026 1005"')
+  it('stop the run if their times are unreadable and lateness costs points', async () => {
+    await expect(graded(unreadable, roster, penalty)).rejects.toThrow('the time "30 Xyzzy 2026 1005"')
   })
 })
 
@@ -183,29 +190,29 @@ describe('a download', () => {
 
   it.each(['birchbob_7_text.html', 'birchbob_LATE_7_link.html', 'Bob Birch.pdf'])(
     'with only %s from a student gives no grade rather than a zero',
-    (name) => {
-      expect(graded({ 'ashann_6_1_gossip.ts': newer, [name]: '' }, pair).scores).toEqual({
+    async (name) => {
+      expect((await graded({ 'ashann_6_1_gossip.ts': newer, [name]: '' }, pair)).scores).toEqual({
         'Ann Ash': 25,
         'Bob Birch': null,
       })
     },
   )
 
-  it('has its unused files listed, including those next to the directory of submissions', () => {
-    const { account } = graded(
+  it('has its unused files listed, including those next to the directory of submissions', async () => {
+    const { account } = await graded(
       { 'all/ann/gossip.ts': newer, 'all/bob/gossip.ts': newer, 'all/index.html': '', 'late.ts': newer },
       pair,
     )
     expect(account).toContain('Files that belong to no submission: late.ts, index.html.')
   })
 
-  it('keeps the time of a Brightspace folder that was zipped', () => {
+  it('keeps the time of a Brightspace folder that was zipped', async () => {
     const files = { '81-67 - Ann Ash - Dec 2, 2026 558 PM.zip': zipSync({ 'gossip.ts': Buffer.from(newer) }) }
-    expect(graded(files, roster, penalty).scores).toEqual({ 'Ann Ash': 20 })
+    expect((await graded(files, roster, penalty)).scores).toEqual({ 'Ann Ash': 20 })
   })
 
-  it('causes a question if Canvas flags a file as late but its date is on time', () => {
-    expect(() => graded({ 'ashann_LATE_6_1_gossip.ts': onTime(newer) }, roster, penalty)).toThrow(
+  it('causes a question if Canvas flags a file as late but its date is on time', async () => {
+    await expect(graded({ 'ashann_LATE_6_1_gossip.ts': onTime(newer) }, roster, penalty)).rejects.toThrow(
       'flags these submissions as late',
     )
   })

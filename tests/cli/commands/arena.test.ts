@@ -11,7 +11,7 @@ import { toText } from '../../../cli/grading/sandbox/plain-text.ts'
 import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
 import { gossip, listening, writeFiles } from '../support/class.ts'
 
-test('each file plays under the name of its file or folder, and no two under the same one', () => {
+test('each file plays under the name of its file or folder, and no two under the same one', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'peerlab-arena-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const paths = [
@@ -33,11 +33,13 @@ test('each file plays under the name of its file or folder, and no two under the
     'empty/notes.txt',
   ]
   writeFiles(folder, Object.fromEntries(paths.map((path) => [path, ''])))
-  const playersIn = (...places: readonly string[]) =>
-    readFiles(
-      gossip,
-      places.map((place) => join(folder, place)),
-      folder,
+  const playersIn = async (...places: readonly string[]) =>
+    (
+      await readFiles(
+        gossip,
+        places.map((place) => join(folder, place)),
+        folder,
+      )
     ).files.map(({ name, file }) => `${name}: ${file}`)
   const all = [
     'ann: gossip.ts',
@@ -47,20 +49,24 @@ test('each file plays under the name of its file or folder, and no two under the
     'dan: dan.ts',
     'eve: eve.mjs',
   ]
-  expect(playersIn('all')).toEqual(all)
-  expect(playersIn('all', 'more')).toEqual([...all, 'ann 2: ann.ts', 'hal: gossip.ts'])
-  expect(playersIn('all/ann', 'more/hal/gossip.ts')).toEqual(['ann: gossip.ts', 'hal: gossip.ts'])
+  expect(await playersIn('all')).toEqual(all)
+  expect(await playersIn('all', 'more')).toEqual([...all, 'ann 2: ann.ts', 'hal: gossip.ts'])
+  expect(await playersIn('all/ann', 'more/hal/gossip.ts')).toEqual(['ann: gossip.ts', 'hal: gossip.ts'])
   expect(
-    readFiles(gossip, [join(labsFolder, gossip.id)], folder).files.map(({ name, folder: own }) => [
+    (await readFiles(gossip, [join(labsFolder, gossip.id)], folder)).files.map(({ name, folder: own }) => [
       name,
       basename(own),
     ]),
   ).toEqual([['yours', gossip.id]])
   writeFiles(folder, { 'copies/ann 2.ts': '' })
-  expect(playersIn('all/ann', 'more/ann.ts', 'copies')).toEqual(['ann: gossip.ts', 'ann 3: ann.ts', 'ann 2: ann 2.ts'])
-  expect(() => playersIn('empty')).toThrow('has no file of the lab 03-gossip')
-  expect(() => playersIn('all/notes.txt')).toThrow('has no file of the lab 03-gossip')
-  expect(() => playersIn('nobody')).toThrow('There is no file or folder')
+  expect(await playersIn('all/ann', 'more/ann.ts', 'copies')).toEqual([
+    'ann: gossip.ts',
+    'ann 3: ann.ts',
+    'ann 2: ann 2.ts',
+  ])
+  await expect(playersIn('empty')).rejects.toThrow('has no file of the lab 03-gossip')
+  await expect(playersIn('all/notes.txt')).rejects.toThrow('has no file of the lab 03-gossip')
+  await expect(playersIn('nobody')).rejects.toThrow('There is no file or folder')
 })
 
 test('a file that takes too much fails from then on, in all of its nodes, and asks its sandbox no more', () => {

@@ -38,7 +38,9 @@ export class ClassRuns {
   /** Adds files to the named download, and grades it. */
   grade(download: string, files: Files = {}, options: Changes = {}): Promise<RunResult> {
     const request = changed(writeClass(this.path(download), files), { out: this.out, roster: this.#roster, ...options })
-    return this.run((context) => gradeClass(context, readGrading(request, Date.UTC(2027, 0, 1)), () => lenientJudge()))
+    return this.run(async (context) =>
+      gradeClass(context, await readGrading(request, Date.UTC(2027, 0, 1)), () => lenientJudge()),
+    )
   }
 
   set(student: string, points: string): Promise<RunResult> {

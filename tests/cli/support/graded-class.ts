@@ -54,14 +54,14 @@ export function changed(request: GradingRequest, changes: Changes): GradingReque
 }
 
 /** What the command would do, with a judge who looks for the names of tasks: `deliver` gives 10 points of the gossip lab. */
-export function graded(
+export async function graded(
   files: Files,
   roster?: string | Uint8Array,
   { now = later, ...changes }: Changes & { readonly now?: number } = {},
-): Graded {
+): Promise<Graded> {
   const folder = mkdtempSync(join(tmpdir(), 'peerlab-class-test-'))
   try {
-    const plan = readGrading(changed(writeClass(folder, files, roster), changes), now)
+    const plan = await readGrading(changed(writeClass(folder, files, roster), changes), now)
     if (plan.doubt !== undefined && changes.anyway !== true) throw plan.doubt
     const report = (name: string, lab: string) => {
       const handIn = plan.handIns.find((each) => each.submission === name && each.lab === lab)!

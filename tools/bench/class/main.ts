@@ -33,7 +33,7 @@ const { values } = parseArgs({
   },
 })
 const students = Number(values.students)
-if (values.read !== undefined) console.log(JSON.stringify(read(values.read)))
+if (values.read !== undefined) console.log(JSON.stringify(await read(values.read)))
 else if (Number.isInteger(students) && students > 0 && students <= 600) measureAll()
 else {
   console.error(`--students is "${values.students}"; give a whole number from 1 to 600.`)
@@ -86,10 +86,10 @@ function write(path: string, content: string | Uint8Array): void {
   writeFileSync(path, content)
 }
 
-function read(submissions: string): Pick<Result, 'seconds' | 'rssBytes'> {
+async function read(submissions: string): Promise<Pick<Result, 'seconds' | 'rssBytes'>> {
   const start = performance.now()
   const roster = join(dirname(submissions), 'roster.csv')
-  const { owners = [], doubt } = readGrading({ submissions, roster, labs: 'gossip', dryRun: true })
+  const { owners = [], doubt } = await readGrading({ submissions, roster, labs: 'gossip', dryRun: true })
   if (doubt !== undefined || owners.length === 0) throw new Error('nobody was matched', { cause: doubt })
   return { seconds: (performance.now() - start) / 1000, rssBytes: process.resourceUsage().maxRSS * 1024 }
 }

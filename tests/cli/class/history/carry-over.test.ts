@@ -102,7 +102,7 @@ describe('a later download', () => {
   it('refuses to overwrite a manual grade that was set while it was being read', async () => {
     const runs = new ClassRuns()
     await runs.grade('first', onTime)
-    const plan = readGrading({ submissions: runs.path('first/submissions'), out: runs.out })
+    const plan = await readGrading({ submissions: runs.path('first/submissions'), out: runs.out })
     await runs.set('ann', '90')
     await expect(runs.run((context) => gradeClass(context, plan))).rejects.toThrow('Another command changed')
   })

@@ -81,10 +81,10 @@ function pack(files: readonly Packed[], { is64 = false, count = files.length } =
 const folder = mkdtempSync(join(tmpdir(), 'peerlab-archives-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-function handedIn(archive: Buffer): HandIn {
+async function handedIn(archive: Buffer): Promise<HandIn> {
   writeFileSync(join(folder, 'ann.zip'), archive)
-  const [submission] = findSubmissions(folder, { manifests: [gossip], people: null }).submissions
-  return readHandIns(submission!, [gossip])[0]!
+  const [submission] = (await findSubmissions(folder, { manifests: [gossip], people: null })).submissions
+  return (await readHandIns(submission!, [gossip]))[0]!
 }
 
 describe('an archive is read', () => {
@@ -95,15 +95,20 @@ describe('an archive is read', () => {
     ['with a way from the root', pack([{ name: '/ann/gossip.ts' }])],
     ['with the ways of Windows', pack([{ name: 'C:\\ann\\gossip.ts' }])],
     ['in an archive', pack([{ name: 'lab.zip', content: pack([{ name: 'gossip.ts' }]) }])],
-  ])('%s', (_, archive) => {
-    expect(handedIn(archive)).toMatchObject({ files: [{ path: 'gossip.ts', text: 'text' }] })
+  ])('%s', async (_, archive) => {
+    expect(await handedIn(archive)).toMatchObject({ files: [{ path: 'gossip.ts', text: 'text' }] })
   })
 
-  it('with a comment of any length behind it, and the dates of its files', () => {
+  it('with two files of the same name', async () => {
+    const files = await readZip(pack(['old', 'new'].map((content) => ({ name: 'a', content }))), 2)
+    expect(files.map((file) => Buffer.from(file.read()).toString())).toEqual(['old', 'new'])
+  })
+
+  it('with a comment of any length behind it, and the dates of its files', async () => {
     const packed = pack([{ name: 'a' }])
     for (const length of [0, 1, 0xffff]) {
       const archive = Buffer.concat([packed.subarray(0, -2), fields([length, 2]), Buffer.alloc(length, 'x')])
-      expect(readZip(archive, 1).map(({ time }) => time)).toEqual([new Date(2026, 10, 30).getTime()])
+      expect((await readZip(archive, 1)).map(({ time }) => time)).toEqual([new Date(2026, 10, 30).getTime()])
     }
   })
 
@@ -114,18 +119,18 @@ describe('an archive is read', () => {
       "DOS, as Windows' own archives are",
       Buffer.from([0x5a, 0x6f, 0x89, 0x20, 0x9d, 0x64, 0x65, 0x67, 0x86, 0x72, 0x64]),
     ],
-  ])('with names in %s', (_, name) => {
-    expect(readZip(pack([{ name }]), 1).map(({ path }) => path)).toEqual([['Zoë Ødegård']])
+  ])('with names in %s', async (_, name) => {
+    expect((await readZip(pack([{ name }]), 1)).map(({ path }) => path)).toEqual([['Zoë Ødegård']])
   })
 })
 
-it('a download that cannot be opened is named, with the reason', () => {
+it('a download that cannot be opened is named, with the reason', async () => {
   const file = join(folder, 'all.zip')
   writeFileSync(file, 'no archive')
-  const open = (): unknown => findSubmissions(file, { manifests: [gossip], people: null })
-  expect(open).toThrow(`${file} cannot be opened: it is not a ZIP archive`)
+  const open = (): Promise<unknown> => findSubmissions(file, { manifests: [gossip], people: null })
+  await expect(open()).rejects.toThrow(`${file} cannot be opened: it is not a ZIP archive`)
   rmSync(file)
-  expect(open).toThrow('There is no folder')
+  await expect(open()).rejects.toThrow('There is no folder')
 })
 
 describe('an archive that cannot be read says which file it is, why, and what to do', () => {
@@ -143,6 +148,7 @@ describe('an archive that cannot be read says which file it is, why, and what to
     ],
     ['a damaged one', changed, 'gossip.ts cannot be read: it is damaged in the archive; download or pack it again'],
     ['a locked one', pack([{ name: 'gossip.ts', flags: 1 }]), 'gossip.ts cannot be read: it is locked with a password'],
+    ['one with strong encryption', pack([{ name: 'gossip.ts', flags: 0x41 }]), 'it is locked with a password'],
     ['one with a gigabyte in it', pack([{ name: 'gossip.ts', size: 2 ** 30 }]), 'gossip.ts is too large'],
     [
       'one that has more than it says',
@@ -156,8 +162,8 @@ describe('an archive that cannot be read says which file it is, why, and what to
       pack([{ name: 'gossip.ts' }], { count: 65_000 }),
       'it has 65,000 files, and at most 60,000 are read',
     ],
-  ])('%s', (_, archive, trouble) => {
-    const handIn = handedIn(archive)
+  ])('%s', async (_, archive, trouble) => {
+    const handIn = await handedIn(archive)
     expect(handIn.files).toEqual([])
     expect(handIn.trouble).toContain(trouble)
   })

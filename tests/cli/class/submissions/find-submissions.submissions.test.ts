@@ -22,12 +22,14 @@ beforeEach(() => {
 
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-const found = () => findSubmissions(folder, { manifests: [gossip], people: null }).submissions
-const submissionsIn = (): string[] => found().map(({ name }) => name)
-const read = (name = 'ann'): HandIn =>
-  readHandIns(
-    found().find((each) => each.name === name)!,
-    [gossip],
+const found = async () => (await findSubmissions(folder, { manifests: [gossip], people: null })).submissions
+const submissionsIn = async (): Promise<string[]> => (await found()).map(({ name }) => name)
+const read = async (name = 'ann'): Promise<HandIn> =>
+  (
+    await readHandIns(
+      (await found()).find((each) => each.name === name)!,
+      [gossip],
+    )
   )[0]!
 
 describe('a submission', () => {
@@ -36,12 +38,12 @@ describe('a submission', () => {
     ['in a folder of the lab', 'ann/03-gossip/gossip.ts'],
     ['as the course has it', 'ann/labs/03-gossip/gossip.ts'],
     ['one folder deeper, as archives have it', 'ann/p2p-main/labs/03-gossip/gossip.ts'],
-  ])('may have its files %s', (_, path) => {
+  ])('may have its files %s', async (_, path) => {
     writeFiles(folder, { [path]: 'text' })
-    expect(read()).toMatchObject({ files: [{ path: 'gossip.ts', text: 'text' }] })
+    expect(await read()).toMatchObject({ files: [{ path: 'gossip.ts', text: 'text' }] })
   })
 
-  it('brings its code, in any order of the folder, and nothing else', () => {
+  it('brings its code, in any order of the folder, and nothing else', async () => {
     writeFiles(folder, {
       'ann/gossip.ts': 'a',
       'ann/parts/b.ts': 'b',
@@ -50,40 +52,43 @@ describe('a submission', () => {
       'ann/.git/config.js': 'no',
       'ann/.starter/gossip.ts': 'no',
     })
-    expect(read().files.map(({ path }) => path)).toEqual(['gossip.ts', 'parts/b.ts'])
+    expect((await read()).files.map(({ path }) => path)).toEqual(['gossip.ts', 'parts/b.ts'])
   })
 
-  it('has the time of its newest code', () => {
+  it('has the time of its newest code', async () => {
     writeFiles(folder, { 'ann/gossip.ts': 'a', 'ann/b.ts': 'b', 'ann/report.pdf': 'later' })
     utimesSync(join(folder, 'ann/gossip.ts'), 1000, 1000)
     utimesSync(join(folder, 'ann/b.ts'), 2000, 2000)
-    expect(read().writtenAt).toBe(new Date(2_000_000).toISOString())
+    expect((await read()).writtenAt).toBe(new Date(2_000_000).toISOString())
   })
 
-  it('says what it lacks', () => {
+  it('says what it lacks', async () => {
     writeFiles(folder, { 'ann/other.ts': '' })
-    expect(read()).toMatchObject({ files: [], trouble: expect.stringContaining('there is no file gossip.ts') })
+    expect(await read()).toMatchObject({ files: [], trouble: expect.stringContaining('there is no file gossip.ts') })
   })
 
-  it.skipIf(process.platform === 'win32')('of another name is another folder, whatever the name is', () => {
+  it.skipIf(process.platform === 'win32')('of another name is another folder, whatever the name is', async () => {
     const names = ["=cmd|'!A0", 'a b', '<script>', '-rf', 'ü', '..x', '%2e%2e', 'name\nwith line', '$(id)']
     for (const name of names) writeFiles(folder, { [`${name}/gossip.ts`]: name })
-    expect(submissionsIn()).toEqual(names.filter((name) => !name.startsWith('.')).toSorted())
-    for (const name of submissionsIn()) expect(read(name).files).toEqual([{ path: 'gossip.ts', text: name }])
+    expect(await submissionsIn()).toEqual(names.filter((name) => !name.startsWith('.')).toSorted())
+    for (const name of await submissionsIn())
+      expect((await read(name)).files).toEqual([{ path: 'gossip.ts', text: name }])
   })
 })
 
 describe('a submission that does harm is named, and no more', () => {
-  it('with a file of a gigabyte', () => {
+  it('with a file of a gigabyte', async () => {
     writeFiles(folder, { 'ann/gossip.ts': '' })
     truncateSync(join(folder, 'ann/gossip.ts'), 2 ** 30)
-    expect(read().trouble).toBe('gossip.ts is too large: it has 1,073,741,824 bytes, but at most 524,288 are allowed')
+    expect((await read()).trouble).toBe(
+      'gossip.ts is too large: it has 1,073,741,824 bytes, but at most 524,288 are allowed',
+    )
   })
 
-  it('with large files that are not code, it is none', () => {
+  it('with large files that are not code, it is none', async () => {
     writeFiles(folder, { 'ann/gossip.ts': 'a', 'ann/film.mp4': '' })
     truncateSync(join(folder, 'ann/film.mp4'), 2 ** 30)
-    expect(read().trouble).toBeUndefined()
+    expect((await read()).trouble).toBeUndefined()
   })
 
   it.skipIf(process.platform === 'win32').each([
@@ -94,68 +99,69 @@ describe('a submission that does harm is named, and no more', () => {
     ],
     ['its own folder', () => symlinkSync('.', join(folder, 'ann/03-gossip')), 'there is no file gossip.ts'],
     ['labs', (to: string) => symlinkSync(join(to, '..', '..'), join(folder, 'ann/labs')), 'there is no file gossip.ts'],
-  ])('with a link in the place of %s', (_, link, trouble) => {
+  ])('with a link in the place of %s', async (_, link, trouble) => {
     writeFiles(folder, { 'elsewhere/03-gossip/gossip.ts': 'secret' })
     mkdirSync(join(folder, 'ann'))
     link(join(folder, 'elsewhere/03-gossip/gossip.ts'))
-    expect(read()).toMatchObject({ files: [], trouble: expect.stringContaining(trouble) })
+    expect(await read()).toMatchObject({ files: [], trouble: expect.stringContaining(trouble) })
   })
 
-  it.skipIf(process.platform === 'win32')('with links among its files: they are left out', () => {
+  it.skipIf(process.platform === 'win32')('with links among its files: they are left out', async () => {
     writeFiles(folder, { 'elsewhere/secret.ts': 'secret', 'ann/gossip.ts': 'a' })
     symlinkSync('../elsewhere/secret.ts', join(folder, 'ann/secret.ts'))
     symlinkSync('..', join(folder, 'ann/up'))
-    expect(read().files).toEqual([{ path: 'gossip.ts', text: 'a' }])
+    expect((await read()).files).toEqual([{ path: 'gossip.ts', text: 'a' }])
   })
 
-  it.skipIf(process.platform === 'win32')('as a link itself', () => {
+  it.skipIf(process.platform === 'win32')('as a link itself', async () => {
     writeFiles(folder, { 'ann/gossip.ts': 'a' })
     symlinkSync('ann', join(folder, 'bob'))
-    expect(submissionsIn()).toEqual(['ann', 'bob'])
-    expect(read('bob').trouble).toBe('the submission is a link, not a folder')
+    expect(await submissionsIn()).toEqual(['ann', 'bob'])
+    expect((await read('bob')).trouble).toBe('the submission is a link, not a folder')
   })
 
   // Whoever is root may read everything.
-  it.skipIf(process.platform === 'win32' || process.getuid?.() === 0)('with a folder that cannot be read', () => {
+  it.skipIf(process.platform === 'win32' || process.getuid?.() === 0)('with a folder that cannot be read', async () => {
     writeFiles(folder, { 'ann/gossip.ts': 'a', 'ann/inner/x.ts': '' })
     chmodSync(join(folder, 'ann/inner'), 0)
-    expect(read().trouble).toContain('it cannot be read')
+    expect((await read()).trouble).toContain('it cannot be read')
     chmodSync(join(folder, 'ann/inner'), 0o755)
   })
 
-  it('with a folder that has the name of the file', () => {
+  it('with a folder that has the name of the file', async () => {
     mkdirSync(join(folder, 'ann/gossip.ts'), { recursive: true })
-    expect(read().trouble).toBe('gossip.ts is not a file')
+    expect((await read()).trouble).toBe('gossip.ts is not a file')
   })
 })
 
 describe('what a platform puts around submissions', () => {
   const student = (id: string) => ({ id, name: '', email: '', group: '', submission: '' })
-  const namesIn = (people: readonly string[] | null) => {
+  const namesIn = async (people: readonly string[] | null) => {
     const search = { manifests: [gossip], people: people && { students: people.map(student) } }
-    return findSubmissions(folder, search).submissions.map(({ name }) => name)
+    return (await findSubmissions(folder, search)).submissions.map(({ name }) => name)
   }
 
   it.each([
     ['nothing', ''],
     ['a folder', 'week 3/'],
     ['a folder in a folder, beside a list', 'download/week 3/'],
-  ])('is %s: the submissions are the same, with a roster and without', (_, around) => {
+  ])('is %s: the submissions are the same, with a roster and without', async (_, around) => {
     writeFiles(folder, { [`${around}list.pdf`]: '' })
     for (const name of ['ann', 'bob', 'cem']) writeFiles(folder, { [`${around}${name}/gossip.ts`]: name })
-    for (const people of [null, ['ann', 'bob', 'cem', 'dan']]) expect(namesIn(people)).toEqual(['ann', 'bob', 'cem'])
+    for (const people of [null, ['ann', 'bob', 'cem', 'dan']])
+      expect(await namesIn(people)).toEqual(['ann', 'bob', 'cem'])
   })
 
-  it('is the name of the assignment before that of the owner, and no part of a name', () => {
-    const idsOf = (names: readonly string[]) => {
+  it('is the name of the assignment before that of the owner, and no part of a name', async () => {
+    const idsOf = async (names: readonly string[]) => {
       rmSync(folder, { recursive: true })
       for (const name of names) writeFiles(folder, { [`${name}/gossip.ts`]: '' })
-      const { submissions } = findSubmissions(folder, { manifests: [gossip], people: null })
+      const { submissions } = await findSubmissions(folder, { manifests: [gossip], people: null })
       return submissions.map(({ owners }) => owners[0]!.facts.flat())
     }
-    const repositories = idsOf(['gossip-ann-ash', 'gossip-bo-birch'])
+    const repositories = await idsOf(['gossip-ann-ash', 'gossip-bo-birch'])
     expect(repositories.map((names) => names.slice(1))).toEqual([['ann-ash'], ['bo-birch']])
-    expect(idsOf(['ann-ash', 'anton-birch'])).toEqual([['ann-ash'], ['anton-birch']])
+    expect(await idsOf(['ann-ash', 'anton-birch'])).toEqual([['ann-ash'], ['anton-birch']])
   })
 })
 
@@ -211,7 +217,9 @@ describe('the hash of a hand-in', () => {
 })
 
 describe('a folder without submissions', () => {
-  it('is refused', () => {
-    expect(() => findSubmissions(join(folder, 'nowhere'), { manifests: [gossip], people: null })).toThrow(WrongUse)
+  it('is refused', async () => {
+    await expect(findSubmissions(join(folder, 'nowhere'), { manifests: [gossip], people: null })).rejects.toThrow(
+      WrongUse,
+    )
   })
 })

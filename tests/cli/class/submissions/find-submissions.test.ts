@@ -15,7 +15,7 @@ const folder = mkdtempSync(join(tmpdir(), 'peerlab-find-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
 /** In an archive with these empty files; the roster has ann, bob and cem. */
-function find(paths: readonly string[], hasRoster: boolean): Found {
+async function find(paths: readonly string[], hasRoster: boolean): Promise<Found> {
   const file = join(folder, 'all.zip')
   writeFileSync(file, zipSync(Object.fromEntries(paths.map((path) => [path, new Uint8Array()])), { level: 0 }))
   const people = hasRoster ? { students: ['ann', 'bob', 'cem'].map((id) => studentOf(id)) } : null
@@ -54,12 +54,13 @@ it.each<[what: string, paths: string[], withRoster: string[], without: string[]]
     ['Working files', 'not submitted files', 'submitted files 2'],
   ],
   ['an archive that cannot be opened', ['ann.zip', '.git/a', 'Thumbs.db', 'list.pdf'], ['ann.zip'], ['ann.zip']],
-])('a download with %s', (_, paths, withRoster, without) => {
-  const names = [true, false].map((hasRoster) => find(paths, hasRoster).submissions.map(({ name }) => name))
-  expect(names).toEqual([withRoster, without])
+])('a download with %s', async (_, paths, withRoster, without) => {
+  const names = async (hasRoster: boolean) => (await find(paths, hasRoster)).submissions.map(({ name }) => name)
+  expect(await names(true)).toEqual(withRoster)
+  expect(await names(false)).toEqual(without)
 })
 
-it('loose files are grouped by their owner, and code without a name in it needs a roster', () => {
+it('loose files are grouped by their owner, and code without a name in it needs a roster', async () => {
   const paths = ['bob_helper.ts', 'bob_gossip.ts', 'gossip - cem (1).ts', 'ann.v2.ts', 'ann.pdf']
   const filesOf = ({ submissions }: Found) =>
     submissions.map(({ name, root, returnTo }) => [name, returnTo, ...root.entries().map((entry) => entry.name)])
@@ -67,7 +68,7 @@ it('loose files are grouped by their owner, and code without a name in it needs 
     ['bob', 'bob/', 'helper.ts', 'gossip.ts'],
     ['cem (1)', 'cem (1)/', 'gossip.ts'],
   ]
-  const [known, unknown] = [find(paths, true), find(paths, false)]
+  const [known, unknown] = [await find(paths, true), await find(paths, false)]
   expect(filesOf(known)).toEqual([['ann.v2', 'ann.v2/', 'ann.v2.ts'], ...named])
   expect(known.notRead.map(({ name }) => name)).toEqual(['ann.pdf'])
   expect(filesOf(unknown)).toEqual(named)
@@ -75,7 +76,7 @@ it('loose files are grouped by their owner, and code without a name in it needs 
   expect(known.submissions[2]!.owners).toEqual([{ facts: [['cem (1)', 'cem']] }])
 })
 
-it('a report goes back to where the platform looks for it, and all folders of one submission are one', () => {
+it('a report goes back to where the platform looks for it, and all folders of one submission are one', async () => {
   const moodle = 'Ann_5_assignsubmission_'
   const paths = [
     `${moodle}file_/a.ts`,
@@ -87,7 +88,7 @@ it('a report goes back to where the platform looks for it, and all folders of on
     'eve(e)/a',
     'fay/Submission attachment(s)/a',
   ]
-  const { submissions } = find(paths, false)
+  const { submissions } = await find(paths, false)
   expect(submissions.map(({ returnTo }) => returnTo)).toEqual([
     ...[`${moodle}file_/`, 'bob.zip/', 'cem_7_9_', 'dan(d)/Feedback Attachment(s)/', 'eve(e)/', 'fay/'],
   ])
@@ -106,17 +107,17 @@ it.each([
     ['lab-ann', 'lab-bob', 'z_1_2_a'],
     ['lab-ann', 'ann'],
   ],
-])('only the start that all of %j share is not part of a name', (names, spellings) => {
-  const { submissions } = find(
+])('only the start that all of %j share is not part of a name', async (names, spellings) => {
+  const { submissions } = await find(
     names.map((name) => `${name}/a`),
     false,
   )
   expect(submissions[0]!.owners).toEqual([{ facts: [spellings] }])
 })
 
-it('an archive or a platform says whose a submission is, and a receipt is not one of its files', () => {
+it('an archive or a platform says whose a submission is, and a receipt is not one of its files', async () => {
   const attempt = 'ann_attempt_2026-11-30-17-58-12'
-  const [ann, bob] = find([`${attempt}.txt`, `${attempt}_a.ts`, 'bob.zip'], true).submissions
+  const [ann, bob] = (await find([`${attempt}.txt`, `${attempt}_a.ts`, 'bob.zip'], true)).submissions
   expect(ann).toMatchObject({ owners: [{ facts: [['ann']] }], handedIn: '2026-11-30 17:58:12' })
   expect(ann!.root.entries().map(({ name }) => name)).toEqual(['a.ts'])
   expect(bob).toMatchObject({ owners: [{ facts: [['bob']] }], root: { kind: 'file' } })

@@ -206,19 +206,19 @@ describe.each(Object.entries(downloads))('a class from %s', (_, { roster, files 
         '__MACOSX/Download/._x': '',
       }),
     ],
-  ])('has the marks of the clean one, %s', (_how, form) => {
-    expect(graded(form(), roster)).toMatchObject({ scores: marks })
+  ])('has the marks of the clean one, %s', async (_how, form) => {
+    expect(await graded(form(), roster)).toMatchObject({ scores: marks })
   })
 })
 
 describe('what is given back', () => {
-  const sheetOf = (platform: string): string => {
+  const sheetOf = async (platform: string): Promise<string> => {
     const { files, roster } = downloads[platform]!
-    return graded(files, roster).sheet
+    return (await graded(files, roster)).sheet
   }
 
-  it('is a gradebook that Canvas imports: its own columns, and the marks in that of the assignment', () => {
-    expect(sheetOf('Canvas').split('\r\n')).toEqual([
+  it('is a gradebook that Canvas imports: its own columns, and the marks in that of the assignment', async () => {
+    expect((await sheetOf('Canvas')).split('\r\n')).toEqual([
       'Student,ID,SIS User ID,SIS Login ID,Section,Lab 3 Gossip (98765)',
       '"    Points Possible",,,,,100',
       '"Ash, Ann",1001,S-1,annash,P2P-01,25',
@@ -227,16 +227,16 @@ describe('what is given back', () => {
     ])
   })
 
-  it('is a grading worksheet that Moodle takes', () => {
-    expect(sheetOf('Moodle, with its grading worksheet').split('\r\n').slice(0, 2)).toEqual([
+  it('is a grading worksheet that Moodle takes', async () => {
+    expect((await sheetOf('Moodle, with its grading worksheet')).split('\r\n').slice(0, 2)).toEqual([
       'Identifier,Full name,Email address,Status,Last modified (submission),Last modified (grade),Grade,Feedback comments',
       'Participant 51,Ann Ash,ann@example.org,Submitted for grading,"Monday, 30 November 2026, 5:58 PM",,25,',
     ])
   })
 
-  it('has a remark for each 0', () => {
+  it('has a remark for each 0', async () => {
     const files = { 'ann/gossip.ts': 'nothing', 'bob/gossip.ts': starterText(gossip, 'gossip.ts') }
-    expect(graded(files, clean)).toMatchObject({
+    expect(await graded(files, clean)).toMatchObject({
       scores: { 'Ann Ash': 0, 'Bob Birch': 0 },
       remarks: {
         'Ann Ash': '03-gossip: no task passed; failed',
@@ -247,45 +247,47 @@ describe('what is given back', () => {
 })
 
 describe('what once got 0 points for everybody, without a word', () => {
-  it('archives and files that lie where folders are expected', () => {
+  it('archives and files that lie where folders are expected', async () => {
     const files = {
       'ann.zip': zip({ '03-gossip/gossip.ts': ann }),
       'bob_gossip.ts': bob,
       '__MACOSX/ann/._gossip.ts': '',
     }
-    expect(graded(files, clean).scores).toEqual(marks)
+    expect((await graded(files, clean)).scores).toEqual(marks)
   })
 
-  it('one folder more around all submissions', () => {
+  it('one folder more around all submissions', async () => {
     const files = { 'submissions/ann/gossip.ts': ann, 'submissions/bob/gossip.ts': bob }
-    expect(graded(files, clean).scores).toEqual(marks)
+    expect((await graded(files, clean)).scores).toEqual(marks)
   })
 
-  it('names that belong to nobody: nothing is judged, and the way on is said', () => {
+  it('names that belong to nobody: nothing is judged, and the way on is said', async () => {
     const files = { 'x1/gossip.ts': ann, 'x2/gossip.ts': bob }
-    expect(() => graded(files, clean)).toThrow('0 of 2 submissions match a student. Their names are like x1, x2')
-    expect(graded(files, clean, { anyway: true }).scores).toEqual({ 'Ann Ash': 0, 'Bob Birch': 0 })
+    await expect(graded(files, clean)).rejects.toThrow(
+      '0 of 2 submissions match a student. Their names are like x1, x2',
+    )
+    expect((await graded(files, clean, { anyway: true })).scores).toEqual({ 'Ann Ash': 0, 'Bob Birch': 0 })
   })
 
-  it('dates of files, which a download sets anew', () => {
+  it('dates of files, which a download sets anew', async () => {
     const time = 10 ** 12
     const files = { 'ann/gossip.ts': { text: ann, time }, 'bob/gossip.ts': { text: bob, time } }
     const rules = { due: '2001-01-01', late: '10%/day' }
-    expect(() => graded(files, clean, rules)).toThrow(
+    await expect(graded(files, clean, rules)).rejects.toThrow(
       '2 of 2 students would be late according to the dates of their files',
     )
     const roster = 'id,name,handed_in\nann,Ann Ash,2000-12-31\nbob,Bob Birch,2000-12-31\n'
-    expect(graded(files, roster, rules).scores).toEqual(marks)
+    expect((await graded(files, roster, rules)).scores).toEqual(marks)
   })
 
-  it('a roster in Windows-1252, whose names are in the names of folders', () => {
+  it('a roster in Windows-1252, whose names are in the names of folders', async () => {
     const roster = Buffer.from('username,name\n1,Zoë Ash\n2,Åse Birch\n', 'latin1')
-    const { scores, account } = graded({ 'Zoë Ash/gossip.ts': ann, 'Åse Birch/gossip.ts': bob }, roster)
+    const { scores, account } = await graded({ 'Zoë Ash/gossip.ts': ann, 'Åse Birch/gossip.ts': bob }, roster)
     expect(scores).toEqual({ 'Zoë Ash': 25, 'Åse Birch': 10 })
     expect(account).toContain('It was read as windows-1252, which makes a name "Zoë Ash"')
   })
 
-  it('a starter that nobody has touched, beside the work', () => {
+  it('a starter that nobody has touched, beside the work', async () => {
     const starter = starterText(gossip, 'gossip.ts')
     const files = {
       'ann/gossip.ts': starter,
@@ -293,7 +295,7 @@ describe('what once got 0 points for everybody, without a word', () => {
       'bob/03-gossip/gossip.ts': starter.replaceAll('\n', '\r\n'),
       'bob/03-gossip/gossip (1).ts': bob,
     }
-    const { scores, remarks } = graded(files, clean)
+    const { scores, remarks } = await graded(files, clean)
     expect(scores).toEqual(marks)
     expect(remarks['Bob Birch']).toBe('03-gossip: 03-gossip/gossip (1).ts was judged as gossip.ts')
   })
@@ -313,7 +315,7 @@ describe('the account before judging', () => {
     const request = { ...writeClass(folder, files, roster), dryRun: true }
     const { context, said } = listening()
     const judge = lenientJudge()
-    await gradeClass(context, readGrading(request), () => judge)
+    await gradeClass(context, await readGrading(request), () => judge)
     expect(said()).toBe(`4 of 4 students have a submission.
 Changed work was found for 03-gossip (3 students).
 Submissions without a student: eve.
@@ -331,35 +333,38 @@ Then start the same command again. With --anyway, all of this counts as not hand
     expect(judge.judged).toEqual([])
   })
 
-  it('stops where groups are lessons, in which all hand in by themselves', () => {
+  it('stops where groups are lessons, in which all hand in by themselves', async () => {
     const lessons = 'id,name,group\nann,Ann Ash,Monday\nbob,Bob Birch,Monday\n'
     const own = { 'ann/gossip.ts': ann, 'bob/gossip.ts': bob }
-    expect(() => graded(own, lessons)).toThrow('only the newest would count: in "Monday"')
-    expect(graded(own, lessons, { columns: 'group=' }).scores).toEqual(marks)
+    await expect(graded(own, lessons)).rejects.toThrow('only the newest would count: in "Monday"')
+    expect((await graded(own, lessons, { columns: 'group=' })).scores).toEqual(marks)
   })
 
-  it('leaves out labs of which nobody has handed in anything, unless they are named', () => {
+  it('leaves out labs of which nobody has handed in anything, unless they are named', async () => {
     const own = { 'ann/gossip.ts': ann, 'bob/gossip.ts': bob }
     const { labs: _, ...request } = writeClass(folder, own, clean)
-    const { labs, account } = readGrading(request)
+    const { labs, account } = await readGrading(request)
     expect(labs).toEqual(['03-gossip'])
     expect(account).toContain(
       'Changed work was found for 03-gossip (2 students). No other lab counts. To choose the labs yourself, use --labs.',
     )
-    expect(readGrading({ ...writeClass(folder, own, clean), labs: 'gossip,dos' }).labs).toEqual(['03-gossip', '08-dos'])
+    expect((await readGrading({ ...writeClass(folder, own, clean), labs: 'gossip,dos' })).labs).toEqual([
+      '03-gossip',
+      '08-dos',
+    ])
   })
 
   it('stands on the page', async () => {
     const { context } = listening()
-    await gradeClass(context, readGrading(writeClass(folder, files, roster)), () => lenientJudge())
+    await gradeClass(context, await readGrading(writeClass(folder, files, roster)), () => lenientJudge())
     expect(readFileSync(join(folder, 'marks', 'index.html'), 'utf8')).toContain('Submissions without a student: eve.')
   })
 
-  it('asks for the time zone where lateness costs points and a platform leaves it out', () => {
+  it('asks for the time zone where lateness costs points and a platform leaves it out', async () => {
     const { roster: from, files: all } = downloads['Blackboard']!
     const rules = { due: '2026-11-30T18:00+01:00', late: '10%/day' }
-    expect(() => graded(all, from, rules)).toThrow('have no time zone')
-    const { scores } = graded(all, from, { ...rules, timeZone: 'Europe/Berlin' })
+    await expect(graded(all, from, rules)).rejects.toThrow('have no time zone')
+    const { scores } = await graded(all, from, { ...rules, timeZone: 'Europe/Berlin' })
     expect(scores).toEqual({ 'Ann Ash': 25, 'Bob Birch': 9 })
   })
 })

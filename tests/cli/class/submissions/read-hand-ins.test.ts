@@ -9,8 +9,8 @@ import { starterText } from '../../../../cli/grading/lab/starter.ts'
 import { gossip } from '../../support/class.ts'
 import { fileOf, folderOf, range, type Tree } from '../../support/class-data.ts'
 
-const read = (tree: Tree, chosen?: string[], manifests = [gossip]): HandIn =>
-  readHandIns({ name: 'ann', root: folderOf(tree) }, manifests, chosen)[0]!
+const read = async (tree: Tree, chosen?: string[], manifests = [gossip]): Promise<HandIn> =>
+  (await readHandIns({ name: 'ann', root: folderOf(tree) }, manifests, chosen))[0]!
 const judged = ({ files, missing }: HandIn): string | undefined =>
   missing ?? files.find(({ path }) => path === 'gossip.ts')?.text
 const many = (count: number, name: (i: number) => string, content: Tree[string] = ''): Tree =>
@@ -26,9 +26,9 @@ it.each<[what: string, most: number, tree: (count: number) => Tree]>([
   ['archives', handInLimits.archives, (count) => many(count, (i) => `${i}.zip`, emptyArchive)],
   ['deep', handInLimits.depth, (count) => ({ [`${'a/'.repeat(count)}b`]: '' })],
   ['bytes', handInLimits.bytes, (count) => ({ 'a.json': ' '.repeat(count - 1) })],
-])('a submission may reach the limit of %s, and gets 0 points above it', (what, most, tree) => {
-  expect(judged(read({ 'gossip.ts': 'a', ...tree(most) }))).toBe('a')
-  expect(read({ 'gossip.ts': 'a', ...tree(most + 1) })).toStrictEqual({
+])('a submission may reach the limit of %s, and gets 0 points above it', async (what, most, tree) => {
+  expect(judged(await read({ 'gossip.ts': 'a', ...tree(most) }))).toBe('a')
+  expect(await read({ 'gossip.ts': 'a', ...tree(most + 1) })).toStrictEqual({
     ...{ submission: 'ann', lab: gossip.id, files: [] },
     trouble: expect.stringContaining(`more than ${most.toLocaleString('en')} ${what}`) as string,
   })
@@ -59,24 +59,22 @@ it.each<[what: string, tree: Tree, result: string]>([
   ['is searched for among 40 files', { ...many(39, (i) => `a${i}x.ts`), 'x.ts': code }, code],
   ['is not searched for among 41 files', { ...many(40, (i) => `a${i}x.ts`), 'x.ts': code }, 'absent'],
   ['may be in an archive that is not opened', { 'a.rar': '' }, 'unclear'],
-])('the file that is judged %s', (_, tree, result) => {
-  expect(judged(read(tree))).toBe(result)
+])('the file that is judged %s', async (_, tree, result) => {
+  expect(judged(await read(tree))).toBe(result)
 })
 
-it('a file that the roster names is judged; under any name only if there is one lab', () => {
+it('a file that the roster names is judged; under any name only if there is one lab', async () => {
   const tree = { 'gossip.ts': 'a', 'Old/gossip.ts': 'b', 'x.ts': 'c' }
-  expect([['old/gossip.ts'], ['x.ts'], ['none.ts']].map((chosen) => judged(read(tree, chosen)))).toEqual([
-    'b',
-    'c',
-    'a',
-  ])
-  expect(judged(read(tree, ['x.ts'], [gossip, gossip]))).toBe('absent')
-  expect(read(tree, ['x.ts']).files.filter(({ path }) => path === 'gossip.ts')).toHaveLength(1)
+  expect(judged(await read(tree, ['old/gossip.ts']))).toBe('b')
+  expect(judged(await read(tree, ['x.ts']))).toBe('c')
+  expect(judged(await read(tree, ['none.ts']))).toBe('a')
+  expect(judged(await read(tree, ['x.ts'], [gossip, gossip]))).toBe('absent')
+  expect((await read(tree, ['x.ts'])).files.filter(({ path }) => path === 'gossip.ts')).toHaveLength(1)
 })
 
-it('the code next to that file comes with it, sorted, and under its old name if only one file had it', () => {
+it('the code next to that file comes with it, sorted, and under its old name if only one file had it', async () => {
   const names = ['z-1.ts', 'y-1.ts', 'y-2.ts', 'gossip.ts', 'sub/a.ts', 'a.pdf']
-  const handIn = read({ ...Object.fromEntries(names.map((name) => [`lab/${name}`, name])), 'outside.ts': '' })
+  const handIn = await read({ ...Object.fromEntries(names.map((name) => [`lab/${name}`, name])), 'outside.ts': '' })
   expect(handIn.files.map(({ path, text }) => (path === text ? path : `${path} is ${text}`))).toEqual([
     ...['gossip.ts', 'sub/a.ts', 'y-1.ts', 'y-2.ts', 'z-1.ts', 'z.ts is z-1.ts'],
   ])
@@ -98,8 +96,8 @@ describe('the student is told', () => {
       'gossip.ts was chosen by its place, and not b/gossip.ts, c/gossip.ts',
     ],
     [{ 'gossip.ts': Buffer.from('é', 'latin1') }, 'gossip.ts was read as windows-1252; save it as UTF-8'],
-  ])('why a file was chosen, and how it was read: %#', (tree, remark) => {
-    expect(read(tree).remarks).toEqual([remark])
+  ])('why a file was chosen, and how it was read: %#', async (tree, remark) => {
+    expect((await read(tree)).remarks).toEqual([remark])
   })
 
   it.each<[tree: Tree, trouble: string]>([
@@ -115,8 +113,8 @@ describe('the student is told', () => {
       { 'a/gossip.ts': 'a', 'b/gossip.ts': 'b' },
       'a/gossip.ts and b/gossip.ts may each be gossip.ts, they differ, and it is not clear which one is newer',
     ],
-  ])('what there is instead of the file: %#', (tree, trouble) => {
-    expect(read(tree).trouble).toBe(trouble)
+  ])('what there is instead of the file: %#', async (tree, trouble) => {
+    expect((await read(tree)).trouble).toBe(trouble)
   })
 
   it("nothing about the instructor's folders", () => {

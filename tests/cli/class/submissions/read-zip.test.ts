@@ -9,7 +9,7 @@ const mtime = new Date(2026, 10, 30, 17, 58)
 const text = Buffer.from('a text, a text, a text')
 const pack = (files: Zippable): Buffer => Buffer.from(zipSync(files, { mtime }))
 
-it('files may be stored, packed or empty, with extra fields and comments, and folders are left out', () => {
+it('files may be stored, packed or empty, with extra fields and comments, and folders are left out', async () => {
   const more = { extra: { 7: Uint8Array.of(1, 2, 3) }, comment: 'a comment' }
   const archive = pack({
     a: [text, { level: 0, ...more }],
@@ -18,32 +18,32 @@ it('files may be stored, packed or empty, with extra fields and comments, and fo
     d: new Uint8Array(),
   })
   // As a part of a larger buffer.
-  const files = readZip(Buffer.concat([text, archive]).subarray(text.length), 4)
+  const files = await readZip(Buffer.concat([text, archive]).subarray(text.length), 4)
   expect(files.map((file) => [file.path, Buffer.from(file.read()).toString(), file.size])).toEqual([
     ...[['a'], ['b', 'c']].map((path) => [path, text.toString(), text.length]),
     [['d'], '', 0],
   ])
   expect(files[0]!.time).toBe(mtime.getTime())
-  expect(() => readZip(archive, 3)).toThrow('it has 4 files, and at most 3 are read')
-  expect(readZip(pack({}), 0)).toEqual([])
+  await expect(readZip(archive, 3)).rejects.toThrow('it has 4 files, and at most 3 are read')
+  expect(await readZip(pack({}), 0)).toEqual([])
 })
 
 it.each([
   ['..', []],
   ['./a/..//...', [['a', '...']]],
   ['C:/ab:/c:d/e.', [['ab_', 'c_d', 'e.']]],
-])('the name %j has only parts that stay in their folder', (name, paths) => {
-  expect(readZip(pack({ [name]: text }), 1).map(({ path }) => path)).toEqual(paths)
+])('the name %j has only parts that stay in their folder', async (name, paths) => {
+  expect((await readZip(pack({ [name]: text }), 1)).map(({ path }) => path)).toEqual(paths)
 })
 
 it.each([
   [[0x80, 0x41], 'ÇA'],
   [[0xc0, 0x41], 'ÀA'],
   [[0x81, 0xe1], 'üß'],
-])('a name with the bytes %j is %s', (bytes, name) => {
+])('a name with the bytes %j is %s', async (bytes, name) => {
   const archive = pack({ ab: text })
   archive.set(bytes, archive.lastIndexOf('ab'))
-  expect(readZip(archive, 1)[0]!.path).toEqual([name])
+  expect((await readZip(archive, 1))[0]!.path).toEqual([name])
 })
 
 it.each<[field: string, part: 'file' | 'entry' | 'end', at: number, value: number, reason: string]>([
@@ -54,29 +54,52 @@ it.each<[field: string, part: 'file' | 'entry' | 'end', at: number, value: numbe
   ['the checksum', 'entry', 16, 0, 'it is damaged in the archive'],
   ['the size', 'entry', 24, 9999, 'it is damaged in the archive'],
   ['the method', 'entry', 10, 12, 'a rare compression method'],
-])('an archive is refused if %s is wrong', (_, part, at, value, reason) => {
+])('an archive is refused if %s is wrong', async (_, part, at, value, reason) => {
   const archive = pack({ a: text })
   const start = archive.indexOf({ file: 'PK\x03\x04', entry: 'PK\x01\x02', end: 'PK\x05\x06' }[part])
   archive.writeUInt16LE(value, start + at)
-  expect(() => readZip(archive, 1)[0]!.read()).toThrow(reason)
+  await expect(readZip(archive, 1).then(([file]) => file!.read())).rejects.toThrow(reason)
 })
 
-it('a size of 64 bits is found after other extra fields, and a pointer to a missing directory is refused', () => {
+it('a size of 64 bits is found after other extra fields, and a pointer to a missing directory is refused', async () => {
   const size = Buffer.alloc(8)
   size.writeUInt8(text.length)
   const archive = pack({ a: [text, { extra: { 0: Uint8Array.of(1, 0, 1), 1: size } }] })
   archive.writeUInt32LE(0xffffffff, archive.indexOf('PK\x01\x02') + 24)
-  expect(readZip(archive, 1)[0]!.read()).toEqual(text)
+  expect((await readZip(archive, 1))[0]!.read()).toEqual(text)
   for (const place of [0, 9999]) {
     const locator = Buffer.concat([Buffer.from('PK\x06\x07'), Buffer.alloc(16)])
     locator.writeUInt16LE(place, 8)
     const wrong = Buffer.concat([archive.subarray(0, -22), locator, archive.subarray(-22)])
-    expect(() => readZip(wrong, 1)).toThrow('its directory is damaged')
+    await expect(readZip(wrong, 1)).rejects.toThrow('its directory is damaged')
   }
 })
 
-it('an opened archive is a folder, in which a file may have exactly the allowed size', () => {
-  const folder = opened(fileOf('a.zip.ZIP', pack({ b: text, 'c/d': text })))
+it('ignores padding after the archive', async () => {
+  const [file] = await readZip(Buffer.concat([pack({ a: text }), Buffer.alloc(10_000)]), 1)
+  expect(file!.read()).toEqual(text)
+})
+
+it.each([
+  ['local header', 'PK\x03\x04', 0],
+  ['size', 'PK\x01\x02', 24],
+])("reads the other files when one file's %s is damaged", async (_, signature, offset) => {
+  const archive = pack({ a: [text, { level: 0 }], b: text })
+  archive.writeUInt16LE(9999, archive.indexOf(signature) + offset)
+  const [damaged, intact] = await readZip(archive, 2)
+  expect(() => damaged!.read()).toThrow('it is damaged in the archive')
+  expect(intact!.read()).toEqual(text)
+})
+
+it('reports the DOS time in whole minutes, as stored classes have it', async () => {
+  const unixTime = { 0x5455: Uint8Array.of(1, 0, 0, 0, 0x40) }
+  const archive = zipSync({ a: [text, { extra: unixTime }] }, { mtime: mtime.getTime() + 30_000 })
+  const [file] = await readZip(archive, 1)
+  expect(file!.time).toBe(mtime.getTime())
+})
+
+it('an opened archive is a folder, in which a file may have exactly the allowed size', async () => {
+  const folder = await opened(fileOf('a.zip.ZIP', pack({ b: text, 'c/d': text })))
   const [file, inner, ...others] = folder.entries()
   expect(folder.name).toBe('a.zip')
   expect(file!.kind).toBe('file')

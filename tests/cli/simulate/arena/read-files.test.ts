@@ -11,20 +11,20 @@ const code = gossipWith('deliver')
 const zip = (...paths: readonly string[]): Uint8Array =>
   zipSync(Object.fromEntries(paths.map((path) => [path, Buffer.from(code)])))
 
-function playersIn(files: Files, path = ''): { names: string[]; notes: string } {
+async function playersIn(files: Files, path = ''): Promise<{ names: string[]; notes: string }> {
   const { submissions } = writeClass(newFolder(), files)
-  const players = readFiles(gossip, [join(submissions, path)], newFolder())
+  const players = await readFiles(gossip, [join(submissions, path)], newFolder())
   return { names: players.files.map(({ name }) => name), notes: players.notes.join('\n') }
 }
 
-test('finds renamed, nested, and zipped files, as class grade does', () => {
+test('finds renamed, nested, and zipped files, as class grade does', async () => {
   const files = {
     'ann/gossip (1).ts': code,
     'bob/course-main/labs/03-gossip/gossip.ts': code,
     'Cem Cedar_7_assignsubmission_file/src/gossip.ts': code,
     'dan.zip': zip('03-gossip/gossip.ts'),
   }
-  expect(playersIn(files).names).toEqual(['Cem Cedar', 'ann', 'bob', 'dan'])
+  expect((await playersIn(files)).names).toEqual(['Cem Cedar', 'ann', 'bob', 'dan'])
 })
 
 test.each([
@@ -32,21 +32,21 @@ test.each([
   ['bob_7_text.html', code, "bob doesn't play: there is no file gossip.ts; there is text.html"],
   ['bob.rar', '', "bob.rar doesn't play"],
   ['gossip.ts', code, "ann doesn't play"],
-])('says who does not play and why if there is a %s', (path, text, note) => {
-  expect(playersIn({ 'ann/gossip.ts': code, [path]: text }).notes).toContain(note)
+])('says who does not play and why if there is a %s', async (path, text, note) => {
+  expect((await playersIn({ 'ann/gossip.ts': code, [path]: text })).notes).toContain(note)
 })
 
 test.each([
   ['a class', zip('ann/gossip.ts', 'bob/gossip.ts', 'cem.ts'), ['ann', 'bob', 'cem']],
   ['one file', zip('gossip.ts'), ['upload']],
   ['a copy of the course', zip('main/labs/03-gossip/gossip.ts', 'main/solutions/03-gossip/gossip.ts'), ['upload']],
-])('reads a ZIP file of %s', (_, bytes, names) => {
-  expect(playersIn({ 'upload.zip': bytes }, 'upload.zip').names).toEqual(names)
+])('reads a ZIP file of %s', async (_, bytes, names) => {
+  expect((await playersIn({ 'upload.zip': bytes }, 'upload.zip')).names).toEqual(names)
 })
 
-test("follows a link to a player's directory", () => {
+test("follows a link to a player's directory", async () => {
   const { submissions } = writeClass(newFolder(), { 'elsewhere/gossip.ts': code, 'all/ann.ts': code })
   symlinkSync(join(submissions, 'elsewhere'), join(submissions, 'all', 'bob'), 'junction')
-  const { files } = readFiles(gossip, [join(submissions, 'all')], newFolder())
+  const { files } = await readFiles(gossip, [join(submissions, 'all')], newFolder())
   expect(files.map(({ name }) => name)).toEqual(['ann', 'bob'])
 })
