@@ -13,7 +13,7 @@ import { studentOf } from '../../support/class-data.ts'
 import { changesIn, ClassRuns } from '../../support/class-runs.ts'
 import { gossipWith, type Files } from '../../support/graded-class.ts'
 
-const firstRelease = resolve(import.meta.dirname, '../../released/1ec9040')
+const firstRelease = resolve(import.meta.dirname, '../../../released/1ec9040')
 const roster = 'id,name\nann,Ann Ash\nbob,Bob Birch\ncem,Cem Cedar\n'
 const [worth10, worth25] = [gossipWith('deliver'), gossipWith('deliver', 'spread')]
 const onTime = { 'ann/gossip.ts': worth25, 'bob/gossip.ts': worth10 }
