@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, statSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import type { Context } from '../../shared/context.ts'
 import { WrongUse } from '../../shared/failure.ts'
@@ -6,6 +6,7 @@ import { isInstalled } from '../../shared/project.ts'
 import { runBuilder } from '../start/build-decks.ts'
 import { ownDecks, readyDeck, type ReadyDeck } from '../start/own-decks.ts'
 import { publishSite } from './publish-site.ts'
+import { redirectTo } from './redirect-page.ts'
 import { recordFile } from './site-record.ts'
 import { looksLikeSite } from './unrecorded-site.ts'
 
@@ -28,11 +29,22 @@ export async function buildPages(context: Context, { out, withNotes = false }: B
     withNotes,
     async extend(dir) {
       for (const deck of decks) await buildDeck(context, deck, join(dir, deck.id), withNotes)
+      addApiFallback(dir)
     },
   })
   for (const { id } of decks) context.out.line(`  ${id}/ has your deck ${id}`)
   if (!isInstalled)
     context.out.line('In a clone, "npm run build" also writes the API reference and previews for links.')
+}
+
+/** The course overview links to the API reference, which only `npm run build` can generate. The engine's guide stands in. */
+function addApiFallback(dir: string): void {
+  if (existsSync(join(dir, 'api'))) return // An author's deck has this name.
+  mkdirSync(join(dir, 'api'))
+  writeFileSync(
+    join(dir, 'api', 'index.html'),
+    redirectTo('../read/manual/files/engine-readme-md/', "Open the engine's guide"),
+  )
 }
 
 /** Catches a mistake such as `--out .`, which would scatter hundreds of files among the user's own. */

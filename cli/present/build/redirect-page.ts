@@ -6,7 +6,10 @@ import { slidesPage } from './page-script/urls.ts'
  * `glossary/?search=TTL`, and the older form of a replay link, `playground/#peerlab:gossip?seed=7`.
  */
 export function redirectPage(route: string, linkText: string): string {
-  const url = `../${slidesPage}#/${route}`
+  return redirectTo(`../${slidesPage}#/${route}`, linkText)
+}
+
+export function redirectTo(url: string, linkText: string): string {
   // oxfmt-ignore
   return html`<!doctype html>
 <html lang="en">
