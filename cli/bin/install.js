@@ -17,7 +17,7 @@ const flags = '--include=dev --include=optional --ignore-scripts --prefer-offlin
 
 const outdated = findOutdatedPackages(root)
 if (outdated === undefined) {
-  install('Installing dependencies (about 800 MB). This takes about a minute and only happens once.', `ci ${flags}`)
+  install('Installing dependencies (about 900 MB). This takes about a minute and only happens once.', `ci ${flags}`)
 } else if (outdated.length > 0) {
   // Unlike `npm ci`, this doesn't start by deleting node_modules.
   install('Updating dependencies to match package-lock.json. This takes a few seconds.', `install --no-save ${flags}`)

@@ -27,7 +27,7 @@ const shared = ['engine', 'course', 'recording', 'slides', ...forEveryPage, ...l
 
 const decks: Part = {
   name: 'decks',
-  description: 'the slides (about 20 seconds)',
+  description: 'the slides (about 30 seconds)',
   sources: shared,
   program: ['@slidev/cli', 'bin/slidev.mjs'],
   args: ['build', 'course.md', '--base', './', '--router-mode', 'hash', '--out'],
@@ -41,7 +41,7 @@ const practice: Part = {
 }
 const book: Part = {
   name: 'book',
-  description: 'the book (about 40 seconds)',
+  description: 'the book (about a minute)',
   sources: shared,
   program: ['vite', 'bin/vite.js'],
   args: ['build', 'read', '--emptyOutDir', '--outDir'],
