@@ -28,7 +28,7 @@ test('the installed package uses no Node API that is newer than Node 22.13', () 
     }
     visit(program.getSourceFile(file)!)
   }
-  expect([...found].sort()).toEqual(featureDetected)
+  expect([...found].sort()).toEqual(featureDetected.toSorted())
 })
 
 /** Resolving every identifier would take a full type check, so we first find the names that follow a recent `@since`. */

@@ -85,8 +85,7 @@ test('a part of the site is built when somebody wants it, once, and says why it 
   const room = await openRoom({ practice: async () => (built++, import.meta.dirname), read: fails })
   try {
     expect(built).toBe(0)
-    for (const file of ['pages', 'votes'])
-      expect((await fetch(`${room.url}/practice/${file}.test.ts`)).status).toBe(200)
+    for (const file of ['room', 'store']) expect((await fetch(`${room.url}/practice/${file}.test.ts`)).status).toBe(200)
     expect(built).toBe(1)
     const answer = await fetch(`${room.url}/read/`)
     expect(answer.status).toBe(500)

@@ -18,13 +18,13 @@ import { newFolder, refusalOf, restoreAfterEach } from '../support/fakes.ts'
 import { terminal } from '../support/terminal.ts'
 import { beginWithLabs, inWorkspace, namesIn, typed, workspace } from '../support/workspace.ts'
 
-const { checkCourse } = await inWorkspace<typeof Check>('course/check-course.ts')
-const { showCourseCheck } = await inWorkspace<typeof Show>('course/show-course-check.ts')
-const { writeStarters } = await inWorkspace<typeof Write>('course/write-starters.ts')
-const { bundleContract } = await inWorkspace<typeof Bundle>('labs/bundle-contract.ts')
-const { contractOf, mistakesOf } = await inWorkspace<typeof Contracts>('labs/contract-of.ts')
-const { foldersOf } = await inWorkspace<typeof Folders>('labs/lab-folders.ts')
-const { blobId, keepStarters, starterText } = await inWorkspace<typeof Starter>('labs/starter.ts')
+const { checkCourse } = await inWorkspace<typeof Check>('labs/course/check-course.ts')
+const { showCourseCheck } = await inWorkspace<typeof Show>('labs/course/show-course-check.ts')
+const { writeStarters } = await inWorkspace<typeof Write>('labs/course/write-starters.ts')
+const { bundleContract } = await inWorkspace<typeof Bundle>('grading/lab/bundle-contract.ts')
+const { contractOf, mistakesOf } = await inWorkspace<typeof Contracts>('grading/lab/contract-of.ts')
+const { foldersOf } = await inWorkspace<typeof Folders>('grading/lab/lab-folders.ts')
+const { blobId, keepStarters, starterText } = await inWorkspace<typeof Starter>('grading/lab/starter.ts')
 
 restoreAfterEach()
 beginWithLabs('00-hello')

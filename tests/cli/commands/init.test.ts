@@ -19,7 +19,7 @@ import { newFolder, refusalOf, restoreAfterEach } from '../support/fakes.ts'
 import { terminal } from '../support/terminal.ts'
 import { beginWithLabs, inWorkspace, typed, workspace } from '../support/workspace.ts'
 
-const { initModule } = await inWorkspace<typeof Init>('init/init-module.ts')
+const { initModule } = await inWorkspace<typeof Init>('setup/init/init-module.ts')
 
 restoreAfterEach()
 beginWithLabs('00-hello')

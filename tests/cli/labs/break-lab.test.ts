@@ -16,7 +16,7 @@ import { beginWithLabs, inWorkspace, progress, typed, workspace } from '../suppo
 
 const { breakLab } = await inWorkspace<typeof Break>('labs/break-lab.ts')
 const { askQuestions } = await inWorkspace<typeof Questions>('labs/ask-questions.ts')
-const { linkOfTask } = await inWorkspace<typeof TaskRun>('run/task-run.ts')
+const { linkOfTask } = await inWorkspace<typeof TaskRun>('simulate/run/task-run.ts')
 
 restoreAfterEach()
 beginWithLabs('00-hello', '03-gossip', '15-design')

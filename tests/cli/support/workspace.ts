@@ -17,7 +17,7 @@ import { terminal, type TerminalOptions } from './terminal.ts'
 const command = new URL('../../../cli/', import.meta.url).href
 const mark = '?workspace'
 /** These do not depend on the workspace. Tests can spy on the one grader, and errors have one class. */
-const shared = /^(?:grading\/|failure|format|output)/
+const shared = /^(?:grading\/(?!lab\/|bundle-sent)|shared\/(?:failure|format|output)\.ts)/
 
 registerHooks({
   resolve(specifier, context, next) {
@@ -39,7 +39,7 @@ export async function inWorkspace<Module>(path: string): Promise<Module> {
 
 const { env } = process
 process.env = { ...env, PEERLAB_WORKSPACE: workspace }
-await inWorkspace('project.ts').finally(() => (process.env = env))
+await inWorkspace('shared/project.ts').finally(() => (process.env = env))
 
 const { runCommandLine } = await inWorkspace<typeof Main>('main.ts')
 const { ProgressFile } = await inWorkspace<typeof Progress>('labs/progress.ts')

@@ -73,7 +73,7 @@ function fingerprintOf(link: string): string {
   return run.session.simulation.fingerprint
 }
 
-// What a demo does has no colour: how it looks in the dark, built-site.test.ts holds.
+// A demo behaves the same in both color schemes. every-slide.slow.test.ts checks how it looks in the dark one.
 describe('a demo', () => {
   test('shows at any moment what the run has there, however it was come to', async () => {
     const { demo } = await openDemo()

@@ -52,7 +52,7 @@ describe.each(schemes)('in %s', (scheme: Scheme) => {
 
 test('the playground runs what no slide shows and the run of a link that is pasted, and refuses a broken one', async () => {
   const page = await goTo('#/playground')
-  // every-slide.test.ts plays all others.
+  // every-slide.slow.test.ts plays all others.
   const slides = (await slidesOf('course.md')).join()
   const elsewhere = scenarios.filter(({ id }) => !slides.includes(`scenario="${id}"`))
   expect(elsewhere.length).toBeGreaterThan(0)

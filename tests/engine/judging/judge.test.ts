@@ -114,7 +114,7 @@ test('an error is a finding, with the event that the node could not handle, and 
   const finding = await findingOf(nodeThat(throws('no idea')))
   expect(finding).toMatchObject({ kind: 'crashed', property: 'no handler throws, whatever comes in' })
   expect(finding.expected).toBe('node 1 to handle a message of type "hello": {"type":"hello"}')
-  expect(finding.happened).toMatch(/^it threw TypeError: no idea, at judge\.test\.ts:\d+$/)
+  expect(finding.happened).toBe('it threw TypeError: no idea, at hello.ts:31')
   expect(finding.why.map(({ text }) => text)).toEqual(['started', 'got hello from node 0'])
 })
 

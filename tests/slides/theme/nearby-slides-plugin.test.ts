@@ -9,7 +9,7 @@ import { nearbySlidesPlugin } from '../../../slides/theme/nearby-slides-plugin.t
 import { notesPlugin } from '../../../slides/theme/notes/notes-plugin.ts'
 import { quotedPathsPlugin } from '../../../slides/theme/quoted-paths-plugin.ts'
 
-const client = fileURLToPath(new URL('../../node_modules/@slidev/client', import.meta.url)).replaceAll('\\', '/')
+const client = fileURLToPath(new URL('../../../node_modules/@slidev/client', import.meta.url)).replaceAll('\\', '/')
 
 /** The lines of Slidev's file that a plugin writes anew. */
 function changedIn(path: string, { transform }: { transform(code: string, id: string): string | undefined }) {

@@ -16,7 +16,7 @@ import { fakeGrader } from '../../support/fake-grader.ts'
 import { fakePorts, newFolder, replace, restoreAfterEach } from '../../support/fakes.ts'
 import { beginWithLabs, inWorkspace, namesIn, typed } from '../../support/workspace.ts'
 
-await inWorkspace<typeof Doctor>('doctor/show-doctor.ts')
+await inWorkspace<typeof Doctor>('setup/doctor/show-doctor.ts')
 
 restoreAfterEach()
 beginWithLabs('00-hello')

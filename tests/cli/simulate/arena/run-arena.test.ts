@@ -19,7 +19,7 @@ import { fakeProcesses, fakeThreads, newFolder, refusalOf, restoreAfterEach } fr
 import { terminal } from '../../support/terminal.ts'
 import { beginWithLabs, inWorkspace, typed, workspace } from '../../support/workspace.ts'
 
-const { runArena } = await inWorkspace<typeof Arena>('arena/run-arena.ts')
+const { runArena } = await inWorkspace<typeof Arena>('simulate/arena/run-arena.ts')
 // These start real processes the first time, and the page needs esbuild's.
 await graderPrograms()
 protections()

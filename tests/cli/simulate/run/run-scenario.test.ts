@@ -11,9 +11,9 @@ import { refusalOf, restoreAfterEach } from '../../support/fakes.ts'
 import { terminal } from '../../support/terminal.ts'
 import { beginWithLabs, inWorkspace, typed, workspace } from '../../support/workspace.ts'
 
-const { runScenario } = await inWorkspace<typeof Running>('run/run-scenario.ts')
-const { withLab } = await inWorkspace<typeof WithLab>('run/with-lab.ts')
-await inWorkspace<typeof Load>('labs/load-lab.ts')
+const { runScenario } = await inWorkspace<typeof Running>('simulate/run/run-scenario.ts')
+const { withLab } = await inWorkspace<typeof WithLab>('simulate/run/with-lab.ts')
+await inWorkspace<typeof Load>('grading/lab/load-lab.ts')
 
 restoreAfterEach()
 beginWithLabs('00-hello', '15-design')

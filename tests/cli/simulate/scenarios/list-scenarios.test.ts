@@ -12,7 +12,7 @@ import { writeFiles } from '../../support/class.ts'
 import { cellsOf, terminal } from '../../support/terminal.ts'
 import { beginWithLabs, inWorkspace, workspace } from '../../support/workspace.ts'
 
-const { moduleScenario, moduleScenarios } = await inWorkspace<typeof OfModules>('scenarios/module-scenario.ts')
+const { moduleScenario, moduleScenarios } = await inWorkspace<typeof OfModules>('grading/lab/module-scenario.ts')
 
 beginWithLabs()
 
