@@ -1,7 +1,7 @@
 /** Who gets which page, and in which words. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { answerInstall } from '../../stage/install-page.ts'
 import { installPath } from '../../stage/messages.ts'
 import { isOwnAddress } from '../../stage/own-address.ts'
@@ -78,6 +78,8 @@ test('a part of the site is found with and without a slash behind its name', asy
 })
 
 test('a part of the site is built when somebody wants it, once, and says why it cannot be', async () => {
+  const logged = vi.spyOn(console, 'error').mockImplementation(() => {})
+  onTestFinished(() => logged.mockRestore())
   let built = 0
   const fails = async (): Promise<string> => {
     throw new Error('no space on the disk')

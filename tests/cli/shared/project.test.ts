@@ -160,7 +160,7 @@ test('modules are in Peerlab, in the named packages that have its keyword, and i
     'node_modules/broken/package.json': '{',
   })
   // It looks only once, so it is loaded again.
-  const { moduleRoots } = await inWorkspace<typeof Roots>(`module-roots.ts?${loads++}`)
+  const { moduleRoots } = await inWorkspace<typeof Roots>(`shared/module-roots.ts?${loads++}`)
   expect(moduleRoots()).toEqual([
     projectRoot,
     ...['a', 'b'].map((name) => join(workspace, 'node_modules', name)),
@@ -197,7 +197,7 @@ test('an installed Peerlab works in the nearest folder with labs, or else where 
 
 test('modules are kept until the process ends', async () => {
   const once = vi.spyOn(process, 'once').mockReturnValue(process)
-  const { keepModule } = await inWorkspace<typeof Keep>(`keep-module.ts?${loads++}`)
+  const { keepModule } = await inWorkspace<typeof Keep>(`shared/keep-module.ts?${loads++}`)
   const files = ['a', 'b'].map((code) => new URL(keepModule(code)))
   expect(files.map((file) => readFileSync(file, 'utf8'))).toEqual(['a', 'b'])
   expect(once.mock.calls).toEqual([['exit', expect.any(Function)]])

@@ -107,7 +107,8 @@ test('an export that is not there is no run to look at', async () => {
 })
 
 const throws = (message: string) => (): void => {
-  throw new TypeError(message)
+  const frames = ['send (/peerlab/engine/core/host.ts:5:3)', 'onMessage (/labs/hello.ts:31:7)']
+  throw Object.assign(new TypeError(message), { stack: [message, ...frames].join('\n    at ') })
 }
 
 test('an error is a finding, with the event that the node could not handle, and the place in its code', async () => {
