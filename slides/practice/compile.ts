@@ -31,13 +31,40 @@ export function compile(files: Files): Compiled {
 }
 
 function toScript(text: string): string {
-  return transform(text, { transforms: ['typescript', 'imports'], disableESTransforms: true, production: true }).code
+  const code = separateExports(text)
+  return transform(code, { transforms: ['typescript', 'imports'], disableESTransforms: true, production: true }).code
+}
+
+/**
+ * Puts each exported variable in a statement of its own, without moving any line, to avoid two bugs in Sucrase. It ends
+ * the declaration after the first variable, so `export const a = 1, b = 2` assigns to an undeclared `b`. It also turns
+ * `export const [a] = b` into `[exports.a] = b`, which continues the previous line if that has no semicolon.
+ */
+function separateExports(text: string): string {
+  let code = ''
+  let copiedUpTo = 0
+  for (const statement of parseSource(text).program.body) {
+    const declaration = statement.type === 'ExportNamedDeclaration' ? statement.declaration : undefined
+    if (declaration?.type !== 'VariableDeclaration' || declaration.declare) continue
+    code += text.slice(copiedUpTo, statement.start!)
+    copiedUpTo = statement.start!
+    for (const { start, end } of declaration.declarations) {
+      const lineBreaks = text.slice(copiedUpTo, start!).replaceAll(/./g, '')
+      code += `;export ${declaration.kind} ${lineBreaks}${text.slice(start!, end!)}`
+      copiedUpTo = end!
+    }
+  }
+  return code + text.slice(copiedUpTo)
+}
+
+function parseSource(text: string): ReturnType<typeof parse> {
+  return parse(text, { sourceType: 'module', plugins: ['typescript'], errorRecovery: true })
 }
 
 /** By a parser of its own: the compiler lets much pass, and says little of the rest. */
 function faultsIn(file: string, text: string, files: Files): Fault[] {
   try {
-    const { errors, program } = parse(text, { sourceType: 'module', plugins: ['typescript'], errorRecovery: true })
+    const { errors, program } = parseSource(text)
     if (errors?.length) return errors.map((error) => faultOf(file, error))
     const message = nestingProblem(file, text)
     if (message !== undefined) return [{ file, line: 1, column: 1, at: 0, message }]

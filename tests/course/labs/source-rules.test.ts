@@ -60,6 +60,13 @@ const accepted = [
   "export type { Stats } from 'node:fs'; export const value = 42",
   "import { unused } from 'node:fs'; export const value = 42",
   `const text = "import 'node:fs'"; export const value = 42`,
+  'export const a = 1, value = 42',
+  'export const a: number = (1, 40) /* , */, // ,\n  b = () => a + 2, value = b()',
+  'export const { a } = { a: 40 }, { b } = { b: 2 }, [value] = [a + b]',
+  'export let a = 1, b, value = 40; [a, b] = [2, 0]; value += a + b',
+  'const source = { value: 42 }\nexport const { value } = source',
+  'const source = [42]\nexport const [value] = source',
+  'export declare const a: number, b: number; export const value = 42',
 ]
 
 const notAllowed = (column: number, specifier: string): string =>
@@ -89,4 +96,9 @@ describe.each(Object.entries(compilers))('%s', (_, run) => {
   test.each(rejected)('rejects %s', async (source, error) => {
     await expect(run({ 'main.ts': source, ...helpers })).rejects.toThrow(error)
   })
+})
+
+test('the practice site keeps line numbers when an export declares several variables', () => {
+  const { scripts } = compile({ 'main.ts': 'export const a = 1, // one\n\n  b = fail()' })
+  expect(scripts['main.ts']!.split('\n')[2]).toContain('fail()')
 })
