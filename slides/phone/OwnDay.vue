@@ -6,11 +6,18 @@ import { downloadFile } from '../theme/download-file.ts'
 import { strings } from './strings.ts'
 
 const day = ref<OwnDay>()
+const problem = ref<string>()
 const page = useTemplateRef('page')
 
 async function load(): Promise<void> {
-  const response = await fetch(dayPath)
-  if (response.ok) day.value = (await response.json()) as OwnDay
+  problem.value = undefined
+  try {
+    const response = await fetch(dayPath)
+    if (response.ok) day.value = (await response.json()) as OwnDay
+    else problem.value = strings.day.rejected(await response.text())
+  } catch {
+    problem.value = strings.day.unreachable
+  }
 }
 
 /** The page as it stands here: what people wrote is text in it already. */
@@ -23,6 +30,10 @@ function save(): void {
 <template>
   <details @toggle="load">
     <summary>{{ strings.day.title }}</summary>
+    <template v-if="problem">
+      <p role="alert">{{ problem }}</p>
+      <button type="button" @click="load">{{ strings.day.retry }}</button>
+    </template>
     <template v-if="day">
       <button type="button" @click="save">{{ strings.day.save }}</button>
       <div ref="page">
@@ -69,6 +80,9 @@ button {
   border: 2px solid var(--idle);
   border-radius: 10px;
   background: var(--panel);
+}
+button + button {
+  margin-top: 8px;
 }
 h1 {
   font-size: 24px;

@@ -33,6 +33,9 @@ export const strings = {
   day: {
     title: 'Take it home',
     save: 'Save this as a file',
+    unreachable: 'Couldn’t load your summary. Check that you’re on the same network as the presenter.',
+    rejected: (reason: string) => `Couldn’t load your summary. ${reason}`,
+    retry: 'Try again',
     file: 'my peerlab workshop',
     heading: (date: string) => `Peerlab workshop, ${date}`,
     answers: 'My answers',
