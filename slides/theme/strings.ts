@@ -38,6 +38,8 @@ export const strings = {
     beginAnew: 'New group …',
     confirmNew:
       'Start with a new group? The votes, questions and names of this one are archived, and all screens go to slide 1.',
+    newRejected: (reason: string) => `Couldn’t start a new group. ${reason}`,
+    newUnreachable: 'Couldn’t start a new group. Check that "npx peerlab start" is still running, then try again.',
     phones: (phones: number) =>
       phones === 1 ? '1 phone is a node of this run' : `${phones} phones are nodes of this run`,
     phone: (number: number) => `phone ${number}`,

@@ -1,7 +1,7 @@
 <!-- What the leader does with the whole room, from the notes: ask something, lock the phones, begin with a new group. -->
 <script setup lang="ts">
 import { useNav } from '@slidev/client'
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import {
   addressEntry,
   liveResultsEntry,
@@ -17,6 +17,7 @@ import RoomNote from './RoomNote.vue'
 
 const { isPresenter } = useNav()
 const phones = computed(() => (room.get(turnoutEntry) as Turnout | undefined)?.phones ?? 0)
+const problem = ref<string>()
 
 function toggle(entry: string): void {
   room.say(entry, room.get(entry) !== true)
@@ -24,7 +25,13 @@ function toggle(entry: string): void {
 
 /** All windows then begin at the first slide. */
 async function beginAnew(): Promise<void> {
-  if (confirm(strings.room.confirmNew)) await fetch(newRoomPath, { method: 'POST' })
+  if (!confirm(strings.room.confirmNew)) return
+  try {
+    const response = await fetch(newRoomPath, { method: 'POST' })
+    problem.value = response.ok ? undefined : strings.room.newRejected(await response.text())
+  } catch {
+    problem.value = strings.room.newUnreachable
+  }
 }
 </script>
 
@@ -44,6 +51,7 @@ async function beginAnew(): Promise<void> {
       >
       <button type="button" @click="beginAnew">{{ strings.room.beginAnew }}</button>
     </p>
+    <p v-if="problem" role="alert">{{ problem }}</p>
   </RoomNote>
 </template>
 

@@ -1,0 +1,50 @@
+import { mount } from '@vue/test-utils'
+import { expect, test, vi } from 'vitest'
+import { strings } from '../../../../slides/theme/strings.ts'
+import { addressEntry, liveResultsEntry, lockedEntry, newRoomPath } from '../../../../stage/messages.ts'
+import { click } from '../../support/page.ts'
+import { joinRoom } from '../../support/room.ts'
+import { mockSlidev } from '../../support/slidev.ts'
+
+async function open() {
+  mockSlidev()
+  const session = await joinRoom()
+  await session.tell(addressEntry, 'http://localhost:3030')
+  const { default: RoomControls } = await import('../../../../slides/theme/components/RoomControls.vue')
+  const fetch = vi.fn<() => Promise<Response>>(async () => new Response())
+  vi.stubGlobal('fetch', fetch)
+  vi.stubGlobal('confirm', () => true)
+  return { ...session, fetch, page: mount(RoomControls, { global: { stubs: { teleport: true } } }) }
+}
+
+test.each([
+  [lockedEntry, 0],
+  [liveResultsEntry, 1],
+])('turns off the "%s" setting after another window turned it on', async (entry, index) => {
+  const { page, room, tell } = await open()
+  await tell(entry, true)
+  const checkbox = page.findAll('[type=checkbox]')[index]
+  expect(checkbox.element.checked).toBe(true)
+  await checkbox.setValue(false)
+  expect(room.get(entry)).toBe(false)
+})
+
+test('keeps the group if the presenter cancels the confirmation', async () => {
+  const { page, fetch } = await open()
+  vi.stubGlobal('confirm', () => false)
+  await click(page, strings.room.beginAnew)
+  expect(fetch).not.toHaveBeenCalled()
+})
+
+test.each([
+  ['is unreachable', () => Promise.reject(new TypeError('Failed to fetch')), strings.room.newUnreachable],
+  ['rejects it', async () => new Response('Sign in first.', { status: 403 }), 'Sign in first.'],
+])('reports that no new group started if the server %s', async (_, respond, message) => {
+  const { page, fetch } = await open()
+  fetch.mockImplementationOnce(respond)
+  await click(page, strings.room.beginAnew)
+  expect(page.get('[role=alert]').text()).toContain(message)
+  await click(page, strings.room.beginAnew)
+  expect(fetch).toHaveBeenLastCalledWith(newRoomPath, { method: 'POST' })
+  expect(page.findAll('[role=alert]')).toHaveLength(0)
+})
