@@ -95,7 +95,9 @@ watch(
 function stop(): void {
   for (const [i, player] of players.entries()) {
     if (player.eventsSoFar.value !== undefined) player.stop()
-    else if (lastPair.value !== undefined) player.show(lastPair.value[i]!, 0)
+    // Stopping returns a player to its own last run, which may be one that the other side never finished.
+    const paired = lastPair.value?.[i]
+    if (paired !== undefined && player.spec.value !== paired) player.show(paired, 0)
   }
 }
 
