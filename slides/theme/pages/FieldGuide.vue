@@ -15,6 +15,10 @@ const codes = import.meta.glob<string>(
   },
 )
 
+/** Vite keys each file by its shortest path from here, which omits `slides/` for a sample in a deck. */
+const sampleAt = (path: string): string | undefined =>
+  Object.entries(codes).find(([key]) => path.endsWith(key.replaceAll('../', '')))?.[1]
+
 const wanted = ref('')
 const found = computed(() => systems.filter((system) => mentions(system, wanted.value)))
 
@@ -51,7 +55,7 @@ const factsOf = ({ finds, moves, center, taught, status }: System) => [
         </small>
         <details v-if="system.code !== undefined">
           <summary>{{ strings.systems.code }}</summary>
-          <pre><code>{{ codes[`../../../${system.code}`] }}</code></pre>
+          <pre><code>{{ sampleAt(system.code) }}</code></pre>
         </details>
       </div>
     </section>

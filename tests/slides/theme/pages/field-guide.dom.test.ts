@@ -1,0 +1,28 @@
+import { mount, RouterLinkStub } from '@vue/test-utils'
+import { expect, test } from 'vitest'
+import { systems } from '../../../../course/field-guide/index.ts'
+import { strings } from '../../../../slides/theme/strings.ts'
+import { mockModules } from '../../support/mock-modules.ts'
+import { settle } from '../../support/page.ts'
+
+async function open(query: object) {
+  mockModules({ 'vue-router': { useRoute: () => ({ query }) } })
+  const { default: FieldGuide } = await import('../../../../slides/theme/pages/FieldGuide.vue')
+  const page = mount(FieldGuide, { global: { stubs: { RouterLink: RouterLinkStub } } })
+  await settle()
+  return page
+}
+
+test('filters by the search in the URL, and says so when nothing matches', async () => {
+  const page = await open({ search: 'napster' })
+  expect(page.findAll('h3').map((name) => name.text())).toContain('Napster')
+  expect(page.findAll('h3').length).toBeLessThan(systems.length)
+  await page.get('input').setValue('no such system')
+  expect(page.text()).toContain(strings.systems.none)
+})
+
+test('shows the code of every system that has a sample', async () => {
+  const page = await open({})
+  for (const { id } of systems.filter(({ code }) => code !== undefined))
+    expect(page.get(`[id="${id}"] code`).text(), `the sample of ${id}`).not.toBe('')
+})
