@@ -116,6 +116,14 @@ function onPointer(event: PointerEvent): void {
   touch(network.value!.nearest({ x: event.clientX - left, y: event.clientY - top }))
 }
 
+function publish(): void {
+  const net = network.value!
+  let peer = (net.publisher * 5 + 3) % net.peers.length
+  // Touching a crashed peer would only restart it. The last publisher never crashes, so this loop ends.
+  while (!net.isUp(peer)) peer = (peer + 1) % net.peers.length
+  touch(peer)
+}
+
 function crashOrRepair(): void {
   const net = network.value!
   if (hasCrashed.value) net.repair()
@@ -143,9 +151,9 @@ const sizes = new ResizeObserver(([entry]) => {
   width = entry!.contentRect.width
   begin()
 })
-const sight = new IntersectionObserver(([entry]) => {
+const sight = new IntersectionObserver((entries) => {
   cancelAnimationFrame(frame)
-  if (!entry!.isIntersecting || isCalm) return
+  if (!entries.at(-1)!.isIntersecting || isCalm) return
   last = performance.now()
   frame = requestAnimationFrame(move)
 })
@@ -172,7 +180,7 @@ const label = computed(() => (hasCrashed.value ? strings.home.repair : strings.h
     </div>
     <figcaption>
       <span class="told">{{ told }}</span>
-      <button type="button" class="button" @click="touch((network!.publisher * 5 + 3) % network!.peers.length)">
+      <button type="button" class="button" @click="publish">
         {{ strings.home.publish }}
       </button>
       <button type="button" class="button" @click="crashOrRepair">{{ label }}</button>

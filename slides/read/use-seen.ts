@@ -7,7 +7,10 @@ import { onBeforeUnmount, onMounted, ref, type Ref } from 'vue'
  */
 export function useSeen(element: Readonly<Ref<Element | null | undefined>>, margin = '0px'): Readonly<Ref<boolean>> {
   const isSeen = ref(false)
-  const observer = new IntersectionObserver(([entry]) => (isSeen.value = entry!.isIntersecting), { rootMargin: margin })
+  // A busy page gets several changes in one callback, oldest first.
+  const observer = new IntersectionObserver((entries) => (isSeen.value = entries.at(-1)!.isIntersecting), {
+    rootMargin: margin,
+  })
   onMounted(() => {
     if (element.value) observer.observe(element.value)
   })

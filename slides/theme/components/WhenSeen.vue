@@ -9,8 +9,8 @@ const { isFirst = false } = defineProps<{
 const place = ref<HTMLElement>()
 const isSeen = ref(false)
 const observer = new IntersectionObserver(
-  ([entry]) => {
-    if (entry!.isIntersecting) isSeen.value = true
+  (entries) => {
+    if (entries.some((entry) => entry.isIntersecting)) isSeen.value = true
   },
   { rootMargin: '300px' },
 )

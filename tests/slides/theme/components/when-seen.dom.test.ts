@@ -1,0 +1,14 @@
+import { mount } from '@vue/test-utils'
+import { expect, test } from 'vitest'
+import WhenSeen from '../../../../slides/theme/components/WhenSeen.vue'
+import { mockViewport } from '../../support/viewport.ts'
+
+test('renders its content once it scrolls into view on a busy page, and then keeps it', async () => {
+  const setVisible = mockViewport()
+  const page = mount(WhenSeen, { slots: { default: () => 'Content' } })
+  await setVisible(false)
+  expect(page.text()).toBe('')
+  await setVisible(false, true)
+  await setVisible(false)
+  expect(page.text()).toBe('Content')
+})
