@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest'
+import { openView } from '../../support/view.ts'
+
+const load = () => import('../../../../slides/01-centralized-vs-decentralized/views/FileSwarm.vue')
+
+test('plots one point per swarm size, and starts over when another parameter changes', async () => {
+  const spec = { scenario: 'file-distribution', seed: 1, parameters: { size: 3, pieces: 4 } }
+  const { page, player, finishRun } = await openView(load, spec)
+  async function pointsAfterSetting(name: string, value: number): Promise<number> {
+    player.setParameter(name, value)
+    await finishRun()
+    return page.findAll('circle.run').length
+  }
+  expect(await pointsAfterSetting('size', 4)).toBe(2)
+  expect(await pointsAfterSetting('size', 3)).toBe(2)
+  expect(await pointsAfterSetting('pieces', 5)).toBe(1)
+})

@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest'
+import { treeStrings as strings } from '../../../../slides/06-libp2p/views/strings.ts'
+import { openView } from '../../support/view.ts'
+
+const load = () => import('../../../../slides/06-libp2p/views/XorTree.vue')
+
+test('judges a guess, and forgets it when the presenter rewinds', async () => {
+  const { page, seek } = await openView(load, { scenario: 'kademlia', seed: 1, parameters: { size: 40 } })
+  await page.get('svg').trigger('keydown', { key: 'ArrowRight' })
+  await page.get('svg').trigger('keydown', { key: 'Enter' })
+  expect(page.text()).toContain(strings.verdicts.farther)
+  await seek(0)
+  expect(page.text()).not.toContain(strings.verdicts.farther)
+})

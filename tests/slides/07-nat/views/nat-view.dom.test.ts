@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest'
+import { pass } from '../../support/page.ts'
+import { openView } from '../../support/view.ts'
+
+const load = () => import('../../../../slides/07-nat/views/NatView.vue')
+
+test.each([
+  ['click', 'knock'],
+  ['click, click, dblclick', 'crash'],
+])('performs one action for the events "%s": %s', async (events, action) => {
+  const { page, actions } = await openView(load, { scenario: 'nat-traversal', seed: 1 })
+  for (const event of events.split(', ')) await page.get('.host').trigger(event)
+  await pass(1000)
+  expect(actions()).toMatchObject([{ action }])
+})

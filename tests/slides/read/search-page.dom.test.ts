@@ -1,0 +1,42 @@
+import { mount } from '@vue/test-utils'
+import { expect, test, vi } from 'vitest'
+import { strings } from '../../../slides/read/strings.ts'
+import { mockModules } from '../support/mock-modules.ts'
+import { settle } from '../support/page.ts'
+
+const entryOf = (name: string) => ({ name, about: '', path: name, text: 'A zebra & a yak.' })
+
+async function open(query: string) {
+  location.href = `http://localhost/read/search/${query}`
+  const manual = Promise.withResolvers<Response>()
+  vi.stubGlobal('fetch', () => manual.promise)
+  mockModules({ 'virtual:search': { entries: [entryOf('Chapter')] } })
+  const page = mount((await import('../../../slides/read/SearchPage.vue')).default, { attachTo: document.body })
+  return { page, manual, results: () => page.findAll('li a').map((link) => link.text()) }
+}
+
+test('searches for the query in the URL, and adds results from the manual when it loads', async () => {
+  const { page, manual, results } = await open('?q=zebra')
+  expect(results()).toEqual(['Chapter'])
+  expect(page.get('[role=status]').text()).toBe(strings.search.loading)
+  manual.resolve(Response.json([entryOf('Manual')]))
+  await settle()
+  expect(results()).toEqual(['Chapter', 'Manual'])
+  expect(page.get('[role=status]').text()).toBe(strings.search.found(2))
+})
+
+test('keeps the other results and shows a warning if the manual fails to load', async () => {
+  const { page, manual, results } = await open('?q=zebra')
+  manual.resolve(new Response('Not found', { status: 404 }))
+  await settle()
+  expect(results()).toEqual(['Chapter'])
+  expect(page.get('[role=alert]').text()).toBe(strings.search.noManual)
+})
+
+test('focuses the input and keeps the URL in sync with it', async () => {
+  const { page } = await open('')
+  const replaceState = vi.spyOn(history, 'replaceState')
+  expect(document.activeElement).toBe(page.get('input').element)
+  await page.get('input').setValue('zebra & yak')
+  expect(replaceState).toHaveBeenLastCalledWith(null, '', '?q=zebra%20%26%20yak')
+})

@@ -1,0 +1,39 @@
+import { mount } from '@vue/test-utils'
+import { expect, test, vi } from 'vitest'
+import { courseModules } from '../../../slides/modules.ts'
+import TermNote from '../../../slides/read/TermNote.vue'
+import { settle } from '../support/page.ts'
+
+const [first, second] = courseModules.flatMap(({ glossary }) => glossary)
+
+function open() {
+  const note = mount(TermNote, { attachTo: document.body })
+  // happy-dom has no popovers.
+  const showPopover = (note.element.showPopover = vi.fn<() => void>())
+  async function clickTerm(term: string): Promise<HTMLElement> {
+    const button = document.body.appendChild(Object.assign(document.createElement('button'), { className: 'term' }))
+    button.dataset['term'] = term
+    button.appendChild(document.createElement('em')).click()
+    await settle()
+    return button
+  }
+  return { note, showPopover, clickTerm }
+}
+
+test('defines the term that was clicked last, and returns the focus to it on closing', async () => {
+  const { note, clickTerm } = open()
+  await clickTerm(first.term)
+  const button = await clickTerm(second.term)
+  expect(note.text()).toBe(`${second.term} ${second.meaning}`)
+  expect(document.activeElement).toBe(note.element)
+  await note.trigger('toggle', { newState: 'closed' })
+  expect(document.activeElement).toBe(button)
+})
+
+test('opens only for a term that is in the glossary', async () => {
+  const { showPopover, clickTerm } = open()
+  await clickTerm('no such term')
+  expect(showPopover).not.toHaveBeenCalled()
+  await clickTerm(first.term)
+  expect(showPopover).toHaveBeenCalledOnce()
+})

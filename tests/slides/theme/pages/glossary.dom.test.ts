@@ -1,0 +1,42 @@
+import { mount } from '@vue/test-utils'
+import { expect, test } from 'vitest'
+import { strings } from '../../../../slides/theme/strings.ts'
+import { mockModules } from '../../support/mock-modules.ts'
+import { settle } from '../../support/page.ts'
+import { mockSlidev } from '../../support/slidev.ts'
+
+const glossary = [
+  { term: 'TTL', also: ['hop limit'], meaning: 'How far a message travels.' },
+  { term: 'fanout', meaning: 'How many peers get a message.' },
+]
+const claims = [{ claim: 'Gossip is free', instead: 'It sends duplicates.', verdict: 'wrong', slide: '', sources: [] }]
+
+async function open(query: object) {
+  mockSlidev()
+  mockModules({
+    'vue-router': { useRoute: () => ({ query }) },
+    '/slides/modules.ts': { courseModules: [{ id: 'gossip', title: 'Gossip', glossary, claims }], sources: {} },
+  })
+  const page = mount((await import('../../../../slides/theme/pages/Glossary.vue')).default)
+  await settle()
+  return { page, terms: () => page.findAll('dt > :first-child').map((term) => term.text()) }
+}
+
+test('starts with the search in the URL, and lists all terms alphabetically once it is cleared', async () => {
+  const { page, terms } = await open({ search: 'TTL' })
+  expect(terms()).toEqual(['TTL'])
+  await page.get('input').setValue('')
+  expect(terms()).toEqual(['fanout', 'TTL'])
+})
+
+test('searches synonyms, definitions, and claims, ignoring case and surrounding spaces', async () => {
+  const { page, terms } = await open({})
+  await page.get('input').setValue(' HOP ')
+  expect(terms()).toEqual(['TTL'])
+  await page.get('input').setValue('peers')
+  expect(terms()).toEqual(['fanout'])
+  expect(page.text()).not.toContain('Gossip is free')
+  await page.get('input').setValue('duplicates')
+  expect(page.text()).toContain(strings.glossary.none)
+  expect(page.text()).toContain('Gossip is free')
+})
