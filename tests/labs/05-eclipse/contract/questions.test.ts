@@ -1,0 +1,42 @@
+import { contract } from '../../../../labs/05-eclipse/contract/index.ts'
+import { describeAnswers } from '../../describe-answers.ts'
+import { type Replay } from '../../replay.ts'
+
+const restartTime = 20 * 60_000
+
+/** The honest nodes come first, and the attacker has the rest. */
+const honestEndpoints = ({ nodes, parameters, world }: Replay): string[] =>
+  nodes.slice(0, parameters.honest).map((node) => world.inspect(node).endpoint)
+
+/** Rebuilds node 0's outbound connections from the ones that it reported as opened and closed in a period. */
+function captured(run: Replay, since: number, until: number) {
+  const outbound = new Set<string>()
+  for (const { type, node, time, peer, kind } of run.reports('opened', 'closed')) {
+    if (node !== 0 || time < since || time >= until || kind === 'incoming' || kind === 'feeler') continue
+    if (type === 'opened') outbound.add(peer)
+    else outbound.delete(peer)
+  }
+  const honest = honestEndpoints(run).filter((endpoint) => outbound.has(endpoint)).length
+  return {
+    answer: outbound.size - honest,
+    because: honest === 0 ? 'it is eclipsed' : `${honest} of ${outbound.size} are honest`,
+  }
+}
+
+describeAnswers(
+  contract,
+  { className: 'PeerTable', seeds: [1], until: restartTime + 120_000 },
+  {
+    'captured-before': (run) => ({ text: 'right before its restart', ...captured(run, 0, restartTime) }),
+    'captured-after': (run) => ({ text: 'Two minutes after', ...captured(run, restartTime, Infinity) }),
+    'owned-places'(run) {
+      const { tried } = run.rerun(run.spec, restartTime - 1).world.inspect(0)
+      const honest = honestEndpoints(run)
+      const owned = tried.filter(({ endpoint }) => !honest.includes(endpoint)).length
+      return {
+        answer: owned,
+        because: `${tried.length} slots were taken, ${tried.length - owned} of them by honest nodes`,
+      }
+    },
+  },
+)

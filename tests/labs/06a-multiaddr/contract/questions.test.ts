@@ -1,0 +1,43 @@
+import type { Question } from '@peerlab/engine/judging'
+import { contract } from '../../../../labs/06a-multiaddr/contract/index.ts'
+import { describeAnswers } from '../../describe-answers.ts'
+import { type Entry, type Replay } from '../../replay.ts'
+
+/** Maps the error that a dialer reports to the option that a student should choose. */
+const causes = [
+  [/has no/, 'the transport: the dialer does not support it'],
+  [/name/, 'the name: the dialer cannot resolve it'],
+  [/relay/, 'the relay: it was not asked, or it refused'],
+  [/^no answer/, 'the host: no answer came back'],
+  [/somebody else/, 'the peer id: a different peer answered'],
+] as const
+
+function dialsOf({ nodes, world, commands, reports }: Replay, { text }: Question): Entry[] {
+  const dialer = nodes.find((node) => text.startsWith(`The dialer "${world.inspect(node).name}" `))
+  return commands('dial')
+    .filter(({ node }) => node === dialer)
+    .map((dial) => ({ ...dial, ...reports('dialed').find(({ node, id }) => node === dialer && id === dial.id) }))
+}
+
+function failedDial(run: Replay, question: Question) {
+  const { reason } = dialsOf(run, question).find(({ address }) => question.text.includes(` ${address}. `))!
+  return { answer: causes.find(([pattern]) => pattern.test(reason))![1], because: reason }
+}
+
+describeAnswers(
+  contract,
+  { className: 'DialPlanner', seeds: [1, 3, 7] },
+  {
+    'how-many-through'(run, question) {
+      const dials = dialsOf(run, question)
+      const connected = dials.filter((dial) => dial.connected).map(({ address }) => address)
+      return { text: `dialed ${dials.length} addresses`, answer: connected.length, because: connected.join(', ') }
+    },
+    'died-without-a-packet'({ commands, reports }) {
+      const failsImmediately = ({ event }: Entry) => reports('dialed').some(({ cause }) => cause === event)
+      return { answer: commands('dial').filter(failsImmediately).length }
+    },
+    'first-death': failedDial,
+    'second-death': failedDial,
+  },
+)
