@@ -59,13 +59,14 @@ interface Book {
   places: readonly number[]
 }
 
-export function swarmEvidence(evidence: Evidence): SwarmEvidence {
+/** Free riders are left out by default, because they don't run the student's code. */
+export function swarmEvidence(evidence: Evidence, { includeFreeRiders = false } = {}): SwarmEvidence {
   const { run, trace } = evidence
   const { pieces, slots } = run.parameters as { readonly pieces: number; readonly slots: number }
   const isRider = (node: number): boolean => (run.world.inspect(node) as { isFreeRider: boolean }).isFreeRider
   const judged = new Set(
     Array.from({ length: run.session.simulation.size }, (_, node) => node).filter(
-      (node) => node >= seed && !isRider(node),
+      (node) => node >= seed && (includeFreeRiders || !isRider(node)),
     ),
   )
   const books = new Map<number, Book>()

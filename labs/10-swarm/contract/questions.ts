@@ -4,7 +4,8 @@ import { run, seed, swarmEvidence, type SwarmEvidence } from './evidence.ts'
 /** Questions on a run with two free riders and a seed that leaves early. */
 export async function swarmQuestions(subject: SubjectFactory, number: number): Promise<readonly Question[]> {
   const spec = run(number, { freeRiders: 0.25, seedLeaves: true })
-  const evidence = swarmEvidence(gather(spec, await subject(), 'TitForTat'))
+  // The questions are about every request that the student sees in the run, including those of free riders.
+  const evidence = swarmEvidence(gather(spec, await subject(), 'TitForTat'), { includeFreeRiders: true })
   if (evidence.failure !== undefined || evidence.asks.length === 0) return []
   return aboutRun(spec, '10-swarm', [firstPartner(evidence), fromTheSeed(evidence), lastRare(evidence)])
 }
