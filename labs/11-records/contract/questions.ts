@@ -28,18 +28,22 @@ export async function recordQuestions(subject: SubjectFactory, seed: number): Pr
 }
 
 function oldAnswers({ node, newest, answers }: Told['reads'][number]): Asked {
-  const old = answers.filter(({ says }) => says !== newest)
+  // A version that is published during the read is newer than `newest`, and isn't old.
+  const old = answers.filter(({ says }) => typeof says === 'number' && says < newest)
   return {
     id: 'old-answers',
     text: `Node ${node} was the last to read. How many of its ${answers.length} answers had an old version?`,
     answer: String(old.length),
-    because: `nodes ${old.map((answer) => answer.node).join(', ')} sent version 1, each with a valid signature`,
+    because: [
+      `the newest version was ${newest} when the read began`,
+      ...old.map((answer) => `node ${answer.node} sent version ${answer.says} with a valid signature`),
+    ].join('; '),
   }
 }
 
 function firstRight({ reads }: Told): Asked {
   const later = reads.filter(({ newest }) => newest > 1)
-  const right = later.filter(({ newest, answers }) => answers[0]?.says === newest)
+  const right = later.filter(({ newest, answers }) => Number(answers[0]?.says) >= newest)
   return {
     id: 'first-answer',
     text:
