@@ -14,10 +14,10 @@ function reads({ reports, commands, sent, received }: Replay) {
   })
 }
 
-// With seed 8, the owner publishes a new version during the last read.
+// With seed 11, the owner publishes a new version while reads are in progress.
 describeAnswers(
   contract,
-  { className: 'Records', seeds: [1, 8] },
+  { className: 'Records', seeds: [1, 11] },
   {
     'old-answers'(run) {
       const { node, latest, responses } = reads(run).at(-1)!
