@@ -29,7 +29,7 @@ async function run(...args: readonly string[]): Promise<string> {
 }
 
 test.concurrent('its protocol, deck and lists pass the tests that hold all modules', async () => {
-  const files = ['highest-ticket', 'course-lists', 'deck-rules', 'workshops']
+  const files = ['highest-ticket', 'course-lists', 'deck-rules', 'workshops.test']
   const said = await run(
     'node_modules/vitest/vitest.mjs',
     'run',

@@ -15,7 +15,7 @@ import { launchBrowser } from '../support/launch-browser.ts'
 
 const directory = mkdtempSync(join(tmpdir(), 'peerlab-host-'))
 const docs = readFileSync(new URL('../../../docs/embedding.md', import.meta.url), 'utf8')
-const documentedPolicy = /`Content-Security-Policy: ([^`]+)`/.exec(docs)![1]!
+const documentedPolicy = /^Content-Security-Policy: (.+)$/m.exec(docs)![1]!
 
 let blog: Awaited<ReturnType<typeof serveStatic>>
 let course: typeof blog
