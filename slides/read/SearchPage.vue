@@ -6,19 +6,27 @@ import { excerpt, find, loadManualEntries, type SearchEntry } from './search-ent
 import { strings } from './strings.ts'
 
 const input = ref<HTMLInputElement>()
-const wanted = ref(new URLSearchParams(location.search).get('q') ?? '')
+const query = new URLSearchParams(location.search)
+const wanted = ref(query.get('q') ?? '')
+const isFromManual = query.get('from') === 'manual'
 const manual = shallowRef<readonly SearchEntry[] | 'loading' | 'failed'>('loading')
 loadManualEntries().then(
   (entries) => (manual.value = entries),
   () => (manual.value = 'failed'),
 )
-const found = computed(() => find(wanted.value, typeof manual.value === 'string' ? [] : manual.value))
+const found = computed(() => find(wanted.value, typeof manual.value === 'string' ? [] : manual.value, isFromManual))
 const status = computed(() => {
   if (wanted.value.trim() === '') return strings.search.hint
   return manual.value === 'loading' ? strings.search.loading : strings.search.found(found.value.length)
 })
 /** Whoever comes back from a page finds the same list. */
-watch(wanted, (text) => history.replaceState(null, '', text === '' ? '.' : `?q=${encodeURIComponent(text)}`))
+watch(wanted, (text) =>
+  history.replaceState(
+    null,
+    '',
+    text === '' ? '.' : `?q=${encodeURIComponent(text)}${isFromManual ? '&from=manual' : ''}`,
+  ),
+)
 onMounted(() => input.value!.focus())
 </script>
 

@@ -65,8 +65,12 @@ export async function loadManualEntries(): Promise<readonly SearchEntry[]> {
 /** More are not read. */
 const most = 40
 
-/** What has all of the words: first where its name has them, then where its text does. */
-export function find(wanted: string, manual: readonly SearchEntry[]): readonly SearchEntry[] {
+/**
+ * Returns the entries that contain all of the words, with matches in the name first.
+ *
+ * @param isManualFirst puts the manual's entries before the course's, for a search that started in the manual
+ */
+export function find(wanted: string, manual: readonly SearchEntry[], isManualFirst = false): readonly SearchEntry[] {
   const words = wanted.toLowerCase().split(/\s+/).filter(Boolean)
   if (words.length === 0) return []
   const has = (text: string): boolean => words.every((word) => text.toLowerCase().includes(word))
@@ -76,6 +80,7 @@ export function find(wanted: string, manual: readonly SearchEntry[]): readonly S
     // Each source has its own limit, so that a word that's common in the course can't crowd out the manual.
     return [...inName, ...inText].slice(0, most)
   })
+  if (isManualFirst) return sources.toReversed().flat()
   return sources.flat().toSorted((a, b) => Number(has(b.name)) - Number(has(a.name)))
 }
 

@@ -1,6 +1,6 @@
 /** The course for one person alone: what its pages make of slides and notes. */
 import { expect, test } from 'vitest'
-import { noteMarkup, slideMarkup } from '../../slides/read/build/slide-markup.ts'
+import { noteMarkup, plainText, slideMarkup } from '../../slides/read/build/slide-markup.ts'
 import { readNote } from '../../slides/read/build/note.ts'
 import { termsFor } from '../../slides/read/build/terms.ts'
 import { LivingNetwork } from '../../slides/read/living-network.ts'
@@ -93,4 +93,8 @@ test('on the first page a touched peer tells everyone, and a touched cross comes
   expect(network.isUp(8)).toBe(true)
   expect(network.living).toEqual(living + 1)
   expect(network.publisher).toBe(5)
+})
+
+test('the search index gets text without tags or HTML entities', () => {
+  expect(plainText('<p>A &quot;full cone&quot; &amp; <code>a &lt; b</code></p>')).toBe('A "full cone" & a < b')
 })

@@ -8,7 +8,7 @@ import type { SearchEntry } from '../search-entries.ts'
 import type { Section } from '../section.ts'
 import { strings } from '../strings.ts'
 import { readNote } from './note.ts'
-import { noteMarkup, slideMarkup, type Markup } from './slide-markup.ts'
+import { noteMarkup, plainText, slideMarkup, type Markup } from './slide-markup.ts'
 import { StillDrawer } from './stills.ts'
 import { termsFor } from './terms.ts'
 
@@ -109,10 +109,7 @@ async function searchIndex(deckOf: (id: string) => Promise<Deck>): Promise<strin
 function entryOf(id: string, about: string, section: Omit<Section, 'body'>): SearchEntry {
   const { name, number, say, see, more, questions } = section
   const said = [say, see, more, ...questions.flatMap(({ question, answer }) => [question, answer])]
-  const text = said
-    .join(' ')
-    .replace(/<[^>]*>/g, '')
-    .replace(/\s+/g, ' ')
+  const text = plainText(said.join(' ')).replace(/\s+/g, ' ')
   return { name, about, path: `read/${id}/#${number}`, text }
 }
 
@@ -163,11 +160,7 @@ async function readDeck(id: string): Promise<Deck> {
     const folded = (text: string): string => noteMarkup(text, new Set(terms))
     return {
       number: index + 1,
-      name: markup.title
-        .replace(/<[^>]*>/g, '')
-        .replaceAll('&amp;', '&')
-        .replaceAll('&quot;', '"')
-        .replaceAll('\u00A0', ' '),
+      name: plainText(markup.title),
       title: markup.title,
       frontmatter,
       say: html(say),

@@ -94,3 +94,13 @@ function code(text: string, escape: (text: string) => string): string {
   const marked = escape(text).replace(/(^|\s)(\/\/.*|\/?\*\*? .*)$/gm, '$1<i>$2</i>')
   return `<pre tabindex="0" v-pre><code>${marked}</code></pre>`
 }
+
+const { unescapeAll } = new MarkdownIt().utils
+
+/** Removes the tags from HTML that we rendered, and decodes its entities. */
+export function plainText(html: string): string {
+  return html
+    .replace(/<[^>]*>/g, '')
+    .replace(/&\w+;/g, (entity) => unescapeAll(entity))
+    .replaceAll('\u00A0', ' ')
+}

@@ -97,7 +97,7 @@ function contents({ sections }: Page): string {
 function searchForm(from: string): string {
   const { title } = strings.search
   const input = `<input type="search" name="q" placeholder="${title}" aria-label="${title}">`
-  return `<form role="search" action="${upFrom(from)}../search/">${input}</form>`
+  return `<form role="search" action="${upFrom(from)}../search/">${input}<input type="hidden" name="from" value="manual"></form>`
 }
 
 function link(href: string, text: string, isCurrent = false): string {

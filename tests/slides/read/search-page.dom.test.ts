@@ -25,6 +25,13 @@ test('searches for the query in the URL, and adds results from the manual when i
   expect(page.get('[role=status]').text()).toBe(strings.search.found(2))
 })
 
+test("lists the manual's results first when the search started in the manual", async () => {
+  const { manual, results } = await open('?q=zebra&from=manual')
+  manual.resolve(Response.json([entryOf('Manual')]))
+  await settle()
+  expect(results()).toEqual(['Manual', 'Chapter'])
+})
+
 test('keeps the other results and shows a warning if the manual fails to load', async () => {
   const { page, manual, results } = await open('?q=zebra')
   manual.resolve(new Response('Not found', { status: 404 }))
