@@ -52,6 +52,7 @@ export function accountOf(facts: Facts): string[] {
 }
 
 function workOn({ counted: { workers }, isNamed }: Facts): string {
+  if ([...workers.values()].every((count) => count === 0)) return 'No changed work was found.'
   const labs = [...workers].map(([lab, count]) => `${lab} (${count === 0 ? 'nobody' : formatCount(count, 'students')})`)
   return `Changed work was found for ${labs.join(', ')}.${isNamed ? '' : ' No other lab counts. To choose the labs yourself, use --labs.'}`
 }

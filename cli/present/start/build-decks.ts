@@ -95,6 +95,9 @@ export const builtPhonePage = (context: Context): Promise<string> => built(phone
 /** The folder with the demos for other pages as they are now. */
 export const builtDemos = (context: Context): Promise<string> => built(demos, context)
 
+/** Several requests can wait for the same build, but we only mention it once. */
+const announced = new Set<Part>()
+
 async function built(part: Part, context: Context): Promise<string> {
   const { err } = context
   const { addsTo } = part
@@ -108,8 +111,9 @@ async function built(part: Part, context: Context): Promise<string> {
     compress(outDir)
   }
   return await builtPart(part, make, () => {
-    if (err.isTerminal || process.env['npm_lifecycle_event'] === 'start')
-      err.line(`Building ${part.description}. Peerlab reuses the result until the sources change.`)
+    if (announced.has(part) || !(err.isTerminal || process.env['npm_lifecycle_event'] === 'start')) return
+    announced.add(part)
+    err.line(`Building ${part.description}. Peerlab reuses the result until the sources change.`)
   })
 }
 
