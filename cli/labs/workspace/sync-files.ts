@@ -58,11 +58,16 @@ export function applySync(dir: string, files: Files, history: FileHistory, plan:
   const changed = new Set([...plan.added, ...plan.updated])
   const extended = new Map(history)
   for (const [path, content] of files) {
-    if (changed.has(path)) writeAtomically(join(dir, path), content, bulkWrite)
+    if (changed.has(path)) writeAtomically(join(dir, path), content, { ...bulkWrite, mode: modeOf(content) })
     else if (plan.kept.includes(path)) writeAtomically(join(dir, newVersionsDir, path), content, bulkWrite)
     extended.set(path, [...new Set([...(history.get(path) ?? []), contentId(content)])])
   }
   return extended
+}
+
+/** Scripts are executable. Otherwise npm would change their mode, and git would see an edit that blocks the next pull. */
+function modeOf(content: string | Uint8Array): number {
+  return Buffer.from(content.slice(0, 2)).toString() === '#!' ? 0o777 : 0o666
 }
 
 /** Whether a file exists and matches a version that we provided. */

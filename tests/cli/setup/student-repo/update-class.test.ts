@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { createRepository } from '../../../../cli/setup/student-repo/class-git.ts'
@@ -61,6 +61,21 @@ test('a student who edited a corrected starter pulls a new lab without a conflic
     'labs/03-gossip/manifest.json': expect.stringContaining(oldId),
   })
 })
+
+test.skipIf(process.platform === 'win32')(
+  'a student pulls a new launcher after npm made the old one executable',
+  () => {
+    const launcher = 'cli/bin/peerlab.js'
+    const dir = releasedRepository()
+    update(dir, { ...weekOne, [launcher]: '#!/usr/bin/env node\n// one\n' })
+    const student = newFolder()
+    git(student, 'clone', '--quiet', dir, '.')
+    chmodSync(join(student, launcher), 0o755)
+    update(dir, { ...weekOne, [launcher]: '#!/usr/bin/env node\n// two\n' })
+    git(student, 'pull', '--quiet', '--no-rebase', '--no-edit')
+    expect(git(student, 'ls-files', '--stage', launcher)).toMatch(/^100755 /)
+  },
+)
 
 test("keeps the instructor's edits, files, and deletions, and doesn't commit them", () => {
   const dir = releasedRepository()
