@@ -36,7 +36,7 @@ import {
 } from './student-files.ts'
 import { packagedFiles, packForStudents } from './student-package.ts'
 import { knownTexts } from '../../class/similarity/lab-similarity.ts'
-import { openClassRepository, updateClassRepository, type ClassRepository } from './update-class.ts'
+import { openClassRepository, summarizePaths, updateClassRepository, type ClassRepository } from './update-class.ts'
 
 export interface NewClassRequest {
   readonly folder: string
@@ -102,10 +102,10 @@ function create({ out }: Context, target: string, files: Files): string {
 function update({ out }: Context, repository: ClassRepository, files: Files): string {
   const newLabs = labsOf([...files.keys()]).filter((id) => !repository.labs.some((lab) => lab.id === id))
   const message = newLabs.length === 0 ? 'Peerlab: update the course' : `Peerlab: add ${newLabs.join(', ')}`
-  const { removed, heldBack, commit, ...plan } = updateClassRepository(repository, files, message)
+  const { added, updated, kept, removed, heldBack, commit } = updateClassRepository(repository, files, message)
   if (newLabs.length > 0) out.line(`New labs: ${newLabs.join(', ')}.`)
-  printPlan(out, plan)
-  printPaths(out, 'Removed:', removed)
+  printPlan(out, { added: summarizePaths(added), updated: summarizePaths(updated), kept })
+  printPaths(out, 'Removed:', summarizePaths(removed))
   printPaths(out, 'Skipped these newer starters, because students may have edited theirs:', heldBack)
   if (isInstalled && heldBack.length > 0)
     out.line('Students who haven\'t edited them get them from "npx peerlab init".')

@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { writeAtomically } from '../../../shared/write-atomically.ts'
 import { readText } from '../../../shared/read-text.ts'
 import { WrongUse } from '../../shared/failure.ts'
+import { formatCount } from '../../shared/format.ts'
 import { releasedHistory } from '../../labs/workspace/released-history.ts'
 import {
   applySync,
@@ -99,6 +100,21 @@ export function updateClassRepository(repository: ClassRepository, latest: Files
   const kept = plan.kept.filter((path) => !(isPatched && path === 'package.json'))
   const updated = isPatched ? [...plan.updated, 'package.json'] : plan.updated
   return { added: plan.added, updated, kept, removed, heldBack, commit }
+}
+
+/** Names the labs and the files that an instructor may care about, and only counts Peerlab's source files. */
+export function summarizePaths(paths: readonly string[]): string[] {
+  const ofLabs = Map.groupBy(paths, (path) => labsOf([path])[0])
+  const others = ofLabs.get(undefined) ?? []
+  const named = others.filter((path) => !path.includes('/') || path === workflowFile)
+  const internal = others.length - named.length
+  return [
+    ...[...ofLabs].flatMap(([lab, own]) =>
+      lab === undefined ? [] : own.length === 1 ? own : [`labs/${lab} (${formatCount(own.length, 'files')})`],
+    ),
+    ...named,
+    ...(internal === 0 ? [] : [`${formatCount(internal, 'files')} that Peerlab uses internally`]),
+  ]
 }
 
 function withoutStudentFiles(

@@ -7,6 +7,7 @@ import { workflowFile } from '../../../../cli/setup/student-repo/student-files.t
 import { packagedFiles } from '../../../../cli/setup/student-repo/student-package.ts'
 import {
   openClassRepository,
+  summarizePaths,
   updateClassRepository,
   type ClassUpdate,
 } from '../../../../cli/setup/student-repo/update-class.ts'
@@ -130,4 +131,15 @@ test('renames a changed tarball so that npm installs it, even if the instructor 
 test('refuses to update a repository from a clone if it was created from a package', () => {
   const dir = releasedRepository({ [workflowFile]: 'jobs\n', 'peerlab.tgz': 'one' })
   expect(() => openClassRepository(dir)).toThrow('was created from an installed Peerlab package')
+})
+
+test('the summary of an update names labs and top-level files, and counts internal files', () => {
+  const labs = ['labs/00-hello/README.md', 'labs/03-gossip/README.md', 'labs/03-gossip/contract/tasks.ts']
+  expect(summarizePaths(['engine/lab.ts', 'cli/main.ts', 'README.md', workflowFile, ...labs])).toEqual([
+    'labs/00-hello/README.md',
+    'labs/03-gossip (2 files)',
+    'README.md',
+    workflowFile,
+    '2 files that Peerlab uses internally',
+  ])
 })
