@@ -8,8 +8,8 @@ import type { TimeProblem } from './roster/roster-times.ts'
 type Terms = Pick<ClassTerms, 'due' | 'late' | 'owners'>
 
 /**
- * Throws if a grade depends on a time or deadline that we couldn't interpret. Not even --anyway skips this, because
- * there's no safe default. Otherwise, returns a remark about the problems that don't matter.
+ * Throws if a grade depends on a time, deadline, or status that we couldn't interpret. Not even --anyway skips this, because
+ * there's no safe default. Otherwise, returns remarks about the problems that don't matter.
  */
 export function checkTimeProblems(problems: readonly TimeProblem[], marks: readonly Mark[], terms: Terms): string[] {
   const byStudent = new Map(marks.map((mark) => [mark.student.id, mark]))
@@ -21,12 +21,19 @@ export function checkTimeProblems(problems: readonly TimeProblem[], marks: reado
     const { exitCode, wayOut } = blocking[0]!.failure
     throw new Failure(exitCode, summaryOf(blocking), wayOut)
   }
-  return problems.length === 0 ? [] : [`${summaryOf(problems)} No grade depends on this.`]
+  return [...Map.groupBy(problems, ({ about }) => about === 'status')].map(
+    ([isStatus, own]) =>
+      `${summaryOf(own)} ${isStatus ? 'Grading continues without it.' : 'No grade depends on this.'}`,
+  )
 }
 
 function affects({ about, candidates = [] }: TimeProblem, mark: Mark, marks: readonly Mark[], terms: Terms): boolean {
   const { student, submission, parts } = mark
   if (parts.every(({ byHand }) => byHand !== undefined)) return false
+  if (about === 'status') {
+    const getsZero = submission === null && parts.some(({ entered }) => entered === undefined)
+    return terms.late !== null && (mark.penalty > 0 || getsZero)
+  }
   // A student who still has time gets no grade yet, rather than a zero.
   if (about === 'deadline') return terms.late !== null || submission === null
   if (submission === null) return false

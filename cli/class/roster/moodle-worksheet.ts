@@ -18,6 +18,7 @@ const statusNames = {
   submitted: [
     ...['Submitted for grading', 'Zur Bewertung abgegeben', 'Enviado para calificar', 'Remis pour évaluation'],
     ...['Consegnato per la valutazione', 'Opdracht ingestuurd om te beoordelen', 'Submetido para avaliação'],
+    'Enviado para avaliação',
     ...[
       'Trimis pentru notare',
       'Отправлено для оценивания',
@@ -53,6 +54,24 @@ const statusNames = {
     ...['다시 오픈됨', '重新开启'],
   ],
 } as const
+
+const noSubmissionNames = new Set(
+  [
+    ...['No submission', 'Keine Abgabe', 'Sin entrega', 'Pas de travail remis', 'Nessuna consegna', 'Nenhum envio'],
+    ...['Sin envío', 'Geen ingestuurde opdracht', 'Нет ответа на задание', 'Ingen inlämning', 'Gönderim yok'],
+    ...['未提交', '没有作业', '未提出'],
+  ].map(plainName),
+)
+
+const extensionLabels = [
+  ...[
+    'Extension granted until',
+    'Erweiterung der Abgabe möglich bis',
+    'Plazo ampliado hasta',
+    'Extra tijd gegeven tot',
+  ],
+  ...['Prazo prolongado até', '次の日時まで延長が許可されました', '延期到', '까지 연장되었습니다'],
+].map(plainName)
 
 const statuses = new Map(
   (['submitted', 'draft', 'reopened'] as const).flatMap((status) =>
@@ -90,17 +109,32 @@ export function statusIn(cell: string): Student['status'] {
   return statuses.get(plainName(partsOf(cell)[0]!))
 }
 
+/** Whether we know what the first part of a status cell means. */
+export function isKnownStatus(cell: string): boolean {
+  return statusIn(cell) !== undefined || noSubmissionNames.has(plainName(partsOf(cell)[0]!))
+}
+
+/** The only other note with a colon is "Assignment is overdue by: 2 days", which always has a number. */
+function isExtension(part: string, index: number): boolean {
+  return (
+    /\p{Nd}{4}|\d[:/]\d\d/u.test(part) ||
+    extensionLabels.some((label) => plainName(part).includes(label)) ||
+    (index > 0 && /:\P{Nd}*$/u.test(part))
+  )
+}
+
 /**
  * Returns the date from a status cell such as "No submission - Extension granted until: Monday, 7 December 2026, 6:00 PM".
  * An extension is the only part of a status with a date, so we can find it in any language. If the date is unreadable,
  * this returns the whole part so that the caller can report it.
  */
 export function extensionIn(cell: string): string | undefined {
-  const note = partsOf(cell).find((part) => /\p{Nd}{4}|\d[:/]\d\d/u.test(part))
+  const note = partsOf(cell).find(isExtension)
   if (note === undefined) return undefined
   // Korean puts its "until" after the date.
   const text = note.replace(/ ?까지.*$/, '')
   const firstDigit = text.search(/\d/)
+  if (firstDigit < 0) return note
   const starts = [0, ...[...text.slice(0, firstDigit).matchAll(/[ :]/g)].map(({ index }) => index + 1), firstDigit]
   return starts.map((start) => text.slice(start)).find((date) => parseDate(date, undefined) !== undefined) ?? note
 }

@@ -3,16 +3,16 @@ import { safeLine } from '../../../shared/safe-text.ts'
 import { isNothing, unwrapped } from './cells.ts'
 import { namesOf, plainName } from './column-names.ts'
 import { dayMillis, dayOrderOf, hasOffset, interpretDate, readMoment, type MomentOptions } from './moments.ts'
-import { extensionIn, statusIn, worksheetOf, type Worksheet } from './moodle-worksheet.ts'
+import { extensionIn, isKnownStatus, statusIn, worksheetOf, type Worksheet } from './moodle-worksheet.ts'
 import { normalize, parseDate } from './parse-date.ts'
 import type { Table, TableRow } from './read-table.ts'
 import type { Choice, Columns } from './roster-columns.ts'
 import { type Student, deadlineOf } from './student.ts'
 
-/** A time or deadline that we couldn't interpret. It stops the run only if a grade depends on it. */
+/** A time, deadline, or status that we couldn't interpret. It stops the run only if a grade depends on it. */
 export interface TimeProblem {
-  readonly about: 'submission time' | 'deadline' | 'column'
-  /** The ID of the student that it concerns, unless it concerns a whole column. */
+  readonly about: 'submission time' | 'deadline' | 'status' | 'column'
+  /** The ID of the student that it concerns, unless it concerns a whole column or is only worth a mention. */
   readonly student?: string
   /** The timestamps that the time can mean, if we know them. */
   readonly candidates?: readonly number[]
@@ -75,7 +75,7 @@ export class RosterTimes {
   read(row: TableRow, id: string): Times {
     const extension = this.#extensionOf(row, id)
     const handedIn = this.#timestamp(this.#cell(row, 'handed_in'), row, id, 'submission time')
-    const status = statusIn(this.#cell(row, 'status'))
+    const status = this.#statusOf(row, id)
     return {
       ...(extension === undefined ? {} : { extension }),
       ...(handedIn === undefined ? {} : { handedIn }),
@@ -148,6 +148,21 @@ export class RosterTimes {
       `Check --due and --time-zone. To use the roster's deadlines, add --columns "due=${column}". To ignore them, add --columns "due=".`,
     )
     this.problems.push({ about: 'column', failure })
+  }
+
+  #statusOf(row: TableRow, student: string): Student['status'] {
+    const text = this.#cell(row, 'status')
+    if (isNothing(text) || isKnownStatus(text)) return statusIn(text)
+    const column = safeLine(this.#table.header[this.#columns.get('status')![0]!]!)
+    const failure = questionTo(
+      `${this.#file}, line ${row.line}: Peerlab doesn't know the status "${safeLine(text)}".`,
+      `If it grants an extension, put that in an "extension" column. If no unknown status does, add --columns "status=${column}".`,
+    )
+    // The risk is an extension that we miss, so there's none once we have one or the instructor has checked the column.
+    const isSettled =
+      this.#chosen.has('status') || extensionIn(text) !== undefined || !isNothing(this.#cell(row, 'extension'))
+    this.problems.push({ about: 'status', ...(isSettled ? {} : { student }), failure })
+    return undefined
   }
 
   #extensionOf(row: TableRow, id: string): Student['extension'] {

@@ -160,10 +160,11 @@ describe('an extension', () => {
   const rules = { due: '2026-11-30', late: '10%/day', now, timeZone: 'UTC' }
   const worksheet = (
     status: string,
+    withoutWork = status,
   ): string => `Identifier,Full name,Status,Grade,Last modified (submission),Last modified (grade)
 Participant 51,Ann Ash,Submitted for grading,,"Monday, 30 November 2026, 5:58 PM",-
 Participant 52,Bob Birch,${status},,"Wednesday, 2 December 2026, 5:58 PM",-
-Participant 53,Cem Cedar,${status},,-,-
+Participant 53,Cem Cedar,${withoutWork},,-,-
 `
 
   it.each([
@@ -181,7 +182,11 @@ Participant 53,Cem Cedar,${status},,-,-
   })
 
   it('is none where the status only says how late something was', async () => {
-    const { scores } = await graded(files, worksheet('Submitted - 1 day 18 hours late'), rules)
+    const { scores } = await graded(
+      files,
+      worksheet('Submitted for grading - 1 day 18 hours late', 'No submission'),
+      rules,
+    )
     expect(scores).toEqual({ 'Ann Ash': 25, 'Bob Birch': 20, 'Cem Cedar': 0 })
   })
 

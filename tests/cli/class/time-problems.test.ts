@@ -91,11 +91,32 @@ Participant 2,Bob Birch,"${status}","${due}",,100.00,"Wednesday, 2 December 2026
       { status: 'Abc - Def: Ghi, 4 Xyzzy 2026, 18:00' },
       'the deadline "Def: Ghi, 4 Xyzzy 2026, 18:00"',
     ],
+    ['an extension without a date', { status: 'No submission - Extension granted until: soon' }, 'until: soon"'],
+    ['an extension without a year', { status: 'No submission - Extension granted until: 4 Dec' }, 'until: 4 Dec"'],
+    ['an undated extension in an unknown language', { status: 'Reopened - Def: ghi' }, 'the deadline "Def: ghi"'],
+    ['an unknown status of a late student', { status: 'Frobnicated' }, /line 3: .* the status "Frobnicated"/],
     ['an unreadable override', { due: 'next week' }, 'the deadline "next week"'],
     ['two extensions that disagree', { status: granted, extension: '1' }, 'the extension "1" disagrees'],
     ['a due date under an unknown header', { header: english.replace('Due date', 'Frist'), due: later }, '"Frist"'],
   ])('stops at %s', async (_, cells, message) => {
     await expect(bob(cells)).rejects.toThrow(message)
+  })
+
+  it('stops at an unknown status of a student without work, but not at an overdue note', async () => {
+    const grade = (status: string) => graded({ 'Ann Ash/gossip.ts': onTime(newer) }, worksheet({ status }), penalty)
+    await expect(grade('Frobnicated')).rejects.toThrow('the status "Frobnicated"')
+    expect((await grade('No submission - Assignment is overdue by: 2 days')).scores['Bob Birch']).toBe(0)
+  })
+
+  it.each([
+    ['lateness is free', {}, {}, 25],
+    ['the student is on time', { due: later }, penalty, 25],
+    ['the extension column has an answer', { extension: '0' }, penalty, 20],
+    ['the instructor confirms the column', {}, { ...penalty, columns: 'status=Status' }, 20],
+  ])('only mentions an unknown status if %s', async (_, cells, options, score) => {
+    const { scores, account } = await graded(files, worksheet({ status: 'Frobnicated', ...cells }), options)
+    expect(scores['Bob Birch']).toBe(score)
+    expect(account).toMatch(/line 3: .* the status "Frobnicated"/)
   })
 
   it('asks if the usual due date disagrees with --due, and accepts either answer', async () => {
