@@ -1,16 +1,20 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { WrongUse } from '../shared/failure.ts'
-import { safeLine } from '../../shared/safe-text.ts'
 import type { ClassTerms } from './marks/class-terms.ts'
 import { gradeChanges, scoresOf } from './history/grade-changes.ts'
 import type { StoredClass } from './history/history.ts'
 import { countedHandIns, storedClassIn, storedMarks } from './history/stored-class.ts'
-import type { Mark } from './marks/mark.ts'
 import type { Marks } from './marks/marks.ts'
 import { readLabs } from './read-grading.ts'
 import { filledSheet } from './outputs/fill-sheet.ts'
-import { allowReplacing, gradeCells, platformChanges, recordExport, type Exports } from './history/platform-grades.ts'
+import {
+  allowReplacing,
+  platformChanges,
+  recordExport,
+  withPlatformGrades,
+  type Exports,
+} from './history/platform-grades.ts'
 import { similarityOf } from './similarity/lab-similarity.ts'
 import type { ClassState } from './history/state.ts'
 import { classPage } from './outputs/class-page.ts'
@@ -53,18 +57,11 @@ export function writeOutputs(
       exports.set(id, allowReplacing(sheet, mark, replaceLabs(id), exports.get(id)))
     }
   }
-  // A student who reads the report needs to know that the platform shows a different grade.
-  const withOverrides = (mark: Mark): Mark => {
-    const cells = sheet === undefined ? [] : gradeCells(sheet, mark, exports.get(mark.student.id))
-    const remarks = cells
-      .filter(({ isOverridden }) => isOverridden)
-      .map(
-        ({ target, entry }) =>
-          `${target.labs.join(', ')}: the grade on the platform, "${safeLine(entry, 60)}", counts instead`,
-      )
-    return { ...mark, remarks: [...mark.remarks, ...remarks] }
-  }
-  const files = renderFiles(stored, { ...marks, all: marks.all.map(withOverrides) })
+  // Only the platform's own file starts from our grades. Everything else shows the grade that counts.
+  const final = marks.all.map((mark) =>
+    sheet === undefined ? mark : withPlatformGrades(sheet, mark, exports.get(mark.student.id)),
+  )
+  const files = renderFiles(stored, { ...marks, all: final })
   if (sheet !== undefined) files.set(`gradebook-${sheet.platform}.csv`, filledSheet(sheet, marks.all, exports))
 
   const directory = new OwnedFiles(out, history.fileHashes)
@@ -73,13 +70,16 @@ export function writeOutputs(
   state.recordOutputs([...files.keys()], {
     ...history,
     fileHashes: directory.hashes,
-    students: marks.all.map((mark) => {
+    students: marks.all.map((mark, i) => {
       const { id } = mark.student
-      return [id, { ...scoresOf(mark), ...recordExport(sheet, mark, exports.get(id)) }]
+      return [id, { ...scoresOf(final[i]!), ...recordExport(sheet, mark, exports.get(id)) }]
     }),
   })
   const onPlatform = sheet === undefined ? [] : platformChanges(sheet, marks.all, exports)
-  return { marks, notes: [...gradeChanges(previous, marks.all), ...onPlatform, ...directory.notes] }
+  return {
+    marks: { ...marks, all: final },
+    notes: [...gradeChanges(previous, final), ...onPlatform, ...directory.notes],
+  }
 }
 
 /** Throws if the instructor's roster is at a path that we write to, since every later run needs to read it again. */

@@ -44,6 +44,35 @@ export function gradeCells(sheet: ImportSheet, mark: Mark, { exported }: Exports
   })
 }
 
+/**
+ * Returns the grade that counts: wherever the platform has a different grade that stays, it replaces our score, converted
+ * to our points. A word such as "EX" leaves no score. Labs that share a column share its grade by their maximum points.
+ */
+export function withPlatformGrades(sheet: ImportSheet, mark: Mark, exports?: Exports): Mark {
+  const cells = gradeCells(sheet, mark, exports).filter(({ isOverridden }) => isOverridden)
+  if (cells.length === 0) return mark
+  const scores = mark.parts.map(({ lab, score, max }) => {
+    const cell = cells.find(({ target }) => target.labs.includes(lab))
+    if (cell === undefined) return score
+    const { column, labs } = cell.target
+    const labsMax = mark.parts.reduce((sum, part) => sum + (labs.includes(part.lab) ? part.max : 0), 0)
+    const points = (Number(valueOf(cell.entry)) * max) / (column.max === 0 ? labsMax : column.max)
+    return Number.isFinite(points) ? points : null
+  })
+  const rounded = (score: number | null): number | null => (score === null ? null : Math.round(score * 100) / 100)
+  const remarks = cells.map(
+    ({ target, entry, grade }) =>
+      `${target.labs.join(', ')}: the grade on the platform, "${safeLine(entry, 60)}", ` +
+      `counts instead of Peerlab's ${formatNumber(grade!)}`,
+  )
+  return {
+    ...mark,
+    parts: mark.parts.map((part, i) => ({ ...part, score: rounded(scores[i]!) })),
+    score: rounded(scores.reduce((sum, score) => (sum === null || score === null ? null : sum + score), 0)),
+    remarks: [...mark.remarks, ...remarks],
+  }
+}
+
 /** Our remarks go after the instructor's comment, in brackets, so that the next run can replace only those. */
 export function feedbackComment(sheet: ImportSheet, mark: Mark, exports: Exports = noExports): string {
   const before = commentIn(sheet, mark)

@@ -49,13 +49,13 @@ function circumstances({ student, submission, handedIn, late, penalty, remarks }
   ]
 }
 
-function labLines({ lab, score, max, byHand }: LabMark, report: LabReport | null): string[] {
+function labLines({ lab, max, byHand }: LabMark, report: LabReport | null): string[] {
   const byInstructor =
     byHand === undefined
       ? []
       : [
           '',
-          `**${score} of ${max} points**, set by hand: ${markdownText(byHand.why)}`,
+          `**${byHand.points} of ${max} points**, set by hand: ${markdownText(byHand.why)}`,
           ...(report ? ['', 'As judged:'] : []),
         ]
   if (report === null) return byHand === undefined ? [] : ['', `## ${lab}`, ...byInstructor]

@@ -47,6 +47,8 @@ describe.each<[string, string, (grade: string) => string]>([
     expect(changesIn(result)).toEqual([])
     expect(result.output).toContain(": 0 (Peerlab's grade is 10)")
     expect(changesIn(await runs.grade('all', {}, { replaceGrades: true }))).toEqual([
+      // Once for gradebook.csv, and once for the platform.
+      expect.stringMatching(/: 0 → 10$/),
       expect.stringMatching(/: 0 → 10$/),
     ])
     expect(exported(runs)).toBe('10')
@@ -74,6 +76,25 @@ it('keeps a grade that the instructor has changed back to an earlier one of ours
     await runs.grade('all')
   }
   expect(gradeIn(runs)).toBe('10')
+})
+
+it.each([
+  ['0.00', '0'],
+  ['7,50', '37.5'],
+  ['EX', ''],
+])("gradebook.csv converts the instructor's %j out of 20 to the score %j", async (entry, score) => {
+  const runs = new ClassRuns(moodle(entry).replace('100.00', '20.00'))
+  await runs.grade('all', worth10)
+  expect(runs.column('gradebook.csv', 'score')).toEqual([score])
+  expect(runs.column('gradebook.csv', 'remarks')[0]).toContain(`"${entry}", counts instead of Peerlab's 2`)
+})
+
+it("lists the instructor's grade as a change once, and no resubmission that it overrides", async () => {
+  const runs = new ClassRuns(moodle(''))
+  await runs.grade('all', worth10)
+  runs.setRoster(moodle('0'))
+  expect(changesIn(await runs.grade('all'))).toEqual([expect.stringMatching(/: 10 → 0$/)])
+  expect(changesIn(await runs.grade('all', worth25))).toEqual([])
 })
 
 it('never replaces a word', async () => {
