@@ -6,6 +6,8 @@ import { calledAs } from '../roster/student.ts'
 import type { CarriedOver, KeptWork } from './carry-over.ts'
 import type { KeepReason } from './choose-version.ts'
 
+type Terms = Pick<ClassTerms, 'labs' | 'roster' | 'owners' | 'otherDeadlines'>
+
 const reasons: { readonly [reason in Exclude<KeepReason, 'unclear'>]: string } = {
   absent: "this download doesn't contain it",
   older: 'this download has an older version',
@@ -13,12 +15,20 @@ const reasons: { readonly [reason in Exclude<KeepReason, 'unclear'>]: string } =
 }
 
 /** Tells the instructor what this run takes over from earlier ones, and what it sets aside. */
-export function carryOverNotes(
-  { terms, handIns, kept, renamed, departed }: CarriedOver<Pick<ClassTerms, 'labs' | 'roster' | 'otherDeadlines'>>,
-  out: string,
-): string[] {
+export function carryOverNotes({ terms, handIns, kept, renamed, departed }: CarriedOver<Terms>, out: string): string[] {
+  // An unreadable upload isn't earlier work. We ask about it instead.
+  const unclear = handIns.filter(({ missing }) => missing === 'unclear')
+  const owners = new Map(terms.owners)
+  const earlierWork = kept.flatMap((work): KeptWork[] => {
+    const ofLab = unclear.filter(({ lab }) => lab === work.lab).map(({ submission }) => submission)
+    if (ofLab.includes(work.submission)) return []
+    const isDownloaded = (name: string): boolean => !kept.some(({ submission }) => submission === name)
+    const students = ofLab.filter(isDownloaded).flatMap((name) => owners.get(name) ?? [])
+    const isResubmitted = work.reason === 'absent' && owners.get(work.submission)?.some((id) => students.includes(id))
+    return [isResubmitted === true ? { ...work, reason: 'unusable' } : work]
+  })
   const notes = Object.entries(reasons).flatMap(([reason, text]) => {
-    const work = kept.filter((each) => each.reason === reason)
+    const work = earlierWork.filter((each) => each.reason === reason)
     return work.length === 0 ? [] : [`Keeping earlier work because ${text}: ${listWork(work)}.`]
   })
   if (notes.length > 0) {

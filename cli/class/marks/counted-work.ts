@@ -14,11 +14,12 @@ export interface CountedWork {
  * the other. An older one never takes the place of a newer one that only a person can make out.
  *
  * @param handIns of all labs, the newest first
+ * @param anyway the instructor skips our questions, so readable work counts rather than a zero
  */
-export function countedWork(lab: string, handIns: readonly HandIn[]): CountedWork {
+export function countedWork(lab: string, handIns: readonly HandIn[], anyway = false): CountedWork {
   const own = handIns.filter((handIn) => handIn.lab === lab)
   const found = own.filter(({ missing }) => missing === undefined || missing === 'unclear')
-  const [newest] = found
+  const newest = found.find(({ missing }) => !anyway || missing === undefined) ?? found[0]
   if (newest === undefined) {
     return { lab, handIn: own.find(({ missing }) => missing === 'untouched') ?? own[0], isWork: false }
   }

@@ -71,7 +71,7 @@ interface Own {
 
 function markOf({ terms, report, maxOf, setMarks = [] }: Judged, own: Own): Mark {
   const { student, handIns, entered } = own
-  const work = terms.labs.map((lab) => countedWork(lab, handIns))
+  const work = terms.labs.map((lab) => countedWork(lab, handIns, terms.anyway))
   const submission = countedSubmission(work, handIns)
   const labs = work.map(({ handIn }) => (handIn && report(handIn.submission, handIn.lab)) ?? null)
   const lateness = work.map(({ lab, handIn, isWork }) =>

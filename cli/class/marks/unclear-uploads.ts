@@ -4,7 +4,7 @@ import { hashOf, type HandIn } from '../submissions/hand-in.ts'
 import type { CountedWork } from './counted-work.ts'
 import type { UploadOrder } from './hand-in-times.ts'
 
-/** Asks which upload counts if another one has different code and nothing shows that it's older. */
+/** Asks which upload counts if another one has different or unreadable code and nothing shows that it's older. */
 export function aboutOrder(
   work: readonly CountedWork[],
   handIns: readonly HandIn[],
@@ -16,12 +16,15 @@ export function aboutOrder(
       (other) =>
         other.lab === lab &&
         other !== counted &&
-        other.trouble === undefined &&
+        (other.trouble === undefined || other.missing === 'unclear') &&
         order(counted.submission, other.submission) <= 0 &&
         hashOf(other) !== hashOf(counted),
     )
     if (rival === undefined) continue
     const [first, second] = [counted, rival].map(({ submission }) => safeLine(submission, 120))
+    if (rival.trouble !== undefined) {
+      return `${lab}: "${second}" may be newer than "${first}", but ${rival.trouble}`
+    }
     return `${lab}: "${first}" and "${second}" have different code, and nothing shows which one is newer`
   }
   return undefined

@@ -3,7 +3,7 @@ import { LabProblem } from '../../../course/labs/lab-file.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
 import { chooseFile, NoWork, type Choice } from './choose-file.ts'
 import { CodeFile, pathless } from './code-file.ts'
-import { archiveLimits, isArchive, unpacked, type Entry } from './entries.ts'
+import { archiveLimits, isArchive, unpacked, type Content, type Entry } from './entries.ts'
 import type { Submission } from './find-submissions.ts'
 import type { HandIn, HandInFile } from './hand-in.ts'
 import { pathKey } from './match-students.ts'
@@ -46,7 +46,10 @@ export async function readHandIns(
     try {
       return { ...empty, ...(trouble ?? search.handIn(manifest, manifests.length === 1)) }
     } catch (error) {
-      return { ...empty, ...troubleOf(error) }
+      const failed = { ...empty, ...troubleOf(error) }
+      // The date shows whether a damaged archive came after the student's other uploads.
+      const time = failed.missing === 'unclear' ? search.damagedAt : undefined
+      return time === undefined ? failed : { ...failed, writtenAt: new Date(time).toISOString() }
     }
   })
 }
@@ -58,6 +61,8 @@ function troubleOf(error: unknown): Pick<HandIn, 'trouble' | 'missing'> {
 
 /** Looks through one submission, and stops at the first bound. */
 class Search {
+  /** The file date of the newest archive that we couldn't unpack, in ms since 1970. */
+  damagedAt: number | undefined
   readonly #chosen: readonly string[]
   readonly #files: CodeFile[] = []
   readonly #closed: string[] = []
@@ -101,11 +106,13 @@ class Search {
       throw new LabProblem(`it has more than ${handInLimits.archives} archives`)
     }
     let folder: Entry
+    let content: Content | undefined
     try {
-      const { bytes } = archive.read(archive.name, this.#left)
-      this.#left -= bytes.length
-      folder = await unpacked(archive.name, bytes)
+      content = archive.read(archive.name, this.#left)
+      this.#left -= content.bytes.length
+      folder = await unpacked(archive.name, content.bytes)
     } catch (error) {
+      if (content !== undefined) this.damagedAt = Math.max(this.damagedAt ?? 0, content.time)
       this.#closed.push(`${path}${archive.name} cannot be opened: ${pathless(error)}`)
       return
     }

@@ -1,4 +1,4 @@
-import { cpSync, existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { gradeClass } from '../../../../cli/class/grade-class.ts'
@@ -273,5 +273,42 @@ describe('the results directory', () => {
     cpSync(join(firstRelease, 'marks'), runs.out, { recursive: true })
     const { output } = await runs.grade('late', late, { key: 'none', due: 'none' })
     expect(output).toMatch(/doesn't contain it: ann.* \(03-gossip\)/)
+  })
+})
+
+describe('a damaged archive under a new name', () => {
+  async function resubmit(day: number, options = {}) {
+    const runs = new ClassRuns(roster)
+    await runs.grade('first', { 'ann/gossip.ts': onDay(2, worth25), 'bob/gossip.ts': worth10 })
+    return { runs, ...(await runs.grade('next', { ...late, 'ann.zip': onDay(day, 'PK damaged') }, options)) }
+  }
+
+  it.each([2, 3])('from day %i causes a question about work from day 2', async (day) => {
+    const { runs, exitCode, output } = await resubmit(day)
+    expect({ exitCode, score: runs.scores['ann'] }).toEqual({ exitCode: 1, score: '' })
+    expect(output).toContain('ann.zip cannot be opened')
+    expect(output).toContain("doesn't contain it: bob (")
+  })
+
+  it('is ignored if it is older than the readable work', async () => {
+    const { runs, exitCode } = await resubmit(1)
+    expect({ exitCode, score: runs.scores['ann'] }).toEqual({ exitCode: 0, score: '25' })
+  })
+
+  it('leaves the earlier grade with --anyway', async () => {
+    expect((await resubmit(3, { anyway: true })).runs.scores['ann']).toBe('25')
+  })
+
+  it('is never listed as earlier work', async () => {
+    const { runs } = await resubmit(3)
+    const { output } = await runs.grade('last', { ...late, 'bob/gossip.ts': worth10 })
+    expect(output).toContain("doesn't contain it: ann (")
+  })
+
+  it('stops causing a question once it is deleted from its download', async () => {
+    const { runs } = await resubmit(3)
+    rmSync(runs.path('next'), { recursive: true })
+    await runs.grade('next', { 'bob/gossip.ts': worth10 })
+    expect(runs.scores['ann']).toBe('25')
   })
 })
