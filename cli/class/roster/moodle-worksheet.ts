@@ -13,12 +13,12 @@ export interface Worksheet {
   readonly end: number
 }
 
-/** From Moodle's language packs for version 4.5. */
+/** From Moodle's language packs, whose wording varies between versions. */
 const statusNames = {
   submitted: [
     ...['Submitted for grading', 'Zur Bewertung abgegeben', 'Enviado para calificar', 'Remis pour évaluation'],
     ...['Consegnato per la valutazione', 'Opdracht ingestuurd om te beoordelen', 'Submetido para avaliação'],
-    'Enviado para avaliação',
+    ...['Submitted', 'Enviado para avaliação', 'Notlandırılması için gönderildi', '已经提交等待评分'],
     ...[
       'Trimis pentru notare',
       'Отправлено для оценивания',
@@ -40,6 +40,7 @@ const statusNames = {
       'Concept (nog niet ingestuurd)',
       'Trabalho em curso (não submetido)',
       'Draft (netrimis)',
+      'Rascunho (não enviado)',
     ],
     ...[
       'Черновик (не отправлен на проверку)',
@@ -51,7 +52,7 @@ const statusNames = {
   reopened: [
     ...['Reopened', 'Erneut geöffnet', 'Reabierto', 'Rouvert', 'Riaperto', 'Heropend', 'Reaberta', 'Redeschis'],
     ...['Разрешен повторный ответ', 'Återöppnad', 'Reoberta', 'Tekrar açıldı', 'Дозволено перездати', '再オープン'],
-    ...['다시 오픈됨', '重新开启'],
+    ...['Reaberto', 'Re-abierto', '다시 오픈됨', '重新开启'],
   ],
 } as const
 
@@ -59,6 +60,7 @@ const noSubmissionNames = new Set(
   [
     ...['No submission', 'Keine Abgabe', 'Sin entrega', 'Pas de travail remis', 'Nessuna consegna', 'Nenhum envio'],
     ...['Sin envío', 'Geen ingestuurde opdracht', 'Нет ответа на задание', 'Ingen inlämning', 'Gönderim yok'],
+    ...['Não submetido', 'Nenhuma submissão', 'No hi ha tramesa', 'No entregado', 'Non remis'],
     ...['未提交', '没有作业', '未提出'],
   ].map(plainName),
 )

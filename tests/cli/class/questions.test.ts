@@ -182,11 +182,7 @@ Participant 53,Cem Cedar,${withoutWork},,-,-
   })
 
   it('is none where the status only says how late something was', async () => {
-    const { scores } = await graded(
-      files,
-      worksheet('Submitted for grading - 1 day 18 hours late', 'No submission'),
-      rules,
-    )
+    const { scores } = await graded(files, worksheet('Submitted - 1 day 18 hours late', 'No submission'), rules)
     expect(scores).toEqual({ 'Ann Ash': 25, 'Bob Birch': 20, 'Cem Cedar': 0 })
   })
 
