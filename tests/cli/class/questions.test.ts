@@ -160,7 +160,7 @@ describe('an extension', () => {
   const rules = { due: '2026-11-30', late: '10%/day', now, timeZone: 'UTC' }
   const worksheet = (
     status: string,
-    withoutWork = status,
+    withoutWork = status.replace('Submitted', 'No submission'),
   ): string => `Identifier,Full name,Status,Grade,Last modified (submission),Last modified (grade)
 Participant 51,Ann Ash,Submitted for grading,,"Monday, 30 November 2026, 5:58 PM",-
 Participant 52,Bob Birch,${status},,"Wednesday, 2 December 2026, 5:58 PM",-
