@@ -1,4 +1,4 @@
-import { exitOnSignals } from '../shared/batch/stop-signals.ts'
+import { exitOnSignals, onSignal } from '../shared/batch/stop-signals.ts'
 import type { Context } from '../shared/context.ts'
 import { exitCodes } from '../shared/failure.ts'
 import { Grader } from '../grading/grader.ts'
@@ -96,7 +96,7 @@ class LabWatch {
         else if (['r', '2', '\r'].includes(key)) start()
         else if (['h', '1'].includes(key)) this.#showHint()
       })
-      process.on('SIGINT', () => end(resolve)) // a launcher may send it a second time
+      onSignal('SIGINT', () => end(resolve)) // a launcher may send it a second time
       start()
     })
   }

@@ -30,7 +30,20 @@ export class StopSignals {
 
 /** Has signals end this process by an exit, which ends sandboxes and takes their folders away. */
 export function exitOnSignals(names: readonly (typeof signals)[number][] = signals): void {
-  for (const name of names) process.on(name, () => process.exit(exitCodeOf(name)))
+  for (const name of names) onSignal(name, () => process.exit(exitCodeOf(name)))
+}
+
+const listeners = new Map<NodeJS.Signals, () => void>()
+
+/**
+ * Handles a signal until the process exits. This replaces the listener from an earlier call, so that running several
+ * commands in one process doesn't pile them up.
+ */
+export function onSignal(name: NodeJS.Signals, listener: () => void): void {
+  const previous = listeners.get(name)
+  process.on(name, listener)
+  if (previous !== undefined) process.off(name, previous)
+  listeners.set(name, listener)
 }
 
 /** As shells and schedulers have it: 128 and the number of the signal. */

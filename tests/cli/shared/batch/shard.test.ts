@@ -78,3 +78,10 @@ test('the signals that are named end the process, with the codes of a shell', ()
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.emit(name)
   expect(exit.mock.calls).toEqual([[143], [129]])
 })
+
+test('exitOnSignals keeps one listener per signal when several commands run in one process', () => {
+  exitOnSignals()
+  const count = process.listenerCount('SIGTERM')
+  exitOnSignals()
+  expect(process.listenerCount('SIGTERM')).toBe(count)
+})
