@@ -56,7 +56,7 @@ watch(figure, () => figureKey.value++)
     </SequenceDebugger>
     <template v-else>
       <MeasurementChart v-if="figure?.kind === 'measurement'" class="drawing" :figure="figure" />
-      <CallList v-else-if="figure" class="drawing" :figure="figure" />
+      <CallList v-else-if="figure?.kind === 'calls'" class="drawing" :figure="figure" />
       <pre v-if="failure.logs">{{ formatExcerpt(failure.logs).join('\n') }}</pre>
       <button v-if="failure.link" type="button" class="quiet replay" @click="emit('debug', failure.link)">
         <LabIcon name="play" /><span>{{ strings.replay }}</span>

@@ -28,6 +28,7 @@ export function figureLines(diagram: FailureDiagram | undefined, out: Output, ma
   if (diagram?.figure === undefined) return []
   const { figure, sentence } = diagram
   if (figure.kind === 'sequence') return sequenceLines(figure, out, maxLines)
+  if (figure.kind !== 'measurement' && figure.kind !== 'calls') return []
   const layouts =
     figure.kind === 'measurement'
       ? [measurementLines(figure, out)]

@@ -4,14 +4,37 @@ import type { Millis } from '../../core/time.ts'
 export interface FailureDiagram {
   /** Reads as `${should}, but ${but}.` Neither part ends with punctuation, and `should` starts the sentence. */
   readonly sentence: { readonly should: string; readonly but: string }
+  /** An author's plain text, which is shown as written in place of `sentence`. It can have several lines. */
+  readonly headline?: string
   /** Further facts and the likely cause, as complete sentences. */
   readonly note?: string
   /** Completes "Check failed …", as in `on a network of 6 nodes (3 shown)` or `on call 4 of 29`. It can be empty. */
   readonly setting: string
   /** Omitted if there's nothing to draw, as with a missing export. */
-  readonly figure?: SequenceFigure | MeasurementFigure | CallsFigure
+  readonly figure?: Figure
+  readonly comparison?: Comparison
+  readonly earlier?: EarlierChange
   /** Omitted if no single place in the code is responsible. */
   readonly code?: ResponsibleCode
+}
+
+export type Figure = SequenceFigure | MeasurementFigure | CallsFigure | StateFigure
+
+/** A figure of a node's state or data, for a failure that its messages don't explain. */
+export type StateFigure = LevelFigure | SlotsFigure | RankingFigure | BytesFigure
+
+/** Two values in the same format. They're shown one above the other, with the differences highlighted. */
+export interface Comparison {
+  /** What the values are, such as `The entry for "coin 3"`. */
+  readonly name?: string
+  readonly expected: string
+  readonly actual: string
+}
+
+/** The earlier change of state that led to the failure. */
+export interface EarlierChange {
+  /** A complete sentence, such as "At 3,000 ms, `onTimer` removed piece 14 from `#pending`." */
+  readonly text: string
 }
 
 export interface ResponsibleCode {
@@ -23,7 +46,7 @@ export interface ResponsibleCode {
   readonly note: string
 }
 
-/** A message sequence diagram. At most one of its events and messages has a `fault`. */
+/** A message sequence diagram. At most one of its events, messages, and timers has a `fault`. */
 export interface SequenceFigure {
   readonly kind: 'sequence'
   /** One to three lifelines, from left to right. */
@@ -32,6 +55,7 @@ export interface SequenceFigure {
   readonly events: readonly DiagramEvent[]
   /** Ordered by `sentAt`. */
   readonly messages: readonly DiagramMessage[]
+  readonly timers?: readonly PendingTimer[]
 }
 
 export interface DiagramNode {
@@ -41,6 +65,10 @@ export interface DiagramNode {
   readonly label: string
   /** Set if the test plays this node, so it doesn't run the student's code. */
   readonly isScripted?: true
+  /** How the code neglected this node, in up to 18 characters, such as `never dialed`. It needs no events. */
+  readonly neglected?: string
+  /** When the node was down. Without `until`, it was still down at the last row. */
+  readonly downtime?: readonly { readonly from: Millis; readonly until?: Millis }[]
 }
 
 export interface DiagramEvent {
@@ -49,12 +77,17 @@ export interface DiagramEvent {
   readonly time: Millis
   /** The `node` of one of the figure's nodes. */
   readonly node: number
-  /** `action` is something that the test did, such as crashing the node or sending a message in its name. */
-  readonly kind: 'start' | 'command' | 'message' | 'timer' | 'action'
+  /**
+   * `action` is something that the test did, such as crashing the node or sending a message in its name. At a
+   * `deadline`, no code ran, but something was due.
+   */
+  readonly kind: 'start' | 'command' | 'message' | 'timer' | 'action' | 'deadline'
   /** What happened, such as `publish m0` or `reports delivered m0`. It's empty if the arrows say it all. */
   readonly label: string
   /** How many events on these nodes were left out since the previous row, or before the first row. */
   readonly skipped: number
+  /** Marks the row of the diagram's earlier change, such as `removes 14 from #pending`. */
+  readonly change?: string
   /** Marks the fault in a few words, such as `reported twice`. */
   readonly fault?: string
 }
@@ -74,6 +107,18 @@ export interface DiagramMessage {
   /** A `lost` message stops at a cross. A `missing` one was never sent, and is drawn hollow. */
   readonly status: 'sent' | 'lost' | 'missing'
   /** Marks the fault in a few words, such as `sent back` or `never sent`. */
+  readonly fault?: string
+}
+
+/** A timer that's still pending at the last row. */
+export interface PendingTimer {
+  readonly node: number
+  /** Such as `timer "probe"`. */
+  readonly label: string
+  /** The index in `events` of the row that set it, if that row is shown. */
+  readonly setAt?: number
+  readonly dueTime: Millis
+  /** Marks the fault in a few words, such as `220 ms late`. */
   readonly fault?: string
 }
 
@@ -113,4 +158,102 @@ export interface BitRows {
   readonly offset: number
   /** The position in the whole value of the first bit that differs. Omitted if none does. */
   readonly firstDifference?: number
+}
+
+/** A quantity over time, such as the tokens in a bucket or the size of a map. */
+export interface LevelFigure {
+  readonly kind: 'level'
+  /** A capitalized name that says whose level it is, such as `Tokens that node 4 should have`. */
+  readonly name: string
+  /** At least one, oldest first. Straight lines join them, so a jump takes two points with the same time. */
+  readonly points: readonly { readonly time: Millis; readonly value: number }[]
+  /** Up to two horizontal lines, with labels such as `burst`. */
+  readonly thresholds?: readonly { readonly value: number; readonly label: string }[]
+  /** Up to three rows of events under the chart, with labels of up to 10 characters, such as `refused`. */
+  readonly tracks?: readonly { readonly label: string; readonly times: readonly Millis[] }[]
+  /** The point at which the check failed, with a few words such as `served with 0.52 tokens`. */
+  readonly fault: { readonly time: Millis; readonly value: number; readonly label: string }
+}
+
+/** `subject` is what the headline is about, `wrong` shouldn't be there, and `missing` should be there but isn't. */
+export type Emphasis = 'subject' | 'wrong' | 'missing'
+
+/** Rows of slots, such as the buckets of a table, or one bucket before and after a call. */
+export interface SlotsFigure {
+  readonly kind: 'slots'
+  /** A capitalized name, such as `Bucket 3 of the tried table`. */
+  readonly name: string
+  /** One to five rows. */
+  readonly rows: readonly SlotRow[]
+}
+
+export interface SlotRow {
+  /** Up to 14 characters, such as `before` or `bucket 3`. */
+  readonly label: string
+  /** Up to 8 slots with labels, or up to 64 without. */
+  readonly slots: readonly Slot[]
+  /** How many more slots were left out. */
+  readonly omitted?: number
+  /** Marks the fault in a few words, such as `evicted a live peer`. */
+  readonly fault?: string
+}
+
+export interface Slot {
+  readonly label?: string
+  /** A second line, such as `offline`. */
+  readonly detail?: string
+  readonly isEmpty?: true
+  readonly emphasis?: Emphasis
+}
+
+/** Candidates in the order in which the code should prefer them, and the ones that it chose. */
+export interface RankingFigure {
+  readonly kind: 'ranking'
+  /** A capitalized name for the values, such as `Pieces received in the last round`. */
+  readonly name: string
+  /** One to eight rows, best first. */
+  readonly rows: readonly RankingRow[]
+  /** A line below the first `count` rows, with a label such as `top 3`. */
+  readonly cutoff?: { readonly count: number; readonly label: string }
+}
+
+export interface RankingRow {
+  /** Such as `node 8`. */
+  readonly label: string
+  /** The length of the bar, which is at least 0. */
+  readonly value: number
+  /** Replaces the number, as in `0x1f…` or `40%`. */
+  readonly valueLabel?: string
+  /** What the code did with this candidate, such as `unchoked`. Omitted if it wasn't chosen. */
+  readonly choice?: string
+  /** Marks the row as wrong in a few words, such as `left choked`. */
+  readonly fault?: string
+}
+
+/** The layout of some bytes, such as a cell or a frame. */
+export interface BytesFigure {
+  readonly kind: 'bytes'
+  /** A capitalized name, such as `The cell that relay 1 received`. */
+  readonly name: string
+  /** One to three rows. */
+  readonly rows: readonly ByteRow[]
+}
+
+export interface ByteRow {
+  /** Up to 14 characters, such as `expected` or `yours`. */
+  readonly label: string
+  /** Up to six consecutive fields. */
+  readonly fields: readonly ByteField[]
+  /** Marks the fault in a few words, such as `67 bytes short`. */
+  readonly fault?: string
+}
+
+export interface ByteField {
+  /** Such as `nonce`. */
+  readonly label: string
+  /** In bytes. */
+  readonly length: number
+  /** The first few bytes or their meaning, such as `c6 e2 51…`. */
+  readonly content?: string
+  readonly emphasis?: Emphasis
 }
