@@ -1,0 +1,5 @@
+/** Formats a timestamp in ms since 1970 as in `2027-02-08 23:59`, in an IANA time zone. */
+export function formatTime(timestamp: number, timeZone = 'UTC'): string {
+  // Swedish dates are in ISO 8601 order.
+  return new Date(timestamp).toLocaleString('sv-SE', { timeZone, dateStyle: 'short', timeStyle: 'short' })
+}
