@@ -7,7 +7,7 @@ import type { RegradeRequest } from '../class/regrade-class.ts'
 import type { GradingRequest } from '../class/saved-options.ts'
 import type { SetGradeRequest } from '../class/set-grade.ts'
 import { Command } from '../shared/help/command.ts'
-import { allowSolutionsOption, hiddenTestsHelp, interruptedHelp, jobsHelp } from './common.ts'
+import { allowSolutionsOption, hiddenTestsHelp, interruptedHelp, jobsHelp, revisionOption } from './common.ts'
 
 const replaceGradesHelp = "Overwrite grades in the platform's gradebook export even if Peerlab didn't write them"
 const resultsHelp = 'The results directory from "peerlab class grade"'
@@ -50,7 +50,7 @@ function gradeCommand(context: Context): Command {
       `Comma-separated labs to grade, such as 03-gossip,discovery (default: every graded lab that
       students have worked on)`,
     )
-    .option('--revision <lab=n>', 'The revision of a lab that the class was given, such as 16g-on-call=1')
+    .option(...revisionOption)
     .option('--key <file>', hiddenTestsHelp)
     .option('--no-oral-exams', "Don't prepare oral exams, which takes extra time after the grades are written")
     .option('--dry-run', "Show whose submissions were found, but don't grade them")

@@ -46,3 +46,9 @@ export const allowSolutionsOption = [
   '--allow-solutions',
   "Copy your own module's files as they are, even if students can then read a lab's solution",
 ] as const
+
+export const revisionOption = [
+  '--revision <lab=n>',
+  'The revision of a lab that students were given, such as 17-full-node=1 (repeat for each lab)',
+  (value: string, previous?: string): string => (previous === undefined ? value : `${previous},${value}`),
+] as const

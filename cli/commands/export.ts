@@ -1,7 +1,14 @@
 import { Option } from 'commander'
 import type { Context } from '../shared/context.ts'
 import { deprecatedGroup, Command } from '../shared/help/command.ts'
-import { allowSolutionsOption, hiddenTestsHelp, moduleHelp, passedFlags, warnIgnored } from './common.ts'
+import {
+  allowSolutionsOption,
+  hiddenTestsHelp,
+  moduleHelp,
+  passedFlags,
+  warnIgnored,
+  revisionOption,
+} from './common.ts'
 
 interface GraderOptions {
   readonly out?: string
@@ -9,6 +16,7 @@ interface GraderOptions {
   readonly image?: string
   readonly allowSolutions?: boolean
   readonly lang?: string
+  readonly revision?: string
 }
 
 interface Options {
@@ -91,25 +99,26 @@ function graderCommands(context: Context): Command[] {
       .argument('<lab>', 'The lab to grade, such as 03-gossip')
       .option('--out <path>', outHelp)
       .option('--lang <languages>', 'Also accept rust, go, or rust,go. The autograder downloads their compilers.')
+      .option(...revisionOption)
   const load = () => import('../class/platforms/export-grader.ts')
   return [
     grader('gradescope', 'a Gradescope autograder', 'The ZIP file to write (default: gradescope-<lab>.zip)')
       .option('--key <file>', `${hiddenTestsHelp}. The key is stored in the ZIP file.`)
-      .action(async (lab: string, { out, key, lang }: GraderOptions) =>
-        (await load()).exportGradescope(context, { lab, out, key, lang }),
+      .action(async (lab: string, { out, key, lang, revision }: GraderOptions) =>
+        (await load()).exportGradescope(context, { lab, out, key, lang, revision }),
       ),
     grader('classroom50', 'a Classroom 50 autograder', 'The directory to create (default: classroom50-<lab>)')
       .addOption(new Option('--key <file>', 'Rejected, because students could read the key').helpGroup(deprecatedGroup))
       .option(...allowSolutionsOption)
-      .action(async (lab: string, { out, key, allowSolutions, lang }: GraderOptions) =>
-        (await load()).exportClassroom50(context, { lab, out, key, allowSolutions, lang }),
+      .action(async (lab: string, { out, key, allowSolutions, lang, revision }: GraderOptions) =>
+        (await load()).exportClassroom50(context, { lab, out, key, allowSolutions, lang, revision }),
       ),
     grader('prairielearn', 'a PrairieLearn question', 'The directory to create (default: prairielearn-<lab>)')
       .option('--key <file>', `${hiddenTestsHelp}. The key is stored in the question, not in the container image.`)
       .option('--image <name>', "The name you'll push the container image under (default: peerlab-grader-<lab>:latest)")
       .option(...allowSolutionsOption)
-      .action(async (lab: string, { out, key, image, allowSolutions, lang }: GraderOptions) =>
-        (await load()).exportPrairielearn(context, { lab, out, key, image, allowSolutions, lang }),
+      .action(async (lab: string, { out, key, image, allowSolutions, lang, revision }: GraderOptions) =>
+        (await load()).exportPrairielearn(context, { lab, out, key, image, allowSolutions, lang, revision }),
       ),
   ]
 }

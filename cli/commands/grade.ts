@@ -1,7 +1,7 @@
 import type { Context } from '../shared/context.ts'
 import type { GradeOptions } from '../labs/grade-labs.ts'
 import { Command } from '../shared/help/command.ts'
-import { hiddenTestsHelp } from './common.ts'
+import { hiddenTestsHelp, revisionOption } from './common.ts'
 
 export function gradeCommand(context: Context): Command {
   return new Command('grade')
@@ -17,7 +17,7 @@ export function gradeCommand(context: Context): Command {
       '--student <id>',
       "Require this student's assigned seed in 16g-on-call (default: the platform's student, if any)",
     )
-    .option('--revision <lab=n>', 'Grade an earlier revision of a lab, such as 16g-on-call=1')
+    .option(...revisionOption)
     .option('--questions', "Also generate questions about a run of the student's code, with their answers")
     .optionsGroup('Output')
     .option('--json', 'Print the results as a JSON array with one entry per lab')

@@ -87,7 +87,7 @@ export async function gradeLabs(
   } finally {
     for (const each of new Set([grader, publicGrader])) await each.close()
   }
-  for (const { id } of printsResults ? available.filter((lab) => !manifests.includes(lab)) : [])
+  for (const { id } of printsResults ? available.filter((lab) => !manifests.some((each) => each.id === lab.id)) : [])
     context.out.line(`${id} is optional, so it isn't in the total. To grade it, run: npx peerlab grade ${id}`)
   if (printsResults && reports[0] !== undefined) showIsolation(context, reports[0])
   if (errors.length > 0) {

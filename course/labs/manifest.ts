@@ -20,7 +20,7 @@ export interface Manifest {
   /** Set if the seed decides what a student has to solve, so that a class must assign it. */
   readonly assignsSeed?: true
   /**
-   * Raise this when the lab asks a new question. A class stays at the revision that it was first graded with, which the
+   * Raise this when the lab gets a new requirement. A class stays at the revision that it was first graded with, which the
    * checks get as `draw.revision`. Default: 1.
    */
   readonly revision?: number

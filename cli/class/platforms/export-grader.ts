@@ -4,6 +4,7 @@ import { formatCount } from '../../shared/format.ts'
 import { readKey } from '../../grading/key.ts'
 import { requireLab } from '../../labs/resolve-lab.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
+import { atRevision, parseRevision } from '../../grading/lab/revisions.ts'
 import { languageNames, languagesOf, type CompiledLanguage } from '../../grading/languages/index.ts'
 import { parseLanguage } from '../../labs/languages/lab-language.ts'
 import { OutputFile } from '../../shared/output-file.ts'
@@ -26,11 +27,13 @@ export interface ExportGraderRequest {
   readonly allowSolutions?: boolean | undefined
   /** The comma-separated languages to accept in addition to TypeScript. */
   readonly lang?: string | undefined
+  /** An earlier revision of the lab, such as `17-full-node=1`. */
+  readonly revision?: string | undefined
 }
 
 /** Implements `peerlab export gradescope`, which writes a ZIP file. */
-export function exportGradescope(context: Context, { lab, out, key, lang }: ExportGraderRequest): void {
-  const manifest = gradedLab(lab, lang)
+export function exportGradescope(context: Context, { lab, out, key, lang, revision }: ExportGraderRequest): void {
+  const manifest = gradedLab({ lab, lang, revision })
   const outOption = { option: '--out', example: 'autograder.zip' }
   const file = new OutputFile(out ?? `gradescope-${manifest.id}.zip`, outOption)
   file.check([key])
@@ -45,7 +48,7 @@ export function exportGradescope(context: Context, { lab, out, key, lang }: Expo
 /** Implements `peerlab export classroom50`, which writes an autograder and a student template. */
 export function exportClassroom50(
   context: Context,
-  { lab, out, key, allowSolutions, lang }: ExportGraderRequest,
+  { lab, out, key, allowSolutions, lang, revision }: ExportGraderRequest,
 ): void {
   if (key !== undefined) {
     throw new UsageError(
@@ -53,7 +56,7 @@ export function exportClassroom50(
       'Remove --key, and run the hidden tests yourself with: npx peerlab grade --key <file>',
     )
   }
-  const manifest = gradedLab(lab, lang)
+  const manifest = gradedLab({ lab, lang, revision })
   const { id } = manifest
   const folder = new OutputFolder(out ?? `classroom50-${id}`)
   folder.check()
@@ -68,9 +71,9 @@ export function exportClassroom50(
 /** Implements `peerlab export prairielearn`, which writes a question and the build context for its Docker image. */
 export function exportPrairielearn(
   context: Context,
-  { lab, out, key, image, allowSolutions, lang }: ExportGraderRequest,
+  { lab, out, key, image, allowSolutions, lang, revision }: ExportGraderRequest,
 ): void {
-  const manifest = gradedLab(lab, lang)
+  const manifest = gradedLab({ lab, lang, revision })
   const folder = new OutputFolder(out ?? `prairielearn-${manifest.id}`)
   folder.check()
   const name = image ?? `peerlab-grader-${manifest.id}:latest`
@@ -88,8 +91,15 @@ export function exportPrairielearn(
   ])
 }
 
-function gradedLab(text: string, lang: string | undefined): GraderLab {
-  const manifest = requireLab(text)
+function gradedLab({ lab, lang, revision }: Omit<ExportGraderRequest, 'out'>): GraderLab {
+  const revisions = parseRevision(revision)
+  const manifest = atRevision(requireLab(lab), revisions)
+  if (revision !== undefined && !(manifest.id in revisions)) {
+    throw new UsageError(
+      `--revision ${revision} doesn't apply to ${manifest.id}.`,
+      "Remove the option, or name the lab that you're exporting.",
+    )
+  }
   if (manifest.graded) return { ...manifest, compilers: parseCompilers(manifest, lang) }
   throw new UsageError(`${manifest.id} isn't a graded lab.`, 'To see which labs are graded, run: npx peerlab lab list')
 }

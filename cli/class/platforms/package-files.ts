@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { attachmentsOf } from '../../../course/labs/attachments.ts'
+import { readText } from '../../../shared/read-text.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import { starterNames, type Manifest } from '../../grading/lab/manifest.ts'
 import { starterText } from '../../grading/lab/starter.ts'
@@ -46,7 +47,7 @@ export function graderFiles(lab: GraderLab, folder: string): PackageFiles {
   if (bundledChecks === undefined) addFolder(files, join(foldersOf(id).source, 'contract'), checksDir)
   else files.set(`${checksDir}/index.ts`, textFile(bundledChecks))
   for (const file of ['LICENSE', 'tsconfig.json']) files.set(`${folder}/${file}`, read(join(projectRoot, file)))
-  files.set(`${folder}/labs/${id}/manifest.json`, read(join(foldersOf(id).source, 'manifest.json')))
+  files.set(`${folder}/labs/${id}/manifest.json`, manifestFile(lab))
   for (const [file, content] of Object.entries(graderPackage())) {
     files.set(`${folder}/${file}`, textFile(`${JSON.stringify(content, null, 2)}\n`))
   }
@@ -63,6 +64,14 @@ export function starterFiles(manifest: Manifest, folder: string): PackageFiles {
     ...documents.map((file) => [`${folder}/${file}`, read(join(source, file))] as const),
     ...starterNames(manifest).map((file) => [`${folder}/${file}`, textFile(starterText(manifest, file))] as const),
   ])
+}
+
+/** The exported grader applies the revision that its manifest names. */
+function manifestFile({ id, revision }: Manifest): PackageFile {
+  const path = join(foldersOf(id).source, 'manifest.json')
+  if (revision === undefined) return read(path)
+  const manifest = JSON.parse(readText(path)) as Manifest
+  return textFile(`${JSON.stringify({ ...manifest, revision }, null, 2)}\n`)
 }
 
 function addFolder(files: PackageFiles, from: string, to: string): void {

@@ -6,24 +6,41 @@ export type Revisions = { readonly [lab: string]: number }
 
 /** Returns each lab's revision in a class that has been graded, or the latest ones if there's no such class. */
 export function revisionsOf(terms?: { readonly revisions?: Revisions }): Revisions {
-  // A class that doesn't list a lab was graded before that lab had a second revision.
-  return Object.fromEntries(
-    readManifests().flatMap(({ id, revision }) =>
-      revision === undefined ? [] : [[id, terms === undefined ? revision : (terms.revisions?.[id] ?? 1)]],
-    ),
-  )
+  const revisions: Record<string, number> = {}
+  for (const { id, revision: latest } of readManifests()) {
+    if (latest !== undefined) revisions[id] = terms === undefined ? latest : findStoredRevision(id, terms.revisions)
+  }
+  return revisions
 }
 
-/** Parses the value of `--revision`, such as `16g-on-call=1`. */
+function findStoredRevision(lab: string, stored: Revisions = {}): number {
+  // Release 3a8eec4 introduced revision 2 of both labs, but stored only the revision of 16g-on-call.
+  const implied = lab === '17-full-node' ? stored['16g-on-call'] : undefined
+  // Otherwise, a class that doesn't list a lab was graded before that lab had a second revision.
+  return stored[lab] ?? implied ?? 1
+}
+
+/**
+ * Parses the value of `--revision`, such as `16g-on-call=1,17-full-node=1`.
+ *
+ * @throws UsageError if a revision doesn't exist, or if a lab is given two different ones.
+ */
 export function parseRevision(text: string | undefined): Revisions {
   if (text === undefined) return {}
   const choices = Object.entries(revisionsOf()).flatMap(([lab, latest]) =>
     Array.from({ length: latest }, (_, i) => `${lab}=${i + 1}`),
   )
-  if (!choices.includes(text))
-    throw new UsageError(`Invalid value "${text}" for --revision.`, `Use one of ${choices.join(', ')}.`)
-  const [lab, revision] = text.split('=')
-  return { [lab!]: Number(revision) }
+  const revisions: Record<string, number> = {}
+  // PowerShell turns an unquoted comma into a space.
+  for (const choice of new Set(text.trim().split(/[\s,]+/))) {
+    if (!choices.includes(choice))
+      throw new UsageError(`Invalid value "${choice}" for --revision.`, `Use one of ${choices.join(', ')}.`)
+    const [lab = '', revision] = choice.split('=')
+    if (lab in revisions)
+      throw new UsageError(`--revision lists both ${lab}=${revisions[lab]} and ${choice}.`, 'Remove one of them.')
+    revisions[lab] = Number(revision)
+  }
+  return revisions
 }
 
 export function atRevision(manifest: Manifest, revisions: Revisions): Manifest {
@@ -38,7 +55,7 @@ export function describeOldRevisions(manifests: readonly Manifest[]): string[] {
     .filter(({ id, revision }) => revision !== latest[id])
     .map(
       ({ id, revision }) =>
-        `Grading revision ${revision} of ${id}, without the questions that were added later. ` +
-        `To require them, add --revision ${id}=${latest[id]}.`,
+        `Grading revision ${revision} of ${id}, without the requirements that were added later. ` +
+        `To apply them, add --revision ${id}=${latest[id]}.`,
     )
 }

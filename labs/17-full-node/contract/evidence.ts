@@ -1,6 +1,15 @@
 import type { Millis, RunSpec } from '@peerlab/engine'
 import { gather, numberParameter, received, reported, sent, who } from '@peerlab/engine/judging'
-import type { Evidence, NodeState, Received, RunLimits, Sent, StateSize, Subject } from '@peerlab/engine/judging'
+import type {
+  Evidence,
+  NodeState,
+  Property,
+  Received,
+  RunLimits,
+  Sent,
+  StateSize,
+  Subject,
+} from '@peerlab/engine/judging'
 import { Blockchain, ChainRules, slotMs, type Block } from '@peerlab/engine/protocols'
 import { fullNodeCast, fullNodeStages } from '@peerlab/engine/scenarios'
 import type { FullNodeRole, FullNodeScript, FullNodeStage } from '@peerlab/engine/scenarios'
@@ -25,6 +34,9 @@ export interface NodeEvidence extends Evidence {
   /** In the soak test, the size of node 0's state after each of the two rounds. */
   readonly sizes?: readonly (StateSize | undefined)[]
 }
+
+export type Properties = readonly Property<NodeEvidence>[]
+export type Case = readonly [spec: RunSpec, properties: Properties]
 
 /** The other nodes' traffic counts too, so these are higher than the default limits. */
 export const limits: RunLimits = { packets: 25_000, events: 50_000 }

@@ -1,6 +1,6 @@
 import type { RunSpec } from '@peerlab/engine'
 import { captureMessages, firstFinding, fuzz, LocalSubject } from '@peerlab/engine/judging'
-import type { Contract, Draw, Finding, Outcome, Property, Subject, SubjectFactory } from '@peerlab/engine/judging'
+import type { Contract, Draw, Finding, Outcome, Subject, SubjectFactory } from '@peerlab/engine/judging'
 import { FullNode } from '@peerlab/engine/protocols'
 import { fullNodeStages, type FullNodeStage } from '@peerlab/engine/scenarios'
 import {
@@ -13,7 +13,7 @@ import {
   resumes,
   reunites,
 } from './chain.ts'
-import { limits, nodeEvidence, observe, stageRun, type NodeEvidence } from './evidence.ts'
+import { limits, nodeEvidence, observe, stageRun, type Case, type Properties } from './evidence.ts'
 import { dropsForeigners, shunsForeigners } from './foreigners.ts'
 import {
   answersHandshakes,
@@ -25,10 +25,8 @@ import {
 } from './peers.ts'
 import { questions } from './questions.ts'
 import { enforcesQuota, limitsUpload, publishes, rebroadcasts, relays, sendsOnlyValid } from './relay.ts'
+import { revision1Cases } from './revision-1.ts'
 import { forgetsCrowd, staysBounded } from './state.ts'
-
-type Properties = readonly Property<NodeEvidence>[]
-type Case = readonly [spec: RunSpec, properties: Properties]
 
 const always: Properties = [
   sendsOnlyValid,
@@ -40,10 +38,11 @@ const always: Properties = [
 ]
 
 function casesByTask(draw: Draw): Record<string, readonly Case[]> {
+  if (draw.revision === 1) return revision1Cases(draw)
   // The stages share a seed, and therefore their keys and first blocks, which saves most of the signing.
   const run = (stage: FullNodeStage, ...properties: Properties): Case => [
     stageRun(stage, draw.seed('network')),
-    properties,
+    [...always, ...properties],
   ]
   return {
     join: [run('join', dropsForeigners, findsPeers), run('join-audit', dropsForeigners, findsPeers)],
@@ -73,7 +72,7 @@ function casesByTask(draw: Draw): Record<string, readonly Case[]> {
 function promptEscape(seed: number): Case {
   const deadline = fullNodeStages.eclipse.jam![1] + 12_000
   const endsAt = deadline + 16_000
-  return [stageRun('eclipse', seed, endsAt), [keepsUpDuring(deadline, endsAt)]]
+  return [stageRun('eclipse', seed, endsAt), [...always, keepsUpDuring(deadline, endsAt)]]
 }
 
 const firstScriptedNode = 3
@@ -87,7 +86,7 @@ export const contract: Contract = {
       id,
       async check(subject) {
         for (const [spec, properties] of cases) {
-          const outcome = await checkStage(spec, [...always, ...properties], subject)
+          const outcome = await checkStage(spec, properties, subject)
           if (outcome.finding !== undefined) return outcome
         }
         return {}

@@ -18,26 +18,43 @@ const relayTimeoutMs = 3000
 const minRebroadcastMs = 20_000
 const maxUploadBytes = 150_000
 
-export const sendsOnlyValid = each('the node sends only valid blocks and posts', firstCopies, (packet, evidence) => {
-  const { message, time, to } = packet
-  const { inbound, name } = evidence
-  for (const item of itemsIn(packet)) {
-    const flaw = findFlaw(item, packet, evidence)
-    if (flaw === undefined) continue
-    const source = ofType(inbound, 'gossip/rumor', 'sync/blocks').find(
-      (other) => other.time <= time && itemsIn(other).some((copy) => JSON.stringify(copy) === JSON.stringify(item)),
-    )
-    const origin =
-      source &&
-      `. It first received that at ${seconds(source.time)}, in ${source.message.type} from ${name(source.from)}`
-    return {
-      expected: flaw.expected,
-      happened: `at ${seconds(time)} node 0 sent ${message.type} to ${name(to)} with ${flaw.found}${origin ?? ''}`,
-      packet: { to, message },
+type FlawFinder = (item: unknown, packet: Sent, evidence: NodeEvidence) => Flaw | undefined
+
+interface Flaw {
+  readonly expected: string
+  readonly found: string
+}
+
+export const sendsOnlyValid = sendsNoFlaws(
+  (item, packet, evidence) =>
+    findForgery(item, packet, evidence) ?? findWrongSlot(item as Block | Post, packet, evidence),
+)
+
+/** Revision 1 lets a node forward early and expired items. */
+export const sendsOnlyAuthentic = sendsNoFlaws(findForgery)
+
+function sendsNoFlaws(findFlaw: FlawFinder): Property<NodeEvidence> {
+  return each('the node sends only valid blocks and posts', firstCopies, (packet, evidence) => {
+    const { message, time, to } = packet
+    const { inbound, name } = evidence
+    for (const item of itemsIn(packet)) {
+      const flaw = findFlaw(item, packet, evidence)
+      if (flaw === undefined) continue
+      const source = ofType(inbound, 'gossip/rumor', 'sync/blocks').find(
+        (other) => other.time <= time && itemsIn(other).some((copy) => JSON.stringify(copy) === JSON.stringify(item)),
+      )
+      const origin =
+        source &&
+        `. It first received that at ${seconds(source.time)}, in ${source.message.type} from ${name(source.from)}`
+      return {
+        expected: flaw.expected,
+        happened: `at ${seconds(time)} node 0 sent ${message.type} to ${name(to)} with ${flaw.found}${origin ?? ''}`,
+        packet: { to, message },
+      }
     }
-  }
-  return undefined
-})
+    return undefined
+  })
+}
 
 /** A node sends the same message to many peers, and validating it once per slot is enough. */
 function firstCopies({ outbound, slotAt }: NodeEvidence): Sent[] {
@@ -46,11 +63,7 @@ function firstCopies({ outbound, slotAt }: NodeEvidence): Sent[] {
   return Array.from(copies.values(), ([first]) => first!)
 }
 
-function findFlaw(
-  item: unknown,
-  { message, time }: Sent,
-  { rules, slotAt }: NodeEvidence,
-): { readonly expected: string; readonly found: string } | undefined {
+function findForgery(item: unknown, { message }: Sent, { rules }: NodeEvidence): Flaw | undefined {
   if (!isBlock(item) && !isPost(item))
     return { expected: 'a block or post with exactly the specified fields', found: show(item) }
   if (rules.validate(item) === 'reject')
@@ -60,6 +73,10 @@ function findFlaw(
       expected: "a rumor's id to be its payload's ID",
       found: `the id ${show(message['id'])}, but its payload's ID is ${show(rules.idOf(item))}`,
     }
+  return undefined
+}
+
+function findWrongSlot(item: Block | Post, { message, time }: Sent, { slotAt }: NodeEvidence): Flaw | undefined {
   const age = slotAt(time) - item.slot
   // A post may expire while it's queued, or while gossip keeps it to answer requests.
   const isExpired = 'text' in item && age > postTtlSlots + 2 && message['ttl'] !== 1

@@ -20,6 +20,7 @@ export const parameters = {
       'flood-audit',
       'churn-audit',
       'soak',
+      'eclipse-basic',
     ],
     default: 'open',
     label: 'scripted faults',

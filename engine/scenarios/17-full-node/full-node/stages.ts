@@ -133,6 +133,17 @@ export const fullNodeStages: { readonly [stage in FullNodeStage]: FullNodeScript
   'flood-audit': scriptOf(floodAudit),
   'churn-audit': scriptOf(churnAudit),
   soak: scriptOf(soakAudit),
+  // The eclipse in revision 1 of the lab, which has no botnet, and whose Sybils never deliver a block.
+  'eclipse-basic': {
+    joinsAt: 2000,
+    endsAt: 106_000,
+    attackers: copies(14, 'sybil'),
+    attackAt: 16_000,
+    bootnodeDiesAt: 16_000,
+    downtime: [24_000, 26_000],
+    jam: [24_000, 46_000],
+    discoveryClosesAt: 46_000,
+  },
 }
 
 /** A run's chain, and each node's role. Node `n` owns account `n`. */
