@@ -4,8 +4,8 @@ import type { Prediction } from '../../ui/votes/prediction.ts'
 export const sixBlocks: Prediction = {
   id: 'chains-six-blocks',
   question:
-    'Ann has 30% of the hash rate. She pays Bob, who waits for six confirmations before he delivers. Meanwhile, she ' +
-    'privately mines a chain without that payment. How often does she win?',
+    'Ann has 30% of the hash rate. Once she has one secret block, she pays Bob, who waits for six confirmations. ' +
+    'She keeps mining her branch, without that payment. How often does she win?',
   recap: 'How often does 30% of the hash rate undo six blocks?',
   options: ['never: 30% isn’t a majority', 'about 1 time in 1,000', 'about 1 time in 6', 'about 1 time in 3'],
   answer: 2,

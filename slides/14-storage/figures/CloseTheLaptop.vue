@@ -74,7 +74,7 @@ const status = computed(() => {
       : `Hour ${hour}. The last record has expired. The network never had a copy.`
   const friend = isPinned.value
     ? 'The pinned copy stays, and its record gets republished.'
-    : 'Your friend’s cache will last 12 hours.'
+    : 'In this picture, a cached copy lasts 12 hours.'
   return `Hour ${hour}. A record leads the visitor to your ${source.value === 'you' ? 'laptop' : 'friend'}. ${model.value.serves('friend') ? friend : ''}`
 })
 </script>
