@@ -1,11 +1,11 @@
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { replacePath } from './replace-path.ts'
 
 export interface WriteOptions {
-  /** The file's permissions. Defaults to 0o666, less the umask. */
+  /** The file's permissions. By default, an existing file keeps its own, and a new one gets 0o666, less the umask. */
   readonly mode?: number
-  /** Whether to wait until the data is on disk, so that it survives a power failure. Defaults to true. */
+  /** Whether to sync the data first, so that even a power failure leaves the old or the new content. Defaults to true. */
   readonly flush?: boolean
 }
 
@@ -19,7 +19,10 @@ export function writeAtomically(path: string, content: string | Uint8Array, opti
   mkdirSync(dirname(path), { recursive: true })
   const temporary = temporaryPathFor(path)
   try {
-    writeFileSync(temporary, content, { flush: true, ...options })
+    const keptMode = options.mode === undefined ? permissions(path) : undefined
+    writeFileSync(temporary, content, { flush: options.flush ?? true, mode: options.mode ?? keptMode })
+    // The umask may have removed some bits, such as the group's write permission.
+    if (keptMode !== undefined && keptMode !== permissions(temporary)) chmodSync(temporary, keptMode)
     replacePath(temporary, path)
   } catch (error) {
     rmSync(temporary, { force: true })
@@ -30,4 +33,9 @@ export function writeAtomically(path: string, content: string | Uint8Array, opti
 /** The temporary file is in the same directory, because a rename can't cross file systems. */
 export function temporaryPathFor(path: string): string {
   return join(dirname(path), `.${basename(path)}.${process.pid}.part`)
+}
+
+function permissions(path: string): number | undefined {
+  const stats = statSync(path, { throwIfNoEntry: false })
+  return stats === undefined ? undefined : stats.mode & 0o777
 }
