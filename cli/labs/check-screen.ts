@@ -1,7 +1,7 @@
 import { plainText } from '../../course/labs/code-spans.ts'
 import wrapAnsi from 'wrap-ansi'
 import type { TaskReport } from '../grading/report.ts'
-import type { Output } from '../shared/output.ts'
+import { adaptCommands, type Output } from '../shared/output.ts'
 import { isExtra, readManifests, type Manifest } from '../grading/lab/manifest.ts'
 import { mainFileOf, type Language } from '../grading/languages/language.ts'
 import type { LabChecker } from './lab-checker.ts'
@@ -171,7 +171,8 @@ export function wrapLine(line: string, columns: number): string {
   if (line.includes('peerlab:') || /^\s*https:\S+$/.test(line)) return line
   const [, margin = ''] = /^(\s*(?:[a-z][a-z\d ]*?\s{2,})?)/.exec(line) ?? []
   const width = Math.max(20, columns - margin.length)
-  const [first = '', ...rest] = wrapAnsi(line.slice(margin.length), width, { hard: true, trim: false }).split('\n')
+  const body = adaptCommands(line.slice(margin.length))
+  const [first = '', ...rest] = wrapAnsi(body, width, { hard: true, trim: false }).split('\n')
   return [margin + first, ...rest.map((text) => ' '.repeat(margin.length) + text.trimStart())]
     .map((text) => text.trimEnd())
     .join('\n')

@@ -12,6 +12,14 @@ type Color = 'bold' | 'dim' | 'red' | 'green' | 'yellow' | 'cyan' | 'blueBright'
  */
 const npmCommands = /\b(np[mx])(?= (?:peerlab|ci|install|run|start|test)\b)/g
 
+/**
+ * Adapts npm commands for a Windows terminal. Redirected output stays unchanged, because it may be parsed as data. The
+ * commands get longer, so call this before you wrap text.
+ */
+export function adaptCommands(text: string, stream: Stream = process.stdout): string {
+  return stream.isTTY === true && process.platform === 'win32' ? text.replace(npmCommands, '$1.cmd') : text
+}
+
 /** Writes lines to a stream, using color only if the terminal and the user's settings allow it. */
 export class Output {
   readonly #stream: Stream
@@ -42,9 +50,7 @@ export class Output {
   }
 
   write(text: string): void {
-    // Redirected output may be parsed as data, so we only adapt commands for Windows when writing to a terminal.
-    const isWindowsTerminal = this.isTerminal && process.platform === 'win32'
-    this.#stream.write(isWindowsTerminal ? text.replace(npmCommands, '$1.cmd') : text)
+    this.#stream.write(adaptCommands(text, this.#stream))
   }
 
   line(text = ''): void {

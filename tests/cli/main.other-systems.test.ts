@@ -9,6 +9,7 @@ import { checkBrowser } from '../../cli/setup/doctor/check-browser.ts'
 import { checkFolder } from '../../cli/shared/check-folder.ts'
 import { findProtections } from '../../cli/grading/sandbox/protections.ts'
 import { hasNamedPipes } from '../../cli/grading/sandbox/sandbox.ts'
+import { wrap } from '../../cli/labs/watch/terminal-text.ts'
 import { expandHome } from '../../cli/main.ts'
 import { Output, type Stream } from '../../cli/shared/output.ts'
 import { projectRoot } from '../../cli/shared/project.ts'
@@ -63,6 +64,12 @@ it('PowerShell: rewrites npm and npx to their .cmd variants in a terminal, but n
   }
   expect(printed(true)).toBe('Run "npm.cmd ci", then: npx.cmd peerlab lab next\n')
   expect(printed(false)).toBe('Run "npm ci", then: npx peerlab lab next\n')
+})
+
+it('PowerShell: wraps a command at its rewritten length', () => {
+  vi.spyOn(process, 'platform', 'get').mockReturnValue('win32')
+  vi.spyOn(process, 'stdout', 'get').mockReturnValue({ isTTY: true } as typeof process.stdout)
+  expect(wrap('Run npx peerlab lab', 15)).toEqual(['Run npx.cmd', 'peerlab lab'])
 })
 
 it('Windows: all renames and recursive removals use the helpers that retry while a file is locked', () => {

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import wrapAnsi from 'wrap-ansi'
 import type { Postmortem } from '@peerlab/engine'
 import type { Measurement } from '@peerlab/engine/judging'
-import type { Output } from '../../shared/output.ts'
+import { adaptCommands, type Output } from '../../shared/output.ts'
 import { readText } from '../../../shared/read-text.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
@@ -50,7 +50,7 @@ export function postmortemLines({ title, paragraphs, sources }: Postmortem, out:
   const width = Math.min(out.columns, 100)
   return [
     out.bold(`What really happened: ${title}`),
-    ...paragraphs.flatMap((paragraph) => ['', wrapAnsi(paragraph, width)]),
+    ...paragraphs.flatMap((paragraph) => ['', wrapAnsi(adaptCommands(paragraph), width)]),
     '',
     ...sources.flatMap((source) => [source.title, `  ${source.url}`]),
   ]

@@ -3,7 +3,7 @@ import MarkdownIt from 'markdown-it'
 import wrapAnsi from 'wrap-ansi'
 import { plainCode, plainText } from '../../../course/labs/code-spans.ts'
 import { printable } from '../../grading/printable.ts'
-import type { Output } from '../../shared/output.ts'
+import { adaptCommands, type Output } from '../../shared/output.ts'
 
 const markdown = new MarkdownIt()
 type Token = ReturnType<typeof markdown.parse>[number]
@@ -11,7 +11,7 @@ type Token = ReturnType<typeof markdown.parse>[number]
 /** Wraps at word boundaries. The prefix starts the first line, and the others are indented to match it. */
 export function wrap(text: string, columns: number, prefix = ''): string[] {
   const margin = ' '.repeat(stripVTControlCharacters(prefix).length)
-  return text
+  return adaptCommands(text)
     .replaceAll('\t', '  ')
     .split('\n')
     .flatMap((line) => {
@@ -27,13 +27,13 @@ export function wrap(text: string, columns: number, prefix = ''): string[] {
 
 /** Cuts untrusted text down to one line of at most this many columns. */
 export function truncate(text: string, columns: number): string {
-  const line = printable(text).replaceAll(/[\n\t]/g, ' ')
+  const line = adaptCommands(printable(text)).replaceAll(/[\n\t]/g, ' ')
   return heightOf([line], columns) === 1 ? line : `${rowsOf(line, columns - 1)[0]}…`
 }
 
 /** The number of rows that the lines take up once the terminal has wrapped them. */
 export function heightOf(lines: readonly string[], columns: number): number {
-  return lines.flatMap((line) => rowsOf(line, columns)).length
+  return lines.flatMap((line) => rowsOf(adaptCommands(line), columns)).length
 }
 
 function rowsOf(line: string, columns: number): string[] {
