@@ -25,8 +25,8 @@ export function planCommand(context: Context): Command {
     })
   plan
     .command('show')
-    .summary('Check a plan and print its timetable')
-    .description('Check a plan and the files that it names, and print when each step starts.')
+    .summary('Check a plan and print its slides and timetable')
+    .description('Check a plan and the files that it names, list its slides, and print when each step starts.')
     .usage('<plan> [options]')
     .argument('<plan>', "A plan file, or a built-in plan's name")
     .action(async (name: string) => (await load()).showPlan(context, name))

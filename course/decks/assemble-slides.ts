@@ -17,10 +17,14 @@ export interface ShownSlide {
   readonly title: string
   /** The planned duration. For a lab or break, this is its whole length. */
   readonly minutes: number
+  /** True if a presenter who is short of time can skip the slide. */
+  readonly isOptional: boolean
+  /** The plan's speaker notes, which replace the deck's. */
+  readonly notesHtml?: string | undefined
   /** The slide to render. Labs, breaks, and the presenter's own slides are copies of a template in course.md. */
   readonly source: DeckSlide
   /** The index of the slide's step in the agenda. Undefined for the opening and closing slides. */
-  readonly step?: number
+  readonly step?: number | undefined
   /** True for the module slide that was moved up to open the presentation. */
   readonly isHook?: boolean
   readonly own?: OwnSlide
@@ -35,17 +39,17 @@ export function assembleSlides(course: readonly DeckSlide[], selection: Workshop
   return slides.length === 0 ? [] : openWithHook(slides[0]!, [], slides.slice(1))
 }
 
-function assembleWorkshop(course: readonly DeckSlide[], { title, agenda }: Workshop): readonly ShownSlide[] {
+function assembleWorkshop(course: readonly DeckSlide[], { title, agenda, overrides }: Workshop): readonly ShownSlide[] {
   const courseSlide = (id: string): ShownSlide => {
     const found = course.find((slide) => slide.module === '' && slide.id === id)
     if (found === undefined) throw new Error(`Workshops need the slide with the id "${id}" in slides/course.md.`)
-    return asWritten(found)
+    return { ...asWritten(found), ...overrides?.[id] }
   }
   const slidesOf = (step: Step, index: number): readonly ShownSlide[] => {
     if ('module' in step)
-      return course
-        .filter(({ module, id }) => module === step.module && step.slideIds.includes(id))
-        .map((slide) => ({ ...asWritten(slide), changes: step.changes?.[slide.id] }))
+      return step.slideIds
+        .flatMap((id) => course.find((slide) => slide.module === step.module && slide.id === id) ?? [])
+        .map((slide) => ({ ...asWritten(slide), ...step.overrides?.[slide.id], changes: step.changes?.[slide.id] }))
     if ('slides' in step)
       return step.slides.map((own) => ({
         ...courseSlide('own'),
@@ -54,13 +58,14 @@ function assembleWorkshop(course: readonly DeckSlide[], { title, agenda }: Works
         minutes: own.minutes,
         own,
       }))
+    const timer = { ...courseSlide('timer'), notesHtml: step.notesHtml }
     if ('lab' in step) {
       const isFirstLab = agenda.findIndex((each) => 'lab' in each) === index
-      const lab = { ...courseSlide('timer'), id: `lab/${step.lab}`, title: `Lab ${step.lab}`, minutes: step.minutes }
+      const lab = { ...timer, id: `lab/${step.lab}`, title: `Lab ${step.lab}`, minutes: step.minutes }
       return isFirstLab ? [courseSlide('setup'), lab] : [lab]
     }
     const id = `break/after-${nameOf(agenda[index - 1])}`
-    return [{ ...courseSlide('timer'), id, title: step.title ?? 'Break', minutes: step.breakMinutes }]
+    return [{ ...timer, id, title: step.title ?? 'Break', minutes: step.breakMinutes }]
   }
   const steps = agenda.flatMap((step, index) => slidesOf(step, index).map((slide) => ({ ...slide, step: index })))
   const slides = openWithHook({ ...courseSlide('cover'), title }, [courseSlide('agenda')], steps)
@@ -70,13 +75,18 @@ function assembleWorkshop(course: readonly DeckSlide[], { title, agenda }: Works
 
 /** Moves a hook right behind the cover: the server failure of module 1 if it's shown, or else the first module's hook. */
 function openWithHook(cover: ShownSlide, agenda: readonly ShownSlide[], rest: readonly ShownSlide[]): ShownSlide[] {
-  const hooks = rest.filter(({ source }) => source.id === 'hook')
+  const hooks = rest.filter(({ source }) => source.id === 'hook' && !isPostponed(source, rest))
   const firstModule = rest.find(({ source }) => source.module !== '')?.source.module
   const hook =
     hooks.find(({ source }) => source.module.startsWith('01-')) ??
     hooks.find(({ source }) => source.module === firstModule)
-  const opening = hook === undefined ? [] : [{ ...asWritten(hook.source), isHook: true }]
+  const opening = hook === undefined ? [] : [{ ...hook, step: undefined, isHook: true }]
   return [cover, ...opening, ...agenda, ...rest.filter((slide) => slide !== hook)]
+}
+
+/** Whether a plan shows a slide after one that follows it in its deck. */
+function isPostponed(slide: DeckSlide, shown: readonly ShownSlide[]): boolean {
+  return shown.find(({ source }) => source.module === slide.module && source.index >= slide.index)?.source !== slide
 }
 
 function asWritten(source: DeckSlide): ShownSlide {
@@ -86,6 +96,7 @@ function asWritten(source: DeckSlide): ShownSlide {
     aliases: fullAliases(source),
     title: plainText(title),
     minutes: Number(frontmatter['minutes'] ?? defaultMinutes) || 0,
+    isOptional: frontmatter['tags'] === 'optional',
     source,
   }
 }
@@ -113,13 +124,14 @@ function nameOf(step: Step | undefined): string {
  * begin, but a plan can skip those slides, so we repeat that information where it's needed.
  */
 export function shownFrontmatter(slide: ShownSlide, slides: readonly ShownSlide[]): Frontmatter {
-  const { source, step, isHook = false, own, minutes, changes } = slide
+  const { source, step, isHook = false, own, minutes, isOptional, changes } = slide
   const { module: _module, part: _part, ...frontmatter } = source.frontmatter
   const isInModule = source.module !== '' && !isHook
   const opensModule = slide === slides.find((each) => each.source.module === source.module && each.isHook !== true)
   return {
     ...frontmatter,
     minutes,
+    tags: isOptional ? 'optional' : 'core',
     number: source.number,
     deck: isInModule ? source.module : step === undefined ? '' : `step ${step}`,
     ...(isInModule && { part: source.part }),

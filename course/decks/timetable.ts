@@ -3,7 +3,7 @@ import type { Step, Workshop } from './workshops.ts'
 
 /** One row of a workshop's timetable. */
 export interface TimetableEntry {
-  /** Undefined for the opening and the closing. */
+  /** The row's first step. Undefined for the opening and the closing. */
   readonly step: Step | undefined
   /** The start time, in whole minutes since the workshop began. */
   readonly from: number
@@ -11,11 +11,11 @@ export interface TimetableEntry {
   readonly slides: readonly ShownSlide[]
 }
 
-/** Adds up the slides' durations for the opening, each step of the agenda, and the closing. */
+/** Adds up the slides' durations for the opening, each item of the agenda, and the closing. */
 export function timetable({ agenda }: Workshop, slides: readonly ShownSlide[]): readonly TimetableEntry[] {
   const groups = [
     { step: undefined, slides: slides.slice(0, -1).filter(({ step }) => step === undefined) },
-    ...agenda.map((step, index) => ({ step, slides: slides.filter((slide) => slide.step === index) })),
+    ...agendaItems(agenda, slides),
     { step: undefined, slides: slides.slice(-1) },
   ]
   let elapsed = 0
@@ -27,6 +27,22 @@ export function timetable({ agenda }: Workshop, slides: readonly ShownSlide[]): 
       for (const { minutes } of group.slides) elapsed += minutes
       return { ...group, from, minutes: Math.round(elapsed) - from }
     })
+}
+
+/** Consecutive module steps with the same title are one item, so that a topic can draw on several modules. */
+function agendaItems(agenda: readonly Step[], slides: readonly ShownSlide[]): { step: Step; slides: ShownSlide[] }[] {
+  const items: { step: Step; slides: ShownSlide[] }[] = []
+  for (const [index, step] of agenda.entries()) {
+    const stepSlides = slides.filter((slide) => slide.step === index)
+    const previous = items.at(-1)
+    if (previous !== undefined && isSameTopic(previous.step, step)) previous.slides.push(...stepSlides)
+    else items.push({ step, slides: stepSlides })
+  }
+  return items
+}
+
+function isSameTopic(first: Step, second: Step): boolean {
+  return 'module' in first && 'module' in second && first.title !== undefined && first.title === second.title
 }
 
 /** Formats minutes since the start as `h:mm`, or as the time of day if the plan says when it starts. */

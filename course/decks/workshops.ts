@@ -9,16 +9,30 @@ export interface Workshop {
   /** The time of day when the workshop starts, in minutes after midnight. */
   readonly starts?: number | undefined
   readonly agenda: readonly Step[]
+  /** For the slides that every workshop gets, such as `cover`, by slide id. */
+  readonly overrides?: { readonly [id: string]: SlideOverrides }
 }
 
 export type Step = ModuleStep | OwnSlidesStep | LabStep | BreakStep
 
 export interface ModuleStep {
   readonly module: string
-  /** The ids of the module's slides to show. */
+  /** A label for the agenda, instead of the module's title. */
+  readonly title?: string | undefined
+  /** The ids of the module's slides to show, in order. */
   readonly slideIds: readonly string[]
   /** By slide id. */
   readonly changes?: { readonly [id: string]: SlideChanges }
+  /** By slide id. */
+  readonly overrides?: { readonly [id: string]: SlideOverrides }
+}
+
+/** The values that a plan sets for a slide, in place of its deck's. */
+export interface SlideOverrides {
+  readonly minutes?: number
+  readonly isOptional?: boolean
+  /** Empty in the copy of the plan that the audience receives. */
+  readonly notesHtml?: string
 }
 
 /** The front matter that adapts a slide to a plan that skips related slides. */
@@ -40,13 +54,13 @@ export interface OwnSlidesStep {
   readonly slides: readonly OwnSlide[]
 }
 
-export interface LabStep {
+export interface LabStep extends Pick<SlideOverrides, 'notesHtml'> {
   readonly lab: string
   /** The time that participants get for the lab. */
   readonly minutes: number
 }
 
-export interface BreakStep {
+export interface BreakStep extends Pick<SlideOverrides, 'notesHtml'> {
   readonly breakMinutes: number
   /** A label to show instead of "Break", such as "Lunch". */
   readonly title?: string | undefined

@@ -14,11 +14,17 @@ export interface PlanLocation {
   readonly isBuiltIn: boolean
 }
 
+/** The plans that most presenters want, in the order in which we suggest them. */
+export const mainPlanIds: readonly string[] = ['lecture', 'lecture-45', 'workshop', 'half-day', 'one-day', 'two-day']
+
+/** Lists the main plans first, and the others by name. */
 export function builtInPlans(): readonly PlanLocation[] {
-  return readdirSync(builtInDir)
+  const ids = readdirSync(builtInDir)
     .filter((file) => file.endsWith('.yaml'))
+    .map((file) => parse(file).name)
     .sort()
-    .map((file) => ({ id: parse(file).name, path: join(builtInDir, file), isBuiltIn: true }))
+  const ordered = new Set([...mainPlanIds.filter((id) => ids.includes(id)), ...ids])
+  return [...ordered].map((id) => ({ id, path: join(builtInDir, `${id}.yaml`), isBuiltIn: true }))
 }
 
 /** Resolves the value of `--plan`. A built-in name wins over a file of the same name, which `./` selects instead. */

@@ -46,7 +46,11 @@ function withComments(plan: string): string {
     .replace(/^title: .*$/m, '$&\n# name: Ada Lovelace\n# logo: logo.svg\n# starts: 18:30')
     .replace(/^minutes: .*$/m, '$& # Peerlab warns you if the agenda takes longer.')
     .replace(/^agenda:$/m, '\n$&\n  # - slides: welcome.md # Your own Markdown slides, with --- between them')
-    .replace(/^ {2}- module: (.*)$/gm, (line, module: string) => `${line}\n${partsComment(module)}\n    skip: []`)
+    .replace(
+      /^( {2}- module: (\S+).*)((?:\n {4}.*)*)/gm,
+      (_step, line: string, module: string, keys: string) =>
+        `${line}\n${partsComment(module)}${keys || '\n    skip: []'}`,
+    )
   return `# A Peerlab workshop plan. See docs/workshop-plans.md for every key.
 # "skip" takes part names and slide ids. To list them, run: npx peerlab plan slides <module>
 

@@ -2,9 +2,8 @@ import { hash } from 'node:crypto'
 import { parse } from 'node:path'
 import { defaultMinutes } from '../../../course/decks/assemble-slides.ts'
 import { slugOf, uniqueIds } from '../../../course/decks/slide-ids.ts'
-import { replaceSlideReferences } from '../../../course/decks/slide-references.ts'
 import type { OwnComponent, OwnSlide } from '../../../course/decks/workshops.ts'
-import { didYouMean } from '../../shared/suggest.ts'
+import type { PlanNotes } from './check-references.ts'
 import { extractComponent } from './own-component.ts'
 import type { Fail, PlanFiles } from './plan-files.ts'
 import { renderMarkdown } from './render-markdown.ts'
@@ -13,11 +12,7 @@ import { errorAt, parseYaml, quote } from './yaml-file.ts'
 
 export interface OwnDeck {
   readonly slides: readonly OwnSlide[]
-  /**
-   * Throws if the notes refer to a slide that doesn't exist, and returns a warning for each one that's skipped. It takes
-   * full ids, such as `03-gossip/fanout`.
-   */
-  readonly checkReferences: (ids: readonly string[], skippedIds: readonly string[]) => readonly string[]
+  readonly notes: readonly PlanNotes[]
 }
 
 /**
@@ -58,8 +53,7 @@ export function readOwnSlides(
   })
   return {
     slides,
-    checkReferences: (ids, skippedIds) =>
-      sources.flatMap((source) => checkReferences(path, name, source, ids, skippedIds)),
+    notes: sources.map(({ notes, notesLine }) => ({ path, text: notes, line: notesLine, deck: name })),
   }
 }
 
@@ -88,32 +82,4 @@ function withVoteId({ name, props }: OwnComponent, slideId: string): OwnComponen
   const id = `plan ${hash('sha256', JSON.stringify([slideId, props['options']])).slice(0, 16)}`
   const question = { id, question: '', ...props }
   return { name, props: name === 'Poll' ? question : { prediction: question, reveal: true } }
-}
-
-function checkReferences(
-  path: string,
-  name: string,
-  { notes, notesLine }: MarkdownSlide,
-  ids: readonly string[],
-  skippedIds: readonly string[],
-): readonly string[] {
-  const warnings: string[] = []
-  const known = ids.map((id) => (id.startsWith(`${name}/`) ? id.slice(name.length + 1) : id))
-  for (const [index, line] of notes.split('\n').entries()) {
-    replaceSlideReferences(line, (target) => {
-      if (skippedIds.includes(String(target)))
-        warnings.push(
-          `${path}:${notesLine + index}: These notes refer to ${target}, which the plan skips.\nAdd that slide, or edit the notes.`,
-        )
-      // "Slide #3" is how many people write a plain number.
-      if (!Number.isNaN(Number(target)) || [...known, ...ids].includes(String(target))) return ''
-      throw errorAt(
-        path,
-        notesLine + index,
-        `Unknown slide id ${quote(String(target))}.${didYouMean(String(target), known)}`,
-        'Use the id of a slide in this file, or add the module, as in "slide #03-gossip/fanout".',
-      )
-    })
-  }
-  return warnings
 }

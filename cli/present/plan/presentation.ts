@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto'
 import { assembleSlides, type ShownSlide } from '../../../course/decks/assemble-slides.ts'
+import type { DeckSlide } from '../../../course/decks/slide-ids.ts'
 import { hasLab, workshopElementId, type Workshop } from '../../../course/decks/workshops.ts'
 import { planFilesPath, type PresentationPage } from '../../../stage/protocol/presentation.ts'
 import type { Branding } from '../../../stage/protocol/summary.ts'
@@ -18,6 +19,8 @@ export interface Presentation {
   readonly plan: (Plan & PlanLocation) | undefined
   /** Names the module or plan, for example in session files. Undefined for the whole course. */
   readonly shows: string | undefined
+  /** All slides that the presentation was selected from. */
+  readonly course: readonly DeckSlide[]
   readonly slides: readonly ShownSlide[]
   readonly page: PresentationPage
   /** The IDs of the modules and labs in it that aren't part of Peerlab, and that therefore have to be built. */
@@ -47,7 +50,7 @@ export function resolvePresentation(module: string | undefined, planName: string
     files: plan?.files.images ?? new Map(),
   }
   const planId = plan === undefined || plan.isBuiltIn ? plan?.id : `plan-${plan.id}`
-  return { deck, plan, shows: planId ?? moduleId, slides, page, added: addedIn(slides, plan?.workshop) }
+  return { deck, plan, shows: planId ?? moduleId, course, slides, page, added: addedIn(slides, plan?.workshop) }
 }
 
 export function brandingOf({ workshop: { title, name, logo }, files }: Plan): Branding {

@@ -1,12 +1,15 @@
 import { fullAliases, fullId, uniqueIds, type DeckSlide } from '../../../course/decks/slide-ids.ts'
-import type { Step, Workshop } from '../../../course/decks/workshops.ts'
+import type { SlideOverrides, Step, Workshop } from '../../../course/decks/workshops.ts'
 import { readPackagedManifests, type Manifest } from '../../grading/lab/manifest.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { closestNumbered } from '../../shared/suggest.ts'
+import { checkReferences, type PlanNotes } from './check-references.ts'
 import { resolveModuleSteps } from './module-steps.ts'
-import { readOwnSlides, type OwnDeck } from './own-slides.ts'
+import { readOwnSlides } from './own-slides.ts'
 import { pathFrom, PlanFiles } from './plan-files.ts'
-import { parseYaml, quote, type YamlValue } from './yaml-file.ts'
+import { readPlanSource, type StepFields } from './plan-source.ts'
+import { notesExcerpt, readOverrides, readSlideEntry, type OverrideFields } from './slide-overrides.ts'
+import { quote, type YamlValue } from './yaml-file.ts'
 
 export interface Plan {
   readonly workshop: Workshop
@@ -17,41 +20,31 @@ export interface Plan {
   readonly warnings: readonly string[]
 }
 
-const planKeys = ['title', 'name', 'logo', 'starts', 'minutes', 'optional-slides', 'agenda'] as const
-
-/** Each kind of step, with the other keys that it can have. */
-const stepOptions = { module: ['only', 'skip'], slides: ['title'], lab: ['minutes'], break: ['title'] } as const
-const stepKinds = Object.keys(stepOptions) as readonly StepKind[]
-const stepKeys = [...stepKinds, ...new Set(Object.values(stepOptions).flat())]
-const stepFix =
-  'Write each step as "- module: 03-gossip", "- lab: 03-gossip", "- break: 10", or "- slides: welcome.md".'
-
-type StepKind = keyof typeof stepOptions
-type StepFields = Partial<Record<(typeof stepKeys)[number], YamlValue>>
+/** The slides of course.md that Peerlab adds to a workshop. */
+const courseSlideIds = ['cover', 'agenda', 'setup', 'end']
 
 /** Reads and validates a plan file. Throws a `UsageError` that names the file and line of the first problem. */
 export function readPlan(path: string, course: readonly DeckSlide[]): Plan {
   const files = new PlanFiles()
-  const root = parseYaml(
-    path,
-    files.text(path, (problem, fix) => new UsageError(problem, fix)),
-  )
-  const fields = root.fields(
-    planKeys,
-    'A plan has a title and an agenda. To get a starting file, run: npx peerlab plan new',
-  )
-  const steps = (fields.agenda?.list() ?? []).map(readStepFields)
-  if (steps.length === 0) throw (fields.agenda ?? root).error('The plan has no steps under "agenda".', stepFix)
+  const { fields, steps, courseSlides } = readPlanSource(path, files, (problem, fix) => new UsageError(problem, fix))
   const { title, name, logo, starts, minutes } = withoutEmpty(fields)
-  const hasOptionalSlides = fields['optional-slides']?.boolean() ?? true
-  const warnings: string[] = []
+  const context: PlanContext = {
+    course,
+    files,
+    hasOptionalSlides: fields['optional-slides']?.boolean() ?? true,
+    hasCovers: fields['module-covers']?.boolean() ?? true,
+    warnings: [],
+    notes: [],
+  }
   const workshop = {
     title: title?.text() ?? 'Peerlab',
     name: name?.text(),
     logo: logo && readLogo(logo, path, files),
     starts: starts?.timeOfDay(),
-    agenda: readAgenda(steps, { path, course, files, hasOptionalSlides, warnings }),
+    agenda: readAgenda(steps, context),
+    overrides: readCourseSlides(courseSlides, context),
   }
+  const warnings = [...context.warnings, ...checkNotes(workshop, context)]
   return { workshop, minutes: minutes?.minutes(7 * 24 * 60), files, warnings }
 }
 
@@ -69,73 +62,88 @@ function withoutEmpty<Fields extends Partial<Record<string, YamlValue>>>(fields:
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => !value!.isEmpty)) as Fields
 }
 
-function readStepFields(step: YamlValue): StepFields {
-  const fields = step.fields(stepKeys, stepFix)
-  const kind = (Object.keys(fields) as StepKind[]).find((key) => stepKinds.includes(key))
-  if (kind === undefined)
-    throw step.error(
-      `The step ${quote(step.written)} has no module, lab, break, or slides.`,
-      `${stepFix} Start only the first line of a step with a dash.`,
-    )
-  const options: readonly string[] = stepOptions[kind]
-  for (const [key, value] of Object.entries(fields)) {
-    if (key === kind || options.includes(key)) continue
-    const fix =
-      key in stepOptions
-        ? `To start a new step, write "- ${key}:" with a dash.`
-        : `A ${kind} step accepts: ${options.join(', ')}.`
-    throw value.error(`A ${kind} step can't have the key "${key}".`, fix)
-  }
-  return fields
-}
-
-interface AgendaContext {
-  readonly path: string
+interface PlanContext {
   readonly course: readonly DeckSlide[]
   readonly files: PlanFiles
   readonly hasOptionalSlides: boolean
+  readonly hasCovers: boolean
   readonly warnings: string[]
+  /** The notes that have been read so far. Their references can only be checked once every slide is known. */
+  readonly notes: PlanNotes[]
 }
 
-function readAgenda(
-  steps: readonly StepFields[],
-  { path, course, files, hasOptionalSlides, warnings }: AgendaContext,
-): Step[] {
+function collectOverrides(fields: OverrideFields, deck: string, { files, notes }: PlanContext): SlideOverrides {
+  if (fields.notes !== undefined) notes.push({ ...notesExcerpt(fields.notes), deck })
+  return readOverrides(fields, files)
+}
+
+function readCourseSlides(items: readonly YamlValue[], context: PlanContext): Record<string, SlideOverrides> {
+  const entries = new Map<string, OverrideFields>()
+  for (const item of items) {
+    const entry = readSlideEntry(item, ['minutes', 'notes'])
+    const id = findId('course slide', entry.slide, courseSlideIds)
+    entries.set(id, { ...entries.get(id), ...entry })
+  }
+  return Object.fromEntries([...entries].map(([id, entry]) => [id, collectOverrides(entry, 'course', context)]))
+}
+
+function readAgenda(steps: readonly StepFields[], context: PlanContext): Step[] {
+  const { course, files, hasOptionalSlides, hasCovers, warnings, notes } = context
   const manifests = readPackagedManifests()
   const modules = [...new Set(course.map(({ module }) => module))].filter((id) => id !== '')
   const labs = steps.flatMap(({ lab }) => (lab === undefined ? [] : findLab(lab, manifests).id))
-  const ownDecks: OwnDeck[] = []
   const uniqueName = uniqueIds()
   for (const reserved of ['course', 'lab', 'break', ...modules]) uniqueName(reserved)
 
   const moduleSteps = resolveModuleSteps(
-    steps.flatMap(({ module: value, only, skip }) =>
+    steps.flatMap(({ module: value, title, only, skip }) =>
       value === undefined
         ? []
-        : { module: findId('module', value, modules), value, only, skip, hasOptionalSlides, labs },
+        : {
+            module: findId('module', value, modules),
+            value,
+            title: title?.text(),
+            only,
+            skip,
+            hasOptionalSlides,
+            labs,
+          },
     ),
-    course,
-    (line, message) => warnings.push(`${path}:${line}: ${message}`),
+    {
+      course,
+      hasCovers,
+      warn: (value, message) => warnings.push(value.warning(message)),
+      readOverrides: (fields, module) => collectOverrides(fields, module, context),
+    },
   )
 
-  const agenda = steps.flatMap((step): Step | [] => {
+  return steps.flatMap((step): Step | [] => {
     if (step.module !== undefined) return moduleSteps.get(step.module) ?? []
-    if (step.break !== undefined) return { breakMinutes: step.break.minutes(), title: step.title?.text() }
+    const overrides = collectOverrides({ notes: step.notes }, step.lab === undefined ? 'break' : 'lab', context)
+    if (step.break !== undefined) return { ...overrides, breakMinutes: step.break.minutes(), title: step.title?.text() }
     if (step.lab !== undefined) {
       const { id, minutes } = findLab(step.lab, manifests)
-      return { lab: id, minutes: step.minutes?.minutes() ?? minutes }
+      return { ...overrides, lab: id, minutes: step.minutes?.minutes() ?? minutes }
     }
     const file = step.slides!
-    const deck = readOwnSlides(pathFrom(path, file.text()), files, uniqueName, file.error.bind(file))
-    ownDecks.push(deck)
+    const deck = readOwnSlides(pathFrom(file.path, file.text()), files, uniqueName, file.error.bind(file))
+    notes.push(...deck.notes)
     return { title: step.title?.text() ?? deck.slides[0]!.title, slides: deck.slides }
   })
-  const idsOf = (slide: DeckSlide): string[] => [fullId(slide), ...fullAliases(slide)]
-  const isSkipped = ({ module, id }: DeckSlide): boolean =>
-    module !== '' && ![...moduleSteps.values()].some((step) => step.module === module && step.slideIds.includes(id))
-  const ids = [...course.flatMap(idsOf), ...ownDecks.flatMap(({ slides }) => slides.map(({ id }) => id))]
-  for (const deck of ownDecks) warnings.push(...deck.checkReferences(ids, course.filter(isSkipped).flatMap(idsOf)))
-  return agenda
+}
+
+function checkNotes({ agenda }: Workshop, { course, notes }: PlanContext): readonly string[] {
+  const allIds = (slide: DeckSlide): string[] => [fullId(slide), ...fullAliases(slide)]
+  // A plan that marks a slide as optional expects to lose it, along with the sentences about it.
+  const isPlanned = ({ module, id }: DeckSlide): boolean =>
+    agenda.some(
+      (step) =>
+        'module' in step && step.module === module && (step.slideIds.includes(id) || step.overrides?.[id]?.isOptional),
+    )
+  const ownIds = agenda.flatMap((step) => ('slides' in step ? step.slides.map(({ id }) => id) : []))
+  const ids = [...course.flatMap(allIds), ...ownIds]
+  const skippedIds = course.filter((slide) => slide.module !== '' && !isPlanned(slide)).flatMap(allIds)
+  return notes.flatMap((each) => checkReferences(each, ids, skippedIds))
 }
 
 function findLab(value: YamlValue, manifests: readonly Manifest[]): Manifest {

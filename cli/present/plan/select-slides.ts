@@ -1,5 +1,6 @@
 import { slugOf, type DeckSlide } from '../../../course/decks/slide-ids.ts'
 import { didYouMean } from '../../shared/suggest.ts'
+import { readSlideEntry, type SlideEntry } from './slide-overrides.ts'
 import { quote, type YamlValue } from './yaml-file.ts'
 
 export interface Selection {
@@ -16,23 +17,34 @@ export interface SelectedSlides {
   readonly named: readonly DeckSlide[]
   readonly namedByAlias: readonly DeckSlide[]
   readonly skipsCover: boolean
+  /** The items of `only` that set a slide's notes or other values. */
+  readonly entries: ReadonlyMap<DeckSlide, SlideEntry>
 }
 
-/** Applies a module step's `only` and `skip`. A slide that `only` names by id is shown even if it's optional. */
+/**
+ * Applies a module step's `only` and `skip`, and returns the slides in the order of `only`. A slide that it names by id
+ * is shown even if its deck tags it as optional.
+ */
 export function selectSlides(
   deck: readonly DeckSlide[],
   selection: Selection,
-  warn: (line: number, message: string) => void,
+  warn: (value: YamlValue, message: string) => void,
 ): SelectedSlides {
   const { only, skip, hasOptionalSlides, labs } = selection
-  const [wanted, skipped] = [namesIn(only, deck), namesIn(skip, deck)]
+  const items = only?.list() ?? []
+  const entries = readEntries(items, deck)
+  const wanted = items.flatMap((item) => namesIn(item.isMapping ? readEntry(item).slide : item, deck))
+  const skipped = namesIn(skip, deck)
   const namedByAlias = deck.filter(({ aliases }) => aliases.some((id) => wanted.includes(id)))
   const named = deck.filter((slide) => wanted.includes(slide.id) || namedByAlias.includes(slide))
+  // A slide can share its name with its part. An entry means only the slide.
+  const wantedParts = items.filter((item) => !item.isMapping).flatMap((item) => namesIn(item, deck))
   const isNamed = ({ id, part }: DeckSlide, names: readonly string[]): boolean =>
     names.includes(id) || names.includes(slugOf(part))
   const slides = deck.filter((slide) => {
+    if (!hasOptionalSlides && entries.get(slide)?.optional?.boolean() === true) return false
     if (named.includes(slide)) return !skipped.includes(slide.id) || namedByAlias.includes(slide)
-    if (isNamed(slide, skipped) || (wanted.length > 0 && !isNamed(slide, wanted))) return false
+    if (isNamed(slide, skipped) || (wanted.length > 0 && !isNamed(slide, wantedParts))) return false
     const { tags, lab } = slide.frontmatter
     if (tags === 'optional' && !hasOptionalSlides) return false
     return lab === undefined || [lab].flat().some((id) => labs.includes(id as string))
@@ -41,10 +53,35 @@ export function selectSlides(
   for (const { id, aliases } of slides)
     for (const alias of aliases.filter((each) => skipped.includes(each)))
       warn(
-        skip!.line,
+        skip!,
         `The slide "${alias}" is now part of "${id}", which is still shown.\nSkip "${id}" instead, or remove "${alias}".`,
       )
-  return { slides, named, namedByAlias, skipsCover: skipped.includes(deck[0]!.id) }
+  const position = (slide: DeckSlide): number =>
+    named.includes(slide) ? wanted.findIndex((name) => hasId(slide, name)) : wanted.indexOf(slugOf(slide.part))
+  slides.sort((first, second) => position(first) - position(second))
+  return { slides, named, namedByAlias, entries, skipsCover: skipped.includes(deck[0]!.id) }
+}
+
+const hasId = ({ id, aliases }: DeckSlide, name: string): boolean => id === name || aliases.includes(name)
+
+const readEntry = (item: YamlValue): SlideEntry => readSlideEntry(item, ['minutes', 'optional', 'notes'])
+
+function readEntries(items: readonly YamlValue[], deck: readonly DeckSlide[]): ReadonlyMap<DeckSlide, SlideEntry> {
+  const entries = new Map<DeckSlide, SlideEntry>()
+  for (const entry of items.filter((item) => item.isMapping).map(readEntry)) {
+    const written = quote(entry.slide.text())
+    const names = namesIn(entry.slide, deck)
+    const slide = deck.find((each) => names.every((name) => hasId(each, name)))
+    if (slide === undefined)
+      throw entry.slide.error(
+        `${written} isn't the id of a single slide.`,
+        `To list the ids, run: npx peerlab plan slides ${deck[0]!.module}`,
+      )
+    if (entries.has(slide))
+      throw entry.slide.error(`The slide ${written} has two entries.`, 'A plan shows a slide once, so merge them.')
+    entries.set(slide, entry)
+  }
+  return entries
 }
 
 export function partsOf(deck: readonly DeckSlide[]): readonly string[] {

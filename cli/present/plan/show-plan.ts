@@ -1,14 +1,15 @@
 import { defaultMinutes, assembleSlides } from '../../../course/decks/assemble-slides.ts'
-import type { DeckSlide } from '../../../course/decks/slide-ids.ts'
+import { fullId, type DeckSlide } from '../../../course/decks/slide-ids.ts'
 import { formatClock, formatStart, timetable, type TimetableEntry } from '../../../course/decks/timetable.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
 import type { Context } from '../../shared/context.ts'
 import { columns, formatCount } from '../../shared/format.ts'
 import { resolveDeck } from '../start/decks.ts'
-import { builtInPlans } from './find-plan.ts'
+import { builtInPlans, mainPlanIds } from './find-plan.ts'
 import { resolvePresentation, type Presentation } from './presentation.ts'
 import { readCourse } from './read-course.ts'
 import { readPlan } from './read-plan.ts'
+import { findUndefinedTerms } from './undefined-terms.ts'
 
 const totalMinutes = (slides: readonly { readonly minutes: number }[]): number =>
   Math.round(slides.reduce((sum, { minutes }) => sum + minutes, 0))
@@ -20,10 +21,12 @@ export function listPlans({ out }: Context): void {
     const { workshop } = readPlan(path, course)
     return [id, formatClock(totalMinutes(assembleSlides(course, workshop))), workshop.title]
   })
-  for (const line of columns([['Plan', 'Length', 'Title'], ...rows], '')) out.line(line)
+  const lines = columns([['Plan', 'Length', 'Title'], ...rows], '')
+  const mainCount = rows.filter(([id]) => mainPlanIds.includes(id!)).length
+  for (const line of lines.toSpliced(1 + mainCount, 0, '')) out.line(line)
 }
 
-/** `peerlab plan show`: validates a plan and prints its timetable. */
+/** `peerlab plan show`: validates a plan and prints its slides and its timetable. */
 export function showPlan(context: Context, name: string): void {
   const { out } = context
   const presentation = resolvePresentation(undefined, name)
@@ -36,15 +39,38 @@ export function showPlan(context: Context, name: string): void {
   })
   out.line(out.bold(safeLine(workshop.title)))
   out.line('')
+  const slideRows = slides.map(({ id, title, minutes, isOptional }, index) => [
+    String(index + 1),
+    String(minutes),
+    id,
+    `${safeLine(title)}${isOptional ? ' (optional)' : ''}`,
+  ])
+  for (const line of columns([['Slide', 'Minutes', 'Id', 'Title'], ...slideRows])) out.line(line)
+  out.line('')
   for (const line of columns([['Start', 'Minutes', 'Slides', 'Activity'], ...rows])) out.line(line)
   out.line('')
-  out.line(`${formatCount(slides.length, 'slides')}, ${formatCount(totalMinutes(slides), 'minutes')}`)
+  out.line(describeLength(slides))
+  const core = slides.filter(({ isOptional }) => !isOptional)
+  if (core.length < slides.length) out.line(`Without the optional slides: ${describeLength(core)}`)
+  warnAboutTerms(context, presentation)
   warnAboutPlan(context, presentation)
+}
+
+function describeLength(slides: Presentation['slides']): string {
+  return `${formatCount(slides.length, 'slides')}, ${formatCount(totalMinutes(slides), 'minutes')}`
+}
+
+function warnAboutTerms({ err }: Context, { course, slides }: Presentation): void {
+  const terms = findUndefinedTerms(course, slides)
+  for (const { term, usedOn, introducedOn } of terms)
+    err.line(safeLine(`Warning: ${fullId(usedOn)} uses "${term}", which the slide ${introducedOn.id} introduces.`))
+  if (terms.length > 0)
+    err.line('Show the introduction first, or define the term in **bold** in your notes for the slide.')
 }
 
 function activityOf({ step }: TimetableEntry, index: number): string {
   if (step === undefined) return index === 0 ? 'Opening' : 'Closing'
-  if ('module' in step) return `Module ${step.module}`
+  if ('module' in step) return step.title ?? `Module ${step.module}`
   return 'lab' in step ? `Lab ${step.lab}` : (step.title ?? 'Break')
 }
 

@@ -23,11 +23,14 @@ export function trimSlides(
   for (const slide of selected) {
     const { changes, missing, isEmpty } = adapt(slide, selected, course)
     const list = [...new Set(missing)].map((each) => (each.module === slide.module ? each.id : fullId(each))).join(', ')
+    const later = prerequisitesOf(slide, course).find((each) => selected.indexOf(each) > selected.indexOf(slide))
     if (!isEmpty && (missing.length === 0 || named.has(slide))) kept.set(slide, changes)
     if (named.has(slide) && isEmpty)
       warnings.set(slide, 'is left out, because no earlier slide teaches its answers.\nAdd more slides, or remove it.')
     else if (named.has(slide) && missing.length > 0)
       warnings.set(slide, `depends on slides that the plan skips.\nRemove it, or add: ${list}`)
+    else if (later !== undefined)
+      warnings.set(slide, `comes before ${fullId(later)}, which it depends on.\nChange their order.`)
     else if (
       questionsOf(slide).quiz === undefined &&
       prerequisitesOf(slide, course).length === 0 &&

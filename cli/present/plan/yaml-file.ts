@@ -70,7 +70,7 @@ function syntaxError({ path, text, lineAt }: Source, { code, message, pos }: YAM
     )
   const layoutFix =
     'Write "key: value" with a space after the colon, align the keys of a step, and close quotes and brackets.'
-  const isText = key !== undefined && ['title', 'name'].includes(key)
+  const isText = key !== undefined && ['title', 'name', 'notes'].includes(key)
   return fail(
     `Invalid YAML near ${quote(line.trim())}: ${message}.`,
     isText ? `${quotingFix(key)}\n${layoutFix}` : layoutFix,
@@ -93,6 +93,15 @@ export class YamlValue {
     this.line = source.lineAt(isEmpty(node) ? offset : node!.range[0])
   }
 
+  /** The file that contains the value. */
+  get path(): string {
+    return this.#source.path
+  }
+
+  get isMapping(): boolean {
+    return isMap(this.#node)
+  }
+
   get isEmpty(): boolean {
     return isEmpty(this.#node)
   }
@@ -105,6 +114,11 @@ export class YamlValue {
 
   error(problem: string, fix: string): UsageError {
     return errorAt(this.#source.path, this.line, problem, fix)
+  }
+
+  /** Prefixes a message with the value's file and line. */
+  warning(message: string): string {
+    return `${this.path}:${this.line}: ${message}`
   }
 
   /** @param example shows the expected form if the value isn't a mapping */
@@ -139,7 +153,7 @@ export class YamlValue {
       throw this.error(`${quote(this.#key)} has no value.`, 'Add one, or remove the line. A # starts a comment.')
     // YAML would silently drop a leading !word or &word, and everything from " #1" onward.
     const isCut = isScalar(node) && node.type === 'PLAIN' && /^ +#\S/.test(this.#source.text.slice(node.range[1]))
-    const isFreeText = ['title', 'name'].includes(this.#key)
+    const isFreeText = ['title', 'name', 'notes'].includes(this.#key)
     if (!isScalar(node) || node.tag !== undefined || node.anchor !== undefined || (isCut && isFreeText)) {
       const { text } = this.#source
       const line = text.slice(text.lastIndexOf('\n', node!.range[0]) + 1).split('\n')[0]!

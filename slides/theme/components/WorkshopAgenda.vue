@@ -22,6 +22,7 @@ function describe({ step, slides }: TimetableEntry): { kind: string; title: stri
   if ('lab' in step!) return { kind: 'lab', title: strings.agenda.lab(step.lab), detail: titleOfLab(step.lab) }
   if ('breakMinutes' in step!) return { kind: 'break', title: step.title ?? strings.agenda.pause }
   if ('slides' in step!) return { kind: 'talk', title: step.title }
+  if (step!.title !== undefined) return { kind: 'talk', title: step!.title }
   const { title = step!.module, question } = courseModules.find(({ id }) => id === step!.module) ?? {}
   const isContinued = shownSlides.some((each) => each.source.module === step!.module && each.step! < slides[0]!.step!)
   return { kind: 'talk', title, detail: isContinued ? strings.agenda.continued : question }

@@ -30,8 +30,9 @@ export function selectSlides(): void {
     const route = routes[shown.source.index]!
     const no = index + 1
     const frontmatter = shownFrontmatter(shown, shownSlides)
+    const hasOutline = 'module' in frontmatter && shown.notesHtml === undefined
     const fit = (html: string): string =>
-      notesOf(shown, html) + ('module' in frontmatter ? outlineOf(no, slides.value as readonly CourseSlide[]) : '')
+      notesOf(shown, html) + (hasOutline ? outlineOf(no, slides.value as readonly CourseSlide[]) : '')
     const info = { ...(route.meta.slide as SlideInfo), title: shown.title, no, frontmatter, fitNotes: fit }
     const meta = {
       ...route.meta,
@@ -47,7 +48,7 @@ export function selectSlides(): void {
   if (workshop !== undefined) keepTitle(workshop.title)
 }
 
-function notesOf({ id, source, own, changes }: ShownSlide, html: string): string {
+function notesOf({ id, source, own, changes, notesHtml }: ShownSlide, html: string): string {
   const numberOf = (target: string | number): number | undefined => {
     const fullId = String(target).includes('/') ? String(target) : `${id.split('/')[0]}/${target}`
     const index = shownSlides.findIndex((each) =>
@@ -56,6 +57,11 @@ function notesOf({ id, source, own, changes }: ShownSlide, html: string): string
         : each.source.module === source.module && each.source.number === target,
     )
     return index === -1 ? undefined : index + 1
+  }
+  if (notesHtml !== undefined) {
+    // In a plan's notes, a number already counts the slides on screen.
+    const shownNumber = (target: string | number): number | undefined => Number(target) || numberOf(target)
+    return fitNotes(notesHtml, shownNumber, () => true)
   }
   if (own === undefined)
     return fitNotes(omitQuestionNotes(html, changes?.omittedQuestions), numberOf, (number) =>

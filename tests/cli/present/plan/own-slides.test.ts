@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { findTags } from '../../../../shared/component-tags.ts'
 import { readProp } from '../../../../cli/present/plan/literals.ts'
 import { findViewProblem } from '../../../../cli/present/plan/demo-problems.ts'
+import { checkReferences } from '../../../../cli/present/plan/check-references.ts'
 import { readOwnSlides } from '../../../../cli/present/plan/own-slides.ts'
 import { PlanFiles } from '../../../../cli/present/plan/plan-files.ts'
 import { readCourse } from '../../../../cli/present/plan/read-course.ts'
@@ -105,8 +106,8 @@ test.each([
 })
 
 test('warns about notes that refer to a skipped slide', () => {
-  const { checkReferences } = read('# A\n\n<!-- See slides #m/shown and #m/skipped. -->')
-  expect(checkReferences(['m/shown', 'm/skipped'], ['m/skipped'])).toEqual([
+  const { notes } = read('# A\n\n<!-- See slides #m/shown and #m/skipped. -->')
+  expect(checkReferences(notes[0]!, ['m/shown', 'm/skipped'], ['m/skipped'])).toEqual([
     expect.stringMatching(/a.md:3: .*m\/skipped/),
   ])
 })

@@ -164,8 +164,15 @@ describe('plan files', () => {
     const [yaml, markdown] = ['yaml', 'md'].map((language) => manual.split(`\`\`\`${language}\n`)[1]!.split('```')[0]!)
     const { context, lines } = recordOutput()
     showPlan(context, writePlan(yaml!, { 'welcome.md': markdown!, 'logo.svg': '<svg/>', 'network.png': 'png' }))
-    expect(lines[3]).toMatch(/18:30 +\d+ +1-3 +Opening/)
+    expect(lines.join('\n')).toMatch(/18:30 +\d+ +1-3 +Opening/)
     expect(lines.at(-1)).toMatch(/^\d+ slides, \d+ minutes$/)
+  })
+
+  test('plan show lists the slides in order, and the length without the optional ones', () => {
+    const { context, lines } = recordOutput()
+    showPlan(context, writePlan('agenda:\n- module: 3\n  only: [{slide: ttl, minutes: 9, optional: yes}, flooding]'))
+    expect(lines.join('\n')).toMatch(/4 +9 +03-gossip\/ttl +\S.* \(optional\)\n +5 .*03-gossip\/flooding/)
+    expect(lines.join('\n')).toContain('Without the optional slides: 5 slides')
   })
 
   test('plan show warns if the agenda takes longer than the time slot', () => {

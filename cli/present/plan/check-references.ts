@@ -1,0 +1,42 @@
+import { replaceSlideReferences } from '../../../course/decks/slide-references.ts'
+import { didYouMean } from '../../shared/suggest.ts'
+import type { Excerpt } from './render-markdown.ts'
+import { errorAt, quote } from './yaml-file.ts'
+
+/** Speaker notes that are written in a plan or in one of its files. */
+export interface PlanNotes extends Excerpt {
+  /** The module or file that an id without a slash belongs to. */
+  readonly deck: string
+}
+
+/**
+ * Throws if the notes refer to a slide that doesn't exist, and returns a warning for each one that's skipped. It takes
+ * full ids, such as `03-gossip/fanout`.
+ */
+export function checkReferences(
+  { path, text, line: firstLine, deck }: PlanNotes,
+  ids: readonly string[],
+  skippedIds: readonly string[],
+): readonly string[] {
+  const warnings: string[] = []
+  for (const [index, line] of text.split('\n').entries()) {
+    replaceSlideReferences(line, (target) => {
+      // "Slide #3" is how many people write a plain number.
+      if (typeof target === 'number' || !Number.isNaN(Number(target))) return ''
+      const fullId = target.includes('/') ? target : `${deck}/${target}`
+      if (skippedIds.includes(fullId))
+        warnings.push(
+          `${path}:${firstLine + index}: These notes refer to ${target}, which the plan skips.\nAdd that slide, or edit the notes.`,
+        )
+      if (ids.includes(fullId)) return ''
+      const known = ids.map((id) => (id.startsWith(`${deck}/`) ? id.slice(deck.length + 1) : id))
+      throw errorAt(
+        path,
+        firstLine + index,
+        `Unknown slide id ${quote(target)}.${didYouMean(target, known)}`,
+        'Use the id of a slide in the same deck, or add the module, as in "slide #03-gossip/fanout".',
+      )
+    })
+  }
+  return warnings
+}
