@@ -3,23 +3,23 @@
 import type { RunLink } from '@peerlab/engine'
 import { formatExcerpt } from '@peerlab/engine/judging'
 import { computed, ref, watch } from 'vue'
+import { explanationHtml } from '../../../course/failures/failure-html.ts'
+import { failureStyles } from '../../../course/failures/styles.ts'
 import { describeCommands } from '../../../ui/labs/code/commands.ts'
 import LabIcon from '../../../ui/labs/LabIcon.vue'
-import CodeText from '../CodeText.vue'
 import StatusMark from '../steps/StatusMark.vue'
-import CallList from './CallList.vue'
-import { sentenceOf, type Failure } from './failure.ts'
-import MeasurementChart from './MeasurementChart.vue'
+import type { Failure } from './failure.ts'
 import SequenceDebugger from './SequenceDebugger.vue'
+import StillFigure from './StillFigure.vue'
 import { strings } from './strings.ts'
 
 const { failure } = defineProps<{ failure: Failure; isOutdated?: boolean }>()
 const emit = defineEmits<{ debug: [link: RunLink] }>()
 
-/** A longer sentence gets smaller type, to leave room for the figure. */
-const maxLargeSentenceLength = 110
-
-const diagram = computed(() => failure.diagram)
+const explanation = computed(() => {
+  const { diagram } = failure
+  return diagram && explanationHtml({ ...diagram, note: describeCommands(diagram.note ?? '') })
+})
 const figure = computed(() => failure.diagram?.figure)
 const figureKey = ref(0)
 watch(figure, () => figureKey.value++)
@@ -27,21 +27,16 @@ watch(figure, () => figureKey.value++)
 
 <template>
   <div class="failure-pane">
+    <Teleport to="head"><component :is="'style'">{{ failureStyles.text }}</component></Teleport>
     <div>
       <div class="thumbnail"><slot /></div>
       <p class="verdict">
         <StatusMark :passed="false" />
         <b>{{ failure.heading }}</b>
-        <span class="soft">{{ isOutdated ? strings.outdated : diagram?.setting }}</span>
+        <span class="soft">{{ isOutdated ? strings.outdated : failure.diagram?.setting }}</span>
       </p>
-      <p class="sentence" :class="{ 'is-long': sentenceOf(failure).length > maxLargeSentenceLength }">
-        <template v-if="diagram">
-          <CodeText :text="diagram.sentence.should + strings.but" />
-          <b><CodeText :text="`${diagram.sentence.but}.`" /></b>
-        </template>
-        <span v-else>{{ failure.message }}</span>
-      </p>
-      <p v-if="diagram?.note" class="note soft"><CodeText :text="describeCommands(diagram.note)" /></p>
+      <div v-if="explanation" v-html="explanation.text"></div>
+      <p v-else class="message">{{ failure.message }}</p>
     </div>
     <SequenceDebugger
       v-if="figure?.kind === 'sequence'"
@@ -55,8 +50,7 @@ watch(figure, () => figureKey.value++)
       </button>
     </SequenceDebugger>
     <template v-else>
-      <MeasurementChart v-if="figure?.kind === 'measurement'" class="drawing" :figure="figure" />
-      <CallList v-else-if="figure?.kind === 'calls'" class="drawing" :figure="figure" />
+      <StillFigure v-if="figure" class="drawing" :figure="figure" />
       <pre v-if="failure.logs">{{ formatExcerpt(failure.logs).join('\n') }}</pre>
       <button v-if="failure.link" type="button" class="quiet replay" @click="emit('debug', failure.link)">
         <LabIcon name="play" /><span>{{ strings.replay }}</span>
@@ -93,16 +87,10 @@ pre {
 b {
   color: var(--tone-b);
 }
-.sentence {
+.message {
   margin: 4px 0;
-  font-size: 21px;
-  line-height: 1.35;
-}
-.is-long {
   font-size: 18px;
-}
-.is-long b {
-  font-weight: 600;
+  line-height: 1.35;
 }
 .drawing {
   flex: 1;

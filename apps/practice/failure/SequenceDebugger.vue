@@ -17,11 +17,16 @@ import '../../../ui/debugger/debugger.css'
 const { failure, figure } = defineProps<{ failure: Failure; figure: SequenceFigure }>()
 const emit = defineEmits<{ debug: [link: RunLink] }>()
 
-const { events, messages, nodes } = figure
+const { events, messages, nodes, timers } = figure
 /** A check that calls the student's methods directly has no simulation whose state we could show. */
 const hasState = events.some(({ event }) => event !== undefined)
-const marked = messages.find(({ fault }) => fault)?.sentAt ?? events.findIndex(({ fault }) => fault)
-const faultRow = marked < 0 ? events.length - 1 : marked
+const marked =
+  messages.find(({ fault }) => fault)?.sentAt ??
+  timers?.find(({ fault }) => fault)?.setAt ??
+  events.findIndex(({ fault }) => fault)
+const lastRow = marked < 0 ? events.length - 1 : marked
+/** No code runs at a deadline, so we open at the event before it. */
+const faultRow = events[lastRow]!.kind === 'deadline' ? Math.max(0, lastRow - 1) : lastRow
 const index = ref(faultRow)
 const row = computed(() => events[index.value]!)
 const { shown, notice } = useEventDetail(failure, () => row.value)

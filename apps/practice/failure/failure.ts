@@ -1,5 +1,6 @@
 import type { RunLink } from '@peerlab/engine'
 import type { FailureDiagram, Finding } from '@peerlab/engine/judging'
+import { headlineText } from '../../../course/failures/headline.ts'
 import type { RunnableCode } from '../../../ui/labs/code/messages.ts'
 
 export interface Failure {
@@ -18,5 +19,5 @@ export interface Failure {
 }
 
 export function sentenceOf({ diagram, message }: Failure): string {
-  return diagram === undefined ? message : `${diagram.sentence.should}, but ${diagram.sentence.but}.`
+  return diagram === undefined ? message : headlineText(diagram)
 }

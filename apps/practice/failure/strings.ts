@@ -1,26 +1,12 @@
-import { plural } from '@peerlab/engine/judging'
-
 export const strings = {
-  but: ', but ',
   outdated: 'before your last edit',
   picture: 'Your network',
   examples: 'Examples',
   dashboard: 'Dashboard',
   back: 'Back to the failure',
   replay: 'Replay this run',
-  time: 'time',
   handle: 'Selected event',
-  scripted: 'played by the test',
-  lost: 'lost',
-  skipped: (count: number, isFirst: boolean): string => plural(count, isFirst ? 'earlier event' : 'more event'),
-  byLine: (line: number): string => `by line ${line}`,
   at: (time: string): string => ` at ${time}`,
   everything: 'All fields, callbacks, timers, and console output',
   notYourCode: 'Your code didn’t run at this event.',
-  yours: 'Yours',
-  limit: (bound: 'min' | 'max', limit: string): string => `${bound === 'max' ? 'at most' : 'at least'} ${limit}`,
-  calls: { call: 'call', expected: 'expected', actual: 'yours', passed: 'passed', failed: 'failed' },
-  byte: (index: number): string => `byte ${index}`,
-  sharedBits: (count: number): string => plural(count, 'shared bit'),
-  firstDifference: 'first difference',
 }

@@ -1,5 +1,9 @@
 /** Puts each label of a diagram where it covers the least. */
-import type { Point } from '../../../ui/figures/figure-points.ts'
+
+export interface Point {
+  readonly x: number
+  readonly y: number
+}
 
 export interface Box extends Point {
   readonly width: number
@@ -11,21 +15,22 @@ export interface LabelRequest {
   readonly headline: string | undefined
   /** The full text, and then shorter ones for when there's no room. */
   readonly texts: readonly string[]
-  readonly tone: string
+  readonly tone: 'ink' | 'soft' | 'right' | 'wrong' | 'special'
   /** The points that the label may touch, best first. */
   readonly anchors: readonly Point[]
   /** True to prefer the left and right of an anchor to its top and bottom. */
   readonly isBeside: boolean
 }
 
-export interface Label extends Box, Pick<LabelRequest, 'headline' | 'tone'> {
+export interface Label extends Box, Pick<LabelRequest, 'tone'> {
+  readonly headlines: readonly string[]
   readonly lines: readonly string[]
-  readonly align: 'left' | 'center' | 'right'
+  readonly anchor: 'start' | 'middle' | 'end'
 }
 
-/** Estimates of a character's size in pixels, for the fonts in `SequenceDiagram.vue`. */
-const textChar = { width: 7.9, height: 18 }
-const headlineChar = { width: 11.5, height: 26 }
+/** Estimates of a character's size in pixels, for the fonts in `styles.ts`. */
+export const textChar = { width: 7.9, height: 18 }
+export const headlineChar = { width: 10.6, height: 23 }
 
 const maxLines = 2
 
@@ -50,13 +55,13 @@ const across = [
 
 export function placeLabels(requests: readonly LabelRequest[], frame: Box, obstacles: readonly Box[]): Label[] {
   const placed: Label[] = []
-  const costOf = (label: Label): number =>
+  const cost = (label: Label): number =>
     10 * (label.width * label.height - overlap(label, frame)) +
     placed.reduce((sum, other) => sum + 4 * overlap(label, withMargin(other)), 0) +
     obstacles.reduce((sum, other) => sum + 2 * overlap(label, other), 0)
   for (const request of requests.toSorted((a, b) => Number(!a.headline) - Number(!b.headline))) {
     const options = candidatesFor(request)
-    const costs = options.map((label, rank) => costOf(label) + rank)
+    const costs = options.map((label, rank) => cost(label) + rank)
     placed.push(options[costs.indexOf(Math.min(...costs))]!)
   }
   return placed
@@ -68,7 +73,8 @@ function withMargin(box: Box): Box {
 }
 
 function candidatesFor({ headline, texts, tone, anchors, isBeside }: LabelRequest): Label[] {
-  const [gapX, gapY] = isBeside ? [16, 2] : [2, 7]
+  const gapX = isBeside ? 16 : 2
+  const gapY = isBeside ? 2 : 7
   const wrappings = texts.flatMap((text) =>
     [36, 26, 16, 11].map((maxLength) => ({ maxLength, lines: wrap(text, maxLength) })),
   )
@@ -85,14 +91,14 @@ function candidatesFor({ headline, texts, tone, anchors, isBeside }: LabelReques
         const x = anchor.x + dx * gapX + ((dx - 1) * width) / 2
         const y = anchor.y + dy * (isBeside && dx === 0 ? gapX : gapY) + ((dy - 1) * height) / 2
         return {
-          headline: headlines.join('\n'),
+          headlines,
           tone,
           lines,
           x,
           y,
           width,
           height,
-          align: (['right', 'center', 'left'] as const)[dx + 1]!,
+          anchor: (['end', 'middle', 'start'] as const)[dx + 1]!,
         }
       }),
     )
@@ -109,4 +115,16 @@ export function overlap(a: Box, b: Box): number {
   const width = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)
   const height = Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y)
   return Math.max(0, width) * Math.max(0, height)
+}
+
+export function around({ x, y }: Point, radius: number): Box {
+  return { x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius }
+}
+
+/** Returns evenly spaced points on a line, including both ends. */
+export function along(start: Point, end: Point, steps: number): Point[] {
+  return Array.from({ length: steps + 1 }, (_, i) => ({
+    x: start.x + ((end.x - start.x) * i) / steps,
+    y: start.y + ((end.y - start.y) * i) / steps,
+  }))
 }

@@ -1,7 +1,16 @@
 /** Places a failure's sequence diagram. All lengths are in pixels, so that text keeps its size in any frame. */
-import type { DiagramEvent, DiagramMessage, SequenceFigure } from '@peerlab/engine/judging'
-import type { Point } from '../../../ui/figures/figure-points.ts'
-import { overlap, placeLabels, type Box, type Label, type LabelRequest } from './place-labels.ts'
+import type { DiagramMessage, SequenceFigure } from '@peerlab/engine/judging'
+import {
+  along,
+  around,
+  overlap,
+  placeLabels,
+  type Box,
+  type Label,
+  type LabelRequest,
+  type Point,
+} from './place-labels.ts'
+import { isReceiverDown, sequenceRows, type SequenceRow } from './sequence-rows.ts'
 import { strings } from './strings.ts'
 
 export interface Arrow {
@@ -10,11 +19,22 @@ export interface Arrow {
   readonly end: Point
 }
 
+export type PlacedRow = SequenceRow & Point
+
+/** The part of a lifeline during which its node was down. */
+export interface Outage {
+  readonly x: number
+  readonly top: number
+  readonly bottom: number
+}
+
 export interface SequenceLayout {
+  readonly width: number
   /** It exceeds the frame's height if the rows don't fit. */
   readonly height: number
   readonly lanes: readonly number[]
-  readonly rows: readonly (DiagramEvent & Point)[]
+  readonly rows: readonly PlacedRow[]
+  readonly outages: readonly Outage[]
   readonly arrows: readonly Arrow[]
   readonly labels: readonly Label[]
 }
@@ -23,7 +43,9 @@ export interface SequenceLayout {
 export const axisWidth = 104
 export const headHeight = 44
 /** Rows get the roomy height only if labels would collide, because the diagram then has to scroll. */
-const [tightRowHeight, roomyRowHeight, maxRowHeight] = [30, 48, 180]
+const roomyRowHeight = 48
+const tightRowHeight = 30
+const maxRowHeight = 150
 const skipHeight = 16
 const maxTextLength = 40
 
@@ -45,10 +67,11 @@ function layOutRows(
   minRowHeight: number,
   line: number | undefined,
 ): SequenceLayout {
-  const { nodes, events, messages } = figure
+  const { nodes, messages } = figure
+  const events = sequenceRows(figure)
   const shares = [[0.3], [0.2, 0.73], [0.13, 0.5, 0.87]][nodes.length - 1]!
-  const lanes = shares.map((share) => axisWidth + share * (width - axisWidth))
-  const laneOf = (node: number): number => lanes[nodes.findIndex((each) => each.node === node)]!
+  const lanes = shares.map((share) => Math.round(axisWidth + share * (width - axisWidth)))
+  const laneX = (node: number): number => lanes[nodes.findIndex((each) => each.node === node)]!
 
   // A message that no row receives ends in a slot of its own, below the row that sent it.
   const unreceived = events.map((_, i) =>
@@ -61,14 +84,14 @@ function layOutRows(
   let y = headHeight + 22
   const rows = events.map((event, i) => {
     y += (slots[i - 1] ?? 0) * rowHeight + (event.skipped > 0 ? skipHeight : 0)
-    return { ...event, x: laneOf(event.node), y }
+    return { ...event, x: laneX(event.node), y: Math.round(y) }
   })
 
   const arrows = messages.map((message): Arrow => {
     const { from, to, sentAt, receivedAt, status } = message
-    const start = { x: laneOf(from), y: rows[sentAt]!.y }
+    const start = { x: laneX(from), y: rows[sentAt]!.y }
     const drop = 0.75 * rowHeight * (unreceived[sentAt]!.indexOf(message) + 1)
-    const x = start.x + (laneOf(to) - start.x) * (status === 'lost' ? 0.65 : 1)
+    const x = start.x + (laneX(to) - start.x) * (status === 'lost' && !isReceiverDown(figure, message) ? 0.65 : 1)
     return { message, start, end: { x, y: receivedAt === undefined ? start.y + drop : rows[receivedAt]!.y } }
   })
 
@@ -77,22 +100,61 @@ function layOutRows(
   const obstacles = [
     ...lanes.map((x) => ({ x, y: 0, width: 1.5, height })),
     ...rows.map((row) => around(row, 10)),
-    ...arrows.flatMap((arrow) => along(arrow, 24).map((at) => around(at, 4))),
+    ...arrows.flatMap((arrow) =>
+      along(arrow.start, arrow.end, 24).map((at) => around(at, arrow.message.status === 'missing' ? 8 : 4)),
+    ),
+    ...arrows.map(({ end }) => around(end, 10)),
   ]
   // The test's own timers say nothing about the student's code.
   const scripted = new Set(nodes.filter(({ isScripted }) => isScripted).map(({ node }) => node))
   const labeled = rows.filter(({ kind, node, fault }) => fault !== undefined || kind !== 'timer' || !scripted.has(node))
-  const requests = [...labeled.flatMap(eventLabel), ...arrows.map((arrow) => messageLabel(arrow, line))]
-  return { height, lanes, rows, arrows, labels: placeLabels(requests, frame, obstacles) }
+  const outages = nodes
+    .flatMap(({ node, downtime = [] }) =>
+      downtime.map(({ from, until = Infinity }) => ({
+        x: laneX(node),
+        top: timeToY(from, rows, height),
+        bottom: timeToY(until, rows, height),
+      })),
+    )
+    .filter(({ top, bottom }) => top < bottom)
+  // The heading already names a node that's down all along.
+  const partialOutages = outages.filter(({ top, bottom }) => top > rows[0]!.y || bottom < height)
+  const requests = [
+    ...labeled.flatMap(eventLabel),
+    ...arrows.map((arrow) => messageLabel(figure, arrow, line)),
+    ...partialOutages.map(outageLabel),
+  ]
+  return { width, height, lanes, rows, outages, arrows, labels: placeLabels(requests, frame, obstacles) }
 }
 
-function eventLabel({ label, fault, kind, x, y }: DiagramEvent & Point): LabelRequest[] {
-  if (label === '' && fault === undefined) return []
-  const tone = fault === undefined ? (kind === 'command' ? 'd' : 'ink') : 'b'
+/** Rows are spaced evenly, so a time between two rows goes halfway between them. */
+function timeToY(time: number, rows: readonly PlacedRow[], height: number): number {
+  const index = rows.findIndex((row) => row.time >= time)
+  const next = rows[index]
+  if (next === undefined) return height
+  if (next.time === time) return next.y
+  return index === 0 ? headHeight : (rows[index - 1]!.y + next.y) / 2
+}
+
+function outageLabel({ x, top, bottom }: Outage): LabelRequest {
+  return {
+    headline: undefined,
+    texts: [strings.down],
+    tone: 'soft',
+    anchors: [{ x, y: (top + bottom) / 2 }],
+    isBeside: true,
+  }
+}
+
+function eventLabel({ label, change, fault, kind, x, y }: PlacedRow): LabelRequest[] {
+  const full = [shorten(label), change].filter(Boolean).join(', ')
+  if (full === '' && fault === undefined) return []
+  const isSpecial = kind === 'command' || change !== undefined
+  const tone = fault === undefined ? (isSpecial ? 'special' : 'ink') : 'wrong'
   return [
     {
       headline: fault,
-      texts: [label, label.replaceAll(/ \(.*/g, '')].map(shorten),
+      texts: change === undefined ? [full] : [full, change],
       tone,
       anchors: [{ x, y }],
       isBeside: true,
@@ -100,16 +162,17 @@ function eventLabel({ label, fault, kind, x, y }: DiagramEvent & Point): LabelRe
   ]
 }
 
-function messageLabel(arrow: Arrow, line: number | undefined): LabelRequest {
+function messageLabel(figure: SequenceFigure, arrow: Arrow, line: number | undefined): LabelRequest {
   const { label, detail, fault, status } = arrow.message
   const culprit = fault !== undefined && status !== 'missing' && line !== undefined && strings.byLine(line)
-  const points = along(arrow, 10)
+  const points = along(arrow.start, arrow.end, 10)
+  const fate = isReceiverDown(figure, arrow.message) ? strings.receiverDown : strings.lost
   return {
     headline: fault,
     texts: [detail && shorten(detail), ''].map((fields) =>
-      [shorten(label), fields, status === 'lost' && strings.lost, culprit].filter(Boolean).join(', '),
+      [shorten(label), fields, status === 'lost' && fate, culprit].filter(Boolean).join(', '),
     ),
-    tone: fault === undefined ? 'a' : 'b',
+    tone: fault === undefined ? 'right' : 'wrong',
     anchors: [5, 4, 6, 3, 7, 2, 8].map((i) => points[i]!),
     isBeside: false,
   }
@@ -117,17 +180,3 @@ function messageLabel(arrow: Arrow, line: number | undefined): LabelRequest {
 
 const shorten = (text: string): string =>
   text.length > maxTextLength ? `${text.slice(0, maxTextLength).replace(/,? \S*$/, '')}…` : text
-
-const around = ({ x, y }: Point, radius: number): Box => ({
-  x: x - radius,
-  y: y - radius,
-  width: 2 * radius,
-  height: 2 * radius,
-})
-
-function along({ start, end }: Arrow, steps: number): Point[] {
-  return Array.from({ length: steps + 1 }, (_, i) => ({
-    x: start.x + ((end.x - start.x) * i) / steps,
-    y: start.y + ((end.y - start.y) * i) / steps,
-  }))
-}

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { overlap } from '../../../../apps/practice/failure/place-labels.ts'
-import { layOutSequence } from '../../../../apps/practice/failure/sequence-layout.ts'
+import { overlap } from '../../../course/failures/place-labels.ts'
+import { layOutSequence } from '../../../course/failures/sequence-layout.ts'
 
 const figure = (status: string) => ({
   nodes: [{ node: 5 }, { node: 0 }, { node: 1 }],

@@ -1,0 +1,57 @@
+/** What a sequence diagram shows, whether it's drawn on a page or in a terminal. */
+import type { DiagramEvent, DiagramMessage, DiagramNode, SequenceFigure } from '@peerlab/engine/judging'
+import { formatTime, strings } from './strings.ts'
+
+export interface SequenceRow extends Omit<DiagramEvent, 'kind'> {
+  readonly kind: DiagramEvent['kind'] | 'pending'
+  /** For a pending timer, the index of the row that set it. */
+  readonly setAt?: number
+}
+
+/** Returns the figure's events, followed by a row for each pending timer. */
+export function sequenceRows({ events, timers = [] }: SequenceFigure): SequenceRow[] {
+  const pending = timers.map(({ dueTime, label, ...timer }): SequenceRow => ({
+    ...timer,
+    time: dueTime,
+    kind: 'pending',
+    label: strings.pending(label),
+    skipped: 0,
+  }))
+  return [...events, ...pending.toSorted((a, b) => a.time - b.time)]
+}
+
+export function isDown({ downtime = [] }: DiagramNode, time: number): boolean {
+  return downtime.some(({ from, until = Infinity }) => from <= time && time < until)
+}
+
+/** Distinguishes a message to a node that's down from one that the network lost. */
+export function isReceiverDown({ nodes, events }: SequenceFigure, { status, to, sentAt }: DiagramMessage): boolean {
+  return status === 'lost' && nodes.some((each) => each.node === to && isDown(each, events[sentAt]!.time))
+}
+
+/** Returns how the code neglected the node, or else `down` if the node is down in every row. */
+export function nodeStatus({ events }: SequenceFigure, node: DiagramNode): string | undefined {
+  return node.neglected ?? (events.every(({ time }) => isDown(node, time)) ? strings.down : undefined)
+}
+
+/** Describes a row and its messages in one sentence, for a screen reader or a plain terminal. */
+export function describeRow(figure: SequenceFigure, row: SequenceRow, index: number): string {
+  const { nodes, messages } = figure
+  const name = (node: number): string => nodes.find((each) => each.node === node)!.label
+  const withFault = (text: string, fault?: string): string => (fault === undefined ? text : `${text} (${fault})`)
+  const describeSend = (message: DiagramMessage): string => {
+    const { label, to, status, fault } = message
+    const verb = status === 'missing' ? 'should send' : 'sends'
+    const fate = status === 'lost' ? `, which is ${isReceiverDown(figure, message) ? strings.down : strings.lost}` : ''
+    return withFault(`${verb} ${label} to ${name(to)}${fate}`, fault)
+  }
+  const received = messages.filter(({ receivedAt }) => receivedAt === index)
+  const clauses = [
+    ...received.map(({ label, from }) => `receives ${label} from ${name(from)}`),
+    withFault(row.label, row.fault).trim(),
+    row.change,
+    ...messages.filter(({ sentAt }) => sentAt === index).map(describeSend),
+  ]
+  const after = row.skipped > 0 ? `, after ${strings.skipped(row.skipped, index)}` : ''
+  return `At ${formatTime(row.time)}${after}, ${name(row.node)}: ${clauses.filter(Boolean).join('; ')}.`
+}
