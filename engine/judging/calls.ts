@@ -5,11 +5,13 @@ import { idToHex } from '../protocols/contact.ts'
 import type { RunSpec } from '../scenarios/run.ts'
 import type { Finding, Outcome, SubjectFactory } from './contract.ts'
 import type { BitRows, DiagramCall } from './diagram/failure-diagram.ts'
+import { capitalize } from './format.ts'
 import { show } from './subject/show.ts'
 import { likelyCause } from './likely-cause.ts'
 import { fieldsOf } from './queries.ts'
 import type { SubjectFailure } from './subject/subject.ts'
 import { findMismatch } from './well-formed.ts'
+import { toFinding, type Violation } from './violation.ts'
 
 /**
  * A test case for a function. `problemIn` describes what's wrong with a result, or returns undefined if it's correct.
@@ -19,9 +21,11 @@ export interface Call {
   readonly args: readonly Data[]
   /** The shape of a valid result. `problemIn` only receives results that have it. */
   readonly returns?: Shape<unknown>
-  problemIn(result: Data): string | Pick<Finding, 'happened' | 'cause'> | undefined
+  problemIn(result: Data): string | Violation | Pick<Finding, 'happened' | 'cause'> | undefined
   /** A description of the correct result. */
   readonly expected: string
+  /** Formats a result for the table of calls. It only receives results that fit `returns`. */
+  readonly format?: (result: Data) => string
   /** IDs to draw in binary, by label, around the first bit in which they differ. */
   readonly bits?: { readonly [label: string]: Uint8Array }
 }
@@ -42,7 +46,7 @@ export async function judgeCalls(
         finding: { ...failedCall(name, reply.error, { property, expected }), spec, call: formatCall(name, args) },
       }
     const position = results.push(reply.value)
-    const problem = (returns && findMismatch(reply.value, returns, 'result')) ?? problemIn(reply.value)
+    const problem = (returns && checkShape(name, reply.value, returns)) ?? problemIn(reply.value)
     if (problem === undefined) continue
     const details = typeof problem === 'string' ? { happened: problem } : problem
     const shown = [...results.keys()].filter((i) => calls[i]!.name === name).slice(-maxShownCalls)
@@ -50,20 +54,32 @@ export async function judgeCalls(
     const figure = { kind: 'calls', calls: rows, ...(bits && { bits: toBitRows(bits) }) } as const
     const focus = { calls: { ...figure, position, total: calls.length } }
     const call = formatCall(name, args)
-    return { finding: { kind: 'failed', property, expected, ...details, why: [], spec, call, focus } }
+    return { finding: toFinding({ expected, ...details }, { property, spec, call, focus }) }
   }
   return {}
 }
 
-const maxShownCalls = 4
-
-function toRow({ name, args, expected }: Call, result: Data, passed: boolean): DiagramCall {
-  const [value = ''] = expected.split(/,? because /)
-  const shown = args.map((arg) => (arg instanceof Uint8Array && arg.length <= 64 ? inCode(arg) : showBriefly(arg)))
-  return { call: `${name}(${shown.join(', ')})`, expected: value, actual: showBriefly(result), passed }
+function checkShape(name: string, result: Data, shape: Shape<unknown>): Violation | undefined {
+  const mismatch = findMismatch(result, shape, 'result')
+  if (mismatch === undefined) return undefined
+  const { expected, happened, path, wanted, actual } = mismatch
+  const sentence = { should: `In ${name}(), \`${path}\` should be ${wanted}`, but: `it's ${actual}` }
+  return { rule: 'output/result-shape', sentence, expected, happened }
 }
 
-function showBriefly(value: Data): string {
+const maxShownCalls = 4
+
+function toRow(
+  { name, args, expected, returns, format = showResult }: Call,
+  result: Data,
+  passed: boolean,
+): DiagramCall {
+  const actual = returns?.(result) === false ? show(result) : format(result)
+  const shown = args.map((arg) => (arg instanceof Uint8Array && arg.length <= 64 ? inCode(arg) : showResult(arg)))
+  return { call: `${name}(${shown.join(', ')})`, expected, actual, passed }
+}
+
+export function showResult(value: Data): string {
   const isContactList = Array.isArray(value) && fieldsOf(value[0])['id'] instanceof Uint8Array
   return isContactList || typeof value === 'string' ? inCode(value) : show(value)
 }
@@ -88,22 +104,32 @@ function toBitRows(ids: NonNullable<Call['bits']>): BitRows {
 export function failedCall(
   name: string,
   error: SubjectFailure,
-  { property, expected }: Pick<Finding, 'property' | 'expected'>,
+  { property, expected = 'a result' }: Pick<Finding, 'property'> & Partial<Pick<Finding, 'expected'>>,
 ): Omit<Finding, 'spec'> {
-  if (error.name === 'MissingExport') {
-    const missing = 'the file has the exports that the task requires'
-    return { kind: 'missing', property: missing, expected: 'the export to exist', happened: error.message, why: [] }
-  }
+  if (error.name === 'MissingExport') return missingExport(error)
   const kind = error.name === 'NotPlainData' ? 'failed' : 'crashed'
   const cause = likelyCause(error.message)
-  return {
-    kind,
-    property,
-    expected,
-    happened: describeCallError(name, error),
-    ...(cause !== undefined && { cause }),
-    why: [],
-  }
+  const happened = describeCallError(name, error)
+  const sentence =
+    kind === 'crashed'
+      ? { should: `${name}() should return a result`, but: `it threw ${error.name}: ${error.message}` }
+      : { should: `${name}() should return plain data`, but: happened }
+  const rule = kind === 'crashed' ? 'code/function-throws' : 'output/plain-data'
+  return toFinding({ rule, sentence, expected, happened, cause }, { kind, property })
+}
+
+export function missingExport({ message }: SubjectFailure): Omit<Finding, 'spec'> {
+  const sentence = { should: 'Your file should export everything that this task uses', but: 'an export is missing' }
+  return toFinding(
+    {
+      rule: 'code/missing-export',
+      sentence,
+      note: capitalize(message),
+      expected: 'the export to exist',
+      happened: message,
+    },
+    { kind: 'missing', property: 'the file has the exports that the task requires' },
+  )
 }
 
 /** Describes a call that threw or that returned something other than plain data, such as undefined. */

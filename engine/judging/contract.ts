@@ -79,11 +79,15 @@ export interface Measurement {
 export interface Finding {
   /** `failed` means incorrect behavior, `crashed` an exception, and `missing` a missing export. */
   readonly kind: 'failed' | 'crashed' | 'missing'
+  /** The broken rule's stable ID, such as `gossip/no-echo`. A finding in plain text has none. */
+  readonly rule?: string | undefined
   /** The title of the violated property. */
   readonly property: string
   readonly expected: string
-  /** The actual behavior, including the node and time. */
+  /** The actual behavior. */
   readonly happened: string
+  /** Facts that don't fit in the headline, as complete sentences. */
+  readonly note?: string | undefined
   /** A likely explanation, which is worded as a guess unless the run proves it. */
   readonly cause?: string | undefined
   /** The chain of events that led to the failure, oldest first. */

@@ -37,6 +37,8 @@ export interface RunRecord {
 export interface Evidence extends RunRecord {
   /** The names that messages use for the first few nodes, such as `Alice`, so that diagrams can use them too. */
   readonly nodeNames?: readonly string[]
+  /** The order of a diagram's columns. Nodes that aren't listed follow, by index. */
+  readonly nodeOrder?: readonly number[]
   sentBy(event: number): readonly SentPacket[]
   reportedBy(event: number): readonly TracedReport[]
 }

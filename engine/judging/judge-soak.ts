@@ -7,6 +7,7 @@ import type { Subject } from './subject/subject.ts'
 import { GrowthMeter } from './soak/growth-meter.ts'
 import { withPhases, type Phase } from './soak/schedule.ts'
 import { inWords, type Soak } from './soak/workloads.ts'
+import { addNote } from './violation.ts'
 
 const soakLimits = { packets: 40_000, events: 80_000 }
 
@@ -98,8 +99,7 @@ async function shrink<E extends Evidence>(original: Finding, soak: Soak<E>, harn
     (text) => text !== undefined,
   )
   return {
-    ...finding,
-    happened: `${asSentence(finding.happened)} ${context}`,
+    ...addNote(finding, context),
     ...(causes.length > 0 && { cause: causes.map(asSentence).join(' ') }),
   }
 }

@@ -4,40 +4,19 @@ import { mean } from '../core/statistics.ts'
 import type { Trace, TracedEvent } from '../core/trace.ts'
 import { stepsTo, type Step } from '../measures/why.ts'
 import type { RunSpec } from '../scenarios/run.ts'
+import { missingExport } from './calls.ts'
 import type { Finding, Measurement, Outcome, SubjectFactory } from './contract.ts'
-import type { Pointers } from './diagram/focus.ts'
+import { labelOf, timerLabel } from './diagram/labels.ts'
 import { defaultLimits, gather, type Evidence, type RunLimits } from './evidence.ts'
-import { asSentence, ms } from './format.ts'
+import { ms } from './format.ts'
 import { likelyCause } from './likely-cause.ts'
 import { nameAddresses } from './name-addresses.ts'
+import type { Property } from './property.ts'
 import { show } from './subject/show.ts'
 import { smallerSpecs } from './shrink.ts'
+import { addNote, toFinding, type Violation } from './violation.ts'
 
-/** The part of a {@link Finding} that a property provides when it's violated. */
-export interface Violation extends Pointers {
-  /** The correct behavior. Values that come from the check's own model belong here. */
-  readonly expected: string
-  /** Only facts from the run. Format the student's values with `show`, so that their types are visible. */
-  readonly happened: string
-  /** A likely explanation. Word it as a guess unless the run proves it, because a check can't see the code. */
-  readonly cause?: string | undefined
-  /**
-   * The event that shows the violation. If something failed to happen, use the last related event rather than the
-   * first. To list the steps yourself, set `why` instead.
-   */
-  readonly at?: number
-  readonly why?: Finding['why']
-}
-
-/** An assertion that must hold in every run of a task. */
-export interface Property<E extends Evidence = Evidence> {
-  readonly title: string
-  check(evidence: E): Violation | undefined
-  /** Points out something odd in the run, which becomes the `cause` of another property's violation that has none. */
-  suspect?(evidence: E): string | undefined
-  /** Measures efficiency, for tasks that grade it. If the property fails, a value over the limit is charted. */
-  measure?(evidence: E): Measurement
-}
+export type { Property, Violation }
 
 /** A test case: a run and the properties that must hold in it. */
 export interface Case<E extends Evidence = Evidence> {
@@ -55,12 +34,14 @@ const staysWithinLimits = ({ packets: maxPackets, events: maxEvents }: RunLimits
   title: `a run takes fewer than ${maxPackets} packets and ${maxEvents} events`,
   check({ run: { session }, sent, trace }) {
     if (sent.length < maxPackets && trace.length < maxEvents) return undefined
-    const [usage, goal] =
-      sent.length < maxPackets
-        ? [`had handled ${trace.length} events`, 'the timers to stop']
-        : [`had sent ${sent.length} packets`, 'the traffic to stop']
+    const isStorm = sent.length >= maxPackets
+    const usage = isStorm ? `had sent ${sent.length} packets` : `had handled ${trace.length} events`
+    const activity = isStorm ? 'traffic' : 'timers'
     return {
-      expected: `${goal} (a correct solution stays under half of the limit)`,
+      rule: 'run/settles',
+      sentence: { should: `The ${activity} should stop`, but: `the nodes ${usage} by ${ms(session.simulation.now)}` },
+      expected: `the ${activity} to stop (a correct solution stays under half of the limit)`,
+      mark: 'still running',
       happened: `the run was stopped at ${ms(session.simulation.now)}, when the nodes ${usage}`,
       at: trace.length,
     }
@@ -125,40 +106,29 @@ export function firstFinding<E extends Evidence>(
   for (const { title, check, measure } of [...properties, withinLimits]) {
     const violation = check(evidence)
     if (violation === undefined) continue
-    const { expected, happened, at, why } = violation
-    const { nodeNames } = evidence
-    const focus = { ...pointersOf(violation, () => measure?.(evidence)), ...(nodeNames && { nodeNames }) }
+    const { nodeNames, nodeOrder, spec } = evidence
+    const measured = violation.measured ?? findExcess(violation, () => measure?.(evidence))
     const cause =
       violation.cause ?? properties.map((each) => each.suspect?.(evidence)).find((text) => text !== undefined)
     // In a run that was cut short, something that "never happened" may still have been on its way.
     const cutShort = title === withinLimits.title ? undefined : withinLimits.check(evidence)
-    const steps = why ?? relevantStepsTo(evidence, at ?? 0)
-    const finding: Finding = {
-      kind: 'failed',
-      property: title,
-      expected,
-      happened: cutShort === undefined ? happened : `${asSentence(happened)} Note that ${cutShort.happened}.`,
-      ...(cause !== undefined && { cause }),
-      why: steps,
-      spec: evidence.spec,
-      ...(at !== undefined && at > 0 && steps.length > 0 && { event: at }),
-      ...(Object.keys(focus).length > 0 && { focus }),
-    }
-    return nameAddresses(finding, evidence)
+    const why = violation.why ?? relevantStepsTo(evidence, violation.at ?? 0)
+    const columns = (nodeNames ?? nodeOrder) && { focus: { nodeNames: nodeNames ?? [], nodeOrder: nodeOrder ?? [] } }
+    const finding = toFinding({ ...violation, cause, why, measured }, { property: title, spec, ...columns })
+    return nameAddresses(addNote(finding, cutShort && `Note that ${cutShort.happened}.`), evidence)
   }
   return undefined
 }
 
 /** A property that measures efficiency gets a chart, unless its violation points at something else. */
-function pointersOf(violation: Violation, measure: () => Measurement | undefined): Pointers {
-  const { packet, report, mark, method, related, measured, sentence } = violation
-  const pointers = { packet, report, mark, method, related, measured, sentence }
-  if (Object.values(pointers).some((each) => each !== undefined)) return pointers
+function findExcess(violation: Violation, measure: () => Measurement | undefined): Measurement | undefined {
+  const { packet, report, mark, related, figure } = violation
+  if ([packet, report, mark, related, figure].some((each) => each !== undefined)) return undefined
   try {
     const cost = measure()
-    return cost !== undefined && cost.value > cost.limit ? { measured: cost } : {}
+    return cost !== undefined && cost.value > cost.limit ? cost : undefined
   } catch {
-    return {} // `measure` may assume that its property holds.
+    return undefined // `measure` may assume that its property holds.
   }
 }
 
@@ -168,8 +138,9 @@ function pointersOf(violation: Violation, measure: () => Measurement | undefined
  */
 function relevantStepsTo({ trace, labNodes }: Evidence, event: number): Step[] {
   const steps = stepsTo(trace, event)
-  const isBuiltInTimer = ({ node, text }: Step): boolean => labNodes?.has(node) === false && text.startsWith('timer "')
-  return steps.filter((step) => step === steps.at(-1) || !isBuiltInTimer(step))
+  const chain = steps.length === 0 ? [] : trace.chain(event).filter(({ kind }) => kind !== 'control')
+  const isBuiltInTimer = ({ node, kind }: TracedEvent): boolean => labNodes?.has(node) === false && kind === 'timer'
+  return steps.filter((_, i) => i === steps.length - 1 || !isBuiltInTimer(chain[i]!))
 }
 
 /** Averages each metric over a task's runs. */
@@ -224,19 +195,21 @@ async function checkCandidate<E extends Evidence>(
 
 function crashFinding(evidence: Evidence, { error, event, node }: NonNullable<Evidence['failure']>): Finding {
   const { trace, spec } = evidence
-  const missing = error.name === 'MissingExport'
+  if (error.name === 'MissingExport') return { ...missingExport(error), spec }
   const handled = event <= trace.length ? trace.event(event) : undefined
   const during = handled === undefined ? 'an event' : describeEvent(handled) + injectionNote(trace, event)
   const cause = likelyCause(error.message, handled?.kind === 'message' ? (handled.subject as Message) : undefined)
+  const but = `it threw ${error.name}: ${error.message}`
   return {
-    kind: missing ? 'missing' : 'crashed',
-    property: missing
-      ? 'the file has the exports that the task requires'
-      : 'handlers never throw, regardless of their input',
-    expected: missing ? 'the export to exist' : `node ${node} to handle ${during}`,
-    happened: missing ? error.message : `it threw ${error.name}: ${error.message}${formatLocation(error.stack)}`,
+    kind: 'crashed',
+    rule: 'code/handler-throws',
+    property: 'handlers never throw, regardless of their input',
+    focus: { sentence: { should: `Node ${node} should handle ${handled ? nameEvent(handled) : 'every event'}`, but } },
+    ...(handled?.kind === 'message' && { note: `The message was ${show(handled.subject)}.` }),
+    expected: `node ${node} to handle ${during}`,
+    happened: but + formatLocation(error.stack),
     ...(cause !== undefined && { cause }),
-    why: missing ? [] : [...lastMessageBeforeTimer(trace, event, node), ...relevantStepsTo(evidence, event)],
+    why: [...lastMessageBeforeTimer(trace, event, node), ...relevantStepsTo(evidence, event)],
     spec,
   }
 }
@@ -250,6 +223,11 @@ function lastMessageBeforeTimer(trace: Trace, event: number, node: number): read
   const received = [...trace.events()].findLast(({ kind, ...each }) => kind === 'message' && each.node === node)
   const isInChain = trace.chain(event).some(({ number }) => number === received?.number)
   return received === undefined || isInChain ? [] : stepsTo(trace, received.number).slice(-1)
+}
+
+function nameEvent({ kind, subject }: TracedEvent): string {
+  if (kind === 'message' || kind === 'command') return `the ${labelOf(subject as Message).label} ${kind}`
+  return `its ${kind === 'timer' ? timerLabel(subject) : kind}`
 }
 
 function describeEvent({ kind, subject }: TracedEvent): string {

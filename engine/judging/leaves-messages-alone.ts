@@ -13,6 +13,12 @@ export function leavesMessagesAlone(instead: string): Property {
       if (change === undefined) return undefined
       const { event, node, difference } = change
       return {
+        rule: 'input/immutable',
+        sentence: {
+          should: `Node ${node} should leave the message that it received unchanged`,
+          but: `it changed message${difference}`,
+        },
+        note: `Other nodes may share that object, so the check expects ${instead}`,
         expected: instead,
         happened:
           `at ${ms(trace.event(event).time)} node ${node} changed the message it received ` +

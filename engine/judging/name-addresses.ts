@@ -3,8 +3,8 @@ import { zeroAddressSeed } from '../core/address.ts'
 import type { NodeLookup } from '../core/substitute.ts'
 import type { Finding } from './contract.ts'
 import type { Evidence } from './evidence.ts'
-import { asSentence } from './format.ts'
 import { show } from './subject/show.ts'
+import { addNote } from './violation.ts'
 
 /** Turns `asker: 3` into `asker: node 3`, because the student's code never saw the number 3. */
 export function nameAddressFields(text: string, { translation }: NodeLookup): string {
@@ -28,10 +28,11 @@ export function nameAddresses(finding: Finding, evidence: Evidence): Finding {
     spec.seed === zeroAddressSeed && nodeOf(0) >= 0
       ? `In this run, node ${nodeOf(0)} has the address 0, which is valid but falsy.`
       : address && `Your code saw node ${node} as the address 0x${address.toString(16)}.`
-  return {
+  const named = {
     ...finding,
     expected: name(finding.expected),
-    happened: fact ? `${asSentence(name(finding.happened))} ${fact}` : name(finding.happened),
+    happened: name(finding.happened),
     why: finding.why.map((step) => ({ ...step, text: name(step.text) })),
   }
+  return addNote(named, fact || undefined)
 }

@@ -7,7 +7,7 @@ import { describe } from '../core/validation.ts'
 import type { PacketPattern } from './diagram/focus.ts'
 import type { Evidence, SentPacket } from './evidence.ts'
 import { ms } from './format.ts'
-import type { Property } from './judge.ts'
+import type { Property } from './property.ts'
 import { show } from './subject/show.ts'
 
 /** The fields of a value that hasn't been validated, such as one that a student's code produced. */
@@ -118,6 +118,9 @@ export function neverReported<E extends Evidence>(
       if (report === undefined) return undefined
       const detail = Object.keys(report.detail).length === 0 ? '' : ` with ${show(report.detail)}`
       return {
+        rule: `never-report/${name}`,
+        sentence: { should: `Node ${report.node} should not report '${name}'`, but: `it did${detail}` },
+        note: `The rule is that ${title}.`,
         expected: `node ${report.node} not to report '${name}'`,
         happened: `at ${ms(report.time)} node ${report.node} reported '${name}'${detail}`,
         at: report.event.number,

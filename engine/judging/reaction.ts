@@ -3,16 +3,16 @@ import { firstDifference, type Data } from '../core/data.ts'
 import type { TracedEvent, TracedReport } from '../core/trace.ts'
 import type { PacketPattern, Pointers } from './diagram/focus.ts'
 import { labelOf, timerLabel } from './diagram/labels.ts'
-import { splitSentence } from './diagram/sentence.ts'
 import type { Evidence, SentPacket } from './evidence.ts'
 import { ms, plural, who } from './format.ts'
-import type { Violation } from './judge.ts'
 import { wrongRejection } from './malformed.ts'
 import { fieldsOf, matchesPacket, wrongField } from './queries.ts'
 import { show } from './subject/show.ts'
+import { addNote, type Violation } from './violation.ts'
 
 /** What a handler must and must not do. Anything that isn't mentioned is allowed. */
-export interface Reaction extends Pick<Violation, 'cause' | 'mark' | 'related'> {
+export interface Reaction
+  extends Pick<Violation, 'rule' | 'note' | 'cause'>, Omit<Pointers, 'packet' | 'report' | 'sentence'> {
   /** A packet to send at least once. */
   readonly sends?: Omit<PacketPattern, 'cause'>
   /** The exact number of packets to send, all of which must match `sends`. Use 0 for silence. */
@@ -37,7 +37,7 @@ interface Output {
   readonly reports: readonly TracedReport[]
 }
 
-interface Deviation extends Pick<Pointers, 'packet' | 'report' | 'mark'> {
+interface Deviation extends Pick<Pointers, 'packet' | 'report' | 'mark' | 'comparison'> {
   readonly should: string
   readonly did: string
 }
@@ -45,32 +45,38 @@ interface Deviation extends Pick<Pointers, 'packet' | 'report' | 'mark'> {
 /** Returns the violation at the event with this number, or undefined if its handler reacted as expected. */
 export function checkEvent(evidence: Evidence, at: number, expectation: Expectation): Violation | undefined {
   if (!expectation) return undefined
-  if ('happened' in expectation) return { ...expectation, at }
+  if ('happened' in expectation)
+    return { ...expectation, at: expectation.rule === undefined ? at : (expectation.at ?? at) }
   const event = evidence.trace.event(at)
   const output = { sent: evidence.sentBy(at), reports: evidence.reportedBy(at) }
   const deviation = expectation.rejects
     ? checkRejection(event, output)
     : (checkReports(expectation, output) ?? checkPackets(expectation, output))
   if (deviation === undefined) return undefined
-  const { did, packet, report } = deviation
-  const { should = deviation.should, mark = deviation.mark, because, cause, related } = expectation
+  const { did, packet, report, comparison } = deviation
+  const { should = deviation.should, mark = deviation.mark, because, note, ...facts } = expectation
   const goal = because === undefined ? should : `${should}, because ${because}`
-  // If the question is whether the input was valid, the sentence has to quote it.
+  // If the question is whether the input was valid, the failure has to quote it.
   const quotesInput = expectation.rejects === true || output.reports.some((each) => each.event === 'malformed')
   const input = quotesInput ? `received ${show(event.subject)}` : describeInput(event)
-  return {
+  const isPlainRejection = expectation.rejects && goal === deviation.should
+  const found = {
+    rule: expectation.rejects && 'input/reject-malformed',
+    comparison,
+    ...facts,
     expected: `node ${event.node} ${goal.startsWith('not ') ? `not to ${goal.slice(4)}` : `to ${goal}`}`,
     happened: `at ${ms(event.time)} node ${event.node} ${input} and ${did}`,
-    sentence: quotesInput
-      ? undefined
-      : { should: `Node ${event.node} should ${splitSentence(goal)[0]}`, but: `it ${did}` },
-    cause,
+    sentence: {
+      should: `Node ${event.node} should ${isPlainRejection ? "report this message as 'malformed' and do nothing else" : goal}`,
+      but: `it ${did}`,
+    },
+    note: quotesInput ? `The message was ${show(event.subject)}.` : undefined,
     at,
     packet,
     report,
     mark,
-    related,
   }
+  return addNote(found, note)
 }
 
 function checkRejection({ subject }: TracedEvent, output: Output): Deviation | undefined {
@@ -100,6 +106,10 @@ function checkReports({ reports: wanted, neverReports }: Reaction, { reports }: 
     should: `call host.report('${name}'${detail === undefined ? '' : `, ${show(detail)}`})${exactly === undefined ? '' : ' exactly once'}`,
     did: made === '' ? 'reported nothing' : named.length > 0 ? made : `${made} instead`,
     report: name,
+    comparison:
+      exactly !== undefined && named.length === 1
+        ? { expected: show(exactly), actual: show(named[0]!.detail) }
+        : undefined,
   }
 }
 
@@ -122,8 +132,10 @@ function checkPackets({ sends, packets, neverSends }: Reaction, { sent, reports 
   const similar = others.find(({ message }) => message.type === fields.type)
   const field = similar && wrongField(similar.message, fields)
   if (similar !== undefined && field !== undefined) {
-    const did = `${describeSend(similar)} with ${field}: ${show(fieldsOf(similar.message)[field])}`
-    return { should, did, packet: similar, mark: `wrong ${field}` }
+    const actual = show(fieldsOf(similar.message)[field])
+    const did = `${describeSend(similar)} with ${field}: ${actual}`
+    const comparison = { name: field, expected: show(fieldsOf(fields)[field]), actual }
+    return { should, did, packet: similar, mark: `wrong ${field}`, comparison }
   }
   if (similar !== undefined) return { should, did: describeSend(similar), packet: similar, mark: 'wrong receiver' }
   if (packets !== undefined && others.length > 0) return { should, did: describeSends(sent), packet: others[0] }

@@ -18,6 +18,11 @@ export const sendsToKnown: Property = {
       if (trace.event(cause).node !== from || topology.neighbors(from).includes(to)) continue
       if ((firstContact.get(`${from}/${to}`) ?? Infinity) <= cause) continue
       return {
+        rule: 'output/known-address',
+        sentence: {
+          should: `Node ${from} should send only to neighbors and to nodes that contacted it`,
+          but: `it sent ${message.type} to ${who(to)}`,
+        },
         expected: `node ${from} to send to an address in host.neighbors or reply to \`from\``,
         happened: `at ${ms(time)} node ${from} sent a ${JSON.stringify(message.type)} message to ${who(to)}, which isn't a neighbor and hasn't contacted it`,
         at: cause,

@@ -2,9 +2,10 @@
 import { address, bytes, flag, oneOf, record, type Fields, type Shape } from '../layers/message-schema.ts'
 import type { Evidence } from './evidence.ts'
 import { ms } from './format.ts'
-import type { Property, Violation } from './judge.ts'
+import type { Property } from './property.ts'
 import { fieldsOf } from './queries.ts'
 import { show } from './subject/show.ts'
+import type { Violation } from './violation.ts'
 
 /** The shapes of a lab's output. Extra fields are always allowed. */
 export interface OutputShapes {
@@ -18,7 +19,15 @@ export interface OutputShapes {
   readonly reports?: { readonly [name: string]: Fields | Shape<unknown> }
 }
 
-type Mismatch = Pick<Violation, 'expected' | 'happened'>
+/** The part of a value that doesn't fit a shape. */
+interface Mismatch extends Pick<Violation, 'expected' | 'happened'> {
+  /** Such as `result[2].id`. */
+  readonly path: string
+  /** Describes the part's shape, as in `a Uint8Array`. */
+  readonly wanted: string
+  /** The part, formatted with `show`. */
+  readonly actual: string
+}
 
 const builtInDescriptions = new Map<Shape<unknown>, string>([
   [address, 'an address (a number)'],
@@ -37,7 +46,9 @@ export function findMismatch(value: unknown, shape: Shape<unknown>, path: string
     const mismatch = findMismatch(part, partShape, path + key)
     if (mismatch !== undefined) return mismatch
   }
-  return { expected: `${path} to be ${describeShape(shape)}`, happened: `${path} is ${show(value)}` }
+  const wanted = describeShape(shape)
+  const actual = show(value)
+  return { path, wanted, actual, expected: `${path} to be ${wanted}`, happened: `${path} is ${actual}` }
 }
 
 function partsOf(
@@ -53,7 +64,7 @@ function partsOf(
 function describeShape(shape: Shape<unknown>): string {
   if (shape.unlessNull !== undefined) return `null or ${describeShape(shape.unlessNull)}`
   if (shape.fields !== undefined) return `an object of the form { ${Object.keys(shape.fields).join(', ')} }`
-  return shape.description ?? builtInDescriptions.get(shape) ?? 'in the format that the README describes'
+  return shape.description ?? builtInDescriptions.get(shape) ?? 'in the format that the task describes'
 }
 
 /**
@@ -74,7 +85,11 @@ export function wellFormed({
       const shape = messageShapes.get(message.type) ?? (rejectsOtherTypes ? knownType : undefined)
       const mismatch = shape && findMismatch(message, shape, 'message')
       if (mismatch && isLabHandler(evidence, from, cause))
-        return { ...violationAt(evidence, cause, `sent ${show(message)}`, mismatch), packet: { to, message } }
+        return {
+          ...violationAt(evidence, cause, `sent ${show(message)}`, mismatch),
+          rule: 'output/message-shape',
+          packet: { to, message },
+        }
     }
     return undefined
   }
@@ -84,7 +99,11 @@ export function wellFormed({
       const shape = reportShapes.get(name)
       const mismatch = shape && findMismatch(detail, shape, 'detail')
       if (mismatch && isLabHandler(evidence, node, cause))
-        return { ...violationAt(evidence, cause, `reported '${name}' with ${show(detail)}`, mismatch), report: name }
+        return {
+          ...violationAt(evidence, cause, `reported '${name}' with ${show(detail)}`, mismatch),
+          rule: 'output/report-shape',
+          report: name,
+        }
     }
     return undefined
   }
@@ -119,8 +138,15 @@ function isLabHandler({ trace, labNodes }: Evidence, node: number, event: number
 }
 
 /** Quotes the incoming message too, because a handler that doesn't validate its input may have copied the bad value. */
-function violationAt({ trace }: Evidence, at: number, action: string, { expected, happened }: Mismatch): Violation {
+function violationAt({ trace }: Evidence, at: number, action: string, mismatch: Mismatch): Violation {
+  const { expected, happened, path, wanted, actual } = mismatch
   const { time, node, kind, subject } = trace.event(at)
   const input = kind === 'message' ? ` It was handling ${show(subject)}.` : ''
-  return { expected, happened: `at ${ms(time)} node ${node} ${action}, where ${happened}.${input}`, at }
+  return {
+    sentence: { should: `\`${path}\` should be ${wanted}`, but: `it's ${actual}` },
+    note: `Node ${node} ${action}.${input}`,
+    expected,
+    happened: `at ${ms(time)} node ${node} ${action}, where ${happened}.${input}`,
+    at,
+  }
 }

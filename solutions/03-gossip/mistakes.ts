@@ -27,13 +27,13 @@ export const mistakes: readonly Mistake[] = [
     name: 'sends-back-to-the-sender',
     changes: [['.filter((peer) => peer !== from)', '']],
     task: 'once',
-    says: /back to node \d+, which had just sent it/,
+    says: /back to node \d+/,
   },
   {
     name: 'ignores-ttl',
     changes: [[push, 'this.#push({ ...rumor, ttl: this.#options.ttl }, from)']],
     task: 'ttl',
-    says: /received rumor m0 with ttl \d+ and sent it to node \d+ with ttl 4/,
+    says: /should forward it with ttl 3\n.*sent it with ttl 4/,
   },
   {
     name: 'module-level-state',
@@ -79,7 +79,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'repair',
-    says: /reported rumor "m\d" as delivered, but had never received a valid copy/,
+    says: /delivered "m\d" without a valid copy/,
   },
   {
     name: 'trusts-its-input',
@@ -91,7 +91,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'never-answers',
     changes: [[answer, '']],
     task: 'repair',
-    says: /node \d+ received a want for rumor m\d from node \d+, but didn't send it/,
+    says: /which asked for it\n.*didn't send it/,
   },
   {
     name: 'one-packet-for-each-name',
@@ -169,7 +169,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'repair',
-    says: /sent rumor \w+ to node \d+ while handling a/,
+    says: /sent \w+ while handling a/,
   },
   {
     name: 'begins-anew-with-each-rumor',
@@ -186,7 +186,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'cost',
-    says: /to send one have message every 1000 ms/,
+    says: /should send one have message every 1000 ms/,
   },
   {
     name: 'counts-hops-for-the-first-rumor-only',
@@ -198,13 +198,13 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'ttl',
-    says: /published rumor m1 and sent it to node \d+ with ttl 5/,
+    says: /should publish m1 .*\n.*sent it with ttl 5/,
   },
   {
     name: 'floods-from-the-second-rumor-on',
     changes: [addField('#pushes = 0'), [sample, `this.#pushes++ === 0 ? ${sample} : others`]],
     task: 'fanout',
-    says: /sent rumor m1 to \d+ neighbors, which is flooding/,
+    says: /sent m1 to \d+ neighbors, which is flooding/,
   },
   {
     name: 'tells-the-same-few-of-everything',
@@ -223,13 +223,13 @@ export const mistakes: readonly Mistake[] = [
       [keep, `${keep}\n    this.#last = rumor.id`],
     ],
     task: 'once',
-    says: /reported rumor m0 as delivered again/,
+    says: /reported m0 as delivered again/,
   },
   {
     name: 'remembers-the-last-forty-rumors',
     changes: [[keep, `${keep}\n    if (this.#rumors.size > 40) this.#rumors.delete([...this.#rumors.keys()][0]!)`]],
     task: 'once',
-    says: /reported rumor m0 as delivered again/,
+    says: /reported m0 as delivered again/,
   },
   {
     name: 'puts-off-the-beat-with-each-rumor',
@@ -247,7 +247,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'silence',
-    says: /received rumor m\d at \d+ ms but never announced it/,
+    says: /should announce m\d.*\n.*no timer fired after that/,
   },
   {
     name: 'knows-the-interval-by-heart',

@@ -2,14 +2,14 @@ import type { Finding } from '../contract.ts'
 import { nameNodes, type NodeLookup } from '../debug/log-lines.ts'
 import type { Replay } from '../debug/replay-failure.ts'
 import type { SubjectOperation } from '../debug/subject-recorder.ts'
-import { capitalize, plural } from '../format.ts'
+import { plural } from '../format.ts'
 import { nameAddressFields } from '../name-addresses.ts'
 import { handlerNames, type SubjectFailure } from '../subject/subject.ts'
 import type { CallsFigure, FailureDiagram } from './failure-diagram.ts'
 import { findFault } from './find-fault.ts'
 import { shortenIds, shortenNonces, truncate } from './labels.ts'
 import { findDefinition, responsibleCode, topFrame, withNote, type SourceFiles } from './responsible-code.ts'
-import { sentenceOf, splitSentence } from './sentence.ts'
+import { writeHeadline } from './headline.ts'
 import { sequenceOf, sequenceOfSteps } from './sequence.ts'
 
 /** What's known about the run behind a finding. */
@@ -24,15 +24,19 @@ export interface FailureContext {
   readonly nodeOf?: NodeLookup | undefined
 }
 
-/** Longer results are easier to compare in the list of calls than in a sentence. */
-const maxCallSentenceLength = 230
-
 export function drawFailure(finding: Finding, context: FailureContext): FailureDiagram {
   const { sources, replay, error, nodeOf = () => -1 } = context
   const drawn = drawMeasurement(finding, replay) ?? (replay && drawRun(finding, replay, sources))
   const thrownAt =
     finding.kind === 'crashed' ? withNote(topFrame(error?.stack, sources), `Threw ${error?.name}`) : undefined
-  const diagram = { ...(drawn ?? drawDirectCheck(finding, context)), ...(thrownAt && { code: thrownAt }) }
+  const base = drawn ?? drawDirectCheck(finding, context)
+  const { figure = base.figure, comparison } = finding.focus ?? {}
+  const diagram = {
+    ...base,
+    figure,
+    comparison: figure?.kind === 'calls' ? undefined : comparison,
+    code: thrownAt ?? base.code,
+  }
   const allText = JSON.stringify(diagram)
   const tidy = (text: string): string => {
     const named = nameNodes(nameAddressFields(text, nodeOf), nodeOf)
@@ -48,7 +52,7 @@ function drawMeasurement(finding: Finding, replay: Replay | undefined): FailureD
   const measured = finding.focus?.measured
   if (measured === undefined || !Number.isFinite(measured.value + measured.limit)) return undefined
   return {
-    ...sentenceOf(finding),
+    ...writeHeadline(finding),
     setting: replay === undefined ? '' : describeNetwork(replay),
     figure: { kind: 'measurement', ...measured, bound: measured.value < measured.limit ? 'min' : 'max' },
   }
@@ -61,10 +65,10 @@ function drawRun(finding: Finding, replay: Replay, sources: SourceFiles): Failur
   const setup = finding.call === undefined ? [] : `This run used ${finding.call}.`
   const cause = [setup, finding.cause ?? []].flat().join(' ')
   const method = finding.focus?.method
-  const decider = method === undefined ? undefined : findDefinition(sources, method, replay.class)
+  const decider = !method ? undefined : findDefinition(sources, method, replay.class)
   const code = withNote(decider, 'The marked step depends on this method') ?? responsibleCode(fault, replay, sources)
   return {
-    ...sentenceOf({ ...finding, cause }, fault.kind === 'unknown' ? undefined : fault.event.time),
+    ...writeHeadline({ ...finding, cause }),
     setting: describeNetwork(replay, figure.nodes.filter(({ node }) => node >= 0).length),
     figure,
     ...(code && { code }),
@@ -78,7 +82,7 @@ function describeNetwork({ evidence }: Replay, shown = Infinity): string {
 
 function drawDirectCheck(finding: Finding, { operation, sources }: FailureContext): FailureDiagram {
   const { kind, why, call, focus } = finding
-  const text = { ...sentenceOf(finding), setting: '' }
+  const text = { ...writeHeadline(finding), setting: '' }
   if (kind === 'missing') return text
   const [, called] = /^(\w+)\(/.exec(call ?? '') ?? []
   const handler = operation?.kind === 'deliver' ? handlerNames[operation.event.kind] : undefined
@@ -90,21 +94,13 @@ function drawDirectCheck(finding: Finding, { operation, sources }: FailureContex
     return { ...text, figure: sequenceOfSteps(finding), ...(code && { code }) }
   }
   if (call === undefined) return text
-  const [[expected], [happened]] = [splitSentence(finding.expected), splitSentence(finding.happened)]
-  const failed = { call, expected, actual: happened.replace(/^it returned /, ''), passed: false }
+  const failed = {
+    call,
+    ...(focus?.comparison ?? { expected: finding.expected, actual: finding.happened }),
+    passed: false,
+  }
   const { position, total, ...known } = focus?.calls ?? { position: 0, total: 0 }
   const figure: CallsFigure = { kind: 'calls', calls: [failed], ...known }
-  const note = happened.startsWith('it ') ? capitalize(happened.slice(3)) : lastCall
-  const code = withNote(definition, truncate(note, 80))
-  const isLong = total > 0 && text.sentence.should.length + text.sentence.but.length > maxCallSentenceLength
-  const sentence = isLong
-    ? { should: `${called}() should return the expected result`, but: 'it returned something else' }
-    : text.sentence
-  return {
-    ...text,
-    sentence,
-    setting: total > 1 ? `on call ${position} of ${total}` : '',
-    figure,
-    ...(code && { code }),
-  }
+  const code = withNote(definition, lastCall)
+  return { ...text, setting: total > 1 ? `on call ${position} of ${total}` : '', figure, ...(code && { code }) }
 }

@@ -1,5 +1,6 @@
 import type { Message } from '../../core/data.ts'
-import type { CallsFigure, FailureDiagram, MeasurementFigure } from './failure-diagram.ts'
+import type { Millis } from '../../core/time.ts'
+import type { CallsFigure, FailureDiagram, MeasurementFigure, StateFigure } from './failure-diagram.ts'
 
 /** Selects packets. An element of `evidence.sent` or of `sent(evidence)` selects itself. */
 export interface PacketPattern {
@@ -10,6 +11,12 @@ export interface PacketPattern {
   readonly cause?: number | undefined
 }
 
+/**
+ * A value to look for in a node's state, under the noun that describes it: `{ piece: 14 }` or `{ rumor: 'm0' }`.
+ * `{ node: 3 }` looks for that node's address.
+ */
+export type Item = { readonly [noun: string]: string | number }
+
 /** What a violation points at in its diagram. Without any of this, the diagram shows the causal chain. */
 export interface Pointers {
   /** A packet or a message type. It's marked as wrong if the handler sent it, and as missing if it didn't. */
@@ -18,18 +25,38 @@ export interface Pointers {
   readonly report?: string | undefined
   /** Replaces the default words on a wrong packet, a wrong report, or the event, as in `sent back`. */
   readonly mark?: string | undefined
-  /** The student's method that made the decision, such as `#pick`, if provided code only carries it out. */
-  readonly method?: string | undefined
-  /** Earlier events that explain the failure. Events whose times the message quotes are included anyway. */
+  /** The timing is wrong. Draws the timer that fired at `at`, or those still pending, and marks the `setTimer` call. */
+  readonly timer?: boolean | undefined
+  /** When a missing packet or report was due, if that's later than the event `at`. */
+  readonly due?: Millis | undefined
+  /**
+   * The student's method that made the decision, such as `#pick` or `TokenBucket.take`, if another one only carries it
+   * out. Use null to mark no line.
+   */
+  readonly method?: string | null | undefined
+  /** Other nodes to draw, most important first. The marked event's node and the packet's receiver are always drawn. */
+  readonly nodes?: readonly number[] | undefined
+  /** A node that was left out, and a few words for it, such as `never dialed`. */
+  readonly neglected?: { readonly node: number; readonly mark: string } | undefined
+  /** Earlier events that explain the failure, most important first. */
   readonly related?: readonly (number | undefined)[] | undefined
+  /** Shows the last change to this item in the node's state before the marked event. */
+  readonly about?: Item | undefined
+  /** The node acts as if it had forgotten this item. If it removed the item from its state, that gets the mark. */
+  readonly forgot?: Item | undefined
+  /** Two values in the same format. Their difference is highlighted. */
+  readonly comparison?: FailureDiagram['comparison'] | undefined
+  /** Replaces the sequence diagram or the table of calls. */
+  readonly figure?: StateFigure | undefined
   /** Charts a value against its limit instead of drawing messages. */
   readonly measured?: Omit<MeasurementFigure, 'kind' | 'bound'> | undefined
-  /** A shorter form of the failure. By default, it's derived from `expected` and `happened`. */
+  /** The headline. Without one, `expected` and `happened` are shown as written. */
   readonly sentence?: FailureDiagram['sentence'] | undefined
 }
 
 /** Everything that a check knows about a failure's diagram. The rest comes from repeating the run. */
 export interface Focus extends Pointers {
   readonly nodeNames?: readonly string[]
+  readonly nodeOrder?: readonly number[]
   readonly calls?: CallsFigure & { readonly position: number; readonly total: number }
 }

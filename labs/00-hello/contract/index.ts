@@ -15,8 +15,8 @@ const answersHello: Property = each(
   (evidence) => received(evidence, undefined, { node: 1 }),
   ({ from, message }) =>
     message.type === 'hello'
-      ? { sends: { to: from, message: { type: 'welcome' } }, packets: 1 }
-      : { packets: 0, because: 'only a hello needs a reply' },
+      ? { rule: 'hello/welcome', sends: { to: from, message: { type: 'welcome' } }, packets: 1 }
+      : { rule: 'hello/only-hello', packets: 0, because: 'only a hello needs a reply' },
 )
 
 export const contract = labContract({

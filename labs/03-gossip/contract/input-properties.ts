@@ -1,6 +1,6 @@
 import type { Message, TracedEvent } from '@peerlab/engine'
 import { isRumor, type Rumor } from '@peerlab/engine/protocols'
-import { each, fieldsOf, ms, received, show } from '@peerlab/engine/judging'
+import { each, fieldsOf, received, show, violation } from '@peerlab/engine/judging'
 import { idsOf, isInjection, type RumorEvidence, type RumorProperty } from './evidence.ts'
 import { deliveredIn } from './properties.ts'
 
@@ -17,13 +17,15 @@ export const acceptsUnusualRumors: RumorProperty = {
     for (const receipt of evidence.receipts) {
       const { event, rumor, isFirst } = receipt
       if (rumor === undefined || !isFirst || deliveredIn(evidence, receipt)) continue
-      return {
-        expected: `node ${event.node} to deliver it, because it's valid and new`,
-        happened: `at ${ms(event.time)} node ${event.node} received ${show(rumor)} but didn't deliver it`,
+      return violation('gossip/accept-valid', {
+        should: `Node ${event.node} should deliver rumor ${show(rumor.id)}, which is valid and new`,
+        but: "it didn't",
+        note: `The message was ${show(rumor)}.`,
         cause: guessCause(rumor, event, evidence),
         at: event.number,
         report: 'delivered',
-      }
+        about: { rumor: rumor.id },
+      })
     }
     return undefined
   },

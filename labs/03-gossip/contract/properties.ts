@@ -3,44 +3,48 @@ import { distancesFrom, explainRumor } from '@peerlab/engine/measures'
 import {
   each,
   fieldsOf,
-  ms,
   names,
   numberParameter,
   plural,
   reported,
   show,
-  type Violation,
+  violation,
+  type ViolationFacts,
 } from '@peerlab/engine/judging'
 import { isInjection, payloadOf, pushesBy, type Receipt, type RumorEvidence, type RumorProperty } from './evidence.ts'
 
 export const reportsOnlyReceived: RumorProperty = each(
   'a node reports a delivery only for a rumor that it has received, with the same payload',
   (evidence: RumorEvidence) => reported(evidence, 'delivered'),
-  ({ node, event, time, detail: { id, payload } }, { receiptsAt, trace }) => {
+  ({ node, event, detail: { id, payload } }, { receiptsAt, trace }) => {
     const copies = (typeof id === 'string' ? receiptsAt(node, id) : []).filter(
       (receipt) => receipt.event.number <= event.number,
     )
     if (copies.some((receipt) => firstDifference(payloadOf(receipt), payload) === undefined)) return undefined
     const { kind, subject, peer, cause } = trace.event(event.number)
     if (kind === 'message' && fieldsOf(subject).ttl === 0 && !isInjection(trace, cause)) {
-      return {
-        expected: `node ${peer} not to forward a rumor whose ttl has run out, because ttl 1 marks the last hop`,
-        happened: `node ${peer} sent rumor ${show(id)} to node ${node} with ttl 0, which is invalid, and node ${node} delivered it`,
+      return violation('gossip/no-ttl-zero', {
+        should: `Node ${peer} should not forward a rumor whose ttl has run out`,
+        but: `it sent ${show(id)} to node ${node} with ttl 0`,
+        note: `A ttl of 1 marks the last hop, and 0 is invalid. Node ${node} delivered the rumor anyway.`,
         packet: { to: node, message: { type: 'rumor', id }, cause },
         mark: 'sent with ttl 0',
-      }
+      })
     }
-    const handled = kind === 'message' ? ` It was handling ${show(subject)}.` : ''
-    const what =
-      copies[0] === undefined
-        ? `but had never received a valid copy.${handled}`
-        : `with the payload ${show(payload)} instead of ${show(payloadOf(copies[0]))}`
-    return {
-      expected:
-        "host.report('delivered', { id, payload }) only for a valid rumor (ttl 1 to 255) that it received, with its original payload",
-      happened: `at ${ms(time)} node ${node} reported rumor ${show(id)} as delivered, ${what}`,
+    if (copies[0] === undefined) {
+      return violation('gossip/deliver-only-received', {
+        should: `Node ${node} should deliver only rumors that it has received`,
+        but: `it delivered ${show(id)} without a valid copy`,
+        note: kind === 'message' ? `It was handling ${show(subject)}.` : undefined,
+        report: 'delivered',
+      })
+    }
+    return violation('gossip/deliver-payload', {
+      should: `Node ${node} should deliver ${copies[0].id} with its original payload`,
+      but: 'it reported a different one',
+      comparison: { name: 'payload', expected: show(payloadOf(copies[0])), actual: show(payload) },
       report: 'delivered',
-    }
+    })
   },
 )
 
@@ -49,6 +53,7 @@ export const deliversFirstCopies: RumorProperty = each(
   ({ receipts }) => receipts,
   ({ id, isFirst }) =>
     isFirst && {
+      rule: 'gossip/deliver-new',
       reports: { name: 'delivered', fields: { id } },
       should: "call host.report('delivered', { id, payload })",
       because: `rumor ${id} is new to it`,
@@ -62,13 +67,13 @@ export const sharesNoState: RumorProperty = {
     if (first === undefined || !deliveredIn(evidence, first)) return undefined
     const ignored = later.find((receipt) => receipt.id === first.id && !deliveredIn(evidence, receipt))
     if (ignored === undefined) return undefined
-    return {
-      expected: `node ${ignored.event.node} to deliver rumor ${ignored.id}, just as node ${first.event.node} did`,
-      happened: `at ${ms(ignored.event.time)} node ${ignored.event.node} received its first copy, but didn't report it as delivered`,
+    return violation('gossip/own-state', {
+      should: `Node ${ignored.event.node} should deliver ${ignored.id}, just as node ${first.event.node} did`,
+      but: "it didn't deliver its first copy",
       cause: 'The seen IDs may be in a module-level or static variable, which all nodes share.',
       at: ignored.event.number,
       report: 'delivered',
-    }
+    })
   },
 }
 
@@ -77,20 +82,22 @@ export const deliversOnce: RumorProperty = {
   check({ trace, receiptsAt }) {
     const delivered = new Set<string>()
     const crashes = [...trace.events()].filter(({ kind }) => kind === 'crash')
-    for (const { node, event, detail, cause, time } of trace.reports) {
+    for (const { node, event, detail, cause } of trace.reports) {
       if (event !== 'delivered') continue
       const { id = '' } = (detail ?? {}) as { readonly id?: string }
       // A crash clears the node's memory, so it may deliver the same rumor again after restarting.
       const incarnation = crashes.filter((crash) => crash.node === node && crash.number < cause).length
       if (delivered.has(`${node}/${incarnation}/${id}`)) {
         const copies = receiptsAt(node, id).filter((receipt) => receipt.event.number <= cause)
-        return {
-          expected: `node ${node} to deliver rumor ${id} once and treat further copies as duplicates`,
-          happened: `at ${ms(time)} node ${node} reported rumor ${id} as delivered again, on copy ${copies.length}`,
+        return violation('gossip/deliver-once', {
+          should: `Node ${node} should deliver rumor ${id} only once`,
+          but: `it reported ${id} as delivered again, on copy ${copies.length}`,
           at: cause,
           report: 'delivered',
           mark: 'delivered again',
-        }
+          related: [copies[0]?.event.number],
+          forgot: { rumor: id },
+        })
       }
       delivered.add(`${node}/${incarnation}/${id}`)
     }
@@ -103,28 +110,26 @@ export const dropsDuplicates: RumorProperty = each(
   ({ receipts }) => receipts,
   ({ id, isFirst }) =>
     !isFirst && {
+      rule: 'gossip/drop-duplicates',
       neverSends: { message: { type: 'rumor', id } },
       should: `drop the copy, because it had already received rumor ${id}`,
       mark: 'duplicate forwarded',
+      forgot: { rumor: id },
     },
 )
 
 export const neverEchoes: RumorProperty = each(
   'a node never sends a rumor back to the neighbor it came from',
   ({ receipts }) => receipts,
-  ({ event: { node, peer, number, time }, id }, evidence) => {
+  ({ event: { node, peer, number }, id }, evidence) => {
     const packet = pushesBy(evidence, number, id).find(({ to }) => to === peer)
     if (packet === undefined) return undefined
-    return {
-      expected: `node ${node} to forward it only to neighbors other than node ${peer}`,
-      happened: `at ${ms(time)} node ${node} sent rumor ${id} back to node ${peer}, which had just sent it`,
-      sentence: {
-        should: `Node ${node} should forward ${id} only to other neighbors`,
-        but: `it sent it back to node ${peer}`,
-      },
+    return violation('gossip/no-echo', {
+      should: `Node ${node} should forward ${id} only to other neighbors`,
+      but: `it sent ${id} back to node ${peer}`,
       packet,
       mark: 'sent back',
-    }
+    })
   },
 )
 
@@ -143,16 +148,14 @@ export function reaches(minShare: number): RumorProperty {
         const missing = up.filter((node) => !spread.has(node, id))
         if (missing.length <= (1 - minShare) * up.length) continue
         const { answer, steps } = explainRumor(trace, simulation.topology, missing[0]!, id)
-        const coverageText = `${up.length - missing.length} of ${up.length} nodes had reported rumor ${id} as delivered`
-        return {
-          expected:
-            minShare === 1
-              ? `all ${up.length} nodes to have rumor ${id}`
-              : `at least ${Math.ceil(minShare * up.length)} nodes to have rumor ${id}`,
-          happened: `at the end (${ms(simulation.lastEventTime)}) ${coverageText}; ${answer}`,
+        const needed = Math.ceil(minShare * up.length)
+        return violation('gossip/reach', {
+          should: `Rumor ${id} should reach ${minShare === 1 ? 'all' : 'at least'} ${needed} nodes`,
+          but: answer,
+          note: `Only ${up.length - missing.length} of ${up.length} nodes reported it as delivered.`,
           why: steps,
           ...whereItStopped(evidence, id, missing),
-        }
+        })
       }
       return undefined
     },
@@ -168,17 +171,22 @@ export const countsHops: RumorProperty = {
       const next = rumor === undefined ? limit : rumor.ttl - 1
       for (const { to, message } of pushesBy(evidence, event.number, id)) {
         if (next > 0 && message.ttl === next) continue
-        const action = rumor === undefined ? `published rumor ${id}` : `received rumor ${id} with ttl ${rumor.ttl}`
-        return {
-          expected:
-            next > 0
-              ? `node ${event.node} to forward it with ttl ${next}`
-              : `node ${event.node} not to forward it, because ttl 1 marks the last hop`,
-          happened: `at ${ms(event.time)} node ${event.node} ${action} and sent it to node ${to} with ttl ${message.ttl}`,
+        const sent = {
+          but: `it sent it with ttl ${message.ttl}`,
           at: event.number,
           packet: { to, message },
           mark: `sent with ttl ${message.ttl}`,
         }
+        const { node } = event
+        if (rumor === undefined)
+          return violation('gossip/initial-ttl', {
+            should: `Node ${node} should publish ${id} with ttl ${next} (options.ttl)`,
+            ...sent,
+          })
+        const receipt = `Node ${node} received ${id} with ttl ${rumor.ttl}`
+        return next > 0
+          ? violation('gossip/decrement-ttl', { should: `${receipt} and should forward it with ttl ${next}`, ...sent })
+          : violation('gossip/last-hop', { should: `${receipt} and should not forward it`, ...sent })
       }
     }
     return undefined
@@ -191,19 +199,20 @@ export const reachesWithinTtl: RumorProperty = {
   check(evidence) {
     const { run, trace, spread } = evidence
     const limit = run.parameters['ttl'] as number
-    const { topology, lastEventTime } = run.session.simulation
+    const { topology } = run.session.simulation
     for (const { id, origin } of spread.rumors.values()) {
       const distances = distancesFrom(topology, origin)
       const wrong = distances.findIndex((distance, node) => spread.has(node, id) !== distance <= limit)
       if (wrong < 0) continue
       const { answer, steps } = explainRumor(trace, topology, wrong, id)
-      const should = distances[wrong]! <= limit ? 'receive' : 'not receive'
-      return {
-        expected: `node ${wrong}, ${plural(distances[wrong]!, 'hop')} from the publisher, to ${should} rumor ${id} with ttl ${limit}`,
-        happened: `at the end (${ms(lastEventTime)}) ${answer}`,
+      const isInRange = distances[wrong]! <= limit
+      return violation('gossip/ttl-range', {
+        should: `With ttl ${limit}, ${id} should ${isInRange ? 'reach' : 'not reach'} node ${wrong}, ${plural(distances[wrong]!, 'hop')} away`,
+        but: answer,
         why: steps,
-        ...(should === 'receive' && whereItStopped(evidence, id, [wrong])),
-      }
+        nodes: [wrong],
+        ...(isInRange && whereItStopped(evidence, id, [wrong])),
+      })
     }
     return undefined
   },
@@ -216,20 +225,36 @@ export const respectsFanout: RumorProperty = {
     const { topology } = evidence.run.session.simulation
     for (const { event, id, rumor, isFirst } of evidence.receipts) {
       if (!isFirst || rumor?.ttl === 1) continue
-      const others = topology.neighbors(event.node).filter((peer) => peer !== event.peer).length
-      const wanted = Math.min(fanout, others)
+      const others = topology.neighbors(event.node).filter((peer) => peer !== event.peer)
+      const wanted = Math.min(fanout, others.length)
       const pushes = pushesBy(evidence, event.number, id)
       const recipients = new Set(pushes.map(({ to }) => to))
       if (pushes.length === wanted && recipients.size === wanted) continue
-      const flood = pushes.length > wanted && recipients.size === others ? ', which is flooding' : ''
-      const repeated = recipients.size < pushes.length ? ` in ${pushes.length} packets` : ''
-      return {
-        expected: `node ${event.node} to send it to ${wanted} of its ${others} other neighbors (fanout is ${fanout})`,
-        happened: `at ${ms(event.time)} node ${event.node} sent rumor ${id} to ${plural(recipients.size, 'neighbor')}${repeated}${flood}`,
-        at: event.number,
-        packet: { message: { type: 'rumor', id } },
-        mark: `to ${recipients.size} instead of ${wanted}`,
+      const skipped = recipients.size < wanted ? others.find((peer) => !recipients.has(peer)) : undefined
+      const repeated = pushes.find(({ to }, i) => pushes.findIndex((other) => other.to === to) < i)
+      if (repeated !== undefined) {
+        return violation('gossip/distinct-neighbors', {
+          should: `Node ${event.node} should send ${id} to ${plural(wanted, 'different neighbor')}`,
+          but: `it picked node ${repeated.to} more than once`,
+          at: event.number,
+          packet: repeated,
+          mark: 'picked again',
+          neglected: skipped === undefined ? undefined : { node: skipped, mark: 'skipped' },
+        })
       }
+      const flood = pushes.length > wanted && recipients.size === others.length ? ', which is flooding' : ''
+      return violation('gossip/fanout', {
+        should: `Node ${event.node} should send ${id} to ${plural(wanted, 'neighbor')}`,
+        but: `it sent ${id} to ${plural(recipients.size, 'neighbor')}${flood}`,
+        note: `options.fanout is ${fanout}, and the node has ${plural(others.length, 'neighbor')}${rumor ? ' besides the sender' : ''}.`,
+        cause:
+          rumor && recipients.size > 0 && recipients.size === wanted - 1
+            ? 'Do you leave out the sender before you sample, or only after?'
+            : undefined,
+        at: event.number,
+        packet: { to: skipped, message: { type: 'rumor', id } },
+        mark: `to ${recipients.size} instead of ${wanted}`,
+      })
     }
     return undefined
   },
@@ -250,14 +275,14 @@ export const choosesRandomPeers: RumorProperty = {
     // With random selection, the chance that five nodes all pick the first neighbors in their lists is at most one in
     // three million.
     if (first === undefined || choices.length < 5 || choices.some(({ isFixed }) => !isFixed)) return undefined
-    return {
-      expected:
-        "a random sample, so that neighbors at the end of the list aren't starved: host.random.sample(others, options.fanout)",
-      happened: `each of ${choices.length} nodes sent only to the first ${fanout} of host.neighbors, not counting the sender`,
+    return violation('gossip/random-neighbors', {
+      should: 'Nodes should pick recipients at random',
+      but: `each of ${choices.length} nodes sent only to the first ${fanout} of host.neighbors`,
+      note: 'That starves the end of the list. Use host.random.sample(others, options.fanout).',
       at: first.event.number,
       packet: 'rumor',
       mark: 'not random',
-    }
+    })
   },
 }
 
@@ -278,26 +303,36 @@ export const resamplesPerRumor: RumorProperty = {
       return undefined
     const [nodePushes] = forwarders
     const { event } = nodePushes!.at(-1)!
-    return {
-      expected: `node ${event.node} to choose ${fanout} new random neighbors for each rumor`,
-      happened:
-        `node ${event.node} sent all ${nodePushes!.length} rumors to only ` +
-        `${countRecipients(nodePushes!)} different neighbors, and the other nodes did likewise`,
+    return violation('gossip/resample', {
+      should: `Node ${event.node} should pick new neighbors for each rumor`,
+      but: `it sent all ${nodePushes!.length} rumors to only ${countRecipients(nodePushes!)} different neighbors`,
+      note: 'The other nodes did likewise.',
       at: event.number,
       packet: 'rumor',
       mark: 'same neighbors',
-    }
+    })
   },
 }
 
 /** Points at the step that should have brought a rumor to one of the nodes that never delivered it. */
-function whereItStopped(evidence: RumorEvidence, id: string, missing: readonly number[]): Partial<Violation> {
+function whereItStopped(evidence: RumorEvidence, id: string, missing: readonly number[]): Partial<ViolationFacts> {
   const { receipts, trace, run } = evidence
   const copies = receipts.filter((receipt) => receipt.id === id && receipt.isFirst)
   const ignored = copies.find(({ event }) => missing.includes(event.node))
-  if (ignored !== undefined) return { at: ignored.event.number, report: 'delivered' }
+  if (ignored !== undefined)
+    return {
+      but: `node ${ignored.event.node} received it and didn't deliver it`,
+      at: ignored.event.number,
+      report: 'delivered',
+    }
   const lost = trace.drops.findLast(({ to, message }) => missing.includes(to) && fieldsOf(message).id === id)
-  if (lost !== undefined) return { packet: lost, mark: 'lost, never repaired' }
+  if (lost !== undefined)
+    return {
+      but: `the copy for node ${lost.to} was lost and never repaired`,
+      packet: lost,
+      mark: 'never repaired',
+      method: null,
+    }
   const { topology } = run.session.simulation
   for (const { event } of copies) {
     const to = missing.find((node) => topology.neighbors(event.node).includes(node))
@@ -306,7 +341,7 @@ function whereItStopped(evidence: RumorEvidence, id: string, missing: readonly n
     const did = receivers.length === 0 ? "didn't forward it" : `sent it only to ${names(receivers)}`
     return {
       packet: { to, message: { type: 'rumor', id }, cause: event.number },
-      sentence: { should: `Rumor ${id} should reach node ${to}`, but: `its neighbor, node ${event.node}, ${did}` },
+      but: `node ${to}'s neighbor, node ${event.node}, ${did}`,
     }
   }
   return {}

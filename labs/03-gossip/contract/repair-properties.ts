@@ -1,6 +1,6 @@
 import { firstDifference, groupBy, type TracedEvent } from '@peerlab/engine'
 import type { Rumor } from '@peerlab/engine/protocols'
-import { ms, plural, received, show, type SentPacket, type Violation } from '@peerlab/engine/judging'
+import { ms, plural, received, show, violation, type SentPacket, type Violation } from '@peerlab/engine/judging'
 import { idsOf, payloadOf, pushesBy, type RumorEvidence, type RumorProperty } from './evidence.ts'
 
 export const repairDisabledAtZero: RumorProperty = {
@@ -8,12 +8,13 @@ export const repairDisabledAtZero: RumorProperty = {
   check({ sent, run }) {
     const first = run.parameters['repairRounds'] === 0 ? sent.find(({ message }) => message.type === 'have') : undefined
     if (first === undefined) return undefined
-    return {
-      expected: 'no have messages, because options.repairInterval is 0',
-      happened: `at ${ms(first.time)} node ${first.from} sent a have message to node ${first.to}`,
+    return violation('gossip/repair-off', {
+      should: `Node ${first.from} should send no have messages, because options.repairInterval is 0`,
+      but: `it sent one to node ${first.to}`,
       at: first.cause,
       packet: first,
-    }
+      timer: true,
+    })
   },
 }
 
@@ -33,13 +34,14 @@ export function fallsSilent(grace: (evidence: RumorEvidence) => number): RumorPr
       const limit = last + grace(evidence)
       const late = sent.findLast(({ time }) => time > limit)
       if (late === undefined) return undefined
-      return {
-        expected: `no packets after ${ms(limit)}, because each ID is announced for only ${Number(run.parameters['repairRounds'])} rounds`,
-        happened: `at ${ms(late.time)} node ${late.from} was still sending ${late.message.type} to node ${late.to}`,
+      return violation('gossip/go-idle', {
+        should: `The network should be idle after ${ms(limit)}`,
+        but: `node ${late.from} was still sending ${late.message.type} at ${ms(late.time)}`,
+        note: `Each ID is announced for only ${Number(run.parameters['repairRounds'])} rounds. The last message was ${show(late.message)}.`,
         at: late.cause,
         packet: late,
         mark: 'still sending',
-      }
+      })
     },
   }
 }
@@ -50,15 +52,14 @@ export const announcesIds: RumorProperty = {
     if (sent.some(({ message }) => message.type === 'have')) return undefined
     const timer = [...trace.events()].findLast(({ kind }) => kind === 'timer')
     const missing = [...spread.rumors.values()].flatMap(({ times }) => [...times]).filter(Number.isNaN).length
-    return {
-      expected: "each node to send one { type: 'have', ids } per repair round",
-      happened:
-        `no node had sent a have message by ${ms(run.session.simulation.lastEventTime)}` +
-        `${missing === 0 ? '' : ` (${plural(missing, 'delivery', 'deliveries')} missed)`}`,
-      at: (timer ?? receipts[0]?.event)?.number ?? 0,
+    return violation('gossip/announce', {
+      should: 'Nodes should announce their rumor IDs in each repair round',
+      but: `no node had sent a have message by ${ms(run.session.simulation.lastEventTime)}`,
+      note: missing === 0 ? undefined : `The nodes missed ${plural(missing, 'delivery', 'deliveries')}.`,
+      at: (timer ?? receipts[0]?.event)?.number,
       packet: timer && 'have',
       mark: 'no timer follows',
-    }
+    })
   },
 }
 
@@ -72,31 +73,43 @@ export const announcesForRepairRounds: RumorProperty = {
     for (const [first, ...more] of announcements.values()) {
       const { from, id, cause, time } = first!
       const rounds = new Set([first!, ...more].map((packet) => packet.cause)).size
-      const hasIt = receiptsAt(from, id).some(({ event }) => event.number <= cause)
+      if (!receiptsAt(from, id).some(({ event }) => event.number <= cause)) {
+        return violation('gossip/announce-only-received', {
+          should: `Node ${from} should announce only rumors that it has received`,
+          but: `it announced the ID ${show(id)}`,
+          at: cause,
+          packet: 'have',
+          about: { ID: id },
+        })
+      }
+      const last = more.at(-1) ?? first!
       // Allow one round more or fewer, since floating-point rounding can move a round across the boundary.
-      if (hasIt && Math.abs(rounds - repairRounds!) <= 1) continue
-      return {
-        expected: `node ${from} to announce each ID for ${repairRounds} rounds (options.repairRounds), ${period} ms apart`,
-        happened: hasIt
-          ? `node ${from} announced rumor ${id} for ${plural(rounds, 'round')}, from ${ms(time)} to ${ms((more.at(-1) ?? first!).time)}`
-          : `at ${ms(time)} node ${from} announced the ID ${show(id)}, but had received no such rumor`,
-        at: (more.at(-1) ?? first!).cause,
+      if (Math.abs(rounds - repairRounds!) <= 1) continue
+      return violation('gossip/repair-rounds', {
+        should: `Node ${from} should announce each ID for ${repairRounds} rounds (options.repairRounds)`,
+        but: `it announced rumor ${id} for ${plural(rounds, 'round')}`,
+        note: `They ran from ${ms(time)} to ${ms(last.time)}, and should be ${period} ms apart.`,
+        at: last.cause,
         packet: 'have',
         mark: `round ${rounds}`,
-      }
+        related: [cause],
+        about: { rumor: id },
+      })
     }
     if (unannounced === undefined) return undefined
     const { node, time, number } = unannounced.event
     const nextRound = [...trace.events()].find(
       (event) => event.node === node && event.kind === 'timer' && event.number > number,
     )
-    return {
-      expected: `node ${node} to announce the ID for ${repairRounds} rounds (options.repairRounds), as every node with the rumor must`,
-      happened: `node ${node} received rumor ${unannounced.id} at ${ms(time)} but never announced it`,
+    return violation('gossip/announce-every-rumor', {
+      should: `Node ${node} should announce ${unannounced.id}, which it received at ${ms(time)}`,
+      but: nextRound ? 'its next round left it out' : 'no timer fired after that',
       at: nextRound?.number ?? number,
       packet: nextRound && 'have',
       mark: nextRound ? `omits ${unannounced.id}` : 'no timer follows',
-    }
+      related: [number],
+      timer: nextRound === undefined,
+    })
   },
 }
 
@@ -116,14 +129,16 @@ export const announcesInNextRound: RumorProperty = {
     for (const { event, id, isFirst } of receipts) {
       const first = isFirst ? announcements.get(`${event.node}/${id}`)?.[0] : undefined
       if (first === undefined || first.time <= event.time + period + 0.01) continue
-      return {
-        expected: `node ${event.node} to announce the ID within ${period} ms (options.repairInterval)`,
-        happened: `node ${event.node} received rumor ${id} at ${ms(event.time)} but didn't announce it until ${ms(first.time)}`,
+      return violation('gossip/next-round', {
+        should: `Node ${event.node} should announce ${id} within ${period} ms (options.repairInterval)`,
+        but: `it took ${ms(first.time - event.time)}`,
         cause: 'Does each new rumor restart the timer, or is the delay too long?',
         at: first.cause,
         packet: 'have',
         mark: 'too late',
-      }
+        related: [event.number],
+        timer: true,
+      })
     }
     return undefined
   },
@@ -139,13 +154,14 @@ export const announcesOncePerRound: RumorProperty = {
       // Allow one packet per interval, plus the first packet, plus one more in case a new rumor restarted the timer.
       const maxHaves = (last.time - first.time) / period + 2
       if (nodeHaves.length <= maxHaves + 0.01) continue
-      return {
-        expected: `node ${node} to send one have message every ${period} ms (options.repairInterval)`,
-        happened: `node ${node} sent ${nodeHaves.length} of them between ${ms(first.time)} and ${ms(last.time)}`,
+      return violation('gossip/one-have-per-round', {
+        should: `Node ${node} should send one have message every ${period} ms (options.repairInterval)`,
+        but: `it sent ${nodeHaves.length} in ${ms(last.time - first.time)}`,
         at: last.cause,
         packet: last,
         mark: 'too often',
-      }
+        timer: nodeHaves.at(-2)!.cause !== last.cause,
+      })
     }
     return undefined
   },
@@ -169,13 +185,14 @@ export const announcesToRandomPeers: RumorProperty = {
       announcers.length > 2 && announcers.every(([, nodeHaves]) => nodeHaves.every(({ to }) => to === nodeHaves[0]!.to))
     if (!isStuck) return undefined
     const [node, nodeHaves] = announcers[0]!
-    return {
-      expected: 'host.random.pick(host.neighbors) in every round, so that every neighbor has a chance to see the IDs',
-      happened: `node ${node} sent all ${nodeHaves.length} have messages to node ${nodeHaves[0]!.to}, and the other nodes did likewise`,
+    return violation('gossip/random-announcement', {
+      should: `Node ${node} should pick a random neighbor in every round`,
+      but: `it sent all ${nodeHaves.length} have messages to node ${nodeHaves[0]!.to}`,
+      note: 'The other nodes did likewise. Use host.random.pick(host.neighbors).',
       at: nodeHaves.at(-1)!.cause,
       packet: 'have',
       mark: 'same neighbor',
-    }
+    })
   },
 }
 
@@ -184,29 +201,31 @@ export const requestsMissingRumors: RumorProperty = {
   title: 'a node requests an announced rumor if and only if it is missing',
   check({ trace, sent, receiptsAt }) {
     const wants = sent.filter(({ message }) => message.type === 'want')
-    for (const { time, from, to, message, cause } of wants) {
+    for (const { from, to, message, cause } of wants) {
       const ids = idsOf(message)
       const known = ids.find((id) => receiptsAt(from, id).some(({ event }) => event.number <= cause))
       if (ids.length > 0 && known === undefined) continue
-      return {
-        expected: `node ${from} to request only missing rumors, and to send nothing if it has them all`,
-        happened:
-          `at ${ms(time)} node ${from} sent node ${to} a want ` +
-          `${known === undefined ? 'with no IDs' : `for rumor ${known}, which it had already received`}`,
+      return violation('gossip/want-only-missing', {
+        should: `Node ${from} should request only missing rumors`,
+        but: `it sent node ${to} a want ${known === undefined ? 'with no IDs' : `for rumor ${known}, which it had already received`}`,
         at: cause,
         packet: { to, message },
-      }
+        mark: 'not needed',
+        forgot: known === undefined ? undefined : { rumor: known },
+      })
     }
     const wanted = new Set(wants.flatMap(({ from, message }) => idsOf(message).map((id) => `${from}/${id}`)))
-    for (const { node, from: peer, event, time, message } of received({ trace }, 'have')) {
+    for (const { node, from: peer, event, message } of received({ trace }, 'have')) {
       const missed = idsOf(message).find((id) => receiptsAt(node, id).length === 0 && !wanted.has(`${node}/${id}`))
       if (missed === undefined) continue
-      return {
-        expected: `node ${node} to send { type: 'want', ids: ['${missed}'] } to node ${peer}`,
-        happened: `at ${ms(time)} node ${node} received a have for rumor ${missed} from node ${peer}, but never requested or received the rumor`,
+      return violation('gossip/want-missing', {
+        should: `Node ${node} should request ${missed}, which it lacks and node ${peer} announced`,
+        but: 'it never did',
         at: event.number,
         packet: { to: peer, message: 'want' },
-      }
+        mark: `omits ${missed}`,
+        about: { rumor: missed },
+      })
     }
     return undefined
   },
@@ -219,17 +238,10 @@ export const requestsMissingRumors: RumorProperty = {
 export const servesRequestedRumors: RumorProperty = {
   title: 'a node responds to want with exactly the requested rumors, each with ttl 1',
   check(evidence) {
-    for (const { node, from: peer, event, time, message } of received(evidence, 'want')) {
+    for (const { node, from: peer, event, message } of received(evidence, 'want')) {
       for (const id of idsOf(message)) {
         const problem = responseProblem(evidence, { node, peer, number: event.number, id })
-        if (problem === undefined) continue
-        return {
-          expected: `node ${node} to send its first copy of rumor ${id} to node ${peer}, with ttl 1`,
-          happened: `at ${ms(time)} node ${node} received a want for rumor ${id} from node ${peer}, but ${problem.happened}`,
-          cause: problem.cause,
-          at: event.number,
-          packet: { to: peer, message: { type: 'rumor', id } },
-        }
+        if (problem !== undefined) return problem
       }
     }
     return findUnsolicitedRumor(evidence)
@@ -239,20 +251,38 @@ export const servesRequestedRumors: RumorProperty = {
 function responseProblem(
   evidence: RumorEvidence,
   { node, peer, number, id }: Pick<TracedEvent, 'node' | 'peer' | 'number'> & { readonly id: string },
-): Pick<Violation, 'happened' | 'cause'> | undefined {
+): Violation | undefined {
   const [first] = evidence.receiptsAt(node, id).filter(({ event }) => event.number < number)
   if (first === undefined) return undefined
   const answer = pushesBy(evidence, number, id).find(({ to }) => to === peer)
-  if (answer === undefined) return { happened: "didn't send it to that node" }
+  const response = { at: number, packet: { to: peer, message: { type: 'rumor', id } } }
+  if (answer === undefined) {
+    return violation('gossip/answer-want', {
+      should: `Node ${node} should send ${id} to node ${peer}, which asked for it`,
+      but: "it didn't send it to that node",
+      ...response,
+      related: [first.event.number],
+      forgot: { rumor: id },
+    })
+  }
   const { ttl, payload } = answer.message
-  if (ttl !== 1) return { happened: `sent it with ttl ${ttl}` }
-  const difference = firstDifference(payloadOf(first), payload, 'payload')
-  return difference === undefined
-    ? undefined
-    : {
-        happened: `sent a different payload (${difference})`,
-        cause: 'Do you store the wrong value, or let a duplicate replace the stored rumor?',
-      }
+  if (ttl !== 1) {
+    return violation('gossip/answer-ttl', {
+      should: `Node ${node} should answer the want for ${id} with ttl 1`,
+      but: `it sent it with ttl ${ttl}`,
+      ...response,
+      mark: `sent with ttl ${ttl}`,
+    })
+  }
+  if (firstDifference(payloadOf(first), payload) === undefined) return undefined
+  return violation('gossip/answer-payload', {
+    should: `Node ${node} should answer with its first copy of ${id}`,
+    but: 'it sent a different payload',
+    cause: 'Do you store the wrong value, or let a duplicate replace the stored rumor?',
+    comparison: { name: 'payload', expected: show(payloadOf(first)), actual: show(payload) },
+    ...response,
+    about: { rumor: id },
+  })
 }
 
 /**
@@ -260,20 +290,18 @@ function responseProblem(
  * to `want`.
  */
 function findUnsolicitedRumor({ trace, sent }: RumorEvidence): Violation | undefined {
-  for (const { time, from, to, message, cause } of sent) {
+  for (const { from, to, message, cause } of sent) {
     const { kind, subject } = trace.event(cause)
     const isRepairEvent =
       kind === 'timer' || (kind === 'message' && (subject as { readonly type: string }).type === 'have')
     if (message.type !== 'rumor' || !isRepairEvent) continue
-    return {
-      expected: `node ${from} to announce only IDs, and to send a rumor only in response to want`,
-      happened:
-        `at ${ms(time)} node ${from} sent rumor ${String((message as Partial<Rumor>).id)} ` +
-        `to node ${to} while handling ${kind === 'timer' ? 'a timer' : 'a have message'}`,
+    return violation('gossip/only-on-request', {
+      should: `During repair, node ${from} should send a rumor only on request`,
+      but: `it sent ${String((message as Partial<Rumor>).id)} while handling ${kind === 'timer' ? 'a timer' : 'a have message'}`,
       at: cause,
       packet: { to, message },
       mark: 'not requested',
-    }
+    })
   }
   return undefined
 }
@@ -282,18 +310,17 @@ function findUnsolicitedRumor({ trace, sent }: RumorEvidence): Violation | undef
 export function costsAtMost(maxPackets: number): RumorProperty {
   return {
     title: `a delivery costs at most ${maxPackets} packets`,
-    check({ run, spread, sent }) {
+    check({ spread, sent }) {
       const cost = sent.length / Math.max(spread.deliveries, 1)
       if (cost <= maxPackets) return undefined
       const counts = new Map<string, number>()
       for (const { message } of sent) counts.set(message.type, (counts.get(message.type) ?? 0) + 1)
       const parts = [...counts].map(([type, count]) => `${count} ${type}`).join(', ')
-      return {
-        expected: `at most ${maxPackets} packets per delivery (the theoretical minimum is 1)`,
-        happened:
-          `by ${ms(run.session.simulation.lastEventTime)}, ${spread.deliveries} deliveries took ${sent.length} packets ` +
-          `(${parts}): ${cost.toFixed(2)} each`,
-      }
+      return violation('gossip/cost', {
+        should: `A delivery should cost at most ${maxPackets} packets`,
+        but: `it cost ${cost.toFixed(2)}`,
+        note: `${spread.deliveries} deliveries took ${sent.length} packets (${parts}).`,
+      })
     },
     measure: ({ spread, sent }) => ({
       name: 'Packets per delivery',

@@ -1,6 +1,13 @@
 import { basename } from 'node:path'
 import { compileFunction } from 'node:vm'
-import { judgeTask, LocalSubject, publicDraw, TaskRecorder, type Finding, type SourceFiles } from '@peerlab/engine/judging'
+import {
+  judgeTask,
+  LocalSubject,
+  publicDraw,
+  TaskRecorder,
+  type Finding,
+  type SourceFiles,
+} from '@peerlab/engine/judging'
 import { contractOf } from '../../../cli/grading/lab/contract-of.ts'
 import { compile } from '../../../ui/labs/code/compile.ts'
 import { libraries } from '../../../ui/labs/code/libraries.ts'
@@ -26,7 +33,8 @@ function evaluate(scripts: SourceFiles): Exports {
   const load = (filename: string): Exports => {
     const exports = {}
     loaded.set(filename, exports)
-    compileFunction(scripts[filename]!, ['exports', 'require'], { filename })(exports, require)
+    const run = compileFunction(scripts[filename]!, ['exports', 'require'], { filename })
+    run.call(undefined, exports, require)
     return exports
   }
   return load(Object.keys(scripts)[0]!)

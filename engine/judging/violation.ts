@@ -1,0 +1,81 @@
+/** How a check describes a broken rule. */
+import type { Finding } from './contract.ts'
+import type { Pointers } from './diagram/focus.ts'
+import { asSentence } from './format.ts'
+
+/** The part of a {@link Finding} that a check provides. Create one with {@link violation}, or write the text yourself. */
+export interface Violation extends Pointers, Pick<Finding, 'rule' | 'note'> {
+  /** The correct behavior. Values that come from the check's own model belong here. */
+  readonly expected: string
+  /** Only facts from the run. Format the student's values with `show`, so that their types are visible. */
+  readonly happened: string
+  /** A likely explanation. Word it as a guess unless the run proves it, because a check can't see the code. */
+  readonly cause?: string | undefined
+  /**
+   * The event that shows the violation. If something failed to happen, use the last related event rather than the
+   * first. To list the steps yourself, set `why` instead.
+   */
+  readonly at?: number | undefined
+  readonly why?: Finding['why']
+}
+
+/** The headline reads `${should}, but ${but}.`, and has about 20 words. */
+export interface ViolationFacts extends Omit<Violation, 'rule' | 'expected' | 'happened' | 'sentence'> {
+  /** The rule, applied to this run: `Node 1 should forward m0 only to other neighbors`. */
+  readonly should: string
+  /** What the run shows instead: `it sent m0 back to node 0`. */
+  readonly but: string
+}
+
+/**
+ * Describes a broken rule. The text for reports is derived from the headline.
+ *
+ * @param rule An ID such as `gossip/no-echo`, which stays the same when the text is reworded.
+ */
+export function violation(rule: string, { should, but, note, ...facts }: ViolationFacts): Violation {
+  const { comparison } = facts
+  const withValue = (text: string, value = ''): string => (text.includes(value) ? text : `${text} (${value})`)
+  const expected = withValue(should, comparison?.expected)
+  const happened = withValue(but, comparison?.actual)
+  return addNote({ ...facts, rule, sentence: { should, but }, expected, happened }, note)
+}
+
+/** Adds a sentence of further facts to a violation or a finding. */
+export function addNote<T extends Pick<Violation, 'happened' | 'note'>>(failure: T, note: string | undefined): T {
+  if (!note) return failure
+  return {
+    ...failure,
+    happened: `${asSentence(failure.happened)} ${note}`,
+    note: failure.note === undefined ? note : `${asSentence(failure.note)} ${note}`,
+  }
+}
+
+/** Completes a violation, for a check that calls the code itself. By default, `kind` is `failed`. */
+export function toFinding<Context extends Partial<Finding>>(
+  { rule, expected, happened, note, cause, at = 0, why = [], ...pointers }: Violation,
+  context: Context,
+): Omit<Finding, 'property' | 'spec'> & Context {
+  const focus = { ...pickPointers(pointers), ...context.focus }
+  return {
+    kind: 'failed',
+    ...withoutUndefined({ rule, note, cause }),
+    expected,
+    happened,
+    why,
+    ...(at > 0 && why.length > 0 && { event: at }),
+    ...context,
+    ...(Object.keys(focus).length > 0 && { focus }),
+  }
+}
+
+/** A violation may have other fields, and those might not survive being sent to another thread. */
+function pickPointers(pointers: Pointers): Pointers {
+  const { sentence, packet, report, timer, due, mark, method, nodes, neglected, related } = pointers
+  const { about, forgot, comparison, measured, figure } = pointers
+  const inSequence = { packet, report, timer, due, mark, nodes, neglected, related }
+  return withoutUndefined({ sentence, method, about, forgot, comparison, measured, figure, ...inSequence })
+}
+
+function withoutUndefined<T extends object>(fields: T): Partial<T> {
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as Partial<T>
+}
