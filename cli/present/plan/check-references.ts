@@ -1,7 +1,7 @@
 import { replaceSlideReferences } from '../../../course/decks/slide-references.ts'
 import { didYouMean } from '../../shared/suggest.ts'
 import type { Excerpt } from './render-markdown.ts'
-import { errorAt, quote } from './yaml-file.ts'
+import { errorAt, quote } from '../../shared/yaml-file.ts'
 
 /** Speaker notes that are written in a plan or in one of its files. */
 export interface PlanNotes extends Excerpt {

@@ -3,7 +3,7 @@ import type { ModuleStep, SlideOverrides } from '../../../course/decks/workshops
 import { selectSlides, type Selection } from './select-slides.ts'
 import type { OverrideFields } from './slide-overrides.ts'
 import { trimSlides } from './trim-slides.ts'
-import type { YamlValue } from './yaml-file.ts'
+import type { YamlValue } from '../../shared/yaml-file.ts'
 
 export interface WrittenModuleStep extends Selection {
   readonly module: string

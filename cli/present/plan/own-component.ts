@@ -7,7 +7,7 @@ import { findDemoProblem, findViewProblem } from './demo-problems.ts'
 import { isLiteral, itemOffsets, parseLiteral } from './literals.ts'
 import { inlineMath } from '../../../course/decks/markdown-math.ts'
 import { blank, type Excerpt } from './render-markdown.ts'
-import { errorAt, quote } from './yaml-file.ts'
+import { errorAt, quote } from '../../shared/yaml-file.ts'
 
 type Props = { readonly [name: string]: readonly [schema: v.GenericSchema, example: string] }
 

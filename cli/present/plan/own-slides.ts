@@ -8,7 +8,7 @@ import { extractComponent } from './own-component.ts'
 import type { Fail, PlanFiles } from './plan-files.ts'
 import { renderMarkdown } from './render-markdown.ts'
 import { splitSlides, type MarkdownSlide } from './split-slides.ts'
-import { errorAt, parseYaml, quote } from './yaml-file.ts'
+import { errorAt, parseYaml, quote } from '../../shared/yaml-file.ts'
 
 export interface OwnDeck {
   readonly slides: readonly OwnSlide[]

@@ -4,7 +4,7 @@ import { basename, dirname, extname, isAbsolute, join } from 'node:path'
 import { decodeText } from '../../../shared/decode-text.ts'
 import { planFilesPath, type PlanFile } from '../../../stage/protocol/presentation.ts'
 import { didYouMean } from '../../shared/suggest.ts'
-import { quote } from './yaml-file.ts'
+import { quote } from '../../shared/yaml-file.ts'
 
 /** Creates the error for the line that names a file. */
 export type Fail = (problem: string, fix: string) => Error

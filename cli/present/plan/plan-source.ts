@@ -4,7 +4,7 @@ import { slugOf } from '../../../course/decks/slide-ids.ts'
 import { didYouMean } from '../../shared/suggest.ts'
 import { builtInPlans } from './find-plan.ts'
 import { pathFrom, type Fail, type PlanFiles } from './plan-files.ts'
-import { parseYaml, quote, type YamlValue } from './yaml-file.ts'
+import { parseYaml, quote, type YamlValue } from '../../shared/yaml-file.ts'
 
 const planKeys = [
   'title',

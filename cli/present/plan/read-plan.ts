@@ -9,7 +9,7 @@ import { readOwnSlides } from './own-slides.ts'
 import { pathFrom, PlanFiles } from './plan-files.ts'
 import { readPlanSource, type StepFields } from './plan-source.ts'
 import { notesExcerpt, readOverrides, readSlideEntry, type OverrideFields } from './slide-overrides.ts'
-import { quote, type YamlValue } from './yaml-file.ts'
+import { quote, type YamlValue } from '../../shared/yaml-file.ts'
 
 export interface Plan {
   readonly workshop: Workshop

@@ -5,7 +5,7 @@ import { lineAt } from '../../../shared/component-tags.ts'
 import { highlightCode } from './highlight-code.ts'
 import { inlineMath, mathTokens } from '../../../course/decks/markdown-math.ts'
 import { pathFrom, type Fail, type PlanFiles } from './plan-files.ts'
-import { errorAt, quote } from './yaml-file.ts'
+import { errorAt, quote } from '../../shared/yaml-file.ts'
 
 type Token = ReturnType<MarkdownIt['parse']>[number]
 

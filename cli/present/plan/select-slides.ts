@@ -1,7 +1,7 @@
 import { slugOf, type DeckSlide } from '../../../course/decks/slide-ids.ts'
 import { didYouMean } from '../../shared/suggest.ts'
 import { readSlideEntry, type SlideEntry } from './slide-overrides.ts'
-import { quote, type YamlValue } from './yaml-file.ts'
+import { quote, type YamlValue } from '../../shared/yaml-file.ts'
 
 export interface Selection {
   readonly only?: YamlValue | undefined

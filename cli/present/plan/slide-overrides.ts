@@ -2,7 +2,7 @@
 import type { SlideOverrides } from '../../../course/decks/workshops.ts'
 import type { PlanFiles } from './plan-files.ts'
 import { renderMarkdown, type Excerpt } from './render-markdown.ts'
-import { quote, type YamlValue } from './yaml-file.ts'
+import { quote, type YamlValue } from '../../shared/yaml-file.ts'
 
 export type OverrideFields = Partial<Record<'minutes' | 'optional' | 'notes', YamlValue | undefined>>
 

@@ -1,9 +1,9 @@
 import { isMap, isScalar, isSeq, LineCounter, parseAllDocuments, type ParsedNode, type YAMLError } from 'yaml'
-import { safeLine } from '../../../shared/safe-text.ts'
-import { UsageError } from '../../shared/failure.ts'
-import { didYouMean } from '../../shared/suggest.ts'
+import { safeLine } from '../../shared/safe-text.ts'
+import { UsageError } from './failure.ts'
+import { didYouMean } from './suggest.ts'
 
-/** An error in a plan or in one of its files, in the `file:line` form that editors and terminals turn into links. */
+/** An error in a user's file, in the `file:line` form that editors and terminals turn into links. */
 export function errorAt(path: string, line: number, problem: string, fix: string): UsageError {
   return new UsageError(`${path}:${line}: ${problem}`, fix)
 }
@@ -66,10 +66,10 @@ function syntaxError({ path, text, lineAt }: Source, { code, message, pos }: YAM
   if (code === 'DUPLICATE_KEY')
     return fail(
       `The key ${quote(key ?? line)} appears twice.`,
-      'Remove one, or put "- " in front of it to start a new step.',
+      'Remove or rename one. In a list, put "- " in front of it to start a new item.',
     )
   const layoutFix =
-    'Write "key: value" with a space after the colon, align the keys of a step, and close quotes and brackets.'
+    'Write "key: value" with a space after the colon, align keys that belong together, and close quotes and brackets.'
   const isText = key !== undefined && ['title', 'name', 'notes'].includes(key)
   return fail(
     `Invalid YAML near ${quote(line.trim())}: ${message}.`,
@@ -85,11 +85,14 @@ export class YamlValue {
   readonly #node: ParsedNode | null
   readonly #key: string
   readonly line: number
+  /** The line of the value's key, which is above `line` if the value is an indented block. */
+  readonly keyLine: number
 
   constructor(source: Source, node: ParsedNode | null, key: string, offset: number) {
     this.#source = source
     this.#node = node
     this.#key = key
+    this.keyLine = source.lineAt(offset)
     this.line = source.lineAt(isEmpty(node) ? offset : node!.range[0])
   }
 
@@ -123,21 +126,26 @@ export class YamlValue {
 
   /** @param example shows the expected form if the value isn't a mapping */
   fields<Key extends string>(keys: readonly Key[], example: string): Partial<Record<Key, YamlValue>> {
+    const entries = this.entries(example)
+    for (const [name, { keyLine }] of entries) {
+      if (keys.includes(name as Key)) continue
+      const problem = `Unknown key ${quote(name)}.${didYouMean(name, keys)}`
+      throw errorAt(this.#source.path, keyLine, problem, `The keys that you can use here are: ${keys.join(', ')}.`)
+    }
+    return Object.fromEntries(entries) as Partial<Record<Key, YamlValue>>
+  }
+
+  /** Like {@link fields}, but for a mapping whose keys the user chooses. */
+  entries(example: string): (readonly [key: string, value: YamlValue])[] {
     if (!isMap(this.#node))
       throw this.error(
         `Expected keys and values, but found ${this.isEmpty ? 'nothing' : quote(this.written)}.`,
         example,
       )
-    const entries = this.#node.items.map(({ key, value }) => {
+    return this.#node.items.map(({ key, value }) => {
       const name = isScalar(key) ? String(key.value) : ''
-      if (!keys.includes(name as Key)) {
-        const problem = `Unknown key ${quote(name)}.${didYouMean(name, keys)}`
-        const fix = `The keys that you can use here are: ${keys.join(', ')}.`
-        throw errorAt(this.#source.path, this.#source.lineAt(key.range[0]), problem, fix)
-      }
       return [name, new YamlValue(this.#source, value, name, key.range[0])]
     })
-    return Object.fromEntries(entries) as Partial<Record<Key, YamlValue>>
   }
 
   /** Treats a single value as a list of one, and no value as an empty list. */
