@@ -7,7 +7,7 @@ export const strings = {
   test: 'test',
   down: 'down',
   lost: 'lost',
-  receiverDown: 'node is down',
+  receiverDown: 'receiver down',
   pending: (timer: string): string => `${timer} is due`,
   skipped: (count: number, row: number): string => plural(count, row === 0 ? 'earlier event' : 'other event'),
   byLine: (line: number): string => `by line ${line}`,

@@ -17,9 +17,9 @@ import { moreBlocks, paginate } from './more-pages.ts'
 import { onSave } from './on-save.ts'
 import { nextLabLines, resultsScreen } from './results-screen.ts'
 import { headerLine, taskScreen } from './task-screen.ts'
-import { markdownLines, spaced } from './terminal-text.ts'
+import { codeText, markdownLines, spaced, wrap } from './terminal-text.ts'
 import { WatchTerminal } from './watch-terminal.ts'
-import { isFinished, watchView, type WatchView } from './watch-view.ts'
+import { isFinished, readStarter, watchView, type WatchView } from './watch-view.ts'
 
 /** A page leaves room for the header, the keys, and a blank line next to each. */
 const pageMarginRows = 4
@@ -31,6 +31,7 @@ export class LabWatch {
   readonly #openPage: () => Promise<string>
   readonly #terminal: WatchTerminal
   readonly #text: LabText
+  readonly #starter: string | undefined
   readonly #nextLab: Manifest | undefined
   readonly #end = Promise.withResolvers<Manifest | undefined>()
   #run = new AbortController()
@@ -47,6 +48,7 @@ export class LabWatch {
     this.#checker = checker
     this.#openPage = openPage
     this.#text = readLabText(checker.manifest, checker.language)
+    this.#starter = readStarter(checker)
     this.#nextLab = labAfter(checker.manifest, readManifests(), checker.progress)
     this.#terminal = new WatchTerminal(context, {
       onKey: (key) => void this.#onKey(keyAliases.get(key) ?? key).catch(this.#end.reject),
@@ -76,7 +78,7 @@ export class LabWatch {
   }
 
   get #view(): WatchView {
-    const view = watchView(this.#checker, this.#text, this.#furthestTask)
+    const view = watchView(this.#checker, this.#text, this.#furthestTask, this.#starter)
     return this.#notice === undefined ? view : { ...view, notices: [...view.notices, this.#notice] }
   }
 
@@ -235,9 +237,12 @@ export class LabWatch {
   #plainScreen(view: WatchView, keys: readonly string[]): string[] {
     const { out, plain } = this.#context
     const diagram = view.failure?.diagram
+    const kind = diagram?.figure?.kind
     return spaced([
       [drawScreen(screenOf(this.#checker, out), out, plain)],
-      diagram?.figure?.kind === 'sequence' ? figureLines(diagram, out) : [],
+      diagram?.earlier ? wrap(codeText(diagram.earlier.text, out), out.columns) : [],
+      // The report already quotes a call or a measurement.
+      kind === 'calls' || kind === 'measurement' ? [] : figureLines(diagram, out),
       view.place ? codeLines(view.place, out) : [],
       markdownLines(view.text.tasks[view.current]?.text ?? '', out),
       isFinished(view) && keys.length > 0 ? nextLabLines(this.#nextLab, out) : [],

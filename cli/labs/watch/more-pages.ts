@@ -1,7 +1,7 @@
 /** Everything that doesn't fit on the main screen of `lab watch`. */
 import { printable } from '../../grading/printable.ts'
 import type { Output } from '../../shared/output.ts'
-import { codeLines, figureLines, sentenceLines } from './failure-text.ts'
+import { codeLines, explanationLines, figureLines, sentenceLines } from './failure-text.ts'
 import { earlierCodeBlocks } from './hint-text.ts'
 import { metricLines } from './results-screen.ts'
 import { codeText, heightOf, markdownLines, wrap } from './terminal-text.ts'
@@ -67,7 +67,7 @@ function failureBlocks({ manifest, current, failure, place }: WatchView, out: Ou
     ...(message.match(/^(?:dashboard|console) .*(?:\n .*)*/gm) ?? []),
   ]
   return [
-    [...sentenceLines(failure, out), ...(diagram?.note ? wrap(codeText(diagram.note, out), out.columns, '  ') : [])],
+    [...sentenceLines(failure, out), ...explanationLines(diagram, out)],
     figureLines(diagram, out),
     place ? codeLines(place, out, true) : [],
     facts.flatMap((fact) => wrap(printable(fact), out.columns)),

@@ -1,8 +1,8 @@
 /** What `lab watch` shows once every task passes. */
+import { formatNumber } from '../../../course/failures/strings.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
 import type { Output } from '../../shared/output.ts'
 import { goalOf } from '../next-step.ts'
-import { formatNumber } from './failure-text.ts'
 import { comparedMetrics } from './finished.ts'
 import type { KeyAction } from './keys.ts'
 import { clip, headerLine, statusLines } from './task-screen.ts'

@@ -1,5 +1,14 @@
 /** Draws a message sequence diagram in text. */
-import type { DiagramEvent, DiagramMessage, SequenceFigure } from '@peerlab/engine/judging'
+import type { DiagramMessage, SequenceFigure } from '@peerlab/engine/judging'
+import {
+  describeRow,
+  isDown,
+  isReceiverDown,
+  nodeStatus,
+  sequenceRows,
+  type SequenceRow,
+} from '../../../course/failures/sequence-rows.ts'
+import { formatTime, strings } from '../../../course/failures/strings.ts'
 import { printable } from '../../grading/printable.ts'
 import type { Output } from '../../shared/output.ts'
 import { truncate, wrap } from './terminal-text.ts'
@@ -7,6 +16,8 @@ import { truncate, wrap } from './terminal-text.ts'
 interface Row {
   readonly lines: readonly string[]
   readonly isFault?: boolean
+  /** Set if the row shows the earlier change that led to the fault. */
+  readonly isCause?: boolean
   /** Set if the row only counts the events that were left out. */
   readonly isGap?: boolean
 }
@@ -22,33 +33,56 @@ const firstLifeline = 12
  */
 export function sequenceLines(figure: SequenceFigure, out: Output, maxLines = Infinity): string[] {
   const isDrawn = out.isLive && out.columns >= width
-  const heading = isDrawn ? [headingOf(figure, out)] : []
+  const heading = isDrawn ? headingLines(figure, out) : statusSentences(figure, out.columns)
   const rows = isDrawn ? drawnRows(figure, out) : sentenceRows(figure, out.columns)
   const lines = (): string[] => [...heading, ...rows.flatMap((row) => row.lines)]
   while (rows.length > 0 && lines().length > maxLines) {
     // What led to the fault explains more than what followed it.
     const fault = rows.findIndex(({ isFault }) => isFault)
     const gap = rows.findIndex(({ isGap }) => isGap)
+    const oldest = rows.findIndex(({ isCause, isFault }) => !isCause && !isFault)
     if (gap >= 0) rows.splice(gap, 1)
     else if (fault >= 0 && fault <= 2 && fault < rows.length - 1) rows.pop()
-    else rows.shift()
+    else rows.splice(Math.max(0, oldest), 1)
   }
   return rows.length === 0 ? [] : lines()
 }
 
-function columnOf({ nodes }: SequenceFigure, node: number): number {
+function lifelineColumn({ nodes }: SequenceFigure, node: number): number {
   return firstLifeline + nodes.findIndex((each) => each.node === node) * (nodes.length === 3 ? 21 : 28)
 }
 
-function headingOf(figure: SequenceFigure, out: Output): string {
-  let line = ''
-  for (const { node, label, isScripted } of figure.nodes)
-    line = line.padEnd(columnOf(figure, node) - 2) + truncate(isScripted ? `${label} (test)` : label, 20)
-  return out.bold(line)
+function headingLines(figure: SequenceFigure, out: Output): string[] {
+  let names = ''
+  let statuses = ''
+  let statusEnd = 0
+  for (const node of figure.nodes) {
+    const column = lifelineColumn(figure, node.node) - 2
+    names = names.padEnd(column) + truncate(node.isScripted ? `${node.label} (${strings.test})` : node.label, 20)
+    const status = truncate(nodeStatus(figure, node) ?? '', 20)
+    if (status === '') continue
+    statuses += ''.padEnd(column - statusEnd) + (node.neglected ? out.orange(status) : status)
+    statusEnd = column + status.length
+  }
+  return statuses === '' ? [out.bold(names)] : [out.bold(names), statuses]
+}
+
+function statusSentences(figure: SequenceFigure, columns: number): string[] {
+  return figure.nodes.flatMap((node) => {
+    const status = nodeStatus(figure, node)
+    return status === undefined ? [] : wrap(printable(`${node.label}: ${status}.`), columns, '  ')
+  })
 }
 
 function drawnRows(figure: SequenceFigure, out: Output): Row[] {
-  const lifelines = figure.nodes.reduce((line, { node }) => `${line.padEnd(columnOf(figure, node))}│`, '')
+  return sequenceRows(figure).flatMap((event, index) => drawEvent(figure, event, index, out))
+}
+
+function drawEvent(figure: SequenceFigure, event: SequenceRow, index: number, out: Output): Row[] {
+  const lifelines = figure.nodes.reduce(
+    (line, node) => line.padEnd(lifelineColumn(figure, node.node)) + (isDown(node, event.time) ? '┊' : '│'),
+    '',
+  )
   const row = (column: number, text: string, fault?: string, time = ''): Row => {
     const room = out.columns - column - 2
     const mark = fault === undefined ? '' : `✗ ${printable(fault)}`
@@ -64,18 +98,25 @@ function drawnRows(figure: SequenceFigure, out: Output): Row[] {
     })
     return { lines, isFault: fault !== undefined }
   }
-  return figure.events.flatMap((event, index): Row[] => [
-    ...(event.skipped > 0
-      ? [{ lines: [out.dim(`${' '.repeat(firstLifeline)}⋮ ${skippedText(event, index)}`)], isGap: true }]
-      : []),
-    row(columnOf(figure, event.node), `● ${truncate(event.label, 60)}`.trimEnd(), event.fault, formatTime(event.time)),
-    ...figure.messages
-      .filter(({ sentAt }) => sentAt === index)
-      .map((message) => {
-        const [from, to] = [columnOf(figure, message.from), columnOf(figure, message.to)]
-        return row(Math.min(from, to), arrow(message, to - from), message.fault)
-      }),
-  ])
+  const { node, kind, label, change, fault, skipped } = event
+  const time = formatTime(event.time)
+  const sent = figure.messages.filter(({ sentAt }) => sentAt === index)
+  const text = [truncate(label, 60), truncate(change ?? '', 60)].filter(Boolean).join(', ')
+  const symbol = change !== undefined ? '■' : kind === 'pending' || kind === 'deadline' ? '◷' : '●'
+  const gap = { lines: [out.dim(`${' '.repeat(firstLifeline)}⋮ ${strings.skipped(skipped, index)}`)], isGap: true }
+  const own = {
+    ...row(lifelineColumn(figure, node), `${symbol} ${text}`.trimEnd(), fault, time),
+    isCause: change !== undefined,
+  }
+  // An event that has nothing to say shares a line with its first message.
+  const isSilent = text === '' && fault === undefined && sent.length > 0
+  const arrows = sent.map((message, i) => {
+    const from = lifelineColumn(figure, message.from)
+    const to = lifelineColumn(figure, message.to)
+    const fate = isReceiverDown(figure, message) ? ` ${strings.receiverDown}` : ''
+    return row(Math.min(from, to), arrow(message, to - from) + fate, message.fault, isSilent && i === 0 ? time : '')
+  })
+  return [...(skipped > 0 ? [gap] : []), ...(isSilent ? [] : [own]), ...arrows]
 }
 
 /** @param distance The number of columns from the sender to the receiver, which is negative toward the left. */
@@ -91,36 +132,13 @@ function arrow({ label, detail, status, fault }: DiagramMessage, distance: numbe
   return distance > 0 ? `${rightTail}${shaft}${head}${end}` : `${end}${head}${shaft}${leftTail}`
 }
 
-function sentenceRows({ nodes, events, messages }: SequenceFigure, columns: number): Row[] {
-  const name = (node: number): string => nodes.find((each) => each.node === node)!.label
-  const withFault = (text: string, fault?: string): string => (fault === undefined ? text : `${text} (${fault})`)
-  const describeSend = ({ label, to, status, fault }: DiagramMessage): string => {
-    const verb = status === 'missing' ? 'should send' : 'sends'
-    return withFault(`${verb} ${label} to ${name(to)}${status === 'lost' ? ', which is lost' : ''}`, fault)
-  }
-  return events.map((event, index) => {
-    const sent = messages.filter(({ sentAt }) => sentAt === index)
-    const received = messages.filter(({ receivedAt }) => receivedAt === index)
-    const clauses = [
-      ...received.map(({ label, from }) => `receives ${label} from ${name(from)}`),
-      withFault(event.label, event.fault).trim(),
-      ...sent.map(describeSend),
-    ]
-    const after = event.skipped > 0 ? `, after ${skippedText(event, index)}` : ''
-    const sentence = `At ${formatTime(event.time)}${after}, ${name(event.node)}: ${clauses.filter(Boolean).join('; ')}.`
+function sentenceRows(figure: SequenceFigure, columns: number): Row[] {
+  return sequenceRows(figure).map((event, index) => {
+    const sent = figure.messages.filter(({ sentAt }) => sentAt === index)
     return {
-      lines: wrap(printable(sentence), columns, '  '),
+      lines: wrap(printable(describeRow(figure, event, index)), columns, '  '),
       isFault: [event, ...sent].some(({ fault }) => fault !== undefined),
+      isCause: event.change !== undefined,
     }
   })
-}
-
-function skippedText({ skipped }: DiagramEvent, index: number): string {
-  return `${skipped} ${index === 0 ? 'earlier' : 'other'} ${skipped === 1 ? 'event' : 'events'}`
-}
-
-/** A soak test lasts for weeks, which doesn't fit in the margin as milliseconds. */
-function formatTime(ms: number): string {
-  if (ms < 1e6) return `${Math.round(ms)} ms`
-  return ms < 1e8 ? `${Math.round(ms / 1000)} s` : `${Math.round(ms / 3_600_000)} h`
 }

@@ -2,10 +2,14 @@
 import { stripVTControlCharacters } from 'node:util'
 import type { Output } from '../../shared/output.ts'
 import { passesCore } from '../next-step.ts'
-import { codeLines, figureLines, sentenceLines } from './failure-text.ts'
+import { codeLines, explanationLines, figureLines, sentenceLines } from './failure-text.ts'
 import { hintLines } from './hint-text.ts'
-import { codeText, heightOf, markdownLines, spaced, truncate, wrap } from './terminal-text.ts'
+import { heightOf, markdownLines, spaced, truncate, wrap } from './terminal-text.ts'
 import type { WatchView } from './watch-view.ts'
+
+/** Arranges the screen around the lines of a figure. */
+type Layout = (drawn: string[]) => string[]
+type Choice = readonly [minFigureLines: number, layout: Layout]
 
 /** A diagram needs about this many lines to show a cause and its effect, so we give up blank lines before these. */
 const usefulFigureLines = 5
@@ -26,7 +30,6 @@ export function taskScreen(view: WatchView, keys: readonly string[], hint: numbe
       ? markdownLines(`To pass: ${taskText!.requirement}`, out).map(out.dim)
       : []
   const sentence = failure ? sentenceLines(failure, out) : [out.dim('Checking …')]
-  const note = failure?.diagram?.note ? wrap(codeText(failure.diagram.note, out), out.columns, '  ') : []
   const [code, codeInContext] = place ? [codeLines(place, out), codeLines(place, out, true)] : [[], []]
   const footer = [...statusLines(view, out), ...keys]
   const figure = (maxLines?: number): string[] => figureLines(failure?.diagram, out, maxLines)
@@ -34,29 +37,44 @@ export function taskScreen(view: WatchView, keys: readonly string[], hint: numbe
 
   // A text that refers to details, such as a design brief, depends on its limits.
   const lesson = [...title, ...text, ...(taskText?.details ? limits : [])]
-  const problem = [...sentence, ...note]
-  const tight = (drawn: string[]) =>
+  const problem = [...sentence, ...explanationLines(failure?.diagram, out)]
+  const fullHeight = figure().length
+  const usefulHeight = Math.min(fullHeight, usefulFigureLines)
+  const roomy: Layout = (drawn) =>
+    spaced([header, [...title, ...text, ...limits], problem, drawn, codeInContext, footer])
+  const regular: Layout = (drawn) => spaced([header, lesson, problem, drawn, code, footer])
+  const compact: Layout = (drawn) =>
+    spaced([
+      [...header, ...lesson],
+      [...problem, ...drawn],
+      [...code, ...footer],
+    ])
+  const tight: Layout = (drawn) =>
     spaced([
       [...header, ...lesson],
       [...problem, ...drawn, ...code, ...footer],
     ])
-  const fullHeight = figure().length
-  const usefulHeight = Math.min(fullHeight, usefulFigureLines)
-  const layouts: readonly (readonly [minFigureLines: number, layout: (drawn: string[]) => string[]])[] = [
-    [fullHeight, (drawn) => spaced([header, [...title, ...text, ...limits], problem, drawn, codeInContext, footer])],
-    [usefulHeight, (drawn) => spaced([header, lesson, problem, drawn, code, footer])],
-    [
-      usefulHeight,
-      (drawn) =>
-        spaced([
-          [...header, ...lesson],
-          [...problem, ...drawn],
-          [...code, ...footer],
-        ]),
-    ],
+  const titleOnly = task ? wrap(`${out.bold(task.title)}  ${out.dim('(m shows the task)')}`, out.columns) : []
+  const withoutText: Layout = (drawn) => spaced([[...header, ...titleOnly], problem, drawn, code, footer])
+  const tightWithoutText: Layout = (drawn) =>
+    spaced([
+      [...header, ...titleOnly],
+      [...problem, ...drawn],
+      [...code, ...footer],
+    ])
+  const failureFirst: Choice[] = [
+    [fullHeight, regular],
+    [fullHeight, withoutText],
+    [Math.min(1, fullHeight), tightWithoutText],
+  ]
+  const choices: Choice[] = [
+    [fullHeight, roomy],
+    ...(view.isAttempted && hint === 0 ? failureFirst : []),
+    [usefulHeight, regular],
+    [usefulHeight, compact],
     [0, tight],
   ]
-  for (const [minFigureLines, layout] of layouts) {
+  for (const [minFigureLines, layout] of choices) {
     const drawn = figure(freeRows(layout([''])) + 1)
     if (drawn.length >= minFigureLines && freeRows(layout(drawn)) >= 0) return layout(drawn)
   }

@@ -1,13 +1,14 @@
 /** Collects what `lab watch` shows, so that its screens are pure functions of plain data. */
 import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import type { FailureDiagram, Measurement } from '@peerlab/engine/judging'
+import type { FailureDiagram, Measurement, ResponsibleCode } from '@peerlab/engine/judging'
 import type { LabText } from '../../../course/labs/lab-text.ts'
 import { taskPlace } from '../../../course/labs/task-place.ts'
 import type { WatchFailure } from '../../../course/labs/watch-state.ts'
 import { readText } from '../../../shared/read-text.ts'
 import type { ReferenceResult } from '../../grading/grader-thread.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
+import { starterText } from '../../grading/lab/starter.ts'
 import type { Language } from '../../grading/languages/language.ts'
 import { printable } from '../../grading/printable.ts'
 import type { LabChecker } from '../lab-checker.ts'
@@ -27,6 +28,8 @@ export interface WatchView {
   /** Why the current task fails, or why the file doesn't load. It's undefined until the check gets that far. */
   readonly failure?: Failure | undefined
   readonly place?: CodePlace | undefined
+  /** Set once the student has worked on the current task, after which its failure matters more than its text. */
+  readonly isAttempted?: boolean
   readonly notices: readonly string[]
   readonly typeErrors: readonly string[]
   /** The console output, without trailing newlines. */
@@ -48,12 +51,16 @@ export interface CodePlace {
   /** The lines of the file. */
   readonly source?: readonly string[] | undefined
   readonly note?: string | undefined
+  readonly kind?: ResponsibleCode['kind']
   /** Where the student works on the task, if the responsible line is elsewhere, as in a provided handler. */
   readonly taskLine?: number
 }
 
-/** @param furthest The index of the furthest task that the student has reached. */
-export function watchView(checker: LabChecker, text: LabText, furthest: number): WatchView {
+/**
+ * @param furthest The index of the furthest task that the student has reached.
+ * @param starter The result of {@link readStarter}.
+ */
+export function watchView(checker: LabChecker, text: LabText, furthest: number, starter?: string): WatchView {
   const { manifest, language, passed, notices, reference } = checker
   const { isChecking, loadError, verdicts, typeErrors, report } = checker.state
   const failing = manifest.tasks.findIndex(({ id }) => !passed.includes(id))
@@ -89,11 +96,29 @@ export function watchView(checker: LabChecker, text: LabText, furthest: number):
     replay: verdict.replay && translate(verdict.replay),
     ...(verdict.diagram && { diagram: translateDiagram(verdict.diagram, manifest, language) }),
   }
-  return { ...view, failure, place: findPlace(checker, task, failure?.diagram?.code) }
+  const { place, taskCode } = findPlace(checker, task, failure?.diagram?.code)
+  const isEdited = starter !== undefined && taskCode.some((code) => !starter.includes(code))
+  // Tasks can share a method, so saving again at the same task is better evidence than an edit.
+  const isAttempted = checker.checkCount > 1 ? current <= furthest : isEdited
+  return { ...view, failure, place, isAttempted }
 }
 
 export const isFinished = ({ current, failure, isChecking }: WatchView): boolean =>
   current < 0 && !failure && !isChecking
+
+/** Returns the lab's original files as one text, or undefined if they're unavailable. */
+export function readStarter({ manifest, language }: LabChecker): string | undefined {
+  if (language !== 'ts') return undefined
+  try {
+    return manifest.files
+      .map((file) => starterText(manifest, file))
+      .join('\n')
+      .replaceAll('\r\n', '\n')
+  } catch {
+    // An author may not have recorded the starter yet, and only the screen's layout depends on it.
+    return undefined
+  }
+}
 
 function readSource(manifest: Manifest): string | undefined {
   const directory = dirname(fileToEdit(manifest, 'ts'))
@@ -105,7 +130,11 @@ function readSource(manifest: Manifest): string | undefined {
   }
 }
 
-function findPlace({ manifest, language }: LabChecker, task: string, code: FailureDiagram['code']): CodePlace {
+function findPlace(
+  { manifest, language }: LabChecker,
+  task: string,
+  code: FailureDiagram['code'],
+): { place: CodePlace; taskCode: string[] } {
   const main = fileToEdit(manifest, language)
   const pathOf = (file: string): string => join(dirname(main), printable(basename(file)))
   const read = (file: string) => (existsSync(pathOf(file)) ? readText(pathOf(file)) : undefined)
@@ -115,13 +144,16 @@ function findPlace({ manifest, language }: LabChecker, task: string, code: Failu
     task,
     Object.fromEntries(files.map((name) => [name, read(name)])),
   )
-  if (code === undefined) return { path: pathOf(file), line }
+  const lines = read(file)?.split(/\r?\n/) ?? []
+  const taskCode = ranges.map(({ from, to }) => lines.slice(from - 1, to).join('\n'))
+  if (code === undefined) return { place: { path: pathOf(file), line }, taskCode }
   const isElsewhere =
     file === code.file && ranges.length > 0 && ranges.every(({ from, to }) => code.line < from || code.line > to)
-  return {
+  const place = {
     ...code,
     path: pathOf(code.file),
     source: read(code.file)?.split(/\r?\n/),
     ...(isElsewhere && { taskLine: line }),
   }
+  return { place, taskCode }
 }
