@@ -191,7 +191,11 @@ export default defineConfig({
       rules: banned({ rules: {}, syntax: [noModuleReset] }),
     },
     // The grader is exempt because it awaits code that may run in another process.
-    { files: ['engine/**/*.ts'], excludeFiles: ['engine/judging/*.ts'], rules: deterministicRules('engine') },
+    {
+      files: ['engine/**/*.ts'],
+      excludeFiles: ['engine/judging/*.ts', 'engine/judging/history/*.ts'],
+      rules: deterministicRules('engine'),
+    },
     {
       files: ['labs/**/*.ts', 'solutions/**/*.ts'],
       excludeFiles: ['labs/*/contract/**', 'solutions/*/{mistakes,opponents,steps}.ts'],
@@ -204,6 +208,7 @@ export default defineConfig({
         'tests/{engine,published}/**/*.ts',
         'tests/labs/*/**/*.ts',
         'engine/judging/*.ts',
+        'engine/judging/history/*.ts',
         'labs/*/contract/**/*.ts',
       ],
       rules: banned({ ...noWallClock, syntax: [...noWallClock.syntax, noModuleReset] }),

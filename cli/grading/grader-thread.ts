@@ -278,14 +278,20 @@ async function gradeTask(
     responseChars = overwrittenChars = steps = 0
     const task = findTask(contract, draw, id)
     if (task === undefined) return verdict
-    recorder = new TaskRecorder(subject, createOutputSender())
+    let hasFailed = false
+    const startRun: SubjectFactory = (options) => {
+      // The runs that only explain a failure don't count against the task's limits.
+      if (hasFailed) responseChars = overwrittenChars = steps = 0
+      return subject(options)
+    }
+    recorder = new TaskRecorder(Object.assign(startRun, { source: subject }), createOutputSender())
     if (!draw.isHidden) publicTest = { recorder }
     const result = await judgeTask(task, recorder.subject).catch((error: unknown) =>
       handleCheckError(error, task, contract.lab),
     )
     if ('message' in result) return result
     if (result.status !== 'passed') {
-      responseChars = overwrittenChars = steps = 0 // Repeating the failing run doesn't count against the task's limits.
+      hasFailed = true
       if (!draw.isHidden) publicTest = { recorder, finding: result.finding }
       const finding = draw.isHidden
         ? result.finding

@@ -19,3 +19,7 @@ export function percentile(values: ArrayLike<number>, rank: number): number | nu
   const sorted = Float64Array.from(values).sort()
   return sorted[Math.max(0, Math.ceil((rank * sorted.length) / 100) - 1)] ?? null
 }
+
+export function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0)
+}

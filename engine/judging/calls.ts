@@ -115,7 +115,17 @@ export function failedCall(
       ? { should: `${name}() should return a result`, but: `it threw ${error.name}: ${error.message}` }
       : { should: `${name}() should return plain data`, but: happened }
   const rule = kind === 'crashed' ? 'code/function-throws' : 'output/plain-data'
-  return toFinding({ rule, sentence, expected, happened, cause }, { kind, property })
+  return toFinding(
+    {
+      rule,
+      sentence,
+      expected,
+      happened,
+      cause,
+      comparison: kind === 'crashed' ? { expected, actual: `threw ${error.name}` } : undefined,
+    },
+    { kind, property },
+  )
 }
 
 export function missingExport({ message }: SubjectFailure): Omit<Finding, 'spec'> {

@@ -114,6 +114,12 @@ const runsToCompletion: Property = {
   check({ run, sent, trace }) {
     if (sent.length < maxPackets && trace.length < maxEvents) return undefined
     return {
+      rule: 'challenge/finish',
+      sentence: {
+        should: `The run should take fewer than ${maxPackets} packets and ${maxEvents} events`,
+        but: `it reached that limit at ${ms(run.session.simulation.now)}`,
+      },
+      note: `The traffic was ${describeTraffic(sent)}.`,
       expected: 'the run to finish within these limits',
       happened: `it was stopped at ${ms(run.session.simulation.now)}, after ${trace.length} events (${describeTraffic(sent)})`,
       at: trace.length,
@@ -127,10 +133,15 @@ function costsAtMost<E extends Evidence>({ unit, of, explain }: Cost<E>, medal: 
     check(evidence) {
       const value = of(evidence)
       if (value <= limit) return undefined
+      // Round up, so that a near miss doesn't appear to equal the limit.
+      const shown = Math.ceil(value * 100) / 100
+      const breakdown = explain(evidence)
       return {
+        rule: 'challenge/cost',
+        sentence: { should: `For ${medal}, a run should cost at most ${limit} ${unit}`, but: `this one cost ${shown}` },
+        note: `The goal was met (${breakdown}).`,
         expected: `at most ${limit} ${unit} in every run`,
-        // Round up, so that a near miss doesn't appear to equal the limit.
-        happened: `the goal was met, but at ${Math.ceil(value * 100) / 100} ${unit} (${explain(evidence)})`,
+        happened: `the goal was met, but at ${shown} ${unit} (${breakdown})`,
         why: [],
       }
     },

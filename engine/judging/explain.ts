@@ -28,12 +28,14 @@ export function failureNotes({
   happened,
   cause,
   call,
+  focus,
 }: Finding): LinkNotes & { failure: string } {
   const last = why.at(-1)
-  const [, namedNode] = /\bnode (\d+)/.exec(`${happened} ${expected}`) ?? []
-  const node =
-    last !== undefined && last.node >= 0 ? last.node : namedNode === undefined ? undefined : Number(namedNode)
-  const facts = `${call === undefined ? '' : `${call}: `}${happened}${/[.?]$/.test(happened) ? ' Expected' : '; expected'} ${expected}`
+  const node = last !== undefined && last.node >= 0 ? last.node : focus?.nodes?.[0]
+  const headline = focus?.sentence
+    ? `${focus.sentence.should}, but ${focus.sentence.but}.`
+    : `${happened}${/[.?]$/.test(happened) ? ' Expected' : '; expected'} ${expected}`
+  const facts = call === undefined ? headline : `${call}: ${headline}`
   const failure = onOneLine(cause === undefined ? facts : `${asSentence(facts)} ${cause}`)
   return { playhead: last?.time, node, event, failure }
 }

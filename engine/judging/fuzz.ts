@@ -11,6 +11,7 @@ import type { Outcome } from './contract.ts'
 import { gather, type Evidence } from './evidence.ts'
 import { judgeCases, type Harness, type Property } from './judge.ts'
 import { plural } from './format.ts'
+import { violation } from './violation.ts'
 
 /** A message that a node under test received in the baseline run. */
 export interface CapturedMessage {
@@ -88,11 +89,12 @@ function doesNotFlood(baselinePackets: number): Property {
     check({ sent, spec: { actions = [] } }) {
       const maxPackets = 3 * baselinePackets + 30 * actions.length
       if (sent.length <= maxPackets) return undefined
-      return {
-        expected: `at most ${maxPackets} packets (the run has ${baselinePackets} without the fuzzer)`,
-        happened: `the nodes sent ${sent.length} packets after the fuzzer injected ${plural(actions.length, 'message')}`,
+      return violation('fuzz/no-flood', {
+        should: `The nodes should send at most ${maxPackets} packets`,
+        but: `they sent ${sent.length} packets after the fuzzer injected ${plural(actions.length, 'message')}`,
+        note: `The run has ${baselinePackets} without the fuzzer.`,
         at: sent.at(-1)!.cause,
-      }
+      })
     },
   }
 }

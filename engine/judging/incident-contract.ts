@@ -145,6 +145,12 @@ function boundsState(
       stateLimit === undefined || peak.size <= limit
         ? undefined
         : {
+            rule: 'incident/bounded-state',
+            sentence: {
+              should: `Node ${peak.node} should keep at most ${limit} ${kind} in its own fields`,
+              but: `it kept ${peak.size}`,
+            },
+            note: stateLimit.advice,
             expected: `at most ${limit} ${unit}. ${stateLimit.advice}`,
             happened: `node ${peak.node} kept ${peak.size} ${kind} in its own fields`,
             measured: { name: `Largest state (${kind})`, value: peak.size, limit },

@@ -3,7 +3,8 @@ import { describe } from '../core/validation.ts'
 import { answersOf, nodeNamesOf, type DiagnosisQuestion, type Incident } from '../scenarios/incidents/index.ts'
 import { Run } from '../scenarios/run.ts'
 import { failedCall } from './calls.ts'
-import type { Finding, Outcome, SubjectFactory } from './contract.ts'
+import type { Outcome, SubjectFactory } from './contract.ts'
+import { toFinding, violation, type Violation } from './violation.ts'
 
 /** Smaller seeds are for slides and examples, whose answers are public. */
 export const minDiagnosisSeed = 1000
@@ -50,13 +51,18 @@ export function judgeAnswers(
   fields: readonly Field[],
   { seed, given }: StatedDiagnosis,
 ): Outcome {
-  const fail = (expected: string, happened: string): Outcome =>
-    diagnosisFailure(scenario, seed, { property, expected, happened })
+  const fail = (problem: Violation): Outcome => diagnosisFailure(scenario, seed, { ...problem, property })
 
   for (const [name, question] of fields) {
     const allowed = describeAllowed(question, given[name], nodeNamesOf(run))
     if (allowed !== undefined)
-      return fail(`${name} to be ${allowed}. ${question.text}`, `${name} is ${describe(given[name])}`)
+      return fail(
+        violation('incident/answer-format', {
+          should: `${name} should be ${allowed}`,
+          but: `${name} is ${describe(given[name])}`,
+          note: question.text,
+        }),
+      )
   }
   const answers = answersOf(run)
   const unanswered = fields.find(([name]) => answers[name] === undefined)
@@ -65,10 +71,15 @@ export function judgeAnswers(
 
   // Saying which answer is wrong would let students find each one by elimination.
   const stated = fields.map(([name]) => `${name}: ${describe(given[name])}`).join(', ')
-  return fail(
-    `answers that the dashboard supports. ${fields.map((field) => advise(field, given[field[0]]!)).join(' ')}`,
-    `${fields.length > 1 ? 'at least one of these answers' : 'this answer'} doesn't match seed ${seed} (${stated})`,
-  )
+  const advice = fields.map((field) => advise(field, given[field[0]]!)).join(' ')
+  const but = `${fields.length > 1 ? 'at least one of these answers' : 'this answer'} doesn't match seed ${seed} (${stated})`
+  return fail({
+    rule: 'incident/diagnosis',
+    sentence: { should: 'The dashboard should support your diagnosis', but },
+    note: advice,
+    expected: `answers that the dashboard supports. ${advice}`,
+    happened: but,
+  })
 }
 
 /** Calls the student's `diagnosis()`, and returns a failure unless it names a seed that they may use. */
@@ -81,28 +92,37 @@ export async function readDiagnosis(
   const reply = (await subject()).call(exportName, [])
   if (!reply.ok) {
     const expected = 'an object with a seed and your answers'
-    return diagnosisFailure(scenario, 1, failedCall(exportName, reply.error, { property, expected }))
+    const failed = failedCall(exportName, reply.error, { property, expected })
+    return { finding: { ...failed, spec: { scenario: scenario.id, seed: 1 }, call, isChoice: true } }
   }
   const given = (reply.value ?? {}) as Diagnosis
   const seed = given['seed'] as number
   if (assignedSeeds?.includes(seed) ?? (Number.isSafeInteger(seed) && seed >= minDiagnosisSeed)) return { seed, given }
   const command = `To open it, run: npx peerlab lab dashboard ${lab}`
-  if (assignedSeeds !== undefined)
-    return diagnosisFailure(scenario, 1, {
-      property: 'the diagnosis is for your assigned seed',
-      expected: `your assigned seed, ${assignedSeeds.join(' or ')}. ${command} --save-seed ${assignedSeeds[0]}`,
-      happened: `seed is ${describe(seed)}, which isn't the assigned one`,
+  if (assignedSeeds !== undefined) {
+    const unassigned = violation('incident/assigned-seed', {
+      should: `The diagnosis should be for your assigned seed, ${assignedSeeds.join(' or ')}`,
+      but: `seed is ${describe(seed)}, which isn't the assigned one`,
+      note: `${command} --save-seed ${assignedSeeds[0]}`,
     })
-  const expected = `the seed of your own dashboard (${minDiagnosisSeed} or more). ${command}`
-  return diagnosisFailure(scenario, 1, { property, expected, happened: `seed is ${describe(seed)}` })
+    return diagnosisFailure(scenario, 1, { ...unassigned, property: 'the diagnosis is for your assigned seed' })
+  }
+  const invalid = violation('incident/own-seed', {
+    should: `The diagnosis should have the seed of your own dashboard (${minDiagnosisSeed} or more)`,
+    but: `seed is ${describe(seed)}`,
+    note: command,
+  })
+  return diagnosisFailure(scenario, 1, { ...invalid, property })
 }
 
 export function diagnosisFailure(
   { id }: Incident,
   seed: number,
-  details: Pick<Finding, 'property' | 'expected' | 'happened'>,
+  problem: Violation & { readonly property: string },
 ): Outcome {
-  return { finding: { kind: 'failed', why: [], ...details, spec: { scenario: id, seed }, call, isChoice: true } }
+  return {
+    finding: toFinding(problem, { property: problem.property, spec: { scenario: id, seed }, call, isChoice: true }),
+  }
 }
 
 const normalize = (answer: Data): string =>

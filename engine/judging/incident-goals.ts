@@ -1,7 +1,7 @@
 import type { Measure } from '../framework/define-scenario.ts'
 import { incidentRunOf } from '../scenarios/incidents/define-incident.ts'
 import { Run } from '../scenarios/run.ts'
-import { capitalize } from './format.ts'
+import { asSentence, capitalize } from './format.ts'
 import type { Evidence } from './evidence.ts'
 import type { Property, Violation } from './judge.ts'
 
@@ -33,6 +33,8 @@ export function goalProperty(goal: IncidentGoal, conditions: string): Property {
       const example = incidentRunOf(evidence.run).network.exampleOf?.(name)
       // Rounding the value and its limit away from each other keeps a near miss from looking like a pass.
       const violation = (bound: number, limit: string, round = Math.ceil) => ({
+        rule: `incident-goal/${name}`,
+        note: [example && asSentence(`For example, ${example}`), advice].filter(Boolean).join(' '),
         sentence: {
           should: `${capitalize(metric.label)} should be ${limit}`,
           but: `the run had ${formatValue(value, metric, round)}`,

@@ -125,8 +125,7 @@ function describeContext<E extends Evidence>(
   const time = failureTime(finding)
   const started = phasesUntil(phases, time).filter(({ every }) => every > 0)
   const last = started.at(-1)
-  if (last === undefined || time === Infinity)
-    return { context: 'This happened in a soak test (see Limits in the README).' }
+  if (last === undefined || time === Infinity) return { context: 'This happened in a soak test.' }
   const count = started.reduce((sum, { times, by }) => sum + (by > 0 ? times : 0), 0)
   const context = `This happened ${inWords(time)} into a soak test (${unit} so far: ${count}).`
   // The default note is about bugs that take many operations to show, so it would mislead after the first one.

@@ -12,6 +12,7 @@ import type { Outcome, SubjectFactory } from './contract.ts'
 import { gather } from './evidence.ts'
 import { runOriginal } from './incident-debrief.ts'
 import { diagnosisFailure, isCorrect, judgeAnswers, questionsOf, type StatedDiagnosis } from './incident-diagnosis.ts'
+import { violation } from './violation.ts'
 
 /** @param revision The lab's first revision didn't ask for measurements. */
 export function judgeCause(stated: StatedDiagnosis, revision: number | undefined): Outcome {
@@ -44,12 +45,10 @@ function judgeLastTx(run: Run, given: Data | undefined): Outcome {
   const pagedAt = telemetryOf(run).alert!.firedAt / 1000
   return diagnosisFailure(onCall, seed, {
     property: 'the diagnosis is backed by your own measurements',
-    expected:
-      `lastTx to be the highest transaction number that the affected node had verified at ${pagedAt} s. ` +
-      `To find it, ${question.evidence} The other answers are checked once this one is right`,
-    happened:
-      given === undefined
-        ? 'diagnosis() has no such field. Add lastTx and delayMs to it'
-        : `${describe(given)} doesn't match seed ${seed}`,
+    ...violation('incident/measurement', {
+      should: `lastTx should be the highest transaction number that the affected node had verified at ${pagedAt} s`,
+      but: given === undefined ? 'diagnosis() has no such field' : `${describe(given)} doesn't match seed ${seed}`,
+      note: `${given === undefined ? 'Add lastTx and delayMs to it. ' : ''}To find it, ${question.evidence} The other answers are checked once this one is right.`,
+    }),
   })
 }

@@ -10,6 +10,7 @@ import { referenceResponse, responseTimeMs, runOriginal } from './incident-debri
 import { diagnosisFailure, judgeDiagnosis, readDiagnosis, type StatedDiagnosis } from './incident-diagnosis.ts'
 import type { IncidentGoal } from './incident-goals.ts'
 import { findGraphProblem, judgeCause } from './on-call-cause.ts'
+import { violation, type Violation } from './violation.ts'
 
 /** The input to {@link onCallContract}. */
 export interface OnCallLab extends Omit<IncidentLab, 'scenario' | 'tasks'> {
@@ -41,8 +42,11 @@ export function onCallContract({ goals, ...rest }: OnCallLab): Contract {
         ? check(stated, subject)
         : diagnosisFailure(onCall, stated.seed, {
             property: 'the fix follows a diagnosis',
-            expected: 'the task "cause" to pass first, because the cause decides which runs test your fix',
-            happened: "it doesn't pass yet",
+            ...violation('incident/diagnose-first', {
+              should: 'The task "cause" should pass first',
+              but: "it doesn't pass yet",
+              note: 'The cause decides which runs test your fix.',
+            }),
           })
 
   const recover: Check = (stated, subject) => {
@@ -103,28 +107,38 @@ function mergeConditions(outcome: Outcome): Outcome {
 
 /** The commands run against the original node, because a fix takes longer to ship than an outage may last. */
 function judgeMitigation({ seed, given: { mitigation } }: StatedDiagnosis): Outcome {
-  const fail = (expected: string, happened: string): Outcome =>
-    diagnosisFailure(onCall, seed, { property: 'your commands end the outage', expected, happened })
-  const format = 'mitigation to be a string of comma-separated commands, such as "restart edge-a at 60"'
-  if (typeof mitigation !== 'string') return fail(format, `mitigation is ${describe(mitigation)}`)
+  const fail = (problem: Violation): Outcome =>
+    diagnosisFailure(onCall, seed, { property: 'your commands end the outage', ...problem })
+  const should = 'mitigation should be a string of comma-separated commands, such as "restart edge-a at 60"'
+  const failFormat = (but: string): Outcome => fail(violation('incident/command-format', { should, but }))
+  if (typeof mitigation !== 'string') return failFormat(`mitigation is ${describe(mitigation)}`)
   let actions: ReturnType<typeof parseMitigation>
   try {
     actions = parseMitigation(onCall.incident, mitigation)
   } catch (error) {
-    return fail(format, (error as Error).message)
+    return failFormat((error as Error).message)
   }
   const [first] = actions
-  if (first === undefined) return fail(format, 'mitigation has no commands')
+  if (first === undefined) return failFormat('mitigation has no commands')
 
   const { pagedAt, ignored, damage: budget } = referenceResponse(onCall, seed)
   if (first.time < pagedAt)
-    return fail(`no command before the alert fires at ${pagedAt / 1000} s`, `the first is at ${first.time / 1000} s`)
+    return fail(
+      violation('incident/command-before-alert', {
+        should: `No command should run before the alert fires at ${pagedAt / 1000} s`,
+        but: `the first is at ${first.time / 1000} s`,
+      }),
+    )
   const { damage } = runOriginal(onCall, seed, actions)
   if (damage <= budget) return {}
   // The budget itself would hint at the remedy, because a rollback costs more than a restart.
   return fail(
-    `no more late blocks than the right commands leave if they run ${responseTimeMs / 1000} s after the alert. ` +
-      'Act early, drop the commands that made no difference, and check for a backlog',
-    `${damage} blocks were late with your commands, and ${ignored.damage} without them`,
+    violation('incident/mitigation', {
+      should: 'Your commands should end the outage',
+      but: `${damage} blocks were late with your commands, and ${ignored.damage} without them`,
+      note:
+        `The limit is what the right commands leave if they run ${responseTimeMs / 1000} s after the alert. ` +
+        'Act early, drop the commands that made no difference, and check for a backlog.',
+    }),
   )
 }

@@ -4,10 +4,11 @@ import type { Subject } from './subject/subject.ts'
 import { locateCall, type FailureLocation } from './debug/locate-failure.ts'
 import { replayFailure, type Replay } from './debug/replay-failure.ts'
 import { drawFailure } from './diagram/draw-failure.ts'
-import type { SourceFiles } from './diagram/responsible-code.ts'
+import type { SourceFiles } from './diagram/search-source.ts'
 import { excerptAround, formatLogLine, nameNodes, type LogLine } from './debug/log-lines.ts'
 import { describeSharedVariables } from './debug/shared-variables.ts'
 import { SubjectRecorder, type RecordedLine, type SubjectOperation } from './debug/subject-recorder.ts'
+import { investigate, type Clues } from './history/investigate.ts'
 
 /** Everything that a debugger needs to repeat a failing run without the simulator. It's plain data. */
 export interface FailingRun extends FailureLocation {
@@ -114,6 +115,7 @@ export class TaskRecorder {
     const diagram = drawFailure(annotated, {
       sources,
       replay: located?.replay,
+      clues: located?.replay && (await this.#investigate(finding, located.replay)),
       operation: located && recorder?.operations[located.location.index],
       error: recorder?.lastError,
       nodeOf: located?.replay?.evidence.nodeOf ?? recorder?.nodeOf,
@@ -121,9 +123,20 @@ export class TaskRecorder {
     return { ...annotated, diagram }
   }
 
+  async #investigate(finding: Finding, replay: Replay): Promise<Clues> {
+    const { recorder, options } = this.#latest!
+    this.#isReplaying = true
+    try {
+      return await investigate(finding, replay, () => this.#createSubject(options), recorder.nodeOf)
+    } finally {
+      this.#isReplaying = false
+    }
+  }
+
   #withNamesAndLogs(finding: Finding, { index, reason }: FailureLocation): Finding {
     if (this.#latest === undefined) return finding
     const { expected, happened, cause = '', why } = finding
+    const sentence = finding.focus?.sentence
     const { recorder, lines } = this.#latest
     const name = (text: string): string => nameNodes(text, recorder.nodeOf)
     const marked = lines.map(({ operation, ...line }): LogLine =>
@@ -134,6 +147,9 @@ export class TaskRecorder {
       ...finding,
       expected: name(expected),
       happened: name(happened),
+      ...(sentence && {
+        focus: { ...finding.focus, sentence: { should: name(sentence.should), but: name(sentence.but) } },
+      }),
       ...(cause !== '' && { cause: name(cause) }),
       why: why.map((step) => ({ ...step, text: name(step.text) })),
       ...(lines.length > 0 && { logs: excerptAround(marked, end) }),

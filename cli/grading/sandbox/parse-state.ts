@@ -10,8 +10,17 @@ export function parseState(value: unknown): NodeState | undefined {
 }
 
 export function parseSize(value: unknown): StateSize | undefined {
-  const { entries, bytes } = Object(value) as Fields
-  return isCount(entries) && isCount(bytes) ? { entries, bytes } : undefined
+  const { entries, bytes, parts } = Object(value) as Fields
+  if (!isCount(entries) || !isCount(bytes)) return undefined
+  if (!Array.isArray(parts)) return { entries, bytes }
+  return { entries, bytes, parts: parts.slice(0, stateLimits.parts).flatMap(parsePart) }
+}
+
+function parsePart(value: unknown): NonNullable<StateSize['parts']> {
+  const { name, entries, bytes } = Object(value) as Fields
+  const isValid =
+    typeof name === 'string' && name.length <= stateLimits.textLength && isCount(entries) && isCount(bytes)
+  return isValid ? [{ name, entries, bytes }] : []
 }
 
 function isCollection(value: unknown, depth: number): boolean {

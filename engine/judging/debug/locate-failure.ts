@@ -45,7 +45,7 @@ function locateStep(step: Step | undefined, operations: readonly SubjectOperatio
  * @param events The number of the trace event during which each operation ran.
  */
 export function locateHandler(
-  { why, expected, happened }: Finding,
+  { why, focus }: Finding,
   operations: readonly SubjectOperation[],
   trace: Trace,
   events: readonly number[],
@@ -62,9 +62,8 @@ export function locateHandler(
     const index = handlerOf(step)
     if (index >= 0) return { index, reason: 'cause' }
   }
-  const mentioned = [...`${happened} ${expected}`.matchAll(/\bnode (\d+)/g)].map(([, node]) => Number(node))
   const until = why.at(-1)?.time ?? Infinity
-  for (const suspect of [...why.map(({ node }) => node).reverse(), ...mentioned]) {
+  for (const suspect of [...why.map(({ node }) => node).reverse(), ...(focus?.nodes ?? [])]) {
     const index = findLast((node, time) => node === suspect && time <= until)
     if (index >= 0) return { index, reason: 'nearest' }
   }

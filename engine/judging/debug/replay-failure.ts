@@ -1,9 +1,10 @@
 import type { Finding } from '../contract.ts'
 import { evidenceOf, failureIn, recordRun, type Evidence } from '../evidence.ts'
+import { TimerLog, type TimerRecord } from '../history/timer-log.ts'
 import { substituteWith } from '../subject/subject-protocol.ts'
 import type { Effect, NodeEvent, NodeSetup, Subject } from '../subject/subject.ts'
 import { locateHandler, type FailureLocation } from './locate-failure.ts'
-import type { SubjectRecorder } from './subject-recorder.ts'
+import type { SubjectOperation, SubjectRecorder } from './subject-recorder.ts'
 
 /** A failing run, repeated until shortly after the failure. */
 export interface Replay {
@@ -15,6 +16,10 @@ export interface Replay {
   readonly event: number | undefined
   /** The handlers that the finding points at, by event number. Their effects have stack traces. */
   readonly handlers: ReadonlyMap<number, { readonly kind: NodeEvent['kind']; readonly effects: readonly Effect[] }>
+  readonly operations: readonly SubjectOperation[]
+  /** The number of the event during which each operation ran. */
+  readonly events: readonly number[]
+  readonly timers: readonly TimerRecord[]
 }
 
 export interface ReplayOptions {
@@ -39,10 +44,13 @@ export function replayFailure(finding: Finding, recorder: SubjectRecorder, optio
   const packet = finding.focus?.packet
   const marked = (typeof packet === 'object' ? packet.cause : undefined) ?? finding.event
   const handlers = new Map<number, { kind: NodeEvent['kind']; effects: readonly Effect[] }>()
+  const timers = new TimerLog()
   const deliver: Subject['deliver'] = (node, event) => {
-    if (!withHandlers || trace.length !== marked) return subject.deliver(node, event)
-    const reply = subject.deliver(node, { ...event, withStacks: true })
-    handlers.set(marked, { kind: event.kind, effects: reply.ok ? reply.effects : [] })
+    const isMarked = withHandlers && trace.length === marked
+    const reply = subject.deliver(node, isMarked ? { ...event, withStacks: true } : event)
+    const effects = reply.ok ? reply.effects : []
+    if (isMarked) handlers.set(marked, { kind: event.kind, effects })
+    if (finding.focus?.timer) timers.onHandled(trace.length, node, event, effects)
     return reply
   }
   const { create, remove, call, onNodeStart } = subject
@@ -57,6 +65,8 @@ export function replayFailure(finding: Finding, recorder: SubjectRecorder, optio
   const { simulation } = run.session
   const isCrash = finding.kind === 'crashed'
   const lastStep = isCrash || finding.why.length === 0 ? Infinity : Math.max(...finding.why.map(({ time }) => time))
+  const { due = 0, related = [] } = finding.focus ?? {}
+  const lastEvent = Math.max(...[marked, ...related].map((event) => event ?? 0))
   const events: number[] = []
   const onSlice = (): void => {
     while (events.length < operations.length) events.push(trace.length)
@@ -64,7 +74,7 @@ export function replayFailure(finding: Finding, recorder: SubjectRecorder, optio
   const failure = failureIn(() => {
     while (run.finish({ maxEvents: eventsPerBatch, slice: 1, onSlice }) === 'events') {
       onSlice()
-      if (simulation.now > lastStep && trace.length >= (marked ?? 0)) break
+      if (simulation.now > Math.max(lastStep, due) && trace.length >= lastEvent) break
       if (operations.length > maxOperations || simulation.events > maxReplayEvents) break
     }
   })
@@ -74,5 +84,14 @@ export function replayFailure(finding: Finding, recorder: SubjectRecorder, optio
       ? { index: operations.length - 1, reason: 'threw' }
       : locateHandler(finding, operations, trace, events)
   const event = location.reason === 'start' ? events.at(-1) : events[location.index]
-  return { evidence: evidenceOf({ ...record, changes: [], failure }), class: className, location, event, handlers }
+  return {
+    evidence: evidenceOf({ ...record, changes: [], failure }),
+    class: className,
+    location,
+    event,
+    handlers,
+    operations,
+    events,
+    timers: timers.records,
+  }
 }

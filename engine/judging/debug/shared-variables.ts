@@ -1,4 +1,5 @@
-import type { StateCollection, StateValue } from '../subject/node-state.ts'
+import { isCollection } from '../history/find-item.ts'
+import type { StateValue } from '../subject/node-state.ts'
 import type { NodeSetup, Subject } from '../subject/subject.ts'
 
 /**
@@ -27,8 +28,4 @@ function differs(a: StateValue, b: StateValue): boolean {
   if (!isCollection(a) || !isCollection(b)) return JSON.stringify(a) !== JSON.stringify(b)
   const common = a.entries.slice(0, b.entries.length)
   return a.size !== b.size || common.some(([, value], i) => differs(value, b.entries[i]![1]))
-}
-
-function isCollection(value: StateValue): value is StateCollection {
-  return typeof value === 'object' && value !== null && value.kind !== 'text'
 }

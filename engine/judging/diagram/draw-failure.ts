@@ -5,18 +5,22 @@ import type { SubjectOperation } from '../debug/subject-recorder.ts'
 import { plural } from '../format.ts'
 import { nameAddressFields } from '../name-addresses.ts'
 import { handlerNames, type SubjectFailure } from '../subject/subject.ts'
-import type { CallsFigure, FailureDiagram } from './failure-diagram.ts'
+import type { Clues } from '../history/investigate.ts'
+import { describeClues } from './describe-clues.ts'
+import type { FailureDiagram, ResponsibleCode } from './failure-diagram.ts'
 import { findFault } from './find-fault.ts'
 import { shortenIds, shortenNonces, truncate } from './labels.ts'
-import { findDefinition, responsibleCode, topFrame, withNote, type SourceFiles } from './responsible-code.ts'
+import { decidingCode, earlierCode, markEntry, responsibleCode, withNote } from './responsible-code.ts'
+import { contains, findDefinition, findField, topFrame, type SourceFiles } from './search-source.ts'
 import { writeHeadline } from './headline.ts'
-import { sequenceOf, sequenceOfSteps } from './sequence.ts'
+import { drawSequence, drawSteps } from './sequence.ts'
 
 /** What's known about the run behind a finding. */
 export interface FailureContext {
   readonly sources: SourceFiles
   /** Undefined if the check didn't run a simulation, or if we couldn't repeat it. */
   readonly replay?: Replay | undefined
+  readonly clues?: Clues | undefined
   /** The call to the student's code that the finding is about. */
   readonly operation?: SubjectOperation | undefined
   /** The last exception that the code threw. */
@@ -24,18 +28,19 @@ export interface FailureContext {
   readonly nodeOf?: NodeLookup | undefined
 }
 
+const maxHeadlineLines = 20
+
 export function drawFailure(finding: Finding, context: FailureContext): FailureDiagram {
-  const { sources, replay, error, nodeOf = () => -1 } = context
-  const drawn = drawMeasurement(finding, replay) ?? (replay && drawRun(finding, replay, sources))
-  const thrownAt =
-    finding.kind === 'crashed' ? withNote(topFrame(error?.stack, sources), `Threw ${error?.name}`) : undefined
-  const base = drawn ?? drawDirectCheck(finding, context)
-  const { figure = base.figure, comparison } = finding.focus ?? {}
+  const { replay, clues = {}, nodeOf = () => -1 } = context
+  const drawn = drawMeasurement(finding, replay) ?? drawRun(finding, context) ?? drawDirectCheck(finding, context)
+  const { figure = drawn.figure, comparison } = finding.focus ?? {}
+  const earlier = describeClues(clues)
   const diagram = {
-    ...base,
+    ...drawn,
     figure,
     comparison: figure?.kind === 'calls' ? undefined : comparison,
-    code: thrownAt ?? base.code,
+    earlier: earlier && { text: earlier },
+    code: chooseMark(finding, context, drawn.code),
   }
   const allText = JSON.stringify(diagram)
   const tidy = (text: string): string => {
@@ -43,9 +48,27 @@ export function drawFailure(finding: Finding, context: FailureContext): FailureD
     // The student's strings can contain control characters, which a terminal would obey.
     return truncate(shortenNonces(shortenIds(named, allText), allText), 1000).replace(/\p{Cc}/gu, ' ')
   }
-  return JSON.parse(allText, (key, value: unknown) =>
-    typeof value === 'string' && key !== 'file' && key !== 'bits' ? tidy(value) : value,
-  ) as FailureDiagram
+  return JSON.parse(allText, (key, value: unknown) => {
+    if (typeof value !== 'string' || key === 'file' || key === 'bits') return value
+    return key === 'headline' ? value.split('\n', maxHeadlineLines).map(tidy).join('\n') : tidy(value)
+  }) as FailureDiagram
+}
+
+/** What the run proves comes first, then what the check knows, and then the place where the symptom appeared. */
+function chooseMark(
+  { kind, focus = {} }: Finding,
+  context: FailureContext,
+  symptom: ResponsibleCode | undefined,
+): ResponsibleCode | undefined {
+  const { sources, replay, error, clues = {} } = context
+  const { field, method } = focus
+  const thrownAt = kind === 'crashed' ? topFrame(error?.stack, sources) : undefined
+  if (thrownAt !== undefined) return { ...thrownAt, note: `Threw ${error?.name}`, kind: 'exception' }
+  if (field !== undefined) return withNote(findField(sources, field.name), field.note)
+  const earlier = replay && earlierCode(focus, clues, replay, sources)
+  if (earlier !== undefined || method === null) return earlier
+  const decider = method === undefined ? undefined : decidingCode(method, sources, replay?.class)
+  return decider === undefined || (symptom !== undefined && contains(sources, decider, symptom)) ? symptom : decider
 }
 
 function drawMeasurement(finding: Finding, replay: Replay | undefined): FailureDiagram | undefined {
@@ -58,18 +81,18 @@ function drawMeasurement(finding: Finding, replay: Replay | undefined): FailureD
   }
 }
 
-function drawRun(finding: Finding, replay: Replay, sources: SourceFiles): FailureDiagram | undefined {
+function drawRun(finding: Finding, { replay, sources, clues = {} }: FailureContext): FailureDiagram | undefined {
+  if (replay === undefined) return undefined
   const fault = findFault(finding, replay.evidence, replay.event)
   if (fault === undefined) return undefined
-  const figure = sequenceOf(finding, fault, replay.evidence)
+  const figure = drawSequence(finding, fault, replay.evidence, clues)
   const setup = finding.call === undefined ? [] : `This run used ${finding.call}.`
   const cause = [setup, finding.cause ?? []].flat().join(' ')
-  const method = finding.focus?.method
-  const decider = !method ? undefined : findDefinition(sources, method, replay.class)
-  const code = withNote(decider, 'The marked step depends on this method') ?? responsibleCode(fault, replay, sources)
+  const code = responsibleCode(finding.focus ?? {}, fault, replay, sources)
+  const shown = finding.focus?.figure ? Infinity : figure.nodes.filter(({ node }) => node >= 0).length
   return {
     ...writeHeadline({ ...finding, cause }),
-    setting: describeNetwork(replay, figure.nodes.filter(({ node }) => node >= 0).length),
+    setting: describeNetwork(replay, shown),
     figure,
     ...(code && { code }),
   }
@@ -90,17 +113,24 @@ function drawDirectCheck(finding: Finding, { operation, sources }: FailureContex
   const definition = name === undefined || finding.isChoice ? undefined : findDefinition(sources, name)
   const lastCall = `The check failed after a call to ${name}()`
   if (why.length > 0) {
-    const code = withNote(definition, lastCall)
-    return { ...text, figure: sequenceOfSteps(finding), ...(code && { code }) }
+    const code = markEntry(definition, lastCall)
+    return { ...text, figure: drawSteps(finding), ...(code && { code }) }
   }
   if (call === undefined) return text
-  const failed = {
-    call,
-    ...(focus?.comparison ?? { expected: finding.expected, actual: finding.happened }),
-    passed: false,
+  if (focus?.calls !== undefined) {
+    const { position, total, ...figure } = focus.calls
+    const code = withNote(definition, truncate(`Returned ${figure.calls.at(-1)!.actual}`, 80))
+    return { ...text, setting: total > 1 ? `on call ${position} of ${total}` : '', figure, ...(code && { code }) }
   }
-  const { position, total, ...known } = focus?.calls ?? { position: 0, total: 0 }
-  const figure: CallsFigure = { kind: 'calls', calls: [failed], ...known }
-  const code = withNote(definition, lastCall)
-  return { ...text, setting: total > 1 ? `on call ${position} of ${total}` : '', figure, ...(code && { code }) }
+  const code = markEntry(definition, lastCall)
+  if (focus?.comparison === undefined) {
+    const note = [text.note ?? [], finding.isChoice ? [] : `The call was ${call}.`].flat().join(' ')
+    return { ...text, ...(note !== '' && { note }), ...(code && { code }) }
+  }
+  const { expected, actual } = focus.comparison
+  return {
+    ...text,
+    figure: { kind: 'calls', calls: [{ call, expected, actual, passed: false }] },
+    ...(code && { code }),
+  }
 }

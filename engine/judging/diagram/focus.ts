@@ -58,5 +58,7 @@ export interface Pointers {
 export interface Focus extends Pointers {
   readonly nodeNames?: readonly string[]
   readonly nodeOrder?: readonly number[]
+  /** A field whose declaration gets the mark, and the mark's text. */
+  readonly field?: { readonly name: string; readonly note: string }
   readonly calls?: CallsFigure & { readonly position: number; readonly total: number }
 }

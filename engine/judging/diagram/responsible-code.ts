@@ -2,25 +2,68 @@
 import type { Message } from '../../core/data.ts'
 import type { TracedEvent } from '../../core/trace.ts'
 import type { Replay } from '../debug/replay-failure.ts'
-import { who } from '../format.ts'
+import { ms, who } from '../format.ts'
+import type { Clues } from '../history/investigate.ts'
 import { handlerNames, type Effect } from '../subject/subject.ts'
 import type { ResponsibleCode } from './failure-diagram.ts'
 import type { Fault } from './find-fault.ts'
 import { labelOf, summaryOf, timerLabel } from './labels.ts'
+import type { Focus } from './focus.ts'
+import {
+  callSite,
+  findDefinition,
+  findRemoval,
+  followDispatch,
+  topFrame,
+  type Position,
+  type SourceFiles,
+} from './search-source.ts'
 
-/** The student's files by name, with the main file first. Compiled code will do if it keeps the line numbers. */
-export type SourceFiles = { readonly [file: string]: string }
+/** Returns the earlier line that caused the failure: the one that removed a forgotten item, or that set a timer. */
+export function earlierCode(
+  { forgot }: Focus,
+  { change, timer }: Clues,
+  replay: Replay,
+  sources: SourceFiles,
+): ResponsibleCode | undefined {
+  if (timer !== undefined) {
+    const note = `Set ${timerLabel(timer.name)} for ${ms(timer.delay)}, to fire at ${ms(timer.dueTime)}`
+    return withNote(topFrame(timer.stack, sources), note)
+  }
+  if (forgot === undefined || change?.kind !== 'removed' || change.keptIn !== undefined) return undefined
+  const {
+    item,
+    field,
+    call: { input },
+  } = change
+  const handler = findDefinition(sources, handlerNames[input.kind], replay.class)
+  if (input.kind === 'start') return withNote(handler, `Restarted at ${ms(input.now)} without ${item} in ${field}`)
+  const method = handler && input.kind === 'message' ? followDispatch(sources, handler, input.message.type) : handler
+  return withNote(method && findRemoval(sources, method, field), `Removed ${item} from ${field} at ${ms(input.now)}`)
+}
 
-type Position = Omit<ResponsibleCode, 'note'>
+/** @param name A method, with or without its class: `#pick` or `TokenBucket.take`. */
+export function decidingCode(name: string, sources: SourceFiles, className?: string): ResponsibleCode | undefined {
+  const [method = '', owner = className] = name.split('.').reverse()
+  return withNote(findDefinition(sources, method, owner), `The failing check tests what ${method}() decides`)
+}
 
 /** Returns the call that produced a wrong output, or else the handler that should have reacted differently. */
-export function responsibleCode(fault: Fault, replay: Replay, sources: SourceFiles): ResponsibleCode | undefined {
+export function responsibleCode(
+  { due, timer }: Focus,
+  fault: Fault,
+  replay: Replay,
+  sources: SourceFiles,
+): ResponsibleCode | undefined {
   const { event } = fault
   const handler = replay.handlers.get(event.number)
   if (handler === undefined || fault.kind === 'unknown') return undefined
   const sent = replay.evidence.sentBy(event.number)
   const reports = replay.evidence.reportedBy(event.number)
-  const definition = findDefinition(sources, handlerNames[handler.kind], replay.class)
+  const entry = findDefinition(sources, handlerNames[handler.kind], replay.class)
+  const isDispatched =
+    entry !== undefined && event.kind === 'message' && reports.every((each) => each.event !== 'malformed')
+  const definition = isDispatched ? followDispatch(sources, entry, (event.subject as Message).type) : entry
   const callOf = (effect: Effect | undefined): Position | undefined => callSite(effect?.stack, sources) ?? definition
 
   if (fault.kind === 'packet') {
@@ -37,12 +80,17 @@ export function responsibleCode(fault: Fault, replay: Replay, sources: SourceFil
     return withNote(callOf(effect), `Reported ${summaryOf(report.event, report.detail)} at ${who(event.node)}`)
   }
   const handled = `Handled ${describeInput(event)} at ${who(event.node)}`
-  if (fault.kind === 'missing-report') return withNote(definition, `${handled} without reporting '${fault.name}'`)
-  if (fault.kind !== 'missing-packet') return withNote(definition, handled)
-  if (sent.length === 0) return withNote(definition, `${handled} and returned without sending anything`)
+  const needsTimer = timer === true && (due !== undefined || event.kind !== 'timer')
+  if (needsTimer && handler.effects.every((each) => each.do !== 'set-timer'))
+    return markEntry(definition, `${handled} without setting a timer`)
+  // This handler was right not to act yet, and we can't tell which one should have.
+  if (due !== undefined && due > event.time) return undefined
+  if (fault.kind === 'missing-report') return markEntry(definition, `${handled} without reporting '${fault.name}'`)
+  if (fault.kind !== 'missing-packet') return markEntry(definition, handled)
+  if (sent.length === 0) return markEntry(definition, `${handled} and returned without sending anything`)
   const { message, to } = fault.packet
   const receiver = to === undefined ? '' : ` to ${who(to)}`
-  return withNote(definition, `${handled} without sending ${labelOf(message).label}${receiver}`)
+  return markEntry(definition, `${handled} without sending ${labelOf(message).label}${receiver}`)
 }
 
 function describeInput({ kind, subject }: TracedEvent): string {
@@ -54,47 +102,7 @@ export function withNote(position: Position | undefined, note: string): Responsi
   return position && { ...position, note }
 }
 
-/** Returns the innermost frame of a stack trace that's in one of the student's files. */
-export function topFrame(stack: string | undefined, sources: SourceFiles): Position | undefined {
-  return framesOf(stack, sources)[0]
-}
-
-/** Like {@link topFrame}, but skips a one-line method that only passes on a message that its caller built. */
-export function callSite(stack: string | undefined, sources: SourceFiles): Position | undefined {
-  const [inner, outer] = framesOf(stack, sources)
-  if (inner === undefined || outer === undefined) return inner
-  const [header = '', call = '', end = ''] = sources[inner.file]!.split('\n').slice(inner.line - 2)
-  const [, argument] = /^(?!.*\b(?:for|forEach)\b).*, (\w+)\);?\s*$/.exec(call.slice(0, 300)) ?? []
-  const isParameter = new RegExp(`^\\s*#?(?!on[A-Z])\\w+\\(.*\\b${argument}\\b.*\\{\\s*$`).test(header.slice(0, 300))
-  return argument !== undefined && isParameter && end.trim() === '}' ? outer : inner
-}
-
-function framesOf(stack: string | undefined, sources: SourceFiles): Position[] {
-  const frames = [...(stack ?? '').matchAll(/([^\s(]*[\\/])?([\w.-]+):(\d+):\d+/g)]
-  // The library has files with the same names as some labs' files.
-  return frames.flatMap(([, directory = '', file = '', line]) =>
-    Object.hasOwn(sources, file) && !/(?:^|[\\/])engine[\\/]/.test(directory) ? { file, line: Number(line) } : [],
-  )
-}
-
-/**
- * Finds a function or method in TypeScript, Rust, or Go, where `onMessage` is spelled `on_message` and `OnMessage`.
- *
- * @param className The class whose method to prefer if several classes have one with this name.
- */
-export function findDefinition(sources: SourceFiles, name: string, className = ''): Position | undefined {
-  const spellings = name.replace(/\W/g, '').replace(/(?<=.)[A-Z]/g, '_?$&')
-  const declaration = new RegExp(`^[\\w\\s()]*\\b(?:function|const|fn|func(?: \\(.*?\\))?) ${spellings}\\b`, 'i')
-  const member = new RegExp(
-    `^\\s*(?:(?:public|override|readonly|async) )*#?${spellings}\\s*(?:=[^=]|\\((?:.*\\{.*|\\s*)$)`,
-  )
-  const files = Object.entries(sources).map(([file, text]) => {
-    const lines = text.split(/\r?\n/).map((line) => line.slice(0, 300))
-    const classAt = lines.findIndex((line) => /\b(?:class|for) (\w+)\b.*\{/.exec(line)?.[1] === className)
-    const matches = lines.flatMap((line, index) => (declaration.test(line) || member.test(line) ? index : []))
-    return { file, classAt, index: matches.find((index) => index > classAt) ?? matches[0] }
-  })
-  const candidates = files.filter(({ index }) => index !== undefined)
-  const found = candidates.find(({ classAt }) => classAt >= 0) ?? candidates[0]
-  return found && { file: found.file, line: found.index! + 1 }
+/** Marks a method that was called, when we don't know which of its lines is at fault. */
+export function markEntry(position: Position | undefined, note: string): ResponsibleCode | undefined {
+  return position && { ...position, note, kind: 'entry' }
 }

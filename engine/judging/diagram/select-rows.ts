@@ -3,91 +3,116 @@ import { firstDifference, type Data } from '../../core/data.ts'
 import type { TracedEvent } from '../../core/trace.ts'
 import type { Finding } from '../contract.ts'
 import type { Evidence, SentPacket } from '../evidence.ts'
-import { ms } from '../format.ts'
+import type { Clues } from '../history/investigate.ts'
 import { fieldsOf } from '../queries.ts'
 import type { Fault } from './find-fault.ts'
+import { unwrap } from './labels.ts'
 
 const maxNodes = 3
 export const maxRows = 8
 
 /** Background events stop being added at this many rows, so that they don't bury the fault. */
-const comfortableRows = 5
+const comfortableRows = 4
 
 export interface Selection {
   readonly nodes: readonly number[]
   /** Oldest first. An action that injected a message has the apparent sender as its `node`. */
   readonly rows: readonly TracedEvent[]
-  /** The other nodes that the failure is about. */
-  readonly peers: readonly number[]
+  /** The events that the check named. Their packets are drawn even if no row shows them arriving. */
+  readonly related: readonly number[]
 }
 
-export function selectRows(
-  finding: Finding,
+export function selectRows(finding: Finding, fault: Fault, evidence: Evidence, { change, timer }: Clues): Selection {
+  const { trace, sentBy } = evidence
+  const { event: marked } = fault
+  const { nodes: named = [], neglected, nodeOrder = [], due } = finding.focus ?? {}
+  const related = (finding.focus?.related ?? []).filter((number) => number !== undefined)
+  const rowLimit = due === undefined ? maxRows : maxRows - 1
+
+  const nodes = new Set<number>()
+  const rows = new Map<number, TracedEvent>()
+  const addNode = (node: number | undefined): void => {
+    if (node !== undefined && nodes.size < maxNodes) nodes.add(node)
+  }
+  const addRow = (event: TracedEvent | undefined): void => {
+    if (event === undefined || event.node < 0 || rows.size >= rowLimit) return
+    addNode(event.node)
+    if (nodes.has(event.node)) rows.set(event.number, event)
+  }
+  const findEvent = (number = 0): TracedEvent | undefined =>
+    number > 0 && trace.has(number) ? trace.event(number) : undefined
+  const addSender = ({ kind, cause, peer, number }: TracedEvent): void => {
+    const sending = kind === 'message' && rows.has(number) ? findEvent(cause) : undefined
+    addRow(sending && { ...sending, node: peer })
+  }
+
+  addRow(marked)
+  for (const node of ['packet' in fault ? fault.packet.to : undefined, neglected?.node, ...named]) addNode(node)
+  const firedEarly = due !== undefined && timer !== undefined && timer.dueTime <= due ? timer.endedIn : undefined
+  for (const number of [timer?.setIn ?? change?.call.event, firedEarly, ...related]) addRow(findEvent(number))
+  const isExplained = rows.size > 1
+  addSender(marked)
+  addRow(
+    [...trace.events()].findLast(
+      ({ kind, node, number }) => kind === 'restart' && node === marked.node && number < marked.number,
+    ),
+  )
+  // If a related event sent something, that's why it matters, and what prompted it doesn't.
+  const receipts = related.filter((number) => sentBy(number).every(({ to }) => !nodes.has(to)))
+  for (const event of isExplained ? receipts.map(findEvent) : findBackground(finding, fault, evidence)) {
+    if (event === undefined || rows.size >= comfortableRows) continue
+    addRow(event)
+    addSender(event)
+  }
+  for (const packet of sentBy(marked.number))
+    if (isLikeFault(packet, fault) || (!isExplained && fault.kind !== 'packet' && fault.kind !== 'report'))
+      addNode(packet.to)
+
+  const rank = (node: number): number => {
+    if (nodeOrder.includes(node)) return nodeOrder.indexOf(node) - nodeOrder.length
+    return node < 0 ? Infinity : node
+  }
+  return {
+    nodes: [...nodes].sort((a, b) => rank(a) - rank(b)),
+    rows: [...rows.values()].sort((a, b) => a.number - b.number),
+    related: firedEarly === undefined ? related : [...related, firedEarly],
+  }
+}
+
+/** Returns events that give some context when the check names none, most useful first. */
+function findBackground(
+  { why }: Finding,
   fault: Fault,
-  { trace, sentBy, reportedBy, labNodes }: Evidence,
-): Selection {
+  { trace, reportedBy, labNodes }: Evidence,
+): (TracedEvent | undefined)[] {
   const { event: marked } = fault
   const events = [...trace.events()]
-  const history = events.filter(({ node, number }) => node === marked.node && number < marked.number)
-  const text = `${finding.expected} ${finding.happened} ${finding.cause ?? ''}`
-  const receiver = 'packet' in fault ? fault.packet.to : undefined
-  const named = Array.from(text.matchAll(/\b[Nn]ode (\d+)/g), ([, node]) => Number(node))
-  const peers = [...new Set([receiver ?? [], named].flat())].filter((node) => node !== marked.node).slice(0, maxNodes)
-  const involvesPeer = ({ peer, number }: TracedEvent): boolean =>
-    peers.includes(peer) || sentBy(number).some(({ to }) => peers.includes(to))
-
-  const nodes = new Set([marked.node, receiver ?? marked.node])
-  const rows = new Map<number, TracedEvent>()
-  const addNode = (node: number): boolean => nodes.has(node) || (nodes.size < maxNodes && nodes.add(node).has(node))
-  const addRow = (event: TracedEvent): boolean => {
-    if (!rows.has(event.number) && rows.size < maxRows && event.node >= 0 && addNode(event.node))
-      rows.set(event.number, event)
-    return rows.has(event.number)
-  }
-  const add = (event: TracedEvent | undefined): void => {
-    if (event === undefined || !addRow(event)) return
-    if (event.kind === 'message' && trace.has(event.cause)) addRow({ ...trace.event(event.cause), node: event.peer })
-    for (const { to } of sentBy(event.number)) if (peers.includes(to)) addNode(to)
-  }
-
-  add(marked)
-  for (const number of finding.focus?.related ?? []) add(events.find((event) => event.number === number))
-  const quotedTimes = new Set(text.match(/(?<=\b(?:[Aa]t|since|from) )[\d.]+ ms/g))
-  quotedTimes.delete(ms(marked.time))
-  for (const time of quotedTimes) {
-    const candidates = events.filter(
-      (event) => (event.node === marked.node || peers.includes(event.node)) && ms(event.time) === time,
-    )
-    add(candidates.find(involvesPeer) ?? candidates[0])
-  }
-  const isInjected = rows.get(marked.cause)?.kind === 'control'
-  const isExplained = isInjected || rows.size > 2
-  add(history.findLast(({ kind }) => kind === 'restart'))
-  if (fault.kind === 'packet' && !isInjected && labNodes?.has(fault.packet.to))
-    add(events.find((event) => isArrivalOf(fault.packet, event) && reportedBy(event.number).length > 0))
-
-  const { id } = fieldsOf(marked.subject)
   const chain = trace.chain(marked.number).reverse()
-  const steps = finding.event === undefined ? finding.why.slice(-maxRows).reverse() : []
-  const background = [
+  const { id } = fieldsOf(marked.subject)
+  const steps = fault.kind === 'unknown' ? why.slice(-maxRows).reverse() : []
+  const hasEffect = fault.kind === 'packet' && labNodes?.has(fault.packet.to) === true
+  // What came before a timer is usually its own earlier rounds, which explain nothing.
+  const firstTimer = chain.findIndex(({ kind }) => kind === 'timer')
+  const causes = chain.filter(
+    ({ kind }, i) => firstTimer < 0 || i <= firstTimer || (i === 1 && kind !== 'timer' && kind !== 'start'),
+  )
+  return [
+    hasEffect
+      ? events.find((event) => isArrivalOf(fault.packet, event) && reportedBy(event.number).length > 0)
+      : undefined,
     ...steps.map((step) => events.find(({ node, time }) => node === step.node && time === step.time)),
-    id === undefined ? undefined : history.find(({ subject }) => fieldsOf(subject)['id'] === id),
-    isExplained ? undefined : history.findLast((event) => involvesPeer(event) && typeOf(event) !== typeOf(marked)),
-    // A repeating timer causes itself, and its earlier rounds explain nothing.
-    ...chain.filter(({ kind }, i) => (kind !== 'timer' && kind !== 'start') || chain[i - 1]?.kind !== 'timer'),
+    id === undefined
+      ? undefined
+      : events.find(({ node, subject }) => node === marked.node && fieldsOf(subject)['id'] === id),
+    ...causes,
   ]
-  for (const event of background) if (rows.size < comfortableRows) add(event)
-  for (const { to } of sentBy(marked.number)) addNode(to)
-
-  const sorted = [...rows.values()].sort((a, b) => a.number - b.number)
-  const order = [...new Set([...sorted.map(({ node }) => node), ...nodes])]
-  const others = order.filter((node) => node !== marked.node)
-  // With the marked node in the middle, its arrows don't cross another lifeline.
-  return { nodes: others.length === 2 ? others.toSpliced(1, 0, marked.node) : order, rows: sorted, peers }
 }
 
-function typeOf({ subject }: TracedEvent): unknown {
-  return fieldsOf(subject)['type'] ?? subject
+/** Whether a packet has the same type as the wrong or missing one. */
+export function isLikeFault({ message }: SentPacket, fault: Fault): boolean {
+  if (!('packet' in fault)) return false
+  const wanted = fault.packet.message
+  return unwrap(message).type === (typeof wanted === 'string' ? wanted : unwrap(wanted).type)
 }
 
 export function isArrivalOf({ cause, to, message }: SentPacket, event: TracedEvent): boolean {

@@ -4,17 +4,21 @@ import type { TracedEvent } from '../../core/trace.ts'
 import type { Finding } from '../contract.ts'
 import type { Evidence, SentPacket } from '../evidence.ts'
 import { plural, who } from '../format.ts'
+import type { Clues } from '../history/investigate.ts'
 import { scriptedNodes } from '../soak/schedule.ts'
-import type { DiagramEvent, DiagramMessage, SequenceFigure } from './failure-diagram.ts'
+import type { DiagramEvent, DiagramMessage, DiagramNode, PendingTimer, SequenceFigure } from './failure-diagram.ts'
 import type { Fault } from './find-fault.ts'
 import { labelOf, summaryOf, timerLabel } from './labels.ts'
-import { isArrivalOf, isSame, maxRows, selectRows, type Selection } from './select-rows.ts'
+import { isArrivalOf, isLikeFault, isSame, maxRows, selectRows, type Selection } from './select-rows.ts'
+import { labelChange } from './describe-clues.ts'
 
 /** Besides the fault and the packets whose arrival is shown, a row draws at most this many. */
 const maxExtraArrows = 2
+const maxTimers = 2
 
-export function sequenceOf(finding: Finding, fault: Fault, evidence: Evidence): SequenceFigure {
-  const selection = selectRows(finding, fault, evidence)
+export function drawSequence(finding: Finding, fault: Fault, evidence: Evidence, clues: Clues): SequenceFigure {
+  const selection = selectRows(finding, fault, evidence, clues)
+  const { nodeNames: names = [], neglected, due } = finding.focus ?? {}
   const { nodes, rows } = selection
   const scripted = scriptedNodes(evidence.spec)
   const messages = rows.flatMap((_, index) => arrowsFrom(index, selection, fault, evidence))
@@ -27,10 +31,17 @@ export function sequenceOf(finding: Finding, fault: Fault, evidence: Evidence): 
     const isMarked = number === fault.event.number
     const drawn = messages.filter(({ sentAt, status }) => sentAt === index && status !== 'missing').length
     const undrawn = isMarked ? evidence.sentBy(number).length - drawn : 0
+    const change = labelClue(number, clues)
     const [report] = isMarked && fault.kind === 'report' ? [fault.report] : evidence.reportedBy(number)
+    const showsReport =
+      number >= fault.event.number ||
+      selection.related.includes(number) ||
+      (node === fault.event.node && change === undefined)
     const parts = [
       messages.some(({ receivedAt }) => receivedAt === index) ? [] : describeRow(row),
-      report === undefined ? [] : `reports ${summaryOf(report.event, report.detail)}`,
+      report === undefined || (change !== undefined && !isMarked)
+        ? []
+        : `reports ${summaryOf(report.event, report.detail)}`,
       undrawn > 0 ? `sends ${plural(undrawn, drawn > 0 ? 'more packet' : 'packet')}` : [],
     ]
     const mark = fault.kind === 'missing-packet' ? `no ${labelOf(fault.packet.message).label} sent` : fault.mark
@@ -42,40 +53,99 @@ export function sequenceOf(finding: Finding, fault: Fault, evidence: Evidence): 
       label: parts.flat().join(', '),
       skipped: onShownNodes.filter((each) => each.number > (rows[index - 1]?.number ?? 0) && each.number < number)
         .length,
+      ...(change !== undefined && !isMarked && { change }),
       ...(isMarked && !isArrowMarked && mark !== '' && { fault: mark }),
     }
   })
-  const names = finding.focus?.nodeNames ?? []
-  const lifelines = nodes.map((node) => ({
-    node,
-    label: node < 0 ? 'no such node' : node in names ? `${names[node]} (${node})` : who(node),
-    ...(node >= 0 && (scripted.has(node) || evidence.labNodes?.has(node) === false) && { isScripted: true as const }),
+  const lifelines = nodes.map((node): DiagramNode => {
+    const downtime = isPlayed(node, rows, evidence) ? [] : findDowntime(node, rows, evidence)
+    return {
+      node,
+      label: node < 0 ? 'no such node' : node in names ? `${names[node]} (${node})` : who(node),
+      ...(node >= 0 && (scripted.has(node) || evidence.labNodes?.has(node) === false) && { isScripted: true }),
+      ...(node === neglected?.node && { neglected: neglected.mark }),
+      ...(downtime.length > 0 && { downtime }),
+    }
+  })
+  const figure: SequenceFigure = { kind: 'sequence', nodes: lifelines, events, messages }
+  const isOverdue = due !== undefined && due > fault.event.time && fault.kind !== 'packet' && fault.kind !== 'report'
+  return addTimers(isOverdue ? moveFaultToDeadline(figure, fault.event.node, due) : figure, clues)
+}
+
+function labelClue(event: number, { change, timer }: Clues): string | undefined {
+  if (timer !== undefined) return timer.setIn === event ? `sets ${timerLabel(timer.name)}` : undefined
+  return change?.call.event === event ? labelChange(change) : undefined
+}
+
+/** Returns the periods in which a node was down, as far as they overlap the rows. */
+function findDowntime(
+  node: number,
+  rows: Selection['rows'],
+  { trace }: Evidence,
+): NonNullable<DiagramNode['downtime']> {
+  const own = [...trace.events()].filter((event) => event.node === node && event.number <= rows.at(-1)!.number)
+  return own
+    .flatMap(({ kind, time }, i) => {
+      if (kind !== 'crash') return []
+      const restart = own.slice(i).find((event) => event.kind === 'restart')
+      return { from: time, ...(restart && { until: restart.time }) }
+    })
+    .filter(({ until = Infinity }) => until > rows[0]!.time)
+}
+
+/** Adds a row for the time at which the missing output was due, so that an earlier handler doesn't get the blame. */
+function moveFaultToDeadline(figure: SequenceFigure, node: number, time: number): SequenceFigure {
+  const row = figure.events.findLastIndex((event) => event.time <= time) + 1
+  const shift = (index: number): number => (index < row ? index : index + 1)
+  const fault = figure.events.find((event) => event.fault !== undefined)?.fault
+  const deadline: DiagramEvent = { kind: 'deadline', time, node, label: '', skipped: 0, ...(fault && { fault }) }
+  const events = figure.events.map(({ fault: _, ...event }): DiagramEvent => event).toSpliced(row, 0, deadline)
+  const messages = figure.messages.map((message) => ({
+    ...message,
+    sentAt: message.status === 'missing' ? row : shift(message.sentAt),
+    ...(message.receivedAt !== undefined && { receivedAt: shift(message.receivedAt) }),
   }))
-  return { kind: 'sequence', nodes: lifelines, events, messages }
+  return { ...figure, events, messages: messages.sort((a, b) => a.sentAt - b.sentAt) }
+}
+
+function addTimers(figure: SequenceFigure, { timer, pendingTimers = [] }: Clues): SequenceFigure {
+  const { events } = figure
+  const lastEvent = Math.max(...events.map(({ event = 0 }) => event))
+  const timers = (timer === undefined ? pendingTimers : [timer])
+    .filter(({ dueTime, endedIn }) => dueTime > events.at(-1)!.time && endedIn > lastEvent)
+    .slice(0, maxTimers)
+    .map(({ node, name, dueTime, setIn }): PendingTimer => {
+      const setAt = events.findIndex(({ event }) => event === setIn)
+      return { node, label: timerLabel(name), dueTime, ...(setAt >= 0 && { setAt }) }
+    })
+  return timers.length === 0 ? figure : { ...figure, timers }
 }
 
 function arrowsFrom(sentAt: number, selection: Selection, fault: Fault, evidence: Evidence): DiagramMessage[] {
-  const { nodes, rows, peers } = selection
+  const { nodes, rows, related } = selection
   const { number, node: from } = rows[sentAt]!
   const isMarked = number === fault.event.number
   const arrows: DiagramMessage[] = []
-  let extras = 0
-  for (const packet of evidence.sentBy(number)) {
+  const packets = evidence.sentBy(number).filter((packet) => packet.from === from && nodes.includes(packet.to))
+  const similar = packets.filter((packet) => isLikeFault(packet, fault))
+  const relevant = isMarked || related.includes(number) ? (similar.length > 0 ? similar : packets) : []
+  const extras = relevant
+    .filter((packet) => fault.kind !== 'packet' || packet !== fault.packet)
+    .slice(0, maxExtraArrows)
+  for (const packet of packets) {
     const { to, message } = packet
-    if (packet.from !== from || !nodes.includes(to)) continue
     const isFault = fault.kind === 'packet' && packet === fault.packet
     const receivedAt = rows.findIndex(
       (row, index) => isArrivalOf(packet, row) && arrows.every((arrow) => arrow.receivedAt !== index),
     )
-    const isRelevant = isMarked || (from === fault.event.node && peers.includes(to))
-    if (!isFault && receivedAt < 0 && (!isRelevant || extras++ >= maxExtraArrows)) continue
+    if (!isFault && receivedAt < 0 && !extras.includes(packet)) continue
     arrows.push({
       from,
       to,
       ...labelOf(message),
       sentAt,
       ...(receivedAt >= 0 && { receivedAt }),
-      status: receivedAt < 0 && isLost(packet, rows, evidence) ? 'lost' : 'sent',
+      status: receivedAt < 0 && !isPlayed(to, rows, evidence) && isLost(packet, evidence) ? 'lost' : 'sent',
       ...(isFault && { fault: fault.mark }),
     })
   }
@@ -86,11 +156,14 @@ function arrowsFrom(sentAt: number, selection: Selection, fault: Fault, evidence
   return arrows
 }
 
-/** The simulator drops packets to a scripted peer, but the test that plays the peer does see them. */
-function isLost({ cause, to, message }: SentPacket, rows: Selection['rows'], { trace, spec }: Evidence): boolean {
+/** The simulator treats a scripted peer as down and drops its packets, but the test that plays the peer sees them. */
+function isPlayed(peer: number, rows: Selection['rows'], { spec }: Evidence): boolean {
   const isSoak = spec.actions?.some(({ input }) => input.action === 'repeat') === true
-  const isPlayed = isSoak && rows.some(({ kind, node }) => kind === 'control' && node === to)
-  if (isPlayed || scriptedNodes(spec).has(to)) return false
+  const speaks = rows.some((row) => (row.kind === 'control' ? row.node : row.peer) === peer)
+  return (isSoak && speaks) || scriptedNodes(spec).has(peer)
+}
+
+function isLost({ cause, to, message }: SentPacket, { trace }: Evidence): boolean {
   return trace.drops.some((drop) => drop.cause === cause && drop.to === to && isSame(drop.message, message))
 }
 
@@ -102,15 +175,11 @@ function describeRow({ kind, subject, peer }: TracedEvent): string {
 }
 
 /** Draws the steps of a check that drives one node directly, without a simulation. */
-export function sequenceOfSteps({ why: steps, expected, happened, focus }: Finding): SequenceFigure {
+export function drawSteps({ why: steps, focus }: Finding): SequenceFigure {
   const { node } = steps.at(-1)!
-  const endpoints = `${expected} ${happened}`.match(/\d+(?:\.\d+){3}:\d+/g) ?? []
   const positions = [...steps.keys()]
-  const mentioned = positions.filter((i) => endpoints.some((endpoint) => steps[i]!.text.includes(endpoint)))
-  const restart = positions.filter((i) => i > 0 && steps[i]!.text === 'onStart()').slice(-1)
-  const shown = [...new Set([...restart, ...mentioned.slice(-maxRows / 2), ...positions.slice(-2)])].sort(
-    (a, b) => a - b,
-  )
+  const related = positions.filter((i) => focus?.related?.includes(i))
+  const shown = [...new Set([...related, ...positions.slice(related.length > 0 ? -1 : -3)])].slice(-maxRows)
   const events = shown.map((position, index): DiagramEvent => {
     const step = steps[position]!
     return {

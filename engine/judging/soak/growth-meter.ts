@@ -1,21 +1,16 @@
 import type { Data } from '../../core/data.ts'
+import { sum } from '../../core/statistics.ts'
 import type { Finding } from '../contract.ts'
 import type { Evidence } from '../evidence.ts'
+import { describeLeak, type Sample } from './describe-leak.ts'
 import type { CallReply, NodeEvent, NodeSetup, Reply, Subject } from '../subject/subject.ts'
 import type { Soak } from './workloads.ts'
 
-/** The combined size of the measured nodes. Entries and bytes cover both memory and storage. */
-interface Sample {
-  readonly entries: number
-  readonly bytes: number
-  readonly timers: number
-}
-
 /** Growth below these amounts per operation is noise, such as a counter that gains a digit. */
 const minGrowth = [
-  ['timers', 0.25, 'pending timers'],
-  ['entries', 0.25, 'entries in fields, collections, and storage'],
-  ['bytes', 2, 'bytes in strings and byte arrays'],
+  ['timers', 0.25],
+  ['entries', 0.25],
+  ['bytes', 2],
 ] as const
 
 /** Wraps the code under test, and measures the size of its nodes' state between the phases of a soak test. */
@@ -62,37 +57,28 @@ export class GrowthMeter<E extends Evidence> implements Subject {
 
   /** Call this after the run. Returns a finding if the state grew in every phase after the first. */
   finding({ spec }: Evidence): Finding | undefined {
-    const { phases, growth, unit } = this.#soak
+    const { phases } = this.#soak
     if (this.#samples.length < phases.length - 1) return undefined // The run ended early.
     const samples = [...this.#samples, this.#sample()]
-    for (const [kind, perOperation, name] of minGrowth) {
+    for (const [kind, perOperation] of minGrowth) {
       const sizes = samples.map((sample) => sample[kind])
       if (!sizes.every((size, i) => i === 0 || size - sizes[i - 1]! >= perOperation * phases[i]!.times)) continue
-      let total = 0
-      const history = sizes.map((size, i) => `${size} after ${(total += phases[i]!.times)}`).join(', ')
       const limit = sizes.at(-2)! + Math.ceil(perOperation * phases.at(-1)!.times) - 1
-      return {
-        kind: 'failed',
-        property: "a node's state doesn't grow without bound",
-        expected: `${growth!.rule} (see Limits in the README)`,
-        happened: `in a soak test, the number of ${name} kept growing: ${history} ${unit}`,
-        cause: 'What do you add and never remove?',
-        focus: { measured: { name: `Number of ${name}`, value: sizes.at(-1)!, limit } },
-        why: [],
-        spec,
-      }
+      return { ...describeLeak(this.#soak, samples, kind, limit), spec }
     }
     return undefined
   }
 
   #sample(): Sample {
-    let [entries, bytes, timers] = [0, 0, 0]
-    for (const node of this.#soak.nodes ?? [0]) {
-      const size = this.#subject.measure?.(node)
-      entries += size?.entries ?? 0
-      bytes += size?.bytes ?? 0
-      timers += this.#timers.get(node)?.size ?? 0
+    const nodes = this.#soak.nodes ?? [0]
+    const sizes = nodes.flatMap((node) => this.#subject.measure?.(node) ?? [])
+    const timers = nodes.flatMap((node) => [...(this.#timers.get(node) ?? [])])
+    return {
+      entries: sum(sizes.map(({ entries }) => entries)),
+      bytes: sum(sizes.map(({ bytes }) => bytes)),
+      parts: sizes.flatMap(({ parts = [] }) => parts),
+      timers: timers.length,
+      typicalTimer: timers[timers.length >> 1],
     }
-    return { entries, bytes, timers }
   }
 }

@@ -65,7 +65,7 @@ export function volumeSoak<E extends Evidence>(workload: Workload<E> & VolumeOpt
   const schedule = new Schedule()
   if (remembers === undefined) return { ...workload, phases: schedule.run(operation, operations, every).phases }
   const { count, time, probe = operation } = remembers
-  const limits = `A node must remember the last ${count} ${unit} for ${inWords(time)} (see Limits in the README)`
+  const limits = `A node must remember the last ${count} ${unit} for ${inWords(time)}`
   const probeLast = (distance: number, when = ''): void => {
     const { next } = schedule
     const stride = Math.ceil(distance / probesPerRound)
@@ -108,7 +108,7 @@ export function retentionSoak<E extends Evidence>(workload: Workload<E> & Retent
   const { operation, every, remembers, uptime, unit } = workload
   const { time, probe = operation } = remembers
   const note = (): string =>
-    `Do you expire or clear ${unit} too soon? A node must remember each one for ${inWords(time)} (see Limits in the README)`
+    `Do you expire or clear ${unit} too soon? A node must remember each one for ${inWords(time)}`
   const gap = (0.99 * time - every) / operationsPerWindow
   const schedule = new Schedule()
   while (schedule.now < uptime) {

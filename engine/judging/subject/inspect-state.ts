@@ -1,6 +1,13 @@
 /** This code shares a realm with the submission, so it avoids array iterators, which the submission could replace. */
 import { isBytes } from '../../core/typed-array.ts'
-import { stateLimits, type NodeState, type StateCollection, type StateSize, type StateValue } from './node-state.ts'
+import {
+  stateLimits,
+  storageName,
+  type NodeState,
+  type StateCollection,
+  type StateSize,
+  type StateValue,
+} from './node-state.ts'
 import {
   byteLengthOf,
   classNameOf,
@@ -102,40 +109,57 @@ export function snapshotState({ protocol, storage, runtime, capturedBy }: Inspec
   return state
 }
 
+interface Tally {
+  readonly name: string
+  entries: number
+  bytes: number
+}
+
 export function measureState({ protocol, storage, runtime }: InspectedNode): StateSize {
   const seen = new Set<object>()
-  const stack: object[] = []
-  let entries = 0
-  let bytes = 0
-  const visit = (value: unknown): void => {
-    if (typeof value === 'string') bytes += value.length
-    else if (typeof value === 'bigint') bytes += Math.ceil(value.toString(16).length / 2)
+  const stack: { readonly object: object; readonly part: Tally | undefined }[] = []
+  const total = { entries: 0, bytes: 0 }
+  const parts: Tally[] = []
+  const count = (unit: 'entries' | 'bytes', amount: number, part: Tally | undefined): void => {
+    total[unit] += amount
+    if (part !== undefined) part[unit] += amount
+  }
+  const startPart = (name: unknown): Tally => {
+    const part = { name: typeof name === 'string' ? name.slice(0, 60) : '', entries: 0, bytes: 0 }
+    parts.push(part)
+    return part
+  }
+  const visit = (value: unknown, part?: Tally): void => {
+    if (typeof value === 'string') count('bytes', value.length, part)
+    else if (typeof value === 'bigint') count('bytes', Math.ceil(value.toString(16).length / 2), part)
     else if (hasContents(value) && !seen.has(value) && !runtime.has(value)) {
       seen.add(value)
-      stack.push(value)
+      stack.push({ object: value, part })
     }
   }
   visit(protocol)
   visit(variablesOf(protocol))
-  visit(storage)
-  while (stack.length > 0 && entries < stateLimits.measuredEntries) {
-    const object = stack.pop()!
+  visit(storage, startPart(storageName))
+  while (stack.length > 0 && total.entries < stateLimits.measuredEntries) {
+    const { object, part } = stack.pop()!
     try {
       if (object instanceof Placeholder) continue
       const byteLength = byteLengthOf(object)
       if (byteLength !== undefined) {
-        bytes += byteLength
+        count('bytes', byteLength, part)
         continue
       }
-      const { keys, values } = readContents(object, stateLimits.measuredEntries - entries)
-      entries += keys.length
-      keys.forEach(visit)
-      values.forEach(visit)
+      const { keys, values } = readContents(object, stateLimits.measuredEntries - total.entries)
+      count('entries', keys.length, part)
+      keys.forEach((key) => visit(key, part))
+      values.forEach((value, i) => visit(value, part ?? startPart(keys[i])))
     } catch {
-      entries++ // An unreadable proxy counts as one entry.
+      count('entries', 1, part) // An unreadable proxy counts as one entry.
     }
   }
-  return { entries, bytes }
+  const weigh = ({ entries, bytes }: Tally): number => entries + bytes
+  const largest = parts.filter((part) => weigh(part) > 0).sort((a, b) => weigh(b) - weigh(a))
+  return { ...total, parts: largest.slice(0, stateLimits.parts) }
 }
 
 function variablesOf(protocol: object): object {

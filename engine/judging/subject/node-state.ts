@@ -35,7 +35,17 @@ export interface StateSize {
   readonly entries: number
   /** The total length of strings (in characters), typed arrays, and bigints (in bytes), including keys. */
   readonly bytes: number
+  /** The largest fields and variables, and `host.storage`. An object that several of them share counts for one. */
+  readonly parts?: readonly StatePart[]
 }
+
+export interface StatePart {
+  readonly name: string
+  readonly entries: number
+  readonly bytes: number
+}
+
+export const storageName = 'host.storage'
 
 export const stateLimits = {
   /** The maximum number of entries in one snapshot. Shallow entries take precedence over deep ones. */
@@ -46,6 +56,8 @@ export const stateLimits = {
   textLength: 200,
   /** `Subject.measure` stops counting at this many entries. */
   measuredEntries: 1_000_000,
+  /** The most `parts` that `Subject.measure` returns. */
+  parts: 12,
 } as const
 
 /** The methods that Peerlab's compilers add to each class, because reflection can't reach this state. */

@@ -37,10 +37,11 @@ async function showMistake({ id: lab, files }: Manifest, mistake: Mistake): Prom
     printProblem('the task passes')
     return 'nowhere'
   }
-  const { sentence, note, code, setting: _, ...drawn } = finding.diagram
+  const { sentence, earlier, note, code, setting: _, ...drawn } = finding.diagram
   const headline = `${sentence.should}, but ${sentence.but}.`
   const place = code ? locateMark(code.line, sources[code.file]!, solutionText(lab, code.file)) : 'nowhere'
   console.log(`  ${headline}`)
+  if (earlier !== undefined) console.log(`  earlier: ${earlier.text}`)
   if (note !== undefined) console.log(`  note: ${note}`)
   if (code !== undefined) console.log(`  mark: line ${code.line} (${place}): ${code.note}`)
   if (flags.figures) console.log(`  ${JSON.stringify(drawn)}`)

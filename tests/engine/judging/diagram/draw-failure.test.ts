@@ -12,7 +12,7 @@ import {
   type Expectation,
   type SequenceFigure,
 } from '@peerlab/engine/judging'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 
 const hello = inject(10, 3, 1, { type: 'hello', id: 'h1' })
 
@@ -28,12 +28,13 @@ function recorderFor(source: string): TaskRecorder {
 async function draw(body: string[], expectation: Expectation, actions = [hello]) {
   const source = [
     '({ Hello: class Hello {',
-    '  constructor(host) { this.host = host }',
+    '  constructor(host) { this.host = host; this.seen = new Set(); this.all = [] }',
     '  onMessage(from, { id }) {',
     '    if (!id) return',
-    ...body,
+    ...body.map((line) => `    ${line}`),
     '  }',
     '  #decide() {}',
+    '  onTimer() {}',
     '} })',
   ].join('\n')
   const recorder = recorderFor(source)
@@ -52,7 +53,11 @@ async function draw(body: string[], expectation: Expectation, actions = [hello])
 }
 
 const send = (n: number): string => `this.host.send(from, { type: 'welcome', n: ${n} })`
-const prose = { expected: 'node 1 to behave', happened: 'node 1 said "No. Never". It was rude', cause: 'Why?' }
+const prose = {
+  expected: 'node 1 to behave',
+  happened: 'node 1 said "No. Never". It told all but node 6',
+  cause: 'Why?',
+}
 
 test('marks the wrong one of three similar sends, and its line', async () => {
   const { figure, code } = await draw([send(1), send(2), send(3)], {
@@ -65,7 +70,7 @@ test('marks the wrong one of three similar sends, and its line', async () => {
 test('draws a message that was never sent, and marks the handler', async () => {
   const { figure, code, sentence } = await draw([], { sends: { to: 5, message: 'welcome' } })
   expect(sentence).toEqual({ should: 'Node 1 should send welcome to node 5', but: 'it sent nothing' })
-  expect(figure.nodes.map(({ node }) => node)).toEqual([3, 1, 5])
+  expect(figure.nodes.map(({ node }) => node)).toEqual([1, 3, 5])
   expect(figure.messages).toMatchObject([
     { label: 'hello h1', sentAt: 0, receivedAt: 1 },
     { to: 5, sentAt: 1, status: 'missing', fault: 'never sent' },
@@ -81,10 +86,10 @@ test.each([
   expect(figure.messages.at(-1)?.status).toBe(status)
 })
 
-test('a finding in prose gets one sentence and its causal chain', async () => {
-  const { sentence, note, figure } = await draw([], prose)
-  expect(sentence).toEqual({ should: 'Node 1 should behave', but: 'it said "No. Never"' })
-  expect(note).toBe('It was rude. Why?')
+test('a finding in plain text is shown as written, with its causal chain', async () => {
+  const { headline, note, figure } = await draw([], prose)
+  expect(headline).toBe(`Expected: node 1 to behave\nHappened: ${prose.happened}`)
+  expect(note).toBe('Why?')
   expect(figure.events).toMatchObject([
     { node: 3, kind: 'action' },
     { node: 1, fault: 'check fails here' },
@@ -97,7 +102,7 @@ test('collapses everything beyond three nodes and eight events, but never the fa
   expect(figure.nodes).toHaveLength(3)
   expect(figure.events).toHaveLength(8)
   expect(figure.events.at(-1)?.fault).toBeDefined()
-  expect(figure.events.at(-2)?.skipped).toBeGreaterThan(10)
+  expect(figure.events.at(-1)?.skipped).toBeGreaterThan(10)
 })
 
 test("marks the line that threw, without the error's control characters", async () => {
@@ -111,6 +116,62 @@ test.each([
   ['#renamed', 5],
 ])('a check that blames %s marks line %i', async (method, line) => {
   expect((await draw([send(1)], { ...prose, packet: 'welcome', method })).code?.line).toBe(line)
+})
+
+test('a check can ask for no mark', async () => {
+  expect((await draw([send(1)], { ...prose, packet: 'welcome', method: null })).code).toBeUndefined()
+})
+
+test('draws a neglected node, and when it was down', async () => {
+  const crash = { time: 1, input: { action: 'crash', with: { node: 5 } } }
+  const { figure } = await draw([], { ...prose, neglected: { node: 5, mark: 'skipped' } }, [crash, hello])
+  expect(figure.nodes).toMatchObject([
+    { node: 1 },
+    { node: 3 },
+    { node: 5, neglected: 'skipped', downtime: [{ from: 1 }] },
+  ])
+})
+
+test('a late message is missing at its deadline, and the timer that delays it gets the mark', async () => {
+  const body = ["this.host.setTimer('reply', 600)", "this.host.setTimer('expire', 5000)"]
+  const { figure, code } = await draw(body, { sends: { to: 3, message: 'welcome' }, due: 400, timer: true })
+  expect(figure.events[figure.messages.at(-1)!.sentAt]).toMatchObject({ kind: 'deadline', time: 400 })
+  expect(figure.timers).toEqual([{ node: 1, label: 'timer "reply"', setAt: 1, dueTime: figure.events[1]!.time + 600 }])
+  expect(code?.line).toBe(5)
+})
+
+describe('the earlier change of state', () => {
+  const hellos = (count: number) =>
+    Array.from({ length: count }, (_, i) => inject(200 * i + 1, 3, 1, { type: 'hello', id: `h${i}` }))
+  const forgetful = [
+    'this.seen.add(id)',
+    "if (id === 'h2') this.seen.delete('h0')",
+    "if (id === 'h3') this.seen.add('h00')",
+  ]
+  const forgot = { ...prose, forgot: { hello: 'h0' } }
+
+  test('names the event that removed a forgotten item, and marks its line', async () => {
+    const { earlier, code, figure } = await draw(forgetful, forgot, hellos(6))
+    expect(earlier?.text).toMatch(/^At [45]\d\d(\.\d)? ms, `onMessage` removed hello h0 from `seen`\.$/)
+    expect(figure.events[0]).toMatchObject({ label: 'gets hello h2 from node 3', change: 'removes hello h0 from seen' })
+    expect(code?.line).toBe(6)
+  })
+
+  test('finds the exact event when the state is too large to compare after each one', async () => {
+    const { figure } = await draw([...forgetful, "this.padding = Array(900).fill('x'.repeat(200))"], forgot, hellos(20))
+    expect(figure.events[0]?.label).toBe('gets hello h2 from node 3')
+  })
+
+  test("doesn't blame a removal if another field still has the item", async () => {
+    const { earlier, code } = await draw([...forgetful, 'this.all.push(id)'], forgot, hellos(6))
+    expect(earlier?.text).toContain('but `all` still had it')
+    expect(code?.line).toBe(3)
+  })
+
+  test("doesn't mistake a counter for a numbered item", async () => {
+    const body = ['this.all[0] = { count: this.seen.add(id).size }']
+    expect((await draw(body, { ...prose, forgot: { piece: 2 } }, hellos(6))).earlier).toBeUndefined()
+  })
 })
 
 test.each([

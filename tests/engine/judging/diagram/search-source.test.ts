@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { callSite, findDefinition, topFrame } from '../../../../engine/judging/diagram/responsible-code.ts'
+import { callSite, findDefinition, topFrame } from '../../../../engine/judging/diagram/search-source.ts'
 
 test.each([
   '  onMessage(from: Address, message: Message): void {',

@@ -1,0 +1,128 @@
+/** Finds places in the student's source text. It works line by line, because the text can be in three languages. */
+import type { ResponsibleCode } from './failure-diagram.ts'
+
+/** The student's files by name, with the main file first. Compiled code will do if it keeps the line numbers. */
+export type SourceFiles = { readonly [file: string]: string }
+
+export type Position = Omit<ResponsibleCode, 'note'>
+
+/** Returns the innermost frame of a stack trace that's in one of the student's files. */
+export function topFrame(stack: string | undefined, sources: SourceFiles): Position | undefined {
+  return framesOf(stack, sources)[0]
+}
+
+/** Like {@link topFrame}, but skips a one-line method that only passes on a message that its caller built. */
+export function callSite(stack: string | undefined, sources: SourceFiles): Position | undefined {
+  const [inner, outer] = framesOf(stack, sources)
+  if (inner === undefined || outer === undefined) return inner
+  const [header = '', call = '', end = ''] = sources[inner.file]!.split('\n').slice(inner.line - 2)
+  const [, argument] = /^(?!.*\b(?:for|forEach)\b).*, (\w+)\);?\s*$/.exec(call.slice(0, 300)) ?? []
+  const isParameter = new RegExp(`^\\s*#?(?!on[A-Z])\\w+\\(.*\\b${argument}\\b.*\\{\\s*$`).test(header.slice(0, 300))
+  return argument !== undefined && isParameter && end.trim() === '}' ? outer : inner
+}
+
+function framesOf(stack: string | undefined, sources: SourceFiles): Position[] {
+  const frames = [...(stack ?? '').matchAll(/([^\s(]*[\\/])?([\w.-]+):(\d+):\d+/g)]
+  // The library has files with the same names as some labs' files.
+  return frames.flatMap(([, directory = '', file = '', line]) =>
+    Object.hasOwn(sources, file) && !/(?:^|[\\/])engine[\\/]/.test(directory) ? { file, line: Number(line) } : [],
+  )
+}
+
+/**
+ * Finds a function or method in TypeScript, Rust, or Go, where `onMessage` is spelled `on_message` and `OnMessage`.
+ *
+ * @param className The class whose method to prefer if several classes have one with this name.
+ */
+export function findDefinition(sources: SourceFiles, name: string, className = ''): Position | undefined {
+  const spellings = name.replace(/\W/g, '').replace(/(?<=.)[A-Z]/g, '_?$&')
+  const declaration = new RegExp(`^[\\w\\s()]*\\b(?:function|const|fn|func(?: \\(.*?\\))?) ${spellings}\\b`, 'i')
+  const member = new RegExp(
+    `^\\s*(?:(?:public|override|readonly|async) )*#?${spellings}\\s*(?:=[^=]|\\((?:.*\\{.*|\\s*)$)`,
+  )
+  const files = Object.entries(sources).map(([file, text]) => {
+    const lines = text.split(/\r?\n/).map((line) => line.slice(0, 300))
+    const classAt = lines.findIndex((line) => /\b(?:class|for) (\w+)\b.*\{/.exec(line)?.[1] === className)
+    const matches = lines.flatMap((line, index) => (declaration.test(line) || member.test(line) ? index : []))
+    return { file, classAt, index: matches.find((index) => index > classAt) ?? matches[0] }
+  })
+  const candidates = files.filter(({ index }) => index !== undefined)
+  const found = candidates.find(({ classAt }) => classAt >= 0) ?? candidates[0]
+  return found && { file: found.file, line: found.index! + 1 }
+}
+
+/** Finds the declaration of a class field or a module-level variable, unless several have that name. */
+export function findField(sources: SourceFiles, name: string): Position | undefined {
+  const modifiers = '(?:(?:private|protected|public|static|readonly) +)*'
+  const pattern = new RegExp(
+    `^(?:\\s+${modifiers}|(?:const|let|var) )${toPattern(name)}\\s*(?::[^=]*)?(?:=[^=]|;?\\s*$)`,
+  )
+  const found = Object.keys(sources)
+    .flatMap((file) => readLines(sources, file))
+    .filter(({ text }) => pattern.test(text))
+  const initialized = found.length > 1 ? found.filter(({ text }) => text.includes('=')) : found
+  return initialized.length === 1 ? initialized[0]!.position : undefined
+}
+
+/** Returns the method to which a handler passes every message of a type, or else the handler. */
+export function followDispatch(sources: SourceFiles, handler: Position, type: string): Position {
+  const body = readBody(sources, handler)
+    .map(({ text }) => text)
+    .join('\n')
+  const test = `(?:type === |case )['"]${toPattern(type)}['"]`
+  if (body.match(new RegExp(test, 'g'))?.length !== 1) return handler
+  const call = String.raw`(?:return \[?)?this\.(#?\w+)\([^\n]*`
+  const branchEnd = String.raw`\n\s*(?:\}|else\b|case\b|default\b|break\b|if \(\S*type ===)`
+  const [, method] = new RegExp(`${test}(?::|[^\\n]*?\\))[\\s{]+${call}${branchEnd}`).exec(`${body}\n}`) ?? []
+  return (method === undefined ? undefined : findDefinition(sources, method)) ?? handler
+}
+
+/** Returns the only line that removes entries from a field in a method or its callees, or else the method. */
+export function findRemoval(sources: SourceFiles, method: Position, field: string): Position {
+  const name = toPattern(field)
+  const pattern = new RegExp(`[\\s.]${name}(?:\\.(?:delete|clear|shift|pop|splice)\\(| = )|delete \\S*${name}\\[`)
+  const lines = readBody(sources, method)
+  const visited = new Set<string>()
+  // The loop also visits the lines that it appends.
+  for (const { text } of lines) {
+    for (const [, callee = ''] of text.matchAll(/\bthis\.(#?\w+)\(/g)) {
+      const definition = visited.has(callee) ? undefined : findDefinition(sources, callee)
+      visited.add(callee)
+      if (definition !== undefined) lines.push(...readBody(sources, definition))
+    }
+  }
+  const removals = lines.filter(({ text }) => pattern.test(text))
+  return removals.length === 1 ? removals[0]!.position : method
+}
+
+/** Whether a position is inside a method. */
+export function contains(sources: SourceFiles, method: Position, { file, line }: Position): boolean {
+  return file === method.file && readBody(sources, method).some(({ position }) => position.line === line)
+}
+
+interface SourceLine {
+  readonly position: Position
+  readonly text: string
+}
+
+/** Drops comments, and cuts off long lines so that patterns stay fast. */
+function readLines(sources: SourceFiles, file: string): SourceLine[] {
+  return sources[file]!.split(/\r?\n/).map((text, i) => ({
+    position: { file, line: i + 1 },
+    text: text.slice(0, 300).replace(/\/\/.*/, ''),
+  }))
+}
+
+/** Returns a definition's first line and the indented lines that follow it. */
+function readBody(sources: SourceFiles, { file, line }: Position): SourceLine[] {
+  const lines = readLines(sources, file)
+    .slice(line - 1)
+    .filter(({ text }) => text.trim() !== '')
+  const indent = lines[0]?.text.search(/\S/) ?? 0
+  const end = lines.findIndex(({ text }, i) => i > 0 && text.search(/[^\s)]|$/) <= indent)
+  return end < 0 ? lines : lines.slice(0, end)
+}
+
+function toPattern(name: string): string {
+  return String(name).replace(/[^\w#-]/g, '\\$&')
+}

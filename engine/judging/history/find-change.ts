@@ -1,0 +1,97 @@
+/** Finds the earlier event in which a node's state changed for the item that a failure is about. */
+import { storageName, type NodeState, type StateValue } from '../subject/node-state.ts'
+import type { Holdings } from './find-item.ts'
+import type { HandlerCall, NodeHistory } from './node-history.ts'
+
+interface FieldChange {
+  readonly kind: 'added' | 'removed' | 'updated'
+  readonly field: string
+  /** What was stored with the item. */
+  readonly before: StateValue | undefined
+  readonly after: StateValue | undefined
+}
+
+export interface StateChange extends FieldChange {
+  readonly call: HandlerCall
+  /** A field that had the item when the failure happened. It's `field` itself if possible. */
+  readonly keptIn: string | undefined
+}
+
+export interface ChangeQuery {
+  readonly history: NodeHistory
+  readonly search: (state: NodeState) => Holdings
+  /** The failing event. Only earlier ones are searched. */
+  readonly until: number
+  /** Prefers a removal to any other change. */
+  readonly isForgotten: boolean
+  /** The event in which the node should have stored a forgotten item, or 0 if that's unknown. */
+  readonly since: number
+}
+
+/** Snapshots are slow, so a pass takes as many as fit in this many characters. */
+const charsPerPass = 1.5e6
+const minSnapshotsPerPass = 8
+
+export async function findChange(query: ChangeQuery): Promise<StateChange | undefined> {
+  const { history, search, until, since, isForgotten } = query
+  const calls = history.calls.filter(({ event }) => event < until)
+  const storedAt = calls.findLastIndex(({ event }) => event <= since)
+  const landmarks = calls.filter((_, i) => [storedAt - 1, storedAt, calls.length - 1].includes(i))
+  const states = await history.statesAfter(landmarks)
+  if (states === undefined || calls.length < 2) return undefined
+  const holdings = states.map(search)
+  const largest = Math.max(...states.map((state) => JSON.stringify(state).length))
+  const snapshots = Math.max(minSnapshotsPerPass, Math.floor(charsPerPass / largest))
+
+  // Other fields can have the item for other purposes, so we follow the ones that it was stored in.
+  const stored = storedAt > 0 ? compare(holdings[0]!, holdings[1]!).filter(({ kind }) => kind !== 'removed') : []
+  const isFollowed = (field: string): boolean => stored.length === 0 || stored.some((each) => each.field === field)
+  const final = holdings.at(-1)!
+  const isLoss = ({ kind, field }: FieldChange): boolean =>
+    kind === 'removed' && isFollowed(field) && final.get(field)?.count === 0
+
+  /** Samples the range, and then narrows it to the last interval that has a wanted change. */
+  async function findLast(
+    range: readonly HandlerCall[],
+    isWanted: typeof isLoss,
+  ): Promise<Omit<StateChange, 'keptIn'> | undefined> {
+    const stride = Math.ceil(range.length / snapshots)
+    const sampled = range.filter((_, i) => i % stride === 0 || i === range.length - 1)
+    const samples = (await history.statesAfter(sampled))?.map(search) ?? []
+    for (let i = samples.length - 1; i > 0; i--) {
+      const change = compare(samples[i - 1]!, samples[i]!).find(isWanted)
+      if (change === undefined) continue
+      if (stride === 1) return { ...change, call: sampled[i]! }
+      return findLast(range.slice((i - 1) * stride, i * stride + 1), isWanted)
+    }
+    return undefined
+  }
+
+  const change = isForgotten
+    ? ((await findLast(calls.slice(Math.max(0, storedAt)), isLoss)) ??
+      (await findLast(
+        calls.slice(Math.max(0, storedAt - 1)),
+        ({ kind, field }) => kind !== 'removed' && isFollowed(field),
+      )))
+    : await findLast(calls, () => true)
+  if (change === undefined) return undefined
+  const keeper = [...final].find(([field, { isDirect }]) => isDirect && isFollowed(field))?.[0]
+  return { ...change, keptIn: final.get(change.field)?.count ? change.field : keeper }
+}
+
+/** Lists the changes with the most telling one first: an entry with data says more than a member of a set. */
+function compare(earlier: Holdings, later: Holdings): FieldChange[] {
+  const changes = [...later].flatMap(([field, after]): FieldChange[] => {
+    const before = earlier.get(field)
+    if (before === undefined) return []
+    const change = { field, before: before.value, after: after.value }
+    if (after.count > before.count) return before.isPartial ? [] : [{ ...change, kind: 'added' }]
+    if (after.count < before.count) return after.isPartial ? [] : [{ ...change, kind: 'removed' }]
+    const isUpdated =
+      !before.isPartial && !after.isPartial && JSON.stringify(before.value) !== JSON.stringify(after.value)
+    return isUpdated ? [{ ...change, kind: 'updated' }] : []
+  })
+  const hasData = ({ field, before, after }: FieldChange): boolean =>
+    field !== storageName && (before ?? after) !== undefined
+  return [...changes.filter(hasData), ...changes.filter((change) => !hasData(change))]
+}
