@@ -24,6 +24,8 @@ export interface Claim {
   readonly sources: readonly string[]
   /** The start of the title of the slide that corrects the claim. */
   readonly slide: string
+  /** The chapter's section on the claim, as a number from its `replaces` comment. Defaults to the slide's number. */
+  readonly section?: number
   /** An exact quote from that slide or its notes. A test uses it to catch entries that have gone stale. */
   readonly says: string
 }

@@ -8,6 +8,7 @@ export const claims: readonly Claim[] = [
     instead: 'That holds only as long as peers upload. If none of them does, every piece comes from the server.',
     sources: ['adar-2000', 'kurose-ross'],
     slide: 'Every promise',
+    section: 25,
     says: 'no bandwidth bottleneck only as long as peers upload.',
   },
   {
@@ -16,6 +17,7 @@ export const claims: readonly Claim[] = [
     instead: 'That holds if an attacker has to hit many peers. A single peer is easier to overload than a server.',
     sources: ['rfc-5694', 'skype-2010'],
     slide: 'Every promise',
+    section: 25,
     says: "The network as a whole is hard to overload, but a single node isn't.",
   },
   {
@@ -24,6 +26,7 @@ export const claims: readonly Claim[] = [
     instead: 'That holds if every node processes everything, but not if the nodes divide the work.',
     sources: ['rfc-5694'],
     slide: 'Every promise',
+    section: 25,
     says: 'If every node processes everything',
   },
   {
@@ -32,6 +35,7 @@ export const claims: readonly Claim[] = [
     instead: 'Files moved directly between users, but search depended on Napster’s central index.',
     sources: ['napster-2001'],
     slide: 'Napster served a central index',
+    section: 7,
     says: 'Napster needed its server for search',
   },
   {
@@ -40,6 +44,7 @@ export const claims: readonly Claim[] = [
     instead: 'Kazaa launched in March 2001, and Napster shut down in July.',
     sources: ['fasttrack-2001', 'napster-end-2001'],
     slide: 'In five years',
+    section: 7,
     says: 'Kazaa launched in March 2001, before Napster shut down',
   },
   {
@@ -48,6 +53,7 @@ export const claims: readonly Claim[] = [
     instead: 'It was client-server: volunteers downloaded their work from Berkeley until March 31, 2020.',
     sources: ['rfc-5694', 'seti-2020'],
     slide: 'In five years',
+    section: 7,
     says: 'SETI@home was not peer-to-peer',
   },
   {
@@ -56,6 +62,7 @@ export const claims: readonly Claim[] = [
     instead: 'Skype stayed peer-to-peer. Its supernodes moved to hosted machines in 2012, and it closed in May 2025.',
     sources: ['skype-2012', 'skype-2025'],
     slide: 'In five years',
+    section: 7,
     says: 'Skype stayed peer-to-peer after Microsoft bought it',
   },
   {
@@ -64,6 +71,7 @@ export const claims: readonly Claim[] = [
     instead: 'It launched in 2002 and relied on eD2k servers. Only its Kad network, added in 2004, is serverless.',
     sources: ['emule-2002', 'kad-2004'],
     slide: 'In five years',
+    section: 7,
     says: 'eMule started in 2002 with eD2k servers and added Kad in 2004',
   },
   {
@@ -72,6 +80,7 @@ export const claims: readonly Claim[] = [
     instead: 'A Bitcoin full node downloads the whole chain, but no peer in a file-sharing network has every file.',
     sources: ['nakamoto-2008', 'rfc-5694'],
     slide: 'Architectures differ',
+    section: 7,
     says: 'each full node downloads the whole chain. In the other networks on this slide, no peer has everything',
   },
   {
@@ -80,6 +89,7 @@ export const claims: readonly Claim[] = [
     instead: 'Mastodon is federated: users are clients of a server, and the servers talk to each other.',
     sources: ['mastodon'],
     slide: 'Architectures differ',
+    section: 7,
     says: 'Its users are clients of a server, and the servers talk to each other',
   },
   {
@@ -88,6 +98,7 @@ export const claims: readonly Claim[] = [
     instead: 'Trackers still exist. They list the peers in a swarm, but not which pieces they have.',
     sources: ['bep-3'],
     slide: 'These four networks',
+    section: 26,
     says: 'trackers still exist. They list the peers in a swarm, but not which pieces they have',
   },
   {
@@ -96,6 +107,7 @@ export const claims: readonly Claim[] = [
     instead: 'Volunteers run the relays, and directory authorities sign the list of them.',
     sources: ['tor-intro'],
     slide: 'These four networks',
+    section: 26,
     says: 'ordinary users do not relay',
   },
   {
@@ -104,6 +116,7 @@ export const claims: readonly Claim[] = [
     instead: 'Storage nodes hold the pieces, but satellites track where each file’s pieces are.',
     sources: ['storj'],
     slide: 'These four networks',
+    section: 26,
     says: "a satellite tracks where each file's pieces are stored",
   },
 ]

@@ -8,6 +8,7 @@ export const claims: readonly Claim[] = [
     instead: 'A new node has to get its first address from somewhere: the client software, DNS, or a person.',
     sources: ['bitcoin-seeds', 'polkadot-chain-spec'],
     slide: 'Bootstrapping: the first address comes from outside',
+    section: 5,
     says: 'No protocol removes this step.',
   },
   {
@@ -16,6 +17,7 @@ export const claims: readonly Claim[] = [
     instead: 'A signature stops others from altering a record, but anyone can generate a key and sign a new one.',
     sources: ['enr'],
     slide: 'An Ethereum node signs its own address in an ENR',
+    section: 24,
     says: 'Keys are free: a thousand signed records can be one attacker.',
   },
   {
@@ -25,6 +27,7 @@ export const claims: readonly Claim[] = [
       'Kademlia and discv5 lookups are iterative: the requester contacts each node itself. Recursive forwarding is a different design.',
     sources: ['discv5-spec'],
     slide: 'Random lookups in a DHT find new peers',
+    section: 26,
     says: 'No node forwards the request',
   },
 ]

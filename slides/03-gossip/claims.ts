@@ -8,6 +8,7 @@ export const claims: readonly Claim[] = [
     instead: 'Random choices leave out some peers even then. How many depends on the fanout.',
     sources: ['kermarrec-2003'],
     slide: 'Three beliefs',
+    section: 8,
     says: 'Fanout 2 never chose 6 of 60.',
   },
   {
@@ -16,6 +17,7 @@ export const claims: readonly Claim[] = [
     instead: 'It was defined that way in 1981, but today it counts hops, both in IP and in gossip protocols.',
     sources: ['rfc-791'],
     slide: 'A TTL',
+    section: 6,
     says: 'It counts hops, not seconds.',
   },
   {
@@ -24,6 +26,7 @@ export const claims: readonly Claim[] = [
     instead: 'It pushes messages to a mesh of about six peers, and announces their IDs to some of the others.',
     sources: ['gossipsub-1.0', 'go-libp2p-pubsub'],
     slide: 'GossipSub pushes to a mesh',
+    section: 22,
     says: 'each peer has about six others in its mesh',
   },
   {
@@ -32,6 +35,7 @@ export const claims: readonly Claim[] = [
     instead: 'Bitcoin and Substrate send the header first, and peers request the rest.',
     sources: ['bip-152', 'polkadot-sdk'],
     slide: 'Of four chains',
+    section: 30,
     says: 'The node requests any transactions',
   },
   {
@@ -40,6 +44,7 @@ export const claims: readonly Claim[] = [
     instead: "Every full node validates every block, and most full nodes don't mine.",
     sources: ['bitcoin-core', 'decker-2013'],
     slide: 'Slow block propagation',
+    section: 28,
     says: 'Every full node validates',
   },
 ]

@@ -9,6 +9,7 @@ export const claims: readonly Claim[] = [
       'Partitions aren’t optional. During a partition, a system must give up consistency or availability. The rest of the time it can have both.',
     sources: ['gilbert-2002', 'brewer-2012'],
     slide: 'The CAP theorem applies only',
+    section: 8,
     says: 'You can’t opt out of partitions.',
   },
   {
@@ -17,6 +18,7 @@ export const claims: readonly Claim[] = [
     instead: 'A full copy is sufficient but not necessary. It’s enough if every piece is on some peer.',
     sources: ['cohen-2003'],
     slide: 'A file survives even',
+    section: 20,
     says: 'A full copy is sufficient but not necessary.',
   },
   {
@@ -26,6 +28,7 @@ export const claims: readonly Claim[] = [
       'That holds for immutable data. For a mutable value, you can’t tell whether the surviving copy is the latest version.',
     sources: ['gilbert-2002'],
     slide: 'No copy can prove',
+    section: 21,
     says: 'No node can tell whether its copy is the latest',
   },
   {
@@ -35,6 +38,7 @@ export const claims: readonly Claim[] = [
       'For the same storage, erasure coding is better if peers are online most of the time, and worse if they aren’t.',
     sources: ['rodrigues-2005', 'weatherspoon-2002'],
     slide: 'Erasure coding beats replication',
+    section: 23,
     says: 'two replicas give 75%, and 16 of 32 fragments give 57%',
   },
 ]

@@ -8,6 +8,7 @@ export const claims: readonly Claim[] = [
     instead: 'A key proves that two messages have the same sender. Keys are free, so one attacker can have thousands.',
     sources: ['douceur-2002'],
     slide: 'Sybil attack: keys are free',
+    section: 16,
     says: 'A key proves that two messages have the same sender',
   },
   {
@@ -17,6 +18,7 @@ export const claims: readonly Claim[] = [
       'That holds only while an honest peer sends you blocks. An eclipsed store counts blocks that the network will discard.',
     sources: ['heilman-2015'],
     slide: 'Confirmations help only',
+    section: 20,
     says: 'Confirmations protect you only while at least one honest peer sends you blocks',
   },
   {
@@ -25,6 +27,7 @@ export const claims: readonly Claim[] = [
     instead: 'The attacker only needs to connect from enough netgroups and wait for a restart.',
     sources: ['heilman-2015'],
     slide: 'Table poisoning',
+    section: 9,
     says: "The attacker doesn't break into anything",
   },
 ]

@@ -8,6 +8,7 @@ export const claims: readonly Claim[] = [
     instead: "QUIC, WebTransport, and WebRTC run over UDP, but raw UDP isn't a libp2p transport.",
     sources: ['libp2p-connections', 'libp2p-quic'],
     slide: 'A browser dials secure',
+    section: 11,
     says: 'A libp2p connection must be reliable, secure, and multiplexed',
   },
   {
@@ -17,6 +18,7 @@ export const claims: readonly Claim[] = [
       'mplex is deprecated in favor of yamux, partly because it has no flow control. Ethereum still requires it over TCP.',
     sources: ['libp2p-mplex', 'consensus-specs'],
     slide: 'Head-of-line blocking',
+    section: 19,
     says: 'mplex is deprecated',
   },
   {
@@ -26,6 +28,7 @@ export const claims: readonly Claim[] = [
       "That's true only if the handshake also authenticates the peer. In libp2p, each side signs its Noise key with the key behind its peer ID.",
     sources: ['libp2p-noise'],
     slide: 'Noise also authenticates',
+    section: 16,
     says: 'Encryption without authentication is useless',
   },
   {
@@ -35,6 +38,7 @@ export const claims: readonly Claim[] = [
       'Current versions use createLibp2p with @libp2p/tcp, @chainsafe/libp2p-yamux, and @chainsafe/libp2p-noise.',
     sources: ['js-libp2p'],
     slide: 'One call to dial',
+    section: 18,
     says: 'Libp2p.create is gone',
   },
   {
@@ -44,6 +48,7 @@ export const claims: readonly Claim[] = [
       'Lookups are iterative: the requester queries each peer itself and gets back the addresses of closer peers.',
     sources: ['maymounkov-2002', 'libp2p-kad-dht'],
     slide: 'An iterative lookup',
+    section: 23,
     says: 'No peer forwards the request',
   },
   {
@@ -52,6 +57,7 @@ export const claims: readonly Claim[] = [
     instead: 'Hops follow IDs rather than geography, so each one may cross an ocean.',
     sources: ['maymounkov-2002'],
     slide: 'A lookup for a neighbor',
+    section: 27,
     says: 'A low hop count doesn’t mean low latency',
   },
   {
@@ -60,6 +66,7 @@ export const claims: readonly Claim[] = [
     instead: 'It stores the addresses of the peers that take part in a torrent.',
     sources: ['bep-5'],
     slide: 'The DHT stores provider records',
+    section: 28,
     says: 'BitTorrent’s DHT stores peer addresses, not files',
   },
   {
@@ -68,6 +75,7 @@ export const claims: readonly Claim[] = [
     instead: 'The DHT stores only provider records. The file itself is available only while some node keeps a copy.',
     sources: ['libp2p-kad-dht'],
     slide: 'The DHT stores provider records',
+    section: 28,
     says: 'IPFS doesn’t replicate content automatically',
   },
 ]

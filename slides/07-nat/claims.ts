@@ -8,6 +8,7 @@ export const claims: readonly Claim[] = [
     instead: 'Mapping and filtering are independent behaviors with three options each, so there are nine types.',
     sources: ['rfc-4787', 'rfc-5780'],
     slide: 'From full cone to symmetric',
+    section: 8,
     says: 'They conflate mapping with filtering and leave five types unnamed.',
   },
   {
@@ -16,6 +17,7 @@ export const claims: readonly Claim[] = [
     instead: "STUN only tells a host its public endpoint. It doesn't relay traffic or open the NAT to other peers.",
     sources: ['rfc-8489'],
     slide: 'A STUN server tells you',
+    section: 10,
     says: "STUN doesn't relay traffic, and it doesn't open your NAT to other peers.",
   },
   {
@@ -24,6 +26,7 @@ export const claims: readonly Claim[] = [
     instead: "With DCUtR's synchronized timing, both succeed in about 70% of attempts.",
     sources: ['trautwein-2025'],
     slide: 'In the field',
+    section: 20,
     says: "with DCUtR's timing, there's no difference",
   },
   {
@@ -33,6 +36,7 @@ export const claims: readonly Claim[] = [
       'It breaks port forwarding, but an outbound packet still creates a mapping in both NATs, so success depends on their mapping and filtering.',
     sources: ['rfc-6888'],
     slide: 'Carrier-grade NAT breaks',
+    section: 12,
     says: 'What it actually breaks is port forwarding.',
   },
   {
@@ -41,6 +45,7 @@ export const claims: readonly Claim[] = [
     instead: "IPv6 addresses are globally routable, but the router's firewall may still block inbound connections.",
     sources: ['rfc-6092'],
     slide: 'IPv6 removes',
+    section: 25,
     says: 'So an IPv6 peer may still be unreachable.',
   },
 ]

@@ -9,6 +9,7 @@ export const claims: readonly Claim[] = [
       "The network as a whole is, as long as it doesn't depend on any one peer. But each node is as easy to overload as a server.",
     sources: ['rfc-4732'],
     slide: 'A network is hard to overload',
+    section: 24,
     says: "That's true of the network as a whole, but not of any single node",
   },
   {
@@ -17,6 +18,7 @@ export const claims: readonly Claim[] = [
     instead: 'It only has to exhaust one scarce resource. Even an idle peer can occupy a connection slot.',
     sources: ['rfc-4732'],
     slide: 'Slowloris attack',
+    section: 8,
     says: "This attack doesn't need a flood",
   },
   {
@@ -25,6 +27,7 @@ export const claims: readonly Claim[] = [
     instead: "It's designed for normal churn. The resource manager is what enforces hard limits.",
     sources: ['ghsa-j7qp'],
     slide: 'A connection manager cleans up',
+    section: 22,
     says: 'designed for normal churn',
   },
   {
@@ -33,6 +36,7 @@ export const claims: readonly Claim[] = [
     instead: 'It defines the score function and the sign of each weight, but each application chooses its own values.',
     sources: ['gossipsub-1.1'],
     slide: 'Peer scoring in GossipSub',
+    section: 25,
     says: 'The specification has no default weights',
   },
   {
@@ -42,6 +46,7 @@ export const claims: readonly Claim[] = [
       'That score was removed in 2024. Any misbehavior now gets a peer disconnected and discouraged immediately.',
     sources: ['bitcoin-29575'],
     slide: 'Score decay is a trade-off',
+    section: 28,
     says: 'Bitcoin Core removed its misbehavior score',
   },
 ]

@@ -33,8 +33,8 @@ const claims = computed(() =>
 )
 
 /** Returns the URL of the book section that addresses a claim. */
-function claimUrl(id: string, { claim, slide }: Claim): string {
-  const number = claimSlides === undefined ? findSlideNumber(id, slide) : claimSlides[claim]
+function claimUrl(id: string, { claim, slide, section }: Claim): string {
+  const number = section ?? (claimSlides === undefined ? findSlideNumber(id, slide) : claimSlides[claim])
   return `${root}read/${id}/${number === undefined ? '' : `#${number}`}`
 }
 
