@@ -2,6 +2,7 @@ import { network, type Views } from '../../../ui/views/view.ts'
 import DecoyShelf from './DecoyShelf.vue'
 import FriendsAndSybils from './FriendsAndSybils.vue'
 import ImpostorView from './ImpostorView.vue'
+import NameCheck from './NameCheck.vue'
 import RecordsView from './RecordsView.vue'
 import SaleOutcomes from './SaleOutcomes.vue'
 import TrustPools from './TrustPools.vue'
@@ -12,5 +13,9 @@ export const views: Views = {
   pollution: [{ id: 'copies', label: 'copies', component: DecoyShelf }, network],
   escrow: [{ id: 'sales', label: 'sales', component: SaleOutcomes }, network],
   records: [{ id: 'versions', label: 'versions', component: RecordsView }, network],
-  impostor: [{ id: 'conversation', label: 'conversation', component: ImpostorView }, network],
+  impostor: [
+    { id: 'conversation', label: 'conversation', component: ImpostorView },
+    network,
+    { id: 'names', label: 'names', component: NameCheck },
+  ],
 }
