@@ -37,6 +37,13 @@ export const sources: Sources = {
     title: 'SimBlock: a blockchain network simulator',
     url: 'https://github.com/dsg-titech/simblock',
   },
+  'matzutt-2018': {
+    name: 'Matzutt et al. 2018',
+    group: 'Bitcoin',
+    about: 'content',
+    title: 'A quantitative analysis of the impact of arbitrary blockchain content on Bitcoin, Financial Cryptography',
+    url: 'https://doi.org/10.1007/978-3-662-58387-6_23',
+  },
   'rfc-5694': {
     name: 'RFC 5694',
     group: 'Internet',

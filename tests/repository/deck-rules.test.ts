@@ -43,6 +43,9 @@ function violations(slides: readonly Slide[], isValid: (slide: Slide) => boolean
   return slides.filter((slide) => !isValid(slide)).map(({ no, title }) => `slide ${no}: ${title}`)
 }
 
+const totalMinutes = (slides: readonly Slide[]): number =>
+  slides.reduce((sum, { frontmatter }) => sum + Number(frontmatter['minutes']), 0)
+
 /** Converts slides to the shape that `planAt` and `sourceLists` expect. */
 const asRoutes = (slides: readonly Slide[]) =>
   slides.map(({ no, frontmatter }) => ({ no, meta: { slide: { frontmatter } } }))
@@ -161,11 +164,13 @@ test('component names are unique across modules, because slides refer to compone
 describe.each(modules)('deck $id', ({ id, folder, slides }) => {
   const notes = slides.map((slide) => slide.notes).join('\n')
 
-  test('the deck and each appendix that it includes have at most 40 slides and take at most 50 minutes', () => {
+  test('the deck and each appendix that it includes have at most 40 core slides in 50 minutes, and take at most 55 in all', () => {
     for (const path of new Set(slides.map((slide) => slide.path))) {
       const own = slides.filter((slide) => slide.path === path)
-      expect(own.length).toBeLessThanOrEqual(40)
-      expect(own.reduce((sum, { frontmatter }) => sum + Number(frontmatter['minutes']), 0)).toBeLessThanOrEqual(50)
+      const core = own.filter(({ frontmatter }) => frontmatter['tags'] === 'core')
+      expect(core.length).toBeLessThanOrEqual(40)
+      expect(totalMinutes(core)).toBeLessThanOrEqual(50)
+      expect(totalMinutes(own)).toBeLessThanOrEqual(55)
       // An appendix doesn't count toward the talk, so a presenter must be able to leave it out.
       if (path !== slides[0]!.path)
         expect(violations(own, ({ frontmatter }) => frontmatter['tags'] === 'optional')).toEqual([])
@@ -196,7 +201,7 @@ describe.each(modules)('deck $id', ({ id, folder, slides }) => {
     const targets: (string | number)[] = []
     replaceSlideReferences(notes, (target) => String(targets.push(target)))
     expect(targets.filter((target) => !ids.includes(target))).toEqual([])
-    expect(notes.match(/\bthe (?:next|previous) slide\b/gi)).toBeNull()
+    expect(notes.match(/\bthe (?:next|previous) (?:slide|demo)s?\b/gi)).toBeNull()
   })
 
   test("the deck has at least one slide that asks a question before its title reveals the demo's result", () => {

@@ -1,16 +1,14 @@
-<!-- An overlay's regions as islands, with either the links between them or the detours to the sender's own region. -->
+<!-- An overlay's regions as islands, with the links between them. -->
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { fates } from '../../../recording/recording.ts'
 import { packGrid, polyline, ring, type Point } from '../../../ui/figures/figure-points.ts'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
 import FigureNode from '../../../ui/figures/FigureNode.vue'
 import { useSize } from '../../../ui/page/use-size.ts'
 import { useStates } from '../../../ui/player/use-overview.ts'
 import type { Player } from '../../../ui/player/use-player.ts'
 import DemoNetwork from '../../../ui/views/network/DemoNetwork.vue'
 
-const { player } = defineProps<{ player: Player; active: boolean; showsDetours?: boolean }>()
+const { player } = defineProps<{ player: Player; active: boolean }>()
 defineEmits<{ why: [node: number, byKeyboard: boolean] }>()
 
 /** Clockwise from the top, roughly as on a map. */
@@ -59,23 +57,6 @@ const links = computed(() => {
     .map(polyline)
     .join('')
 })
-
-const detours = computed(() => {
-  const { from, to, fate, arrival } = data.value!.packets
-  const delivered = [...to.keys()].filter(
-    (row) => fate[row] === fates.delivered && arrival[row]! <= player.readout.value,
-  )
-  const parents = new Map(delivered.map((row) => [to[row]!, from[row]!]))
-  const onRoute = new Set([...states.value.keys()].filter((node) => states.value[node]!.id === 'detour'))
-  // Iteration also visits the nodes that it adds, so this follows each route back to the sender.
-  for (const node of onRoute) if (parents.get(node) !== sender.value) onRoute.add(parents.get(node) ?? node)
-  return crossings([...onRoute].map((node) => [parents.get(node) ?? node, node])).map(([a, b]) => {
-    // Each direction keeps to its own side.
-    const angle = Math.atan2(b!.y - a!.y, b!.x - a!.x)
-    const [dx, dy] = [11 * Math.sin(angle), -11 * Math.cos(angle)]
-    return { x1: a!.x + dx, y1: a!.y + dy, x2: b!.x + dx, y2: b!.y + dy }
-  })
-})
 </script>
 
 <template>
@@ -89,7 +70,7 @@ const detours = computed(() => {
       <svg v-if="data && box.width > 0" class="figure view-figure" v-bind="box" text-anchor="middle" aria-hidden="true">
         <rect class="fill-a" v-bind="box" rx="14" opacity="0.09" />
         <text class="soft-text" x="48" :y="box.height - 12">ocean</text>
-        <path v-if="!showsDetours" class="axis" :d="links" />
+        <path class="axis" :d="links" />
         <g v-for="({ x, y, labelOffset }, i) of islands" :key="i">
           <circle class="island" :cx="x" :cy="y" :r="islandRadius" />
           <text :class="{ 'bold-text fill-d': i === regions[sender] }" :x="x" :y="y + labelOffset" dy="0.3em">
@@ -103,13 +84,6 @@ const detours = computed(() => {
           :y="places.y[node]!"
           :r="places.radius"
           :tone="tone === 'b' || tone === 'c' ? 'a' : tone"
-        />
-        <FigureArrow
-          v-for="(arrow, i) of showsDetours ? detours : []"
-          :key="i"
-          v-bind="arrow"
-          kind="attack"
-          :gap="islandRadius - 8"
         />
       </svg>
     </DemoNetwork>

@@ -2,6 +2,7 @@ import { strings } from '../../../ui/player/strings.ts'
 import { sketchView } from '../../../ui/views/sketch/sketch-view.ts'
 import { network, world, type Views } from '../../../ui/views/view.ts'
 import FileSwarm from './FileSwarm.vue'
+import OneRoute from './OneRoute.vue'
 import PieceMachines from './PieceMachines.vue'
 import RegionIslands from './RegionIslands.vue'
 import SearchLoad from './SearchLoad.vue'
@@ -17,5 +18,10 @@ export const views: Views = {
     { id: 'pieces', label: 'pieces', component: PieceMachines },
     network,
   ],
-  overlay: [world, { id: 'regions', label: 'regions', component: RegionIslands }, network],
+  overlay: [
+    world,
+    { id: 'regions', label: 'regions', component: RegionIslands },
+    network,
+    { id: 'route', label: 'one route', component: OneRoute },
+  ],
 }

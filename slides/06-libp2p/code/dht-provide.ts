@@ -3,15 +3,16 @@ import type { CID } from 'multiformats/cid'
 
 export async function provide(node: Libp2p, cid: CID) {
   // Announce that this node has the content.
-  await node.contentRouting.provide(cid)
+  const routing = node.contentRouting
+  await routing.provide(cid)
 }
 
 export async function findProviders(node: Libp2p, cid: CID) {
   // On any other node, look up who has it.
   const routing = node.contentRouting
-  const providers = routing.findProviders(cid)
+  const peers = routing.findProviders(cid)
   const found: string[] = []
-  for await (const { id } of providers) {
+  for await (const { id } of peers) {
     found.push(id.toString())
   }
   return found

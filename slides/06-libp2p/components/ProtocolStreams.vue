@@ -1,0 +1,54 @@
+<!-- One connection with three streams, each with its protocol ID and one exchange. -->
+<script setup lang="ts">
+import FigureArrow from '../../../ui/figures/FigureArrow.vue'
+import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import PeerPerson from './PeerPerson.vue'
+
+const streams = [
+  { name: 'ping', id: '/ipfs/ping/1.0.0', request: '32 random bytes', response: 'the same 32 bytes' },
+  {
+    name: 'identify',
+    id: '/ipfs/id/1.0.0',
+    request: '(opens the stream)',
+    response: 'my key, addresses, and protocols',
+  },
+  { name: 'DHT', id: '/ipfs/kad/1.0.0', request: 'Where is Carol?', response: 'these peers may know' },
+]
+const lane = { left: 144, top: 60, width: 880, height: 130, step: 144, padding: 24 }
+const exchange = { left: 380, right: lane.width - lane.padding, requestY: 48, responseY: 108 }
+const messageX = (exchange.left + exchange.right) / 2
+</script>
+
+<template>
+  <SlideFigure
+    label="One connection to Bob carries three streams. Ping echoes 32 bytes, identify returns Bob’s key, addresses, and protocols, and the DHT returns peers to ask next."
+  >
+    <PeerPerson name="You" transform="translate(56 330)" />
+    <PeerPerson name="Bob" transform="translate(1112 330)" />
+    <rect class="area" :x="lane.left - 16" y="4" :width="lane.width + 32" height="490" rx="14" />
+    <text class="big-text" :x="lane.left + lane.width / 2" y="42">one connection, three streams</text>
+    <g
+      v-for="({ name, id, request, response }, i) of streams"
+      :key="id"
+      :transform="`translate(${lane.left} ${lane.top + i * lane.step})`"
+    >
+      <rect :width="lane.width" :height="lane.height" rx="14" fill="var(--panel)" />
+      <text class="big-text" :x="lane.padding" y="52" text-anchor="start">{{ name }}</text>
+      <text class="mono-text bold-text fill-c protocol-id" :x="lane.padding" y="98" text-anchor="start">{{ id }}</text>
+      <g :transform="`translate(0 ${exchange.requestY})`">
+        <text :x="messageX" y="-12">{{ request }}</text>
+        <FigureArrow kind="question" :x1="exchange.left" :x2="exchange.right" :y1="0" :y2="0" :gap="0" />
+      </g>
+      <g :transform="`translate(0 ${exchange.responseY})`">
+        <text :x="messageX" y="-12">{{ response }}</text>
+        <FigureArrow :x1="exchange.right" :x2="exchange.left" :y1="0" :y2="0" :gap="0" />
+      </g>
+    </g>
+  </SlideFigure>
+</template>
+
+<style scoped>
+.protocol-id {
+  --figure-font: 30px;
+}
+</style>
