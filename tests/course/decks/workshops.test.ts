@@ -59,6 +59,29 @@ function isSelected({ only, skip = [] }: WrittenStep, slide: Slide, deck: readon
 describe.each(builtInPlans())('workshop $id', ({ id: planId, path }) => {
   const { workshop, minutes: slotMinutes = 0, warnings } = readPlan(path, course)
   const shown = assembleSlides(course, workshop)
+
+  test('has no warnings', () => {
+    expect(warnings).toEqual([])
+  })
+
+  test('the workshop finishes on time, with less than 45 minutes to spare', () => {
+    const { from, minutes } = timetable(workshop, shown).at(-1)!
+    expect(from + minutes).toBeLessThanOrEqual(slotMinutes)
+    expect(from + minutes).toBeGreaterThan(slotMinutes - 45)
+  })
+
+  test('docs/presenting.md lists the plan with its time slot', () => {
+    const row = guide.split('\n').find((line) => line.includes(`\`${planId}\``))
+    expect(row).toContain(`| ${formatClock(slotMinutes)} |`)
+  })
+})
+
+/** These have their own order and notes, which tests/course/plans checks. */
+const scriptedPlans = new Set(['lecture', 'lecture-45', 'workshop'])
+
+describe.each(builtInPlans().filter(({ id }) => !scriptedPlans.has(id)))('the decks in workshop $id', ({ path }) => {
+  const { workshop } = readPlan(path, course)
+  const shown = assembleSlides(course, workshop)
   const moduleIds = workshop.agenda.flatMap((step) => ('module' in step ? step.module : []))
   const hasOptionalSlides = readFileSync(path, 'utf8').includes('optional-slides: true')
   const { agenda: writtenSteps } = parse(readFileSync(path, 'utf8')) as { agenda: readonly WrittenStep[] }
@@ -72,23 +95,8 @@ describe.each(builtInPlans())('workshop $id', ({ id: planId, path }) => {
           (labsOn(slide).length === 0 || labsOn(slide).some((lab) => hasLab(workshop, lab as string))),
       )
 
-  test('has no warnings', () => {
-    expect(warnings).toEqual([])
-  })
-
   test('lists its modules in course order', () => {
     expect(moduleIds).toEqual(moduleIds.toSorted())
-  })
-
-  test('the workshop finishes on time, with less than 45 minutes to spare', () => {
-    const { from, minutes } = timetable(workshop, shown).at(-1)!
-    expect(from + minutes).toBeLessThanOrEqual(slotMinutes)
-    expect(from + minutes).toBeGreaterThan(slotMinutes - 45)
-  })
-
-  test('docs/presenting.md lists the plan with its time slot', () => {
-    const row = guide.split('\n').find((line) => line.includes(`\`${planId}\``))
-    expect(row).toContain(`| ${formatClock(slotMinutes)} |`)
   })
 
   test('opens with the cover, the hook, and the agenda, and then shows each step in order', () => {

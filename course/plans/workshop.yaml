@@ -1,0 +1,43 @@
+title: Peer-to-peer networking, with a gossip lab
+minutes: 120
+module-covers: false
+course-slides:
+  - slide: agenda
+    minutes: 0.5
+    notes: |
+      - **SAY** The first hour is one story in eight parts. We'll follow one computer from its first start until it receives a block safely. After a break, you'll build one of those parts yourself, so keep your laptop handy.
+agenda:
+  - plan: lecture
+  - break: 10
+  - module: 03-gossip
+    title: Prepare for the lab
+    only:
+      - slide: ttl
+        minutes: 2
+        notes: |
+          - **SAY** Your node has the block, and now you'll write the code that passes it on. You know two of the rules: forward only the first copy, and only to a few peers. The third is a hop limit, called the time to live, or **TTL**.
+          - **CLICK** Next follows one rumor. Each peer subtracts one, and a peer that receives a TTL of 1 doesn't forward.
+          - **CLICK** Next shows the whole network with a TTL of 3, which leaves the distant peers out.
+          - **CLICK** Next raises it to 10, which reaches everyone.
+      - slide: lab-intro
+        minutes: 2
+        notes: |
+          - **SAY** You edit one file, and the checks run it on every node of a simulated network. Start with the core tasks. To **deliver** a rumor is to hand it to your own application, exactly once.
+          - **SAY** If you finish early, the stretch tasks add **repair**: peers announce what they have, and others reply with what they want.
+          - **SAY** Before you start, write down your three guesses. We'll check them at the end.
+  - lab: 03-gossip
+    minutes: 37
+    notes: |
+      - **SAY** Make the first failing task pass, and then the next. If you're stuck, `npx peerlab lab hint 03-gossip` gives one hint at a time.
+      - **SEE** Walk around after five minutes. Common mistakes are echoing a rumor to its sender, delivering it twice, and an off-by-one TTL.
+      - **CLICK** The buttons in the presenter view add or remove five minutes. Near the end, ask a volunteer in the browser lab to press “Send to presenter”.
+  - module: 03-gossip
+    title: Run your code
+    only:
+      - slide: lab-demo
+        minutes: 4
+        notes: |
+          - **SAY** This is the network from slide #fanout, but now every peer runs the lab's code.
+          - **CLICK** If a volunteer sent code, select it in the presenter view. Otherwise, the slide runs your own lab file, and nothing spreads unless you've solved it.
+          - **CLICK** Next plays that code, and Next again plays the finished protocol beside it.
+          - **SAY** Now check your guesses. Among 1,000 peers, a fanout of 1 misses nearly everyone, 2 misses about 20%, and 3 about 6%. That's why real networks add repair.
