@@ -14,11 +14,6 @@ export const glossary: readonly Term[] = [
       'An effort by courts, police, or companies to shut down a network or service, usually by targeting a central component.',
   },
   {
-    term: 'deep packet inspection',
-    meaning:
-      'Classifying traffic by its contents instead of its addresses, which lets a provider block a whole protocol.',
-  },
-  {
     term: 'scale-free network',
     also: ['hub'],
     meaning: 'A network whose node degrees follow a power law, so a few hubs have many links and most nodes have few.',
