@@ -18,7 +18,7 @@ export function scoreCommand(context: Context): Command {
     .option('--seeds <count>', 'Number of seeds for each trial (default: 3)')
     .option('--duration <time>', 'Simulated time per run, such as 20m (default: automatic)')
     .option('--pause <time>', 'Length of the pause in traffic (default: 1m)')
-    .option('--lag <time>', 'Extra delay of the slow peers (default: 1s)')
+    .option('--lag <time>', 'Extra delay of the slow peers (default: 1s past the longest delivery window)')
     .option(
       '--subnets <count>',
       'Simulate at most this many similar topics (default: all, or 2 if that would be too slow)',
@@ -28,7 +28,7 @@ export function scoreCommand(context: Context): Command {
     .details({
       lists: {
         'Exit codes': {
-          0: 'No findings',
+          0: 'No findings, except those in the file\'s "accept" field',
           1: 'At least one finding, in either file',
           2: 'Invalid usage or an invalid file',
           3: 'No findings, but the simulation was too heavy, too short, or partial',

@@ -7,11 +7,14 @@ import { BatchProgress } from '../../shared/batch/progress.ts'
 import type { Context } from '../../shared/context.ts'
 import { exitCodes, UsageError } from '../../shared/failure.ts'
 import { formatArgument } from '../../shared/format.ts'
-import { checkArithmetic, incomplete, note, type Remark } from './arithmetic.ts'
+import { applyAcceptances, arithmeticIds, simulationIds, type Acceptance } from './accept.ts'
+import { checkArithmetic } from './arithmetic.ts'
+import { betterFile, compare } from './compare.ts'
 import { exampleConfig } from './example.ts'
-import { readConfig } from './read-config.ts'
+import { printComparison } from './print-comparison.ts'
+import { readConfig, toSetup } from './read-config.ts'
+import { incomplete, note, type Remark } from './remark.ts'
 import {
-  betterOf,
   findingsOf,
   isIncomplete,
   notModeled,
@@ -22,10 +25,11 @@ import {
 } from './report.ts'
 import { scaleTraffic } from './scale-traffic.ts'
 import { parseDuration } from './section.ts'
-import { limitSubnets } from './similar-topics.ts'
+import { describeTopics, limitSubnets } from './similar-topics.ts'
 import {
   checkTrials,
   chooseDuration,
+  chooseLag,
   isAffordable,
   obstacleTo,
   runTrials,
@@ -54,7 +58,7 @@ export async function checkScores(context: Context, files: readonly string[], op
   if (files.length === 0)
     throw new UsageError('Missing the file to check.', 'To create one, run: npx peerlab score --example config.json')
   const configs = files.map(readConfig)
-  const setups = configs.map(({ ignored: _ignored, ...setup }) => setup)
+  const setups = configs.map(toSetup)
   const pause = parseTime('--pause', options.pause, '0s', '24h') ?? 60_000
   const jobs = parseCount('--jobs', options.jobs) ?? availableParallelism()
   const subnets =
@@ -66,30 +70,36 @@ export async function checkScores(context: Context, files: readonly string[], op
     duration:
       parseTime('--duration', options.duration, '30s', '24h') ?? chooseDuration(simulated.map(scaleTraffic), pause),
     pause,
-    lag: parseTime('--lag', options.lag, '0s', '1m') ?? 1000,
+    lag: parseTime('--lag', options.lag, '0s', '1m') ?? chooseLag(setups),
   }
-  const reports = files.map((file, i): FileReport => ({
-    file,
-    arithmetic: [...checkArithmetic(setups[i]!), ...describeIgnored(configs[i]!.ignored)],
+  const reports = configs.map((config, i): FileReport => ({
+    file: files[i]!,
+    arithmetic: [...applyAcceptances(checkArithmetic(config), config.acceptances, arithmeticIds), ...config.notes],
     simulation: options.simulation ? describeOmittedTopics(setups[i]!, simulated[i]!, options) : [],
     runs: [],
   }))
   if (!options.json) for (const { file, arithmetic } of reports) printRemarks(out, `Arithmetic: ${file}`, arithmetic)
   if (options.simulation)
-    for (const [i, report] of reports.entries()) await addSimulation(context, report, simulated[i]!, settings, jobs)
+    for (const [i, report] of reports.entries())
+      await addSimulation(context, report, simulated[i]!, { settings, jobs, acceptances: configs[i]!.acceptances })
   if (reports.flatMap(findingsOf).length > 0) process.exitCode = exitCodes.checksFailed
   else if (reports.some(isIncomplete)) process.exitCode = exitCodes.couldNotRun
 
+  const [first, second] = reports.map((report, i) => ({
+    ...report,
+    config: configs[i]!,
+    isIncomplete: isIncomplete(report),
+  }))
+  const comparison = first && second ? compare(first, second) : null
   if (options.json)
-    return out.line(JSON.stringify({ settings, files: reports, better: betterOf(reports)?.file ?? null, notModeled }))
+    return out.line(
+      JSON.stringify({ settings, files: reports, better: betterFile(comparison), comparison, notModeled }),
+    )
   if (reports.some(({ runs }) => runs.length > 0)) printTrials(out, reports, settings)
   if (options.simulation)
     for (const { file, simulation } of reports) printRemarks(out, `Simulation: ${file}`, simulation)
   printSummary(out, reports)
-}
-
-function describeIgnored(fields: readonly string[]): Remark[] {
-  return fields.length === 0 ? [] : [note('ignored', `These settings don't affect any check: ${fields.join(', ')}.`)]
+  if (comparison !== null) printComparison(out, files, comparison)
 }
 
 /** Leaving topics out makes the check incomplete, unless the user asked for it. */
@@ -114,8 +124,7 @@ async function addSimulation(
   context: Context,
   report: FileReport,
   original: ScoreSetup,
-  settings: TrialSettings,
-  jobs: number,
+  { settings, jobs, acceptances }: { settings: TrialSettings; jobs: number; acceptances: readonly Acceptance[] },
 ): Promise<void> {
   const setup = scaleTraffic(original)
   const obstacle = obstacleTo(setup, settings)
@@ -123,9 +132,10 @@ async function addSimulation(
     report.simulation.push(incomplete('not-simulated', `Nothing was simulated, because ${obstacle}.`))
     return
   }
-  const scaled = Object.entries(original.rates).flatMap(([topic, rate]) =>
-    rate === setup.rates[topic] ? [] : `${Math.round(rate / setup.rates[topic]!)} on "${topic}"`,
-  )
+  const busy = Object.entries(original.rates)
+    .map(([name, rate]) => ({ name, factor: Math.round(rate / setup.rates[name]!) }))
+    .filter(({ factor }) => factor > 1)
+  const scaled = describeTopics(busy, ({ factor }, label) => `${factor} on ${label}`)
   if (scaled.length > 0)
     report.simulation.push(note('scaled', `To save time, each simulated message counts as ${scaled.join(', ')}.`))
   const state = { parts: Object.keys(trialNames).length * settings.seeds, done: 0, before: 0, failed: 0 }
@@ -135,7 +145,7 @@ async function addSimulation(
   } finally {
     progress.end()
   }
-  report.simulation.push(...checkTrials(setup, report.runs, settings))
+  report.simulation.push(...applyAcceptances(checkTrials(setup, report.runs, settings), acceptances, simulationIds))
 }
 
 function writeExample({ out }: Context, [file, other]: readonly string[]): void {

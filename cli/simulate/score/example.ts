@@ -4,6 +4,8 @@ export const exampleConfig = `// Check this file with "npx peerlab score <file>"
   // Messages per second in the whole network, for every topic that nodes join. Use 0 for an idle topic.
   "rates": { "blocks": 0.5 },
   "router": { "D": 8, "Dlo": 6, "Dhi": 12, "heartbeatInterval": "1s" },
+  // Findings that you've chosen to live with, and why. They don't affect the exit code.
+  "accept": { "trial-slow": "We prune withholders, even though that also prunes very slow peers." },
   "scoreThresholds": {
     "gossipThreshold": -100, // Below this, a peer gets no gossip. Below 0, it's already pruned.
     "publishThreshold": -200, // Below this, it doesn't get the messages that we publish.
@@ -22,7 +24,7 @@ export const exampleConfig = `// Check this file with "npx peerlab score <file>"
     "behaviourPenaltyDecay": 0.9,
     "topics": {
       "blocks": {
-        "topicWeight": 1,
+        "topicWeight": 1, // For 64 subnets with the same parameters and rate, add "count": 64.
         // P1: time in the mesh
         "timeInMeshWeight": 0.01,
         "timeInMeshQuantum": "2s",
@@ -43,7 +45,7 @@ export const exampleConfig = `// Check this file with "npx peerlab score <file>"
         "meshFailurePenaltyDecay": 0.95,
         // P4: the square of the number of invalid messages
         "invalidMessageDeliveriesWeight": -50,
-        "invalidMessageDeliveriesDecay": 0.99
+        "invalidMessageDeliveriesDecay": "15m" // A decay can also be the time to fade from 1 to decayToZero.
       }
     }
   }

@@ -5,8 +5,10 @@ import { parseDocument } from 'yaml'
 import { readText } from '../../../shared/read-text.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
 import { UsageError } from '../../shared/failure.ts'
+import { readAcceptances, type Acceptance } from './accept.ts'
 import { readRouter } from './read-router.ts'
 import { readScoring, type Library } from './read-scoring.ts'
+import { note, type Remark } from './remark.ts'
 import { entriesOf, Section } from './section.ts'
 import { networkSize } from './trials.ts'
 
@@ -14,8 +16,11 @@ import { networkSize } from './trials.ts'
 const maxPublishers = networkSize - 2
 
 export interface Config extends ScoreSetup {
-  /** The settings in the file that no check uses. */
-  readonly ignored: readonly string[]
+  /** Remarks on how the file was read, such as the settings that no check uses. */
+  readonly notes: readonly Remark[]
+  readonly acceptances: readonly Acceptance[]
+  /** The weight of P6, which `scoring` leaves out. */
+  readonly colocationWeight: number
 }
 
 /** Reads a configuration file. Throws a UsageError that names the file and the first invalid field. */
@@ -37,12 +42,13 @@ export function parseConfig(text: string): Config {
     'router',
     'scoreParams',
     'scoreThresholds',
+    'accept',
   ])
   const library = root.get('library') as Library
   root.check('library', ['go', 'rust', 'js'].includes(library), '"go", "rust", or "js"')
   for (const name of ['scoreParams', 'scoreThresholds'])
     root.check(name, root.get(name) !== undefined, "an object. Use {} for the library's defaults")
-  const scores = readScoring(root, library)
+  const { topicsByEntry, ignored, notes, ...scores } = readScoring(root, library)
   const rates = Object.fromEntries(entriesOf('rates', root.get('rates'))) as ScoreSetup['rates']
   root.check(
     'rates',
@@ -56,13 +62,52 @@ export function parseConfig(text: string): Config {
       "Give the topic's messages per second as a number, or 0 if it's idle.",
     )
   }
-  const { router, ignored } = readRouter(root.get('router'), library)
-  const setup = { ...scores, rates, router, ignored: [...scores.ignored, ...ignored] }
-  if (root.get('publishers') === undefined) return setup
+  const routing = readRouter(root.get('router'), library)
   const { publishers } = root.numbers({ publishers: 1 })
   root.check('publishers', Number.isSafeInteger(publishers) && publishers >= 1, 'a positive integer')
-  if (publishers > maxPublishers) setup.ignored.push(`publishers above ${maxPublishers}`)
-  return { ...setup, publishers }
+  const unused = [...ignored, ...routing.ignored]
+  if (publishers > maxPublishers) unused.push(`publishers above ${maxPublishers}`)
+  const allRates = expandEntries(rates, topicsByEntry)
+  const topicsByName = new Map([...Object.keys(allRates).map((name) => [name, [name]] as const), ...topicsByEntry])
+  return {
+    ...scores,
+    scoring: { ...scores.scoring, topics: expandEntries(scores.scoring.topics, topicsByEntry) },
+    rates: allRates,
+    router: routing.router,
+    ...(root.get('publishers') !== undefined && { publishers }),
+    acceptances: readAcceptances(root.get('accept'), topicsByName),
+    notes: [...notes, ...routing.notes, ...describeIgnored(unused)],
+  }
+}
+
+/** Returns the part of a configuration that the simulator needs, and that goes into a replay link. */
+export function toSetup({
+  notes: _notes,
+  acceptances: _acceptances,
+  colocationWeight: _weight,
+  ...setup
+}: Config): ScoreSetup {
+  return setup
+}
+
+function describeIgnored(fields: readonly string[]): Remark[] {
+  return fields.length === 0 ? [] : [note('ignored', `These settings don't affect any check: ${fields.join(', ')}.`)]
+}
+
+/** Repeats each entry's value for every topic that it stands for. */
+function expandEntries<Value>(
+  entries: Readonly<Record<string, Value>>,
+  topicsByEntry: ReadonlyMap<string, readonly string[]>,
+): Record<string, Value> {
+  const expanded = new Map<string, Value>()
+  for (const [entry, value] of Object.entries(entries)) {
+    for (const topic of topicsByEntry.get(entry) ?? [entry]) {
+      if (expanded.has(topic))
+        throw new UsageError(`The topic "${topic}" is already part of an entry with a count.`, 'Remove or rename it.')
+      expanded.set(topic, value)
+    }
+  }
+  return Object.fromEntries(expanded)
 }
 
 /** Parses JSON with comments. Unlike JSON.parse, the YAML parser allows trailing commas and reports repeated keys. */

@@ -1,5 +1,6 @@
 import type { ScoreSetup } from '@peerlab/engine/scenarios'
 import type { Library } from './read-scoring.ts'
+import { note, type Remark } from './remark.ts'
 import { Section } from './section.ts'
 
 /** The names that rust-libp2p and js-libp2p use instead of Go's. */
@@ -46,12 +47,33 @@ const unmodeledFields = {
     'backoffSlack',
     'maxMessagesPerRpc',
     'publishedMessageIdsCacheTime',
+    'idontwantMessageSizeThreshold',
+    'idontwantOnPublish',
+    'connectionHandlerQueueLen',
+    'connectionHandlerPublishDuration',
+    'connectionHandlerForwardDuration',
   ],
-  js: ['seenTTL', 'directConnectTicks', 'asyncValidation', 'allowPublishToZeroTopicPeers', 'globalSignaturePolicy'],
+  js: [
+    'seenTTL',
+    'directConnectTicks',
+    'asyncValidation',
+    'allowPublishToZeroTopicPeers',
+    'globalSignaturePolicy',
+    'idontwantMinDataSize',
+    'idontwantMaxMessages',
+    'emitSelf',
+    'fallbackToFloodsub',
+    'batchPublish',
+    'maxInboundDataLength',
+    'maxOutboundBufferSize',
+  ],
 }
 
 /** Reads the router's settings, with the library's defaults and validation rules. */
-export function readRouter(fields: unknown, library: Library): { router: ScoreSetup['router']; ignored: string[] } {
+export function readRouter(
+  fields: unknown,
+  library: Library,
+): { router: ScoreSetup['router']; ignored: string[]; notes: Remark[] } {
   const sizes = {
     D: 6,
     Dlo: library === 'js' ? 4 : 5,
@@ -91,14 +113,26 @@ export function readRouter(fields: unknown, library: Library): { router: ScoreSe
   const half = Math.floor(d / 2)
   if (library === 'rust')
     section.check('Dout', Dout <= Math.min(dLow, half), `at most Dlo (${dLow}) and D / 2 (${half}). The default is 2`)
+  const notes = ['pruneBackoff', 'iwantFollowUpTime', 'graftFloodThreshold'].flatMap((name) =>
+    section.noteIfShorter(name, 1000),
+  )
   if (library === 'go') {
     const isBootstrapper = dHigh === 0 && Dout === 0
-    section.check(
-      'Dout',
-      isBootstrapper || Dout < Math.min(dLow, half),
-      `less than Dlo (${dLow}) and D / 2 (${half}). The default is 2`,
-    )
-    section.check('Dscore', Dscore <= dHigh, `at most Dhi (${dHigh}). The default is 4`)
+    if (!isBootstrapper && Dout >= Math.min(dLow, half))
+      notes.push(
+        note(
+          'library-version',
+          `Dout is ${Dout}. Since v0.14.3 (August 2025), go-libp2p-pubsub requires less than Dlo (${dLow}) and D / 2 (${half}),`,
+          'so lower it before you upgrade.',
+        ),
+      )
+    if (Dscore > dHigh)
+      notes.push(
+        note(
+          'library-version',
+          `Dscore is ${Dscore}. Recent versions of go-libp2p-pubsub require at most Dhi (${dHigh}).`,
+        ),
+      )
   }
   const values = section.numbers(others)
   section.check('heartbeatInterval', values.heartbeatInterval >= 50, 'at least 50 ms, such as "1s"')
@@ -106,10 +140,11 @@ export function readRouter(fields: unknown, library: Library): { router: ScoreSe
   const floodPublish = section.get('floodPublish') ?? library !== 'go'
   section.check('floodPublish', typeof floodPublish === 'boolean', 'true or false')
   // The simulator enforces the specification's limits, which a library may not.
-  const [dOut, dScore] = [Math.max(0, Math.min(Dout, dLow - 1, half)), Math.min(Dscore, d)]
+  const dOut = Math.max(0, Math.min(Dout, dLow - 1, half))
+  const dScore = Math.min(Dscore, d)
   const ignored = section.present(unmodeled)
   if (dOut < Dout) ignored.push(`Dout above ${dOut}`)
   if (dScore < Dscore) ignored.push(`Dscore above ${dScore}`)
   const router = { d, dLow, dHigh, dLazy, dOut, dScore, ...limits, ...values, floodPublish: floodPublish === true }
-  return { router, ignored }
+  return { router, ignored, notes }
 }

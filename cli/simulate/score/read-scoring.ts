@@ -2,9 +2,20 @@
 import type { ScoreThresholds, TopicScoring } from '@peerlab/engine/protocols'
 import type { ScoreSetup } from '@peerlab/engine/scenarios'
 import { defaultPeerScoreParams, defaultPeerScoreThresholds, defaultTopicScoreParams } from './js-defaults.ts'
-import { entriesOf, Section } from './section.ts'
+import type { Remark } from './remark.ts'
+import { entriesOf, Section, type DecayClock } from './section.ts'
 
 export type Library = 'go' | 'rust' | 'js'
+
+interface ScoreSettings extends Pick<ScoreSetup, 'scoring' | 'applicationScore'> {
+  /** The topics that each entry of `scoring.topics` stands for. An entry with a count has several. */
+  readonly topicsByEntry: ReadonlyMap<string, readonly string[]>
+  readonly colocationWeight: number
+  readonly ignored: readonly string[]
+  readonly notes: readonly Remark[]
+}
+
+const maxTopicCount = 1024
 
 /** Real fields that have no effect on our model. We accept them so that users can paste a whole struct. */
 const unmodeledFields = {
@@ -22,10 +33,7 @@ const unusedFields = [
 const fraction = 'greater than 0 and less than 1'
 const isFraction = (value: number): boolean => value > 0 && value < 1
 
-export function readScoring(
-  root: Section,
-  library: Library,
-): Pick<ScoreSetup, 'scoring' | 'applicationScore'> & { ignored: string[] } {
+export function readScoring(root: Section, library: Library): ScoreSettings {
   const defaults = { ...defaultPeerScoreParams, ...(library === 'rust' && { topicScoreCap: 3600 }) }
   const section = new Section('scoreParams', root.get('scoreParams'), [
     ...Object.keys(defaults),
@@ -35,7 +43,11 @@ export function readScoring(
     ...validationFlags(library),
     ...unmodeledFields[library],
   ])
-  const values = section.numbers(defaultsFor(library, defaults))
+  const { decayInterval, decayToZero } = defaultsFor(library, defaults)
+  const clock = section.numbers({ decayInterval, decayToZero })
+  section.check('decayInterval', clock.decayInterval >= 1000, 'at least one second, such as "12s"')
+  section.check('decayToZero', isFraction(clock.decayToZero), fraction)
+  const values = section.numbers(defaultsFor(library, defaults), clock)
   for (const name of ['topicScoreCap', 'behaviourPenaltyThreshold'] as const)
     section.check(name, values[name] >= 0, 'at least 0')
   for (const name of ['IPColocationFactorWeight', 'behaviourPenaltyWeight'] as const)
@@ -56,9 +68,11 @@ export function readScoring(
     values.behaviourPenaltyWeight === 0 || isFraction(values.behaviourPenaltyDecay),
     fraction,
   )
-  section.check('decayInterval', values.decayInterval >= 1000, 'at least one second, such as "12s"')
-  section.check('decayToZero', isFraction(values.decayToZero), fraction)
-  const topics = entriesOf('scoreParams.topics', section.get('topics'))
+  const topicFields = [...Object.keys(defaultTopicScoreParams), 'count', ...validationFlags(library)]
+  const topics = entriesOf('scoreParams.topics', section.get('topics')).map(([name, fields]) => ({
+    name,
+    entry: new Section(`scoreParams.topics.${name}`, fields, topicFields),
+  }))
   const thresholds = new Section('scoreThresholds', root.get('scoreThresholds'), [
     ...Object.keys(defaultPeerScoreThresholds),
     ...validationFlags(library),
@@ -66,7 +80,7 @@ export function readScoring(
   const scoring = {
     ...modeled,
     thresholds: readThresholds(thresholds, library),
-    topics: Object.fromEntries(topics.map(([topic, fields]) => [topic, readTopic(topic, fields, library)])),
+    topics: Object.fromEntries(topics.map(({ name, entry }) => [name, readTopic(entry, library, clock)])),
     applicationWeight: appSpecificWeight,
     ipColocationWeight: 0,
     ipColocationThreshold: 1,
@@ -87,7 +101,24 @@ export function readScoring(
     ...section.present([...unusedFields, ...unmodeledFields[library]]),
     ...thresholds.present(['acceptPXThreshold']),
   ]
-  return { scoring, ignored, ...(applicationScore > 0 && { applicationScore }) }
+  return {
+    scoring,
+    ...(applicationScore > 0 && { applicationScore }),
+    topicsByEntry: new Map(topics.map(({ name, entry }) => [name, readTopicNames(entry, name)])),
+    colocationWeight: IPColocationFactorWeight,
+    ignored,
+    notes: topics.flatMap(({ entry }) =>
+      entry.noteIfShorter('meshMessageDeliveriesWindow', defaultTopicScoreParams.meshMessageDeliveriesWindow),
+    ),
+  }
+}
+
+function readTopicNames(section: Section, name: string): string[] {
+  if (section.get('count') === undefined) return [name]
+  const { count } = section.numbers({ count: 1 })
+  const isValid = Number.isInteger(count) && count >= 1 && count <= maxTopicCount
+  section.check('count', isValid, `a whole number from 1 to ${maxTopicCount}`)
+  return Array.from({ length: count }, (_, index) => `${name}_${index}`)
 }
 
 function readThresholds(section: Section, library: Library): ScoreThresholds {
@@ -102,12 +133,8 @@ function readThresholds(section: Section, library: Library): ScoreThresholds {
   return { gossip, publish, graylist, acceptPx, opportunisticGraft }
 }
 
-function readTopic(topic: string, fields: unknown, library: Library): TopicScoring {
-  const section = new Section(`scoreParams.topics.${topic}`, fields, [
-    ...Object.keys(defaultTopicScoreParams),
-    ...validationFlags(library),
-  ])
-  const values = section.numbers(defaultsFor(library, defaultTopicScoreParams))
+function readTopic(section: Section, library: Library, clock: DecayClock): TopicScoring {
+  const values = section.numbers(defaultsFor(library, defaultTopicScoreParams), clock)
   // With this flag, Go accepts a term whose fields are all unset.
   const isSkipped = (term: string): boolean =>
     section.get('skipAtomicValidation') === true &&

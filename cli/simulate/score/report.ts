@@ -2,8 +2,9 @@ import wrapAnsi from 'wrap-ansi'
 import { safeText } from '../../../shared/safe-text.ts'
 import { columns, formatCount, formatMillis, formatNumber, formatPercent } from '../../shared/format.ts'
 import type { Output } from '../../shared/output.ts'
-import type { Remark } from './arithmetic.ts'
+import type { Remark } from './remark.ts'
 import { networkSize, trialNames, valuesOf, worstRun, type TrialRun, type TrialSettings } from './trials.ts'
+import { formatTime } from './wording.ts'
 
 export interface FileReport {
   readonly file: string
@@ -50,12 +51,18 @@ export function isIncomplete({ simulation }: FileReport): boolean {
 export function printRemarks(out: Output, title: string, remarks: readonly Remark[]): void {
   out.line(out.bold(title))
   if (remarks.length === 0) out.line('  No findings.')
-  const labels = { finding: out.red('Problem:'), incomplete: out.red('Incomplete:'), note: out.dim('Note:') }
-  for (const { level, message } of remarks) {
-    const text = `${labels[level]} ${safeText(message)}`
+  for (const remark of remarks) {
+    const reason = remark.accepted === undefined ? '' : ` Reason: ${remark.accepted}`
+    const text = `${remarkLabel(out, remark)} ${safeText(remark.message + reason)}`
     out.line(`  ${wrapAnsi(text, Math.min(out.columns, 100) - 4).replaceAll('\n', '\n    ')}`)
   }
   out.line()
+}
+
+function remarkLabel(out: Output, { level, id, accepted }: Remark): string {
+  if (accepted !== undefined) return out.yellow(`Accepted (${id}):`)
+  if (level === 'finding') return out.red(`Problem (${id}):`)
+  return level === 'incomplete' ? out.red('Incomplete:') : out.dim('Note:')
 }
 
 /** Prints each metric's range over the seeds, with one column per file. */
@@ -65,8 +72,17 @@ export function printTrials(
   { seeds, duration, pause, lag }: TrialSettings,
 ): void {
   out.line(out.bold(`${networkSize} nodes for ${formatMillis(duration)}, ${formatCount(seeds, 'seeds')} per trial`))
-  out.line(`The pause lasts ${formatMillis(pause)}, and slow peers lag by ${formatMillis(lag)}.`)
-  const rows = Object.entries(trialNames).flatMap(([trial, name]) => {
+  out.line(`The pause lasts ${formatMillis(pause)}, and slow peers lag by ${formatTime(lag)}.`)
+  const allRuns = reports.flatMap(({ runs }) => runs)
+  const isQuiet = (trial: string): boolean =>
+    reports.every(({ runs }) => runs.length > 0) && allRuns.filter((run) => run.trial === trial).every(isUneventful)
+  const trials = Object.entries(trialNames)
+  for (const [trial, name] of trials.filter(([each]) => isQuiet(each))) {
+    const meshSize = formatRange('meshDegree', valuesOf(allRuns, trial, 'meshDegree'))
+    out.line(`  ${name}: no loss, no score below 0, mesh size ${meshSize}`)
+  }
+  const rows = trials.flatMap(([trial, name]) => {
+    if (isQuiet(trial)) return []
     const labels = Object.entries(metricLabels)
     if (trial in outlierLabels) labels.push(['outliersBelowZero', outlierLabels[trial]!])
     const cells = (metric: string): string[] =>
@@ -81,6 +97,10 @@ export function printTrials(
   out.line()
 }
 
+function isUneventful({ measures }: TrialRun): boolean {
+  return (measures['delivery'] ?? 1) === 1 && measures['belowZero'] === 0 && !measures['outliersBelowZero']
+}
+
 export function printSummary(out: Output, reports: readonly FileReport[]): void {
   for (const { file, runs } of reports) {
     const worst = worstRun(runs)
@@ -91,10 +111,9 @@ export function printSummary(out: Output, reports: readonly FileReport[]): void 
   }
   out.line(wrapAnsi(`Not modeled: ${notModeled.join(', ')}.`, Math.min(out.columns, 100)))
   for (const report of reports) out.line(out.bold(verdictOf(report)))
-  const better = betterOf(reports)
-  if (better !== undefined)
-    out.line(`${better.file} does better than ${reports.find((each) => each !== better)!.file} on these checks.`)
-  else if (reports.length > 1) out.line("The findings don't favor either file.")
+  const [example] = reports.flatMap(findingsOf)
+  if (example !== undefined)
+    out.line(`To accept a known problem, add it to the file: "accept": { "${example.id}": "your reason" }`)
 }
 
 function verdictOf(report: FileReport): string {
@@ -102,14 +121,8 @@ function verdictOf(report: FileReport): string {
   if (length > 0) return `${report.file} has ${formatCount(length, 'problems')}.`
   if (isIncomplete(report))
     return `${report.file} wasn't fully checked. To do only the arithmetic, pass --no-simulation.`
-  return `These checks found no problem in ${report.file}, but they can't rule one out.`
-}
-
-/** Returns the report that went through every check, and whose findings are a strict subset of the other's. */
-export function betterOf(reports: readonly FileReport[]): FileReport | undefined {
-  const isSubset = (a: FileReport, b: FileReport): boolean =>
-    findingsOf(a).every(({ id }) => findingsOf(b).some((other) => other.id === id))
-  return reports.find((a) => reports.some((b) => !isIncomplete(a) && isSubset(a, b) && !isSubset(b, a)))
+  const hasAccepted = [...report.arithmetic, ...report.simulation].some(({ accepted }) => accepted !== undefined)
+  return `These checks found no ${hasAccepted ? 'new problem' : 'problem'} in ${report.file}, but they can't rule one out.`
 }
 
 function formatRange(metric: string, values: readonly number[]): string {

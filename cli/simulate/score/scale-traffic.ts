@@ -1,6 +1,6 @@
 import type { Scoring, TopicScoring } from '@peerlab/engine/protocols'
 import type { ScoreSetup } from '@peerlab/engine/scenarios'
-import { chargesDeficit } from './arithmetic.ts'
+import { chargesDeficit } from './formulas.ts'
 
 /** In messages per second. */
 const minRate = 0.5

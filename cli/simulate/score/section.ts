@@ -1,6 +1,12 @@
 import type { Millis } from '@peerlab/engine'
+import type { Scoring } from '@peerlab/engine/protocols'
 import { UsageError } from '../../shared/failure.ts'
 import { didYouMean } from '../../shared/suggest.ts'
+import { note, type Remark } from './remark.ts'
+import { formatTime } from './wording.ts'
+
+/** The settings that turn a fade time into a decay factor. */
+export type DecayClock = Pick<Scoring, 'decayInterval' | 'decayToZero'>
 
 const units: { readonly [unit: string]: Millis } = {
   ns: 1e-6,
@@ -19,6 +25,14 @@ const week: Millis = 604_800_000
 export function parseDuration(text: string): Millis {
   if (text === '' || text.replace(durationPart, '') !== '') return NaN
   return [...text.matchAll(durationPart)].reduce((sum, [, count, unit]) => sum + Number(count) * units[unit!]!, 0)
+}
+
+/** Reads a duration in Go's notation, or as serde writes it. Returns NaN for any other value. */
+function readDuration(value: unknown): Millis {
+  if (typeof value === 'string') return parseDuration(value)
+  const { secs, nanos = 0, ...others } = (value ?? {}) as Record<string, unknown>
+  if (typeof secs !== 'number' || typeof nanos !== 'number' || Object.keys(others).length > 0) return NaN
+  return secs < 0 || nanos < 0 ? NaN : secs * 1000 + nanos / 1e6
 }
 
 /** Returns the fields of a JSON object. Go writes an empty map as null. */
@@ -61,12 +75,12 @@ export class Section {
     return names.flatMap((name) => this.#fields.get(name)?.key ?? [])
   }
 
-  /** Reads each field of `defaults` as a number. Durations are converted to milliseconds. */
-  numbers<Name extends string>(defaults: Readonly<Record<Name, number>>): Record<Name, number> {
-    const entries = Object.entries(defaults).map(([name, value]) => [
-      name,
-      this.#fields.has(name) ? this.#number(name) : value,
-    ])
+  /** Reads each field of `defaults` as a number. Durations become milliseconds, and fade times become decay factors. */
+  numbers<Name extends string>(defaults: Readonly<Record<Name, number>>, clock?: DecayClock): Record<Name, number> {
+    const entries = Object.entries(defaults).map(([name, value]) => {
+      if (!this.#fields.has(name)) return [name, value]
+      return [name, clock && name.endsWith('Decay') ? this.#decay(name, clock) : this.#number(name)]
+    })
     return Object.fromEntries(entries) as Record<Name, number>
   }
 
@@ -80,6 +94,28 @@ export class Section {
     )
   }
 
+  /** Notes a duration that's valid, but so short that the user may have meant seconds. */
+  noteIfShorter(name: string, usualMin: Millis): Remark[] {
+    const field = this.#fields.get(name)
+    if (field === undefined) return []
+    const time = this.#number(name)
+    if (time === 0 || time >= usualMin) return []
+    const reading = `${this.#prefix}${field.key} is only ${formatTime(time)}.`
+    return [note('short-duration', reading, `If you meant seconds, write "${time}s".`)]
+  }
+
+  #decay(name: string, { decayInterval, decayToZero }: DecayClock): number {
+    const value = this.get(name)
+    if (typeof value === 'number') return this.#number(name)
+    const time = readDuration(typeof value === 'string' ? value.replace(/^fades in /, '') : value)
+    this.check(
+      name,
+      time >= decayInterval,
+      `a factor such as 0.99, or a fade time such as "1h" that's at least decayInterval (${formatTime(decayInterval)})`,
+    )
+    return decayToZero ** (decayInterval / time)
+  }
+
   #number(name: string): number {
     const { key, value } = this.#fields.get(name)!
     if (!durationField.test(name)) {
@@ -88,7 +124,7 @@ export class Section {
     }
     const withUnit = 'a duration with its unit, such as "12s" or "500ms"'
     if (typeof value !== 'number') {
-      const millis = typeof value === 'string' ? parseDuration(value) : NaN
+      const millis = readDuration(value)
       this.check(name, Number.isFinite(millis), withUnit)
       return millis
     }

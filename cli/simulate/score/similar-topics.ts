@@ -22,20 +22,37 @@ export function limitSubnets(setup: ScoreSetup, limit: number): ScoreSetup {
   return { ...setup, rates: pick(rates), scoring: { ...scoring, topics: pick(scoring.topics) } }
 }
 
+/** Shortens a replay link, by giving only each topic's differences from the closest earlier one. */
+export function abbreviateTopics(setup: ScoreSetup): object {
+  const topics = Object.entries(setup.scoring.topics)
+  const abbreviated = topics.map(([name, topic], index) => {
+    const fields = Object.entries(topic) as [keyof typeof topic, number][]
+    const [closest] = topics
+      .slice(0, index)
+      .map(([like, earlier]) => ({ like, changes: fields.filter(([field, value]) => earlier[field] !== value) }))
+      .sort((a, b) => a.changes.length - b.changes.length)
+    return [name, closest ? { like: closest.like, ...Object.fromEntries(closest.changes) } : topic] as const
+  })
+  return { ...setup, scoring: { ...setup.scoring, topics: Object.fromEntries(abbreviated) } }
+}
+
 /** Describes each topic, but merges the descriptions that would differ only in the topic's name. */
 export function describeTopics<Topic extends { readonly name: string }, Description>(
   topics: readonly Topic[],
-  describe: (topic: Topic, label: string) => Description,
+  describe: (topic: Topic, label: string, names: readonly string[]) => Description,
 ): Description[] {
   const groups = new Map<string, Topic[]>()
   for (const topic of topics) {
-    const key = JSON.stringify(describe(topic, ''))
+    const key = JSON.stringify(describe(topic, '', []))
     groups.set(key, [...(groups.get(key) ?? []), topic])
   }
-  return Array.from(groups.values(), (group) => describe(group[0]!, labelOf(group.map(({ name }) => `"${name}"`))))
+  return Array.from(groups.values(), (group) => {
+    const names = group.map(({ name }) => name)
+    return describe(group[0]!, listTopics(names.map((name) => `"${name}"`)), names)
+  })
 }
 
-function labelOf(names: readonly string[]): string {
+function listTopics(names: readonly string[]): string {
   if (names.length === 1) return names[0]!
   if (names.length <= maxListedNames) return `each of ${new Intl.ListFormat('en-US').format(names)}`
   return `each of ${names.length} topics (${names[0]}, ${names[1]}, ..., ${names.at(-1)})`

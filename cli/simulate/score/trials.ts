@@ -5,7 +5,10 @@ import { formatMillis, formatPercent } from '../../shared/format.ts'
 import { runInPool } from '../sweep/pool.ts'
 import { SweepPlan } from '../sweep/plan.ts'
 import type { FinishedRecord } from '../sweep/record.ts'
-import { chargesDeficit, finding, incomplete, note, type Remark } from './arithmetic.ts'
+import { chargesDeficit, toModel } from './formulas.ts'
+import { finding, incomplete, note, type Remark } from './remark.ts'
+import { abbreviateTopics } from './similar-topics.ts'
+import { formatTime } from './wording.ts'
 
 export const trialNames = {
   steady: 'Steady traffic',
@@ -14,6 +17,8 @@ export const trialNames = {
   withhold: 'A peer that withholds a topic',
 } as const
 export const networkSize = 24
+/** The share of honest peers' scores that may be negative at once. */
+export const maxNegativeShare = 0.1
 const scenario = 'gossipsub-score'
 /** Keeps a run to a few seconds of CPU time. */
 const eventBudget = 800_000
@@ -24,6 +29,9 @@ const minActivations = 1.5
 const settlingTime: Millis = 120_000
 /** Leaves time to publish messages after the pause, and to count their deliveries. */
 const recoveryTime: Millis = 20_000
+/** How far a slow peer misses a deadline. It's more than a message takes to cross the network. */
+const lagMargin: Millis = 1000
+const maxLag: Millis = 60_000
 
 export interface TrialSettings {
   readonly seeds: number
@@ -53,6 +61,13 @@ export function chooseDuration(setups: readonly ScoreSetup[], pause: Millis): Mi
   return Math.min(Math.max(...setups.map((setup) => recommendedDuration(setup, pause))), ...affordable)
 }
 
+/** Returns a lag that misses every delivery window (P3) or, if there's none, the deadline for an IWANT (P7). */
+export function chooseLag(setups: readonly ScoreSetup[]): Millis {
+  const windows = setups.flatMap(deliveryWindows)
+  const deadlines = windows.length > 0 ? windows : setups.map(({ router }) => router.iwantFollowUpTime ?? 0)
+  return Math.min(Math.max(...deadlines) + lagMargin, maxLag)
+}
+
 /** Returns whether the automatic duration is long enough to test every setup. */
 export function isAffordable(setups: readonly ScoreSetup[], pause: Millis): boolean {
   const duration = chooseDuration(setups, pause)
@@ -79,11 +94,12 @@ export async function runTrials(
   jobs: number,
   onRun: () => void,
 ): Promise<TrialRun[]> {
+  const parameters = { size: networkSize, ...times, setup: abbreviateTopics(setup) }
   const plan = new SweepPlan({
     scenario,
     axes: [
       { name: 'trial', values: Object.keys(trialNames) },
-      ...Object.entries({ size: networkSize, ...times, setup }).map(([name, value]) => ({ name, values: [value] })),
+      ...Object.entries(parameters).map(([name, value]) => ({ name, values: [value] })),
     ],
     seeds: [{ first: 1, last: seeds }],
     maxEvents: Number.MAX_SAFE_INTEGER,
@@ -128,13 +144,23 @@ export function checkTrials(setup: ScoreSetup, runs: readonly TrialRun[], settin
     if (delivery < 0.99)
       remarks.push(finding(`delivery-${trial}`, `${name}: delivery fell to ${formatPercent(delivery)}.`))
     const problems = [
-      negative > 0.1 && `up to ${formatPercent(negative)} of honest peers' scores were negative`,
-      slowNegative > 0.25 && `up to ${formatPercent(slowNegative)} of the slow peers' scores were negative`,
+      negative > maxNegativeShare && `up to ${formatPercent(negative)} of honest peers' scores were negative`,
+      slowNegative > 0.25 &&
+        `up to ${formatPercent(slowNegative)} of the slow peers' scores were negative, at a lag of ${formatTime(settings.lag)}`,
     ].filter((problem) => problem !== false)
     if (problems.length > 0) remarks.push(finding(`trial-${trial}`, `${name}: ${problems.join(', and ')}.`))
   }
   if (peak('withhold', 'outliersBelowZero') === 0)
     remarks.push(note('withholder-kept', 'No node scored the withholder below 0 before the runs ended.'))
+  const window = Math.max(...deliveryWindows(setup))
+  if (settings.lag <= window)
+    remarks.push(
+      note(
+        'short-lag',
+        `A lag of ${formatTime(settings.lag)} is within the delivery window of ${formatTime(window)},`,
+        "so these runs don't show what P3 does to a peer that's always late.",
+      ),
+    )
   return [...remarks, ...checkDuration(setup, settings)]
 }
 
@@ -181,6 +207,11 @@ function recommendedDuration(setup: ScoreSetup, pause: Millis): Millis {
 
 function durationOption(setup: ScoreSetup, pause: Millis): string {
   return `--duration ${Math.ceil(recommendedDuration(setup, pause) / 60_000)}m`
+}
+
+function deliveryWindows(setup: ScoreSetup): Millis[] {
+  const topics = toModel(setup).topics.filter((topic) => topic.messages > 0 && chargesDeficit(topic))
+  return topics.map((topic) => topic.meshMessageDeliveriesWindow)
 }
 
 function longestActivation({ scoring }: ScoreSetup): Millis {

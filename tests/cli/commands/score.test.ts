@@ -34,7 +34,7 @@ test.each([
   [interval, '"decayInterval": 2', 'scoreParams.decayInterval is 2.'],
   [interval, '"decayInterval": 2000000000', 'decayInterval is 2000000000.'],
   [interval, '"DecayInterval": 2000', 'DecayInterval is 2000.'],
-  [interval, `${interval}, ${interval}`, 'Invalid JSON near line 15'],
+  [interval, `${interval}, ${interval}`, 'Invalid JSON near line 17'],
   [interval, `${interval}, "appSpecificScore": "stake"`, 'appSpecificScore is "stake".'],
   [interval, `${interval}, "appSpecificScore": 100`, 'appSpecificWeight is missing.'],
   ['-50', '50', 'blocks.invalidMessageDeliveriesWeight is 50.'],
@@ -55,7 +55,13 @@ test.each([
 ])("on a quiet topic, js-libp2p's defaults with %j give %j", (quiet, ids) => {
   const config = { library: 'js', rates: { quiet: 1 / 12 }, scoreThresholds: {}, scoreParams: { topics: { quiet } } }
   const remarks = checkArithmetic(parseConfig(JSON.stringify(config)))
-  expect(remarks.map(({ id }) => id)).toEqual([...ids, 'broken-promise', 'invalid-messages'])
+  expect(remarks.map(({ id }) => id)).toEqual([
+    ...ids,
+    'prune-penalty',
+    'broken-promise',
+    'promise-rate',
+    'invalid-messages',
+  ])
 })
 
 test('exits with 1 only on a finding, and names the better file', async () => {
@@ -80,14 +86,13 @@ test('reports a simulated problem with a link that reproduces it', { timeout: 60
   expect(replay.world.measures()).toEqual(runs[2].measures)
 })
 
-test.each([
-  ['go', 3],
-  ['rust', 4],
-])('with a D of 8, %s accepts a Dout of up to %i', (library, max) => {
-  const withDout = (dOut: number) =>
+test("a Dout beyond the library's limit is a note for Go, and an error for Rust", () => {
+  const withDout = (library: string, dOut: number) =>
     parseConfig(exampleConfig.replace('"go"', `"${library}"`).replace('"D": 8', `"mesh_n": 8, "Dout": ${dOut}`))
-  expect(withDout(max).router.dOut).toBe(max)
-  expect(() => withDout(max + 1)).toThrow('router.Dout')
+  expect(withDout('go', 3).notes.map(({ id }) => id)).toEqual(['ignored'])
+  expect(withDout('go', 4).notes[0]!.message).toContain('Since v0.14.3')
+  expect(withDout('rust', 4).router.dOut).toBe(4)
+  expect(() => withDout('rust', 5)).toThrow('router.Dout')
 })
 
 test('SkipAtomicValidation exists only in Go, and skips only terms that are entirely unset', () => {
@@ -166,6 +171,7 @@ test.each([
     router: { heartbeatInterval: 500, D: 10 },
     scoreThresholds: {},
     scoreParams: { behaviourPenaltyThreshold: 6 },
+    accept: { unscored: 'Only P7 is in use.' },
   }
   writeFileSync(join(cwd, 'subnets.json'), JSON.stringify(config))
   const { code, stdout } = await call(['score', 'subnets.json', '--seeds=1', '--jobs=1', '--duration=2m', ...flags], {

@@ -93,10 +93,21 @@ function checkSetup(value: unknown): ScoreSetup {
   const { scoring, router = {}, rates, publishers = 1, applicationScore = 0 } = value as Partial<ScoreSetup>
   if (!scoring?.thresholds || !scoring.topics || !rates || Object.keys(rates).length === 0)
     throw new RangeError('setup needs scoring and rates; "peerlab score" prints a link with a complete setup')
-  checkScoring(scoring)
+  const expanded = checkScoring({ ...scoring, topics: expandTopics(scoring.topics) })
   completeParameters(router)
   checkNumber('applicationScore', applicationScore, { min: 0, max: Number.MAX_VALUE })
   checkInteger('publishers', publishers, { min: 1, max: Number.MAX_SAFE_INTEGER })
   for (const [topic, rate] of Object.entries(rates)) checkNumber(`rates.${topic}`, rate, { min: 0, max: 100_000 })
-  return value as ScoreSetup
+  return { ...(value as ScoreSetup), scoring: expanded }
+}
+
+/** To keep a link short, a topic can be `like` an earlier one, and give only the fields that differ. */
+function expandTopics(topics: { readonly [name: string]: TopicScoring & { like?: string } }): Scoring['topics'] {
+  const expanded = new Map<string, TopicScoring>()
+  for (const [name, { like, ...fields }] of Object.entries(topics)) {
+    if (like !== undefined && !expanded.has(like))
+      throw new RangeError(`topics.${name}.like must name an earlier topic, not "${like}"`)
+    expanded.set(name, like === undefined ? fields : { ...expanded.get(like), ...fields })
+  }
+  return Object.fromEntries(expanded)
 }
