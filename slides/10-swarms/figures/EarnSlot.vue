@@ -20,8 +20,11 @@ playOnClicks([() => (rates.value = [40, 20, 0, 20, 20]), () => (rates.value = [4
 const hasSlot = computed(() => slotsWon(rates.value))
 const slotCount = computed(() => hasSlot.value.filter(Boolean).length)
 const x = (neighbor: number, width: number): number => (width * (neighbor + 0.5)) / neighbors.length
-const baseline = 176
-const unit = 1.3
+const baseline = 174
+const unit = 1.15
+/** Your bar, relative to the middle of a neighbor's column on a phone. */
+const bar = { center: 10, width: 18 }
+const stretch = (width: number): number => width / 350
 const y = (rate: number): number => baseline - unit * rate
 const link = (neighbor: number, width: number) => ({
   from: { x: x(neighbor, width), y: 272 },
@@ -52,7 +55,7 @@ const status = computed(() => {
           kB/s from three rivals, and from <tspan class="bold-text fill-d">you</tspan>
         </text>
         <g v-for="({ name, rivals }, i) of neighbors" :key="name">
-          <g :transform="`translate(${x(i, width)} 0) scale(${width / 350} 1)`">
+          <g :transform="`translate(${x(i, width)} 0) scale(${stretch(width)} 1)`">
             <rect
               v-for="(rival, rank) of rivals"
               :key="rival"
@@ -65,13 +68,13 @@ const status = computed(() => {
             />
             <rect
               :class="hasSlot[i] ? 'fill-d' : 'fill-b'"
-              x="9"
+              :x="bar.center - bar.width / 2"
               :y="y(rates[i]!)"
-              width="12"
+              :width="bar.width"
               :height="unit * rates[i]!"
             />
             <path class="axis" :d="`M-31 ${baseline}h62`" />
-            <path :d="`M-11 ${y(rateToBeat(i))}h42`" stroke="var(--ink)" stroke-dasharray="3 2" stroke-width="1.5" />
+            <path :d="`M-11 ${y(rateToBeat(i))}h32`" stroke="var(--ink)" stroke-dasharray="3 2" stroke-width="1.5" />
           </g>
           <text :class="hasSlot[i] ? 'bold-text fill-a' : 'fill-b'" :x="x(i, width)" y="42">
             beat {{ rateToBeat(i) }}
@@ -90,20 +93,37 @@ const status = computed(() => {
             :width="12"
           />
           <SliderHandle
-            :model-value="uplink - rates[i]!"
-            :x="x(i, width) + (15 * width) / 350"
+            :model-value="rates[i]!"
+            :x="x(i, width) + bar.center * stretch(width)"
             :y="y(rates[i]!)"
-            :width="36"
+            :width="44 * stretch(width)"
             :text="`${rates[i]}`"
             :aria-label="`Upload to ${name}`"
             :aria-valuetext="`${rates[i]} kB/s, against ${rateToBeat(i)} from the slowest rival`"
             :tone="hasSlot[i] ? 'd' : 'b'"
             is-vertical
+            grows-upward
             :max="uplink"
             :step="5"
-            :value-at="(point) => (point.y - y(uplink)) / unit"
-            @update:model-value="rates = withRate(rates, i, uplink - $event)"
-          />
+            :value-at="(point) => (baseline - point.y) / unit"
+            @update:model-value="rates = withRate(rates, i, $event)"
+          >
+            <!-- The arrows stay beside the bar, so that its visible top is its value. -->
+            <path
+              :transform="`translate(${(bar.width / 2) * stretch(width)} 0)`"
+              d="M3-3l5-8 5 8zM3 3l5 8 5-8z"
+              fill="var(--ink)"
+            />
+          </SliderHandle>
+          <text
+            class="bold-text"
+            :class="hasSlot[i] ? 'fill-d' : 'fill-b'"
+            :x="x(i, width) + bar.center * stretch(width)"
+            :y="baseline + 18"
+            pointer-events="none"
+          >
+            {{ rates[i] }}
+          </text>
         </g>
         <PeerScreen :x="width / 2" :y="366" :width="92" :has="pieces.slice(0, slotCount)" tone="d">
           <text class="bold-text fill-d" x="-60" y="6" text-anchor="end">you</text>

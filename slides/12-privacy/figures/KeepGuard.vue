@@ -8,7 +8,7 @@ import { Tween } from '../../../ui/figures/live/tween.ts'
 import { useLive } from '../../../ui/figures/live/use-live.ts'
 import { polyline } from '../../../ui/figures/figure-points.ts'
 import RelayMap from './RelayMap.vue'
-import { drawCircuits, ownsBothEnds, positionOf } from './relays.ts'
+import { drawCircuits, linkPoints, ownsBothEnds } from './relays.ts'
 import SpyLog from './SpyLog.vue'
 
 const count = 30
@@ -73,8 +73,9 @@ const status = computed(() => {
             v-for="(circuit, i) of latest.built"
             :key="i"
             class="link"
+            fill="none"
             opacity="0.25"
-            :d="polyline(['you', circuit[0]!].map((name) => positionOf(name, width)))"
+            :d="polyline(linkPoints('you', circuit[0]!, width))"
           />
           <RelayMap :width :circuit="shown" :exposed="isLinked(shown) ? [shown[0]!, shown[2]!] : []" @press="browse" />
         </template>

@@ -1,16 +1,19 @@
 <!-- A circuit from you to a site. The request loses one ring of encryption at each relay. -->
 <script setup lang="ts">
+import type { Tone } from '@peerlab/engine'
 import { computed } from 'vue'
 import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
 import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
 import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { between, shorten } from '../../../ui/figures/figure-points.ts'
+import { polyline } from '../../../ui/figures/figure-points.ts'
 import type { Point } from '../../../ui/figures/network.ts'
-import { positionOf, relays } from './relays.ts'
+import { colorOf } from '../../../ui/figures/tone-color.ts'
+import { linkPoints, middleY, positionOf, relays } from './relays.ts'
 
 const {
   width,
   circuit,
+  exposed,
   progress = 1,
 } = defineProps<{
   width: number
@@ -23,20 +26,43 @@ const {
 defineEmits<{ press: [relay: string] }>()
 
 const at = (name: string): Point => positionOf(name, width)
+/** Where an envelope rests on its link. That's short of the middle, where links cross. */
+const restingShare = 0.3
+/** The number of a link's last points that its arrowhead replaces. */
+const tipPoints = 4
+
 const hops = computed(() =>
-  [...circuit, 'site']
-    .map((to, i) => {
-      const share = Math.min(1, progress * (circuit.length + 1) - i)
-      const ends = shorten(at(circuit[i - 1] ?? 'you'), at(to), 18)
-      return { ends, share, onion: between(ends.from, ends.to, share < 1 ? share : 0.45), layers: circuit.length - i }
-    })
-    .filter(({ share }) => share > 0),
+  [...circuit, 'site'].flatMap((to, i) => {
+    const share = Math.min(1, progress * (circuit.length + 1) - i)
+    if (share <= 0) return []
+    const link = linkPoints(circuit[i - 1] ?? 'you', to, width)
+    const points = link.slice(0, Math.max(tipPoints + 1, Math.round(share * link.length)))
+    const shaft = points.slice(0, -tipPoints)
+    const tip = { from: shaft.at(-1)!, to: points.at(-1)! }
+    const onion = share < 1 ? tip.to : link[Math.round(restingShare * link.length)]!
+    return { shaft, tip, onion, layers: circuit.length - i }
+  }),
 )
+
+function relayTone(relay: string): Tone {
+  if (exposed.includes(relay)) return 'b'
+  return circuit.includes(relay) ? 'a' : 'idle'
+}
 </script>
 
 <template>
-  <rect class="area" opacity="0.5" :x="0.19 * width" y="4" :width="0.62 * width" height="292" rx="40" />
-  <PacketTrail v-for="({ ends, share }, i) of hops" :key="i" v-bind="ends" tone="a" :progress="share" />
+  <ellipse
+    class="area"
+    opacity="0.5"
+    :cx="width / 2"
+    :cy="middleY"
+    :rx="width / 2 - at('you').x"
+    :ry="middleY - at('E').y"
+  />
+  <g v-for="({ shaft, tip }, i) of hops" :key="i">
+    <path :d="polyline(shaft)" fill="none" stroke="var(--tone-a)" stroke-width="2.5" />
+    <PacketTrail v-bind="tip" tone="a" />
+  </g>
   <PictureIcon shape="laptop" tone="d" v-bind="at('you')" :scale="1.2" is-filled>you</PictureIcon>
   <PictureIcon shape="shop" tone="c" v-bind="at('site')" :scale="1.2">site</PictureIcon>
   <TapTarget
@@ -51,9 +77,16 @@ const hops = computed(() =>
     <PictureIcon
       v-bind="at(relay)"
       :shape="exposed.includes(relay) ? 'eye' : 'server'"
-      :tone="exposed.includes(relay) ? 'b' : circuit.includes(relay) ? 'a' : 'idle'"
+      :tone="relayTone(relay)"
       :scale="1.1"
-      >{{ relay }}</PictureIcon
+    />
+    <text
+      class="bold-text"
+      v-bind="at(relay)"
+      :dy="at(relay).y < middleY ? '-1.3em' : '2em'"
+      text-anchor="middle"
+      :style="{ fill: colorOf(relayTone(relay)) }"
+      >{{ relay }}</text
     >
   </TapTarget>
   <g

@@ -1,17 +1,29 @@
 <!-- Two branches that grow from one block. A pending block is dashed, and a pickaxe marks the next one. -->
 <script setup lang="ts">
 import { colorOf } from '../../../ui/figures/tone-color.ts'
-import { branchTone, branchY, middleY, type ForkBlock } from './fork.ts'
+import { branchTone, branchY, middleY, type Branch, type ForkBlock } from './fork.ts'
 
-const { blocks, blockWidth } = defineProps<{ blocks: readonly ForkBlock[]; blockWidth: number; blockHeight: number }>()
+const {
+  blocks,
+  blockWidth,
+  spread = 0,
+} = defineProps<{
+  blocks: readonly ForkBlock[]
+  blockWidth: number
+  blockHeight: number
+  /** Moves each branch this far outward, to make room for tall blocks. */
+  spread?: number
+}>()
 
+const rowY = (branch: Branch): number => branchY[branch] + (branch === 'yours' ? -spread : spread)
 const color = ({ state, branch }: ForkBlock): string => colorOf(state === 'stale' ? 'idle' : branchTone[branch])
 
 function linkTo({ x, branch, parent }: ForkBlock): string {
-  const [from, y] = [blocks[parent], branchY[branch]]
+  const from = blocks[parent]
+  const y = rowY(branch)
   if (from === undefined) return `M22 ${middleY}V${(middleY + y) / 2}Q22 ${y} ${x - blockWidth / 2} ${y}`
   if (from.branch === branch) return `M${from.x} ${y}H${x}`
-  return `M${from.x} ${branchY[from.branch]}C${from.x} ${middleY} ${x} ${middleY} ${x} ${y}`
+  return `M${from.x} ${rowY(from.branch)}C${from.x} ${middleY} ${x} ${middleY} ${x} ${y}`
 }
 </script>
 
@@ -29,7 +41,7 @@ function linkTo({ x, branch, parent }: ForkBlock): string {
     />
     <path class="way" :d="`M0 ${middleY}H22`" />
     <rect class="fill-a" x="9" :y="middleY - 13" width="26" height="26" rx="5" />
-    <g v-for="(block, i) of blocks" :key="i" :transform="`translate(${block.x} ${branchY[block.branch]})`">
+    <g v-for="(block, i) of blocks" :key="i" :transform="`translate(${block.x} ${rowY(block.branch)})`">
       <g v-if="block.state === 'next'" :transform="`scale(${Math.min(1.2, blockWidth / 34)}) rotate(-35)`">
         <circle r="19" fill="var(--paper)" />
         <path d="M-2-13h4v31h-4zM-18-5Q0-25 18-5Q0-13-18-5" :fill="color(block)" />

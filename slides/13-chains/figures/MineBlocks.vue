@@ -15,14 +15,15 @@ playOnClicks([0, 1, 2].map((index) => () => mine(index)))
 
 const hasWon = computed(() => model.value.validLength > publicBlocks.length)
 const attempts = computed(() => model.value.attempts.toLocaleString('en-US'))
-const xOf = (index: number, isNarrow: boolean): number => (isNarrow ? 78 + 108 * index : 150 + 200 * index)
+const xOf = (index: number, isNarrow: boolean): number => (isNarrow ? 58 + 117 * index : 150 + 200 * index)
+/** The first three are zeros in every mined block, so it takes this many to tell the blocks apart. */
+const digits = 6
 
 function forkOf(isNarrow: boolean): ForkBlock[] {
   const { blocks, validLength } = model.value
-  const digits = isNarrow ? 4 : 6
-  const draw = ({ text, previous, hash }: (typeof blocks)[number], i: number) => ({
+  const draw = ({ text, previous, nonce, hash }: (typeof blocks)[number], i: number) => ({
     x: xOf(i, isNarrow),
-    lines: [text, `prev ${previous.slice(0, digits)}`, `hash ${hash.slice(0, digits)}`],
+    lines: [text, `prev ${previous.slice(0, digits)}`, `nonce ${nonce}`, `hash ${hash.slice(0, digits)}`],
   })
   return [
     ...publicBlocks.map((block, i): ForkBlock => ({
@@ -66,14 +67,14 @@ const status = computed(() => {
     <template #default="{ width, isNarrow }">
       <svg
         class="figure"
-        :viewBox="`0 0 ${width} 318`"
+        :viewBox="`0 -22 ${width} 362`"
         role="group"
         aria-label="Your branch pays Carol, and the public chain pays Bob"
       >
-        <text class="bold-text fill-b" x="14" y="18">your branch</text>
-        <text class="soft-text" :x="width - 10" y="18" text-anchor="end">{{ attempts }} hashes tried</text>
-        <text class="bold-text fill-a" x="14" y="310">the public chain</text>
-        <ForkedChain :blocks="forkOf(isNarrow)" :block-width="isNarrow ? 96 : 150" :block-height="72" />
+        <text class="bold-text fill-b" x="14" y="-3">your branch</text>
+        <text class="soft-text" :x="width - 10" y="-3" text-anchor="end">{{ attempts }} hashes tried</text>
+        <text class="bold-text fill-a" x="14" y="331">the public chain</text>
+        <ForkedChain :blocks="forkOf(isNarrow)" :block-width="isNarrow ? 111 : 150" :block-height="92" :spread="10" />
         <BobsShop
           :x="width - 36"
           :tip="forkOf(isNarrow).at(hasWon ? -1 : 1)!"
@@ -84,12 +85,12 @@ const status = computed(() => {
           v-for="(block, i) of model.blocks"
           :key="i"
           :label="`Mine block ${i + 1}`"
-          :state="`hash ${block.hash.slice(0, 6)}, ${model.mining === i ? 'mining' : isMined(block) ? 'valid' : 'invalid'}`"
+          :state="`hash ${block.hash.slice(0, digits)}, ${model.mining === i ? 'mining' : isMined(block) ? 'valid' : 'invalid'}`"
           :aria-disabled="isMined(block)"
           :transform="`translate(${xOf(i, isNarrow)} ${branchY.yours})`"
           @press="isMined(block) || mine(i)"
         >
-          <rect :x="isNarrow ? -48 : -75" y="-36" :width="isNarrow ? 96 : 150" height="100" fill="transparent" />
+          <rect :x="isNarrow ? -55 : -75" y="-56" :width="isNarrow ? 110 : 150" height="120" fill="transparent" />
           <template v-if="!isMined(block)">
             <rect class="fill-b" x="-38" y="34" width="76" height="26" rx="13" />
             <text class="inverse-text" y="53" text-anchor="middle">{{ model.mining === i ? 'mining' : 'Mine' }}</text>

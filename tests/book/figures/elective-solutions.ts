@@ -49,10 +49,10 @@ export const electiveSolutions: Record<string, Solution> = {
   // These handles count down from the top, so 100 is a rate of zero.
   '10-swarms/EarnSlot': {
     moves: [
-      ['Upload to Cleo', 100],
-      ['Upload to Ben', 90],
-      ['Upload to Eli', 70],
-      ['Upload to Ana', 60],
+      ['Upload to Cleo', 0],
+      ['Upload to Ben', 10],
+      ['Upload to Eli', 30],
+      ['Upload to Ana', 40],
     ],
     shows: '4 of 5',
   },

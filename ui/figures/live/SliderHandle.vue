@@ -21,6 +21,8 @@ const {
   /** Converts the pointer's position to a value, which needn't be rounded or in range. */
   valueAt: (point: Point) => number
   isVertical?: boolean
+  /** By default, a vertical handle's value grows downward, like time in a sequence diagram. */
+  growsUpward?: boolean
 }>()
 const value = defineModel<number>({ required: true })
 
@@ -41,13 +43,17 @@ const drag = useDrag((point) => moveTo(valueAt(point)))
     :transform="`translate(${x} ${y})`"
     v-on="drag"
     @touchstart.prevent
-    @keydown.left.up.prevent="moveTo(value - step)"
-    @keydown.right.down.prevent="moveTo(value + step)"
+    @keydown.left.prevent="moveTo(value - step)"
+    @keydown.right.prevent="moveTo(value + step)"
+    @keydown.up.prevent="moveTo(growsUpward ? value + step : value - step)"
+    @keydown.down.prevent="moveTo(growsUpward ? value - step : value + step)"
   >
     <rect :x="-width / 2" y="-22" :width height="44" fill="transparent" />
-    <rect :class="`fill-${tone}`" :x="-width / 2" y="-15" :width height="30" rx="15" />
-    <path v-if="isVertical" :class="`fill-${tone}`" d="M-7-18l7-8 7 8zM-7 18l7 8 7-8z" />
-    <text class="inverse-text" y="5" text-anchor="middle">{{ isVertical ? text : `‹ ${text} ›` }}</text>
+    <slot>
+      <rect :class="`fill-${tone}`" :x="-width / 2" y="-15" :width height="30" rx="15" />
+      <path v-if="isVertical" :class="`fill-${tone}`" d="M-7-18l7-8 7 8zM-7 18l7 8 7-8z" />
+      <text class="inverse-text" y="5" text-anchor="middle">{{ isVertical ? text : `‹ ${text} ›` }}</text>
+    </slot>
   </g>
 </template>
 
