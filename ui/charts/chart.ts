@@ -17,6 +17,8 @@ export interface Axis {
 
 export interface Styled {
   readonly tone?: Tone
+  /** A CSS color to use instead of a tone, where four colors aren't enough. */
+  readonly color?: string
   /** The step of a `Formula` at which this appears. */
   readonly term?: number
 }
@@ -103,10 +105,10 @@ export function spreadLabels(positions: readonly number[], gap: number, max: num
 
 /** Returns the attributes that give an element its tone, and tie it to a formula's term. */
 export function styleOf(
-  { tone, term }: Styled,
+  { tone, color, term }: Styled,
   defaultTone?: Tone,
 ): { readonly class: string; readonly style: string } {
-  return { class: term === undefined ? '' : `term-${term}`, style: `color: ${colorOf(tone ?? defaultTone)}` }
+  return { class: term === undefined ? '' : `term-${term}`, style: `color: ${color ?? colorOf(tone ?? defaultTone)}` }
 }
 
 const formatNumber = (value: number): string =>

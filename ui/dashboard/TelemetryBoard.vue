@@ -2,8 +2,10 @@
 <script setup lang="ts">
 import type { Telemetry } from '@peerlab/engine/measures'
 import { computed, ref, useTemplateRef, watch } from 'vue'
+import { selectSeries } from '../../recording/telemetry/series.ts'
 import AlertBanner from './AlertBanner.vue'
-import { zoomTo, type BoardView, type Timeline } from './board-view.ts'
+import { visibleSamples, zoomTo, type BoardView, type Timeline } from './board-view.ts'
+import { assignColors, chooseLabels, maxPlainLines } from './line-colors.ts'
 import LogPanel from './LogPanel.vue'
 import { strings } from './strings.ts'
 import TimeAxis from './TimeAxis.vue'
@@ -25,6 +27,7 @@ const view = defineModel<BoardView>('view', { default: () => ({}) })
 const change = (changed: BoardView): void => void (view.value = { ...view.value, ...changed })
 
 const panelsPerPage = 4
+const maxLabels = { slide: 3, page: 5 }
 
 const zoom = computed(() => view.value.zoom)
 const timeline = computed((): Timeline => {
@@ -48,13 +51,34 @@ const showsInherited = ref(false)
 
 const logsPage = computed(() => Math.ceil(telemetry.panels.length / panelsPerPage))
 const page = computed(() => Math.min(view.value.page ?? 0, logsPage.value))
+const enlargedPanel = computed(() => view.value.enlargedPanel)
 const panels = computed(() => {
   const all = [...own.value, ...inherited.value]
   if (!isSlide) return own.value.length > 0 && !showsInherited.value ? own.value : all
   const onPage = all.slice(page.value * panelsPerPage, (page.value + 1) * panelsPerPage)
-  const enlarged = onPage.filter(({ id }) => id === view.value.enlargedPanel)
+  const enlarged = onPage.filter(({ id }) => id === enlargedPanel.value)
   return enlarged.length > 0 ? enlarged : onPage
 })
+
+// This keeps the lines from being recomputed whenever the crosshair moves.
+const node = computed(() => view.value.node)
+const labeledNames = computed(() => {
+  const graphs = panels.value.map((panel) =>
+    selectSeries(panel, node.value).series.map(({ name, values }) => ({
+      name,
+      values: visibleSamples(timeline.value, values),
+    })),
+  )
+  return chooseLabels(graphs, isSlide ? maxLabels.slide : maxLabels.page)
+})
+const actors = computed(() => {
+  const byActor = telemetry.panels.flatMap((panel) => {
+    const { series } = selectSeries(panel, node.value)
+    return series.length > (panel.isCustom ? 1 : maxPlainLines) ? series : []
+  })
+  return new Set([...telemetry.nodes, ...byActor].map(({ name }) => name))
+})
+const colors = computed<Map<string, string>>((previous) => assignColors(labeledNames.value, actors.value, previous))
 
 // A graph that the user has just added could be below the fold.
 const list = useTemplateRef('list')
@@ -91,9 +115,10 @@ watch(
         <div ref="list" class="board-panels">
           <TimeAxis v-bind="{ telemetry, timeline, view }" @change="change" />
           <TimePanel
-            v-for="panel of panels"
+            v-for="(panel, i) of panels"
             :key="panel.id"
-            v-bind="{ panel, timeline, view }"
+            v-bind="{ panel, timeline, view, colors }"
+            :labeled-names="labeledNames[i]!"
             :baseline="baseline?.panels.find(({ id }) => id === panel.id)"
             :label-height="isSlide ? 19 : 33"
             @change="change"

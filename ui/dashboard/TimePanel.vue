@@ -8,17 +8,21 @@ import { spreadLabels, type Mark, type Point, type Series } from '../charts/char
 import XYChart from '../charts/XYChart.vue'
 import { colorOf } from '../figures/tone-color.ts'
 import { useSize } from '../page/use-size.ts'
-import { cursorStep, type BoardView, type Timeline } from './board-view.ts'
-import { assignTones, envelopeOf, extremeOf, segmentsOf, stopsAt, valueScale } from './plot.ts'
+import { cursorStep, visibleSamples, type BoardView, type Timeline } from './board-view.ts'
+import { maxPlainLines } from './line-colors.ts'
+import { endsInLongestGap, envelopeOf, extremeOf, segmentsOf, stopsAt, valueScale } from './plot.ts'
 import { strings } from './strings.ts'
 import TimeTrack from './TimeTrack.vue'
 
-const { panel, baseline, view, timeline, labelHeight } = defineProps<{
+const { panel, baseline, view, timeline, labeledNames, colors, labelHeight } = defineProps<{
   panel: TelemetryPanel
   /** The same panel in another run, which is shaded behind this one. */
   baseline: TelemetryPanel | undefined
   view: BoardView
   timeline: Timeline
+  labeledNames: readonly string[]
+  /** The CSS color that each name has on this board. */
+  colors: ReadonlyMap<string, string>
   /** In pixels. */
   labelHeight: number
 }>()
@@ -29,25 +33,22 @@ const node = computed(() => view.node)
 const highlighted = computed(() => view.highlighted)
 
 const selection = computed(() => selectSeries(panel, node.value))
-const inRange = <T>(values: readonly T[], until = timeline.now): T[] =>
-  values.slice(timeline.range[0] / timeline.stepMs, Math.min(timeline.range[1], until) / timeline.stepMs)
+const inRange = <T>(values: readonly T[], until?: number): T[] => visibleSamples(timeline, values, until)
 
-const lines = computed(() => {
-  const series = selection.value.series.map(({ name, values }) => ({ name, values: inRange(values) }))
-  const tones = assignTones(
-    series,
-    highlighted.value,
-    panel.series.map(({ name }) => name),
-  )
-  return series.map((each) => ({
-    ...each,
-    tone: tones.get(each.name),
-    segments: segmentsOf(each.values, timeline.range[0], timeline.stepMs),
-  }))
-})
+const gray = colorOf('idle')
+const lines = computed(() =>
+  selection.value.series.map(({ name, values }) => {
+    const isHighlighted = name === highlighted.value
+    const isLabeled = isHighlighted || labeledNames.includes(name)
+    const color = isHighlighted ? colorOf('d') : (colors.get(name) ?? gray)
+    const visible = inRange(values)
+    const segments = segmentsOf(visible, timeline.range[0], timeline.stepMs)
+    return { name, values: visible, segments, isLabeled, color: isLabeled ? color : gray }
+  }),
+)
 type Line = (typeof lines.value)[number]
-const labeled = computed(() => lines.value.filter(({ tone }) => tone !== undefined))
-const others = computed(() => lines.value.filter(({ tone }) => tone === undefined))
+const labeled = computed(() => lines.value.filter(({ isLabeled }) => isLabeled))
+const others = computed(() => lines.value.filter(({ isLabeled }) => !isLabeled))
 const listsOthers = ref(false)
 
 const shade = computed(() =>
@@ -71,8 +72,8 @@ const chart = computed(() => ({
       isFaint: true,
     })),
     // A faint line also bridges the gaps in a labeled one.
-    ...lines.value.map(({ tone = 'idle', segments }) => ({ ...curveOf(segments.flat()), tone, isFaint: true })),
-    ...labeled.value.flatMap(({ tone, segments }) => segments.map((points) => ({ ...curveOf(points), tone: tone! }))),
+    ...lines.value.map(({ color, segments }) => ({ ...curveOf(segments.flat()), color, isFaint: true })),
+    ...labeled.value.flatMap(({ color, segments }) => segments.map((points) => ({ ...curveOf(points), color }))),
   ],
   marks: [...limitMarks(), ...labeled.value.flatMap(stopMarks)],
 }))
@@ -82,10 +83,12 @@ function limitMarks(): Mark[] {
   return value <= scale.value.domain[1] ? [{ y: value, label, side: 'left' }] : []
 }
 
-function stopMarks({ values, segments, tone }: Line): Mark[] {
-  if (stopsAt(values) === undefined) return []
+function stopMarks({ values, segments, color }: Line): Mark[] {
+  // In a crowded graph, a labeled line is already a suspect, so a shorter silence is worth marking.
+  const isSilentSuspect = lines.value.length > maxPlainLines && endsInLongestGap(values)
+  if (!isSilentSuspect && stopsAt(values) === undefined) return []
   const [x, y] = segments.at(-1)!.at(-1)!
-  return [{ x, y, tone: tone!, label: strings.stops, side: 'right' }]
+  return [{ x, y, color, label: strings.stops, side: 'right' }]
 }
 
 const cursor = computed(() => cursorStep(timeline, view))
@@ -115,13 +118,13 @@ const labels = computed(() => {
     room,
   )
   return groups.map((group, i) => {
-    const { name, tone } = group[0]!
+    const { name, color } = group[0]!
     const isGroup = group.length > 1
     return {
       group,
       isGroup,
       name: isGroup ? strings.others(group.length, groups.length === 1) : name,
-      style: { top: `${tops[i]}px`, color: colorOf(tone ?? 'idle') },
+      style: { top: `${tops[i]}px`, color },
     }
   })
 })
@@ -166,7 +169,7 @@ const scope = computed(() =>
             :cx="x(cursor[1])"
             :cy="y(valueOf(line)!)"
             r="5"
-            :fill="colorOf(line.tone)"
+            :fill="line.color"
           />
         </template>
       </XYChart>

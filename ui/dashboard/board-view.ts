@@ -26,6 +26,11 @@ export function percentAt({ range: [from, to] }: Timeline, time: number): number
   return 100 * Math.min(Math.max((time - from) / (to - from), 0), 1)
 }
 
+/** Returns the samples on the visible part of the axis, up to a time. */
+export function visibleSamples<T>({ range, stepMs, now }: Timeline, values: readonly T[], until = now): T[] {
+  return values.slice(range[0] / stepMs, Math.min(range[1], until) / stepMs)
+}
+
 /** Returns the step at whose end the crosshair stands, unless that's out of view. */
 export function cursorStep({ stepMs, range }: Timeline, { hoveredTime, pinnedTime }: BoardView): TimeRange | undefined {
   const end = Math.max(Math.ceil((hoveredTime ?? pinnedTime ?? Infinity) / stepMs), 1) * stepMs

@@ -1,35 +1,19 @@
 /** Decides which of a graph's lines to emphasize, and turns samples into the chart kit's points. */
-import type { Tone } from '@peerlab/engine'
 import { percentile, type TelemetrySeries } from '@peerlab/engine/measures'
 import { createScale, type Point, type Scale } from '../charts/chart.ts'
 
 type Values = TelemetrySeries['values']
 
-/** The fourth tone is reserved for the name that the user has highlighted. */
-const tones: readonly Tone[] = ['a', 'c', 'b']
 /** A sparse series has gaps all the time, so a silence counts as a stop only if it's this unlikely. */
 const maxChanceOfGap = 0.003
+const minSilentSteps = 3
 
 const measured = (values: readonly (number | null | undefined)[]): number[] =>
   values.filter((value) => typeof value === 'number')
 const medianOf = (values: readonly number[]): number => percentile(values, 50) ?? 0
 
-/** Gives a different tone to each series that deserves a label. That depends only on the data, so decoys get one too. */
-export function assignTones(
-  series: readonly TelemetrySeries[],
-  highlighted?: string,
-  allNames: readonly string[] = [],
-): Map<string, Tone> {
-  const labeled = series.length <= tones.length ? series : standouts(series).slice(0, tones.length)
-  // A node keeps its tone when it's shown alone.
-  const offset = series.length === 1 ? Math.max(allNames.indexOf(series[0]!.name), 0) : 0
-  const assigned = new Map(labeled.map(({ name }, i) => [name, tones[(offset + i) % tones.length]!]))
-  if (series.some(({ name }) => name === highlighted)) assigned.set(highlighted!, 'd')
-  return assigned
-}
-
 /** Returns the series that stray from the others or stop, starting with the most unusual. */
-function standouts(series: readonly TelemetrySeries[]): TelemetrySeries[] {
+export function standouts(series: readonly TelemetrySeries[]): TelemetrySeries[] {
   const all = measured(series.flatMap(({ values }) => values))
   const overall = medianOf(all)
   const typical = series[0]!.values.map((_, i) => {
@@ -47,9 +31,9 @@ function standouts(series: readonly TelemetrySeries[]): TelemetrySeries[] {
     0.1 * Math.abs(extremeOf(all, 'max') ?? 0),
   )
   const stopped = series.filter(({ values }) => stopsAt(values) !== undefined)
-  return ranked
-    .filter(({ each, distance }) => distance > noise || (stopped.includes(each) && stopped.length < series.length / 2))
-    .map(({ each }) => each)
+  const strays = ranked.filter(({ distance }) => distance > noise).map(({ each }) => each)
+  // A stop comes first, because a missing line is the easiest thing to overlook.
+  return [...new Set([...(stopped.length < series.length / 2 ? stopped : []), ...strays])]
 }
 
 /** Returns the index of a series' last sample, if it has been silent for unusually long. */
@@ -59,6 +43,14 @@ export function stopsAt(values: Values): number | undefined {
   const [steps, gaps] = [last + 1, last + 1 - measured(values).length]
   const chance = ((gaps + 1) / (steps + 2)) ** (values.length - steps)
   return last >= 0 && chance < maxChanceOfGap ? last : undefined
+}
+
+/** Returns whether a series ends in its longest silence so far. That's a weaker sign of a stop than `stopsAt`. */
+export function endsInLongestGap(values: Values): boolean {
+  const sampled = values.flatMap((value, i) => (value === null ? [] : i))
+  const gaps = sampled.map((step, i) => (sampled[i + 1] ?? values.length) - step - 1)
+  const silence = gaps.at(-1) ?? 0
+  return silence >= minSilentSteps && gaps.slice(0, -1).every((gap) => gap < silence)
 }
 
 /** Returns the unbroken runs of samples, each at the end of its step. */
