@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import type { DiagnosisQuestion } from '@peerlab/engine'
 import { computed, ref, watch } from 'vue'
+import { parseAnswer } from './parse-answer.ts'
 import { strings } from './strings.ts'
 
 const { question, nodes, value } = defineProps<{
@@ -16,13 +17,15 @@ const options = computed(() => (hypotheses.value ? Object.keys(hypotheses.value)
 const meaning = computed(() => hypotheses.value?.[value ?? '']?.label)
 
 const text = ref('')
-/** The graphs print thousands separators, so we accept those. */
-const number = computed(() => Number(text.value.replaceAll(/,(?=\d{3})/g, '')))
-const isValid = computed(() => Number.isFinite(number.value) && number.value >= 0)
+const unit = computed(() => (question.kind === 'number' ? question.unit : undefined))
+const number = computed(() => parseAnswer(text.value, unit.value))
+const isValid = computed(() => number.value !== undefined)
+/** Invalid text is saved too (less what needs escaping), so that Check never grades an earlier answer. */
+const answer = computed(() => number.value ?? text.value.replaceAll(/["\\]/g, ''))
 watch(
   () => value,
   () => {
-    if (value !== number.value) text.value = String(value || '')
+    if (value !== answer.value) text.value = String(value || '')
   },
   { immediate: true },
 )
@@ -37,7 +40,7 @@ watch(
       class="board-control"
       inputmode="decimal"
       :aria-invalid="!isValid"
-      @input="isValid && emit('answer', number)"
+      @input="emit('answer', answer)"
     />
     <select
       v-else
@@ -49,6 +52,9 @@ watch(
       <option v-for="option of options" :key="option">{{ option }}</option>
     </select>
   </label>
-  <span v-if="question.kind === 'number' && !isValid" role="alert">{{ strings.invalidNumber }}</span>
+  <span v-if="question.kind === 'number' && !isValid" role="alert">{{
+    unit ? strings.invalidTime : strings.invalidNumber
+  }}</span>
+  <span v-else-if="unit && number" class="board-note">{{ strings.readAs(number, unit) }}</span>
   <span v-else-if="meaning && meaning !== value" class="board-note">{{ `${meaning}.` }}</span>
 </template>

@@ -121,7 +121,8 @@ defineExpose({
           <AnswerField
             v-for="[name, question] of questions"
             :key="name"
-            v-bind="{ question, nodes }"
+            :question
+            :nodes="question.kind === 'node' && question.isOwn ? fleet : nodes"
             :value="answers[name]"
             @answer="onAnswer(name, $event, fleet)"
           />

@@ -4,6 +4,8 @@ export const strings = {
   instructions: 'Instructions and hints',
   choose: 'Choose…',
   invalidNumber: 'Enter a number without a unit, such as 4250.',
+  invalidTime: 'Enter a time, such as 4250 ms or 4.25 s.',
+  readAs: (value: number, unit: string) => `Your answer is ${value} ${unit}.`,
   notEditable: 'Enter your answers in the code, because diagnosis() doesn’t return a plain object.',
   fix: 'Change the node. Each edit replays this run with your code.',
   outsideCause:

@@ -125,12 +125,19 @@ export type DiagnosisQuestion = {
   readonly evidence: string
   /** Set if only the student's own metric shows the answer. The debrief never reveals or confirms it. */
   readonly isMeasured?: true
-} & (
-  | { readonly kind: 'node' }
-  /** An answer is correct if it's within `tolerance` of the true value, in the unit that `text` asks for. */
-  | { readonly kind: 'number'; readonly tolerance: number }
-  | { readonly kind: 'choice'; readonly options: { readonly [id: string]: Hypothesis } }
-)
+} &
+  /** With `isOwn`, the form offers only the student's own nodes. */
+  (
+    | { readonly kind: 'node'; readonly isOwn?: true }
+    /** An answer is correct if it's within `tolerance` of the true value, in the unit that `text` asks for. */
+    | {
+        readonly kind: 'number'
+        readonly tolerance: number
+        /** Set this for a time, so that the form can convert an answer such as `5.1 s`. */
+        readonly unit?: 'ms' | 's'
+      }
+    | { readonly kind: 'choice'; readonly options: { readonly [id: string]: Hypothesis } }
+  )
 
 /** A possible answer to a multiple-choice question. */
 export interface Hypothesis {

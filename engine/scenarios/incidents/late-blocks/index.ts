@@ -80,6 +80,7 @@ export const lateBlocks = defineIncident({
     node: {
       task: 'triage',
       kind: 'node',
+      isOwn: true,
       text: 'Which of your nodes is affected?',
       evidence: 'compare the nodes in the "Block delay" panel.',
     },

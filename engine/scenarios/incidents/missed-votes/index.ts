@@ -90,6 +90,7 @@ export const missedVotes = defineIncident({
     healthyNode: {
       task: 'triage',
       kind: 'node',
+      isOwn: true,
       text: 'Which of your nodes is not affected?',
       evidence: 'compare the nodes in the "Missed votes" panel.',
     },

@@ -72,6 +72,7 @@ export const nodeRestarts = defineIncident({
     node: {
       task: 'triage',
       kind: 'node',
+      isOwn: true,
       text: 'Which of your nodes is affected?',
       evidence: 'compare the nodes in the "Restarts" panel.',
     },
@@ -79,6 +80,7 @@ export const nodeRestarts = defineIncident({
       task: 'triage',
       kind: 'number',
       tolerance: 1.5,
+      unit: 's',
       text: 'How many seconds into the run was it first killed?',
       evidence: 'the log is more precise than the graphs.',
     },
@@ -86,6 +88,7 @@ export const nodeRestarts = defineIncident({
       task: 'triage',
       kind: 'number',
       tolerance: 10,
+      unit: 's',
       text: 'How many seconds into the run did the trend that led to this begin (within 10 s)?',
       evidence: 'find the line that peaks at the first kill, and follow it back to where it leaves the other nodes.',
     },

@@ -74,6 +74,7 @@ export const onCall = defineIncident({
     node: {
       task: 'triage',
       kind: 'node',
+      isOwn: true,
       text: 'Which of your nodes is affected?',
       evidence: 'compare the nodes in the "Blocks on time" panel.',
     },
@@ -81,6 +82,7 @@ export const onCall = defineIncident({
       task: 'triage',
       kind: 'number',
       tolerance: 5,
+      unit: 's',
       text: 'When did the trouble start, in seconds?',
       evidence: 'a block only counts as late 3 s after it was produced, and the trigger comes before that.',
     },
@@ -135,6 +137,7 @@ export const onCall = defineIncident({
       kind: 'number',
       tolerance: 200,
       isMeasured: true,
+      unit: 'ms',
       text: "What was the slow step's longest delay up to the alert, in ms?",
       evidence:
         "graph a block's age on arrival, a job's wait in the queue, or a write's duration, whichever your cause slows down.",

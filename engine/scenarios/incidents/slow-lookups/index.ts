@@ -100,6 +100,7 @@ export const slowLookups = defineIncident({
       task: 'triage',
       kind: 'number',
       tolerance: 4,
+      unit: 's',
       text: 'At what second does the lasting trouble start, give or take 4 s?',
       evidence:
         'the graphs lag behind the event, so use the debug lines in the log. Skip any early blip that goes away.',
