@@ -9,7 +9,8 @@ import { pathToFileURL } from 'node:url'
 import { parentPort, workerData } from 'node:worker_threads'
 import type { Postmortem } from '@peerlab/engine'
 import {
-  explain,
+  formatExplanation,
+  toExplanation,
   fuzzerOf,
   hiddenDraw,
   judgeTask,
@@ -73,6 +74,7 @@ export type GraderResponse =
       readonly why: string | undefined
       readonly place: string | undefined
       readonly isInfiniteLoop?: boolean
+      readonly position?: EndlessLoop['position']
       readonly run?: FailingRun
     }
 
@@ -141,6 +143,7 @@ async function handleRequest(request: GraderRequest): Promise<void> {
       why: error.offence,
       place: error.place,
       isInfiniteLoop: error instanceof EndlessLoop,
+      position: error instanceof EndlessLoop ? error.position : undefined,
       ...(run && { run }),
     })
   }
@@ -356,10 +359,20 @@ function toFailedVerdict(
   lab: string,
   isHidden: boolean,
 ): TaskVerdict {
-  const message = explain(finding, lab, isHidden, task)
-  if (isHidden) return { task, status, message, isHidden }
+  const explanation = toExplanation(finding, { lab, isHidden, task })
+  const message = formatExplanation(explanation)
+  const details = { rule: finding.rule, errorName: finding.errorName, explanation }
+  if (isHidden) return { task, status, message, details, isHidden }
   const { spec, diagram } = finding
-  return { task, status, message, seed: spec.seed, replay: replayLink(finding, lab), ...(diagram && { diagram }) }
+  return {
+    task,
+    status,
+    message,
+    details,
+    seed: spec.seed,
+    replay: replayLink(finding, lab),
+    ...(diagram && { diagram }),
+  }
 }
 
 function postToParent(message: GraderResponse | OutputMessage): void {

@@ -22,6 +22,7 @@ import { addSemicolonHint } from './missing-semicolon.ts'
 import { graderPrograms, type GraderPrograms } from './programs/programs.ts'
 import { makeReport, type LabReport, type TaskVerdict } from './report.ts'
 import type { SandboxOptions } from './sandbox/sandbox.ts'
+import { drawInfiniteLoop, formatExplanation } from '@peerlab/engine/judging'
 
 export type { Submission } from './grading-job.ts'
 
@@ -189,7 +190,8 @@ export class Grader {
       const failure = await this.#diagnoseFailure(runner, context, result, task)
       if (failure === undefined) continue
       job.recordSandboxLoss(task)
-      return { task, ...failure }
+      const position = diagrams && result.response.kind === 'lost' && result.response.position
+      return { task, ...failure, ...(position && { diagram: drawInfiniteLoop(position) }) }
     }
     return undefined
   }
@@ -321,8 +323,10 @@ function timeBudgetFor({ startedAt, sandboxCallCount, submission }: GradingJob<T
 }
 
 function withHints(verdict: TaskVerdict, folder: string): TaskVerdict {
-  const { message } = verdict
-  return message === undefined ? verdict : { ...verdict, message: addSemicolonHint(message, folder) }
+  const { details } = verdict
+  if (details?.explanation.happened === undefined) return verdict
+  const explanation = { ...details.explanation, happened: addSemicolonHint(details.explanation.happened, folder) }
+  return { ...verdict, message: formatExplanation(explanation), details: { ...details, explanation } }
 }
 
 /** Derives the seed from the code, so that only identical submissions get identical questions. */

@@ -1,6 +1,7 @@
 import type { FailureDiagram, Measurement, Question } from '@peerlab/engine/judging'
 import type { Medal } from '../../course/labs/challenges.ts'
 import { safeText, truncateText } from '../../shared/safe-text.ts'
+import { readStoredDetails, type FailureDetails } from './failure-details.ts'
 import type { Manifest } from './lab/manifest.ts'
 import type { CompiledLanguage } from './languages/index.ts'
 import { printable } from './printable.ts'
@@ -21,6 +22,7 @@ export interface TaskVerdict {
   readonly replay?: string
   /** A multiline description of the failure. It may quote student code, so never treat it as markup. */
   readonly message?: string
+  readonly details?: FailureDetails
   /** Present if the submission asked for `diagrams` and a public check failed. Reports never include it. */
   readonly diagram?: FailureDiagram
   /** Whether the failure occurred in a hidden test. */
@@ -40,6 +42,8 @@ export interface TaskReport {
   readonly seed?: number
   readonly replay?: string
   readonly message?: string
+  /** For our own use. {@link toPublishedReport} removes it. */
+  readonly details?: FailureDetails
   readonly isHidden?: boolean
   readonly seconds: number
 }
@@ -116,14 +120,19 @@ export function whyNotRun({ tasks }: Pick<LabReport, 'tasks'>): string | undefin
   return task && describeFailure(task)
 }
 
-function needsMissingName({ status, message = '' }: TaskReport): boolean {
-  return status === 'missing' || /ReferenceError: \S+ is not defined/.test(message)
+function needsMissingName(task: TaskReport): boolean {
+  return task.status === 'missing' || readStoredDetails(task).errorName === 'ReferenceError'
 }
 
 /** Summarizes a task's failure in one line. */
-export function describeFailure({ message = '', status }: TaskReport): string {
-  const text = safeText(message)
-  return truncateText(/^happened\s+(.+)$/m.exec(text)?.[1] ?? text.split('\n', 1)[0]!, 200) || status
+export function describeFailure(task: TaskReport): string {
+  const text = safeText(readStoredDetails(task).explanation.happened ?? task.message ?? '')
+  return truncateText(text.split('\n', 1)[0]!, 200) || task.status
+}
+
+/** Returns a report with only the documented fields, for JSON output. */
+export function toPublishedReport<Report extends Pick<LabReport, 'tasks'>>(report: Report): Report {
+  return { ...report, tasks: report.tasks.map(({ details: _, ...task }) => task) }
 }
 
 /**

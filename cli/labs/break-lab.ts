@@ -25,7 +25,7 @@ export async function breakLab({ out }: Context, lab: string | undefined, seedTe
   }
   out.line(`Fuzzing your ${manifest.exports[0]} class. This doesn't affect your grade.\n`)
   const { tasks, measured } = await fuzz(manifest, seed)
-  const { status, message = '', replay } = tasks[0]!
+  const { status, message = '', replay, details } = tasks[0]!
   if (status === 'passed') {
     out.line(`No failures found in ${measured[0]!.value} runs with seed ${seed}.`)
     out.line(`To try different messages, change the seed: npx peerlab lab fuzz ${id} --seed ${seed + 1}`)
@@ -34,7 +34,7 @@ export async function breakLab({ out }: Context, lab: string | undefined, seedTe
     out.line(`\nFix the bug, then rerun the fuzzer with the same seed: npx peerlab lab fuzz ${id} --seed ${seed}`)
     process.exitCode = exitCodes.checksFailed
   }
-  const failure = replay === undefined ? undefined : toFuzzFailure(replay, message)
+  const failure = replay === undefined ? undefined : toFuzzFailure(replay, details?.explanation.property)
   const smallest = progress.of(id).find
   if (
     failure !== undefined &&
@@ -58,8 +58,8 @@ async function fuzz(manifest: Manifest, seed: number): Promise<LabReport> {
   }
 }
 
-function toFuzzFailure(replay: string, message: string): FuzzFailure {
+function toFuzzFailure(replay: string, property = ''): FuzzFailure {
   const { actions = [] } = fromLink(replay)
   const messages = actions.filter(({ input }) => input.action === 'inject').length
-  return { messages, property: /^property +(.*)$/m.exec(message)?.[1] ?? '', replay }
+  return { messages, property, replay }
 }

@@ -5,14 +5,14 @@ import { adaptCommands, type Output } from '../shared/output.ts'
 import { isExtra, readManifests, type Manifest } from '../grading/lab/manifest.ts'
 import { mainFileOf, type Language } from '../grading/languages/language.ts'
 import type { LabChecker } from './lab-checker.ts'
-import { callTranslator } from './languages/translate.ts'
+import { translateFailure } from './languages/translate.ts'
 import { readmeToRead } from './languages/lab-language.ts'
 import { fileToEdit, isComplete, describeProgress, labsInWorkspace } from './next-step.ts'
 import type { LabProgress } from './progress.ts'
 import { statusSymbol } from './show-task.ts'
 import { finishedLines } from './watch/finished.ts'
 
-type TaskResult = Pick<TaskReport, 'id' | 'title' | 'status' | 'message'>
+type TaskResult = Pick<TaskReport, 'id' | 'title' | 'status' | 'message' | 'details'>
 
 /** The state that `lab check` displays. */
 export interface Screen {
@@ -42,9 +42,8 @@ const maxOutputLines = 5
 export function screenOf(checker: LabChecker, out: Output): Screen {
   const { manifest, language, notices, progress, passed, reference } = checker
   const { report, loadError, typeErrors } = checker.state
-  const translate = callTranslator(manifest, language)
   const tasks =
-    report?.tasks.map((task) => ({ ...task, message: translate(task.message ?? '') })) ??
+    report?.tasks.map((task) => translateFailure(task, manifest, language)) ??
     manifest.tasks.map((task) => (passed.includes(task.id) ? { ...task, status: 'passed' as const } : undefined))
   const { measured = [], hasFuzzer, postmortem } = reference ?? {}
   return {
@@ -66,7 +65,7 @@ export function drawScreen(screen: Screen, out: Output, plain: boolean): string 
   const { manifest, tasks } = screen
   const current = currentTask(screen)
   // Console output from around the failure is more useful than the first lines of the first run.
-  const printed = /^console {3}/m.test(current?.message ?? '') ? '' : screen.printed
+  const printed = current?.details?.explanation.console ? '' : screen.printed
   const lines = [
     `${out.bold(manifest.id)}  ${manifest.title}`,
     out.dim(progressLine(screen, plain)),

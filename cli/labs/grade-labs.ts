@@ -16,7 +16,7 @@ import { Grader } from '../grading/grader.ts'
 import { CompilerUnavailable } from '../grading/lab-program.ts'
 import { languageNames, type CompiledLanguage } from '../grading/languages/index.ts'
 import { readKey } from '../grading/key.ts'
-import type { LabReport } from '../grading/report.ts'
+import { toPublishedReport, type LabReport } from '../grading/report.ts'
 import { atRevision, parseRevision } from '../grading/lab/revisions.ts'
 import { showIsolation, showReport, showTotal } from './show-report.ts'
 import { gradeSubmission, UnclearSubmission, withChallenge } from './grade-submission.ts'
@@ -108,7 +108,7 @@ export async function gradeLabs(
     throw inputRequiredError(unclear.join('\n'), unclearAdvice)
   }
   file?.write(reports, context)
-  if (json) context.out.line(JSON.stringify(reports, null, 2))
+  if (json) context.out.line(JSON.stringify(reports.map(toPublishedReport), null, 2))
   else if (printsResults && reports.length > 1) showTotal(context, reports)
   // Failing to earn a medal only fails the command if the user requested nothing but challenges.
   const required = reports.filter((_, i) => manifests[i]!.challengeOf === undefined)

@@ -12,7 +12,7 @@ import { chooseWork, type ChosenWork, type NoWork, type PublicTests } from '../g
 import { diskFolder } from '../grading/submission/entries.ts'
 import { scanSubmission } from '../grading/submission/scan.ts'
 import { tryRemoveFolder } from '../shared/remove-folder.ts'
-import { callTranslator } from './languages/translate.ts'
+import { translateFailure } from './languages/translate.ts'
 
 /** The instructor has to decide which code to grade. The message has no final period. */
 export class UnclearSubmission extends Error {}
@@ -87,12 +87,7 @@ export async function gradeFiles(
   try {
     writeFiles(folder, files)
     const report = await grader.grade(manifest, { ...options, folder })
-    const translate = callTranslator(manifest, report.language ?? 'ts')
-    const tasks = report.tasks.map((task) => ({
-      ...task,
-      ...(task.message !== undefined && { message: translate(task.message) }),
-      ...(task.replay !== undefined && { replay: translate(task.replay) }),
-    }))
+    const tasks = report.tasks.map((task) => translateFailure(task, manifest, report.language ?? 'ts'))
     return { ...report, tasks }
   } finally {
     tryRemoveFolder(folder)

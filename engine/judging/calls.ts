@@ -124,7 +124,7 @@ export function failedCall(
       cause,
       comparison: kind === 'crashed' ? { expected, actual: `threw ${error.name}` } : undefined,
     },
-    { kind, property },
+    { kind, property, errorName: error.name },
   )
 }
 

@@ -81,6 +81,8 @@ export interface Finding {
   readonly kind: 'failed' | 'crashed' | 'missing'
   /** The broken rule's stable ID, such as `gossip/no-echo`. A finding in plain text has none. */
   readonly rule?: string | undefined
+  /** The type of the exception that the code threw, such as `TypeError`. */
+  readonly errorName?: string
   /** The title of the violated property. */
   readonly property: string
   readonly expected: string

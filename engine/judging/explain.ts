@@ -43,6 +43,24 @@ export function failureNotes({
 /** A longer link would crowd out the failure message. */
 const maxLinkLength = 500
 
+const labels = [
+  'property',
+  'expected',
+  'happened',
+  'cause',
+  'why',
+  'console',
+  'seed',
+  'network',
+  'dashboard',
+  'replay',
+  'call',
+  'debug',
+] as const
+
+/** The fields of a failure message, by label. Only `why` and `console` have several lines. */
+export type Explanation = { readonly [Label in (typeof labels)[number]]?: string | undefined }
+
 /**
  * Formats a finding as plain text for a terminal or a report.
  *
@@ -50,31 +68,46 @@ const maxLinkLength = 500
  * @param task The failing task. If the link is too long, we print `lab/task` instead, which `peerlab run` also accepts.
  */
 export function explain(finding: Finding, lab: string, isHidden = false, task?: string): string {
-  const { property, expected, happened, cause, why, spec, call, isChoice, logs } = finding
-  const hasDashboard = finding.isFullSize === true && isIncident(findScenario(spec.scenario))
-  const lines = [
-    ['property', property],
-    ['expected', expected],
-    ['happened', happened],
-    ...(cause === undefined ? [] : [['cause', cause]]),
-    ...formatChain(why).map((text, i) => [i === 0 ? 'why' : '', text]),
-    ...(logs === undefined || isHidden ? [] : formatExcerpt(logs)).map((text, i) => [i === 0 ? 'console' : '', text]),
-    ...(isHidden
-      ? [['network', 'hidden test case (the public tests pass)']]
-      : call === undefined
-        ? [
-            ['seed', String(spec.seed)],
-            [
-              'network',
-              `${describeNetwork(finding)}${isChoice || finding.isFullSize ? '' : ' (smallest failing run found)'}`,
-            ],
-            ...(hasDashboard ? [['dashboard', dashboardCommand(lab, spec)]] : []),
-            ['replay', `npx peerlab run ${replayArgument(replayLink(finding, lab), lab, task)}`],
-          ]
-        : [['call', call]]),
-    ...(isHidden || task === undefined || finding.kind === 'missing' ? [] : [['debug', debugCommand(lab, task)]]),
-  ]
-  return lines.map(([label = '', text = '']) => `${label.padEnd(9)} ${onOneLine(text)}`).join('\n')
+  return formatExplanation(toExplanation(finding, { lab, isHidden, task }))
+}
+
+/** Returns the fields that {@link explain} prints. */
+export function toExplanation(
+  finding: Finding,
+  { lab, isHidden, task }: { readonly lab: string; readonly isHidden?: boolean; readonly task?: string | undefined },
+): Explanation {
+  const { cause, why, spec, call, isChoice, isFullSize, logs } = finding
+  const facts = {
+    property: onOneLine(finding.property),
+    expected: onOneLine(finding.expected),
+    happened: onOneLine(finding.happened),
+    cause: cause && onOneLine(cause),
+    why: formatChain(why).map(onOneLine).join('\n') || undefined,
+  }
+  if (isHidden) return { ...facts, network: 'hidden test case (the public tests pass)' }
+  const aids = {
+    console: logs && formatExcerpt(logs).map(onOneLine).join('\n'),
+    debug: task === undefined || finding.kind === 'missing' ? undefined : debugCommand(lab, task),
+  }
+  if (call !== undefined) return { ...facts, ...aids, call: onOneLine(call) }
+  return {
+    ...facts,
+    ...aids,
+    seed: String(spec.seed),
+    network: onOneLine(describeNetwork(finding)) + (isChoice || isFullSize ? '' : ' (smallest failing run found)'),
+    dashboard: isFullSize && isIncident(findScenario(spec.scenario)) ? dashboardCommand(lab, spec) : undefined,
+    replay: onOneLine(`npx peerlab run ${replayArgument(replayLink(finding, lab), lab, task)}`),
+  }
+}
+
+/** Prints each field after its label. */
+export function formatExplanation(explanation: Explanation, omitted: readonly (keyof Explanation)[] = []): string {
+  return labels
+    .filter((label) => !omitted.includes(label))
+    .flatMap(
+      (label) => explanation[label]?.split('\n').map((line, i) => `${(i === 0 ? label : '').padEnd(9)} ${line}`) ?? [],
+    )
+    .join('\n')
 }
 
 /** Returns the command that opens a task's failure in a debugger. */

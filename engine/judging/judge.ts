@@ -202,6 +202,7 @@ function crashFinding(evidence: Evidence, { error, event, node }: NonNullable<Ev
   const but = `it threw ${error.name}: ${error.message}`
   return {
     kind: 'crashed',
+    errorName: error.name,
     rule: 'code/handler-throws',
     property: 'handlers never throw, regardless of their input',
     focus: { sentence: { should: `Node ${node} should handle ${handled ? nameEvent(handled) : 'every event'}`, but } },

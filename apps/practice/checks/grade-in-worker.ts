@@ -1,5 +1,6 @@
 import type { Question, Verdict } from '@peerlab/engine/judging'
 import { labCodeTimeoutMs, Watchdog } from '../../../ui/player/watchdog.ts'
+import type { LoopPosition } from '../../../ui/labs/code/loop-watch.ts'
 import type { WorkerMessage, GradingRequest } from '../../../ui/labs/code/messages.ts'
 import { workerFor } from '../run-place.ts'
 import { strings } from '../strings.ts'
@@ -17,7 +18,7 @@ export interface GradingListener {
 export type GradingResult =
   | { readonly kind: 'done' }
   /** The student's code timed out, so its worker was terminated. */
-  | { readonly kind: 'hung' }
+  | { readonly kind: 'hung'; readonly loop?: LoopPosition | undefined }
   | { readonly kind: 'broken'; readonly message: string }
 
 /** Grades code in a dedicated worker, which is terminated when grading finishes, times out, or is aborted. */
@@ -28,12 +29,15 @@ export function gradeInWorker(
 ): Promise<GradingResult> {
   const worker = workerFor(request)
   const watchdog = new Watchdog()
+  let loop: LoopPosition | undefined
   return new Promise<GradingResult>((resolve) => {
     worker.onerror = (event) => resolve({ kind: 'broken', message: event.message || strings.checks.workerFailed })
     worker.onmessage = ({ data: message }: MessageEvent<WorkerMessage>) => {
       // Console output doesn't reset the watchdog, because an infinite loop can keep printing.
       if (message.kind === 'printed') return listener.onOutput?.(message.text)
-      watchdog.restart(labCodeTimeoutMs, () => resolve({ kind: 'hung' }))
+      loop = message.kind === 'looping' ? message.loop : undefined
+      if (message.kind === 'looping') return
+      watchdog.restart(labCodeTimeoutMs, () => resolve({ kind: 'hung', loop }))
       if (message.kind === 'begin') listener.onTaskStart?.(message.task)
       else if (message.kind === 'verdict') listener.onVerdict?.(message.verdict)
       else if (message.kind === 'questions') {

@@ -1,5 +1,5 @@
 import { computed, onScopeDispose, ref, shallowReactive, shallowRef } from 'vue'
-import type { Verdict } from '@peerlab/engine/judging'
+import { drawInfiniteLoop, type FailureDiagram, type Verdict } from '@peerlab/engine/judging'
 import { gradeInWorker } from './grade-in-worker.ts'
 import type { LabCode } from '../../../ui/labs/code/messages.ts'
 import { sandboxes } from '../run-place.ts'
@@ -12,6 +12,8 @@ export function useChecks(onTaskResult: (task: string, hasPassed: boolean) => vo
   const isRunning = ref(false)
   /** An error that prevented the checks from finishing. */
   const errorMessage = ref<string>()
+  /** Set if that error is an infinite loop whose line is known. */
+  const loopDiagram = shallowRef<FailureDiagram>()
   const printed = ref('')
   const checkedCode = shallowRef<LabCode>()
   const failed = computed(() => [
@@ -28,6 +30,7 @@ export function useChecks(onTaskResult: (task: string, hasPassed: boolean) => vo
     verdicts.clear()
     printed.value = ''
     errorMessage.value = undefined
+    loopDiagram.value = undefined
     current.value = undefined
     isRunning.value = true
     checkedCode.value = code
@@ -44,7 +47,10 @@ export function useChecks(onTaskResult: (task: string, hasPassed: boolean) => vo
     if (result.kind === 'broken') errorMessage.value = result.message
     if (result.kind === 'hung') {
       errorMessage.value = strings.checks.hung
-      if (current.value !== undefined) onTaskResult(current.value, false)
+      loopDiagram.value = result.loop && drawInfiniteLoop(result.loop)
+      // The last task is the one that the student asked about, so it can't keep an earlier pass.
+      for (const task of new Set([current.value, tasks?.at(-1)]))
+        if (task !== undefined && !verdicts.has(task)) onTaskResult(task, false)
     } else current.value = undefined
   }
 
@@ -55,7 +61,7 @@ export function useChecks(onTaskResult: (task: string, hasPassed: boolean) => vo
   }
   onScopeDispose(stop)
 
-  return { verdicts, failed, current, isRunning, errorMessage, printed, checkedCode, check, stop }
+  return { verdicts, failed, current, isRunning, errorMessage, loopDiagram, printed, checkedCode, check, stop }
 }
 
 export type Checks = ReturnType<typeof useChecks>

@@ -57,7 +57,10 @@ export function useTaskCheck(lab: Lab, step: Readonly<Ref<Step>>, labWork: LabWo
     if (refusal.value !== undefined) return { heading: strings.checks.failed, message: refusal.value }
     if (failing.value === undefined || failing.value.status === 'passed') {
       const message = checkedStep.value === step.value ? errorMessage.value : undefined
-      return message === undefined ? undefined : { heading: headingFor(checks.current.value), message }
+      if (message === undefined) return undefined
+      // The task that happened to reach a loop first says less than the loop's line.
+      const diagram = checks.loopDiagram.value
+      return { heading: headingFor(diagram ? undefined : checks.current.value), message, diagram }
     }
     const { task, finding } = failing.value
     const { diagram, logs, spec, isChoice } = finding

@@ -1,4 +1,5 @@
 import type { LabReport, TaskReport } from '../../grading/report.ts'
+import { readStoredDetails, type TaskFailureText } from '../../grading/failure-details.ts'
 
 /** How the class performed on one task. */
 export interface ItemStatistics {
@@ -85,8 +86,9 @@ export function failureGroups(rows: readonly SubmissionReports[]): FailureGroup[
   const groups = new Map<string, FailureGroup & { readonly submissions: string[] }>()
   for (const { submission, reports } of rows) {
     for (const { lab, tasks } of reports) {
-      for (const { id, status, message = '' } of distinctFailures(tasks)) {
-        const reason = failureReason(message)
+      for (const task of distinctFailures(tasks)) {
+        const { id, status } = task
+        const reason = failureReason(task)
         const key = JSON.stringify([lab, id, status, reason])
         const group = groups.get(key)
         if (group === undefined) groups.set(key, { lab, task: id, status, reason, submissions: [submission] })
@@ -112,10 +114,10 @@ function distinctFailures(tasks: readonly TaskReport[]): readonly Failed[] {
 const maxReasonLength = 200
 
 /**
- * A failed check names its property on the first line. Other errors are grouped by their first line, ignoring numbers.
+ * Failed checks are grouped by their property, and other errors by their first line, ignoring numbers.
  */
-function failureReason(message: string): string {
-  const [line = ''] = message.split('\n', 1)
-  const [, property] = /^property\s+(.+)$/.exec(line) ?? []
+function failureReason(task: TaskFailureText): string {
+  const [line = ''] = (task.message ?? '').split('\n', 1)
+  const { property } = readStoredDetails(task).explanation
   return (property ?? line.replace(/\d+(?:\.\d+)?/g, '#')).slice(0, maxReasonLength)
 }

@@ -40,7 +40,20 @@ export interface RemoteOptions {
 }
 
 /** Thrown when the code exceeds the step limit for one call. */
-export class EndlessLoop extends SubjectGone {}
+export class EndlessLoop extends SubjectGone {
+  /** The line that was running, if it's known. */
+  readonly position: SourcePosition | undefined
+
+  constructor(error: SubjectFailure, place: string) {
+    super(`${error.message}${formatErrorLocation(error)}`, place)
+    this.position = locateError(error)
+  }
+}
+
+interface SourcePosition {
+  readonly file: string
+  readonly line: number
+}
 
 /** Storage writes in shorter responses are too small to be worth measuring. */
 const minMeasuredChars = 500
@@ -161,7 +174,7 @@ export class RemoteSubject implements Subject {
       if (typeof response['steps'] === 'number') this.#options.onSteps?.(response['steps'])
       if (response['ok'] === true) return read(response, responseText.length)
       const error = this.#parseFailure(response['error'])
-      if (error.name === 'EndlessLoop') throw new EndlessLoop(`${error.message}${formatErrorLocation(error)}`, location)
+      if (error.name === 'EndlessLoop') throw new EndlessLoop(error, location)
       return { ok: false, error }
     } catch (error) {
       if (error instanceof SubjectGone) throw error
@@ -230,9 +243,14 @@ function isPlain(value: unknown, depth: number): boolean {
 }
 
 /** Formats the location of an error in the student's code, as in `, at gossip.ts:31`. */
-export function formatErrorLocation({ stack = '' }: SubjectFailure): string {
-  const [, location] = /^ {4}at (.+):\d+$/m.exec(stack) ?? []
-  return location === undefined ? '' : `, at ${location}`
+export function formatErrorLocation(error: SubjectFailure): string {
+  const position = locateError(error)
+  return position === undefined ? '' : `, at ${position.file}:${position.line}`
+}
+
+function locateError({ stack = '' }: SubjectFailure): SourcePosition | undefined {
+  const [, file, line] = /^ {4}at (.+):(\d+):\d+$/m.exec(stack) ?? []
+  return file === undefined ? undefined : { file, line: Number(line) }
 }
 
 /** Truncates the text and joins its lines, so that student code can't inject lines into a report. */

@@ -1,7 +1,7 @@
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { findScenario, Run, scenarios } from '@peerlab/engine'
-import { explain, publicDraw, type Mistake } from '@peerlab/engine/judging'
+import { formatExplanation, toExplanation, publicDraw, type Mistake } from '@peerlab/engine/judging'
 import { challengeIdOf, isChallengeId, medals } from '../../../course/labs/challenges.ts'
 import { readText } from '../../../shared/read-text.ts'
 import { Grader } from '../../grading/grader.ts'
@@ -21,8 +21,9 @@ import {
   gradeDerived,
   gradeInProcess,
   withLoadedCode,
-  withoutCommands,
+  commandLabels,
 } from './grade-derived.ts'
+import { messageWithout } from '../../grading/failure-details.ts'
 
 export interface CourseCheckResult {
   readonly lab: string
@@ -224,7 +225,7 @@ async function checkSolution(manifest: Manifest, grader: Grader): Promise<string
   const sources = files
     .filter((file) => existsSync(join(folder, file)))
     .map((file) => [file, derivedFrom(`solutions/${id}/${file}`, readText(join(folder, file)))] as const)
-  const message = withOrigins(withoutCommands(failed.message ?? ''), new Map(sources))
+  const message = withOrigins(messageWithout(failed, commandLabels), new Map(sources))
   return `the solution earns ${score} of ${max} points (${failed.id} ${failed.status}): ${message}`
 }
 
@@ -253,11 +254,12 @@ async function checkMistake(manifest: Manifest, mistake: Mistake, grader: Grader
   const [verdict] = verdicts
   if (verdict === undefined) return `the lab has no checks for task ${task}`
   if (verdict.status === 'passed') return `task ${task} passes despite the bug`
-  const message = explain(verdict.finding, id, false, task)
+  const explanation = toExplanation(verdict.finding, { lab: id, task })
+  const message = formatExplanation(explanation)
   if (says.test(message)) return undefined
   const located =
     verdict.status === 'crashed' ? await findInSandbox(manifest, files, grader, 'crashed', task) : undefined
-  return `the failure message from ${task} doesn't match the "says" pattern: ${located ?? withoutCommands(message)}`
+  return `the failure message from ${task} doesn't match the "says" pattern: ${located ?? formatExplanation(explanation, commandLabels)}`
 }
 
 /** Returns what's wrong with a challenge's manifest, if anything. */

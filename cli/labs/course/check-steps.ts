@@ -1,5 +1,5 @@
 /** Checks that a student can do a lab's tasks one at a time. */
-import { explain, type SolutionStep } from '@peerlab/engine/judging'
+import { formatExplanation, toExplanation, type SolutionStep } from '@peerlab/engine/judging'
 import { taskPlace } from '../../../course/labs/task-place.ts'
 import type { Grader } from '../../grading/grader.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
@@ -7,7 +7,7 @@ import { starterText } from '../../grading/lab/starter.ts'
 import { readLabText } from '../read-lab-text.ts'
 import type { DerivedFiles } from '../starter/derived-file.ts'
 import { solutionFile } from '../starter/solution-text.ts'
-import { findTimeout, gradeDerived, withoutCommands } from './grade-derived.ts'
+import { commandLabels, findTimeout, gradeDerived } from './grade-derived.ts'
 import { solutionVersions } from './solution-versions.ts'
 
 const wordLimit = 100
@@ -69,5 +69,5 @@ async function checkVersion(
   const failed = verdicts.find((verdict) => verdict.status !== 'passed')
   if (failed?.task === next) return undefined
   if (failed === undefined) return `already passes ${next}`
-  return `fails ${failed.task}:\n${withoutCommands(explain(failed.finding, manifest.id, false, failed.task))}`
+  return `fails ${failed.task}:\n${formatExplanation(toExplanation(failed.finding, { lab: manifest.id }), commandLabels)}`
 }

@@ -14,6 +14,7 @@ import type { Status } from '../../grading/report.ts'
 import { projectRoot } from '../../shared/project.ts'
 import { tryRemoveFolder } from '../../shared/remove-folder.ts'
 import { withOrigins, type DerivedFiles } from '../starter/derived-file.ts'
+import { messageWithout } from '../../grading/failure-details.ts'
 
 type FileContents = readonly (readonly [name: string, text: string])[]
 
@@ -43,8 +44,8 @@ export async function findInSandbox(
   const tasks = manifest.tasks.filter(({ id }) => only === undefined || id === only)
   if (tasks.length === 0) return undefined
   const report = await withTempDir(textsOf(files), (folder) => grader.grade({ ...manifest, tasks }, { folder }))
-  const message = report.tasks.find((task) => task.status === status)?.message
-  return message && withOrigins(withoutCommands(message), files)
+  const failed = report.tasks.find((task) => task.status === status)
+  return failed && withOrigins(messageWithout(failed, commandLabels), files)
 }
 
 /** Like {@link gradeInProcess}, but returns the reason if the code doesn't compile or load. */
@@ -65,7 +66,7 @@ export async function gradeDerived(
 }
 
 /** A failure message ends with commands that run the file in `labs/`, which isn't the code that failed here. */
-export const withoutCommands = (message: string): string => message.replace(/\n(?:replay|debug|dashboard) +npx .*/g, '')
+export const commandLabels = ['replay', 'debug', 'dashboard'] as const
 
 const textsOf = (files: DerivedFiles): FileContents => Array.from(files, ([name, { text }]) => [name, text])
 

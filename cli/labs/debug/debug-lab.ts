@@ -12,13 +12,14 @@ import type { TaskReport } from '../../grading/report.ts'
 import type { Context } from '../../shared/context.ts'
 import { ExecutionError, exitCodes, UsageError } from '../../shared/failure.ts'
 import { wrapLine } from '../check-screen.ts'
-import { callTranslator } from '../languages/translate.ts'
+import { translateFailure } from '../languages/translate.ts'
 import { ProgressFile } from '../progress.ts'
 import { requireTask, resolveLab } from '../resolve-lab.ts'
 import { indented } from '../show-task.ts'
 import { buildDebugScript, type DebugScript } from './debug-script.ts'
 import type { DebugRequest } from './debugged-process.ts'
 import { inspectModule } from './inspect-module.ts'
+import { messageWithout } from '../../grading/failure-details.ts'
 
 /** Implements `peerlab lab debug`. `target` is a lab, or a lab and a task as in `03-gossip/once`. */
 export async function debugLab({ out }: Context, target: string | undefined, portText: string): Promise<void> {
@@ -28,7 +29,6 @@ export async function debugLab({ out }: Context, target: string | undefined, por
   const { id } = manifest
   const language = workingLanguage(manifest)
   const isScript = language === 'ts'
-  const translate = callTranslator(manifest, language)
   const session = isScript ? { port: await findPort(requestedPort), script: await bundle(manifest) } : undefined
   out.line(`Checking ${taskId === undefined ? id : `${id}/${taskId}`} …`)
   const { task, run } = await findRun(manifest, taskId)
@@ -36,9 +36,12 @@ export async function debugLab({ out }: Context, target: string | undefined, por
     out.line(`There's no failure to debug, because your code passes every task in ${id}.`)
     return out.line(`To step through a passing task, run: npx peerlab lab debug ${id}/${manifest.tasks[0]!.id}`)
   }
-  const details = task.message === undefined ? undefined : translate(task.message.replace(/\ndebug {5}.*$/, ''))
-  const message = `${task.title} (${task.status})${details === undefined ? '' : `\n\n${indented(details)}`}`
-  out.line(`\n${out.isTerminal ? fitToTerminal(message, out.columns) : message}\n`)
+  const failure = translateFailure(task, manifest, language)
+  const describe = (details: string): string => `${task.title} (${task.status})${details && `\n\n${indented(details)}`}`
+  const message = describe(messageWithout(failure, ['debug']))
+  // In a terminal, the replay link would push the failure off the screen.
+  const lines = describe(messageWithout(failure, ['debug', 'replay'])).split('\n')
+  out.line(`\n${out.isTerminal ? lines.map((line) => wrapLine(line, out.columns)).join('\n') : message}\n`)
   if (
     task.status === 'missing' ||
     run?.index === -1 ||
@@ -51,21 +54,10 @@ export async function debugLab({ out }: Context, target: string | undefined, por
   }
   if (session === undefined) {
     await inspectModule(out, manifest, run!, language)
-    if (task.replay === undefined) return
-    return out.line(
-      `\nTo step through every event and each node's state, run: npx peerlab open "${translate(task.replay)}"`,
-    )
+    if (failure.replay === undefined) return
+    return out.line(`\nTo step through every event and each node's state, run: npx peerlab open "${failure.replay}"`)
   }
   await runDebuggedProcess({ ...session, run, message })
-}
-
-/** Drops the replay link, which would push the failure off the screen and isn't needed for debugging. */
-function fitToTerminal(message: string, columns: number): string {
-  return message
-    .split('\n')
-    .filter((line) => !/^\s*replay +npx /.test(line))
-    .map((line) => wrapLine(line, columns))
-    .join('\n')
 }
 
 function parsePort(text: string): number {

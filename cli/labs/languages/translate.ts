@@ -11,13 +11,15 @@
  */
 import { join } from 'node:path'
 import { readLink, toLink } from '@peerlab/engine'
-import type { FailureDiagram } from '@peerlab/engine/judging'
+import { formatExplanation, type FailureDiagram } from '@peerlab/engine/judging'
 import { parse } from 'yaml'
 import { hasCodeBlock } from '../../../course/labs/code-spans.ts'
 import { readText } from '../../../shared/read-text.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
 import { sdkDir, workFileOf, type CompiledLanguage, type Language } from '../../grading/languages/language.ts'
+import { printable } from '../../grading/printable.ts'
+import type { TaskVerdict } from '../../grading/report.ts'
 
 type Versions = { readonly [language in CompiledLanguage | 'both']?: string }
 
@@ -60,42 +62,63 @@ export function withHintsIn(manifest: Manifest, language: Language): Manifest {
 }
 
 /**
- * Returns a function that rewords a failed check for the language: the calls and messages that it expects, the names
- * of handlers, and panics. It leaves traces and data alone.
+ * Rewords a failed task for the language: the calls and messages that its check expects, the names of handlers, and
+ * panics. It leaves traces and data alone.
  */
-export function callTranslator({ id }: Manifest, language: Language): (message: string) => string {
-  if (language === 'ts') return (message) => message
+export function translateFailure<
+  Task extends Pick<TaskVerdict, 'status' | 'message' | 'details' | 'replay' | 'diagram'>,
+>(task: Task, { id }: Manifest, language: Language): Task {
+  const { message, details, replay, diagram } = task
+  if (language === 'ts' || message === undefined) return task
   const calls = callsOf(id)
   const translateCalls = (text: string): string => replacePhrases(text, calls, language)
-  // A replay link carries the failure's text too, which the browser's debugger displays.
-  const translateLink = (link: string): string => {
-    if (!link.includes(';failed-check=')) return link
-    try {
-      const { spec, failure, ...notes } = readLink(link)
-      return toLink(spec, { ...notes, failure: failure!.replace(/; expected .*/, translateCalls) })
-    } catch {
-      return link // The lab's scenario may not be loaded in this process.
-    }
+  const translated = {
+    ...task,
+    ...(diagram && { diagram: translateDiagram(diagram, (text) => handlerName(translateCalls(text), language)) }),
   }
-  return (message) =>
-    message
-      .replace(/^(?:expected|cause) .*/gm, translateCalls)
-      .replace(/^(property +handlers never) throw/m, '$1 panic')
-      .replace(/^(happened +it) threw panic:/m, '$1 panicked:')
-      .replace(/(?<=^(?:infinite loop|a call) in )\w+/, (name) => handlerName(name, language))
-      .replace(/^peerlab:\S+$|(?<=^replay .*")peerlab:[^"\s]+(?=")/gm, translateLink)
+  if (details === undefined)
+    return { ...translated, message: task.status === 'timed-out' ? handlerName(message, language) : message }
+  const { property, expected, happened, cause, replay: command } = details.explanation
+  const link = replay && translateLink(replay, translateCalls)
+  const explanation = {
+    ...details.explanation,
+    property: details.rule === 'code/handler-throws' ? property?.replace('throw', 'panic') : property,
+    expected: expected && translateCalls(expected),
+    happened: happened && translatePanic(happened),
+    cause: cause && translateCalls(cause),
+    replay: link ? command?.replace(replay, () => link) : command,
+  }
+  return {
+    ...translated,
+    ...(link && { replay: link }),
+    message: printable(formatExplanation(explanation)),
+    details: { ...details, explanation },
+  }
 }
 
-/** Like {@link callTranslator}, but for the text around a diagram. */
-export function translateDiagram(diagram: FailureDiagram, { id }: Manifest, language: Language): FailureDiagram {
-  if (language === 'ts') return diagram
-  const { sentence, note } = diagram
-  const translate = (text: string): string => handlerName(replacePhrases(text, callsOf(id), language), language)
+/** A replay link carries the failure's text too, which the browser's debugger displays. */
+function translateLink(link: string, translate: (text: string) => string): string {
+  try {
+    const { spec, failure, ...notes } = readLink(link)
+    return failure === undefined ? link : toLink(spec, { ...notes, failure: translate(failure) })
+  } catch {
+    return link // The lab's scenario may not be loaded in this process.
+  }
+}
+
+function translateDiagram(diagram: FailureDiagram, translate: (text: string) => string): FailureDiagram {
+  const { sentence, headline, earlier, note } = diagram
   return {
     ...diagram,
-    sentence: { should: translate(sentence.should), but: sentence.but.replace('threw panic:', 'panicked:') },
-    ...(note !== undefined && { note: translate(note) }),
+    sentence: { should: translate(sentence.should), but: translatePanic(sentence.but) },
+    ...(headline && { headline: translate(headline) }),
+    ...(earlier && { earlier: { text: translate(earlier.text) } }),
+    ...(note && { note: translate(note) }),
   }
+}
+
+function translatePanic(text: string): string {
+  return text.replace('threw panic:', 'panicked:')
 }
 
 /** Converts a handler's name, such as `onMessage`, to the language's convention. Any other text is unchanged. */

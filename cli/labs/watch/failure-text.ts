@@ -1,6 +1,7 @@
 /** The parts of a failure: its sentence, its figure, and the line of code that's responsible. */
 import type { FailureDiagram, MeasurementFigure, StateFigure } from '@peerlab/engine/judging'
 import { plainCode, plainText } from '../../../course/labs/code-spans.ts'
+import { messageWithout } from '../../grading/failure-details.ts'
 import { printable } from '../../grading/printable.ts'
 import type { Output } from '../../shared/output.ts'
 import { levelLines } from './level-text.ts'
@@ -13,10 +14,10 @@ import type { CodePlace, Failure } from './watch-view.ts'
 /** The call at fault is often at the end of its line, so we wrap a line of ordinary length instead of cutting it. */
 const maxCodeColumns = 120
 
-export function sentenceLines({ diagram, message }: Failure, out: Output): string[] {
+export function sentenceLines(failure: Failure, out: Output): string[] {
+  const { diagram } = failure
   const mark = out.orange('✗ ')
-  if (diagram === undefined)
-    return wrap(printable(message.replace(/\n(?:replay|debug) +npx .*/g, '')), out.columns, mark)
+  if (diagram === undefined) return wrap(printable(messageWithout(failure, ['replay', 'debug'])), out.columns, mark)
   if (diagram.headline !== undefined) return wrap(codeText(diagram.headline, out), out.columns, mark)
   const should = codeText(`${diagram.sentence.should},`, out)
   const but = out.orange(plainText(printable(`but ${diagram.sentence.but}.`), out.hasColor ? out.bold : plainCode))

@@ -1,4 +1,5 @@
 /** Everything that doesn't fit on the main screen of `lab watch`. */
+import { formatExplanation } from '@peerlab/engine/judging'
 import { printable } from '../../grading/printable.ts'
 import type { Output } from '../../shared/output.ts'
 import { codeLines, explanationLines, figureLines, sentenceLines } from './failure-text.ts'
@@ -59,12 +60,13 @@ export function paginate(blocks: readonly (readonly string[])[], rows: number, c
 
 function failureBlocks({ manifest, current, failure, place }: WatchView, out: Output): string[][] {
   if (failure === undefined) return []
-  const { diagram, message, seed } = failure
+  const { diagram, details, seed } = failure
+  const { replay, dashboard, console } = details?.explanation ?? {}
   const command = `npx peerlab run ${manifest.id}/${failure.task ?? manifest.tasks[current]?.id}`
   const facts = [
     ...(diagram?.setting ? [`The check failed ${diagram.setting}.`] : []),
-    ...(/^replay /m.test(message) ? [`replay (seed ${seed}): ${command}`] : []),
-    ...(message.match(/^(?:dashboard|console) .*(?:\n .*)*/gm) ?? []),
+    ...(replay ? [`replay (seed ${seed}): ${command}`] : []),
+    ...((dashboard ?? console) ? [formatExplanation({ dashboard, console })] : []),
   ]
   return [
     [...sentenceLines(failure, out), ...explanationLines(diagram, out)],

@@ -6,13 +6,14 @@ import type { LabText } from '../../../course/labs/lab-text.ts'
 import { taskPlace } from '../../../course/labs/task-place.ts'
 import type { WatchFailure } from '../../../course/labs/watch-state.ts'
 import { readText } from '../../../shared/read-text.ts'
+import type { FailureDetails } from '../../grading/failure-details.ts'
 import type { ReferenceResult } from '../../grading/grader-thread.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
 import { starterText } from '../../grading/lab/starter.ts'
 import type { Language } from '../../grading/languages/language.ts'
 import { printable } from '../../grading/printable.ts'
 import type { LabChecker } from '../lab-checker.ts'
-import { callTranslator, translateDiagram } from '../languages/translate.ts'
+import { translateFailure } from '../languages/translate.ts'
 import { fileToEdit } from '../next-step.ts'
 
 export interface WatchView {
@@ -40,6 +41,7 @@ export interface WatchView {
 
 export interface Failure extends WatchFailure {
   readonly seed?: number
+  readonly details?: FailureDetails
   /** The task that failed. After an exception, it can be an earlier one than the current task. */
   readonly task?: string
 }
@@ -67,7 +69,8 @@ export function watchView(checker: LabChecker, text: LabText, furthest: number, 
   const verdict = verdicts.find((each) => each.task === manifest.tasks[failing]?.id)
   const isBroken = failing >= 0 && failing < furthest
   // An exception in new code often fails every task, and an earlier task's text wouldn't help to fix it.
-  const staysAhead = isBroken && furthest < manifest.tasks.length && verdict?.status !== 'failed'
+  const staysAhead =
+    isBroken && furthest < manifest.tasks.length && verdict?.status !== 'failed' && verdict?.status !== 'timed-out'
   const current = staysAhead ? furthest : failing
   const task = manifest.tasks[current]?.id
   const regression = `${staysAhead ? `Task ${failing + 1}` : 'This task'} passed earlier, so a recent edit broke it.`
@@ -89,13 +92,7 @@ export function watchView(checker: LabChecker, text: LabText, furthest: number, 
   // The message of a load error has the file and line.
   if (loadError !== undefined) return { ...view, failure: { message: loadError } }
   if (task === undefined) return view
-  const translate = callTranslator(manifest, language)
-  const failure = verdict && {
-    ...verdict,
-    message: translate(verdict.message ?? ''),
-    replay: verdict.replay && translate(verdict.replay),
-    ...(verdict.diagram && { diagram: translateDiagram(verdict.diagram, manifest, language) }),
-  }
+  const failure = verdict && { message: '', ...translateFailure(verdict, manifest, language) }
   const { place, taskCode } = findPlace(checker, task, failure?.diagram?.code)
   const isEdited = starter !== undefined && taskCode.some((code) => !starter.includes(code))
   // Tasks can share a method, so saving again at the same task is better evidence than an edit.

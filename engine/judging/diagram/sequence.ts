@@ -39,9 +39,7 @@ export function drawSequence(finding: Finding, fault: Fault, evidence: Evidence,
       (node === fault.event.node && change === undefined)
     const parts = [
       messages.some(({ receivedAt }) => receivedAt === index) ? [] : describeRow(row),
-      report === undefined || (change !== undefined && !isMarked)
-        ? []
-        : `reports ${summaryOf(report.event, report.detail)}`,
+      report === undefined || !showsReport ? [] : `reports ${summaryOf(report.event, report.detail)}`,
       undrawn > 0 ? `sends ${plural(undrawn, drawn > 0 ? 'more packet' : 'packet')}` : [],
     ]
     const mark = fault.kind === 'missing-packet' ? `no ${labelOf(fault.packet.message).label} sent` : fault.mark

@@ -44,8 +44,18 @@ describe('lab fuzz', () => {
   })
 
   test('"lab fuzz" saves the failing run with the fewest messages, and shows that run again until a shorter one is found', async () => {
-    const fuzzWith = async (messages: number, message = `it broke\nproperty   with ${messages}\nmore`) => {
-      fakeGrader(() => ({ verdicts: [{ task: 'fuzzer-1', status: 'failed', message, replay: linkWith(messages) }] }))
+    const fuzzWith = async (messages: number, explanation: object = { property: `with ${messages}` }) => {
+      fakeGrader(() => ({
+        verdicts: [
+          {
+            task: 'fuzzer-1',
+            status: 'failed',
+            message: 'it broke',
+            details: { explanation },
+            replay: linkWith(messages),
+          },
+        ],
+      }))
       const { code, out } = await runCli('lab fuzz hello')
       expect(code).toBe(1)
       expect(out).toEqual(expect.stringMatching(/\nit broke\n[^]*same seed: npx peerlab lab fuzz 00-hello --seed 1\n/))
@@ -58,7 +68,7 @@ describe('lab fuzz', () => {
     expect(await fuzzWith(3)).toEqual([3, undefined])
     expect(await fuzzWith(2)).toEqual([2, undefined])
     for (const messages of [0, 2, 3]) expect(await fuzzWith(messages)).toEqual([2, ['2 messages: with 2', linkWith(2)]])
-    await fuzzWith(1, 'it broke\nno property  here')
+    await fuzzWith(1, {})
     expect(progress.of('00-hello')).toMatchObject({ passed: [], find: { property: '' } })
   })
 

@@ -3,6 +3,7 @@ import { transform } from 'sucrase'
 import type { CompileError } from './compile-error.ts'
 import { exposeState, exposeStateToDebugger } from '../../../compiler/labs/expose-state.ts'
 import { preventTailCalls } from '../../../compiler/labs/prevent-tail-calls.ts'
+import { reportLoops } from '../../../compiler/labs/report-loops.ts'
 import { importProblem, nestingProblem, resolveImport } from '../../../compiler/labs/source-rules.ts'
 import { findImports } from './find-imports.ts'
 import { findMissingExports } from './find-missing-exports.ts'
@@ -28,7 +29,11 @@ export function compile(files: Files): Compiled {
   const scripts = Object.entries(files).map(([file, text]) => [file, toScript(text)] as const)
   const instrument = (expose: (script: string) => string): Files =>
     Object.fromEntries(scripts.map(([file, script]) => [file, preventTailCalls(expose(script))]))
-  return { scripts: instrument(exposeState), debugScripts: instrument(exposeStateToDebugger), faults }
+  return {
+    scripts: instrument((script) => reportLoops(exposeState(script))),
+    debugScripts: instrument(exposeStateToDebugger),
+    faults,
+  }
 }
 
 function toScript(text: string): string {

@@ -17,6 +17,7 @@ import {
 } from '@peerlab/engine/judging'
 import { contractOf } from './lab-checks.ts'
 import { loadCode, extractStudentFrames } from './load-code.ts'
+import { LoopWatch } from './loop-watch.ts'
 import type { LabCode, WorkerMessage, GradingRequest } from './messages.ts'
 
 const heartbeatIntervalMs = 200
@@ -44,7 +45,9 @@ export async function gradeCode(
 ): Promise<void> {
   const { code } = order
   let lastHeartbeatAt = now()
+  const loops = new LoopWatch(now, (loop) => send({ kind: 'looping', loop }))
   const heartbeat = (): void => {
+    loops.onReturn()
     route.budget?.beginCall()
     if (now() - lastHeartbeatAt < heartbeatIntervalMs) return
     lastHeartbeatAt = now()
@@ -52,10 +55,10 @@ export async function gradeCode(
   }
   const subject = async (): Promise<Subject> => {
     route.budget?.beginRun()
-    return new MonitoredSubject(code, heartbeat)
+    return new MonitoredSubject(code, heartbeat, loops)
   }
   try {
-    loadCode(code)
+    loadCode(code, undefined, loops)
   } catch (error) {
     const [topFrame = ''] = extractStudentFrames(error instanceof Error ? String(error.stack) : '', code).split('\n')
     return send({
@@ -95,9 +98,9 @@ class MonitoredSubject implements Required<Omit<Subject, 'onNodeStart' | 'delive
   readonly #inner: LocalSubject
   readonly #heartbeat: () => void
 
-  constructor(code: LabCode, heartbeat: () => void) {
+  constructor(code: LabCode, heartbeat: () => void, loops: LoopWatch) {
     this.#code = code
-    this.#inner = new LocalSubject(loadCode(code))
+    this.#inner = new LocalSubject(loadCode(code, undefined, loops))
     this.#heartbeat = heartbeat
   }
 

@@ -1,3 +1,4 @@
+import { loopListenerName } from '../../../compiler/labs/loop-listener.ts'
 import { importProblem, resolveImport } from '../../../compiler/labs/source-rules.ts'
 import { registryName } from '../../../compiler/labs/trace-closures.ts'
 import type { SourceLocator, Tracer } from '../../../recording/debugger/tracer.ts'
@@ -6,6 +7,7 @@ import { captureLog } from '../../../recording/debugger/replay.ts'
 import { loadLab } from '../../player/lab-files.ts'
 import { evaluateScript, withFileNames } from './evaluate-script.ts'
 import { libraries } from './libraries.ts'
+import type { LoopWatch } from './loop-watch.ts'
 import type { LabCode, RunnableCode } from './messages.ts'
 
 // The build minifies the library's class names, which the debugger shows.
@@ -17,7 +19,7 @@ type Exports = Record<string, unknown>
 /**
  * Evaluates a lab's files from scratch, so that no state survives from an earlier run. Errors propagate to the caller.
  */
-export function loadCode({ scripts }: LabCode, tracer?: Tracer): Exports {
+export function loadCode({ scripts }: LabCode, tracer?: Tracer, loops?: LoopWatch): Exports {
   const mainFile = Object.keys(scripts)[0]!
   const loaded = new Map<string, Exports>()
   const load = (name: string): Exports => {
@@ -26,12 +28,17 @@ export function loadCode({ scripts }: LabCode, tracer?: Tracer): Exports {
     const exports: Exports = {}
     loaded.set(name, exports)
     // Keeping the wrapper on the script's first line makes stack traces match the student's file.
-    const run = evaluateScript(name, `function (${registryName}, exports, require) {${scripts[name]}\n}`) as (
+    const run = evaluateScript(
+      name,
+      `function (${registryName}, ${loopListenerName}, exports, require) {${scripts[name]}\n}`,
+    ) as (
       registry: unknown,
+      onLoop: (line: number, iterations: number) => void,
       exports: Exports,
       require: (specifier: string) => object,
     ) => void
-    run(tracer?.closures, exports, (specifier) => {
+    const onLoop = (line: number, iterations: number): void => loops?.onLoop({ file: name, line }, iterations)
+    run(tracer?.closures, onLoop, exports, (specifier) => {
       const target = resolveImport({ importer: name, specifier, isDynamic: false, mainFile }, (path) => path in scripts)
       if (target === undefined)
         throw new Error(`${name} ${importProblem({ importer: name, specifier, isDynamic: false })}`)

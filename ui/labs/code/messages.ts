@@ -3,6 +3,7 @@ import type { Question, Reply, Verdict } from '@peerlab/engine/judging'
 import type { LabCode as BundledCode } from '../../../compiler/labs/lab-code.ts'
 import type { PictureData, PictureRequest } from '../../../recording/record-picture.ts'
 import type { Files } from './labs.ts'
+import type { LoopPosition } from './loop-watch.ts'
 
 /** A student's compiled code. */
 export interface LabCode {
@@ -56,6 +57,8 @@ export type NodeMessage =
 export type WorkerMessage =
   /** A heartbeat, which shows that the student's code isn't stuck in an infinite loop. */
   | { readonly kind: 'alive' }
+  /** The student's code has been in this loop for a while, and hasn't returned yet. */
+  | { readonly kind: 'looping'; readonly loop: LoopPosition }
   /** The worker is about to grade this task. */
   | { readonly kind: 'begin'; readonly task: string }
   | { readonly kind: 'verdict'; readonly verdict: Verdict }

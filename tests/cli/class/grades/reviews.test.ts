@@ -55,6 +55,7 @@ it('reports a task that needs a missing global, but not one that throws another 
     return reasonsFor({ ...report, tasks: report.tasks.with(1, { ...report.tasks[1]!, message }) })
   }
   expect(reasons('happened  encode threw ReferenceError: Buffer is not defined')).toContain('Buffer')
+  expect(reasons("happened  it threw ReferenceError: performance isn't available")).toContain('performance')
   expect(reasons('happened  encode threw TypeError: peers is not iterable')).toBe('')
 })
 

@@ -5,7 +5,7 @@ import { foldersOf } from '../../../../cli/grading/lab/lab-folders.ts'
 import { findManifest, readManifests } from '../../../../cli/grading/lab/manifest.ts'
 import { languagesOf } from '../../../../cli/grading/languages/index.ts'
 import {
-  callTranslator,
+  translateFailure,
   patternOf,
   readTranslations,
   translateReadme,
@@ -49,25 +49,38 @@ test('a README renames options but not the parameters in a command', () => {
 
 test('a failure suggests the host call in the student’s language, and leaves the trace alone', () => {
   const call = "host.report('malformed', { type })"
-  const translate = callTranslator(findManifest('03-gossip'), 'go')
-  expect(translate(`expected  ${call}\nhappened  ${call}`)).toBe(
-    `expected  host.ReportMalformed(message)\nhappened  ${call}`,
-  )
+  const details = { explanation: { expected: call, happened: call } }
+  const { message } = translateFailure({ status: 'failed', message: '', details }, findManifest('03-gossip'), 'go')
+  expect(message).toBe(`expected  host.ReportMalformed(message)\nhappened  ${call}`)
 })
 
 test.each([
   ['rust', 'infinite loop in onMessage: exceeded', 'infinite loop in on_message: exceeded'],
   ['go', 'a call in onTimer timed out', 'a call in OnTimer timed out'],
-  ['go', 'property  handlers never throw, regardless', 'property  handlers never panic, regardless'],
-  ['rust', 'happened  it threw panic: onMessage', 'happened  it panicked: onMessage'],
 ] as const)('in %s, the failure "%s" uses the language’s terms', (language, message, translated) => {
-  expect(callTranslator(findManifest('03-gossip'), language)(message)).toBe(translated)
+  expect(translateFailure({ status: 'timed-out', message }, findManifest('03-gossip'), language).message).toBe(
+    translated,
+  )
+})
+
+test('an exception is called a panic', () => {
+  const explanation = { property: 'handlers never throw', happened: 'it threw panic: onMessage' }
+  const task = { status: 'crashed', message: '', details: { rule: 'code/handler-throws', explanation } } as const
+  expect(translateFailure(task, findManifest('03-gossip'), 'rust').message).toBe(
+    'property  handlers never panic\nhappened  it panicked: onMessage',
+  )
 })
 
 test('a replay link suggests the host call in the student’s language, and describes the same run', () => {
   const spec = { scenario: 'gossip', seed: 11, lab: '03-gossip', parameters: { size: 2 } }
-  const lineWith = (call: string): string =>
-    `replay    npx peerlab run "${toLink(spec, { playhead: 60, node: 1, failure: `it didn't; expected ${call}` })}"`
-  const translate = callTranslator(findManifest('03-gossip'), 'go')
-  expect(translate(lineWith("host.report('malformed', { type })"))).toBe(lineWith('host.ReportMalformed(message)'))
+  const failureWith = (call: string) => {
+    const replay = toLink(spec, { playhead: 60, node: 1, failure: `Node 1 should call ${call}` })
+    return { status: 'failed', replay, message: `replay    ${replay}`, details: { explanation: { replay } } } as const
+  }
+  const translated = translateFailure(
+    failureWith("host.report('malformed', { type })"),
+    findManifest('03-gossip'),
+    'go',
+  )
+  expect(translated).toEqual(failureWith('host.ReportMalformed(message)'))
 })

@@ -149,7 +149,7 @@ test.each(['Handled m0', 'The check failed after a call to hear()'])(
 )
 
 test('the pages have the replay line that the READMEs mention', () => {
-  const failure = { message: 'replay    npx peerlab run', seed: 11, diagram }
+  const failure = { message: '', details: { explanation: { replay: 'npx peerlab run' } }, seed: 11, diagram }
   const lines = moreBlocks({ ...viewOf(), current: 2, failure }, 0, out).flat()
   expect(lines).toContain('replay (seed 11): npx peerlab run 03-gossip/once')
 })
