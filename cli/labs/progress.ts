@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { writeAtomically } from '../../shared/write-atomically.ts'
 import { readPassedInBrowser } from '../../course/labs/browser-progress.ts'
 import { medals } from '../../course/labs/challenges.ts'
+import { isUntouchedLab } from '../../course/labs/untouched.ts'
 import { passedTasks, type LabReport } from '../grading/report.ts'
 import { workspaceRoot } from '../shared/project.ts'
 import { readText } from '../../shared/read-text.ts'
@@ -37,19 +38,26 @@ const emptyProgress: LabProgress = { passed: [], hints: {} }
 /** Stores a student's progress in a JSON file. It's only a convenience, and grades never depend on it. */
 export class ProgressFile {
   readonly path: string
+  readonly #workspace: string
 
   constructor(path = join(workspaceRoot, '.peerlab', 'progress.json')) {
     this.path = path
+    this.#workspace = join(path, '..', '..')
   }
 
+  /** A lab whose files are still the starter has passed nothing, whatever is stored. */
   of(lab: string): LabProgress {
-    return this.#read()[lab] ?? emptyProgress
+    const stored = this.#read()[lab] ?? emptyProgress
+    if (stored.passed.length === 0 || !isUntouchedLab(this.#workspace, lab)) return stored
+    // If the student has worked on the lab, their code may come back from a stash or a branch, so we keep its results.
+    if (stored.usedAt === undefined) this.#trySavePassed(lab, [])
+    return { ...stored, passed: [] }
   }
 
   /** Like {@link of}, but uses the practice site's results if more tasks pass there. */
   bestOf(lab: string): LabProgress {
     const own = this.of(lab)
-    const passed = readPassedInBrowser(join(this.path, '..', '..'))[lab] ?? []
+    const passed = readPassedInBrowser(this.#workspace)[lab] ?? []
     return passed.length > own.passed.length ? { ...own, passed, isFromBrowser: true } : own
   }
 
@@ -66,13 +74,17 @@ export class ProgressFile {
 
   /** Saves a grade and its medal, without making the lab the most recently used one. */
   record(report: Pick<LabReport, 'lab' | 'tasks' | 'challenge'>): void {
-    const save = (lab: string, passed: readonly string[]): void => this.#write(lab, { ...this.of(lab), passed })
     const { lab, challenge } = report
+    this.#trySavePassed(lab, passedTasks(report))
+    if (challenge)
+      this.#trySavePassed(challenge.lab, medals.slice(0, medals.findIndex((medal) => medal === challenge.medal) + 1))
+  }
+
+  #trySavePassed(lab: string, passed: readonly string[]): void {
     try {
-      save(lab, passedTasks(report))
-      if (challenge) save(challenge.lab, medals.slice(0, medals.findIndex((medal) => medal === challenge.medal) + 1))
+      this.#write(lab, { ...emptyProgress, ...this.#read()[lab], passed })
     } catch {
-      // A read-only workspace still gets its grade.
+      // A read-only workspace still gets its grade and its list of labs.
     }
   }
 

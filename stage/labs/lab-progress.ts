@@ -1,6 +1,7 @@
 /** Summarizes lab progress for the course overview by combining the `peerlab lab` progress file with the manifests. */
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { isUntouchedLab } from '../../course/labs/untouched.ts'
 import { readText } from '../../shared/read-text.ts'
 
 /** The student's progress in one lab. */
@@ -39,7 +40,7 @@ export function readLabProgress(workspace: string): WorkspaceProgress {
   const passed = passedTasksIn(progressFileIn(workspace))
   if (passed === undefined) return { isReadable: false, labs: {} }
   const labs = manifestsIn(join(workspace, 'labs')).map(
-    ([id, manifest]) => [id, summarize(manifest, passed(id))] as const,
+    ([id, manifest]) => [id, summarize(manifest, isUntouchedLab(workspace, id) ? new Set() : passed(id))] as const,
   )
   return { isReadable: true, labs: Object.fromEntries(labs) }
 }

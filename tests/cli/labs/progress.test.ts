@@ -1,11 +1,13 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { resolveLab } from '../../../cli/labs/resolve-lab.ts'
 import { readManifests, type Manifest } from '../../../cli/grading/lab/manifest.ts'
 import { nextTask, describeProgress } from '../../../cli/labs/next-step.ts'
 import { ProgressFile } from '../../../cli/labs/progress.ts'
+import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
+import { readLabProgress } from '../../../stage/labs/lab-progress.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 import { gossip } from '../support/class.ts'
 
@@ -15,7 +17,7 @@ beforeEach(() => {
   let minute = 10
   vi.spyOn(Date.prototype, 'toISOString').mockImplementation(() => `2026-12-21T10:${minute++}:00.000Z`)
   dir = mkdtempSync(join(tmpdir(), 'peerlab-progress-'))
-  progress = new ProgressFile(join(dir, 'new', 'progress.json'))
+  progress = new ProgressFile(join(dir, '.peerlab', 'progress.json'))
 })
 afterEach(() => {
   vi.restoreAllMocks()
@@ -81,4 +83,39 @@ test('a grade records its medal, without changing the most recent lab', () => {
     ['bronze', 'silver'],
     undefined,
   ])
+})
+
+describe('stored results for an untouched starter', () => {
+  const edit = (file) => appendFileSync(join(dir, 'labs', file), '// edited')
+  beforeEach(() => {
+    for (const lab of ['00-hello', '03-gossip'])
+      cpSync(join(labsFolder, lab), join(dir, 'labs', lab), { recursive: true })
+    progress.record({ lab: '00-hello', tasks: [{ id: 'answer', status: 'passed' }] })
+    progress.record({ lab: '03-gossip', tasks: [{ id: 'deliver', status: 'passed' }] })
+  })
+
+  test("don't count, while an edited lab keeps its results", () => {
+    edit('00-hello/hello.ts')
+    expect(readLabProgress(dir).labs).toMatchObject({ '00-hello': { passed: 1 }, '03-gossip': { passed: 0 } })
+    expect(progress.of('00-hello').passed).toEqual(['answer'])
+    expect(progress.of('03-gossip').passed).toEqual([])
+  })
+
+  test("don't come back with the student's first edit", () => {
+    progress.of('03-gossip')
+    edit('03-gossip/gossip.ts')
+    expect(progress.of('03-gossip').passed).toEqual([])
+  })
+
+  test('come back with stashed code that the student had checked', () => {
+    progress.update('03-gossip', () => ({ passed: ['deliver'], hints: { deliver: 1 } }))
+    expect(progress.of('03-gossip')).toMatchObject({ passed: [], hints: { deliver: 1 } })
+    edit('03-gossip/gossip.ts')
+    expect(progress.of('03-gossip').passed).toEqual(['deliver'])
+  })
+
+  test('count if the student works in another language', () => {
+    mkdirSync(join(dir, 'labs', '03-gossip', 'rust'))
+    expect(progress.of('03-gossip').passed).toEqual(['deliver'])
+  })
 })
