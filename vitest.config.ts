@@ -4,6 +4,7 @@ import { defaultExclude, defineConfig, type Plugin } from 'vitest/config'
 import type { InlineConfig } from 'vitest/node'
 import { listModules } from './cli/labs/course/list-modules.ts'
 import { LongestFirstSequencer } from './tests/support/browsers-apart.ts'
+import { ProgressReporter } from './tests/support/progress-reporter.ts'
 
 listModules(import.meta.dirname)
 
@@ -11,10 +12,13 @@ listModules(import.meta.dirname)
  * A test file's suffix determines how it runs. Files without a special suffix are quick tests that run in plain Node.
  */
 const domTests = 'tests/**/*.dom.test.ts'
-const slowTests = 'tests/**/*.slow.test.ts'
+/** `npm test` leaves these out. The suffix combines with the others, as in `.slow.dom.test.ts`. */
+const slowTests = 'tests/**/*.slow.*'
 /** These need a process of their own, because they test a module that reads its environment when it's loaded. */
 const isolatedTests = 'tests/**/*.isolated.test.ts'
 const studentTests = 'tests/labs/*.test.ts'
+
+const isolation = ['tests/support/isolate-user-state.ts', 'tests/support/reset-environment.ts']
 
 const project = (name: string, include: string[], testTimeout = 120_000, overrides: InlineConfig = {}) => ({
   test: {
@@ -22,7 +26,7 @@ const project = (name: string, include: string[], testTimeout = 120_000, overrid
     include,
     testTimeout,
     hookTimeout: testTimeout,
-    setupFiles: ['tests/support/reset-environment.ts', 'tests/support/load-esbuild.ts'],
+    setupFiles: [...isolation, 'tests/support/load-esbuild.ts'],
     // Test files share a process, because no module holds state and reloading the engine takes about a second.
     isolate: false,
     // Use Node's native TypeScript support. Vite's transform routes every import through an object, which makes
@@ -37,6 +41,9 @@ const project = (name: string, include: string[], testTimeout = 120_000, overrid
   },
 })
 
+const ownProcess = { isolate: true, experimental: { viteModuleRunner: false } }
+
+/** The browser is found, and the site is built, only if a test asks for them. */
 const withBrowser = {
   globalSetup: ['tests/support/browser-setup.ts', 'tests/support/built-site.ts'],
   env: { PEERLAB_TEST_CHILD_SERVERS: '1' },
@@ -60,27 +67,29 @@ const mockableBuild: Plugin = {
 const rootPattern = import.meta.dirname.replaceAll('\\', '/').replace(/[^\w/]/g, '.')
 
 /** Tests that need a DOM, Vue components, or module mocks. It's a function so that lab runs don't load Vue's compiler. */
-const dom = async () => ({
-  plugins: [mockableBuild, (await import('@vitejs/plugin-vue')).default()],
-  assetsInclude: ['**/README.md'],
-  test: {
-    ...project('dom', [domTests]).test,
-    environment: 'happy-dom',
-    environmentOptions: { happyDOM: { settings: { navigation: { disableMainFrameNavigation: true } } } },
-    setupFiles: ['tests/support/reset-environment.ts', 'tests/ui/support/setup.ts'],
-    experimental: { viteModuleRunner: true },
-    // Each test reimports the modules that Vite transforms, so we leave everything but the UI to Node, which loads it once.
-    server: {
-      deps: {
-        external: [
-          new RegExp(`${rootPattern}/(?!apps/|slides/|ui/|tests/).*\\.ts$`),
-          /\/slides\/modules\.ts$/,
-          /\/guard-connections\.ts$/,
-        ],
+const dom =
+  (name: string, include: string, exclude: string[] = []) =>
+  async () => ({
+    plugins: [mockableBuild, (await import('@vitejs/plugin-vue')).default()],
+    assetsInclude: ['**/README.md'],
+    test: {
+      ...project(name, [include], undefined, { exclude }).test,
+      environment: 'happy-dom',
+      environmentOptions: { happyDOM: { settings: { navigation: { disableMainFrameNavigation: true } } } },
+      setupFiles: [...isolation, 'tests/ui/support/setup.ts'],
+      experimental: { viteModuleRunner: true },
+      // Each test reimports the modules that Vite transforms, so we leave everything but the UI to Node, which loads it once.
+      server: {
+        deps: {
+          external: [
+            new RegExp(`${rootPattern}/(?!apps/|slides/|ui/|tests/).*\\.ts$`),
+            /\/slides\/modules\.ts$/,
+            /\/guard-[\w-]+\.ts$/,
+          ],
+        },
       },
     },
-  },
-})
+  })
 
 const quick = (name: string, directories: string) =>
   project(name, [`tests/${directories}/**/*.test.ts`], undefined, {
@@ -94,12 +103,17 @@ const projects = [
   quick('stage', '{stage,network}'),
   quick('slides', '{apps,slides,ui,recording}'),
   quick('repository', '!(engine|labs|cli|stage|network|apps|slides|ui|recording|new-module|languages)'),
-  dom,
-  project('isolated', [isolatedTests], undefined, { isolate: true, experimental: { viteModuleRunner: false } }),
+  dom('dom', domTests, [slowTests]),
+  project('isolated', [isolatedTests], undefined, { ...ownProcess, exclude: [slowTests] }),
+  dom('full-dom', 'tests/**/*.slow.dom.test.ts'),
+  project('full-isolated', ['tests/**/*.slow.isolated.test.ts'], undefined, ownProcess),
   project('full-engine', ['tests/engine/**/*.slow.test.ts'], 600_000),
   // Each file registers a hook that compares its results with the manual, so it needs its own copy of that module.
   project('full-published', ['tests/published/*.slow.test.ts'], 600_000, { isolate: true }),
-  project('full-product', [slowTests], 900_000, { ...withBrowser, exclude: ['tests/{engine,published}/**'] }),
+  project('full-product', ['tests/**/*.slow.test.ts'], 900_000, {
+    ...withBrowser,
+    exclude: ['tests/{engine,published}/**'],
+  }),
 ]
 
 /**
@@ -111,9 +125,15 @@ const labs = project('labs', [studentTests], undefined, {
   experimental: { viteModuleRunner: true },
 })
 
+const peerlabTests: InlineConfig = {
+  projects,
+  globalSetup: ['tests/support/starter-workspace.ts'],
+  reporters: ['minimal', new ProgressReporter()],
+}
+
 export default defineConfig({
   test: {
-    projects: process.env['PEERLAB_LABS'] === '1' ? [labs] : projects,
+    ...(process.env['PEERLAB_LABS'] === '1' ? { projects: [labs] } : peerlabTests),
     // By default Vitest leaves one core idle, which is half of a small machine.
     maxWorkers: '100%',
     sequence: { sequencer: LongestFirstSequencer },

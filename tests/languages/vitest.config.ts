@@ -7,7 +7,12 @@ export default defineConfig({
     name: 'languages',
     root: join(import.meta.dirname, '..', '..'),
     include: ['tests/languages/*.test.ts'],
-    setupFiles: ['tests/support/reset-environment.ts', 'tests/support/load-esbuild.ts'],
+    globalSetup: ['tests/support/starter-workspace.ts'],
+    setupFiles: [
+      'tests/support/isolate-user-state.ts',
+      'tests/support/reset-environment.ts',
+      'tests/support/load-esbuild.ts',
+    ],
     // The first test to compile anything also builds the SDK.
     testTimeout: 900_000,
     hookTimeout: 900_000,

@@ -21,7 +21,10 @@ beforeAll(() => {
 afterAll(() => rmSync(copy, { recursive: true, force: true }))
 
 async function run(...args: readonly string[]): Promise<string> {
-  const result = promisify(execFile)(process.execPath, args, { cwd: copy, env: { ...process.env, NO_COLOR: '1' } })
+  const result = promisify(execFile)(process.execPath, args, {
+    cwd: copy,
+    env: { ...process.env, NO_COLOR: '1', PEERLAB_WORKSPACE: undefined },
+  })
   return await result.then(
     ({ stdout }) => stdout,
     ({ stdout, stderr }: { readonly stdout: string; readonly stderr: string }) => `FAILED\n${stdout}${stderr}`,

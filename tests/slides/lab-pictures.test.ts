@@ -4,6 +4,7 @@ import { loadedLab } from '../../recording/loaded-lab.ts'
 import { recordPicture } from '../../recording/record-picture.ts'
 import { renderCaption } from '../../ui/demo/beats/beat-text.ts'
 import { PictureRun, requestFor, sceneWith } from '../../ui/pictures/lab-picture.ts'
+import { importStarter } from '../support/import-lab-code.ts'
 
 const root = new URL('../../', import.meta.url)
 const load = (path: string) => import(new URL(path, root).href)
@@ -17,7 +18,9 @@ async function draw(id: string, task: string, directory: string, overrides = {})
   const picture = await pictureOf(lab)
   const scene = sceneWith(picture, picture.tasks?.[task])
   const request = requestFor(lab, scene)
-  const code = { ...(await load(`${directory}/${id}/${lab.files[0]}`)), ...overrides }
+  const [file] = lab.files
+  const exports = directory === 'labs' ? await importStarter(id, file) : await load(`${directory}/${id}/${file}`)
+  const code = { ...exports, ...overrides }
   const data = recordPicture(request, loadedLab(code, lab.exports[0], ''))
   const run = new PictureRun(scene, request.spec, data)
   const read = (value: string) => run.read(scene.columns.find((each) => each.value === value) ?? { value }).text

@@ -12,7 +12,6 @@ const variables = [
   'FORCE_COLOR',
   'PEERLAB_DEBUG',
   'PEERLAB_PATIENCE',
-  'PEERLAB_WORKSPACE',
   // GitHub Actions sets this to a file that the GitHub Classroom report would append to.
   'GITHUB_OUTPUT',
 ]

@@ -8,6 +8,7 @@ import { starterText } from '../../../cli/grading/lab/starter.ts'
 import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { CommandProcess, waitForExit, start, type CommandResult } from '../support/peerlab.ts'
+import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
 
 const workspace = mkdtempSync(join(tmpdir(), 'peerlab student '))
 const commands = new CommandProcess({ PEERLAB_WORKSPACE: workspace })
@@ -20,7 +21,7 @@ const file = join(workspace, 'labs', '00-hello', 'hello.ts')
 const solution = readFileSync(join(projectRoot, 'solutions', '00-hello', 'hello.ts'), 'utf8')
 
 beforeEach(() => {
-  cpSync(join(projectRoot, 'labs', '00-hello'), dirname(file), { recursive: true })
+  cpSync(join(labsFolder, '00-hello'), dirname(file), { recursive: true })
   writeFileSync(file, starterText(findManifest('00-hello'), 'hello.ts'))
 })
 afterEach(() => {

@@ -7,6 +7,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../cli/grading/lab/starter.ts'
 import { call, waitForExit, launcher, peerlab, start } from '../support/peerlab.ts'
+import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
 
 const live = ['live', 'gossip']
 const root = resolve(import.meta.dirname, '..', '..', '..')
@@ -18,7 +19,7 @@ afterAll(() => workspaces.forEach((folder) => rmSync(folder, { recursive: true }
 function workspaceWith(text: string): string {
   const workspace = mkdtempSync(join(tmpdir(), 'peerlab-live-'))
   workspaces.push(workspace)
-  cpSync(join(root, 'labs'), join(workspace, 'labs'), { recursive: true })
+  cpSync(labsFolder, join(workspace, 'labs'), { recursive: true })
   writeFileSync(join(workspace, 'labs', '03-gossip', 'gossip.ts'), text)
   return workspace
 }

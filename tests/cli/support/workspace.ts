@@ -1,6 +1,6 @@
 /**
- * The CLI resolves its workspace once, at load time. So tests that write to it load a second copy of the CLI's modules
- * with a temporary workspace, which leaves the developer's own lab progress untouched.
+ * The CLI resolves its workspace once, at load time. So tests that choose which labs it has, or edit them, load a
+ * second copy of the CLI's modules with a workspace of their own.
  */
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { registerHooks } from 'node:module'

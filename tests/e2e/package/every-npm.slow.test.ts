@@ -24,7 +24,9 @@ afterAll(() => rmSync(tempDir, { recursive: true, force: true }), 100_000)
 
 const env = {
   ...Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !/^(?:npm_(?!config)|npm_config_local)/i.test(name)),
+    Object.entries(process.env).filter(
+      ([name]) => !/^(?:npm_(?!config)|npm_config_local|PEERLAB_WORKSPACE)/i.test(name),
+    ),
   ),
   PATH: [dirname(process.execPath), process.env['PATH']].join(delimiter),
   npm_config_audit: 'false',

@@ -21,7 +21,7 @@ import { promisify } from 'node:util'
 import { gunzipSync } from 'node:zlib'
 import { publint } from 'publint'
 import { formatMessage } from 'publint/utils'
-import { afterAll, beforeAll, describe, expect, inject, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, expect, inject, onTestFinished, suite, test } from 'vitest'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import project from '../../../package.json' with { type: 'json' }
 import { recordingPath } from '../../../recording/recording-path.ts'
@@ -35,6 +35,13 @@ import { findBrowser } from '../../support/find-browser.ts'
 import { findDeadLinks } from './dead-links.ts'
 import { startNode } from '../../cli/support/node-process.ts'
 import { followTutorial } from './follow-tutorial.ts'
+import { isUntouchedLab } from '../../../course/labs/untouched.ts'
+import { readManifests } from '../../../cli/grading/lab/manifest.ts'
+
+// Peerlab refuses to pack a student's work, so these tests can't run in a clone with edited labs. CI never skips them.
+const isPackable = 'CI' in process.env || readManifests().every(({ id }) => isUntouchedLab(projectRoot, id))
+const describe = suite.runIf(isPackable)
+const it = test.runIf(isPackable)
 
 const typescript = join(projectRoot, 'node_modules', 'typescript', 'bin', 'tsc')
 const tempDir = mkdtempSync(join(tmpdir(), 'peerlab-package-'))
@@ -45,7 +52,7 @@ afterAll(() => rmSync(tempDir, { recursive: true, force: true }), 100_000)
 const env = {
   ...Object.fromEntries(
     Object.entries(process.env).filter(
-      ([name]) => !/^(?:npm_(?!config)|npm_config_local|NODE_(?!EXTRA)|VITE)/i.test(name),
+      ([name]) => !/^(?:npm_(?!config)|npm_config_local|NODE_(?!EXTRA)|VITE|PEERLAB_WORKSPACE)/i.test(name),
     ),
   ),
   PATH: [dirname(process.execPath), process.env['PATH']].join(delimiter),
@@ -280,7 +287,11 @@ describe('a command that needs optional packages', () => {
   }
 
   it("runs the student's full node without any optional package", async () => {
-    const node = startNode(['--name', 'Ada'], { cwd: folder, script: launcherIn(folder) })
+    const node = startNode(['--name', 'Ada'], {
+      cwd: folder,
+      script: launcherIn(folder),
+      env: { PEERLAB_WORKSPACE: undefined },
+    })
     await node.prints(/Joined as Ada/)
     expect(await node.kill('SIGTERM')).toBe(0)
   })

@@ -9,6 +9,7 @@ import { starterText } from '../../../cli/grading/lab/starter.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { waitForExit, peerlab, start, type CommandResult } from '../../cli/support/peerlab.ts'
 import { unusedPort } from '../../cli/support/ports.ts'
+import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
 
 /** A temporary student workspace with a running slide server and an editable lab file. */
 export class Student {
@@ -25,7 +26,7 @@ export class Student {
   /** Runs `peerlab start` for a deck. The workspace path deliberately contains spaces and a non-ASCII character. */
   static async with(deck: string): Promise<Student> {
     const workspace = mkdtempSync(join(tmpdir(), 'peerlab Übung '))
-    cpSync(join(projectRoot, 'labs'), join(workspace, 'labs'), { recursive: true })
+    cpSync(labsFolder, join(workspace, 'labs'), { recursive: true })
     const port = await unusedPort()
     const env = { PEERLAB_WORKSPACE: workspace }
     const server = start(['start', deck, '--port', String(port), '--no-open'], { env })

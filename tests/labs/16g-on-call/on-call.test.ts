@@ -18,6 +18,7 @@ import { changes as alternative } from '../../../solutions/16g-on-call/alternati
 import { importLabCode } from '../../support/import-lab-code.ts'
 import { EdgeNode as FixedNode } from '../../../solutions/16g-on-call/edge-node.ts'
 import { check, incident, pages, play, scenario, solve } from './pages.ts'
+import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
 
 const lateBlocks = (run: Run) => run.world.measures()['lateBlocks']!
 
@@ -27,7 +28,7 @@ async function changedStarter(changes: typeof alternative) {
     loader: 'ts',
   })
   const { outputFiles } = await build({
-    entryPoints: [join(import.meta.dirname, '../../../labs/16g-on-call/edge-node.ts')],
+    entryPoints: [join(labsFolder, '16g-on-call', 'edge-node.ts')],
     bundle: true,
     write: false,
     format: 'esm',

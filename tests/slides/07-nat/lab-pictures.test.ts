@@ -6,9 +6,10 @@ import { pictures } from '../../../slides/07-nat/lab/pictures.ts'
 import { compile } from '../../../ui/labs/code/compile.ts'
 import { loadCode } from '../../../ui/labs/code/load-code.ts'
 import { PictureRun, requestFor, sceneWith } from '../../../ui/pictures/lab-picture.ts'
+import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
 
 const picture = pictures['07-nat']
-const starter = readFileSync(new URL('../../../labs/07-nat/punch.ts', import.meta.url), 'utf8')
+const starter = readFileSync(`${labsFolder}/07-nat/punch.ts`, 'utf8')
 
 test.each([
   ['[this.#relay.observed]', 'on port 15516'],

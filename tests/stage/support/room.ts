@@ -3,7 +3,6 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { WebSocket, type ClientOptions } from 'ws'
-import { projectRoot } from '../../../cli/shared/project.ts'
 import { createUploadBundler } from '../../../cli/grading/bundle-upload.ts'
 import { bundleForSlide } from '../../../compiler/labs/bundle-for-slide.ts'
 import {
@@ -18,6 +17,7 @@ import {
 import { StageServer } from '../../../stage/stage-server.ts'
 import type { StageOptions } from '../../../stage/stage-options.ts'
 import { unusedPort } from '../../cli/support/ports.ts'
+import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
 
 const key = 'the-leaders-key'
 
@@ -37,7 +37,7 @@ export async function openRoom({ labs = [], files = {}, ...options }: RoomOption
     mkdirSync(dirname(join(folder, path)), { recursive: true })
     writeFileSync(join(folder, path), text)
   }
-  for (const lab of labs) cpSync(join(projectRoot, 'labs', lab), join(folder, 'labs', lab), { recursive: true })
+  for (const lab of labs) cpSync(join(labsFolder, lab), join(folder, 'labs', lab), { recursive: true })
   const port = await unusedPort()
   const server = new StageServer({
     decks: async () => folder,

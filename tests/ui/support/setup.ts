@@ -11,6 +11,7 @@ createApp({})
 /** If Vue rethrew these errors itself, its scheduler would stay blocked for all later tests. */
 const componentErrors: unknown[] = []
 config.global.config.errorHandler = (error) => void componentErrors.push(error)
+config.global.config.warnHandler = (warning, _, trace) => void componentErrors.push(new Error(`${warning}\n${trace}`))
 
 beforeEach(() => {
   vi.resetModules()

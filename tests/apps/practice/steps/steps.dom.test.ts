@@ -9,6 +9,9 @@ import TaskText from '../../../../apps/practice/steps/TaskText.vue'
 import { strings } from '../../../../apps/practice/strings.ts'
 import VersionList from '../../../../apps/practice/VersionList.vue'
 import { attributesOf, click, mockSize, settle, textOf, textsOf } from '../../../ui/support/page.ts'
+import { readmeActionsKey } from '../../../../apps/practice/readme-actions.ts'
+
+const global = { provide: { [readmeActionsKey]: { run: vi.fn(), check: vi.fn(), open: vi.fn() } } }
 
 const tasks = [
   { id: 'send', title: 'Send', points: 3, hints: [] },
@@ -39,13 +42,13 @@ test('the stepper shows a new failure over an old pass, and completes the result
 })
 
 test('the intro opens two sections, and leads to the next task', () => {
-  const intro = mount(LabIntro, { props: { lab, next: 1 } })
+  const intro = mount(LabIntro, { global, props: { lab, next: 1 } })
   expect(textsOf(intro, 'h3, details')).toEqual(['Why', 'What', 'Rules c'])
   expect(attributesOf(intro, 'a', 'href')).toEqual(['#gossip/relay'])
 })
 
 test('a task counts a hint only the first time, and links to the API while the hints are hidden', async () => {
-  const task = mount(TaskText, { props: { lab, index: 1, hintCount: 1, hasTyped: false } })
+  const task = mount(TaskText, { global, props: { lab, index: 1, hintCount: 1, hasTyped: false } })
   expect(textsOf(task, '.position, .hint code, .uses')).toEqual(['Task 2 of 3 · 7 points', 'send'])
   for (const label of ['hint 2', strings.steps.hideHints, 'host.send', 'hint 1']) await click(task, label)
   expect(task.emitted('hint')).toHaveLength(1)
@@ -58,7 +61,7 @@ test("a hint that uses an earlier task's code offers the hints that declare it, 
     ['this.#accept()', 'return'],
   ].map((blocks) => blocks.map((code) => `Add this:\n\`\`\`\n${code}\n\`\`\``))
   const hinted = { ...lab, tasks: hints.map((each, i) => ({ ...tasks[i], hints: each })) }
-  const task = mount(TaskText, { props: { lab: hinted, index: 1, hintCount: 1, hasTyped: false } })
+  const task = mount(TaskText, { global, props: { lab: hinted, index: 1, hintCount: 1, hasTyped: false } })
   await click(task, 'Needs #accept from task 1')
   expect(textsOf(task, '.hint code')).toEqual(['#seen = []', '#accept() { this.#seen }'])
   await click(task, 'Back to hint 1')
@@ -74,6 +77,7 @@ test("a hint says what the student's code lacks, until they declare it", async (
     hints: [`Add this:\n\`\`\`\n${code}\n\`\`\``],
   }))
   const task = mount(TaskText, {
+    global,
     props: { lab: { ...lab, tasks: hinted }, index: 1, hintCount: 1, hasTyped: false, source: 'this.#accept()' },
   })
   expect(task.text()).toContain('Your code has no #accept')
@@ -83,7 +87,7 @@ test("a hint says what the student's code lacks, until they declare it", async (
 
 test('a tall task collapses when the student starts typing, but never again once they expand it', async () => {
   mockSize(400, innerHeight)
-  const task = mount(TaskText, { props: { lab, index: 0, hintCount: 0, hasTyped: false } })
+  const task = mount(TaskText, { global, props: { lab, index: 0, hintCount: 0, hasTyped: false } })
   await settle()
   expect(task.text()).toContain('Within 5 s')
   await task.setProps({ hasTyped: true })

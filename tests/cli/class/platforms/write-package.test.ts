@@ -11,7 +11,7 @@ import { gradescopeFiles } from '../../../../cli/class/platforms/gradescope.ts'
 import { textFile, type PackageFiles } from '../../../../cli/class/platforms/package-files.ts'
 import { prairielearnFiles } from '../../../../cli/class/platforms/prairielearn.ts'
 import { OutputFolder, createZip } from '../../../../cli/class/platforms/write-package.ts'
-import { foldersOf } from '../../../../cli/grading/lab/lab-folders.ts'
+import { foldersOf, labsFolder } from '../../../../cli/grading/lab/lab-folders.ts'
 import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
 import { blobId } from '../../../../cli/grading/lab/starter.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
@@ -114,7 +114,7 @@ describe('the code exported for students', () => {
   const workspace = (): string => join(folder, 'workspace')
   beforeEach(() => {
     mkdirSync(workspace())
-    cpSync(join(projectRoot, 'labs'), join(workspace(), 'labs'), { recursive: true })
+    cpSync(labsFolder, join(workspace(), 'labs'), { recursive: true })
     // Simulate an instructor who has solved the lab in their workspace.
     cpSync(join(foldersOf(lab.id).solution, 'gossip.ts'), join(workspace(), 'labs', lab.id, 'gossip.ts'))
   })

@@ -7,11 +7,12 @@ import { expect, onTestFinished, test } from 'vitest'
 import { launchConfigurations } from '../../../../cli/setup/init/launch-config.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
 import { InspectorClient } from '../../support/inspector-client.ts'
+import { labsFolder } from '../../../../cli/grading/lab/lab-folders.ts'
 
 test("pauses at the student's breakpoint and then in the failing handler", { timeout: 120_000 }, async () => {
   const workspace = realpathSync(mkdtempSync(join(tmpdir(), 'peerlab debug ')))
   const file = join(workspace, 'labs', '03-gossip', 'gossip.ts')
-  cpSync(join(projectRoot, 'labs', '03-gossip'), dirname(file), { recursive: true })
+  cpSync(join(labsFolder, '03-gossip'), dirname(file), { recursive: true })
   const solution = readFileSync(join(projectRoot, 'solutions', '03-gossip', 'gossip.ts'), 'utf8')
   const source = solution.replace('.filter((peer) => peer !== from)', '')
   writeFileSync(file, source)

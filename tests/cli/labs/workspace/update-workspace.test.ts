@@ -11,6 +11,7 @@ import { projectRoot } from '../../../../cli/shared/project.ts'
 import { filesOf, gossip, writeFiles } from '../../support/class.ts'
 import { createTempDir, restoreAfterEach } from '../../support/fakes.ts'
 import { terminal } from '../../support/terminal.ts'
+import { labsFolder } from '../../../../cli/grading/lab/lab-folders.ts'
 
 restoreAfterEach()
 
@@ -42,7 +43,7 @@ test("the workspace gets each lab's code files and every file that the lab's REA
   const missing = readManifests().flatMap(({ id }) => {
     const text = ['README.md', 'manifest.json'].map((file) => readFileSync(join(dir, 'labs', id, file), 'utf8')).join()
     const mentioned = text.match(/[\w/-]+\.(?:ts|js|md|json|csv)\b/g) ?? []
-    const contained = readdirSync(join(projectRoot, 'labs', id)).filter((name) => name.endsWith('.ts'))
+    const contained = readdirSync(join(labsFolder, id)).filter((name) => name.endsWith('.ts'))
     return [...mentioned, ...contained]
       .map((name) => (name.includes('/') ? name : `labs/${id}/${name}`))
       .filter((path) => !existsSync(join(dir, path)))

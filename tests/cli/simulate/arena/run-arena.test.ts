@@ -13,11 +13,11 @@ import { showResult } from '../../../../cli/simulate/arena/show-result.ts'
 import { graderPrograms } from '../../../../cli/grading/programs/programs.ts'
 import { protections } from '../../../../cli/grading/sandbox/protections.ts'
 import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
-import { projectRoot } from '../../../../cli/shared/project.ts'
 import { filesOf, gossip, writeFiles } from '../../support/class.ts'
 import { fakeProcesses, fakeThreads, createTempDir, cliErrorOf, restoreAfterEach } from '../../support/fakes.ts'
 import { terminal } from '../../support/terminal.ts'
 import { beginWithLabs, inWorkspace, runCli, workspace } from '../../support/workspace.ts'
+import { labsFolder } from '../../../../cli/grading/lab/lab-folders.ts'
 
 const { runArena } = await inWorkspace<typeof Arena>('simulate/arena/run-arena.ts')
 // Call these functions before mocking, because their first call spawns real processes. The HTML page needs the real
@@ -185,7 +185,7 @@ test('showResult gives each table a title when there are several tables, and pri
 })
 
 describe('an arena of audience submissions', () => {
-  const starterAttacker = readFileSync(join(projectRoot, 'labs', '05-eclipse', 'attacker.ts'), 'utf8')
+  const starterAttacker = readFileSync(join(labsFolder, '05-eclipse', 'attacker.ts'), 'utf8')
 
   test("each arena player is named after its participant, and gets an attacker only if the attacker's starter file was modified", async () => {
     let written: unknown

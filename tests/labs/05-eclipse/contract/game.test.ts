@@ -3,9 +3,11 @@ import { LocalSubject, type MatchResult } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
 import { budget } from '../../../../labs/05-eclipse/contract/attacker-harness.ts'
 import { game } from '../../../../labs/05-eclipse/contract/game.ts'
-import { PeerTable as GivenTable } from '../../../../labs/05-eclipse/peer-table.ts'
 import { Attacker } from '../../../../solutions/05-eclipse/attacker.ts'
 import { PeerTable } from '../../../../solutions/05-eclipse/peer-table.ts'
+import { importStarter } from '../../../support/import-lab-code.ts'
+
+const { PeerTable: GivenTable } = await importStarter('05-eclipse', 'peer-table.ts')
 
 function play(seed: number, ...classes: readonly object[]): MatchResult {
   const entrants = classes.map((each) =>
