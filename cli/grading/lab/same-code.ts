@@ -9,7 +9,8 @@ const optionalTokens = new Set(['(', ')', '|', '&'])
 export function isSameCode(text: string, original: string): boolean {
   if (isSameSequence(normalizedTokens(text), normalizedTokens(original))) return true
   // No formatter triples a file, and the limit keeps a file full of parentheses away from the compiler.
-  if (text.length > 3 * original.length || !isSameSequence(roughTokens(text), roughTokens(original))) return false
+  if (text.length > 3 * original.length || !isSameSequence(roughCharacters(text), roughCharacters(original)))
+    return false
   // The remaining differences can change the meaning, as in `(a + b) * c`, so the compiler decides.
   try {
     return minify(text) === minify(original)
@@ -18,10 +19,10 @@ export function isSameCode(text: string, original: string): boolean {
   }
 }
 
-/** Also ignores how strings, property names, and numbers are quoted, escaped, and capitalized. */
-function* roughTokens(text: string): Generator<string> {
+/** Also ignores quotes, escapes, the case of numbers, and a line break that splits `>>` into two tokens. */
+function* roughCharacters(text: string): Generator<string> {
   for (const token of normalizedTokens(text)) {
-    if (!optionalTokens.has(token)) yield token.replace(/['"\\]/g, '').toLowerCase()
+    if (!optionalTokens.has(token)) yield* token.replace(/['"\\]/g, '').toLowerCase()
   }
 }
 

@@ -56,7 +56,7 @@ it('in the student repository, only engine files resemble a solution, and the RE
 
 it("the student repository can list and check labs, and explains that solutions aren't included", async () => {
   symlinkSync(join(project, 'node_modules'), at('students/node_modules'), 'junction')
-  const here = { script: join(at('students'), 'cli', 'bin', 'peerlab.js') }
+  const here = { script: join(at('students'), 'cli', 'bin', 'peerlab.js'), env: { PEERLAB_WORKSPACE: undefined } }
   // Run sequentially, because concurrent commands would each build the engine.
   const results = [
     await peerlab(['lab', 'list', '--plain'], here),

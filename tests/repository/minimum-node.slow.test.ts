@@ -16,7 +16,7 @@ const featureDetected = [
 
 test('the installed package uses no Node API that is newer than Node 22.13', () => {
   const files = globSync('{cli,compiler,course,network,recording,shared,stage}/**/*.{ts,js}', {
-    exclude: ['**/{node_modules,dist}/**', 'cli/{packaging,site}/**'],
+    exclude: ['**/{node_modules,dist}/**', 'cli/{setup/packaging,present/site}/**'],
   })
   const options = { allowJs: true, module: ts.ModuleKind.Preserve, lib: ['lib.es2024.d.ts'], types: ['node'] }
   const program = ts.createProgram(files, options)
