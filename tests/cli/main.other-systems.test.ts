@@ -19,6 +19,7 @@ import { needsPolling } from '../../cli/present/start/slide-server.ts'
 import { explainSystemError } from '../../cli/shared/system-failure.ts'
 import { quotedPathsPlugin } from '../../slides/theme/plugins/quoted-paths-plugin.ts'
 import { captureOutput } from './support/class.ts'
+import { readSource } from '../support/read-source.ts'
 
 let folder: string
 
@@ -41,7 +42,7 @@ it('cmd.exe: no printed or documented command uses single quotes', () => {
     .trim()
     .split('\n')
     .filter((file) => existsSync(join(projectRoot, file)))
-    .flatMap((file) => readFileSync(join(projectRoot, file), 'utf8').match(/npx peerlab [^'"`$\n]* '\S.*/g) ?? [])
+    .flatMap((file) => readSource(file).match(/npx peerlab [^'"`$\n]* '\S.*/g) ?? [])
   expect(quoted).toEqual([])
 })
 

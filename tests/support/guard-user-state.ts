@@ -47,6 +47,7 @@ function pathInClone(target: unknown): string {
 function isCalledByTest(callee: (...args: never[]) => unknown): boolean {
   const trace = { stack: '' }
   Error.captureStackTrace(trace, callee)
-  const [, caller = ''] = trace.stack.split('\n')
+  // A test's mock of readFileSync() only passes on its caller's request.
+  const [, caller = ''] = trace.stack.split('\n').filter((frame) => !frame.includes('readFileSync'))
   return [root, encodeURI(root)].some((dir) => caller.includes(join(dir, 'tests')))
 }

@@ -41,7 +41,16 @@ export interface GraderLab extends Manifest {
 export function graderFiles(lab: GraderLab, folder: string): PackageFiles {
   const { id, bundledChecks, compilers } = lab
   const files: PackageFiles = new Map()
-  for (const directory of ['cli', 'compiler', 'course/labs', 'course/modules', 'engine', 'sdk', 'shared'])
+  for (const directory of [
+    'cli',
+    'compiler',
+    'course/failures',
+    'course/labs',
+    'course/modules',
+    'engine',
+    'sdk',
+    'shared',
+  ])
     addFolder(files, join(projectRoot, directory), `${folder}/${directory}`)
   const checksDir = `${folder}/labs/${id}/contract`
   if (bundledChecks === undefined) addFolder(files, join(foldersOf(id).source, 'contract'), checksDir)

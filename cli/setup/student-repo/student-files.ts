@@ -31,6 +31,8 @@ const topFiles = [
   'labs/LICENSE',
   'package-lock.json',
   'tests/support/browsers-apart.ts',
+  'tests/support/load-esbuild.ts',
+  'tests/support/progress-reporter.ts',
   'tools/package.json',
   'tsconfig.json',
   'vitest.config.ts',

@@ -1,16 +1,16 @@
-import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { constants, setPriority, tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 import type { ArenaPlayer } from '../../../stage/labs/session-arena.ts'
-import { readText } from '../../../shared/read-text.ts'
 import { killGroup, spawnGroup } from '../../grading/sandbox/process-group.ts'
-import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import { workspaceRoot } from '../../shared/project.ts'
 import { tryRemoveFolder } from '../../shared/remove-folder.ts'
 import { safeFileName } from '../../grading/bundle-upload.ts'
 import { attackerFile } from './players.ts'
+import { isStarterText } from '../../grading/lab/is-starter-text.ts'
+import { findManifest } from '../../grading/lab/manifest.ts'
 
 const cliPath = fileURLToPath(new URL('../../bin/run.js', import.meta.url))
 
@@ -41,9 +41,8 @@ function writePlayer(lab: string, { name, files }: ArenaPlayer, parent: string):
   const folder = join(parent, name.replaceAll(/[\\/:*?"<>|]|^\.|\.$/g, '-'))
   mkdirSync(folder, { recursive: true })
   // Every participant has a copy of the starter attacker, so an attacker only joins the arena if it has been modified.
-  const starterPath = join(foldersOf(lab).source, attackerFile)
   const isStarterAttacker = (file: string): boolean =>
-    file === attackerFile && existsSync(starterPath) && readText(starterPath) === files[file]
+    file === attackerFile && isStarterText(files[file]!, findManifest(lab), file)
   for (const [file, source] of Object.entries(files)) {
     if (!(safeFileName.test(file) || nestedRustFile.test(file)) || isStarterAttacker(file)) continue
     mkdirSync(dirname(join(folder, file)), { recursive: true })

@@ -153,7 +153,7 @@ describe('peerlab run without --json', () => {
 
   it("prints the main help without arguments outside a workspace, and a command's options with --help", async () => {
     const [none, asked, run] = await Promise.all([
-      peerlab([], { cwd: tmpdir() }),
+      peerlab([], { cwd: tmpdir(), env: { PEERLAB_WORKSPACE: undefined } }),
       call(['--help']),
       call(['run', '--help']),
     ])

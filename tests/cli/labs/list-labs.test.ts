@@ -16,7 +16,8 @@ import { gossip, writeFiles } from '../support/class.ts'
 import { cliErrorOf, restoreAfterEach } from '../support/fakes.ts'
 import { plainText } from '../../../course/labs/code-spans.ts'
 import { terminal } from '../support/terminal.ts'
-import { beginWithLabs, inWorkspace, namesIn, progress, runCli, workspace } from '../support/workspace.ts'
+import { beginWithLabs, inWorkspace, namesIn, progress, runCli, workspace, editLab } from '../support/workspace.ts'
+import { isUntouchedLab } from '../../../course/labs/untouched.ts'
 
 const { listLabs } = await inWorkspace<typeof List>('labs/list-labs.ts')
 const { resetLab } = await inWorkspace<typeof Reset>('labs/reset-lab.ts')
@@ -30,8 +31,11 @@ beginWithLabs('00-hello', '03-gossip')
 
 const hello = findManifest('00-hello')
 const file = join(workspace, 'labs', gossip.id, 'gossip.ts')
-const pass = ({ id, tasks }: Manifest, count = tasks.length): void =>
+
+function pass({ id, tasks }: Manifest, count = tasks.length): void {
+  if (isUntouchedLab(workspace, id)) editLab(id)
   progress.update(id, (before) => ({ ...before, passed: tasks.slice(0, count).map((task) => task.id) }))
+}
 
 function outputOf(command: (context: ReturnType<typeof terminal>) => void, plain = true): string {
   const context = terminal({ plain })

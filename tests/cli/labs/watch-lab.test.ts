@@ -14,7 +14,7 @@ import { gossip } from '../support/class.ts'
 import { fakeGrader, type FakeResult } from '../support/fake-grader.ts'
 import { replace, restoreAfterEach } from '../support/fakes.ts'
 import { terminal, type TerminalOptions } from '../support/terminal.ts'
-import { beginWithLabs, inWorkspace, progress, runCli, workspace } from '../support/workspace.ts'
+import { beginWithLabs, inWorkspace, progress, runCli, workspace, editLab } from '../support/workspace.ts'
 
 const { watchLab } = await inWorkspace<typeof Watch>('labs/watch-lab.ts')
 const { checkLab } = await inWorkspace<typeof Check>('labs/check-lab.ts')
@@ -22,6 +22,7 @@ await graderPrograms()
 
 restoreAfterEach()
 beginWithLabs('00-hello', '03-gossip')
+beforeEach(() => editLab('03-gossip'))
 
 const ids = gossip.tasks.map(({ id }) => id)
 const failing = (...indexes: readonly number[]): FakeResult => ({

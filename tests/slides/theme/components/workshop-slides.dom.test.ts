@@ -1,4 +1,4 @@
-import { mount, RouterLinkStub } from '@vue/test-utils'
+import { mount } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
 import { ref } from 'vue'
 import {
@@ -80,7 +80,14 @@ async function open(name: string, { context = 'presenter', step = 1, props = {} 
   const { default: component } = await import(`../../../../slides/theme/components/${name}.vue`)
   const page = mount(component, {
     props,
-    global: { components: { LabMark }, stubs: { teleport: true, RouterLink: true, Link: RouterLinkStub } },
+    global: {
+      components: { LabMark },
+      stubs: {
+        teleport: true,
+        RouterLink: true,
+        Link: { name: 'SlideLink', props: ['to'], template: '<a><slot /></a>' },
+      },
+    },
   })
   return { ...session, page, clicks }
 }
@@ -148,7 +155,7 @@ test.each([
   const { page } = await open('CourseOverview', { context })
   expect(textsOf(page, 'tbody tr')).toEqual(['3 Gossip How fast? gossip ready', `mesh ${mark}`, '2 Own Why?'])
   expect(textsOf(page, '.is-left-out')).toEqual(['Why?'])
-  expect(page.getComponent(RouterLinkStub).props('to')).toBe(1)
+  expect(page.getComponent({ name: 'SlideLink' }).props('to')).toBe(1)
 })
 
 test.each([
