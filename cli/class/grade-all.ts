@@ -5,8 +5,10 @@ import type { SubmissionGrader, GradeRequest } from './submission-grader.ts'
 /** One submission's work on one lab. */
 export type GradingJob = Omit<GradeRequest, 'signal'>
 
-export interface GradeAllOptions {
-  readonly createGrader: (key: Key | undefined) => SubmissionGrader
+type Closable = Pick<SubmissionGrader, 'close'>
+
+export interface GradeAllOptions<Grader extends Closable = SubmissionGrader> {
+  readonly createGrader: (key: Key | undefined) => Grader
   readonly key: Key | undefined
   /** The number of graders, each of which runs one job at a time. */
   readonly jobs: number
@@ -33,11 +35,11 @@ export async function gradeAll<T extends GradingJob>(
   await runAll(gradingJobs, options, (grader, job, signal) => grader.grade({ ...job, signal }), onResult)
 }
 
-/** Like {@link gradeAll}, but for jobs that use a grader for something other than grading a submission. */
-export async function runAll<T, Result>(
+/** Like {@link gradeAll}, but for jobs that use the sandbox for something other than grading a submission. */
+export async function runAll<T, Result, Grader extends Closable>(
   gradingJobs: readonly T[],
-  options: GradeAllOptions,
-  run: (grader: SubmissionGrader, job: T, signal: AbortSignal) => Promise<Result>,
+  options: GradeAllOptions<Grader>,
+  run: (grader: Grader, job: T, signal: AbortSignal) => Promise<Result>,
   onResult: (job: T, result: Result | Error) => void,
 ): Promise<void> {
   const failure = new AbortController()
@@ -88,7 +90,7 @@ async function withTimeout<Result>(run: () => Promise<Result>, signal: AbortSign
 }
 
 /** It's safe to abandon a grader that won't close, because it exits along with this process. */
-async function closeWithTimeout(grader: SubmissionGrader): Promise<void> {
+async function closeWithTimeout(grader: Closable): Promise<void> {
   let timer: NodeJS.Timeout | undefined
   const timedOut = new Promise<void>((resolve) => (timer = setTimeout(resolve, timeoutsMs.stop)))
   await Promise.race([grader.close().catch(() => undefined), timedOut])

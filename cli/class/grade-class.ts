@@ -17,7 +17,7 @@ import { listWork } from './history/carry-over-notes.ts'
 import { storedClassIn } from './history/stored-class.ts'
 import { gradeAll } from './grade-all.ts'
 import { gradingDigest, SandboxedGrader, type SubmissionGrader } from './submission-grader.ts'
-import { prepareClassExams } from './oral/prepare-class-exams.ts'
+import { prepareClassExams } from './exam/prepare-class-exams.ts'
 import type { GradingPlan } from './plan-grading.ts'
 import { printQuestions } from './questions.ts'
 import type { LabSubmission } from './submissions/lab-submission.ts'
@@ -82,7 +82,7 @@ export async function gradeClass(
     for (const line of published?.notes ?? []) context.out.line(line)
     report(context, plan, outcome, labSubmissions.length)
     if (plan.oralExams && outcome.stoppedBy === undefined) {
-      await prepareClassExams(context, plan, state, { createGrader, stop, grades: published?.grades })
+      await prepareClassExams(context, plan, state, { stop, grades: published?.grades })
     }
     // A shard defers its questions about ambiguous submissions to `class merge`, so that the instructor is only asked
     // once.

@@ -16,9 +16,8 @@ import { latestManualGrades } from './history/follow-students.ts'
 import type { FormerStudent } from './history/history.ts'
 import { countedLabSubmissions, storedClassIn } from './history/stored-class.ts'
 import type { ManualGrade } from './grades/student-grade.ts'
-import type { LabExam } from './oral/exam.ts'
-import { examinedWork } from './oral/examined-work.ts'
-import { printExamPaths } from './oral/prepare-class-exams.ts'
+import { awaitingSheets, oralCandidates, oralSheets, saveOralSheet } from './exam/oral-exams.ts'
+import { printExamPaths } from './exam/prepare-class-exams.ts'
 import { printQuestions } from './questions.ts'
 import { ClassState, stateFile, type StoredResult } from './history/state.ts'
 import { contentHash, type LabSubmission } from './submissions/lab-submission.ts'
@@ -89,7 +88,7 @@ export function mergeClasses(context: Context, { folders, out, replaceGrades }: 
       { ...merged, history, manualGrades: latestManualGrades([...merged.manualGrades, ...manualGrades]) },
       results,
     )
-    state.addOralExams(shards.oralExams)
+    for (const sheet of folders.flatMap((folder) => oralSheets(folder).all())) saveOralSheet(target, sheet)
     for (const line of carryOverNotes(merged, target)) context.err.line(line)
     const { grades, notes } = writeOutputs(state, target, { replaceLabs: () => (replaceGrades === true ? labs : []) })
     for (const line of notes) context.out.line(line)
@@ -119,15 +118,12 @@ interface Shards {
   readonly manualGrades: readonly ManualGrade[]
   /** Only the former students who have a manual grade. */
   readonly formerStudents: readonly FormerStudent[]
-  readonly oralExams: ReadonlyMap<string, LabExam>
-  /** The oral exams that each shard should have prepared. */
-  readonly expectedExams: readonly ExpectedExam[]
+  readonly missingExams: readonly MissingExam[]
 }
 
-interface ExpectedExam {
+interface MissingExam {
   readonly folder: string
-  readonly submission: string
-  readonly digest: string
+  readonly student: string
 }
 
 function readShards(folders: readonly string[]): Shards {
@@ -135,8 +131,7 @@ function readShards(folders: readonly string[]): Shards {
   const ungraded: LabSubmission[] = []
   const manualGrades: ManualGrade[] = []
   const formerStudents: FormerStudent[] = []
-  const oralExams = new Map<string, LabExam>()
-  const expectedExams: ExpectedExam[] = []
+  const missingExams: MissingExam[] = []
   let asOf = 0
   let first: { readonly terms: ClassTerms; readonly folder: string } | undefined
   for (const folder of folders) {
@@ -149,10 +144,9 @@ function readShards(folders: readonly string[]): Shards {
       checkTerms(first, terms, folder)
       manualGrades.push(...stored.manualGrades)
       formerStudents.push(...stored.history.formerStudents.filter((former) => former.setMarks.length > 0))
-      for (const [digest, exam] of state.oralExams) oralExams.set(digest, exam)
-      if (terms.oralExams ?? state.oralExams.size > 0) {
-        for (const { labSubmission, digest } of examinedWork(state, stored))
-          expectedExams.push({ folder, submission: labSubmission.submission, digest })
+      if (terms.oralExams === true) {
+        for (const { student } of awaitingSheets(folder, oralCandidates(state)))
+          missingExams.push({ folder, student: student.id })
       }
       asOf = Math.max(asOf, terms.asOf ?? 0)
       for (const labSubmission of countedLabSubmissions(stored)) {
@@ -175,17 +169,15 @@ function readShards(folders: readonly string[]): Shards {
     ungraded,
     manualGrades,
     formerStudents,
-    oralExams,
-    expectedExams,
+    missingExams,
   }
 }
 
 /** Missing exams don't stop the merge, because the grades don't depend on them. */
-function reportMissingExams({ err }: Context, { expectedExams, oralExams }: Shards): void {
-  const missing = expectedExams.filter(({ digest }) => !oralExams.has(digest))
+function reportMissingExams({ err }: Context, { missingExams: missing }: Shards): void {
   if (missing.length === 0) return
   for (const [folder, exams] of Map.groupBy(missing, (exam) => exam.folder)) {
-    const names = formatNames([...new Set(exams.map(({ submission }) => submission))])
+    const names = formatNames(exams.map(({ student }) => student))
     err.line(`The shard in ${folder} didn't finish the oral exams for ${names}.`)
   }
   err.line('The grades are complete. To get the missing exams, rerun each of these shards and merge again.')

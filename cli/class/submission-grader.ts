@@ -19,13 +19,6 @@ export interface GradeRequest {
   /** The tasks to grade. Default: every task in the manifest. */
   readonly tasks?: readonly string[]
   readonly assignedSeeds?: Submission['assignedSeeds']
-  /** Whether to also generate questions about a run of the code. */
-  readonly questions?: boolean
-  /**
-   * Set this for runs that don't produce a grade. Grading then stops at the first task that doesn't pass, and a timeout
-   * fails the task instead of throwing.
-   */
-  readonly failFast?: boolean
   /** Aborts grading. */
   readonly signal: AbortSignal
 }
@@ -65,39 +58,19 @@ export class SandboxedGrader implements SubmissionGrader {
     return { ...report, challenge: await challengeResult(lab, grading) }
   }
 
-  async #grade({
-    manifest,
-    labSubmission,
-    tasks,
-    questions = false,
-    assignedSeeds,
-    failFast,
-    signal,
-  }: GradeRequest): Promise<LabReport> {
+  async #grade({ manifest, labSubmission, tasks, assignedSeeds, signal }: GradeRequest): Promise<LabReport> {
     if (labSubmission.trouble !== undefined)
       return ungradableReport(manifest, labSubmission.trouble, { key: this.#key, tasks })
     if (labSubmission.undecided !== undefined) throw new Error(labSubmission.undecided)
     return await gradeFiles(this.#grader, manifest, labSubmission.files, {
-      questions,
       assignedSeeds,
-      ...(failFast === true ? stopAtFirstFailure(signal) : { signal }),
+      signal,
       ...(tasks === undefined ? {} : { tasks }),
     })
   }
 
   async close(): Promise<void> {
     await this.#grader.close()
-  }
-}
-
-function stopAtFirstFailure(signal: AbortSignal): Omit<Submission, 'folder'> {
-  const failure = new AbortController()
-  return {
-    signal: AbortSignal.any([signal, failure.signal]),
-    stopOnSandboxLoss: true,
-    onVerdict: ({ status }) => {
-      if (status !== 'passed') failure.abort()
-    },
   }
 }
 

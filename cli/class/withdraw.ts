@@ -4,6 +4,7 @@ import { formatNumber } from '../shared/format.ts'
 import { safeLine } from '../../shared/safe-text.ts'
 import { requireLab } from '../labs/resolve-lab.ts'
 import { editClass, findStudent } from './edit-class.ts'
+import { discardOralSheets } from './exam/oral-exams.ts'
 import type { StoredClass } from './history/history.ts'
 import { formatNames } from '../shared/format-names.ts'
 import { ownershipOf } from './grades/ownership.ts'
@@ -52,6 +53,7 @@ export function withdraw({ out }: Context, request: WithdrawRequest): void {
       labSubmissions: rest.filter(({ submission }) => remains(submission)),
       history: { ...history, origins: history.origins.filter(({ submission }) => remains(submission)) },
     })
+    discardOralSheets(folder, withdrawn)
     const { notes } = writeOutputs(state, folder)
     const from = formatNames([...new Set(withdrawn.map(({ submission }) => submission))])
     out.line(`Deleted the stored work from ${from}${lab === undefined ? '' : ` for ${lab}`}.`)

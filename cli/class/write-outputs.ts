@@ -17,8 +17,8 @@ import {
 } from './history/platform-grades.ts'
 import { labSimilarity } from './similarity/lab-similarity.ts'
 import type { ClassState } from './history/state.ts'
-import { examPath, renderExams } from './oral/exam-pages.ts'
-import { examinedWork } from './oral/examined-work.ts'
+import { oralExamPaths, studentPagePath } from './exam/exam-paths.ts'
+import { keepLegacyExams, renderOralExams } from './exam/oral-exams.ts'
 import { renderClassPage } from './outputs/class-page.ts'
 import { studentFileName } from './outputs/file-names.ts'
 import { gradebookCsv } from './outputs/gradebook.ts'
@@ -72,8 +72,8 @@ export function writeOutputs(
     return parts.find((part) => part.lab === lab)?.score === grade?.score
   })
   const published = { ...grades, all: final, reviews }
-  state.keepOralExams(examinedWork(state, stored).map(({ digest }) => digest))
-  const files = new Map([...renderReports(stored, final), ...renderSummaryAndExams(state, stored, published)])
+  const legacyNotes = keepLegacyExams(out)
+  const files = new Map([...renderReports(stored, final), ...renderSummaryAndExams(out, stored, published)])
   if (sheet !== undefined) files.set(`gradebook-${sheet.platform}.csv`, fillSheet(sheet, grades.all, exports))
 
   const directory = new OwnedFiles(out, history.fileHashes)
@@ -90,7 +90,7 @@ export function writeOutputs(
   const onPlatform = sheet === undefined ? [] : platformChanges(sheet, grades.all, exports)
   return {
     grades: published,
-    notes: [...gradeChanges(previous, final), ...onPlatform, ...directory.notes],
+    notes: [...gradeChanges(previous, final), ...onPlatform, ...legacyNotes, ...directory.notes],
   }
 }
 
@@ -115,11 +115,7 @@ function isSameFile(a: string, b: string): boolean {
 }
 
 /** Renders the prepared oral exams and the summary page, which links to them. Both are keyed by path. */
-export function renderSummaryAndExams(
-  state: ClassState,
-  stored: StoredClass,
-  grades: ClassGrades,
-): Map<string, string> {
+export function renderSummaryAndExams(out: string, stored: StoredClass, grades: ClassGrades): Map<string, string> {
   const { terms } = stored
   const labSubmissions = countedLabSubmissions(stored)
   const manifests = parseLabList(terms.labs.join(','))
@@ -135,8 +131,13 @@ export function renderSummaryAndExams(
       labSubmissions.filter(({ lab, submission }) => lab === manifest.id && counted.has(submission)),
     )
   })
-  const files = renderExams(state, stored, grades.all)
-  const examined = grades.all.map(({ student }) => student.id).filter((id) => files.has(examPath('questions', id)))
+  const files = renderOralExams(
+    out,
+    grades.all.map(({ student }) => student),
+  )
+  const examined = grades.all
+    .map(({ student }) => student.id)
+    .filter((id) => files.has(studentPagePath(oralExamPaths.sheets, id)))
   const page = { grades, rows, items: itemStatistics(rows), failures: failureGroups(rows), similarities, terms }
   files.set('index.html', renderClassPage({ ...page, examined }))
   return files

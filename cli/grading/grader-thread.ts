@@ -31,6 +31,7 @@ import {
   type SubjectOptions,
   type Verdict,
 } from '@peerlab/engine/judging'
+import { writeQuestions, type LabQuestions, type QuestionRequest } from '../../course/labs/exam/write-questions.ts'
 import { foldersOf } from './lab/lab-folders.ts'
 import { findManifest } from './lab/manifest.ts'
 import { fuzzerSeed } from './lab/with-fuzzer.ts'
@@ -47,6 +48,7 @@ export type GraderRequest =
   | { readonly kind: 'judge'; readonly task: string; readonly withRun?: boolean; readonly sources?: SourceFiles }
   /** Generates questions about a run with this seed. */
   | { readonly kind: 'question'; readonly seed: number }
+  | ({ readonly kind: 'exam' } & QuestionRequest)
   /** Collects the reference solution's metrics for these tasks. */
   | { readonly kind: 'measure'; readonly lab: string; readonly contract: string; readonly tasks: readonly string[] }
 
@@ -67,6 +69,7 @@ export type GraderResponse =
   | { readonly kind: 'unloadable'; readonly message: string }
   | { readonly kind: 'verdict'; readonly verdict: TaskVerdict; readonly run?: FailingRun }
   | { readonly kind: 'questions'; readonly questions: readonly Question[] }
+  | { readonly kind: 'exam'; readonly exam: LabQuestions }
   | { readonly kind: 'reference'; readonly reference: ReferenceResult }
   /** The sandbox has exited, or must be killed because it violated a limit or the protocol. */
   | {
@@ -154,6 +157,7 @@ async function execute(request: GraderRequest): Promise<GraderResponse> {
   if (request.kind === 'load') return await load(request)
   if (request.kind === 'measure') return { kind: 'reference', reference: await measure(request) }
   const { contract, draws, subject } = loaded!
+  if (request.kind === 'exam') return { kind: 'exam', exam: await writeQuestions(contract, subject, request) }
   if (request.kind === 'question') {
     return { kind: 'questions', questions: (await contract.questions?.(subject, request.seed)) ?? [] }
   }

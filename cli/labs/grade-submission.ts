@@ -75,6 +75,22 @@ export async function withChallenge(
 const tempDirs = new Set<string>()
 process.on('exit', () => tempDirs.forEach((dir) => tryRemoveFolder(dir)))
 
+/** Writes the files to a temporary directory, which lasts until `use` settles. */
+export async function withTemporaryCopy<T>(
+  files: readonly SourceFile[],
+  use: (folder: string) => Promise<T>,
+): Promise<T> {
+  const folder = mkdtempSync(join(tmpdir(), 'peerlab-work-'))
+  tempDirs.add(folder)
+  try {
+    writeFiles(folder, files)
+    return await use(folder)
+  } finally {
+    tryRemoveFolder(folder)
+    tempDirs.delete(folder)
+  }
+}
+
 /** Grades a copy of the files in a temporary directory, and words the failures for their language. */
 export async function gradeFiles(
   grader: Grader,
@@ -82,17 +98,9 @@ export async function gradeFiles(
   files: readonly SourceFile[],
   options: Omit<Submission, 'folder'> = {},
 ): Promise<LabReport> {
-  const folder = mkdtempSync(join(tmpdir(), 'peerlab-work-'))
-  tempDirs.add(folder)
-  try {
-    writeFiles(folder, files)
-    const report = await grader.grade(manifest, { ...options, folder })
-    const tasks = report.tasks.map((task) => translateFailure(task, manifest, report.language ?? 'ts'))
-    return { ...report, tasks }
-  } finally {
-    tryRemoveFolder(folder)
-    tempDirs.delete(folder)
-  }
+  const report = await withTemporaryCopy(files, (folder) => grader.grade(manifest, { ...options, folder }))
+  const tasks = report.tasks.map((task) => translateFailure(task, manifest, report.language ?? 'ts'))
+  return { ...report, tasks }
 }
 
 /** @param grader must have no key */

@@ -5,7 +5,6 @@ import type { LabReport } from '../../grading/report.ts'
 import type { ClassTerms } from '../grades/class-terms.ts'
 import type { ClassHistory, StoredClass } from './history.ts'
 import type { ManualGrade } from '../grades/student-grade.ts'
-import type { LabExam } from '../oral/exam.ts'
 import { contentHash, type LabSubmission } from '../submissions/lab-submission.ts'
 
 /** A report and a digest of its inputs. We reuse the report for as long as the digest matches. */
@@ -31,7 +30,7 @@ const addedTables = `
     student TEXT NOT NULL, lab TEXT NOT NULL, json TEXT NOT NULL, PRIMARY KEY (student, lab)
   ) STRICT;
   CREATE TABLE IF NOT EXISTS history (one INTEGER PRIMARY KEY CHECK (one = 1), json TEXT NOT NULL);
-  CREATE TABLE IF NOT EXISTS oral_exams (digest TEXT PRIMARY KEY, json TEXT NOT NULL) STRICT`
+  DROP TABLE IF EXISTS oral_exams`
 
 const schema = `
   CREATE TABLE terms (one INTEGER PRIMARY KEY CHECK (one = 1), json TEXT NOT NULL);
@@ -180,28 +179,6 @@ export class ClassState {
   get history(): ClassHistory | undefined {
     const row = this.#hasTable('history') ? this.#database.prepare('SELECT json FROM history').get() : undefined
     return row === undefined ? undefined : (JSON.parse(row['json'] as string) as ClassHistory)
-  }
-
-  /** The prepared oral exams, keyed by a digest of their inputs. */
-  get oralExams(): Map<string, LabExam> {
-    const rows = this.#hasTable('oral_exams') ? this.#database.prepare('SELECT * FROM oral_exams').all() : []
-    return new Map(rows.map(({ digest, json }) => [digest as string, JSON.parse(json as string) as LabExam]))
-  }
-
-  addOralExams(exams: Iterable<readonly [digest: string, exam: LabExam]>): void {
-    this.#transaction(() => {
-      this.#database.exec(addedTables)
-      const insert = this.#database.prepare('INSERT OR REPLACE INTO oral_exams VALUES (?, ?)')
-      for (const [digest, exam] of exams) insert.run(digest, JSON.stringify(exam))
-    })
-  }
-
-  /** Deletes every exam whose digest is not listed, because it may quote code that has been withdrawn. */
-  keepOralExams(digests: readonly string[]): void {
-    if (!this.#hasTable('oral_exams')) return
-    this.#database
-      .prepare('DELETE FROM oral_exams WHERE digest NOT IN (SELECT value FROM json_each(?))')
-      .run(JSON.stringify(digests))
   }
 
   /** The output files from the last run, relative to the results directory. We use this to delete stale ones. */

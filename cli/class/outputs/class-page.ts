@@ -10,7 +10,7 @@ import { similaritySection } from './similarity-section.ts'
 import { pageStyle } from '../../shared/page-style.ts'
 import type { ClassTerms } from '../grades/class-terms.ts'
 import type { LabSimilarity } from '../similarity/lab-similarity.ts'
-import { examsSection } from '../oral/exam-pages.ts'
+import { examsSection } from '../exam/exam-links.ts'
 import { medalsSection } from './medals.ts'
 import { reviewSection } from './review-list.ts'
 

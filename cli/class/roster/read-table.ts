@@ -21,8 +21,16 @@ const maxHeaderRow = 20
 /**
  * Parses a CSV file with any common delimiter. We pick the delimiter and header row that yield the most known headers,
  * preferring the earliest row. Returns undefined if `isKnown` doesn't recognize any header.
+ *
+ * @param noun what error messages call the file
  */
-export function readTable(text: string, file: string, isKnown: (name: string) => boolean): Table | undefined {
+export function readTable(
+  text: string,
+  file: string,
+  isKnown: (name: string) => boolean,
+  noun = 'roster',
+): Table | undefined {
+  const label = `${noun} ${file}`
   const [, declaredDelimiter, rest] = /^\s*sep=(.)\s*?(?:\r\n|\r|\n)([^]*)$/i.exec(text) ?? []
   const skipped = declaredDelimiter === undefined ? 0 : 1
   let best: { readonly known: number; readonly at: number; readonly rows: readonly TableRow[] } | undefined
@@ -39,7 +47,7 @@ export function readTable(text: string, file: string, isKnown: (name: string) =>
     }
   }
   if (best === undefined) {
-    if (parseError !== undefined) throw invalidCsv(file, parseError.message)
+    if (parseError !== undefined) throw invalidCsv(label, parseError.message)
     return undefined
   }
   const header = best.rows[best.at]!.cells
@@ -48,7 +56,7 @@ export function readTable(text: string, file: string, isKnown: (name: string) =>
     header,
     rows: rows.map(({ line, cells }) => ({
       line: line + skipped,
-      cells: fitToHeader(cells, header, file, line + skipped),
+      cells: fitToHeader(cells, header, label, line + skipped),
     })),
   }
 }
@@ -75,22 +83,22 @@ function parseRows(text: string, delimiter: string): readonly TableRow[] | CsvEr
 function fitToHeader(
   cells: readonly string[],
   header: readonly string[],
-  file: string,
+  label: string,
   line: number,
 ): readonly string[] {
   const hasExtraCells = cells.slice(header.length).some((cell) => cell !== '')
   if (hasExtraCells || (cells.length < header.length && cells.length === 1)) {
     throw invalidCsv(
-      file,
+      label,
       `line ${line} has ${cells.length} ${cells.length === 1 ? 'cell' : 'cells'}, but the header has ${header.length}`,
     )
   }
   return header.map((_, i) => cells[i] ?? '')
 }
 
-function invalidCsv(file: string, reason: string): UsageError {
+function invalidCsv(label: string, reason: string): UsageError {
   return new UsageError(
-    `The roster ${file} isn't valid CSV: ${reason}.`,
+    `The ${label} isn't valid CSV: ${reason}.`,
     'Open it in your spreadsheet app and save it as "CSV UTF-8".',
   )
 }

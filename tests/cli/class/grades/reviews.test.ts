@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { computeGrades } from '../../../../cli/class/grades/compute-grades.ts'
-import { ClassState, stateFile } from '../../../../cli/class/history/state.ts'
 import { mergeClasses } from '../../../../cli/class/merge-classes.ts'
 import { regradeClass } from '../../../../cli/class/regrade-class.ts'
 import { labSimilarity } from '../../../../cli/class/similarity/lab-similarity.ts'
@@ -153,24 +152,6 @@ it("a file chosen in the roster is reported if it earns nothing, and doesn't hid
   const files = { 'ann/mine.ts': gossipWith(), 'ann/store.ts': store }
   expect((await runs.grade('in', files, { labs: 'gossip,partitions' })).output).toContain('class set ann 03-gossip')
   expect(runs.scores).toEqual({ ann: '100' })
-})
-
-it('a merge names the shard that stopped before its oral exams', async () => {
-  const runs = new ClassRuns()
-  const folders = [runs.path('1'), runs.path('2')]
-  for (const [i, out] of folders.entries())
-    await runs.grade(
-      'in',
-      { 'ann/gossip.ts': draft, 'bob/gossip.ts': finished },
-      { shard: `${i + 1}/2`, out, oralExams: true },
-    )
-  const interrupted = ClassState.open(join(folders[1]!, stateFile))
-  interrupted.keepOralExams([])
-  interrupted.close()
-  const { output, exitCode } = await runs.run((context) => mergeClasses(context, { folders, out: runs.out }))
-  expect(output.match(/The shard in .*/g)).toEqual([`The shard in ${folders[1]} didn't finish the oral exams for ann.`])
-  expect(output).toContain('To print the oral exams')
-  expect(exitCode).toBe(3)
 })
 
 it('only the files that a lab imports count toward its similarity to the reference', () => {

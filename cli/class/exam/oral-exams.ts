@@ -1,0 +1,87 @@
+/** The exam of a class that's graded with flags. It declares no labs, so it follows each student's latest work. */
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { writeAtomically } from '../../../shared/write-atomically.ts'
+import type { ClassState } from '../history/state.ts'
+import { storedClassIn, storedGrades } from '../history/stored-class.ts'
+import type { Student } from '../roster/student.ts'
+import type { LabSubmission } from '../submissions/lab-submission.ts'
+import { printableSheets, renderExamPages } from './exam-files.ts'
+import { oralExamPaths } from './exam-paths.ts'
+import { FrozenSheets } from './frozen-sheets.ts'
+import type { Candidate } from './make-sheet.ts'
+import { answerKey, type Sheet } from './sheet.ts'
+
+/** It has a space so that it's unlikely to be the name of an exam in a class file. */
+export const oralExamName = 'Oral exam'
+
+const labsPerSheet = 2
+
+export function oralSheets(out: string): FrozenSheets {
+  return new FrozenSheets({ out, name: oralExamName })
+}
+
+/** Returns the pages by path. */
+export function renderOralExams(out: string, students: readonly Student[]): Map<string, string> {
+  return renderExamPages(oralExamName, printableSheets({ out, name: oralExamName }, students), oralExamPaths)
+}
+
+/** A shard examines the students whose work it holds, and the first shard also takes those who submitted nothing. */
+export function oralCandidates(state: ClassState): Candidate[] {
+  const stored = storedClassIn(state)!
+  const { terms, labSubmissions } = stored
+  return storedGrades(state, stored).all.flatMap(({ student, submission, sources, parts }) => {
+    const isInShard =
+      submission === null ? terms.shard.startsWith('1/') : labSubmissions.some((each) => each.submission === submission)
+    if (!isInShard) return []
+    const work = labSubmissions.filter(
+      (each) =>
+        each.missing === undefined && parts.some(({ lab }, i) => lab === each.lab && sources[i] === each.submission),
+    )
+    const labs = work.length > 0 ? work.map(({ lab }) => lab) : terms.labs
+    return { student, labs: labs.toSorted().slice(-labsPerSheet), work }
+  })
+}
+
+/** Returns the candidates who have no sheet, or who have moved on to other labs since they got one. */
+export function awaitingSheets(out: string, candidates: readonly Candidate[]): Candidate[] {
+  const sheets = oralSheets(out).byStudent(candidates.map(({ student }) => student))
+  return candidates.filter(({ student, labs }) => sheets.get(student.id)?.labs.join() !== labs.join())
+}
+
+/** Keeps the student's sheet if it's on the same labs. Otherwise, the new sheet carries its key, in case it was printed. */
+export function saveOralSheet(out: string, sheet: Sheet): void {
+  const store = oralSheets(out)
+  const previous = store.find(sheet.student.id)
+  if (previous === undefined) {
+    store.save(sheet)
+  } else if (previous.labs.join() !== sheet.labs.join()) {
+    store.save({
+      ...sheet,
+      earlier: [...(previous.earlier ?? []), { code: previous.code, answers: answerKey(previous) }],
+    })
+  }
+}
+
+/** Deletes the sheets that quote withdrawn work. */
+export function discardOralSheets(out: string, withdrawn: readonly LabSubmission[]): void {
+  const store = oralSheets(out)
+  for (const sheet of store.all()) {
+    const isQuoted = ({ lab, submission }: LabSubmission): boolean =>
+      sheet.work.some((each) => each.lab === lab && each.submission === submission)
+    if (withdrawn.some(isQuoted)) store.delete(sheet)
+  }
+}
+
+/** Copies the pages from a release that didn't freeze its sheets, since they may have been printed. Returns notes. */
+export function keepLegacyExams(out: string): string[] {
+  const notes: string[] = []
+  for (const name of [oralExamPaths.sheets, oralExamPaths.keys]) {
+    const page = existsSync(join(out, name)) ? readFileSync(join(out, name), 'utf8') : ''
+    const copy = join(out, `earlier-${name}`)
+    if (!/<title>Oral exam (?:questions|answers)</.test(page) || existsSync(copy)) continue
+    writeAtomically(copy, page)
+    notes.push(`Kept the previous release's ${name} as ${copy}.`)
+  }
+  return notes
+}

@@ -1,0 +1,124 @@
+import {
+  optionLetters,
+  type ExamQuestion,
+  type NextActionQuestion,
+  type Statement,
+} from '../../../../course/labs/exam/question.ts'
+import { html, type Markup } from '../../../../shared/html.ts'
+import type { Sheet, SheetPart } from '../sheet.ts'
+import { studentSection } from './printable-page.ts'
+import { describeActions, eventDiagram, traceDiagram } from './trace-diagram.ts'
+
+export interface NumberedPart extends SheetPart {
+  /** The number of the part's first question. */
+  readonly first: number
+}
+
+/** Renders the student's copy. The listings start on a new page, so that they can lie beside the questions. */
+export function renderSheet(title: string, sheet: Sheet): Markup {
+  const parts = numberParts(sheet)
+  const boxes = parts
+    .flatMap(({ questions }) => questions)
+    .map(({ kind }, i) => html`<div><b>${i + 1}</b> ${kind === 'count' ? 'number' : 'letter'}</div>`)
+  const content = html`<p>
+      You have 15 minutes. Write one answer in each box. Answer for the code at the end of this sheet, even where it has
+      a bug.
+    </p>
+    <div class="boxes">${boxes}</div>
+    <p class="note">
+      Each question follows one node that has just started, at 0 ms. Its peers send only what the diagram shows. The
+      clock moves only in steps where time passes, and every timer that's due by the end of such a step fires. The order
+      of actions within a step doesn't matter, a message to two peers counts twice, and ×2 means twice. No answer
+      depends on what <code>host.random</code> returns. A removed statement does nothing, and the code around it stays.
+    </p>
+    ${parts.map(renderQuestions)} ${parts.flatMap((part) => renderWhy(part) ?? [])}
+    <div class="listings">${parts.map(renderListing)}</div>`
+  return studentSection(title, sheet, content)
+}
+
+export function numberParts({ parts }: Sheet): NumberedPart[] {
+  return parts.map((part, i) => ({
+    ...part,
+    first: 1 + parts.slice(0, i).flatMap(({ questions }) => questions).length,
+  }))
+}
+
+export function renderWhy({ why, first }: NumberedPart): Markup | undefined {
+  if (why === undefined) return undefined
+  return html`<div class="question">
+    <h3>Why? Answer this aloud if the examiner asks.</h3>
+    <p>Show which lines decide your answer to question ${first}. ${why.prompt}</p>
+  </div>`
+}
+
+function renderQuestions({ lab, notes, questions, first }: NumberedPart): Markup {
+  const items = questions.map(
+    (question, i) =>
+      html`<div class="question">
+        <h3>${first + i}. ${question.prompt}</h3>
+        <p class="note">${question.given} ${question.kind === 'count' ? '' : `Only ${question.scope} are shown.`}</p>
+        ${renderBody(question)}
+      </div>`,
+  )
+  return html`<h2>Lab ${lab}</h2>
+    <p class="note">${notes}</p>
+    ${items}`
+}
+
+function renderBody(question: ExamQuestion): Markup {
+  if (question.kind === 'removed-line')
+    return html`${traceDiagram(question.trace)}${statementOptions(question.options)}`
+  const options = question.kind === 'next-action' ? actionOptions(question) : null
+  return html`<div class="beside">${eventDiagram(question.trace)}${options}</div>`
+}
+
+function actionOptions({ options, trace }: NextActionQuestion): Markup {
+  const headers = trace.map((_, i) => html`<th>Step ${i + 1}</th>`).slice(-options[0]!.length)
+  const rows = options.map((steps, i) => {
+    const cells = steps.map((actions) => html`<td>${describeActions(actions).map((text) => html`<p>${text}</p>`)}</td>`)
+    return html`<tr>
+      <th>${optionLetters[i]}</th>
+      ${cells}
+    </tr>`
+  })
+  return html`<table class="options">
+    <tr>
+      <td></td>
+      ${headers}
+    </tr>
+    ${rows}
+  </table>`
+}
+
+function statementOptions(statements: readonly Statement[]): Markup {
+  const rows = statements.map(
+    ({ line, code }, i) =>
+      html`<tr>
+        <th>${optionLetters[i]}</th>
+        <td>line&nbsp;${line}</td>
+        <td><code>${code}</code></td>
+      </tr>`,
+  )
+  return html`<table class="options">
+    ${rows}
+  </table>`
+}
+
+function renderListing({ lab, isProvided, listing, questions, first }: NumberedPart): Markup {
+  const marks = questions.flatMap((question, i) =>
+    question.kind === 'removed-line'
+      ? question.options.map((statement, option) => ({ ...statement, label: `${first + i}${optionLetters[option]}` }))
+      : [],
+  )
+  const files = listing.map(({ path, lines }) => {
+    const rows = lines.map(({ number, text }) => {
+      const labels = marks.filter((mark) => mark.path === path && mark.line === number).map(({ label }) => label)
+      const cells = [labels.join(' '), number, text].map((cell) => html`<code>${cell}</code>`)
+      return html`<div class="${labels.length > 0 ? 'line marked' : 'line'}">${cells}</div>`
+    })
+    return html`<h2>${isProvided ? 'Provided code' : 'Your code'}: ${lab}/${path}</h2>
+      <p class="note">Comments, types, and functions that these questions don't need are left out.</p>
+      ${rows}`
+  })
+  return html`${files}`
+}

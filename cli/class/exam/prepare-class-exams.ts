@@ -1,0 +1,67 @@
+import { join } from 'node:path'
+import { exitCodeOf, type StopSignals } from '../../shared/batch/stop-signals.ts'
+import type { Context } from '../../shared/context.ts'
+import type { ClassGrades } from '../grades/compute-grades.ts'
+import type { ClassState } from '../history/state.ts'
+import { storedClassIn } from '../history/stored-class.ts'
+import { OwnedFiles } from '../outputs/owned-files.ts'
+import type { GradingPlan } from '../plan-grading.ts'
+import { renderSummaryAndExams } from '../write-outputs.ts'
+import { oralExamPaths } from './exam-paths.ts'
+import { awaitingSheets, oralCandidates, oralExamName, oralSheets, saveOralSheet } from './oral-exams.ts'
+import { makeSheets, reportOutdatedSheets } from './prepare-exam.ts'
+
+export interface ClassExamOptions {
+  readonly stop: StopSignals
+  /** Undefined for a shard, which only stores its exams for `class merge`. */
+  readonly grades: ClassGrades | undefined
+}
+
+/**
+ * Prepares the oral exams that aren't stored yet, and writes their pages. It runs after the grades have been written,
+ * and a failure to prepare an exam is only a warning.
+ */
+export async function prepareClassExams(
+  context: Context,
+  { out, key, jobs }: GradingPlan,
+  state: ClassState,
+  { stop, grades }: ClassExamOptions,
+): Promise<void> {
+  const candidates = oralCandidates(state)
+  const pending = awaitingSheets(out, candidates)
+  if (pending.length > 0) {
+    context.err.line('The grades are saved. Preparing the oral exams now (use --no-oral-exams to skip this step).')
+  }
+  const request = { out, name: oralExamName, candidates: pending, key, jobs, signal: stop.signal }
+  await makeSheets(context, request, (sheet) => saveOralSheet(out, sheet))
+  if (stop.reason !== 'lock' && grades !== undefined) writeExams(context, state, out, grades)
+  if (stop.reason !== undefined) {
+    context.err.line('Interrupted while preparing the oral exams. Run the same command again to finish them.')
+    process.exitCode = exitCodeOf(stop.reason)
+  } else {
+    reportOutdatedSheets(context, candidates, oralSheets(out))
+  }
+}
+
+/** Adds the exam pages to the results directory and links them from the summary page. No other output changes. */
+function writeExams(context: Context, state: ClassState, out: string, grades: ClassGrades): void {
+  const stored = storedClassIn(state)!
+  const files = renderSummaryAndExams(out, stored, grades)
+  if (!files.has(oralExamPaths.sheets)) return
+  const directory = new OwnedFiles(out, stored.history.fileHashes)
+  for (const [path, content] of files) directory.write(path, content)
+  state.recordOutputs([...new Set([...state.written, ...files.keys()])], {
+    ...stored.history,
+    fileHashes: directory.hashes,
+  })
+  for (const line of directory.notes) context.out.line(line)
+  printExamPaths(context, state, out)
+}
+
+/** Prints nothing if the results directory has no exams. */
+export function printExamPaths(context: Context, state: ClassState, out: string): void {
+  if (!state.written.includes(oralExamPaths.sheets)) return
+  context.out.line(
+    `To print the oral exams, open ${join(out, oralExamPaths.sheets)}. The answers are in ${oralExamPaths.keys}.`,
+  )
+}

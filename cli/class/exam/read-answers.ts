@@ -1,0 +1,91 @@
+import { UsageError } from '../../shared/failure.ts'
+import { cleanCell } from '../roster/cells.ts'
+import { headersFor, normalizeHeader } from '../roster/column-names.ts'
+import { readCsvText } from '../roster/read-csv-text.ts'
+import { readTable } from '../roster/read-table.ts'
+import { identityFields } from '../roster/roster-columns.ts'
+import { questionsPerSheet } from './sheet.ts'
+
+export interface AnswerRow {
+  readonly line: number
+  /** The IDs, email addresses, and names in the row. */
+  readonly identifiers: readonly string[]
+  /** The sheet's code. Like the fields below, it's empty if the cell is. */
+  readonly sheet: string
+  /** One per question, as written. */
+  readonly answers: readonly string[]
+  readonly why: string
+}
+
+/** What a column holds. A number stands for the answer to that question. */
+type Meaning = 'identifier' | 'name-part' | 'sheet' | 'why' | 'time' | number
+
+const formatHint = 'Start the file with the header "id,q1,q2,q3,q4,q5,q6", as in answers-template.csv.'
+
+/** Reads a typed CSV file or a form's export. Throws if the file is unreadable, or a column is missing or ambiguous. */
+export function readAnswers(file: string): { readonly rows: AnswerRow[]; readonly unusedColumns: string[] } {
+  const source = { file, noun: 'answers file', hint: formatHint }
+  const { text } = readCsvText(source)
+  if (text.trim() === '') return { rows: [], unusedColumns: [] }
+  // In a row of answers, a number would look like a question's header.
+  const table = readTable(text, file, (name) => !/^\d+$/.test(name) && columnMeaning(name) !== undefined, source.noun)
+  if (table === undefined) throw new UsageError(`The answers file ${file} has no header row.`, formatHint)
+  const meanings = table.header.map(columnMeaning)
+  // Microsoft Forms numbers its responses in a first column called ID.
+  if (meanings[1] === 'time' && meanings[2] === 'time') meanings[0] = undefined
+  const questions = Array.from({ length: questionsPerSheet }, (_, i) => i + 1)
+  checkColumns(file, meanings, questions)
+  const rows = table.rows.map(({ line, cells }): AnswerRow => {
+    const read = (meaning: Meaning): string[] => cells.filter((_, i) => meanings[i] === meaning).map(cleanCell)
+    return {
+      line,
+      identifiers: [...read('identifier'), read('name-part').join(' ').trim()].filter((cell) => cell !== ''),
+      sheet: read('sheet')[0] ?? '',
+      answers: questions.flatMap(read),
+      why: read('why')[0] ?? '',
+    }
+  })
+  const isUnused = (i: number): boolean => meanings[i] === undefined && table.rows.some(({ cells }) => cells[i] !== '')
+  return { rows, unusedColumns: table.header.filter((_, i) => isUnused(i)) }
+}
+
+function checkColumns(file: string, meanings: readonly (Meaning | undefined)[], questions: readonly number[]): void {
+  if (!meanings.some((meaning) => meaning === 'identifier' || meaning === 'name-part' || meaning === 'sheet')) {
+    throw new UsageError(`The answers file ${file} has no column that identifies the student.`, formatHint)
+  }
+  for (const question of questions) {
+    if (!meanings.includes(question))
+      throw new UsageError(`The answers file ${file} has no column for question ${question}.`, formatHint)
+  }
+  for (const question of [...questions, 'why'] as const) {
+    if (meanings.indexOf(question) === meanings.lastIndexOf(question)) continue
+    throw new UsageError(
+      `The answers file ${file} has several columns for question "${question}".`,
+      'Delete all but one of them.',
+    )
+  }
+}
+
+function columnMeaning(header: string): Meaning | undefined {
+  const name = normalizeHeader(header).replace(/^(?:what is |enter )?your /, '')
+  const isOneOf = (...fields: Parameters<typeof headersFor>[0][]): boolean => fields.flatMap(headersFor).includes(name)
+  if (isOneOf(...identityFields, 'name')) return 'identifier'
+  if (isOneOf('first', 'last')) return 'name-part'
+  if (isOneOf('handed_in') || name === 'start time') return 'time'
+  if (/^(?:sheet|code$)/.test(name)) return 'sheet'
+  // Quiz forms add columns such as "Points - Q1" and "Q1 [Score]".
+  if (/^(?:points|feedback) - |\[(?:score|feedback)\]$/i.test(header)) return undefined
+  if (/^(?:why|oral)\b/.test(name)) return 'why'
+  const number = Number(/^\D*(\d+)\b/.exec(name)?.[1])
+  if (number === questionsPerSheet + 1) return 'why'
+  return number >= 1 && number <= questionsPerSheet ? number : undefined
+}
+
+/** Reads `b`, `(B)`, or `Option B` as `B`, and `3,0` or `3 messages` as `3`. Other text is returned in uppercase. */
+export function normalizeAnswer(cell: string): string {
+  const text = cell.normalize('NFKC').toUpperCase()
+  if (/^(?:\p{Pd}*|\?|N\/A)$/u.test(text)) return ''
+  const letter = /^(?:OPTION )?[('[]?([A-Z])[.)\]]?$/.exec(text)?.[1]
+  const number = /^'?(\d+(?:[.,]\d*)?)(?: \p{L}{3,})?$/u.exec(text)?.[1]
+  return letter ?? (number === undefined ? text : String(Number(number.replace(',', '.'))))
+}

@@ -1,0 +1,70 @@
+import type { Command, Data, Message, Millis, Random } from '@peerlab/engine'
+import type { Action, WhyQuestion } from './question.ts'
+
+/** A message or a report's detail. It comes from a student's code, so any field can be missing or malformed. */
+export type Fields = { readonly [field: string]: Data }
+
+export interface SentMessage {
+  readonly to: number
+  readonly message: Message & Fields
+}
+
+export type Input =
+  /** `compose` receives everything that the node has sent, so that a reply can echo a random ID. */
+  | { readonly kind: 'message'; readonly from: number; readonly compose: (sent: readonly SentMessage[]) => Message }
+  | { readonly kind: 'command'; readonly command: Command }
+  | { readonly kind: 'wait'; readonly duration: Millis }
+  | { readonly kind: 'restart' }
+  | { readonly kind: 'call'; readonly name: string; readonly args: readonly Data[] }
+
+/** One printed event. Only a wait takes time, so waiting for one period runs exactly one round, whatever its phase. */
+export interface Step {
+  readonly event: string
+  readonly from?: string
+  readonly inputs: readonly Input[]
+}
+
+/** A short script of events for one node. It relies only on the lab's interface, so it suits any design. */
+export interface Situation {
+  readonly given: string
+  readonly options: Data
+  readonly address?: number
+  readonly neighbors?: readonly number[]
+  /** Steps that aren't printed, because `given` describes their result. */
+  readonly prelude?: readonly Step[]
+  readonly steps: readonly Step[]
+}
+
+export interface Observation extends Action {
+  /** What this adds to the answer of the topic's `countPrompt`. Default: 0. */
+  readonly count?: number
+}
+
+/** A family of situations that exercise one rule of a protocol. */
+export interface Topic {
+  readonly id: string
+  /**
+   * The wrong options of a question are the outcomes of other draws. `shared` yields the same values in all of them, so
+   * use it for the names in the last steps. Otherwise, a student could rule out options by those names alone.
+   */
+  readonly draw: (random: Random, shared: Random) => Situation
+  /** The actions that the three functions below describe, as a noun phrase. They return undefined for the others. */
+  readonly scope: string
+  readonly describeSend?: (sent: SentMessage, now: Millis) => Observation | undefined
+  readonly describeReport?: (event: string, detail: Fields, now: Millis) => Observation | undefined
+  readonly describeResult?: (value: Data) => Observation
+  /** How many final steps a `next-action` question asks about. Omit it if that kind doesn't suit the topic. */
+  readonly askedSteps?: number | undefined
+  readonly countPrompt?: string
+  readonly why: Pick<WhyQuestion, 'prompt' | 'reason' | 'consequence'>
+}
+
+export interface Syllabus {
+  /** The exported class that runs on the node. */
+  readonly class: string
+  /** Explains the notation, and any code that the listing calls but doesn't include. */
+  readonly notes: string
+  /** Functions from the starter that the listing leaves out, because `notes` covers them. */
+  readonly helpers?: readonly string[]
+  readonly topics: readonly Topic[]
+}

@@ -1,0 +1,100 @@
+import { sha256, type Random } from '@peerlab/engine'
+import { peerName, peers, plain, receive, repeat, restart, sortedList, wait } from '../steps.ts'
+import type { Observation, SentMessage, Situation, Step, Syllabus, Topic } from '../topic.ts'
+
+const { P, Q, R } = peers
+const neighbors = [P, Q, R]
+const pieces = [0, 1, 2, 3]
+
+function situation(steps: readonly Step[]): Situation {
+  const hashes = pieces.map((piece) => sha256(Uint8Array.of(piece)))
+  return {
+    given: 'The node has neighbors P, Q, and R, and none of the pieces 0 to 3. period = 1000, timeout = 1000.',
+    options: { hashes, pieces: [], timeout: 1000, period: 1000 },
+    neighbors,
+    steps,
+  }
+}
+
+/** Announcing one piece at a time avoids most ties, which rarest first breaks at random. */
+function have(from: number, piece: number): Step {
+  return receive(from, `have [${piece}]`, { type: 'have', pieces: [piece] })
+}
+
+function upload(from: number, piece: number, random: Random): Step {
+  return random.chance(0.7)
+    ? receive(from, `piece ${piece}, intact`, { type: 'piece', piece, data: Uint8Array.of(piece) })
+    : receive(from, `piece ${piece}, corrupt`, { type: 'piece', piece, data: Uint8Array.of(255) })
+}
+
+function describeSend({ to, message }: SentMessage): Observation {
+  const detail = message.type === 'have' ? sortedList(message['pieces']) : plain(message['piece'])
+  return { text: `${message.type} ${detail}`, to: peerName(to), count: 1 }
+}
+
+const requests: Topic = {
+  id: 'requests',
+  draw(random, shared) {
+    const [first, ...others] = shared.sample(pieces, 3) as [number, number, number]
+    const announced = random.shuffle([first, ...others, random.pick(others)])
+    const announcements = random.shuffle([P, Q, Q, R]).map((peer, i) => have(peer, announced[i]!))
+    return situation([have(P, first), ...announcements, upload(P, first, random)])
+  },
+  scope: 'messages',
+  describeSend,
+  askedSteps: 1,
+  countPrompt: 'How many messages does the node send in these steps?',
+  why: {
+    prompt: 'Why should a node keep track of its outstanding requests?',
+    reason: 'It can then ask each neighbor for a different piece, and ask again as soon as that neighbor is idle.',
+    consequence:
+      'Otherwise, several neighbors spend their upload bandwidth on the same piece, and the swarm slows down.',
+  },
+}
+
+const serving: Topic = {
+  id: 'serving',
+  draw(random, shared) {
+    const offered = shared.sample(pieces, 2)
+    const downloads = random
+      .sample(neighbors, 2)
+      .flatMap((peer, i) => [have(peer, offered[i]!), upload(peer, offered[i]!, random)])
+    const asks = shared.shuffle(neighbors).map((peer, i) => {
+      const piece = offered[i % 2]!
+      return receive(peer, `request ${piece}`, { type: 'request', piece })
+    })
+    return situation([...downloads, ...repeat(random.integer(2), () => restart), ...asks])
+  },
+  scope: 'request and piece messages',
+  describeSend: (sent) => (sent.message.type === 'have' ? undefined : describeSend(sent)),
+  askedSteps: 3,
+  why: {
+    prompt: 'Why should a node check each piece when it arrives, rather than the whole file at the end?',
+    reason: 'A hash per piece shows which piece is bad and which peer sent it, before the node stores or serves it.',
+    consequence: 'Otherwise, honest nodes spread the corrupt piece, and they have to download the whole file again.',
+  },
+}
+
+const timeouts: Topic = {
+  id: 'timeouts',
+  draw(random, shared) {
+    const offered = shared.sample(pieces, 2)
+    const announcements = random.shuffle(neighbors).map((peer, i) => have(peer, offered[i % 2]!))
+    const history = random.shuffle([...announcements, wait(1000)])
+    return situation([...history, wait(1000), have(shared.pick(neighbors), shared.pick(offered))])
+  },
+  scope: 'request messages',
+  describeSend: (sent) => (sent.message.type === 'request' ? describeSend(sent) : undefined),
+  askedSteps: 2,
+  why: {
+    prompt: 'Why does a request need a deadline?',
+    reason: "A node can't tell a lost packet or a crashed peer from a slow one, so it has to give up and ask again.",
+    consequence: 'Otherwise, one lost packet leaves a piece in flight forever, and the download never finishes.',
+  },
+}
+
+export const download: Syllabus = {
+  class: 'Download',
+  notes: "An intact piece matches its hash, and a corrupt one doesn't.",
+  topics: [requests, serving, timeouts],
+}

@@ -1,0 +1,116 @@
+import { command, listOptions, plain, repeat, restart, sortedList } from '../steps.ts'
+import type { Fields, Observation, Situation, Step, Syllabus, Topic } from '../topic.ts'
+
+/** With one slot per netgroup in a large table, a student can tell which addresses collide without hashing them. */
+const options = { tried: 4096, triedPerGroup: 1, heard: 4096, heardPerGroup: 1 }
+
+const netgroups = ['P', 'Q', 'R', 'S', 'T']
+const addresses = new Map<string, number>(
+  netgroups.flatMap((letter, group) =>
+    [1, 2, 3].map((host) => [`${letter}${host}`, (2600 + group) * 2 ** 32 + host * 2 ** 16 + 8333] as const),
+  ),
+)
+
+const inspect = command('the tables are inspected', { type: 'show' })
+
+const saveAndRestart: Step = {
+  event: 'save(), and then the node restarts',
+  inputs: [{ kind: 'command', command: { type: 'save' } }, ...restart.inputs],
+}
+
+function situation(steps: readonly Step[]): Situation {
+  return { given: `Both tables start empty. ${listOptions(options)}.`, options, steps: [...steps, inspect] }
+}
+
+function hear(name: string, source: string): Step {
+  const body = { type: 'hear', addresses: [addresses.get(name)!], source: addresses.get(source)! }
+  return command(`hear(${name}, source ${source})`, body)
+}
+
+function dial(type: 'answered' | 'failed', name: string): Step {
+  return command(`${type}(${name})`, { type, address: addresses.get(name)! })
+}
+
+function occupants(table: unknown): string[] {
+  return (table as readonly (readonly [slot: number, address: number])[]).map(
+    ([, address]) => [...addresses].find(([, each]) => each === address)?.[0] ?? plain(address),
+  )
+}
+
+const observed = {
+  scope: 'the contents of the tables',
+  describeReport(event: string, tables: Fields): Observation | undefined {
+    if (event !== 'answer') return undefined
+    const tried = occupants(tables['tried'])
+    const heard = occupants(tables['heard'])
+    return { text: `holds tried ${sortedList(tried)}, heard ${sortedList(heard)}`, count: tried.length + heard.length }
+  },
+  askedSteps: 1,
+  countPrompt: 'How many slots are occupied at the end, in both tables together?',
+}
+
+const flooding: Topic = {
+  ...observed,
+  id: 'flooding',
+  draw(random) {
+    const names = ['P1', 'P2', 'P3', 'Q1', 'Q2']
+    const sources = random.sample(['R1', 'R2', 'S1', 'S2', 'T1', 'Q3'], 3 + random.integer(4))
+    const advertisements = random.shuffle(names).map((name, i) => hear(name, sources[i % sources.length]!))
+    const dials = [dial('answered', random.pick(names)), dial('failed', random.pick(names))]
+    return situation([...advertisements.slice(0, 3), ...random.shuffle([...advertisements.slice(3), ...dials])])
+  },
+  why: {
+    prompt: 'Why should it matter which peer advertised an address?',
+    reason: 'An attacker can advertise any address for free, but sending from many netgroups is expensive.',
+    consequence:
+      'Otherwise, a single peer fills the heard table, and the node mostly dials addresses that the attacker chose.',
+  },
+}
+
+const eviction: Topic = {
+  ...observed,
+  id: 'eviction',
+  draw(random) {
+    const names = random.shuffle(['P1', 'P2', 'Q1', 'Q2'])
+    const [first, ...later] = names.map((name) => dial('answered', name))
+    const failures = random.sample(names, 2).map((name) => dial('failed', name))
+    return situation([
+      hear(random.pick(names), 'R1'),
+      first!,
+      ...random.shuffle([...later, failures[0]!]),
+      failures[1]!,
+    ])
+  },
+  why: {
+    prompt: 'When two reachable addresses compete for a slot in tried, which one should get it, and why?',
+    reason: 'The occupant should stay until a dial to it fails, because an attacker can connect as often as it likes.',
+    consequence: 'Otherwise, the attacker evicts live honest peers, and gets all outbound connections after a restart.',
+  },
+}
+
+const persistence: Topic = {
+  ...observed,
+  id: 'persistence',
+  draw(random) {
+    const names = random.shuffle(['P1', 'P2', 'Q1', 'Q2', 'R1'])
+    const steps = repeat(names.length, (i) =>
+      i % 2 === 0 ? hear(names[i]!, random.pick(['S1', 'S2', 'T1', 'R2'])) : dial('answered', names[i]!),
+    )
+    return situation([...steps.toSpliced(2 + random.integer(2), 0, saveAndRestart), dial('answered', names[0]!)])
+  },
+  why: {
+    prompt: 'Why should the key that picks the slots be secret, and the same after a restart?',
+    reason:
+      'A secret key keeps an attacker from aiming at a slot, and a stable one keeps each netgroup in the same slots.',
+    consequence:
+      "With a new key, every restart gives the attacker's netgroups more slots on top of those that they hold.",
+  },
+}
+
+export const eclipse: Syllabus = {
+  class: 'PeerTable',
+  notes:
+    'Addresses with the same letter, such as P1 and P2, are in the same netgroup. answerQuestion calls the method ' +
+    'that a step names. Assume that different inputs to keyedHash never end up in the same one of the 4096 slots.',
+  topics: [flooding, eviction, persistence],
+}

@@ -1,0 +1,137 @@
+import type { Random } from '@peerlab/engine'
+import { call, listOptions, plain } from '../steps.ts'
+import type { Fields, Step, Syllabus, Topic } from '../topic.ts'
+
+/** @param parts such as `tcp/80` or `ws` */
+function callWithAddress(name: string, parts: readonly string[]): Step {
+  const components = parts.map((part) => {
+    const [protocol = '', value = ''] = part.split('/')
+    return { protocol, value }
+  })
+  return call(`${name}(/${parts.join('/')})`, name, [components])
+}
+
+function drawHost(random: Random): string {
+  return random.pick(['ip4/192.0.2.7', 'dns4/a.test', 'dns/ab.test'])
+}
+
+const transports = [['tcp/80'], ['udp/443', 'quic-v1'], ['tcp/80', 'ws'], ['tcp/443', 'tls', 'ws']]
+
+const planning: Topic = {
+  id: 'planning',
+  draw(random) {
+    const endings = random.sample(
+      [
+        [],
+        ['p2p/P'],
+        ['p2p/P', 'p2p-circuit', 'p2p/Q'],
+        ['p2p/Q', 'p2p-circuit', 'p2p/P'],
+        ['p2p/P', 'p2p-circuit'],
+        ['p2p/P', 'ws'],
+      ],
+      5,
+    )
+    const steps = endings.map((ending) => {
+      const transport = random.pick([...transports, ['udp/443'], ['tcp/80', 'quic-v1']])
+      return callWithAddress('planDial', [drawHost(random), ...transport, ...ending])
+    })
+    return { given: 'The node plans a dial to each of these addresses.', options: null, steps }
+  },
+  scope: "each plan's transport, peer, and target",
+  describeResult(plan) {
+    if (typeof plan === 'string') return { text: 'rejects the address' }
+    const { transport, peer, target } = plan as Fields
+    return { text: `plans ${plain(transport)}, peer "${plain(peer)}", target "${plain(target)}"`, count: 1 }
+  },
+  countPrompt: 'How many of these calls return a plan?',
+  why: {
+    prompt: 'Why does a dialer need more from an address than a host and a port?',
+    reason: 'It has to know which protocols to speak, which peer ID to expect, and whether the host is only a relay.',
+    consequence:
+      'Otherwise, it wastes dials on transports that the host lacks, or connects to the wrong peer unawares.',
+  },
+}
+
+const encoding: Topic = {
+  id: 'encoding',
+  draw: (random) => ({
+    given: 'The node encodes an address to send it to a peer.',
+    options: null,
+    steps: [callWithAddress('encodeMultiaddr', [drawHost(random), ...random.pick(transports)])],
+  }),
+  scope: 'the returned bytes, in decimal',
+  describeResult: (bytes) => ({
+    text: `returns [${(bytes as Uint8Array).join(' ')}]`,
+    count: (bytes as Uint8Array).length,
+  }),
+  countPrompt: 'How many bytes long is the result?',
+  why: {
+    prompt: 'Why do only some values need their length on the wire?',
+    reason: "The protocol code implies the size of an IP address or a port, but a name's size varies.",
+    consequence: "Without the length, the receiver can't tell where the name ends, and misreads all that follows it.",
+  },
+}
+
+const varints: Topic = {
+  id: 'varints',
+  draw(random, shared) {
+    const value = random.pick(shared.sample([3, 17, 34, 44, 77], 2)) + 128 * (1 + random.integer(4))
+    const steps = [call(`encodeVarint(${value})`, 'encodeVarint', [value])]
+    return { given: 'The node encodes a protocol code to send it to a peer.', options: null, steps }
+  },
+  scope: encoding.scope,
+  describeResult: encoding.describeResult!,
+  askedSteps: 1,
+  why: {
+    prompt: 'Why are protocol codes varints rather than numbers of a fixed size?',
+    reason: 'Small codes take one byte, and the high bit says whether another follows, so there is room for new codes.',
+    consequence:
+      'A fixed size either wastes bytes in every address or runs out, and changing it breaks every deployed peer.',
+  },
+}
+
+const ranking: Topic = {
+  id: 'ranking',
+  draw(random) {
+    const plans = random.shuffle(['tcp', 'tcp', 'quic-v1', 'quic-v1', 'ws']).map((transport, i) => ({
+      host: random.chance(0.3) ? { kind: 'dns4', value: 'a.test' } : { kind: 'ip4', value: '192.0.2.7' },
+      transport,
+      port: i + 1,
+      peer: 'P',
+      target: random.chance(0.4) ? 'Q' : '',
+    }))
+    const dialer = {
+      transports: random.sample(['tcp', 'quic-v1', 'ws'], 2 + random.integer(2)),
+      asksNames: random.chance(0.5),
+      circuits: random.chance(0.7),
+    }
+    const listed = plans.map(
+      ({ host, transport, port, target }) => `(${port}) ${host.kind}, ${transport}, target "${target}"`,
+    )
+    return {
+      given: `The plans are: ${listed.join('; ')}. The dialer has ${listOptions(dialer)}.`,
+      options: null,
+      steps: [call('rankDials(plans, dialer)', 'rankDials', [plans, dialer])],
+    }
+  },
+  scope: 'the returned plans, in order',
+  describeResult: (plans) => ({
+    text: `returns [${(plans as readonly Fields[]).map(({ port }) => plain(port)).join(', ')}]`,
+  }),
+  askedSteps: 1,
+  why: {
+    prompt: 'Why does the order in which a node dials these addresses matter?',
+    reason: 'A direct path avoids the extra hop through a relay, and QUIC needs fewer round trips to connect than TCP.',
+    consequence:
+      'Otherwise, connections are slower, and they use up the relay capacity that unreachable peers depend on.',
+  },
+}
+
+export const multiaddr: Syllabus = {
+  class: 'DialPlanner',
+  notes:
+    'An address in a call stands for its list of components. toBytes returns 4 bytes for an IPv4 address, 2 for a ' +
+    'port (high byte first), and the ASCII code of each character for a name ("a" is 97).',
+  helpers: ['ip4ToBytes', 'portToBytes', 'nameToBytes'],
+  topics: [planning, encoding, varints, ranking],
+}

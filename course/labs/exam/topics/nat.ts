@@ -1,0 +1,169 @@
+import type { Message } from '@peerlab/engine'
+import { command, listOptions, ownAddress, peerName, peers, wait } from '../steps.ts'
+import type { Fields, Observation, SentMessage, Step, Syllabus, Topic } from '../topic.ts'
+
+type Compose = (sent: readonly SentMessage[]) => Message & Fields
+
+const { P, Q } = peers
+const relay = 8
+const circuit = { circuit: 1, limit: { duration: 120_000, bytes: 100_000 } }
+const peerToken = 77
+const defaults = {
+  attempts: 2,
+  attemptDuration: 5000,
+  connectTimeout: 300,
+  probeInterval: [100, 100],
+  keepAlive: 9000,
+  maxAddresses: 4,
+  grace: 9000,
+}
+const options = { ...defaults, relay, name: 'node' }
+
+function fromRelay(event: string, compose: Compose): Step {
+  return { event, from: 'relay', inputs: [{ kind: 'message', from: relay, compose }] }
+}
+
+function grant(fields: Fields): Step {
+  return fromRelay('the request is granted', (sent) => {
+    const replyTo = sent.at(-1)?.message['requestId'] ?? 0
+    return { type: 'relay-status', status: 'ok', observed: ownAddress, replyTo, ...fields }
+  })
+}
+
+const reservation = grant({ ttl: 3_600_000, voucher: 1 })
+
+const inboundCircuit = fromRelay('an inbound circuit opens', () => ({
+  type: 'relay-stop',
+  requestId: 1,
+  peer: 'peer',
+  ...circuit,
+}))
+
+function overCircuit(event: string, compose: Compose): Step {
+  return fromRelay(event, (sent) => ({ type: 'circuit-data', circuit: circuit.circuit, message: compose(sent) }))
+}
+
+function sentConnects(sent: readonly SentMessage[]): Fields[] {
+  return sent.map(({ message }) => (message['message'] ?? {}) as Fields).filter(({ type }) => type === 'punch-connect')
+}
+
+function connect(nonce: Fields[string]): Message & Fields {
+  return { type: 'punch-connect', attempt: 1, nonce, token: peerToken, addresses: [P] }
+}
+
+function direct(from: number, type: string, token: 'right' | 'wrong'): Step {
+  const compose: Compose = (sent) => ({
+    type,
+    token: token === 'right' ? (sentConnects(sent).at(-1)?.['token'] ?? 1) : 1,
+  })
+  return { event: `${type}, ${token} token`, from: peerName(from), inputs: [{ kind: 'message', from, compose }] }
+}
+
+function describeSend({ to, message }: SentMessage): Observation | undefined {
+  if (to !== relay) return { text: message.type, to: peerName(to), count: 1 }
+  return message.type === 'circuit-data'
+    ? { text: (message['message'] as Message & Fields).type, to: 'relay' }
+    : undefined
+}
+
+const scope = 'messages to the peer, direct or through the relay'
+
+function describeTimedSend(sent: SentMessage, now: number): Observation | undefined {
+  const action = describeSend(sent)
+  return action && { ...action, text: `at ${now} ms, ${action.text}` }
+}
+
+const timing: Topic = {
+  id: 'timing',
+  draw(random) {
+    const reply = overCircuit("punch-connect, the node's latest nonce, addresses [P]", (sent) =>
+      connect(sentConnects(sent).at(-1)?.['nonce'] ?? 1),
+    )
+    return {
+      given: 'The node is the listener.',
+      options,
+      prelude: [reservation],
+      steps: [
+        inboundCircuit,
+        wait(random.pick([220, 240, 260, 280, 340, 380, 420])),
+        reply,
+        wait(random.pick([150, 200])),
+      ],
+    }
+  },
+  scope,
+  describeSend: describeTimedSend,
+  askedSteps: 1,
+  why: {
+    prompt: 'Why does it matter when each peer sends its first probe?',
+    reason:
+      'A NAT admits a packet only after its own host has sent one the other way, so the peers aim to start together.',
+    consequence:
+      'A probe that arrives before the other peer has sent one is dropped, so the punch takes longer or fails.',
+  },
+}
+
+const probing: Topic = {
+  id: 'probing',
+  draw(random) {
+    const nonce = random.pick([7, 7, 7, 6])
+    const packets = ['probe', 'probe-reply'].map((type) =>
+      direct(random.pick([P, Q]), type, random.pick(['right', 'right', 'wrong'] as const)),
+    )
+    return {
+      given: 'The node is the dialer, and its outbound circuit has just opened.',
+      options,
+      prelude: [reservation, command('connect', { type: 'connect', peer: 'peer' }), grant(circuit)],
+      steps: [
+        overCircuit('punch-connect, nonce 7, addresses [P]', () => connect(7)),
+        overCircuit(`punch-sync, nonce ${nonce}`, () => ({ type: 'punch-sync', nonce })),
+        ...packets,
+        wait(250),
+        command('command: say "hi"', { type: 'say', peer: 'peer', payload: 'hi' }),
+      ],
+    }
+  },
+  scope,
+  describeSend,
+  askedSteps: 2,
+  countPrompt: 'How many messages does the node send directly (not through the relay) in these steps?',
+  why: {
+    prompt: 'Why does a node recognize its peer by a token, rather than by the source address?',
+    reason: 'A NAT may give the peer another port than the relay saw, and the token was sent only over the circuit.',
+    consequence:
+      'Checking the address rejects a peer behind a symmetric NAT, and checking nothing lets anyone take its place.',
+  },
+}
+
+const retries: Topic = {
+  id: 'retries',
+  draw(random) {
+    const overrides = { attempts: 1 + random.integer(3), attemptDuration: random.pick([500, 700, 1000]) }
+    return {
+      given: `The node is the listener, and its peer never responds. ${listOptions(overrides)}.`,
+      options: { ...options, ...overrides },
+      prelude: [reservation],
+      steps: [inboundCircuit, wait(750), wait(800)],
+    }
+  },
+  scope,
+  describeSend(sent, now) {
+    const action = describeTimedSend(sent, now)
+    return action && { ...action, count: 1 }
+  },
+  countPrompt: 'How many messages does the node send over the circuit in these steps?',
+  why: {
+    prompt: 'Why should a node retry a hole punch, but only a few times?',
+    reason: 'A lost packet can spoil one attempt, but some pairs of NATs can never be punched.',
+    consequence: 'Without a limit, such peers keep sending forever, instead of settling for the relay.',
+  },
+}
+
+export const nat: Syllabus = {
+  class: 'HolePunch',
+  notes:
+    'The node has a reservation. RelayClient calls onCircuit when a circuit opens, and onData for each message from ' +
+    'the relay. P and Q are addresses. The right token is the one that the node sent in its punch-connect (if it sent none, no token is right). ' +
+    `Every message is well-formed. Unless a question says otherwise, ${listOptions(defaults)}.`,
+  topics: [timing, probing, retries],
+}

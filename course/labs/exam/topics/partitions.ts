@@ -1,0 +1,115 @@
+import type { Random } from '@peerlab/engine'
+import { command, peerName, peers, plain, receive, restart, sortedList } from '../steps.ts'
+import type { Fields, Observation, SentMessage, Situation, Step, Syllabus, Topic } from '../topic.ts'
+
+const { P, Q } = peers
+const values = ['red', 'blue', 'green', 'gold', 'pink']
+const otherWriters = [1, 2, 4, 6, 7]
+
+function situation(steps: readonly Step[]): Situation {
+  return {
+    given: "The node's address is 5, and its store is empty.",
+    options: { period: 1000, timing: 'periodic', rangeSize: 8 },
+    address: 5,
+    neighbors: [P, Q],
+    steps,
+  }
+}
+
+function assignment({ key, value }: Fields): string {
+  return `${plain(key)}=${plain(value)}`
+}
+
+function put(key: string, value: string | null): Step {
+  return command(`command: put ${assignment({ key, value })}`, { type: 'put', key, value })
+}
+
+function offer(from: number, type: 'entries' | 'range', entries: readonly Fields[]): Step {
+  const texts = entries.map(
+    (entry) => `${assignment(entry)}\u00a0t${plain(entry['time'])}\u00a0w${plain(entry['writer'])}`,
+  )
+  return receive(from, `${type} [${texts.join(', ')}]`, { type, entries, ...(type === 'range' && { prefix: '' }) })
+}
+
+/** Writes each value to the key x, some locally and some on other replicas. */
+function competingWrites(random: Random, written: readonly (string | null)[]): Step[] {
+  const writers = random.shuffle(otherWriters)
+  const localWrite = random.integer(written.length - 1)
+  return random.shuffle(written).map((value, i) => {
+    if (i === localWrite) return put('x', value)
+    const time = 1 + Math.floor(i / 2) + random.integer(2)
+    return offer(random.pick([P, Q]), 'entries', [{ key: 'x', value, time, writer: writers[i]! }])
+  })
+}
+
+function describeSend({ to, message }: SentMessage): Observation | undefined {
+  if (message.type !== 'entries') return undefined
+  return { text: `entries ${sortedList((message['entries'] as readonly Fields[]).map(assignment))}`, to: peerName(to) }
+}
+
+const observed = {
+  scope: 'entries messages, and written and learned reports',
+  describeSend,
+  describeReport(event: string, entry: Fields): Observation | undefined {
+    if (event !== 'written' && event !== 'learned') return undefined
+    return { text: `reports ${event} ${assignment(entry)}`, count: Number(event === 'learned') }
+  },
+  askedSteps: 1,
+  countPrompt: 'How many times does the node report "learned" in these steps?',
+}
+
+const conflicts: Topic = {
+  ...observed,
+  id: 'conflicts',
+  draw: (random) => situation([...competingWrites(random, values), offer(Q, 'range', [])]),
+  why: {
+    prompt: "Why can't a replica simply keep the write that arrives last?",
+    reason: 'Replicas receive writes in different orders, so the winner has to depend only on the entries themselves.',
+    consequence:
+      'Otherwise, replicas pick different winners after a partition, and they keep disagreeing or swapping values.',
+  },
+}
+
+const deletions: Topic = {
+  ...observed,
+  id: 'deletions',
+  draw(random, shared) {
+    const writes = competingWrites(random, [...shared.sample(values, 3), null])
+    return situation([...writes.toSpliced(2 + random.integer(2), 0, restart), offer(Q, 'range', [])])
+  },
+  why: {
+    prompt: 'Why does a deletion write null instead of removing the key?',
+    reason:
+      'A missing key looks like a write that has yet to arrive. A tombstone has a time, so it can beat older writes.',
+    consequence:
+      'Otherwise, a replica that missed the deletion sends the old value back, and the key reappears everywhere.',
+  },
+}
+
+const reconciliation: Topic = {
+  ...observed,
+  id: 'reconciliation',
+  draw(random, shared) {
+    const keys = ['x', 'y', 'z']
+    const writers = random.sample(otherWriters, 2)
+    const [first, second] = shared
+      .sample(values, 2)
+      .map((value, i) => keys.map((key) => ({ key, value, time: 1 + random.integer(3), writer: writers[i]! })))
+    const history = random.shuffle([offer(P, 'entries', first!), put(shared.pick(keys), 'gray')])
+    return situation([...history, offer(Q, 'range', second!)])
+  },
+  why: {
+    prompt: 'Why do replicas reconcile key by key, instead of copying the store that was written to last?',
+    reason: 'Both sides of a partition accept writes, so each replica can hold the newest entry for different keys.',
+    consequence: "Copying a whole store would discard the other side's writes, even those that conflict with nothing.",
+  },
+}
+
+export const partitions: Syllabus = {
+  class: 'AntiEntropy',
+  notes:
+    '"x=red t2 w4" is an entry with key x, value red, time 2, and writer 4. Every message is well-formed, and every ' +
+    'range has the empty prefix, so isInRange is true for all entries.',
+  helpers: ['hash', 'keyHash', 'isInRange', 'isWellFormed', 'isRangeDigest', 'isStoreEntry'],
+  topics: [conflicts, deletions, reconciliation],
+}
