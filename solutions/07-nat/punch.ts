@@ -167,6 +167,7 @@ export class HolePunch implements Protocol<PunchMessage, ConnectPeer | SayToPeer
 
   #sendConnect(): void {
     // A host behind a NAT can't see its own public endpoint, so use the one that the relay observed.
+    // The relay always reports it by the time a circuit opens.
     const addresses = [this.#relay.observed!]
     const [attempt, nonce, token] = [this.#attempt, this.#nonce, this.#ownToken]
     this.#sendOverCircuit({ type: 'punch-connect', attempt, nonce, token, addresses })

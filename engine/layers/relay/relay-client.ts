@@ -86,7 +86,10 @@ export class RelayClient {
     return { '#circuits': this.#circuits, '#observed': this.#observed, '#requests': this.#requests }
   }
 
-  /** This peer's public address as observed by the relay, or `undefined` until the relay first responds. */
+  /**
+   * This peer's public address as observed by the relay. It's `undefined` at first, but the relay always reports it by
+   * the time a circuit opens.
+   */
   get observed(): Address | undefined {
     return this.#observed
   }
@@ -135,7 +138,8 @@ export class RelayClient {
     if (!relayTypes.has(message.type)) return false
     if (from !== this.#options.relay) this.#host.report('stray-packet', { from })
     else if (isStopConnect(message)) {
-      const { circuit: number, peer, limit } = message
+      const { circuit: number, peer, limit, observed } = message
+      this.#observed ??= observed
       this.#requests.reply(from, message, { type: 'relay-stop-status', status: 'ok' })
       if (!this.#circuits.has(number)) this.#handleOpened({ number, peer, direction: 'inbound' }, limit)
     } else if (isCircuitData(message)) {

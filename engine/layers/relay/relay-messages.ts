@@ -66,6 +66,11 @@ export interface StopConnect extends RequestMessage {
   readonly peer: PeerName
   readonly circuit: number
   readonly limit: CircuitLimit
+  /**
+   * The target's address as observed by the relay, in case the reply to its reservation is lost or late. In libp2p,
+   * a peer learns this from the identify protocol instead.
+   */
+  readonly observed?: Address
 }
 
 /** The stop protocol's STATUS message. */
@@ -110,7 +115,8 @@ export function isRelayReply(message: Message): message is RelayReply {
 }
 
 export function isStopConnect(message: Message): message is StopConnect {
-  const { type, peer, circuit, limit } = message as Partial<StopConnect>
+  const { type, peer, circuit, limit, observed } = message as Partial<StopConnect>
+  if (observed !== undefined && !isAddress(observed)) return false
   return type === 'relay-stop' && isRequest(message) && isPeerName(peer) && isToken(circuit) && isLimit(limit)
 }
 

@@ -126,7 +126,7 @@ export class Relay implements Protocol<RelayMessage> {
     const circuit = drawToken(this.#host.random)
     const entry: Circuit = { ends: [from, target], requestId: request.requestId, bytes: [0, 0], isOpen: false }
     this.#circuits.set(circuit, entry)
-    const stop = { type: 'relay-stop', peer: request.peer, circuit, limit: this.#limit }
+    const stop = { type: 'relay-stop', peer: request.peer, circuit, limit: this.#limit, observed: target }
     this.#requests.ask<StopReply>(target, stop, isStopReply, (reply) => {
       if (this.#circuits.get(circuit) !== entry) return // The circuit closed while we were waiting.
       if (reply?.status === 'ok') {

@@ -77,7 +77,7 @@ export function punchEvidence(evidence: Evidence, options: Partial<PunchOptions>
     cause > 0 && (trace.event(cause).subject as Partial<Message> | undefined)?.type === 'forge'
   const own = sent.filter(({ from, cause }) => isPeer(from) && !isForged(cause))
   const received = [...trace.events()].filter(({ kind, node }) => kind === 'message' && isPeer(node))
-  const statuses = received.filter(({ subject }) => (subject as Message).type === 'relay-status')
+  const statuses = received.filter(({ subject }) => ['relay-status', 'relay-stop'].includes((subject as Message).type))
   const circuitSent = own.filter(isCircuitData).map(({ message, ...rest }) => ({ ...rest, message: innerOf(message) }))
   const tokens = new Map<number, Set<unknown>>(peers.map((node) => [node, new Set()]))
   for (const { from, message } of circuitSent)
