@@ -21,7 +21,7 @@ concurrency:
 jobs:
   publish:
     if: github.event_name == 'workflow_dispatch' || github.ref_type == 'tag' || vars.PUBLISH == 'true'
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     environment:
       name: github-pages

@@ -17,7 +17,7 @@ env:
 
 jobs:
   pack:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
@@ -52,7 +52,7 @@ jobs:
   # The next two jobs have write access, so they don't run any code from the repository or its dependencies.
   npm:
     needs: test
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
       id-token: write # for provenance and trusted publishing
@@ -86,7 +86,7 @@ jobs:
 
   github:
     needs: test
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
       contents: write
