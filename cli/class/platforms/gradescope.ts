@@ -27,6 +27,11 @@ fi
 
 # This also installs Peerlab's own Node. We skip install scripts: none are needed, and the system's Node may be too old.
 npm ci --ignore-scripts --no-audit --no-fund
+# npm 10 and older don't link that Node, because the packages for other platforms declare a binary with the same name.
+if [ ! -e node_modules/.bin/node ]; then
+  mkdir -p node_modules/.bin
+  (cd node_modules/.bin && ln -sf ../node-*/bin/node node)
+fi
 if ! node_modules/.bin/node --version; then
   # Node's Linux builds need this library, which minimal images omit.
   apt-get update

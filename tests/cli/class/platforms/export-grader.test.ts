@@ -236,3 +236,11 @@ describe("an exported grader's lock file", () => {
     )
   })
 })
+
+test.each([1, 2])('an autograder that is exported with revision %i grades that revision', async (revision) => {
+  smallProject()
+  const args = ['export', 'gradescope', '17-full-node', '--out', 'a.zip', '--revision', `17-full-node=${revision}`]
+  await runCommandLine(args, terminal())
+  const manifest = unzipSync(readFileSync('a.zip'))['peerlab/labs/17-full-node/manifest.json']
+  expect(JSON.parse(new TextDecoder().decode(manifest))).toHaveProperty('revision', revision)
+})
