@@ -1,0 +1,145 @@
+import { spawnSync } from 'node:child_process'
+import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { beforeEach, describe, expect, it } from 'vitest'
+import { projectRoot } from '../../../cli/shared/project.ts'
+import { writeAtomically } from '../../../shared/write-atomically.ts'
+import { createTempDir } from '../support/fakes.ts'
+
+const script = join(projectRoot, 'cli', 'bin', 'update.js')
+const solved = 'labs/07-nat/punch.ts'
+const untouched = 'labs/08-dos/dos.ts'
+const checks = 'labs/07-nat/contract/index.ts'
+
+let origin: string
+let clone: string
+
+beforeEach(() => {
+  const dir = createTempDir()
+  origin = join(dir, 'origin')
+  clone = join(dir, 'a clone')
+  git(dir, 'init', '--initial-branch=main', origin)
+  write(origin, 'cli/bin/peerlab.js', '')
+  write(origin, '.gitignore', '.peerlab/')
+  release('v1')
+  git(dir, 'clone', origin, clone)
+})
+
+describe.each([
+  ['uncommitted', () => {}, ` M ${solved}\n`],
+  ['staged', () => git(clone, 'add', '--all'), `M  ${solved}\n`],
+  ['committed', () => commit(clone), ''],
+])('with %s work', (_state, save, status) => {
+  beforeEach(() => {
+    write(clone, solved, 'my solution')
+    save()
+  })
+
+  it('keeps the work and updates everything else, twice in a row', () => {
+    for (const version of ['v2', 'v3']) {
+      release(version)
+      expect(update()).toMatchObject({ status: 0, stdout: expect.stringContaining(solved) })
+      expect(read(solved)).toBe('my solution')
+      for (const path of [untouched, checks, `.peerlab/new/${solved}`]) expect(read(path)).toBe(version)
+      expect(git(clone, 'status', '--porcelain')).toBe(status)
+    }
+    expect(update().stdout).toContain('already up to date')
+  })
+
+  it('keeps the work when the update deletes its starter', () => {
+    git(origin, 'rm', solved, untouched)
+    commit(origin)
+    expect(update().status).toBe(0)
+    expect(read(solved)).toBe('my solution')
+    expect(existsSync(join(clone, untouched))).toBe(false)
+  })
+
+  it('changes nothing if a course file has changed on both sides', () => {
+    write(clone, checks, 'my checks')
+    save()
+    release('v2')
+    expect(update()).toMatchObject({ status: 3, stderr: expect.stringContaining(`new version: ${checks}.`) })
+    expect([solved, checks, untouched].map(read)).toEqual(['my solution', 'my checks', 'v1'])
+  })
+})
+
+it("keeps a branch's commits and the edits made since", () => {
+  git(clone, 'switch', '--create', 'work')
+  write(clone, solved, 'first try')
+  write(clone, 'notes.md', 'my notes')
+  commit(clone)
+  write(clone, solved, 'second try')
+  release('v2')
+  expect(update().status).toBe(0)
+  expect([solved, 'notes.md', untouched].map(read)).toEqual(['second try', 'my notes', 'v2'])
+  expect(git(clone, 'show', `work:${solved}`)).toBe('first try')
+})
+
+it('keeps an untracked file when the update adds one with the same name', () => {
+  const helper = 'labs/07-nat/größe [1].ts'
+  write(clone, helper, 'mine')
+  write(origin, helper, 'ours')
+  commit(origin)
+  expect(update().status).toBe(0)
+  expect(read(helper)).toBe('mine')
+})
+
+it('restores a deleted starter that has a new version', () => {
+  rmSync(join(clone, untouched))
+  release('v2')
+  update()
+  expect(read(untouched)).toBe('v2')
+})
+
+it('runs from standard input, in a clone that predates the script', () => {
+  write(clone, solved, 'my solution')
+  release('v2')
+  run(join(clone, 'labs'), [process.execPath, '--input-type=module'], readFileSync(script, 'ascii'))
+  expect([solved, untouched].map(read)).toEqual(['my solution', 'v2'])
+})
+
+it('explains how to recover from the conflicts of "git stash pop"', () => {
+  write(clone, solved, 'my solution')
+  release('v2')
+  git(clone, 'stash')
+  git(clone, 'pull')
+  run(clone, ['git', 'stash', 'pop'])
+  expect(update().stderr).toContain('git checkout stash -- <file>')
+  git(clone, 'checkout', 'stash', '--', solved)
+  expect(update().status).toBe(0)
+  expect(read(solved)).toBe('my solution')
+})
+
+function update() {
+  return run(clone, [process.execPath, script])
+}
+
+function release(version: string): void {
+  for (const path of [solved, untouched, checks]) write(origin, path, version)
+  commit(origin)
+}
+
+function commit(dir: string): void {
+  git(dir, 'add', '--all')
+  git(dir, 'commit', '--message', 'Work')
+}
+
+function git(cwd: string, ...args: string[]): string {
+  const { status, stdout, stderr } = run(cwd, ['git', '-c', 'user.name=Ann', '-c', 'user.email=a@example.org', ...args])
+  expect(status, stderr).toBe(0)
+  return stdout
+}
+
+/** Runs a command without the user's Git settings. */
+function run(cwd: string, [program, ...args]: readonly string[], input = '') {
+  const env = { PATH: process.env['PATH'], HOME: cwd, GIT_CONFIG_NOSYSTEM: '1' }
+  return spawnSync(program!, args, { cwd, env, input, encoding: 'utf8' })
+}
+
+function write(dir: string, path: string, text: string): void {
+  writeAtomically(join(dir, path), text, { flush: false })
+}
+
+function read(path: string): string {
+  return readFileSync(join(clone, path), 'utf8')
+}
