@@ -4,30 +4,83 @@
  *
  * Without `--all`, it leaves out the test tools, and also the bundled Node if the system's is new enough.
  */
-import { spawnSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { readFileSync, rmSync } from 'node:fs'
+import { constants } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { InstallLock } from '../setup/install-lock.js'
 import { absentWorkspaces, findOutdatedPackages, runtimeWorkspace } from '../setup/outdated-packages.js'
+import { npmEnvironment } from '../shared/npm-environment.js'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const couldNotRun = 3
+const isWindows = process.platform === 'win32'
+const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP']
+/** After Ctrl+C, npm finishes its downloads before it rolls back, which can take minutes. */
+const stopTimeoutMs = 3000
 
-const isNeeded = (dir) => process.argv.includes('--all') || (dir === runtimeWorkspace && !hasNewSystemNode())
-const skipped = absentWorkspaces(root).filter((dir) => !isNeeded(dir))
+const lock = new InstallLock(root)
+/** The signal that interrupted the install, if any. */
+let interruption
 
-/**
- * `--include` overrides NODE_ENV=production and the user's `omit` setting, since our tools are dev dependencies and our
- * Node is an optional one. No dependency needs its install script.
- */
-const flags = ['--include=dev --include=optional --ignore-scripts --prefer-offline', ...workspaceFlags()].join(' ')
+try {
+  if (lock.findHolder() !== undefined || planInstall() !== undefined) await installExclusively()
+} catch (error) {
+  if (interruption === undefined) {
+    console.error(`Error: Couldn't install the dependencies: ${error.message}`)
+    console.error('Fix that problem, and then run the same command again. See also docs/troubleshooting.md.')
+    process.exitCode = couldNotRun
+  } else {
+    console.error('The install was interrupted. To finish it, run the same command again.')
+    process.exitCode = 128 + constants.signals[interruption]
+  }
+}
 
-const outdated = findOutdatedPackages(root, skipped)
-if (outdated === undefined) {
-  install('Installing dependencies. This takes about half a minute and only happens once.', `ci ${flags}`)
-} else if (outdated.length > 0) {
-  // Unlike `npm ci`, `npm install` doesn't start by deleting node_modules.
-  install('Updating dependencies to match package-lock.json. This takes a few seconds.', `install --no-save ${flags}`)
+async function installExclusively() {
+  await lock.acquire()
+  try {
+    // Another install may have done the work while we waited.
+    const plan = planInstall()
+    if (plan === undefined) return
+    console.error(plan.announcement)
+    await npm(plan.args)
+    await npm(['run', 'prepare', '--silent']).catch((error) => {
+      markIncomplete()
+      throw error
+    })
+  } finally {
+    lock.release()
+  }
+}
+
+/** Returns undefined if the dependencies are up to date. */
+function planInstall() {
+  const isNeeded = (dir) => process.argv.includes('--all') || (dir === runtimeWorkspace && !hasNewSystemNode())
+  const skipped = absentWorkspaces(root).filter((dir) => !isNeeded(dir))
+  // `--include` overrides NODE_ENV=production and the user's `omit` setting, since our tools are dev dependencies and
+  // our Node is an optional one. No dependency needs its install script.
+  const flags = [
+    '--include=dev',
+    '--include=optional',
+    '--ignore-scripts',
+    '--prefer-offline',
+    ...workspaceFlags(skipped),
+  ]
+  const outdated = findOutdatedPackages(root, skipped)
+  if (outdated === undefined) {
+    return {
+      announcement: 'Installing dependencies. This takes about half a minute and only happens once.',
+      args: ['ci', ...flags],
+    }
+  }
+  if (outdated.length === 0) return undefined
+  return {
+    announcement: 'Updating dependencies to match package-lock.json. This takes a few seconds.',
+    // Unlike `npm ci`, `npm install` doesn't start by deleting node_modules.
+    args: ['install', '--no-save', ...flags],
+  }
 }
 
 /** As in peerlab.js, this means a Node that runs TypeScript natively. */
@@ -37,22 +90,38 @@ function hasNewSystemNode() {
 }
 
 /** Selects workspaces by name, because a path would also select those below it. */
-function workspaceFlags() {
+function workspaceFlags(skipped) {
   if (skipped.length === 0) return []
   const manifestOf = (dir) => JSON.parse(readFileSync(join(root, dir, 'package.json'), 'utf8'))
   const wanted = manifestOf('.').workspaces.filter((dir) => !skipped.includes(dir))
   return ['--include-workspace-root', ...wanted.map((dir) => `--workspace=${manifestOf(dir).name}`)]
 }
 
-function install(announcement, command) {
-  console.error(announcement)
-  if (npm(command) && npm('run prepare --silent')) return
-  console.error("Error: Couldn't install the dependencies. See npm's output above for details.")
-  console.error('Check your network connection and free disk space, and then run the same command again.')
-  process.exitCode = couldNotRun
+/** Settles only once npm has exited, even after Ctrl+C, and rejects unless it succeeded. */
+async function npm(args) {
+  const stop = (signal) => {
+    interruption = signal
+    // On Windows, npm receives Ctrl+C directly, and `kill` would stop only its shell.
+    if (isWindows) return
+    child.kill(signal)
+    setTimeout(() => child.kill('SIGKILL'), stopTimeoutMs).unref()
+  }
+  for (const each of stopSignals) process.on(each, stop)
+  // npm writes to stderr, so that stdout contains only the output of the command that runs next.
+  const options = { cwd: root, env: npmEnvironment(), stdio: ['inherit', 2, 2] }
+  // On Windows, npm is a batch script. Elsewhere, a shell would keep our signals from reaching it.
+  const child = isWindows ? spawn(`npm ${args.join(' ')}`, { ...options, shell: true }) : spawn('npm', args, options)
+  lock.shareWith(child.pid)
+  const [code, signal] = await once(child, 'exit')
+  for (const each of stopSignals) process.off(each, stop)
+
+  const wasStopped = signal !== null || interruption !== undefined
+  if (wasStopped) markIncomplete()
+  if (signal !== null) throw new Error(`"npm ${args[0]}" was stopped by ${signal}.`)
+  if (code !== 0 || wasStopped) throw new Error(`"npm ${args[0]}" failed, and its output above says why.`)
 }
 
-/** Sends npm's output to stderr, so that stdout contains only the output of the command that runs next. */
-function npm(command) {
-  return spawnSync(`npm ${command}`, { cwd: root, shell: true, stdio: ['inherit', 2, 2] }).status === 0
+/** Makes the next run use `npm ci`, because `npm install` can't repair half-written packages. */
+function markIncomplete() {
+  rmSync(join(root, 'node_modules', '.package-lock.json'), { force: true })
 }

@@ -67,6 +67,9 @@ function findBundledNode() {
 }
 
 function nodeInstallHint() {
+  // npm writes this file last, and a finished install includes Node.
+  if (!isInstalled && !existsSync(new URL('node_modules/.package-lock.json', root)))
+    return `Run "${npm} start" in ${fileURLToPath(root)} to finish the install, which includes Node.`
   const system = `${process.platform === 'win32' ? 'win' : process.platform}-${process.arch}`
   const [name, version] = Object.entries(bundledNodePackages()).find(([each]) => each.endsWith(`-${system}`)) || []
   const install = `Install Node ${minimumVersion.join('.')} or newer and try again.`

@@ -2,14 +2,14 @@ import { execFileSync, execSync, type ExecSyncOptionsWithStringEncoding } from '
 import { mkdtempSync, readdirSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { npmEnvironment } from './npm-environment.js'
 import { tryRemoveFolder } from './remove-folder.ts'
 
 /** Runs npm in a directory and returns its stdout. It ignores the project directory of any parent npm process. */
 export function runNpm(folder: string, ...args: readonly string[]): string {
-  const { npm_config_local_prefix: _, ...env } = process.env
   const options: ExecSyncOptionsWithStringEncoding = {
     cwd: folder,
-    env,
+    env: npmEnvironment(),
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'inherit'],
   }

@@ -1,7 +1,8 @@
-import { spawnSync } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { delimiter, join } from 'node:path'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { runNpm } from '../../../cli/shared/run-npm.ts'
 import { createTempDir } from '../support/fakes.ts'
@@ -13,7 +14,8 @@ let lockfile: Buffer | undefined
 function freshClone(): string {
   const root = join(createTempDir(), 'a clone')
   cpSync(join(projectRoot, 'cli', 'bin'), join(root, 'cli', 'bin'), { recursive: true })
-  cpSync(join(projectRoot, 'cli/setup/outdated-packages.js'), join(root, 'cli/setup/outdated-packages.js'))
+  for (const file of ['setup/outdated-packages.js', 'setup/install-lock.js', 'shared/npm-environment.js'])
+    cpSync(join(projectRoot, 'cli', file), join(root, 'cli', file))
   mkdirSync(join(root, 'tool'))
   writeFileSync(join(root, 'tool', 'package.json'), '{ "name": "tool", "version": "1.0.0" }')
   const workspaces = ['engine', 'tools']
@@ -34,9 +36,8 @@ function freshClone(): string {
 }
 
 function install(root: string, env: object = {}, ...args: string[]) {
-  const { npm_config_local_prefix: _, ...inherited } = process.env
   const script = join(root, 'cli', 'bin', 'install.js')
-  return spawnSync(process.execPath, [script, ...args], { env: { ...inherited, ...env }, encoding: 'utf8' })
+  return spawnSync(process.execPath, [script, ...args], { env: { ...process.env, ...env }, encoding: 'utf8' })
 }
 
 describe('the install step of npm start and npm test', () => {
@@ -68,9 +69,54 @@ describe('the install step of npm start and npm test', () => {
     expect(existsSync(join(root, 'node_modules', 'tool', 'package.json'))).toBe(true)
   })
 
+  it("installs although a parent npm has exported the user's allow-scripts setting", () => {
+    const env = { npm_config_allow_scripts: 'some-cli', NPM_CONFIG_ALLOW_SCRIPTS: 'some-cli' }
+    expect(install(freshClone(), env).status).toBe(0)
+  })
+
   it('exits with code 3 and suggests a fix when npm fails', () => {
     const root = freshClone()
     rmSync(join(root, 'package-lock.json'))
     expect(install(root)).toMatchObject({ status: 3, stderr: expect.stringContaining('run the same command again') })
+  })
+})
+
+describe.skipIf(process.platform === 'win32')('while npm is running', () => {
+  /** Starts the installer, and resolves with the match once it has printed `pattern`. */
+  async function startInstall(root: string, pattern: RegExp, env: object = {}) {
+    const child = spawn(process.execPath, [join(root, 'cli', 'bin', 'install.js')], { env: { ...process.env, ...env } })
+    onTestFinished(() => void child.kill())
+    const exitCode = once(child, 'exit').then(([code]) => code as number)
+    const match = await new Promise<string>((resolve) => {
+      child.stderr.on('data', (chunk) => {
+        const found = pattern.exec(String(chunk))
+        if (found !== null) resolve(found[0])
+      })
+    })
+    return { child, exitCode, match }
+  }
+
+  /** Uses a fake npm that prints its process ID, ignores Ctrl+C, and never finishes. */
+  function startStuckInstall(root: string) {
+    const bin = createTempDir()
+    writeFileSync(join(bin, 'npm'), "#!/bin/sh\ntrap '' INT\necho $$\nexec cat\n", { mode: 0o755 })
+    return startInstall(root, /^\d+$/m, { PATH: [bin, process.env['PATH']].join(delimiter) })
+  }
+
+  it('Ctrl+C ends the installer only after npm has stopped', async () => {
+    const { child, exitCode, match: npmPid } = await startStuckInstall(freshClone())
+    child.kill('SIGINT')
+    expect(await exitCode).toBe(130)
+    expect(() => process.kill(Number(npmPid), 0)).toThrow('ESRCH')
+  })
+
+  it('a second installer waits, and finishes the work if the first is interrupted', async () => {
+    const root = freshClone()
+    const first = await startStuckInstall(root)
+    const second = await startInstall(root, /Waiting|Installing/)
+    expect(second.match).toBe('Waiting')
+    first.child.kill()
+    expect(await second.exitCode).toBe(0)
+    expect(readFileSync(join(root, 'prepared'), 'utf8')).toBe('x')
   })
 })

@@ -45,6 +45,8 @@ describe('the launcher', () => {
         join(dir, 'cli', 'runtime', 'package.json'),
         '{ "optionalDependencies": { "node-here": "24.0.0" } }',
       )
+      expect((await peerlab(['doctor'], { script, node: node! })).stderr).toContain('to finish the install')
+      writeFileSync(join(dir, 'node_modules', '.package-lock.json'), '{}')
       const runLauncher = async (): Promise<string> => {
         const { code, stderr } = await peerlab(['doctor'], { script, node: node! })
         expect(code).toBe(3)
