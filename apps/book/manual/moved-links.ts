@@ -101,7 +101,7 @@ export const movedLinks: Readonly<Record<string, MovedAnchors>> = {
   },
   'on-call-lab/': {
     '': 'gradebooks/#assign-the-on-call-seeds',
-    'grade-a-class-that-had-no-measurements': 'upgrading/#from-493f770-or-earlier',
+    'grade-a-class-that-had-no-measurements': 'upgrading/#lab-revisions',
     'run-it-with-an-audience': 'audience/#handle-an-outage-together',
   },
   'presenting/': {
@@ -188,6 +188,11 @@ export const movedLinks: Readonly<Record<string, MovedAnchors>> = {
   },
   'troubleshooting/': {
     'files-and-disks': 'troubleshooting/#installing-and-starting',
+  },
+  'upgrading/': {
+    'from-493f770-or-earlier': 'upgrading/#lab-revisions',
+    'from-b385bb4-or-earlier': 'upgrading/#stricter-checks',
+    'older-output-directories': 'upgrading/#stored-formats',
   },
   'workshop-plans/': {
     'what-peerlab-adds': 'workshop-plans/#write-a-plan',
