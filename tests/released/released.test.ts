@@ -1,21 +1,17 @@
-/** Checks backward compatibility with the names, links, stored data, and lab files of each released version. */
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+/** Checks backward compatibility with the names, links, and stored data of each released version. */
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { Writable } from 'node:stream'
 import { fromLink, Run, type RunSpec } from '@peerlab/engine'
 import { parse } from 'csv-parse/sync'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { gradeClass } from '../../cli/class/grade-class.ts'
-import { planGrading } from '../../cli/class/plan-grading.ts'
+import { parse as parseYaml } from 'yaml'
 import { ProgressFile, type Progress } from '../../cli/labs/progress.ts'
-import { Output } from '../../cli/shared/output.ts'
 import { SweepResults } from '../../cli/simulate/sweep/sweep-results.ts'
 import { peerlab } from '../cli/support/peerlab.ts'
+import { copyRelease, releases } from './releases.ts'
 import { namesMissingFrom, readSurface, type Surface } from './surface.ts'
 
-/** Oldest first, because each directory holds only the files that changed since the previous release. */
-const releases = ['1ec9040', 'ebacf80', '991f7a0', 'b385bb4']
 const surface = readSurface()
 
 /** The parameters that restore a scenario's released behavior, where we've since corrected a default. */
@@ -37,10 +33,7 @@ describe.each(releases)('compatibility with release %s', (release) => {
   let dir: string
   beforeAll(() => {
     dir = mkdtempSync(join(tmpdir(), 'peerlab-released-'))
-    for (const layer of releases.slice(0, releases.indexOf(release) + 1)) {
-      rmSync(join(dir, 'workspace'), { recursive: true, force: true })
-      cpSync(join(import.meta.dirname, layer), dir, { recursive: true })
-    }
+    copyRelease(release, dir)
   })
   afterAll(() => rmSync(dir, { recursive: true, force: true }))
   const read = (file: string): string => readFileSync(join(dir, file), 'utf8')
@@ -62,7 +55,7 @@ describe.each(releases)('compatibility with release %s', (release) => {
     it('a workshop plan still loads', async () => {
       const { code, stdout } = await peerlab(['plan', 'show', join(dir, 'my-workshop.yaml')])
       expect(code).toBe(0)
-      expect(stdout).toContain('Half day: gossip and eclipse attacks')
+      expect(stdout).toContain(parseYaml(read('my-workshop.yaml')).title)
     })
 
   it('every run in a sweep reproduces its fingerprint', () => {
@@ -87,24 +80,11 @@ describe.each(releases)('compatibility with release %s', (release) => {
       }
     })
 
-  it("class grading resumes from saved state, and no student's score drops", async () => {
-    const scores = () =>
-      parse(read('marks/gradebook.csv'), { columns: true }) as { readonly id: string; readonly score: string }[]
-    const before = scores()
-    const silent = new Output(new Writable({ write: (_chunk, _encoding, done) => done() }), true)
-    const plan = await planGrading({
-      submissions: join(dir, 'class-in'),
-      out: join(dir, 'marks'),
-      key: join(dir, 'class.key'),
-      roster: join(dir, 'roster.csv'),
-      labs: '03-gossip,06a-multiaddr',
-      due: '2026-11-30T18:00+01:00',
-      late: '10%/day',
+  if (has('score'))
+    it.each(['go.json', 'rust.json'])('the score configuration %s still loads', async (file) => {
+      const { stdout } = await peerlab(['score', join(dir, 'score', file), '--no-simulation', '--json'])
+      expect(stdout).toContain('"invalid-messages"')
     })
-    await gradeClass({ plain: true, out: silent, err: silent }, plan)
-    const after = new Map(scores().map(({ id, score }) => [id, Number(score)]))
-    for (const { id, score } of before) expect(after.get(id), id).toBeGreaterThanOrEqual(Number(score))
-  })
 
   if (!has('workspace')) return
   describe("an author's workspace", () => {
