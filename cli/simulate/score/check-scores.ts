@@ -145,7 +145,10 @@ async function addSimulation(
   } finally {
     progress.end()
   }
-  report.simulation.push(...applyAcceptances(checkTrials(setup, report.runs, settings), acceptances, simulationIds))
+  const remarks = checkTrials(setup, report.runs, settings)
+  // A run that's too short can't show that an accepted finding is gone.
+  const checkedIds = remarks.some(({ level }) => level === 'incomplete') ? [] : simulationIds
+  report.simulation.push(...applyAcceptances(remarks, acceptances, checkedIds))
 }
 
 function writeExample({ out }: Context, [file, other]: readonly string[]): void {
