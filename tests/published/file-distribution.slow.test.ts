@@ -233,7 +233,7 @@ describe('peer-to-peer distribution', () => {
   })
 })
 
-// tests/engine/protocols/piece-exchange.choking.test.ts covers the threefold preference for new peers.
+// tests/engine/protocols/piece-exchange.choking.slow.test.ts covers the threefold preference for new peers.
 test('PieceExchange uses the BEP 3 defaults: 4 slots, a rechoke every 10 s, and an optimistic unchoke every 30 s', () => {
   expectExact({ quantity: 'BitTorrent: choking and piece selection', source: 'BEP 3' }, pieceExchangeDefaults, {
     slots: 4,

@@ -1,8 +1,9 @@
 /** Style rules that the linter can't enforce. They apply to every tracked or unignored file. */
 import { execFileSync } from 'node:child_process'
-import { existsSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { readSource, isAddedByStudent } from '../support/read-source.ts'
 
 const root = path.join(import.meta.dirname, '..', '..')
 
@@ -17,8 +18,9 @@ function listFiles(): TextFile[] {
   return listed
     .split('\0')
     .filter((name) => name !== '' && !/^tests\/released\/\w+\//.test(name))
+    .filter((name) => !isAddedByStudent(name))
     .filter((name) => statSync(path.join(root, name), { throwIfNoEntry: false })?.isFile())
-    .map((name) => ({ name, text: readFileSync(path.join(root, name), 'utf8') }))
+    .map((name) => ({ name, text: readSource(name) }))
     .filter(({ text }) => !text.includes('\0'))
 }
 

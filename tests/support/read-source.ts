@@ -1,11 +1,15 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { join, relative, resolve, sep } from 'node:path'
+import { join } from 'node:path'
 import { projectRoot, workspaceRoot } from '../../cli/shared/project.ts'
 
-/** Reads one of Peerlab's files. A student's lab file reads as its starter, and one that they added reads as empty. */
-export function readSource(path: string): string {
-  const file = relative(projectRoot, resolve(projectRoot, path)).replaceAll(sep, '/')
-  if (!/^labs\/[^/]+\/[^/]+\.ts$/.test(file)) return readFileSync(join(projectRoot, file), 'utf8')
-  const starter = join(workspaceRoot, file)
-  return existsSync(starter) ? readFileSync(starter, 'utf8') : ''
+const studentFile = /^labs\/[^/]+\/(?!contract\/)/
+
+/** Reads a file by the path that Git lists. A student's lab file reads as its starter, or as empty if they added it. */
+export function readSource(file: string): string {
+  if (isAddedByStudent(file)) return ''
+  return readFileSync(join(studentFile.test(file) ? workspaceRoot : projectRoot, file), 'utf8')
+}
+
+export function isAddedByStudent(file: string): boolean {
+  return studentFile.test(file) && !existsSync(join(workspaceRoot, file))
 }

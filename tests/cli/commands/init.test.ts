@@ -1,4 +1,4 @@
-/** Tests the files that `peerlab init` writes. init-module.test.ts exercises a new module end to end. */
+/** Tests the files that `peerlab init` writes. init-module.slow.test.ts exercises a new module end to end. */
 import { addScenario, Run, scenarios, type Scenario } from '@peerlab/engine'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'

@@ -1,6 +1,6 @@
 import { cpSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, inject, onTestFinished, test, vi } from 'vitest'
 import { reportProgress } from '../../../cli/labs/room.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { sessionLabProgressEntry, volunteersEntry } from '../../../stage/protocol/messages.ts'
@@ -19,7 +19,7 @@ test('`lab send` and `lab check` report progress to the workshop session, and ig
   onTestFinished(() => rmSync(workspace, { recursive: true, force: true }))
   const labs = join('labs', '00-hello')
   for (const folder of [room.folder, workspace])
-    cpSync(join(projectRoot, labs), join(folder, labs), { recursive: true })
+    cpSync(join(inject('starterWorkspace'), labs), join(folder, labs), { recursive: true })
   cpSync(join(projectRoot, 'solutions', '00-hello', 'hello.ts'), join(workspace, labs, 'hello.ts'))
   const lab = (...args: readonly string[]) => call(['lab', ...args])
   const presenter = await room.presenter()

@@ -17,7 +17,6 @@ import {
 import { StageServer } from '../../../stage/stage-server.ts'
 import type { StageOptions } from '../../../stage/stage-options.ts'
 import { unusedPort } from '../../cli/support/ports.ts'
-import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
 
 const key = 'the-leaders-key'
 
@@ -37,7 +36,8 @@ export async function openRoom({ labs = [], files = {}, ...options }: RoomOption
     mkdirSync(dirname(join(folder, path)), { recursive: true })
     writeFileSync(join(folder, path), text)
   }
-  for (const lab of labs) cpSync(join(labsFolder, lab), join(folder, 'labs', lab), { recursive: true })
+  for (const lab of labs)
+    cpSync(join(inject('starterWorkspace'), 'labs', lab), join(folder, 'labs', lab), { recursive: true })
   const port = await unusedPort()
   const server = new StageServer({
     decks: async () => folder,

@@ -1,4 +1,4 @@
-/** Tests `peerlab doctor` on a fake machine. doctor.test.ts runs the individual checks on the real one. */
+/** Tests `peerlab doctor` on a fake machine. doctor.slow.test.ts runs the individual checks on the real one. */
 import fs, { readdirSync } from 'node:fs'
 import files from 'node:fs/promises'
 import { join } from 'node:path'

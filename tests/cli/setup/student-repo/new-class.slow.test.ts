@@ -1,5 +1,5 @@
 /**
- * Tests `peerlab class new` with most of the project's files hidden. new-class.students-repository.test.ts copies them
+ * Tests `peerlab class new` with most of the project's files hidden. new-class.students-repository.slow.test.ts copies them
  * all.
  */
 import { execFileSync } from 'node:child_process'
@@ -22,6 +22,7 @@ import { UsageError } from '../../../../cli/shared/failure.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
 import { captureOutput, writeFiles } from '../../support/class.ts'
 import { replaceBuiltin } from '../../support/replace-builtin.ts'
+import { labsFolder } from '../../../../cli/grading/lab/lab-folders.ts'
 
 let folder: string
 const at = (name: string): string => join(folder, name)
@@ -41,6 +42,16 @@ function make(
   const restore = replaceBuiltin(fs, 'readdirSync', (path: string, options?: object) =>
     list(path, options).filter((entry) => !String(path).startsWith(projectRoot) || isVisible(entry)),
   )
+  // Some of these tests disable Git, which is how Peerlab would recover the starter of a solved lab.
+  const readFile = fs.readFileSync
+  const restoreRead = replaceBuiltin(fs, 'readFileSync', (path, options) =>
+    readFile(
+      typeof path === 'string' && /labs.[\w-]+.[\w-]+\.ts$/.test(path)
+        ? path.replace(join(projectRoot, 'labs'), labsFolder)
+        : path,
+      options,
+    ),
+  )
   for (const [variable, value] of Object.entries(env)) vi.stubEnv(variable, value)
   try {
     const { context, said } = captureOutput()
@@ -48,6 +59,7 @@ function make(
     return said()
   } finally {
     restore()
+    restoreRead()
     vi.unstubAllEnvs()
   }
 }

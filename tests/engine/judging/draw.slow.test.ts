@@ -31,7 +31,7 @@ describe.each(contracts.map((contract) => [contract.lab, contract] as const))('%
   )
 
   // The engine's protocol is a second, independent implementation.
-  // An incident's built-in node is the flawed one, so tests/labs/incidents/rules.test.ts checks a second fix instead.
+  // An incident's built-in node is the flawed one, so tests/labs/incidents/rules.slow.test.ts checks a second fix instead.
   test.skipIf(withoutProtocol.includes(lab) || isChallengeId(lab) || contract.postmortem !== undefined)(
     "the engine's built-in protocol passes the hidden tests generated from a separate grading key",
     () => expectPass({ ...protocols }, keyCount),
