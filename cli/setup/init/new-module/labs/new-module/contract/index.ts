@@ -1,5 +1,5 @@
 import type { RunSpec } from '@peerlab/engine'
-import { each, inject, labContract, received, wrongRejection, type Draw, type Evidence } from '@peerlab/engine/judging'
+import { each, inject, labContract, received, violation, type Draw, type Evidence } from '@peerlab/engine/judging'
 import { Relay, relayMessages } from '../../../solutions/new-module/relay.ts'
 
 const atRelay = { node: 0 }
@@ -24,47 +24,37 @@ const forwardsToSubscribers = each(
   'a new post is forwarded to every subscriber and to no other node',
   posts,
   ({ event, post, isNew, subscribers }, evidence) => {
-    const recipients = new Set(evidence.sentBy(event.number).map(({ to }) => to))
-    const count = subscribers.filter((node) => recipients.has(node)).length
-    const nonSubscriber = [...recipients].find((node) => !subscribers.includes(node))
-    const problem =
-      nonSubscriber === undefined
-        ? count < subscribers.length && `to ${count} of ${subscribers.length} subscribers`
-        : `to node ${nonSubscriber}, which didn't subscribe`
-    return (
-      isNew &&
-      problem !== false && {
-        expected: 'the relay to forward the post to every subscriber',
-        happened: `the relay received post ${post} and sent it ${problem}`,
-      }
-    )
+    if (!isNew) return undefined
+    const packets = evidence.sentBy(event.number)
+    const stray = packets.find(({ to }) => !subscribers.includes(to))
+    if (stray !== undefined) {
+      return violation('relay/only-subscribers', {
+        should: `The relay should forward post ${post} only to subscribers`,
+        but: `it sent it to node ${stray.to}, which didn't subscribe`,
+        packet: stray,
+      })
+    }
+    const skipped = subscribers.filter((node) => packets.every(({ to }) => to !== node))
+    if (skipped.length === 0) return undefined
+    return violation('relay/every-subscriber', {
+      should: `The relay should forward post ${post} to every subscriber`,
+      but: `it sent it to ${subscribers.length - skipped.length} of ${subscribers.length} subscribers`,
+      packet: { to: skipped[0], message: 'post' },
+    })
   },
 )
 
-const dropsDuplicates = each("a duplicate post isn't forwarded", posts, ({ event, post, isNew }, evidence) => {
-  const { length } = evidence.sentBy(event.number)
-  return (
-    !isNew &&
-    length > 0 && {
-      expected: 'the relay to drop a post that it has already forwarded',
-      happened: `the relay received a duplicate of post ${post} and forwarded it again`,
-    }
-  )
-})
+const dropsDuplicates = each(
+  "a duplicate post isn't forwarded",
+  posts,
+  ({ post, isNew }) =>
+    !isNew && { rule: 'relay/drop-duplicates', packets: 0, should: `drop a duplicate of post ${post}` },
+)
 
 const reportsMalformed = each(
   'a malformed message is reported and dropped',
-  (evidence) => received(evidence, undefined, atRelay).filter(({ message }) => !relayMessages.has(message)),
-  ({ event, message }, evidence) => {
-    const sent = evidence.sentBy(event.number)
-    const problem = wrongRejection(message, { reports: evidence.reportedBy(event.number), sent })
-    return (
-      problem !== undefined && {
-        expected: "the relay to call host.report('malformed', { type }) and do nothing else",
-        happened: `the relay received the malformed message ${JSON.stringify(message)} and ${problem}`,
-      }
-    )
-  },
+  (evidence) => received(evidence, undefined, atRelay),
+  ({ message }) => !relayMessages.has(message) && { rejects: true },
 )
 
 const run = (seed: number, copies = 1): RunSpec => ({
