@@ -15,6 +15,7 @@ async function run(...args) {
   const context = terminal()
   await runCommandLine(args, context)
   process.exitCode = undefined
+  expect(context.captured.err).not.toContain('Error')
   return context.captured.out
 }
 
@@ -26,7 +27,7 @@ test.each(['03-gossip', '06a-multiaddr', '07-nat'])(
     async function grade(from) {
       const dir = createTempDir()
       cpSync(join(from, file), join(dir, file))
-      return JSON.parse(await run('grade', lab, '--submission', dir, '--json')).score
+      return JSON.parse(await run('grade', lab, '--submission', dir, '--json'))[0].score
     }
     expect(await grade(solution)).toBe(100)
     expect(await grade(work)).toBe(0)
@@ -40,7 +41,7 @@ test('grades a class with punctual, late, and untouched work', async () => {
     cpSync(join(from, 'multiaddr.ts'), join(dir, 'in', student, 'multiaddr.ts'))
   }
   const roster = join(dir, 'roster.csv')
-  writeFileSync(roster, 'id,submitted\ns1,2026-02-08T10:00Z\ns2,2026-02-10T10:00Z\ns3,2026-02-08T10:00Z\n')
+  writeFileSync(roster, 'id,handed_in\ns1,2026-02-08T10:00Z\ns2,2026-02-10T10:00Z\ns3,2026-02-08T10:00Z\n')
   const policy = ['--due', '2026-02-08T12:00Z', '--late', '10%/day', '--no-oral-exams']
 
   await run('class', 'grade', join(dir, 'in'), '--roster', roster, '--out', join(dir, 'out'), ...policy)
