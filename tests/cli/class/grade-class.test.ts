@@ -276,7 +276,12 @@ describe('class merge', () => {
     expect(code).toBeUndefined()
     const state = ClassState.open(at('marks', stateFile))
     expect(state.terms).toEqual(
-      termsOf({ ...terms, revisions: { '16g-on-call': 1 }, shard: '1/1', submissions: ['stranger'] }),
+      termsOf({
+        ...terms,
+        revisions: { '16g-on-call': 1, '17-full-node': 1 },
+        shard: '1/1',
+        submissions: ['stranger'],
+      }),
     )
     state.close()
   })
