@@ -1,19 +1,19 @@
-import type { ClassTerms } from './grades/class-terms.ts'
 import type { LabSelection } from './select-labs.ts'
 import type { ClassGrades } from './grades/compute-grades.ts'
 import type { LabSubmission } from './submissions/lab-submission.ts'
-
-/** The class's grading settings that are known once the submissions have been read. */
-export type CollectedTerms = Omit<
-  ClassTerms,
-  'shard' | 'judgedBy' | 'account' | 'asked' | 'anyway' | 'oralExams' | 'revisions'
->
+import type { AssignmentTerms } from './term/assignment.ts'
 
 /** The input to the submission summary and the sanity checks, which both run before grading. */
-export interface ClassOverview extends CollectedTerms {
+export interface ClassOverview extends AssignmentTerms, DownloadFindings {
   /** The submissions in this download, excluding those carried over from earlier runs. */
   readonly labSubmissions: readonly LabSubmission[]
   readonly grades: ClassGrades
+  /** The labs that belong to other assignments. */
+  readonly earlierLabs?: readonly string[]
+}
+
+/** What reading a download and its roster turned up, besides the work. */
+export interface DownloadFindings {
   readonly counted: LabSelection
   readonly labsSpecified: boolean
   /** Files in the download that aren't part of any submission. */

@@ -4,7 +4,9 @@ import { Lock } from '../shared/batch/lock.ts'
 import { StopSignals } from '../shared/batch/stop-signals.ts'
 import { UsageError } from '../shared/failure.ts'
 import { safeLine } from '../../shared/safe-text.ts'
-import type { StoredClass } from './history/history.ts'
+import { defaultClassFile, isClassFilePath } from './class-file/find-class-file.ts'
+import { readClassFile } from './class-file/read-class-file.ts'
+import type { StoredTerm } from './term/assignment.ts'
 import { storedClassIn } from './history/stored-class.ts'
 import { formatNames } from '../shared/format-names.ts'
 import { displayName, type Student } from './roster/student.ts'
@@ -14,7 +16,7 @@ import { matchStudents } from './submissions/match-students.ts'
 export interface OpenClass {
   readonly folder: string
   readonly state: ClassState
-  readonly stored: StoredClass
+  readonly stored: StoredTerm
 }
 
 /** Runs a quick edit of a graded class while holding its lock. */
@@ -58,9 +60,13 @@ export function findStudent(name: string, students: readonly Student[]): Student
   )
 }
 
-/** Without --out, tries `./marks`, the current directory, `./grades`, and then the only subdirectory that contains results. */
+/**
+ * A class file stands for its results directory. Without --out, tries `./class.yaml`, `./marks`, the current directory,
+ * `./grades`, and then the only subdirectory that contains results.
+ */
 export function findResultsDirectory(out: string | undefined): string {
-  if (out !== undefined) return resolve(out)
+  if (out !== undefined) return isClassFilePath(out) ? readClassFile(out).out : resolve(out)
+  if (existsSync(defaultClassFile)) return readClassFile(defaultClassFile).out
   const hasClass = (folder: string): boolean => existsSync(join(folder, stateFile))
   const defaultDirectory = ['marks', '.', 'grades'].find(hasClass)
   if (defaultDirectory !== undefined) return resolve(defaultDirectory)

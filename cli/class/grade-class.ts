@@ -12,16 +12,18 @@ import { formatCount, formatNumber } from '../shared/format.ts'
 import type { Key } from '../grading/key.ts'
 import type { Manifest } from '../grading/lab/manifest.ts'
 import { createSeedLookup } from './assigned-seeds.ts'
-import type { ClassTerms } from './grades/class-terms.ts'
 import { listWork } from './history/carry-over-notes.ts'
 import { storedClassIn } from './history/stored-class.ts'
 import { gradeAll } from './grade-all.ts'
 import { gradingDigest, SandboxedGrader, type SubmissionGrader } from './submission-grader.ts'
 import { prepareClassExams } from './exam/prepare-class-exams.ts'
 import type { GradingPlan } from './plan-grading.ts'
-import { printQuestions } from './questions.ts'
-import type { LabSubmission } from './submissions/lab-submission.ts'
+import { printOpenQuestions, printQuestions } from './questions.ts'
+import { uploadName, type LabSubmission } from './submissions/lab-submission.ts'
 import { ClassState, stateFile } from './history/state.ts'
+import { describeResults, describeSchedule } from './term/describe-term.ts'
+import { holdExams } from './term/hold-exams.ts'
+import { combineGrades } from './term/lab-grades.ts'
 import { checkRosterPath, writeOutputs } from './write-outputs.ts'
 
 interface GradingJob {
@@ -44,14 +46,17 @@ export async function gradeClass(
   plan: GradingPlan,
   createGrader: (key: Key | undefined) => SubmissionGrader = (key) => new SandboxedGrader(key),
 ): Promise<void> {
-  const names = plan.submissions.filter((_, i) => isInShard(plan.shard, i))
-  const questionOptions = { folder: plan.out, anyway: plan.anyway === true, carried: plan.carried }
+  const { term } = plan
+  const { terms } = term
+  const names = terms.submissions.filter((_, i) => isInShard(plan.shard, i))
+  const questionOptions = { folder: plan.out, anyway: terms.anyway === true, carried: term }
   checkShard(plan)
-  if (plan.asked?.roster !== undefined) checkRosterPath(plan.asked.roster, plan.out, plan.carried)
+  if (terms.asked?.roster !== undefined) checkRosterPath(terms.asked.roster, plan.out, term)
   for (const line of plan.account) (plan.dryRun ? context.out : context.err).line(line)
-  if (plan.warning !== undefined && plan.anyway !== true) throw plan.warning
+  if (plan.dryRun) for (const line of describeSchedule(term)) context.out.line(line)
+  if (plan.warning !== undefined) throw plan.warning
   // A dry run has no points, so there's nothing to review yet.
-  if (plan.dryRun) return printQuestions(context.out, { ...plan.grades, reviews: [] }, questionOptions)
+  if (plan.dryRun) return printOpenQuestions(context.out, combineGrades(term, plan.provisional), questionOptions)
   printPlan(context, plan, names.length)
   mkdirSync(plan.out, { recursive: true })
   const stop = new StopSignals()
@@ -68,21 +73,22 @@ export async function gradeClass(
       )
     }
     const inShard = new Set(names)
-    const labSubmissions = plan.labSubmissions.filter(({ submission }) => inShard.has(submission))
-    const otherShardsWork = new Set(plan.labSubmissions.filter(({ submission }) => !inShard.has(submission)))
-    state.store({
-      ...plan.carried,
-      terms: termsOf(plan),
-      labSubmissions: plan.carried.labSubmissions.filter((each) => !otherShardsWork.has(each)),
-    })
-    const outcome = await gradePending(context, plan, state, { labSubmissions, createGrader, stop })
-    const isComplete = outcome.stoppedBy === undefined && plan.shard.count === 1
-    const replaceLabs = (): readonly string[] => (plan.replaceGrades ? plan.labs : [])
+    const labSubmissions = plan.labSubmissions.filter((work) => inShard.has(uploadName(work)))
+    const otherShardsWork = new Set(plan.labSubmissions.filter((work) => !inShard.has(uploadName(work))))
+    state.store({ ...term, labSubmissions: term.labSubmissions.filter((each) => !otherShardsWork.has(each)) })
+    const graded = await gradePending(context, plan, state, { labSubmissions, createGrader, stop })
+    const isWholeClass = stop.reason === undefined && plan.shard.count === 1
+    const examNotes = isWholeClass ? await holdExams(context, plan, state, stop.signal) : []
+    const outcome = { ...graded, stoppedBy: stop.reason }
+    const isComplete = isWholeClass && outcome.stoppedBy === undefined
+    const replaceLabs = (): readonly string[] => (plan.replaceGrades ? terms.labs : [])
     const published = isComplete ? writeOutputs(state, plan.out, { replaceLabs }) : undefined
     for (const line of published?.notes ?? []) context.out.line(line)
+    if (published?.term.isDeclared) for (const line of describeResults(published.term)) context.out.line(line)
+    for (const line of examNotes) context.out.line(line)
     report(context, plan, outcome, labSubmissions.length)
     if (plan.oralExams && outcome.stoppedBy === undefined) {
-      await prepareClassExams(context, plan, state, { stop, grades: published?.grades })
+      await prepareClassExams(context, plan, state, { stop, final: published })
     }
     // A shard defers its questions about ambiguous submissions to `class merge`, so that the instructor is only asked
     // once.
@@ -94,33 +100,10 @@ export async function gradeClass(
   }
 }
 
-/** Extracts the part of a plan that we store for regrading, merging, and later runs. */
-function termsOf(plan: GradingPlan): ClassTerms {
-  const { labs, roster, due, late, submissions, account, judgedBy, oralExams } = plan
-  const { owners, unsure, sheet, asOf, returns, asked, anyway, otherDeadlines, revisions } = plan
-  const optional = Object.entries({
-    owners,
-    unsure,
-    sheet,
-    asOf,
-    returns,
-    asked,
-    anyway,
-    otherDeadlines,
-    revisions,
-  }).filter(([, value]) => value !== undefined)
-  const required = { labs, roster, due, late, submissions, account, judgedBy, oralExams, shard: shardText(plan) }
-  return { ...required, ...(Object.fromEntries(optional) as Partial<ClassTerms>) }
-}
-
-function shardText({ shard: { number, count } }: GradingPlan): string {
-  return `${number}/${count}`
-}
-
 /** A shard discards other shards' work, so it must not write to another shard's directory. */
 function checkShard(plan: GradingPlan): void {
-  const shard = plan.earlier?.terms.shard ?? shardText(plan)
-  if (shard !== shardText(plan) && !plan.dryRun) {
+  const shard = plan.earlier?.terms.shard ?? plan.term.terms.shard
+  if (shard !== plan.term.terms.shard && !plan.dryRun) {
     const contents = shard === '1/1' ? 'an unsharded class' : `shard ${shard}`
     throw new UsageError(
       `${plan.out} already contains results for ${contents}.`,
@@ -129,9 +112,9 @@ function checkShard(plan: GradingPlan): void {
   }
   // Shards divide the submissions by list position, so adding each shard's stored work would make their lists
   // inconsistent.
-  if (plan.shard.count === 1 || plan.carried.kept.length === 0) return
+  if (plan.shard.count === 1 || plan.term.kept.length === 0) return
   throw inputRequiredError(
-    `The shard in ${plan.out} holds earlier work that this download would lose: ${listWork(plan.carried.kept)}.`,
+    `The shard in ${plan.out} holds earlier work that this download would lose: ${listWork(plan.term.kept)}.`,
     'Grade this download into new shard directories. Merge the old shards and then the new ones into the same --out directory.',
   )
 }
@@ -147,12 +130,13 @@ async function gradePending(
   plan: GradingPlan,
   state: ClassState,
   { labSubmissions, createGrader, stop }: PendingWork,
-): Promise<GradingOutcome> {
-  const { manifests, key, judgedBy, jobs } = plan
-  const seedsOf = createSeedLookup(plan)
+): Promise<Omit<GradingOutcome, 'stoppedBy'>> {
+  const { manifests, key, jobs, term } = plan
+  const { judgedBy } = term.terms
+  const seedsOf = createSeedLookup(term)
   const parts = labSubmissions.map((labSubmission): GradingJob => {
     const manifest = manifests.find(({ id }) => id === labSubmission.lab)!
-    const assignedSeeds = seedsOf(manifest, labSubmission.submission)
+    const assignedSeeds = seedsOf(manifest, labSubmission)
     return {
       manifest,
       labSubmission,
@@ -192,19 +176,21 @@ async function gradePending(
   } finally {
     progress.end()
   }
-  return { done, failures, stoppedBy: stop.reason }
+  return { done, failures }
 }
 
 function printPlan({ err }: Context, plan: GradingPlan, inShard: number): void {
-  const { shard, labs, key } = plan
+  const { shard, key } = plan
+  const { labs, roster, classFile } = plan.term.terms
   const shardNote =
     shard.count === 1 ? '' : `Shard ${shard.number}/${shard.count} has ${formatCount(inShard, 'submissions')}. `
-  err.line(`${shardNote}Labs: ${labs.join(', ')}.`)
+  err.line(`${shardNote}Labs: ${labs.join(', ') || 'none yet'}.`)
   if (key === undefined) {
-    err.line('Running only the public tests, which students can see. Add --key to include hidden tests.')
+    const option = classFile === undefined ? '--key' : 'a "key"'
+    err.line(`Running only the public tests, which students can see. Add ${option} to include hidden tests.`)
   }
   for (const { id, assignsSeed } of plan.manifests) {
-    if (assignsSeed === true && plan.roster === null && labs.includes(id))
+    if (assignsSeed === true && roster === null && labs.includes(id))
       err.line(`Accepting any seed in ${id}. Add --roster to require each student's assigned seed.`)
   }
   err.line(`Writing results to ${plan.out} (${formatCount(plan.jobs, 'parallel jobs')}).`)

@@ -2,7 +2,7 @@ import { assignedSeed } from '@peerlab/engine/judging'
 import { readManifests } from '../grading/lab/manifest.ts'
 import type { Context } from '../shared/context.ts'
 import { csvRows } from '../shared/csv-cells.ts'
-import { checkEncoding } from './plan-grading.ts'
+import { checkEncoding } from './parse-options.ts'
 import { readRoster } from './roster/read-roster.ts'
 import type { RosterOptions } from './roster/roster.ts'
 

@@ -10,17 +10,21 @@ import { formatNames } from '../shared/format-names.ts'
 import { safeLine } from '../../shared/safe-text.ts'
 import { revisionsOf, type Revisions } from '../grading/lab/revisions.ts'
 import type { ClassTerms } from './grades/class-terms.ts'
-import { carryOver } from './history/carry-over.ts'
 import { carryOverNotes } from './history/carry-over-notes.ts'
 import { latestManualGrades } from './history/follow-students.ts'
 import type { FormerStudent } from './history/history.ts'
-import { countedLabSubmissions, storedClassIn } from './history/stored-class.ts'
+import { storedClassIn } from './history/stored-class.ts'
 import type { ManualGrade } from './grades/student-grade.ts'
 import { awaitingSheets, oralCandidates, oralSheets, saveOralSheet } from './exam/oral-exams.ts'
 import { printExamPaths } from './exam/prepare-class-exams.ts'
 import { printQuestions } from './questions.ts'
 import { ClassState, stateFile, type StoredResult } from './history/state.ts'
-import { contentHash, type LabSubmission } from './submissions/lab-submission.ts'
+import { codeKey, contentHash, uploadName, type LabSubmission } from './submissions/lab-submission.ts'
+import { labAssignments, type Assignment, type StoredTerm } from './term/assignment.ts'
+import { rejectDeclaredClass } from './term/declare-from-flags.ts'
+import { countedLabSubmissions } from './term/lab-grades.ts'
+import { routeDownload } from './term/route-download.ts'
+import { updateTerm, type AssignmentUpdate } from './term/update-term.ts'
 import { writeOutputs } from './write-outputs.ts'
 
 export interface MergeRequest {
@@ -61,20 +65,18 @@ export function mergeClasses(context: Context, { folders, out, replaceGrades }: 
   try {
     state = ClassState.open(path, { create: true })
     const earlier = storedClassIn(state)
-    // Without --labs, each shard lists only the labs that it found in the download.
-    const earlierLabs = terms.asked?.labs === undefined ? (earlier?.terms.labs ?? []) : []
-    const labs = [...new Set([...earlierLabs, ...terms.labs])].sort()
-    const labSubmissions = [...found.values()].map(({ labSubmission }) => labSubmission)
-    const merged = carryOver(earlier, {
-      path: terms.asked?.submissions,
-      terms: { ...terms, labs, shard: '1/1', revisions: mergeRevisions(earlier?.terms ?? terms, terms) },
-      labSubmissions,
-    })
-    const kept = new Set(merged.kept.map(({ submission, lab }) => JSON.stringify([submission, lab])))
-    const results = [...found].flatMap(([key, { labSubmission, graded }]) => {
-      const existing = state!.result(labSubmission.submission, labSubmission.lab)
+    const settings = { ...terms, shard: '1/1', revisions: mergeRevisions(earlier?.terms ?? terms, terms) }
+    const merged = updateTerm(earlier, settings, toUpdates(shards, earlier))
+    const { labs } = merged.terms
+    const byCode = Map.groupBy(found.values(), ({ labSubmission }) => codeKey(labSubmission))
+    const results = merged.labSubmissions.flatMap((work) => {
+      const copies = byCode.get(codeKey(work)) ?? []
+      const { graded } =
+        copies.find(({ labSubmission }) => labSubmission.submission === work.submission) ?? copies[0] ?? {}
+      if (graded === undefined) return []
+      const existing = state!.result(work.submission, work.lab)
       const wasRegraded = existing?.digest === graded.digest && existing.report.gradedAt > graded.report.gradedAt
-      return kept.has(key) || wasRegraded ? [] : [{ submission: labSubmission.submission, ...graded }]
+      return wasRegraded ? [] : [{ submission: work.submission, ...graded }]
     })
     const known = new Set(merged.history.formerStudents.map(({ student }) => student.id))
     const history = {
@@ -96,6 +98,8 @@ export function mergeClasses(context: Context, { folders, out, replaceGrades }: 
       `Merged ${formatCount(found.size, 'lab submissions')} from ${formatCount(folders.length, 'shards')}. ` +
         `To see the results, open ${join(target, 'index.html')}`,
     )
+    if (merged.assignments.some(({ kind }) => kind === 'exam'))
+      context.out.line('To update the exams, run "npx peerlab class grade" on these results, without --shard.')
     printExamPaths(context, state, target)
     reportMissingExams(context, shards)
     printQuestions(context.err, grades, {
@@ -110,8 +114,38 @@ export function mergeClasses(context: Context, { folders, out, replaceGrades }: 
   }
 }
 
-interface Shards {
-  readonly terms: ClassTerms
+/** Shards that were graded with flags hold one download, which joins the earlier assignments as it would unsharded. */
+function toUpdates(
+  { terms, assignments, found }: Shards,
+  earlier: StoredTerm | undefined,
+): readonly AssignmentUpdate[] {
+  const path = terms.asked?.submissions
+  const work = [...found.values()].map(({ labSubmission }) => labSubmission)
+  if (terms.classFile === undefined) rejectDeclaredClass(earlier)
+  if (terms.classFile === undefined && assignments.length === 1) {
+    // Without --labs, each shard lists only the labs that it found in the download.
+    const earlierLabs = terms.asked?.labs === undefined ? (earlier?.terms.labs ?? []) : []
+    const labs = [...new Set([...earlierLabs, ...terms.labs])].sort()
+    const [only] = labAssignments({ assignments })
+    return routeDownload(earlier, { path, terms: { ...only!.terms, labs }, labSubmissions: work }).updates
+  }
+  return assignments.map((assignment) => {
+    if (assignment.kind === 'labs') {
+      const labSubmissions = work.filter(({ lab }) => assignment.labs.includes(lab))
+      const hasStoredWork = earlier?.labSubmissions.some(({ lab }) => assignment.labs.includes(lab)) === true
+      const labs = hasStoredWork && assignment.isOmitted !== true ? assignment.labs : assignment.terms.labs
+      return { ...assignment, downloads: [{ path, terms: { ...assignment.terms, labs }, labSubmissions }] }
+    }
+    // Shards don't grade exams, because the sheets are in the merged results.
+    const before = earlier?.assignments.find(({ name }) => name === assignment.name)
+    return assignment.kind === 'exam' && before?.kind === 'exam' ? { ...assignment, scores: before.scores } : assignment
+  })
+}
+
+/** The part of a class that its shards must agree on. */
+type ShardSettings = Pick<StoredTerm, 'terms' | 'assignments'>
+
+interface Shards extends ShardSettings {
   readonly found: ReadonlyMap<string, ShardResult>
   /** Work that a shard holds but hasn't graded yet. */
   readonly ungraded: readonly LabSubmission[]
@@ -133,15 +167,15 @@ function readShards(folders: readonly string[]): Shards {
   const formerStudents: FormerStudent[] = []
   const missingExams: MissingExam[] = []
   let asOf = 0
-  let first: { readonly terms: ClassTerms; readonly folder: string } | undefined
+  let first: (ShardSettings & { readonly folder: string }) | undefined
   for (const folder of folders) {
     const state = ClassState.open(join(resolve(folder), stateFile))
     try {
       const stored = storedClassIn(state)
       if (stored === undefined) throw new UsageError(`${folder} hasn't been graded yet.`, 'Grade this shard first.')
       const { terms } = stored
-      first ??= { terms, folder }
-      checkTerms(first, terms, folder)
+      first ??= { ...stored, folder }
+      checkSettings(first, { ...stored, folder })
       manualGrades.push(...stored.manualGrades)
       formerStudents.push(...stored.history.formerStudents.filter((former) => former.setMarks.length > 0))
       if (terms.oralExams === true) {
@@ -165,6 +199,7 @@ function readShards(folders: readonly string[]): Shards {
     )
   return {
     terms: { ...first.terms, ...(asOf === 0 ? {} : { asOf }) },
+    assignments: first.assignments,
     found,
     ungraded,
     manualGrades,
@@ -189,7 +224,7 @@ function reportMissingExams({ err }: Context, { missingExams: missing }: Shards)
  */
 type ComparedTerms = Omit<
   Required<ClassTerms>,
-  'shard' | 'account' | 'asked' | 'asOf' | 'returns' | 'otherDeadlines' | 'oralExams'
+  'shard' | 'account' | 'asked' | 'asOf' | 'returns' | 'timeZone' | 'classFile' | 'oralExams'
 >
 
 const termNames: { readonly [name in keyof ComparedTerms]: string } = {
@@ -221,18 +256,20 @@ function mergeRevisions(earlier: ClassTerms, shards: ClassTerms): Revisions {
   return revisions
 }
 
-function checkTerms(
-  first: { readonly terms: ClassTerms; readonly folder: string },
-  terms: ClassTerms,
-  folder: string,
-): void {
-  for (const [name, label] of Object.entries(termNames) as [keyof typeof termNames, string][]) {
-    if (isDeepStrictEqual(first.terms[name], terms[name])) continue
+function checkSettings(...shards: readonly (ShardSettings & { readonly folder: string })[]): void {
+  const compare = (label: string, select: (shard: ShardSettings) => unknown): void => {
+    if (shards.every((shard) => isDeepStrictEqual(select(shard), select(shards[0]!)))) return
     throw new UsageError(
-      `${first.folder} and ${folder} have different ${label}.`,
-      'Grade every shard with the same version of Peerlab, the same options, and the same submissions.',
+      `${shards.map(({ folder }) => folder).join(' and ')} have different ${label}.`,
+      'Grade every shard with the same version of Peerlab, the same options, and the same submissions.\n' +
+        'To add up different assignments, list them in a class file instead: npx peerlab class init <dir>',
     )
   }
+  for (const [name, label] of Object.entries(termNames) as [keyof typeof termNames, string][]) {
+    compare(label, ({ terms }) => terms[name])
+  }
+  const withoutPaths = (assignment: Assignment): object => ({ ...assignment, origins: [] })
+  compare('assignments', ({ assignments }) => assignments.map(withoutPaths))
 }
 
 function addResult(found: Map<string, ShardResult>, result: ShardResult): void {
@@ -258,8 +295,8 @@ function verdictsOf({ report }: StoredResult): unknown {
 
 function checkComplete({ terms: { submissions }, found, ungraded }: Shards): void {
   const graded = new Set([...found.values()].map(({ labSubmission }) => labSubmission.submission))
-  for (const { submission, lab } of ungraded)
-    if (!found.has(JSON.stringify([submission, lab]))) graded.delete(submission)
+  for (const work of ungraded)
+    if (!found.has(JSON.stringify([work.submission, work.lab]))) graded.delete(uploadName(work))
   const missing = submissions.filter((name) => !graded.has(name))
   if (missing.length === 0) return
   const shown = missing.slice(0, 5).map((name) => safeLine(name, 60))

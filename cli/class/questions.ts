@@ -18,17 +18,25 @@ const maxListed = 30
  * Prints the grades that the instructor should review and the questions that they must answer. A question sets the exit
  * code to 1, unless an earlier error has already set one. With `anyway`, there are no questions.
  */
-export function printQuestions(
+export function printQuestions(output: Output, grades: ClassGrades, options: QuestionOptions): void {
+  // Over a term, nearly every student loses some points.
+  const lowGrades = options.carried?.terms.classFile === undefined ? otherLowGrades(grades) : []
+  for (const line of [...lowGrades, ...reviewLines(grades, options.folder)]) output.line(line)
+  if (!options.anyway && grades.reviews.some(({ isQuestion }) => isQuestion))
+    process.exitCode ??= exitCodes.checksFailed
+  printOpenQuestions(output, grades, options)
+}
+
+/** Like {@link printQuestions}, but without the grades to review. */
+export function printOpenQuestions(
   output: Output,
   grades: ClassGrades,
   { folder, anyway, carried }: QuestionOptions,
 ): void {
-  const questions = anyway
-    ? []
-    : [...gradeQuestions(grades, folder), ...(carried ? carryOverQuestions(carried, folder) : [])]
-  for (const line of [...otherLowGrades(grades), ...reviewLines(grades, folder), ...questions]) output.line(line)
-  const needsAnswer = questions.length > 0 || (!anyway && grades.reviews.some(({ isQuestion }) => isQuestion))
-  if (needsAnswer) process.exitCode ??= exitCodes.checksFailed
+  if (anyway) return
+  const questions = [...gradeQuestions(grades, folder), ...(carried ? carryOverQuestions(carried, folder) : [])]
+  for (const line of questions) output.line(line)
+  if (questions.length > 0) process.exitCode ??= exitCodes.checksFailed
 }
 
 interface QuestionOptions {
@@ -37,7 +45,7 @@ interface QuestionOptions {
   readonly carried?: CarriedClass
 }
 
-type CarriedClass = CarriedOver<Pick<ClassTerms, 'labs' | 'sheet'>>
+type CarriedClass = Pick<CarriedOver<ClassTerms>, 'terms' | 'history' | 'kept'>
 
 function otherLowGrades({ all, reviews }: ClassGrades): string[] {
   const reviewed = new Set(reviews.flatMap(({ student, grade }) => (grade === undefined ? [] : student.id)))

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { findResultsDirectory } from './edit-class.ts'
@@ -17,12 +18,14 @@ import { atRevision, revisionsOf } from '../grading/lab/revisions.ts'
 import { createSeedLookup } from './assigned-seeds.ts'
 import { gradeAll } from './grade-all.ts'
 import { SandboxedGrader, type SubmissionGrader } from './submission-grader.ts'
-import { parseLabList } from './plan-grading.ts'
+import { parseLabList } from './parse-options.ts'
 import { printQuestions } from './questions.ts'
 import type { ClassTerms } from './grades/class-terms.ts'
 import { ClassState, stateFile } from './history/state.ts'
 import { writeOutputs } from './write-outputs.ts'
-import { countedLabSubmissions, storedClassIn } from './history/stored-class.ts'
+import { storedClassIn } from './history/stored-class.ts'
+import { countedLabSubmissions } from './term/lab-grades.ts'
+import { readClassFile } from './class-file/read-class-file.ts'
 
 export interface RegradeRequest {
   readonly folder: string | undefined
@@ -63,13 +66,14 @@ export async function regradeClass(
       throw new UsageError(`${out} hasn't been graded yet.`, 'Run "npx peerlab class grade" first.')
     const { terms } = stored
     const { manifest, task } = findTask(request, terms)
-    const key = request.key === undefined ? undefined : readKey(request.key)
+    const keyFile = request.key ?? findDeclaredKey(terms)
+    const key = keyFile === undefined ? undefined : readKey(keyFile)
     checkKey(terms, key)
     const jobs = parseCount('--jobs', request.jobs) ?? availableParallelism()
-    const seedsOf = createSeedLookup(terms)
+    const seedsOf = createSeedLookup(stored)
     const pending = countedLabSubmissions(stored).flatMap((labSubmission) => {
       const before = labSubmission.lab === manifest.id ? state.result(labSubmission.submission, manifest.id) : undefined
-      const assignedSeeds = seedsOf(manifest, labSubmission.submission)
+      const assignedSeeds = seedsOf(manifest, labSubmission)
       return before === undefined ? [] : [{ manifest, tasks: [task], labSubmission, assignedSeeds, before }]
     })
     const results: { readonly submission: string; readonly digest: string; readonly report: LabReport }[] = []
@@ -120,6 +124,10 @@ export async function regradeClass(
     state.close()
     lock.release()
   }
+}
+
+function findDeclaredKey({ classFile }: ClassTerms): string | undefined {
+  return classFile !== undefined && existsSync(classFile) ? readClassFile(classFile).key?.path : undefined
 }
 
 function graderFailure(submission: string, error: Error): ExecutionError {

@@ -65,12 +65,11 @@ function checkSharedColumn({
   labs,
   labsSpecified,
   labSubmissions,
-  otherDeadlines = [],
+  earlierLabs = [],
 }: ClassOverview): CliError | undefined {
   if (sheet === undefined || labsSpecified) return undefined
   const isCurrent = (lab: string): boolean =>
-    labSubmissions.some((each) => each.lab === lab && each.missing === undefined) &&
-    !otherDeadlines.some((other) => other.labs.includes(lab))
+    labSubmissions.some((each) => each.lab === lab && each.missing === undefined) && !earlierLabs.includes(lab)
   const shared = gradeTargets(sheet, labs).find(
     (each) => !each.isNew && each.labs.some(isCurrent) && !each.labs.every(isCurrent),
   )
@@ -105,7 +104,7 @@ function checkGroupsAreTeams({ roster, owners = [], labSubmissions }: ClassOverv
   const groupNames = new Set([...groupOf.values()].filter((group) => group !== ''))
   if (divided.length <= groupNames.size / 2) return undefined
   return inputRequiredError(
-    `In most groups, such as "${safeLine(divided[0]!, 60)}", members submitted different work, but only the newest submission would count.`,
+    `In most groups, such as "${safeLine(divided[0]!, 60)}", members submitted different work, but only the best submission would count.`,
     `If the roster's groups aren't teams, ignore them with --columns "group=". ${anywayHint}`,
   )
 }

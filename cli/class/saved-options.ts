@@ -2,11 +2,12 @@ import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { ClassTerms, SavedOptions } from './grades/class-terms.ts'
 import { inputRequiredError } from '../shared/failure.ts'
-import { dayMs, type LateRule } from './roster/timestamps.ts'
+import { formatLateRule } from './roster/timestamps.ts'
 import { ClassState, stateFile } from './history/state.ts'
 
 /** The options of `peerlab class grade`, as the instructor typed them. */
 export interface GradingRequest {
+  /** The path of a class file or of a download. */
   readonly submissions: string
   readonly out?: string
   readonly labs?: string
@@ -16,6 +17,7 @@ export interface GradingRequest {
   readonly due?: string
   readonly late?: string
   readonly lateMax?: string
+  readonly asOf?: string
   readonly jobs?: string
   readonly shard?: string
   readonly columns?: string
@@ -31,7 +33,7 @@ export interface GradingRequest {
 
 const pathOptions = ['submissions', 'key', 'roster'] as const
 const otherOptions = ['labs', 'columns', 'encoding', 'dateOrder', 'timeZone', 'due', 'late', 'lateMax'] as const
-/** Options that only make sense with a parent option, so we drop them when the parent changes. */
+/** Options that only make sense with a parent option, so we drop them when the parent is cleared. */
 const dependentOptions = { roster: ['columns', 'encoding', 'dateOrder'], late: ['lateMax'] } as const
 /** Accidentally omitting one of these options would change every student's grade. */
 const criticalOptions = ['due', 'late', 'roster', 'key'] as const
@@ -80,22 +82,18 @@ export function withSavedOptions(cliOptions: GradingRequest): {
   }
   const kept = { ...before }
   if (cliOptions.due === 'none') delete kept.late // --late requires --due.
+  // Another download with another deadline is the next assignment, which has its own labs.
+  if (!isSameDownload && (explicit.due ?? before.due) !== before.due) delete kept.labs
   for (const [parent, dependents] of Object.entries(dependentOptions) as [
     keyof typeof dependentOptions,
     readonly (keyof SavedOptions)[],
   ][]) {
-    const newValue = cliOptions[parent]
-    const parentChanged =
-      kept[parent] === undefined ||
-      (newValue !== undefined && (parent === 'roster' ? resolve(newValue) : newValue) !== before[parent])
-    if (parentChanged) for (const part of dependents) delete kept[part]
+    if ((cliOptions[parent] ?? kept[parent] ?? 'none') === 'none') for (const part of dependents) delete kept[part]
   }
   const reused = Object.entries(kept).filter(
     ([name, value]) => value !== '' && name !== 'submissions' && cliOptions[name as keyof GradingRequest] === undefined,
   )
-  const names = reused.map(
-    ([name, value]) => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)} ${value}`,
-  )
+  const names = reused.map(([name, value]) => `${toFlag(name)} ${value}`)
   return {
     request: { ...explicit, ...Object.fromEntries(reused) },
     remarks:
@@ -106,6 +104,11 @@ export function withSavedOptions(cliOptions: GradingRequest): {
             'To clear an option, set it to "none", as in --due none.',
           ],
   }
+}
+
+/** Turns an option's name, such as `lateMax`, into its flag. */
+export function toFlag(name: string): string {
+  return `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`
 }
 
 type PreviousOptions = { -readonly [name in keyof SavedOptions]?: SavedOptions[name] }
@@ -128,15 +131,11 @@ function readPreviousOptions(out: string | undefined): PreviousOptions | undefin
  * where possible.
  */
 function reconstructOptions({ due, late, roster, judgedBy }: ClassTerms): PreviousOptions {
+  const rule = late && formatLateRule(late)
   return {
     ...(due === null ? {} : { due: new Date(due).toISOString() }),
-    ...(late === null ? {} : formatLateOptions(late)),
+    ...(rule && { late: rule.rate, lateMax: rule.max }),
     ...(roster === null ? {} : { roster: '' }),
     ...(judgedBy.key === null ? {} : { key: '' }),
   }
-}
-
-function formatLateOptions({ share, unit, most }: LateRule): Pick<SavedOptions, 'late' | 'lateMax'> {
-  const percent = (part: number): string => `${Number((part * 100).toFixed(6))}%`
-  return { late: `${percent(share)}/${unit === dayMs ? 'day' : 'hour'}`, lateMax: percent(most) }
 }

@@ -3,13 +3,16 @@ import { UsageError } from '../shared/failure.ts'
 import { formatNumber } from '../shared/format.ts'
 import { safeLine } from '../../shared/safe-text.ts'
 import { requireLab } from '../labs/resolve-lab.ts'
-import { maxPoints, type Manifest } from '../grading/lab/manifest.ts'
+import { maxPoints } from '../grading/lab/manifest.ts'
+import { parseDecimal } from './class-file/values.ts'
 import { editClass, findStudent } from './edit-class.ts'
 import { writeOutputs } from './write-outputs.ts'
 import { displayName, studentsOf } from './roster/student.ts'
+import type { StoredTerm } from './term/assignment.ts'
 
 export interface SetGradeRequest {
   readonly student: string
+  /** A lab, or the name of an assignment. */
   readonly lab: string
   /** A number, or `none` to remove the manual grade. */
   readonly points: string
@@ -23,8 +26,8 @@ const reasonHint = 'Add --why, as in: npx peerlab class set anna 03-gossip 85 --
 export function setManualGrade({ out: output }: Context, request: SetGradeRequest, now = Date.now()): void {
   editClass(request.out, ({ folder, state, stored }) => {
     const { terms, history } = stored
-    const manifest = requireLab(request.lab)
-    const lab = manifest.id
+    const target = findTarget(request.lab, stored)
+    const { lab } = target
     const former = history.formerStudents.find(
       ({ student, setMarks }) => student.id === request.student && setMarks.some((grade) => grade.lab === lab),
     )
@@ -38,13 +41,13 @@ export function setManualGrade({ out: output }: Context, request: SetGradeReques
       return
     }
     const student = findStudent(request.student, studentsOf(terms))
-    if (!terms.labs.includes(lab)) {
+    if (!target.isGraded) {
       throw new UsageError(
         `${lab} wasn't graded for this class.`,
         `Choose one of these labs: ${terms.labs.join(', ')}.`,
       )
     }
-    const points = parsePoints(request.points, manifest)
+    const points = parsePoints(request.points, target)
     const manualGrades = stored.manualGrades.filter((grade) => grade.student !== student.id || grade.lab !== lab)
     if (points !== undefined) {
       manualGrades.push({
@@ -56,12 +59,13 @@ export function setManualGrade({ out: output }: Context, request: SetGradeReques
       })
     }
     state.store({ ...stored, manualGrades })
-    const { grades, notes } = writeOutputs(state, folder, {
+    const { grades, term, rows, notes } = writeOutputs(state, folder, {
       replaceLabs: (id) => (id === student.id && points !== undefined ? [lab] : []),
     })
-    const grade = grades.all.find((each) => each.student.id === student.id)
-    const score = grade?.score ?? null
-    const total = score === null ? 'no grade yet' : `${formatNumber(score)} of ${grade!.max} points`
+    const index = rows.findIndex((row) => row.student.id === student.id)
+    const score = rows[index]?.score ?? null
+    const unit = term.isDeclared ? '%' : ` of ${grades.all[index]?.max} points`
+    const total = score === null ? 'no grade yet' : `${formatNumber(score)}${unit}`
     const action =
       points === undefined ? `removed the manual grade for ${lab}` : `set ${lab} to ${formatNumber(points)} points`
     output.line(`${safeLine(displayName(student))}: ${action}. Total: ${total}.`)
@@ -70,14 +74,39 @@ export function setManualGrade({ out: output }: Context, request: SetGradeReques
   })
 }
 
+/** A lab, an exam, or an imported assignment. */
+interface GradeTarget {
+  readonly lab: string
+  readonly max: number
+  readonly isGraded: boolean
+}
+
+function findTarget(name: string, { terms, assignments }: StoredTerm): GradeTarget {
+  const assignment = assignments.find((each) => each.name === name)
+  if (assignment !== undefined && assignment.kind !== 'labs') return { lab: name, max: assignment.max, isGraded: true }
+  const labs = assignment === undefined || assignment.labs.includes(name) ? [name] : assignment.labs
+  if (labs.length > 1) throw new UsageError(`${name} has a grade for each lab.`, `Choose one of ${labs.join(', ')}.`)
+  try {
+    const manifest = requireLab(labs[0]!)
+    return { lab: manifest.id, max: maxPoints(manifest), isGraded: terms.labs.includes(manifest.id) }
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error
+    const names = assignments.flatMap((each) => (each.kind === 'labs' ? each.terms.labs : each.name))
+    const advice =
+      terms.classFile === undefined
+        ? 'add an assignment to a class file. To write one, run: npx peerlab class init <dir> --from <results>'
+        : `add an assignment to ${terms.classFile}, and run "npx peerlab class grade".`
+    throw new UsageError(error.message, `Choose one of ${names.join(', ')}.\nFor any other grade, ${advice}`, error)
+  }
+}
+
 /** Returns undefined for `none`. */
-function parsePoints(text: string, manifest: Manifest): number | undefined {
+function parsePoints(text: string, { lab, max }: GradeTarget): number | undefined {
   if (text === 'none') return undefined
-  const max = maxPoints(manifest)
-  const points = /^\d+(?:[.,]\d+)?$/.test(text) ? Number(text.replace(',', '.')) : NaN
+  const points = parseDecimal(text)
   if (points <= max) return points
   throw new UsageError(
-    `Invalid points "${text}" for ${manifest.id}.`,
+    `Invalid points "${text}" for ${lab}.`,
     `Use a number from 0 to ${max}, or "none" to remove the manual grade.`,
   )
 }

@@ -47,7 +47,7 @@ export function summarizeSubmissions(overview: ClassOverview): string[] {
       : [
           `The roster has ${formatCount(withoutZone, 'timestamps')} with no time zone. Peerlab assumes UTC unless you set --time-zone.`,
         ]),
-    ...(sheet === undefined ? [] : describeGradeColumns(sheet, grades.all)),
+    ...(sheet === undefined ? [] : describeGradeColumns(sheet, overview.labs)),
   ]
 }
 

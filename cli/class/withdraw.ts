@@ -10,75 +10,104 @@ import { formatNames } from '../shared/format-names.ts'
 import { ownershipOf } from './grades/ownership.ts'
 import { writeOutputs } from './write-outputs.ts'
 import { studentsOf } from './roster/student.ts'
-import type { LabSubmission } from './submissions/lab-submission.ts'
+import { uploadName, type LabSubmission } from './submissions/lab-submission.ts'
+import { assignmentView, labAssignments, type LabAssignment, type StoredTerm } from './term/assignment.ts'
+import { listSubmissions } from './term/update-term.ts'
 
 export interface WithdrawRequest {
   /** A student's ID or name, or the name of a submission. */
   readonly student: string
-  /** Default: every lab. */
+  /** A lab, or the name of an assignment. Default: every lab. */
   readonly lab?: string | undefined
   readonly out?: string
 }
 
-/**
- * Implements `peerlab class withdraw`, the only command that deletes stored work without replacing it with a newer
- * version.
- */
+/** Implements `peerlab class withdraw`, the only command that deletes stored work. It deletes every version. */
 export function withdraw({ out }: Context, request: WithdrawRequest): void {
   editClass(request.out, ({ folder, state, stored }) => {
-    const names = submissionsOf(request.student, stored)
-    const lab = request.lab === undefined ? undefined : requireLab(request.lab).id
-    const isWork = ({ missing }: LabSubmission): boolean => missing === undefined || missing === 'unclear'
-    const withdrawn = stored.labSubmissions.filter(
-      (labSubmission) =>
-        names.includes(labSubmission.submission) &&
-        (lab === undefined || (labSubmission.lab === lab && isWork(labSubmission))),
-    )
+    const named = labAssignments(stored).find(({ name }) => name === request.lab)
+    const lab = request.lab === undefined ? undefined : (named?.name ?? requireLab(request.lab).id)
+    const isSelected = (work: LabSubmission): boolean =>
+      lab === undefined || ((named?.labs ?? [lab]).includes(work.lab) && isWork(work))
+    const withdrawn = labAssignments(stored).flatMap((assignment) => {
+      const view = assignmentView(stored, assignment)
+      const names = findSubmissions(request.student, stored, view)
+      return view.labSubmissions.filter((work) => names.includes(uploadName(work)) && isSelected(work))
+    })
     if (withdrawn.length === 0) {
       throw new UsageError(
         `There's no stored work from "${safeLine(request.student)}"${lab === undefined ? '' : ` for ${lab}`}.`,
         'To remove a manual grade, use "npx peerlab class set" with "none" as the points.',
       )
     }
-    const rest = stored.labSubmissions.filter((labSubmission) => !withdrawn.includes(labSubmission))
-    const remains = (name: string): boolean =>
-      !names.includes(name) || rest.some((labSubmission) => labSubmission.submission === name && isWork(labSubmission))
-    const { terms, history } = stored
-    const submissions = terms.submissions.filter(remains)
+    const rest = withoutWork(stored, withdrawn)
+    const { terms, history } = rest
     // Without a roster, withdrawing a submission also removes its student from the gradebook.
-    const departed = terms.roster === null ? history.students.filter(([id]) => !remains(id)) : []
-    state.store({
-      ...stored,
-      terms: { ...terms, submissions, ...(terms.unsure && { unsure: terms.unsure.filter(([name]) => remains(name)) }) },
-      labSubmissions: rest.filter(({ submission }) => remains(submission)),
-      history: { ...history, origins: history.origins.filter(({ submission }) => remains(submission)) },
-    })
+    const departed = terms.roster === null ? history.students.filter(([id]) => !terms.submissions.includes(id)) : []
+    state.store(rest)
     discardOralSheets(folder, withdrawn)
     const { notes } = writeOutputs(state, folder)
-    const from = formatNames([...new Set(withdrawn.map(({ submission }) => submission))])
+    const from = formatNames([...new Set(withdrawn.map(uploadName))])
     out.line(`Deleted the stored work from ${from}${lab === undefined ? '' : ` for ${lab}`}.`)
     for (const [id, { score }] of departed) {
       if (score !== null) out.line(`  ${safeLine(id, 100)}: ${formatNumber(score)} → not in the gradebook`)
     }
     for (const line of notes) out.line(line)
     out.line('If you grade a download that contains this work, it counts again.')
-    if (terms.sheet !== undefined)
+    if (terms.classFile !== undefined)
+      out.line("Every run reads the class file's downloads, so remove it from those too.")
+    if (labAssignments(rest).some((assignment) => assignment.terms.sheet !== undefined))
       out.line(
         'This doesn\'t change a grade that\'s already on the platform. To change it, use "npx peerlab class set".',
       )
   })
 }
 
-function submissionsOf(name: string, { terms, history }: StoredClass): readonly string[] {
+function isWork({ missing }: LabSubmission): boolean {
+  return missing === undefined || missing === 'unclear'
+}
+
+/** Also removes a submission from an assignment if it has no work left there. */
+function withoutWork(stored: StoredTerm, withdrawn: readonly LabSubmission[]): StoredTerm {
+  const rest = stored.labSubmissions.filter((work) => !withdrawn.includes(work))
+  const remains = (name: string, { labs }: LabAssignment): boolean => {
+    const isOwn = (work: LabSubmission): boolean => uploadName(work) === name && labs.includes(work.lab)
+    return !withdrawn.some(isOwn) || rest.some((work) => isOwn(work) && isWork(work))
+  }
+  const assignments = stored.assignments.map((assignment) => {
+    if (assignment.kind !== 'labs') return assignment
+    const { terms, origins } = assignment
+    return {
+      ...assignment,
+      terms: {
+        ...terms,
+        submissions: terms.submissions.filter((name) => remains(name, assignment)),
+        ...(terms.unsure && { unsure: terms.unsure.filter(([name]) => remains(name, assignment)) }),
+      },
+      origins: origins.filter(({ submission }) => remains(submission, assignment)),
+    }
+  })
+  return {
+    ...stored,
+    assignments,
+    terms: { ...stored.terms, ...listSubmissions({ assignments }) },
+    labSubmissions: labAssignments(stored).flatMap((assignment) =>
+      rest.filter((work) => assignment.labs.includes(work.lab) && remains(uploadName(work), assignment)),
+    ),
+    history: { ...stored.history, origins: labAssignments({ assignments }).flatMap(({ origins }) => origins) },
+  }
+}
+
+function findSubmissions(name: string, { terms, history }: StoredTerm, assignment: StoredClass): readonly string[] {
   const students = studentsOf(terms)
   const isId = students.some(({ id }) => id === name)
   if (!isId && history.origins.some(({ submission }) => submission === name)) return [name]
   const student = findStudent(name, [...students, ...history.formerStudents.map((former) => former.student)])
-  const ownOrigins = history.origins.filter(({ owners }) =>
+  const ownOrigins = assignment.history.origins.filter(({ owners }) =>
     owners.some(({ id, name }) => id === student.id && name === student.name),
   )
   const ofGroup = students.includes(student)
-    ? ownershipOf(terms, terms.submissions, students).owned.get(student.id)
+    ? ownershipOf(assignment.terms, assignment.terms.submissions, studentsOf(assignment.terms)).owned.get(student.id)
     : []
   return [...ownOrigins.map(({ submission }) => submission), ...(ofGroup ?? [])]
 }

@@ -1,6 +1,7 @@
 import { UsageError } from '../shared/failure.ts'
 import type { Context } from '../shared/context.ts'
 import type { NewClassRequest } from '../setup/student-repo/new-class.ts'
+import type { InitRequest } from '../class/class-file/init-class.ts'
 import type { SeedsRequest } from '../class/list-seeds.ts'
 import type { MergeRequest } from '../class/merge-classes.ts'
 import type { RegradeRequest } from '../class/regrade-class.ts'
@@ -13,7 +14,7 @@ const replaceGradesHelp = "Overwrite grades in the platform's gradebook export e
 const resultsHelp = 'The results directory from "peerlab class grade"'
 const resultsOption = [
   '--out <dir>',
-  `${resultsHelp} (default: ./marks, the current directory, ./grades, or the only subdirectory with results)`,
+  `${resultsHelp}, or its class file (default: ./class.yaml, ./marks, the current directory, ./grades, or the only subdirectory with results)`,
 ] as const
 
 export function classCommand(context: Context): Command {
@@ -23,6 +24,7 @@ export function classCommand(context: Context): Command {
       walkthrough.`)
     .usage('<command> [options]')
   group.addCommand(newCommand(context))
+  group.addCommand(initCommand(context))
   group.addCommand(seedsCommand(context))
   group.addCommand(gradeCommand(context))
   group.addCommand(setCommand(context))
@@ -35,16 +37,19 @@ export function classCommand(context: Context): Command {
 function gradeCommand(context: Context): Command {
   return new Command('grade')
     .summary("Grade a class's submissions")
-    .description(`Grade a class's submissions in parallel, and write a gradebook, an HTML summary, and a report and an
-      oral exam for each student. Before it starts grading, Peerlab shows whose submissions it found.`)
-    .usage('<submissions> --out <dir> [options]')
+    .description(`Grade the assignments in a class file, and write a gradebook with the weighted grade so far, an HTML
+      summary, and a report for each student. You can also grade a single download, with options instead of the file.`)
+    .usage('[class.yaml | submissions] [options]')
     .argument(
-      '<submissions>',
-      `A directory or ZIP file of submissions, as downloaded from your learning platform. See docs/class.md for
-      instructions for each platform.`,
+      '[submissions]',
+      `A class file from "peerlab class init" (default: ./class.yaml), or a directory or ZIP file of submissions, as
+      downloaded from your learning platform. See docs/class.md for instructions for each platform.`,
     )
     .optionsGroup('Grading')
-    .option('--out <dir>', 'Where to write the results (required unless you use --dry-run)')
+    .option(
+      '--out <dir>',
+      'Where to write the results (default: "grades" next to the class file; required for a download)',
+    )
     .option(
       '--labs <ids>',
       `Comma-separated labs to grade, such as 03-gossip,discovery (default: every graded lab that
@@ -53,7 +58,7 @@ function gradeCommand(context: Context): Command {
     .option(...revisionOption)
     .option('--key <file>', hiddenTestsHelp)
     .option('--no-oral-exams', "Don't prepare oral exams, which takes extra time after the grades are written")
-    .option('--dry-run', "Show whose submissions were found, but don't grade them")
+    .option('--dry-run', "Show the submissions, the deadlines, and who is late, but don't grade anything")
     .option(
       '--anyway',
       `Continue instead of stopping to ask about ambiguous input. Work that can't be identified
@@ -84,6 +89,7 @@ function gradeCommand(context: Context): Command {
     .option('--time-zone <name>', "Time zone for times that don't specify one, such as Europe/Berlin (default: UTC)")
     .option('--late <rate>', 'Late penalty per day or hour, such as 10%/day. Partial days and hours are rounded up.')
     .option('--late-max <percent>', 'Maximum late penalty, such as 50% (default: 100%)')
+    .option('--as-of <date>', 'Decide which deadlines have passed as if it were this date (default: now)')
     .optionsGroup('Other')
     .option('--jobs <n>', jobsHelp)
     .option(
@@ -92,11 +98,10 @@ function gradeCommand(context: Context): Command {
     )
     .details({
       notes: [
-        `It's safe to interrupt grading. If you rerun the command with the same submissions path and --out directory,
-        Peerlab skips work that it has already graded and that hasn't changed. It also reuses your previous labs, key,
-        roster, and deadline options. To clear a saved option, set it to "none", as in "--due none".`,
-        `Work from earlier downloads still counts until a newer version replaces it, and each run lists the grades that
-        changed.`,
+        `It's safe to interrupt grading, because a rerun skips work that has been graded and hasn't changed. Of a
+        student's versions of a lab, the one with the most points after late penalties counts.`,
+        `A class file replaces the options for the labs, key, roster, and deadline. Without one, a rerun with the same
+        --out directory reuses those options. To clear a saved option, set it to "none", as in "--due none".`,
       ],
       lists: {
         'Exit codes': {
@@ -108,19 +113,45 @@ function gradeCommand(context: Context): Command {
         },
       },
       examples: {
-        'Grade a class, including the hidden tests':
+        'Grade the term so far': 'npx peerlab class grade ~/p2p-class/class.yaml',
+        'Grade one download, including the hidden tests':
           'npx peerlab class grade submissions --key ~/peerlab.key --out grades',
         'Deduct 10% per day for late work, up to 50%':
           'npx peerlab class grade submissions --key ~/peerlab.key --out grades \\\n' +
           '  --roster roster.csv --due 2026-11-30T18:00+01:00 \\\n  --late 10%/day --late-max 50%',
       },
     })
-    .action(async (submissions: string, options: Omit<GradingRequest, 'submissions'>) => {
+    .action(async (path: string | undefined, options: Omit<GradingRequest, 'submissions'>) => {
       const { gradeClass } = await import('../class/grade-class.ts')
       const { planGrading } = await import('../class/plan-grading.ts')
+      const { defaultClassFile } = await import('../class/class-file/find-class-file.ts')
+      const submissions = path ?? defaultClassFile
       const onStart = (count: number): void =>
         context.err.line(`Running the public tests to choose which files to grade (lab submissions: ${count}).`)
       await gradeClass(context, await planGrading({ ...options, submissions }, Date.now(), { onStart }))
+    })
+}
+
+function initCommand(context: Context): Command {
+  return new Command('init')
+    .summary("Write a class file that lists the term's assignments")
+    .description(`Write a commented class.yaml, which tells "peerlab class grade" about your roster, assignments,
+      deadlines, and weights.`)
+    .usage('[dir] [options]')
+    .argument('[dir]', 'A private directory outside the student repository (default: the current directory)')
+    .option(
+      '--from <results>',
+      'Describe the class in this results directory, so that you can continue it with the file',
+    )
+    .details({
+      examples: {
+        'Start a term': 'npx peerlab class init ~/p2p-class',
+        'Continue a class that you graded with options': 'npx peerlab class init ~/p2p-class --from grades',
+      },
+    })
+    .action(async (path: string | undefined, options: Omit<InitRequest, 'path'>) => {
+      const { initClass } = await import('../class/class-file/init-class.ts')
+      initClass(context, { ...options, path: path ?? '.' })
     })
 }
 
@@ -169,8 +200,8 @@ function setCommand(context: Context): Command {
     .description("Set one student's grade for a lab manually. The manual grade is kept when you grade the class again.")
     .usage('<student> <lab> <points> --why <reason> [options]')
     .argument('<student>', 'An ID from the roster, or a name that matches only one student')
-    .argument('<lab>', 'A lab name or part of one, such as 03-gossip or gossip')
-    .argument('<points>', 'The points to award, or "none" to restore the automatic grade')
+    .argument('<lab>', 'A lab, such as 03-gossip or gossip, or an assignment in the class file, such as midterm')
+    .argument('<points>', 'The points to award (out of 100 for an exam), or "none" to restore the automatic grade')
     .option(
       '--why <reason>',
       `The reason, which appears in the student's report (required unless the points are "none")`,
@@ -194,7 +225,7 @@ function withdrawCommand(context: Context): Command {
       of its members. Manual grades aren't affected.`)
     .usage('<student> [lab] [options]')
     .argument('<student>', "A student's ID or name, or the name of a submission")
-    .argument('[lab]', 'The lab to withdraw, such as 03-gossip (default: every lab)')
+    .argument('[lab]', 'The lab or assignment to withdraw, such as 03-gossip (default: every lab)')
     .option(...resultsOption)
     .details({ examples: { "Withdraw Anna's gossip lab": 'npx peerlab class withdraw anna 03-gossip --out grades' } })
     .action(async (student: string, lab: string | undefined, options: { readonly out?: string }) => {
@@ -228,7 +259,7 @@ function regradeCommand(context: Context): Command {
     .option(...resultsOption)
     .option('--task <id>', "The task to regrade, as named in its lab's manifest (required)")
     .option('--lab <id>', 'The lab that the task belongs to, if several labs have a task with that ID')
-    .option('--key <file>', 'The secret key that you graded the class with, if any')
+    .option('--key <file>', "The secret key that you graded the class with, if any (default: the class file's)")
     .option('--jobs <n>', jobsHelp)
     .details({
       examples: {

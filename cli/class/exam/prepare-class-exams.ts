@@ -1,12 +1,12 @@
 import { join } from 'node:path'
 import { exitCodeOf, type StopSignals } from '../../shared/batch/stop-signals.ts'
 import type { Context } from '../../shared/context.ts'
-import type { ClassGrades } from '../grades/compute-grades.ts'
 import type { ClassState } from '../history/state.ts'
 import { storedClassIn } from '../history/stored-class.ts'
 import { OwnedFiles } from '../outputs/owned-files.ts'
 import type { GradingPlan } from '../plan-grading.ts'
-import { renderSummaryAndExams } from '../write-outputs.ts'
+import { renderSummaryAndExams } from '../outputs/render-pages.ts'
+import type { FinalGrades } from '../term/final-grades.ts'
 import { oralExamPaths } from './exam-paths.ts'
 import { awaitingSheets, oralCandidates, oralExamName, oralSheets, saveOralSheet } from './oral-exams.ts'
 import { makeSheets, reportOutdatedSheets } from './prepare-exam.ts'
@@ -14,7 +14,7 @@ import { makeSheets, reportOutdatedSheets } from './prepare-exam.ts'
 export interface ClassExamOptions {
   readonly stop: StopSignals
   /** Undefined for a shard, which only stores its exams for `class merge`. */
-  readonly grades: ClassGrades | undefined
+  readonly final: FinalGrades | undefined
 }
 
 /**
@@ -25,7 +25,7 @@ export async function prepareClassExams(
   context: Context,
   { out, key, jobs }: GradingPlan,
   state: ClassState,
-  { stop, grades }: ClassExamOptions,
+  { stop, final }: ClassExamOptions,
 ): Promise<void> {
   const candidates = oralCandidates(state)
   const pending = awaitingSheets(out, candidates)
@@ -34,7 +34,7 @@ export async function prepareClassExams(
   }
   const request = { out, name: oralExamName, candidates: pending, key, jobs, signal: stop.signal }
   await makeSheets(context, request, (sheet) => saveOralSheet(out, sheet))
-  if (stop.reason !== 'lock' && grades !== undefined) writeExams(context, state, out, grades)
+  if (stop.reason !== 'lock' && final !== undefined) writeExams(context, state, out, final)
   if (stop.reason !== undefined) {
     context.err.line('Interrupted while preparing the oral exams. Run the same command again to finish them.')
     process.exitCode = exitCodeOf(stop.reason)
@@ -44,9 +44,9 @@ export async function prepareClassExams(
 }
 
 /** Adds the exam pages to the results directory and links them from the summary page. No other output changes. */
-function writeExams(context: Context, state: ClassState, out: string, grades: ClassGrades): void {
+function writeExams(context: Context, state: ClassState, out: string, final: FinalGrades): void {
   const stored = storedClassIn(state)!
-  const files = renderSummaryAndExams(out, stored, grades)
+  const files = renderSummaryAndExams(out, stored, final)
   if (!files.has(oralExamPaths.sheets)) return
   const directory = new OwnedFiles(out, stored.history.fileHashes)
   for (const [path, content] of files) directory.write(path, content)

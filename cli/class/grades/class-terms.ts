@@ -18,14 +18,9 @@ export interface SavedOptions {
   readonly lateMax?: string
 }
 
-/** The deadline that some labs were graded under in an earlier run. */
-export interface LabDeadline extends Pick<ClassTerms, 'labs' | 'due' | 'late'> {
-  /** The roster rows of the students who had an extension. */
-  readonly extended: readonly Student[]
-}
-
 /**
- * The settings that a class is graded under. They're identical for all of its shards, apart from `shard`.
+ * The settings that a class or one of its assignments is graded under. They're identical for all of its shards, apart
+ * from `shard`. Only an assignment's `due` and `late` affect grades. A class's are those of its latest run's flags.
  *
  * This is stored as JSON, so its field names must not change.
  */
@@ -37,10 +32,10 @@ export interface ClassTerms {
   /** The deadline, in ms since 1970. */
   readonly due: number | null
   readonly late: LateRule | null
-  /**
-   * Deadlines for the labs that `due`, `late`, and the roster's extensions don't apply to. Absent in earlier releases.
-   */
-  readonly otherDeadlines?: readonly LabDeadline[]
+  /** The IANA time zone to show times in. Default: UTC. */
+  readonly timeZone?: string | undefined
+  /** The absolute path of the class file, if one declares the assignments. */
+  readonly classFile?: string
   /** The names of all submissions, across every shard. */
   readonly submissions: readonly string[]
   /** The IDs of each submission's students. Absent without a roster, and in earlier releases. */

@@ -1,12 +1,12 @@
 import type { LabReport } from '../../grading/report.ts'
 import type { ClassTerms } from './class-terms.ts'
-import { studentsOf, type Student } from '../roster/student.ts'
+import { studentWithId, type Student } from '../roster/student.ts'
 import { platformEntries, type PlatformEntry } from '../roster/lab-columns.ts'
-import type { LabSubmission, SubmissionTime } from '../submissions/lab-submission.ts'
-import { countedWork, newestChallengeAttempt, type CountedWork } from './counted-work.ts'
+import { uploadName, type LabSubmission, type SubmissionTime } from '../submissions/lab-submission.ts'
+import { bestWork, countedWork, newestChallengeAttempt, type CountedWork, type VersionScore } from './counted-work.ts'
 import { compareNames, submissionTimes, labTimes, uploadOrder, type UploadOrder } from './upload-times.ts'
 import { fixedGrades } from './fixed-grades.ts'
-import { labLatenessOf, latePolicyFor, type Lateness } from './lateness.ts'
+import { labLatenessOf, latenessOf, latePolicyFor } from './lateness.ts'
 import type { LabGrade, StudentGrade, ManualGrade } from './student-grade.ts'
 import { pendingGrade } from './pending-grades.ts'
 import { ownershipOf, type UnmatchedSubmission } from './ownership.ts'
@@ -27,6 +27,8 @@ export interface ClassGrades {
 export interface GradeInputs {
   readonly terms: Omit<ClassTerms, 'shard' | 'judgedBy'>
   readonly labSubmissions: readonly LabSubmission[]
+  /** The names of the submissions in all assignments. Without a roster, these are the students. */
+  readonly submitters?: readonly string[]
   readonly manualGrades?: readonly ManualGrade[]
   readonly report: (submission: string, lab: string) => LabReport | undefined
   /** Returns a lab's maximum points, which we need for students who have no report. */
@@ -35,14 +37,20 @@ export interface GradeInputs {
 
 const unknownTime: SubmissionTime = { at: null, from: '' }
 
-/** Assigns each submission to its students and computes every student's grade. */
+/** Assigns each submission to its students and computes every student's grade for one assignment. */
 export function computeGrades(inputs: GradeInputs): ClassGrades {
-  const { terms, labSubmissions } = inputs
+  const { terms, submitters = [], report } = inputs
+  const versions = Map.groupBy(inputs.labSubmissions, ({ supersededBy }) => supersededBy)
+  const labSubmissions = versions.get(undefined) ?? []
   const names = [...new Set(labSubmissions.map(({ submission }) => submission))].sort()
-  const students = studentsOf({ roster: terms.roster, submissions: names })
+  const students =
+    terms.roster ??
+    [...new Set([...names, ...submitters])]
+      .sort()
+      .map((id) => ({ ...studentWithId(id), submission: names.includes(id) ? id : '' }))
   const ownership = ownershipOf(terms, names, students)
   const times = submissionTimes(labSubmissions, ownership)
-  const labTime = labTimes(labSubmissions, ownership)
+  const labTime = labTimes(inputs.labSubmissions, ownership)
   const order = uploadOrder(labSubmissions, ownership)
   const entered = terms.sheet === undefined ? undefined : platformEntries(terms.sheet, terms.labs)
   const bySubmission = Map.groupBy(labSubmissions, ({ submission }) => submission)
@@ -53,7 +61,19 @@ export function computeGrades(inputs: GradeInputs): ClassGrades {
       (a, b) => order(b, a) || timeOf(b) - timeOf(a) || compareNames(b, a),
     )
     const ownWork = newest.flatMap((name) => bySubmission.get(name)!)
-    const work = terms.labs.map((lab) => countedWork(lab, ownWork, terms.anyway))
+    const earlier = newest
+      .flatMap((name) => versions.get(name) ?? [])
+      .sort((a, b) => (labTime(b).at ?? 0) - (labTime(a).at ?? 0))
+    const assess = (version: LabSubmission): VersionScore => {
+      const { late, penalty } = latenessOf(student, labTime(version), terms)
+      const points = report(version.submission, version.lab)?.score
+      return { score: points === undefined ? undefined : roundToHundredths(points * (1 - penalty)), lateMs: late }
+    }
+    const work = terms.labs.map((lab) => {
+      const latest = countedWork(lab, ownWork, terms.anyway)
+      const owners = ownership.owners.get(latest.labSubmission?.submission ?? '') ?? []
+      return bestWork(latest, { candidates: [...ownWork, ...earlier], owners, assess })
+    })
     const grade = gradeStudent(inputs, {
       student,
       work,
@@ -63,7 +83,10 @@ export function computeGrades(inputs: GradeInputs): ClassGrades {
       unmatched,
       entered: entered?.get(student.id) ?? [],
     })
-    return { grade, reviews: findReviews(grade, { work, labSubmissions: ownWork, unmatched, report: inputs.report }) }
+    return {
+      grade,
+      reviews: findReviews(grade, { work, labSubmissions: [...ownWork, ...earlier], unmatched, report, assess }),
+    }
   })
   const all = results.map(({ grade }) => grade)
   const reviews = results.flatMap((result) => result.reviews)
@@ -99,8 +122,8 @@ function gradeStudent(
     const challenge = attempt && report(attempt.submission, lab)?.challenge
     return challenge === undefined ? own : { ...own, challenge }
   })
-  const lateness = work.map(({ lab, labSubmission, isWork }) =>
-    labLatenessOf(latePolicyFor(student, lab, terms), isWork ? studentInputs.labTime(labSubmission!) : unknownTime),
+  const lateness = work.map(({ labSubmission, isWork }) =>
+    labLatenessOf(latePolicyFor(student, terms), isWork ? studentInputs.labTime(labSubmission!) : unknownTime),
   )
   const time = lateness.reduce((a, { time: b }) => ((b.at ?? 0) > (a.at ?? 0) ? b : a), unknownTime)
   const fixed = fixedGrades({ student, work, manualGrades, entered })
@@ -132,7 +155,7 @@ function gradeStudent(
       parts,
       lateness.map(({ penalty }, i) => (work[i]!.isWork ? penalty : undefined)),
     ),
-    ...totalOf(parts, lateness),
+    ...totalOf(parts),
     max: parts.reduce((sum, { max }) => sum + max, 0),
     ...(pending?.question === undefined ? {} : { question: pending.question }),
     ...(pending?.unclearLabs === undefined ? {} : { unclearLabs: pending.unclearLabs }),
@@ -141,7 +164,10 @@ function gradeStudent(
 }
 
 /** @param penalties one for each lab, undefined for a lab that has no work */
-function meanPenalty(parts: readonly LabGrade[], penalties: readonly (number | undefined)[]): number {
+export function meanPenalty(
+  parts: readonly Pick<LabGrade, 'points'>[],
+  penalties: readonly (number | undefined)[],
+): number {
   const withWork = penalties.flatMap((penalty, i) =>
     penalty === undefined ? [] : [{ penalty, points: parts[i]!.points ?? 0 }],
   )
@@ -153,7 +179,7 @@ function meanPenalty(parts: readonly LabGrade[], penalties: readonly (number | u
 
 /** Returns the newest submission with work, or else the newest one that isn't just the starter code. */
 function countedSubmission(work: readonly CountedWork[], labSubmissions: readonly LabSubmission[]): string | null {
-  const withWork = work.flatMap(({ labSubmission, isWork }) => (isWork ? labSubmission!.submission : []))
+  const withWork = work.flatMap(({ labSubmission, isWork }) => (isWork ? uploadName(labSubmission!) : []))
   const others = work.flatMap(({ labSubmission }) =>
     labSubmission && labSubmission.missing !== 'untouched' ? labSubmission.submission : [],
   )
@@ -161,14 +187,13 @@ function countedSubmission(work: readonly CountedWork[], labSubmissions: readonl
   return labSubmissions.find(({ submission }) => counted.includes(submission))?.submission ?? null
 }
 
-function totalOf(parts: readonly LabGrade[], lateness: readonly Lateness[]): Pick<StudentGrade, 'points' | 'score'> {
+function totalOf(parts: readonly LabGrade[]): Pick<StudentGrade, 'points' | 'score'> {
   if (parts.some(({ points }) => points === null)) return { points: null, score: null }
-  const sum = (multiplierOf: (part: LabGrade, i: number) => number): number =>
-    parts.reduce((total, part, i) => total + part.points! * multiplierOf(part, i), 0)
-  const score = sum(({ byHand }, i) => (byHand === undefined ? 1 - lateness[i]!.penalty : 1))
-  return { points: sum(() => 1), score: roundToHundredths(score) }
+  const sum = (field: 'points' | 'score'): number => parts.reduce((total, part) => total + part[field]!, 0)
+  return { points: sum('points'), score: roundToHundredths(sum('score')) }
 }
 
-function roundToHundredths(points: number): number {
-  return Math.round(points * 100) / 100
+/** Rounds halves up, as a spreadsheet does, even if floating-point error puts a value such as 1.005 just below one. */
+export function roundToHundredths(points: number): number {
+  return Math.round(Number((points * 100).toPrecision(12))) / 100
 }

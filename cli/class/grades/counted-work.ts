@@ -1,4 +1,6 @@
-import type { LabSubmission } from '../submissions/lab-submission.ts'
+import type { Student } from '../roster/student.ts'
+import { contentHash, isGradable, uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
+import { isChosenBy } from '../submissions/match-students.ts'
 
 /** The lab submission that a student's grade for one lab is based on. */
 export interface CountedWork {
@@ -7,6 +9,8 @@ export interface CountedWork {
   readonly labSubmission: LabSubmission | undefined
   /** Whether there's work to grade. This includes work that exceeds a size limit. */
   readonly isWork: boolean
+  /** What the newest code would earn after its late penalty, if different code counts instead. */
+  readonly newestScore?: number
 }
 
 /**
@@ -25,6 +29,43 @@ export function countedWork(lab: string, labSubmissions: readonly LabSubmission[
   }
   if (newest.missing === 'unclear') return { lab, labSubmission: newest, isWork: false }
   return { lab, labSubmission: found.find(({ trouble }) => trouble === undefined) ?? newest, isWork: true }
+}
+
+/** What one version of a student's code earns. */
+export interface VersionScore {
+  /** The points after the late penalty. Undefined if the code hasn't been graded. */
+  readonly score: number | undefined
+  readonly lateMs: number
+}
+
+interface Versions {
+  /** The student's and their group's work on all labs, newest first. */
+  readonly candidates: readonly LabSubmission[]
+  /** The owners of the newest work, whose roster rows can select an upload or a file in it. */
+  readonly owners: readonly Student[]
+  readonly assess: (work: LabSubmission) => VersionScore
+}
+
+/**
+ * Replaces the newest work with the version that earns the most, so that later work never lowers a grade. A tie goes
+ * to the version that is less late, and then to the newer one. An ungraded version wins, which leaves the grade open.
+ */
+export function bestWork(newest: CountedWork, { candidates, owners, assess }: Versions): CountedWork {
+  const { lab, labSubmission: current } = newest
+  if (current === undefined || !isGradable(current)) return newest
+  const choice = owners.find((owner) => isChosenBy(owner, current.submission))?.submission
+  const isAllowed = (work: LabSubmission): boolean => {
+    if (choice === undefined) return true
+    const selectsFile = choice.length > `${current.submission}/`.length
+    return selectsFile ? contentHash(work) === contentHash(current) : uploadName(work) === current.submission
+  }
+  const rank = ({ score }: VersionScore): number => score ?? Number.MAX_VALUE
+  const { work } = [current, ...candidates.filter((each) => each.lab === lab && isGradable(each) && isAllowed(each))]
+    .map((each) => ({ work: each, ...assess(each) }))
+    .sort((a, b) => rank(b) - rank(a) || a.lateMs - b.lateMs)[0]!
+  if (work === current) return newest
+  const newestScore = contentHash(work) === contentHash(current) ? undefined : assess(current).score
+  return { ...newest, labSubmission: work, ...(newestScore !== undefined && { newestScore }) }
 }
 
 /**

@@ -3,6 +3,7 @@ import { formatNumber } from '../../shared/format.ts'
 import { dayMs, latePenalty, type LateRule } from '../roster/timestamps.ts'
 import { deadlineOf, type Student } from '../roster/student.ts'
 import type { SubmissionTime } from '../submissions/lab-submission.ts'
+import { describeTime } from '../term/format-time.ts'
 
 export interface Lateness {
   /** How long after the student's own deadline the work was submitted, in ms. 0 if it was on time. */
@@ -24,13 +25,11 @@ export interface LabLateness extends Lateness, LatePolicy {
   readonly time: SubmissionTime
 }
 
-export type DeadlineTerms = Pick<ClassTerms, 'due' | 'late' | 'otherDeadlines'>
+export type DeadlineTerms = Pick<ClassTerms, 'due' | 'late'>
 
-export function latePolicyFor(student: Student, lab: string, terms: DeadlineTerms): LatePolicy {
-  const other = terms.otherDeadlines?.find(({ labs }) => labs.includes(lab))
-  const { due, late } = other ?? terms
-  const row = other ? other.extended.find(({ id, name }) => id === student.id && name === student.name) : student
-  return { deadline: deadlineOf(row ?? {}, due), isExtended: row?.extension !== undefined, rule: late }
+export function latePolicyFor(student: Student, { due, late }: DeadlineTerms): LatePolicy {
+  const deadline = deadlineOf(student, due)
+  return { deadline, isExtended: deadline !== due, rule: late }
 }
 
 export function labLatenessOf(rule: LatePolicy, time: SubmissionTime): LabLateness {
@@ -48,10 +47,13 @@ export function latenessOf(
 }
 
 /** Explains a late penalty to the student, without a final period. */
-export function describeLatePenalty({ late, penalty, time, deadline, rule }: LabLateness, points: number): string {
-  const [due, at] = [deadline, time.at].map((timestamp) =>
-    new Date(timestamp ?? 0).toISOString().replace(/\.\d+Z$/, 'Z'),
-  )
+export function describeLatePenalty(
+  { late, penalty, time, deadline, rule }: LabLateness,
+  points: number,
+  timeZone?: string,
+): string {
+  const due = describeTime(deadline ?? 0, timeZone)
+  const at = describeTime(time.at ?? 0, timeZone)
   const source = time.from === 'files' ? ', based on file dates' : ''
   const capNote = rule !== null && penalty === rule.most ? ' (the maximum penalty)' : ''
   return (

@@ -36,11 +36,10 @@ interface StudentInputs {
  * Returns why a grade is pending, or undefined if the work can be graded or the student definitely submitted nothing.
  */
 export function pendingGrade(work: readonly CountedWork[], inputs: StudentInputs): PendingGrade | undefined {
-  const waiting = work.flatMap(({ lab }) => {
-    const until = pendingDeadline(lab, work, inputs)
-    return until === undefined ? [] : [{ lab, until }]
-  })
-  const due = work.filter(({ lab }) => !inputs.settled.includes(lab) && !waiting.some((each) => each.lab === lab))
+  const labs = work.map(({ lab }) => lab)
+  const until = pendingDeadline(work, inputs)
+  if (until !== undefined) return { until, labs }
+  const due = work.filter(({ lab }) => !inputs.settled.includes(lab))
   const question =
     inputs.terms.anyway === true || due.length === 0
       ? undefined
@@ -49,24 +48,16 @@ export function pendingGrade(work: readonly CountedWork[], inputs: StudentInputs
         uploadOrderQuestion(due, inputs.labSubmissions, inputs.order) ??
         ownershipQuestion(work, inputs) ??
         statusQuestion(inputs.student, inputs.labSubmissions))
-  if (question !== undefined) {
-    const unclearLabs = due.filter(mayBeElsewhere).map(({ lab }) => lab)
-    return { question, labs: work.map(({ lab }) => lab), ...(unclearLabs.length === 0 ? {} : { unclearLabs }) }
-  }
-  if (waiting.length === 0) return undefined
-  return { until: Math.max(...waiting.map(({ until }) => until)), labs: waiting.map(({ lab }) => lab) }
+  if (question === undefined) return undefined
+  const unclearLabs = due.filter(mayBeElsewhere).map(({ lab }) => lab)
+  return { question, labs, ...(unclearLabs.length === 0 ? {} : { unclearLabs }) }
 }
 
 /** During an extension, even submitted work gets no grade, because the report would tell the student what to fix. */
-function pendingDeadline(
-  lab: string,
-  work: readonly CountedWork[],
-  { student, terms }: StudentInputs,
-): number | undefined {
-  const { deadline, isExtended } = latePolicyFor(student, lab, terms)
+function pendingDeadline(work: readonly CountedWork[], { student, terms }: StudentInputs): number | undefined {
+  const { deadline, isExtended } = latePolicyFor(student, terms)
   if (terms.asOf === undefined || deadline === null || deadline <= terms.asOf) return undefined
-  const dueTogether = work.filter((each) => latePolicyFor(student, each.lab, terms).deadline === deadline)
-  return isExtended || !hasWork(dueTogether) ? deadline : undefined
+  return isExtended || !hasWork(work) ? deadline : undefined
 }
 
 function mayBeElsewhere({ isWork, labSubmission }: CountedWork): boolean {

@@ -3,7 +3,8 @@ import { safeLine } from '../../../shared/safe-text.ts'
 import { describeFailure, type LabReport } from '../../grading/report.ts'
 import type { ClassTerms } from './class-terms.ts'
 import { formatNames } from '../../shared/format-names.ts'
-import { contentHash, type LabSubmission } from '../submissions/lab-submission.ts'
+import { contentHash, uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
+import { describeTime } from '../term/format-time.ts'
 import type { CountedWork } from './counted-work.ts'
 import { describeLatePenalty, type LabLateness } from './lateness.ts'
 import type { LabGrade } from './student-grade.ts'
@@ -11,7 +12,7 @@ import type { PendingGrade } from './pending-grades.ts'
 
 /** The details of one student's grade. `work`, `labs`, `parts`, and `lateness` are in the order of the class's labs. */
 export interface GradeDetails {
-  readonly terms: Pick<ClassTerms, 'labs'>
+  readonly terms: Pick<ClassTerms, 'labs' | 'timeZone'>
   readonly labSubmissions: readonly LabSubmission[]
   readonly submission: string | null
   readonly work: readonly CountedWork[]
@@ -24,7 +25,7 @@ export interface GradeDetails {
 /** Explains anything unexpected about a grade to the student and the instructor. Remarks have no final period. */
 export function gradeRemarks(details: GradeDetails): string[] {
   const { terms, labSubmissions, submission, work, labs, parts, pending } = details
-  const counted = new Set(work.flatMap(({ labSubmission }) => labSubmission?.submission ?? []))
+  const counted = new Set(work.flatMap(({ labSubmission }) => (labSubmission ? uploadName(labSubmission) : [])))
   const gradedVersions = new Set(
     work.flatMap(({ labSubmission }) =>
       labSubmission === undefined ? [] : [`${labSubmission.lab} ${contentHash(labSubmission)}`],
@@ -39,7 +40,9 @@ export function gradeRemarks(details: GradeDetails): string[] {
   const entered = new Set(parts.flatMap((part) => part.entered ?? []))
   return [
     ...[...entered].map((entry) => `nothing submitted, so Peerlab kept the platform's entry "${safeLine(entry, 60)}"`),
-    ...(pending?.until === undefined ? [] : [`no grade yet: the deadline is ${new Date(pending.until).toISOString()}`]),
+    ...(pending?.until === undefined
+      ? []
+      : [`no grade yet: the deadline is ${describeTime(pending.until, terms.timeZone)}`]),
     ...(pending?.question === undefined ? [] : [`no grade yet: ${pending.question}`]),
     ...(labSubmissions.length === 0 && pending === undefined && entered.size === 0 ? ['nothing submitted'] : []),
     ...parts.flatMap(({ lab, byHand }) =>
@@ -48,6 +51,7 @@ export function gradeRemarks(details: GradeDetails): string[] {
         : [`${lab}: manual grade of ${formatNumber(byHand.points)} points: ${safeLine(byHand.why, 500)}`],
     ),
     ...lateRemarks(details),
+    ...work.flatMap((each, i) => versionRemarks(each, parts[i]!)),
     ...work.flatMap(({ labSubmission }) =>
       labSubmission === undefined ? [] : submissionRemarks(labSubmission, submission, pending),
     ),
@@ -60,12 +64,18 @@ export function gradeRemarks(details: GradeDetails): string[] {
   ]
 }
 
+function versionRemarks({ lab, newestScore }: CountedWork, { score, byHand }: LabGrade): string[] {
+  if (newestScore === undefined || score === null || byHand !== undefined) return []
+  return [`${lab}: an earlier version counts, because the newest one would score ${formatNumber(newestScore)}`]
+}
+
 function submissionRemarks(
   labSubmission: LabSubmission,
   submission: string | null,
   pending: PendingGrade | undefined,
 ): string[] {
-  const { submission: source, lab, trouble, remarks = [] } = labSubmission
+  const { lab, trouble, remarks = [] } = labSubmission
+  const source = uploadName(labSubmission)
   const isInQuestion = pending?.question?.startsWith(`${lab}: ${trouble}`) === true
   return [
     ...(source === submission || submission === null
@@ -77,7 +87,7 @@ function submissionRemarks(
 }
 
 /** Labs with identical lateness share one remark, which names the labs unless it applies to all graded work. */
-function lateRemarks({ parts, lateness }: GradeDetails): string[] {
+function lateRemarks({ terms, parts, lateness }: GradeDetails): string[] {
   const graded = parts.flatMap((part, i) =>
     part.byHand === undefined && part.points ? [{ part, labLateness: lateness[i]! }] : [],
   )
@@ -86,7 +96,7 @@ function lateRemarks({ parts, lateness }: GradeDetails): string[] {
     const { labLateness } = group[0]!
     const points = group.reduce((sum, { part }) => sum + part.points!, 0)
     const labs = groups.length === 1 ? '' : `${group.map(({ part }) => part.lab).join(', ')}: `
-    return labLateness.penalty === 0 ? [] : `${labs}${describeLatePenalty(labLateness, points)}`
+    return labLateness.penalty === 0 ? [] : `${labs}${describeLatePenalty(labLateness, points, terms.timeZone)}`
   })
 }
 

@@ -5,14 +5,14 @@
 import { describeFailure, whyNotRun, type LabReport } from '../../grading/report.ts'
 import type { Student } from '../roster/student.ts'
 import { contentHash, type LabSubmission } from '../submissions/lab-submission.ts'
-import { newestChallengeAttempt, type CountedWork } from './counted-work.ts'
+import { newestChallengeAttempt, type CountedWork, type VersionScore } from './counted-work.ts'
 import type { UnmatchedSubmission } from './ownership.ts'
 import type { LabGrade, StudentGrade } from './student-grade.ts'
 
 /** A grade that may be too low. It stands until the instructor changes it. */
 export interface Review {
   readonly student: Student
-  /** The ID of a lab or a challenge. */
+  /** The ID of a lab or a challenge, or the name of an exam or imported assignment. */
   readonly lab: string
   /** Undefined for a challenge, which earns a medal instead of points. */
   readonly grade?: LabGrade
@@ -29,6 +29,7 @@ interface ReviewInputs {
   readonly labSubmissions: readonly LabSubmission[]
   readonly unmatched: readonly UnmatchedSubmission[]
   readonly report: (submission: string, lab: string) => LabReport | undefined
+  readonly assess: (work: LabSubmission) => VersionScore
 }
 
 export function findReviews({ student, parts, labs }: StudentGrade, inputs: ReviewInputs): Review[] {
@@ -53,7 +54,7 @@ function reviewLab(student: Student, grade: LabGrade, work: CountedWork, inputs:
     ...skipped,
     ...inputs.labSubmissions
       .filter((other) => other.lab === lab && other !== counted)
-      .flatMap((other) => describeOtherUpload(other, counted!, points, inputs.report(other.submission, lab))),
+      .flatMap((other) => describeOtherUpload(other, counted!, grade, inputs)),
     ...inputs.unmatched
       .filter(({ candidates }) => (candidates.length === 0 ? !work.isWork : candidates.includes(student)))
       .map(({ name }) => `the unmatched submission "${name}" might belong to this student`),
@@ -79,13 +80,17 @@ function skippedIn({ missing, trouble, skipped = [] }: LabSubmission): readonly 
 function describeOtherUpload(
   other: LabSubmission,
   counted: LabSubmission,
-  points: number,
-  report: LabReport | undefined,
+  grade: LabGrade,
+  inputs: ReviewInputs,
 ): string[] {
+  const report = inputs.report(other.submission, other.lab)
+  const earned = other.missing === undefined ? (inputs.assess(other).score ?? 0) : 0
+  const earnsMore = earned > grade.score!
+  if (other.supersededBy !== undefined && !earnsMore) return []
   const reasons = [...skippedIn(other)]
-  if (other.missing === undefined && contentHash(other) !== contentHash(counted)) {
+  if (earnsMore || (other.missing === undefined && contentHash(other) !== contentHash(counted))) {
     const failure = report === undefined ? "the code hasn't been graded" : describeRun(report, false)
-    if (report !== undefined && report.score > points) reasons.push(`the code earns ${report.score} points`)
+    if (earnsMore) reasons.push(`the code earns ${earned} points`)
     else if (failure !== undefined) reasons.push(failure)
   }
   return reasons.map((reason) => `in the upload "${other.submission}", which doesn't count, ${reason}`)

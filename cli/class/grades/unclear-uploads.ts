@@ -1,10 +1,10 @@
 import { safeLine } from '../../../shared/safe-text.ts'
 import type { Student } from '../roster/student.ts'
-import { contentHash, type LabSubmission } from '../submissions/lab-submission.ts'
+import { uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
 import type { CountedWork } from './counted-work.ts'
 import type { UploadOrder } from './upload-times.ts'
 
-/** Asks the instructor which upload to grade if a second upload has different or unreadable code and might be newer. */
+/** Asks the instructor about a second upload that is unreadable and might be newer. */
 export function uploadOrderQuestion(
   work: readonly CountedWork[],
   labSubmissions: readonly LabSubmission[],
@@ -13,19 +13,12 @@ export function uploadOrderQuestion(
   for (const { lab, labSubmission: counted } of work) {
     if (counted === undefined || counted.trouble !== undefined) continue
     const rival = labSubmissions.find(
-      (other) =>
-        other.lab === lab &&
-        other !== counted &&
-        (other.trouble === undefined || other.missing === 'unclear') &&
-        order(counted.submission, other.submission) <= 0 &&
-        contentHash(other) !== contentHash(counted),
+      (other) => other.lab === lab && other.missing === 'unclear' && order(uploadName(counted), other.submission) <= 0,
     )
     if (rival === undefined) continue
-    const [first, second] = [counted, rival].map(({ submission }) => safeLine(submission, 120))
-    if (rival.trouble !== undefined) {
-      return `${lab}: "${second}" may be newer than "${first}", but it can't be graded: ${rival.trouble}`
-    }
-    return `${lab}: "${first}" and "${second}" have different code, and nothing shows which one is newer`
+    const first = safeLine(uploadName(counted), 120)
+    const second = safeLine(rival.submission, 120)
+    return `${lab}: "${second}" may be newer than "${first}", but it can't be graded: ${rival.trouble}`
   }
   return undefined
 }

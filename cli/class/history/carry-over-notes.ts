@@ -6,7 +6,7 @@ import { displayName } from '../roster/student.ts'
 import type { CarriedOver, KeptWork } from './carry-over.ts'
 import type { KeepReason } from './choose-version.ts'
 
-type Terms = Pick<ClassTerms, 'labs' | 'roster' | 'owners' | 'otherDeadlines'>
+type Terms = Pick<ClassTerms, 'labs' | 'roster' | 'owners' | 'classFile'>
 
 const reasons: { readonly [reason in Exclude<KeepReason, 'unclear'>]: string } = {
   absent: "this download doesn't contain it",
@@ -37,19 +37,12 @@ export function carryOverNotes(
   if (notes.length > 0) {
     notes.push(`To discard earlier work, run: npx peerlab class withdraw <student> [lab] --out ${formatArgument(out)}`)
   }
-  for (const { labs, due } of terms.otherDeadlines ?? []) {
-    const counted = labs.filter((lab) => terms.labs.includes(lab))
-    const deadline = due === null ? 'none' : new Date(due).toISOString()
-    if (counted.length > 0) {
-      notes.push(`Keeping the earlier deadline (${deadline}), late penalty, and extensions for ${counted.join(', ')}.`)
-    }
-  }
   const otherLabs = new Set(
     labSubmissions.flatMap(({ lab, missing }) => (missing === undefined && !terms.labs.includes(lab) ? lab : [])),
   )
   if (otherLabs.size > 0) {
     notes.push(
-      `Work and grades for ${[...otherLabs].join(', ')} are still stored, but they only count if you include them in --labs.`,
+      `Work and grades for ${[...otherLabs].join(', ')} are still stored, but they only count if you include them in ${terms.classFile === undefined ? '--labs' : 'an assignment'}.`,
     )
   }
   if (renamed.length > 0) {

@@ -1,5 +1,6 @@
 import type { ClassTerms } from '../grades/class-terms.ts'
 import { ownershipOf } from '../grades/ownership.ts'
+import type { ImportSheet } from '../roster/import-sheet.ts'
 import type { Student } from '../roster/student.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
 import { matchStudents } from '../submissions/match-students.ts'
@@ -11,13 +12,10 @@ import {
   type KeepReason,
 } from './choose-version.ts'
 import { moveRecords, studentFinder, type StudentMoves } from './follow-students.ts'
-import { emptyHistory, type Origin, type StoredClass } from './history.ts'
-import { otherDeadlines, withFirstSubmissionTimes } from './lab-deadlines.ts'
+import { emptyHistory, type ClassHistory, type Origin, type StoredClass } from './history.ts'
+import { earlierVersions, withKnownTimes } from './versions.ts'
 
-type DownloadTerms = Pick<
-  ClassTerms,
-  'labs' | 'roster' | 'submissions' | 'owners' | 'unsure' | 'returns' | 'sheet' | 'due' | 'otherDeadlines'
->
+type DownloadTerms = Pick<ClassTerms, 'labs' | 'roster' | 'submissions' | 'owners' | 'unsure' | 'returns' | 'sheet'>
 
 /** The submissions that one run of `class grade` read, or that its shards read together. */
 export interface Download<Terms> {
@@ -40,19 +38,24 @@ export interface CarriedOver<Terms> extends StoredClass<Terms>, StudentMoves {
 }
 
 /**
- * Adds a download to a stored class. A stored submission is only ever replaced by a newer version of itself. Stored
+ * Adds a download to an assignment's stored work. Code that a newer version supersedes stays as an earlier one. Stored
  * submissions and manual grades are reassigned to the matching students in the new roster.
  */
 export function carryOver<Terms extends DownloadTerms>(
   earlier: StoredClass | undefined,
   download: Download<Terms>,
 ): CarriedOver<Terms> {
-  const { labSubmissions, kept } = mergeLabSubmissions(earlier, download)
+  const stored = earlier?.labSubmissions ?? []
+  const downloaded = withKnownTimes(download.labSubmissions, stored)
+  const { labSubmissions, kept } = mergeLabSubmissions(earlier, { ...download, labSubmissions: downloaded })
   const submissions = assignSubmissions(earlier, download, labSubmissions)
-  const keptNames = new Set(kept.map(({ submission }) => submission))
-  const counted = submissions.filter(
-    ({ name, isDownloaded, hasLeft }) => isDownloaded || (keptNames.has(name) && !hasLeft),
+  const withRecords = new Set(
+    labSubmissions.flatMap(({ submission, lab }) => (download.terms.labs.includes(lab) ? submission : [])),
   )
+  const counted = submissions.filter(
+    ({ name, isDownloaded, hasLeft }) => !hasLeft && (isDownloaded || withRecords.has(name)),
+  )
+  const versions = earlierVersions(labSubmissions, { stored, downloaded })
   const terms = earlier === undefined ? download.terms : combinedTerms(download, counted, earlier)
   const owners = new Map(counted.map((each) => [each.name, each.owners]))
   const { manualGrades, students, formerStudents, ...moves } = moveRecords(earlier, terms, owners)
@@ -60,8 +63,7 @@ export function carryOver<Terms extends DownloadTerms>(
   return {
     ...moves,
     terms,
-    labSubmissions:
-      earlier === undefined ? labSubmissions : withFirstSubmissionTimes(earlier, { labSubmissions, terms, kept }),
+    labSubmissions: [...labSubmissions, ...versions],
     manualGrades,
     history: { ...(earlier?.history ?? emptyHistory), origins, students, formerStudents },
     kept: kept.filter(({ submission }) => owners.has(submission)),
@@ -116,15 +118,16 @@ function assignSubmissions(
     const earlierOwners = before?.owners ?? []
     const owners = ownersOf(name, earlierOwners)
     const isDownloaded = downloaded.has(name)
+    const isEnrolled = owners.length > 0 || earlierOwners.some((student) => findStudent(student) !== undefined)
     return {
       name,
       isDownloaded,
       owners,
       candidates: candidates.get(name) ?? [],
-      hasLeft: terms.roster !== null && owners.length === 0 && earlierOwners.length > 0,
+      hasLeft: terms.roster !== null && !isEnrolled && earlierOwners.length > 0,
       origin: {
         submission: name,
-        download: isDownloaded ? path : before?.download,
+        download: (isDownloaded ? path : undefined) ?? before?.download,
         owners: owners.length > 0 ? owners : earlierOwners,
         returnTo: returns.get(name) ?? before?.returnTo,
       },
@@ -133,19 +136,13 @@ function assignSubmissions(
 }
 
 function combinedTerms<Terms extends DownloadTerms>(
-  { terms, labSubmissions }: Download<Terms>,
+  { terms }: Download<Terms>,
   counted: readonly AssignedSubmission[],
   earlier: StoredClass,
 ): Terms {
   const { roster, sheet, labs } = terms
-  // We normally avoid a column that already has grades, but not if those grades came from importing our file.
-  const exported = earlier.history.students.flatMap(([, student]) => student.exported)
-  const ourColumns = new Set(
-    exported.filter((each) => each.labs.some((lab) => labs.includes(lab))).map(({ column }) => column),
-  )
   return {
     ...terms,
-    otherDeadlines: otherDeadlines(earlier, { due: terms.due, labSubmissions }, studentFinder(earlier, roster ?? [])),
     submissions: counted.map(({ name }) => name),
     returns: counted.flatMap(({ name, origin: { returnTo } }) => (returnTo === undefined ? [] : [[name, returnTo]])),
     ...(roster !== null && {
@@ -154,12 +151,19 @@ function combinedTerms<Terms extends DownloadTerms>(
         .map(({ name, owners }) => [name, owners.map(({ id }) => id)]),
       unsure: counted.filter(({ owners }) => owners.length === 0).map(({ name, candidates }) => [name, candidates]),
     }),
-    ...(sheet !== undefined && {
-      sheet: {
-        ...sheet,
-        marks: sheet.marks.map((column) => (ourColumns.has(column.name) ? { ...column, isUsed: false } : column)),
-      },
-    }),
+    ...(sheet !== undefined && { sheet: withOurColumns(sheet, labs, earlier.history) }),
+  }
+}
+
+/** We normally avoid a column that already has grades, but not if those grades came from importing our file. */
+export function withOurColumns(sheet: ImportSheet, labs: readonly string[], history: ClassHistory): ImportSheet {
+  const exported = history.students.flatMap(([, student]) => student.exported)
+  const ours = new Set(
+    exported.filter((each) => each.labs.some((lab) => labs.includes(lab))).map(({ column }) => column),
+  )
+  return {
+    ...sheet,
+    marks: sheet.marks.map((column) => (ours.has(column.name) ? { ...column, isUsed: false } : column)),
   }
 }
 
@@ -168,12 +172,13 @@ function mergeLabSubmissions(
   { path, terms, labSubmissions, chosen }: Download<DownloadTerms>,
 ): { readonly labSubmissions: readonly LabSubmission[]; readonly kept: readonly KeptWork[] } {
   const keyOf = ({ submission, lab }: LabSubmission): string => JSON.stringify([submission, lab])
-  const merged = new Map(labSubmissions.map((labSubmission) => [keyOf(labSubmission), labSubmission]))
+  const isNewest = ({ supersededBy }: LabSubmission): boolean => supersededBy === undefined
+  const merged = new Map(labSubmissions.filter(isNewest).map((labSubmission) => [keyOf(labSubmission), labSubmission]))
   const origins = new Map(earlier?.history.origins.map((origin) => [origin.submission, origin]))
   const downloaded = new Set(terms.submissions)
   const kept: KeptWork[] = []
   const placeholders: LabSubmission[] = []
-  for (const stored of earlier?.labSubmissions ?? []) {
+  for (const stored of earlier?.labSubmissions.filter(isNewest) ?? []) {
     const { submission, lab, missing } = stored
     const fresh = merged.get(keyOf(stored))
     let reason = fresh === undefined ? 'absent' : reasonToKeep(stored, fresh)
@@ -186,16 +191,17 @@ function mergeLabSubmissions(
     const isOwned = earlier!.terms.roster === null || (origin?.owners.length ?? 0) > 0
     const hasOpenQuestion = missing === 'unclear' || !isOwned
     // The instructor can resolve an ambiguous submission by deleting or renaming it in the download that it came from.
-    const wasRemoved = origin?.download === path && !downloaded.has(submission)
+    const wasRemoved = path !== undefined && origin?.download === path && !downloaded.has(submission)
     if (hasOpenQuestion && wasRemoved) continue
     if ((missing === 'absent' || missing === 'untouched') && stored.challenge === undefined) {
-      placeholders.push(stored)
+      if (wasRemoved) placeholders.push(stored)
+      else merged.set(keyOf(stored), stored)
       continue
     }
     merged.set(keyOf(stored), withNewestChallenge(withSkippedDownload(stored, fresh), stored, fresh))
     if (terms.labs.includes(lab)) kept.push({ submission, lab, reason })
   }
-  // Placeholders only record that a submission lacks a lab, so we keep them only if the submission has other labs.
+  // Placeholders only record that a submission lacks a lab, so a removed submission keeps them only if it has work.
   const remaining = new Set([...merged.values()].map(({ submission }) => submission))
   return {
     labSubmissions: [...merged.values(), ...placeholders.filter(({ submission }) => remaining.has(submission))],

@@ -34,8 +34,8 @@ export function withReplacedVersions(stored: LabSubmission | undefined, download
 /** Records the possible work in a download whose version of the lab lost to the stored one. */
 export function withSkippedDownload(stored: LabSubmission, downloaded: LabSubmission | undefined): LabSubmission {
   if (downloaded === undefined || stored.replaces?.includes(versionOf(downloaded)) === true) return stored
-  const { missing, trouble = "there's different code with an older date", skipped = [] } = downloaded
-  const reasons = [...(missing === undefined || missing === 'unclear' ? [trouble] : []), ...skipped]
+  const { missing, trouble = [], skipped = [] } = downloaded
+  const reasons = [missing === undefined || missing === 'unclear' ? trouble : [], skipped].flat()
   if (reasons.length === 0) return stored
   const added = reasons.map((reason) => `in a later download, ${reason}`)
   return { ...stored, skipped: [...new Set([...(stored.skipped ?? []), ...added])] }

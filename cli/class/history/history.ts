@@ -40,6 +40,8 @@ export interface StudentHistory {
   /** The total in the latest gradebook, or null if the student had no grade. */
   readonly score: number | null
   readonly labScores: { readonly [lab: string]: number | null }
+  /** The previous scores of the grades that went down, for the review list. */
+  readonly loweredFrom?: { readonly [lab: string]: number }
   readonly exported: readonly ExportedGrades[]
   /** Fingerprints of the feedback comments that we wrote for the platform. */
   readonly comments: readonly string[]

@@ -3,9 +3,10 @@ import { existsSync } from 'node:fs'
 import { UsageError } from '../../shared/failure.ts'
 import type { LabReport } from '../../grading/report.ts'
 import type { ClassTerms } from '../grades/class-terms.ts'
-import type { ClassHistory, StoredClass } from './history.ts'
+import type { ClassHistory } from './history.ts'
 import type { ManualGrade } from '../grades/student-grade.ts'
-import { contentHash, type LabSubmission } from '../submissions/lab-submission.ts'
+import { codeKey, type LabSubmission } from '../submissions/lab-submission.ts'
+import type { Assignment, StoredTerm } from '../term/assignment.ts'
 
 /** A report and a digest of its inputs. We reuse the report for as long as the digest matches. */
 export interface StoredResult {
@@ -29,6 +30,7 @@ const addedTables = `
   CREATE TABLE IF NOT EXISTS set_marks (
     student TEXT NOT NULL, lab TEXT NOT NULL, json TEXT NOT NULL, PRIMARY KEY (student, lab)
   ) STRICT;
+  CREATE TABLE IF NOT EXISTS assignments (one INTEGER PRIMARY KEY CHECK (one = 1), json TEXT NOT NULL);
   CREATE TABLE IF NOT EXISTS history (one INTEGER PRIMARY KEY CHECK (one = 1), json TEXT NOT NULL);
   DROP TABLE IF EXISTS oral_exams`
 
@@ -114,15 +116,24 @@ export class ClassState {
     return rows.map(({ json }) => JSON.parse(json as string) as LabSubmission)
   }
 
-  /** Replaces all lab submissions, and deletes the results of any that were removed or whose code has changed. */
+  /** Undefined if the database comes from a release that had no assignments. */
+  get assignments(): Assignment[] | undefined {
+    const row = this.#hasTable('assignments') ? this.#database.prepare('SELECT json FROM assignments').get() : undefined
+    return row === undefined ? undefined : (JSON.parse(row['json'] as string) as Assignment[])
+  }
+
+  /** Replaces all lab submissions. A result follows its code to an earlier version, and is deleted along with it. */
   setLabSubmissions(labSubmissions: readonly LabSubmission[]): void {
-    const versionOf = (labSubmission: LabSubmission): string =>
-      JSON.stringify([labSubmission.submission, labSubmission.lab, contentHash(labSubmission)])
-    const versions = new Set(labSubmissions.map(versionOf))
     this.#transaction(() => {
-      const deleteResult = this.#database.prepare('DELETE FROM results WHERE submission = ? AND lab = ?')
-      for (const old of this.labSubmissions)
-        if (!versions.has(versionOf(old))) deleteResult.run(old.submission, old.lab)
+      const stored = Map.groupBy(this.labSubmissions, codeKey)
+      const results = labSubmissions.flatMap((work) => {
+        const copies = stored.get(codeKey(work)) ?? []
+        const source = copies.find(({ submission }) => submission === work.submission) ?? copies[0]
+        const result = source && this.result(source.submission, source.lab)
+        return result === undefined ? [] : { work, result }
+      })
+      this.#database.exec('DELETE FROM results')
+      for (const { work, result } of results) this.setResult(work.submission, work.lab, result)
       this.#database.exec('DELETE FROM hand_ins')
       const insert = this.#database.prepare('INSERT INTO hand_ins VALUES (?, ?, ?)')
       for (const labSubmission of labSubmissions)
@@ -132,7 +143,7 @@ export class ClassState {
 
   /** Replaces the whole class in one transaction, because its tables refer to each other by student ID. */
   store(
-    { terms, labSubmissions, manualGrades, history }: StoredClass,
+    { terms, assignments, labSubmissions, manualGrades, history }: StoredTerm,
     results: readonly SubmissionResult[] = [],
   ): void {
     this.#transaction(() => {
@@ -140,6 +151,7 @@ export class ClassState {
       this.setLabSubmissions(labSubmissions)
       this.setResults(results)
       this.#setHistory(history)
+      this.#database.prepare('INSERT OR REPLACE INTO assignments VALUES (1, ?)').run(JSON.stringify(assignments))
       this.#database.exec('DELETE FROM set_marks')
       const insert = this.#database.prepare('INSERT INTO set_marks VALUES (?, ?, ?)')
       for (const grade of manualGrades) insert.run(grade.student, grade.lab, JSON.stringify(grade))

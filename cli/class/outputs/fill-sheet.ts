@@ -48,11 +48,10 @@ export function fillSheet(
 }
 
 /** Returns lines of text that describe which columns will receive the grades. */
-export function describeGradeColumns(sheet: ImportSheet, grades: readonly StudentGrade[]): string[] {
+export function describeGradeColumns(sheet: ImportSheet, labs: readonly string[]): string[] {
   const { platform } = sheet
   if (sheet.usesScale === true)
     return [`Skipping gradebook-${platform}.csv, because the assignment uses a scale and can't take points.`]
-  const labs = grades[0]?.parts.map(({ lab }) => lab) ?? []
   const targets = gradeTargets(sheet, labs)
   const destinations = targets.map(({ column, labs: columnLabs, isNew }) => {
     const forLabs = targets.length === 1 ? '' : ` for ${columnLabs.join(' and ')}`

@@ -36,9 +36,9 @@ export function studentsOf(terms: {
   return terms.roster ?? terms.submissions.map((submission) => ({ ...studentWithId(submission), submission }))
 }
 
-/** Returns the student's deadline in ms since 1970, or null if there's none. */
+/** Returns the student's deadline in ms since 1970, or null if there's none. An extension never shortens it. */
 export function deadlineOf({ extension }: Pick<Student, 'extension'>, due: number | null): number | null {
   if (extension === undefined) return due
-  if ('until' in extension) return extension.until
+  if ('until' in extension) return Math.max(extension.until, due ?? extension.until)
   return due === null ? null : due + extension.by
 }

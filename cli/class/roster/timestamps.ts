@@ -134,6 +134,12 @@ export function parseLateRule(rule: string | undefined, max: string | undefined)
   return { share: percent / 100, unit: units[unit.toLowerCase()]!, most: max === undefined ? 1 : parseMaxPenalty(max) }
 }
 
+/** The inverse of {@link parseLateRule}. */
+export function formatLateRule({ share, unit, most }: LateRule): { readonly rate: string; readonly max: string } {
+  const percent = (part: number): string => `${Number((part * 100).toFixed(6))}%`
+  return { rate: `${percent(share)}/${unit === dayMs ? 'day' : 'hour'}`, max: percent(most) }
+}
+
 function parseMaxPenalty(text: string): number {
   const [, percent] = /^(\d+(?:\.\d+)?)\s*%$/.exec(text.trim()) ?? []
   if (percent === undefined || Number(percent) > 100) {

@@ -44,8 +44,12 @@ export interface LabSubmission {
   readonly writtenAt?: string
   /** The submission time according to the platform, as ISO 8601 in UTC. */
   readonly handedInAt?: string
-  /** The submission time that an earlier run recorded for this same code. It overrides every other time. */
+  /** The submission time that we recorded when we read the download. It overrides every other time. */
   readonly firstSubmitted?: SubmissionTime
+  /** A hash of the download's path and of everything that the student has in it. */
+  readonly upload?: string
+  /** Set on an earlier version, whose own `submission` has a suffix. It names the submission that it's a version of. */
+  readonly supersededBy?: string
   /** Identifies the earlier versions of the submission that this version has replaced in the results directory. */
   readonly replaces?: readonly string[]
   /** The code for the lab's challenge, if the student attempted it. It's not part of {@link contentHash}, so it can't make a lab late. */
@@ -56,4 +60,18 @@ export interface LabSubmission {
 export function contentHash({ files, trouble = '' }: Pick<LabSubmission, 'files' | 'trouble'>): string {
   const text = JSON.stringify([trouble, files.map(({ path, text }) => [path, text])])
   return createHash('sha256').update(text).digest('hex')
+}
+
+/** Returns the submission's name as it was in the download, even for an earlier version. */
+export function uploadName({ submission, supersededBy }: LabSubmission): string {
+  return supersededBy ?? submission
+}
+
+/** Identifies one version of a submission's code, whether or not it's the newest. */
+export function codeKey(work: LabSubmission): string {
+  return JSON.stringify([uploadName(work), work.lab, contentHash(work)])
+}
+
+export function isGradable({ missing, trouble, undecided }: LabSubmission): boolean {
+  return (missing ?? trouble ?? undecided) === undefined
 }

@@ -14,6 +14,7 @@ export interface ReadOptions {
   /** Without this, a lab with several candidates stays `undecided`. */
   readonly publicTests?: PublicTests
   readonly anyway?: boolean | undefined
+  readonly onScan?: (scan: Scan) => void
 }
 
 const notCompared: PublicTests = () => Promise.reject(new Error("its versions haven't been compared yet"))
@@ -22,9 +23,10 @@ const notCompared: PublicTests = () => Promise.reject(new Error("its versions ha
 export async function readLabSubmissions(
   { name, root }: Pick<Submission, 'name' | 'root'>,
   manifests: readonly Manifest[],
-  { chosen = [], publicTests = notCompared, anyway }: ReadOptions = {},
+  { chosen = [], publicTests = notCompared, anyway, onScan }: ReadOptions = {},
 ): Promise<LabSubmission[]> {
   const scan = await scanSubmission(root)
+  onScan?.(scan)
   const selected = [...scan.files, ...scan.courseFiles].filter(({ path }) => chosen.includes(pathKey(path)))
   const choose = (manifest: Manifest, isOnlyLab: boolean): Promise<ChosenWork | NoWork> =>
     chooseWork(scan, manifest, publicTests, { selected, isOnlyLab, anyway }).catch((error: unknown) => ({

@@ -3,3 +3,8 @@ export function formatTime(timestamp: number, timeZone = 'UTC'): string {
   // Swedish dates are in ISO 8601 order.
   return new Date(timestamp).toLocaleString('sv-SE', { timeZone, dateStyle: 'short', timeStyle: 'short' })
 }
+
+/** Like {@link formatTime}, but names the zone, as in `2027-02-08 23:59 Europe/Berlin`. */
+export function describeTime(timestamp: number, timeZone = 'UTC'): string {
+  return `${formatTime(timestamp, timeZone)} ${timeZone}`
+}

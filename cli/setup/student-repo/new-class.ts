@@ -31,7 +31,7 @@ import { createRepository } from './class-git.ts'
 import { prepareHandout, type Handout } from '../../class/handout/handout.ts'
 import { filesIn, type ModuleFiles } from '../../class/handout/module-files.ts'
 import { placeholderDir } from '../../grading/lab/lab-folders.ts'
-import { parseLabList } from '../../class/plan-grading.ts'
+import { parseLabList } from '../../class/parse-options.ts'
 import { allGramHashes, ownHashes, overlapFraction } from '../../class/similarity/similarity.ts'
 import {
   copiedFiles,
@@ -122,7 +122,7 @@ function create({ out }: Context, target: string, files: Files): string {
   } finally {
     tryRemoveFolder(stagingDir)
   }
-  return 'push it to the remote that your students will clone. To grade their submissions, see: npx peerlab class grade --help'
+  return 'push it to the remote that your students will clone. To grade their submissions, start with: npx peerlab class init <dir>'
 }
 
 /** Returns the instructor's next step. */

@@ -18,7 +18,8 @@ test("a challenge file is graded with its parent lab, and isn't mistaken for ano
     'ann/03-gossip-challenge/broadcast.ts': 'export class Broadcast {}',
     'bob/03-gossip/gossip.ts': 'export class Gossip {}',
   }
-  const { labs, labSubmissions } = await planGrading(writeClass(dir, files))
+  const { term, labSubmissions } = await planGrading(writeClass(dir, files))
+  const { labs } = term.terms
   const [ann, bob] = labSubmissions
   expect(labs).toEqual(['03-gossip'])
   expect(labSubmissions.map(({ challenge }) => challenge?.files[0]?.path)).toEqual(['broadcast.ts', undefined])

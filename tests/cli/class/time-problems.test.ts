@@ -189,10 +189,8 @@ describe('two uploads from one student', () => {
   it.each([
     ['the times in their names are unreadable', unreadable],
     ['their files have the same date', { 'ann/gossip.ts': onTime(older), 'ann final/gossip.ts': onTime(newer) }],
-  ])('a student with two uploads gets no grade if %s', async (_, files) => {
-    const { scores, remarks } = await graded(files, roster)
-    expect(scores).toEqual({ 'Ann Ash': null })
-    expect(remarks['Ann Ash']).toContain('nothing shows which one is newer')
+  ])("a student with two uploads gets the better one's grade if %s", async (_, files) => {
+    expect((await graded(files, roster)).scores).toEqual({ 'Ann Ash': 25 })
   })
 
   it('two uploads from one student are resolved by naming one upload in the roster', async () => {

@@ -5,6 +5,7 @@ import { parse } from 'csv-parse/sync'
 import { onTestFinished } from 'vitest'
 import { gradeClass } from '../../../cli/class/grade-class.ts'
 import { planGrading } from '../../../cli/class/plan-grading.ts'
+import type { GradingRequest } from '../../../cli/class/saved-options.ts'
 import { setManualGrade } from '../../../cli/class/set-grade.ts'
 import type { Context } from '../../../cli/shared/context.ts'
 import { keywordGrader, captureOutput } from './class.ts'
@@ -45,6 +46,17 @@ export class ClassRuns {
       roster: this.#roster,
       ...options,
     })
+    return this.#grade(request)
+  }
+
+  /** Grades the class file, after replacing its text if there is one. */
+  gradeFile(text?: string, options: OptionOverrides = {}): Promise<RunResult> {
+    const path = this.path('class.yaml')
+    if (text !== undefined) writeFileSync(path, text)
+    return this.#grade(withOverrides({ submissions: path }, options))
+  }
+
+  #grade(request: GradingRequest): Promise<RunResult> {
     return this.run(async (context) =>
       gradeClass(
         context,
@@ -54,10 +66,8 @@ export class ClassRuns {
     )
   }
 
-  set(student: string, points: string): Promise<RunResult> {
-    return this.run((context) =>
-      setManualGrade(context, { student, lab: 'gossip', points, why: 'demo', out: this.out }),
-    )
+  set(student: string, points: string, lab = 'gossip'): Promise<RunResult> {
+    return this.run((context) => setManualGrade(context, { student, lab, points, why: 'demo', out: this.out }))
   }
 
   async run(command: (context: Context) => unknown): Promise<RunResult> {
@@ -80,8 +90,19 @@ export class ClassRuns {
 
   /** Each student's score in the gradebook, keyed by ID. */
   get scores(): Record<string, string> {
-    const scores = this.column('gradebook.csv', 'score')
-    return Object.fromEntries(this.column('gradebook.csv', 'id').map((id, i) => [id, scores[i]!]))
+    return this.byId('score')
+  }
+
+  /** Returns a column of the gradebook, keyed by student ID. */
+  byId(name: string): Record<string, string> {
+    const cells = this.column('gradebook.csv', name)
+    return Object.fromEntries(this.column('gradebook.csv', 'id').map((id, i) => [id, cells[i]!]))
+  }
+
+  /** Returns a student's score for each lab, after late penalties. */
+  labScores(id: string): number[] {
+    const { parts } = JSON.parse(this.read(`reports/${id}.json`)) as { parts: { score: number }[] }
+    return parts.map(({ score }) => score)
   }
 }
 

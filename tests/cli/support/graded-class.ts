@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { computeGrades } from '../../../cli/class/grades/compute-grades.ts'
+import { combineGrades, gradeAssignments } from '../../../cli/class/term/lab-grades.ts'
 import { planGrading } from '../../../cli/class/plan-grading.ts'
 import type { GradingRequest } from '../../../cli/class/saved-options.ts'
 import { fillSheet } from '../../../cli/class/outputs/fill-sheet.ts'
@@ -78,12 +78,13 @@ export async function graded(
       const verdicts = tasks.map(({ id }) => ({ task: id, status: text.includes(id) ? 'passed' : 'failed' }) as const)
       return reportOf(findManifest(lab), verdicts)
     }
-    const { all } = computeGrades({ terms: plan, labSubmissions: plan.labSubmissions, report, maxPointsOf: () => 100 })
+    const { all } = combineGrades(plan.term, gradeAssignments(plan.term, report))
+    const { sheet } = plan.term.terms
     return {
       scores: Object.fromEntries(all.map(({ student, score }) => [student.name || student.id, score])),
       remarks: Object.fromEntries(all.map(({ student, remarks }) => [student.name || student.id, remarks.join('; ')])),
       account: plan.account.join('\n'),
-      sheet: plan.sheet === undefined ? '' : fillSheet(plan.sheet, all),
+      sheet: sheet === undefined ? '' : fillSheet(sheet, all),
     }
   } finally {
     rmSync(folder, { recursive: true, force: true })

@@ -92,8 +92,8 @@ function write(path: string, content: string | Uint8Array): void {
 async function read(submissions: string): Promise<Pick<Result, 'seconds' | 'rssBytes'>> {
   const start = performance.now()
   const roster = join(dirname(submissions), 'roster.csv')
-  const { owners = [], warning } = await planGrading({ submissions, roster, labs: 'gossip', dryRun: true })
-  if (warning !== undefined || owners.length === 0)
+  const { term, warning } = await planGrading({ submissions, roster, labs: 'gossip', dryRun: true })
+  if (warning !== undefined || !term.terms.owners?.length)
     throw new Error('No submissions matched the roster.', { cause: warning })
   return { seconds: (performance.now() - start) / 1000, rssBytes: process.resourceUsage().maxRSS * 1024 }
 }

@@ -89,25 +89,29 @@ function teamOf({ roster }: Class, id: string): string[] {
 }
 
 function expectedLabs(course: Class, { id, extension = { by: 0 } }: Student) {
-  const deadline = 'by' in extension ? due + extension.by : extension.until
+  const deadline = 'by' in extension ? due + extension.by : Math.max(due, extension.until)
   const { share, unit, most } = course.late
+  const lateness = (at: number): number => Math.max(0, at - deadline)
+  const penaltyAt = (at: number): number => Math.min(most, share * Math.ceil(lateness(at) / unit))
+  const cents = ({ at, points }: { at: number; points: number }): number =>
+    Math.round(100 * points * (1 - penaltyAt(at)) + 1e-6)
   return labs.map((lab, i) => {
     const versions = course.uploads
       .filter(({ owner, passed }) => teamOf(course, id).includes(owner) && passed[i] !== null)
       .map(({ at, passed }) => ({ at, tasks: passed[i]!, points: sum(passed[i]!.map(({ points }) => points)) }))
-      .sort((a, b) => b.at - a.at)
-    const lateMs = Math.max(0, (versions[0]?.at ?? 0) - deadline)
+      .sort((a, b) => cents(b) - cents(a) || lateness(a.at) - lateness(b.at) || b.at - a.at)
+    const lateMs = lateness(versions[0]?.at ?? 0)
     const manual = course.manual.find((each) => each.student === id && each.lab === lab)
     const points = manual?.points ?? versions[0]?.points ?? 0
-    const penalty = manual ? 0 : Math.min(most, share * Math.ceil(lateMs / unit))
-    return { lab, versions, manual, lateMs, points, score: points * (1 - penalty) }
+    const score = manual?.points ?? Math.max(0, ...versions.map(cents)) / 100
+    return { lab, versions, manual, lateMs, points, score }
   })
 }
 
 /** Grades are rounded to hundredths. */
 const rounded = (value: number): unknown => expect.closeTo(value, 1.99)
 
-it("each lab gets its manual grade, or else the group's newest work less the student's own late penalty", () => {
+it("each lab gets its manual grade, or else the group's best work after the student's own late penalty", () => {
   forAllClasses((course) => {
     for (const actual of grade(course).all) {
       const expected = expectedLabs(course, actual.student)
@@ -135,27 +139,22 @@ it("the order of the roster, the uploads, and the manual grades doesn't matter",
   })
 })
 
-it('an automatic grade needs a review exactly when another upload from the group would have earned more', () => {
-  forAllClasses((course) => {
-    const expected = course.roster.flatMap((student) =>
-      expectedLabs(course, student)
-        .filter(({ manual, versions, points }) => !manual && versions.some((version) => version.points > points))
-        .map(({ lab }) => [student.id, lab]),
-    )
-    expect(grade(course).reviews.map(({ student, lab }) => [student.id, lab])).toEqual(expected)
-  })
+it('an upload that loses to a better one needs no review', () => {
+  forAllClasses((course) => expect(grade(course).reviews).toEqual([]))
 })
 
 it("every upload may use the seeds of its group's members, and no others", () => {
   const onCall = findManifest('16g-on-call')
   forAllClasses((course) => {
-    const seedsOf = createSeedLookup(termsFor(course))
+    const seedsOf = createSeedLookup({
+      assignments: [{ kind: 'labs', name: 'all', labs, terms: termsFor(course), origins: [] }],
+    })
     for (const { name, owner } of course.uploads) {
       const seeds = teamOf(course, owner).map((id) => assignedSeed(id))
-      expect(seedsOf(onCall, name)).toEqual(seeds.sort((a, b) => a - b))
-      expect(seedsOf(manifests[0]!, name)).toBeUndefined()
+      expect(seedsOf(onCall, labSubmissionOf(name))).toEqual(seeds.sort((a, b) => a - b))
+      expect(seedsOf(manifests[0]!, labSubmissionOf(name))).toBeUndefined()
     }
-    expect(seedsOf(onCall, 'unknown upload')).toBeUndefined()
+    expect(seedsOf(onCall, labSubmissionOf('unknown upload'))).toBeUndefined()
   })
 })
 

@@ -80,7 +80,7 @@ function gradesFor(
 }
 
 describe('several submissions from one student', () => {
-  it('grades each lab from its newest work, with its own late penalty', () => {
+  it('grades each lab from its best work, with its own late penalty', () => {
     const passed = fc.option(fc.nat(3), { nil: undefined })
     const submission = fc.record({ hours: fc.integer({ min: -50, max: 150 }), passed: fc.tuple(passed, passed) })
     const all = fc.uniqueArray(submission, { minLength: 1, maxLength: 5, selector: ({ hours }) => hours })
@@ -94,11 +94,13 @@ describe('several submissions from one student', () => {
         const [newest, ...older] = submitted.toSorted((a, b) => b.at - a.at)
         // The timestamp in the roster refers to the newest submission, but the roster may be older than the download.
         const newestFirst = [{ ...newest!, at: Math.max(newest!.at, handedIn ?? 0) }, ...older]
-        const counted = ([0, 1] as const).flatMap((i) => {
-          const work = newestFirst.find((each) => each.passed[i] !== undefined)
-          return work === undefined ? [] : [{ at: work.at, points: pointsOf(i, work.passed[i]!) }]
-        })
         const penaltyAt = (at: number): number => Math.min(Math.ceil(Math.max(0, at - due) / dayMs), 5) / 10
+        const counted = ([0, 1] as const).flatMap((i) =>
+          newestFirst
+            .flatMap(({ at, passed }) => (passed[i] === undefined ? [] : { at, points: pointsOf(i, passed[i]) }))
+            .sort((a, b) => b.points * (1 - penaltyAt(b.at)) - a.points * (1 - penaltyAt(a.at)) || a.at - b.at)
+            .slice(0, 1),
+        )
         const score = counted.reduce((sum, each) => sum + each.points * (1 - penaltyAt(each.at)), 0)
         const points = counted.reduce((sum, each) => sum + each.points, 0)
         const [grade] = gradesFor([student('ann', handedIn === undefined ? {} : { handedIn })], submitted).all

@@ -28,7 +28,7 @@ const ann = (more: Partial<LabSubmission> = {}): LabSubmission => labSubmissionO
 it.each<[what: string, labSubmissions: LabSubmission[], options: Case, remarks: (string | RegExp)[]]>([
   ['has nothing unusual', [ann()], {}, []],
   ['is missing', [], {}, ['nothing submitted']],
-  ['is not due yet', [], { due: dayMs, asOf: 0 }, [`no grade yet: the deadline is ${onDay(1)}`]],
+  ['is not due yet', [], { due: dayMs, asOf: 0 }, ['no grade yet: the deadline is 1970-01-02 00:00 UTC']],
   ['is not graded yet', [ann()], { verdicts: null }, ['03-gossip: not graded yet']],
   ['was renamed', [ann({ remarks: ['renamed'] })], {}, ['03-gossip: renamed']],
   ['has no file', [ann(absent)], { verdicts: null }, ['no grade yet: 03-gossip: no file']],
@@ -66,7 +66,7 @@ it.each<[what: string, labSubmissions: LabSubmission[], options: Case, remarks: 
     'is late',
     [ann({ handedInAt: onDay(2) })],
     late,
-    ['submitted 2 days late (at 1970-01-03T00:00:00Z; due 1970-01-01T00:00:00Z): 20% of 10 points deducted'],
+    ['submitted 2 days late (at 1970-01-03 00:00 UTC; due 1970-01-01 00:00 UTC): 20% of 10 points deducted'],
   ],
   [
     'reaches the maximum late penalty in two labs',

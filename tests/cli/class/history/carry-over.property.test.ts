@@ -4,7 +4,7 @@ import { carryOver } from '../../../../cli/class/history/carry-over.ts'
 import { latestManualGrades } from '../../../../cli/class/history/follow-students.ts'
 import type { StoredClass } from '../../../../cli/class/history/history.ts'
 import { matchRosters } from '../../../../cli/class/history/match-rosters.ts'
-import { countedLabSubmissions } from '../../../../cli/class/history/stored-class.ts'
+import { countedLabSubmissions } from '../../../../cli/class/term/lab-grades.ts'
 import { mergeClasses } from '../../../../cli/class/merge-classes.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
 import { labSubmissionOf, studentOf, termsOf } from '../../support/class-data.ts'
@@ -38,7 +38,8 @@ it("keeps each student's newest version of each lab, in whatever order the downl
       })
     }
     const owners = new Map(stored!.terms.owners)
-    const kept = countedLabSubmissions(stored!).flatMap(({ submission, lab, files }) =>
+    const newest = countedLabSubmissions(stored!).filter(({ supersededBy }) => supersededBy === undefined)
+    const kept = newest.flatMap(({ submission, lab, files }) =>
       files.map(({ text }) => ({ student: owners.get(submission)?.join(), lab, at: text })),
     )
     expect(new Set(kept)).toEqual(latestOf(uploads))
@@ -66,7 +67,7 @@ it("follows every student into a roster that's reordered and gives them each oth
   fc.assert(property, cases(30))
 })
 
-it("a merge grades a group's newest upload even if its uploads are in different shards", async () => {
+it("a merge grades a group's best upload even if its uploads are in different shards", async () => {
   const hours = fc.uniqueArray(fc.nat(99), { minLength: 3, maxLength: 3 })
   const property = fc.asyncProperty(hours, fc.shuffledSubarray([1, 2], { minLength: 2 }), async (times, shards) => {
     const runs = new ClassRuns('id,group\nann,red\nbob,red\ncem,')
@@ -84,7 +85,7 @@ it("a merge grades a group's newest upload even if its uploads are in different 
     const folders = shards.map((shard) => runs.path(`${shard}`))
     await runs.run((context) => mergeClasses(context, { folders, out: runs.out }))
     const points = passed.map((tasks) => String(tasks.reduce((sum, task) => sum + task.points, 0)))
-    const group = points[times[0]! > times[1]! ? 0 : 1]
+    const group = points[1]
     expect(runs.scores).toEqual({ ann: group, bob: group, cem: points[2] })
   })
   await fc.assert(property, cases(4))

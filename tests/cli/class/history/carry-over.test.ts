@@ -48,14 +48,14 @@ describe('grading a later download', () => {
     expect(changesIn(result)).toContain('Ann Ash (ann): 25 → 40 (04-partitions: no grade → 15)')
   })
 
-  it('a later download replaces stored work with a newer version but not with an older version', async () => {
+  it('a later download never lowers a grade, whether its version is newer or older', async () => {
     const runs = new ClassRuns(roster)
     await runs.grade('first', { 'ann/gossip.ts': onDay(2, worth25), 'bob/gossip.ts': onDay(2, worth25) })
     const { output } = await runs.grade('next', {
       'ann/gossip.ts': onDay(1, worth10),
       'bob/gossip.ts': onDay(3, worth10),
     })
-    expect(runs.scores).toMatchObject({ ann: '25', bob: '10' })
+    expect(runs.scores).toMatchObject({ ann: '25', bob: '25' })
     expect(output).toContain('older version: ann (03-gossip)')
   })
 

@@ -85,8 +85,8 @@ describe('saved options', () => {
     expect(options({})).toEqual(all)
     expect(options(all)).toEqual(all)
     expect(options({ roster: 'a.csv', late: '10%/day' })).toEqual({ ...all, roster: 'a.csv' })
-    expect(options({ roster: 'b.csv' })).toEqual({ roster: 'b.csv', ...ofLate, ...others })
-    expect(options({ late: '5%/day' })).toEqual({ ...ofRoster, late: '5%/day', ...others })
+    expect(options({ roster: 'b.csv' })).toEqual({ ...all, roster: 'b.csv' })
+    expect(options({ late: '5%/day' })).toEqual({ ...all, late: '5%/day' })
     expect(options({ roster: 'none', late: 'none' })).toEqual(others)
     expect(options({ submissions: 'other', anyway: true })).toEqual({ ...all, anyway: true })
     const other = { submissions: 'other', due: 'none', late: 'none', roster: 'none' }

@@ -194,7 +194,7 @@ describe('several submissions from one student', () => {
     const { scores, remarks } = await graded(files, older, rules)
     expect(scores).toEqual({ 'Ann Ash': 20, 'Bob Birch': 10 })
     expect(remarks['Ann Ash']).toContain(
-      'submitted 35 hours late (at 2026-11-24T10:00:00Z; due 2026-11-22T23:59:59Z): ' + '20% of 25 points deducted',
+      'submitted 35 hours late (at 2026-11-24 10:00 UTC; due 2026-11-22 23:59 UTC): ' + '20% of 25 points deducted',
     )
   })
 

@@ -98,9 +98,7 @@ function sheetWith(columns: readonly string[], entries: readonly string[] = [], 
 describe('choosing the gradebook column for a lab', () => {
   /** Returns the columns that receive these labs' grades. A `+` prefix marks a new column. */
   const columnsFor = (columns: readonly string[], labs: readonly string[], chosen?: string): string[] => {
-    const [description = ''] = describeGradeColumns(sheetWith(columns, [], chosen), [
-      gradeOf('ann', Object.fromEntries(labs.map((lab) => [lab, 1]))),
-    ])
+    const [description = ''] = describeGradeColumns(sheetWith(columns, [], chosen), labs)
     return [...description.matchAll(/(a new column named )?"([^"]+)"/g)].map(
       ([, isNew, name]) => `${isNew ? '+' : ''}${name}`,
     )

@@ -115,8 +115,8 @@ it("updating the feedback for a student who submitted work replaces Peerlab's re
 })
 
 it("describeGradeColumns() names each lab's gradebook column, and suggests --columns if a new column was added", () => {
-  const both = ann({ parts: [partOf('03-gossip', 50, false), partOf('04-partitions', 50)] })
-  expect(describeGradeColumns(sheetOf('canvas', ['']), ann())).toEqual([
+  const both = ['03-gossip', '04-partitions']
+  expect(describeGradeColumns(sheetOf('canvas', ['']), ['03-gossip'])).toEqual([
     'gradebook-canvas.csv will have grades in "Gossip" (out of 10).',
   ])
   expect(describeGradeColumns(sheetOf('canvas', ['7']), both)).toEqual([
@@ -125,5 +125,5 @@ it("describeGradeColumns() names each lab's gradebook column, and suggests --col
     ),
     'To use an existing column instead, add an option such as --columns "03-gossip=Gossip".',
   ])
-  expect(describeGradeColumns(sheetOf('canvas', [], { marks: [] }), ann())).toHaveLength(1)
+  expect(describeGradeColumns(sheetOf('canvas', [], { marks: [] }), ['03-gossip'])).toHaveLength(1)
 })

@@ -206,12 +206,12 @@ describe('computeGrades', () => {
     expect(unmatched).toEqual(['eve'])
   })
 
-  it("grades a whole group from its newest submission, and lists the group's other submissions", () => {
+  it("grades a whole group from its best submission, and lists the group's other submissions", () => {
     const roster = ['ann', 'bob', 'cem'].map((id) => student(id, { group: 'red' }))
-    const { of, counted } = gradesFor(roster, { ann: [-2, 10], RED: [-1, 1], cem: [-3, 2] })
+    const { of, counted } = gradesFor(roster, { ann: [-1, 1], RED: [-2, 10], cem: [-3, 2] })
     for (const id of ['ann', 'bob', 'cem']) {
-      expect(of(id)).toMatchObject({ submission: 'RED', score: 10 })
-      expect(of(id).remarks).toEqual(["other submissions that don't count: ann, cem"])
+      expect(of(id)).toMatchObject({ submission: 'RED', score: 100 })
+      expect(of(id).remarks).toContain("other submissions that don't count: ann, cem")
     }
     expect(counted).toEqual(['RED'])
   })

@@ -337,15 +337,15 @@ describe('the summary before grading', () => {
   it('skips labs with no work unless --labs includes them', async () => {
     const own = { 'ann/gossip.ts': ann, 'bob/gossip.ts': bob }
     const { labs: _, ...request } = writeClass(folder, own, plainRoster)
-    const { labs, account } = await planGrading(request)
+    const { term, account } = await planGrading(request)
+    const { labs } = term.terms
     expect(labs).toEqual(['03-gossip'])
     expect(account).toContain(
       'Found work for 03-gossip (2 students). Other labs will be skipped. To choose the labs yourself, use --labs.',
     )
-    expect((await planGrading({ ...writeClass(folder, own, plainRoster), labs: 'gossip,dos' })).labs).toEqual([
-      '03-gossip',
-      '08-dos',
-    ])
+    expect(
+      (await planGrading({ ...writeClass(folder, own, plainRoster), labs: 'gossip,dos' })).term.terms.labs,
+    ).toEqual(['03-gossip', '08-dos'])
   })
 
   it('the pre-grading summary also appears on the HTML summary page', async () => {

@@ -3,30 +3,34 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { collectSubmissions, type CollectedClass, type CollectOptions } from '../../../cli/class/collect-submissions.ts'
+import { checkDownload } from '../../../cli/class/check-download.ts'
+import { readDownload, type DownloadOptions } from '../../../cli/class/read-download.ts'
+import { gradeAssignments } from '../../../cli/class/term/lab-grades.ts'
+import { routeDownload } from '../../../cli/class/term/route-download.ts'
+import { updateTerm } from '../../../cli/class/term/update-term.ts'
+import { termsOf } from '../support/class-data.ts'
 import { parseRoster } from '../../../cli/class/roster/roster.ts'
 import { gossip, writeFiles } from '../support/class.ts'
 
 const next = { ...gossip, id: 'next', files: ['next.ts'], exports: ['Next'] }
 
-async function collect(
-  files: string[] | Record<string, string>,
-  roster?: string,
-  more: Partial<CollectOptions> = {},
-): Promise<CollectedClass> {
+async function collect(files: string[] | Record<string, string>, roster?: string, more: Partial<DownloadOptions> = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'peerlab-gather-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   writeFiles(folder, Array.isArray(files) ? Object.fromEntries(files.map((path) => [path, path])) : files)
-  return collectSubmissions(folder, {
-    ...{ manifests: [gossip, next], labsSpecified: false, due: null, late: null, zone: undefined, now: 7 },
+  const download = await readDownload(folder, {
+    ...{ manifests: [gossip, next], labsSpecified: false, due: null, late: null, zone: undefined },
     ...{ roster: roster === undefined ? undefined : parseRoster(roster, 'a.csv'), ...more },
   })
+  const term = updateTerm(undefined, termsOf(download.terms), routeDownload(undefined, download).updates)
+  const graded = gradeAssignments(term, () => undefined)[0]!
+  return { ...download, ...download.terms, ...graded, ...checkDownload(download, graded, term) }
 }
 
 it("a submission from a staff account is skipped with a notice, and a lab that no student worked on isn't graded", async () => {
   const paths = ['ann', 'bob', 'tom', 'x'].map((name) => `${name}/gossip.ts`)
   const all = await collect([...paths, 'tom/next.ts'], 'login,role,Teams\nann,,\nbob,,\ntom,Teacher,')
-  expect(all).toMatchObject({ labs: [gossip.id], submissions: ['ann', 'bob', 'x'], asOf: 7, warning: undefined })
+  expect(all).toMatchObject({ labs: [gossip.id], submissions: ['ann', 'bob', 'x'], warning: undefined })
   expect(all.owners).toEqual([
     ['ann', ['ann']],
     ['bob', ['bob']],

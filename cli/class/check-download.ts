@@ -1,0 +1,65 @@
+import type { CliError } from '../shared/failure.ts'
+import { formatNames } from '../shared/format-names.ts'
+import type { ClassOverview } from './class-overview.ts'
+import type { ReadDownload } from './read-download.ts'
+import { displayName } from './roster/student.ts'
+import { runSanityChecks } from './sanity-checks.ts'
+import { summarizeSubmissions } from './submission-summary.ts'
+import { findUngraded } from './submissions/other-work.ts'
+import type { AssignmentTerms, StoredTerm } from './term/assignment.ts'
+import type { GradedAssignment } from './term/lab-grades.ts'
+import { checkTimeProblems } from './time-problems.ts'
+
+export interface DownloadCheck {
+  /** A summary of the submissions that were found, as sentences. */
+  readonly account: readonly string[]
+  /** Set if a sanity check failed, in which case grading shouldn't start. */
+  readonly warning: CliError | undefined
+}
+
+/** Summarizes a download once it's part of its assignment. Throws if a grade depends on a time that we can't read. */
+export function checkDownload(
+  download: ReadDownload,
+  { assignment, grades }: GradedAssignment,
+  term: StoredTerm,
+): DownloadCheck {
+  const { terms } = assignment
+  const { findings, labSubmissions } = download
+  const overview: ClassOverview = {
+    ...terms,
+    ...findings,
+    ...(term.terms.sheet && { sheet: term.terms.sheet }),
+    labs: download.terms.labs,
+    earlierLabs: download.terms.labs.filter((lab) => !terms.labs.includes(lab)),
+    labSubmissions,
+    grades,
+    remarks: [
+      ...findings.remarks,
+      ...checkTimeProblems(download.timeProblems, grades.all, terms),
+      ...describeStaleExtensions(terms),
+      ...describeOtherWork(download, term),
+    ],
+  }
+  return {
+    account: summarizeSubmissions(overview),
+    warning: terms.anyway === true ? undefined : runSanityChecks(overview),
+  }
+}
+
+function describeStaleExtensions({ roster, due }: AssignmentTerms): string[] {
+  const stale = (roster ?? []).filter(
+    ({ extension }) => extension && 'until' in extension && extension.until < (due ?? 0),
+  )
+  if (stale.length === 0) return []
+  return [`Ignoring extensions that end before the deadline: ${formatNames(stale.map(displayName))}.`]
+}
+
+function describeOtherWork({ otherWork }: ReadDownload, { terms, labSubmissions }: StoredTerm): string[] {
+  const fix =
+    terms.classFile === undefined
+      ? 'add the lab to --labs'
+      : `add this download to the "submissions" of that lab's assignment`
+  return [...findUngraded(otherWork, labSubmissions)].map(
+    ([lab, names]) => `Not grading the work on ${lab} from ${formatNames(names)}. To count it, ${fix}.`,
+  )
+}

@@ -1,0 +1,158 @@
+/** Writes the text of a commented class file. */
+import { existsSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { stringify } from 'yaml'
+import { revisionsOf } from '../../grading/lab/revisions.ts'
+import { csvRows } from '../../shared/csv-cells.ts'
+import { deadlineOf, studentsOf, type Student } from '../roster/student.ts'
+import { formatLateRule, parseTimestamp } from '../roster/timestamps.ts'
+import type { Assignment, LabAssignment, StoredTerm } from '../term/assignment.ts'
+import { formatTime } from '../term/format-time.ts'
+import { findMax } from '../term/weigh-grades.ts'
+
+export interface Draft {
+  readonly text: string
+  /** A roster to save along with the class file. */
+  readonly roster?: { readonly path: string; readonly text: string }
+}
+
+const header = `# Grade this class with: npx peerlab class grade <this file>
+# Paths start at this file's directory. Keep it private, and see docs/class.md for the rules.
+
+# Your platform's export, or a CSV file with the columns id,name,email.`
+
+const examples = `
+  # week-4:
+  #   labs: [04-partitions]
+  #   due: 2027-02-15 18:00
+  #   submissions: [downloads/week-4.zip, downloads/week-4-late.zip] # The best version counts.
+  #   roster: [downloads/week-4.csv, downloads/week-4-late.csv] # Moodle's worksheets, or id,handed_in
+  #   groups: { red: [s1001, s1002] }
+  #   extensions: { s1042: 2 days, red: 2027-02-17 }
+  #   excused: [s1077] # Left out of this student's weighted grade
+  #   weight: 25
+
+  # Peerlab prints a sheet about each student's own code, and grades the answers.
+  # midterm: { exam: [03-gossip, 04-partitions], answers: midterm.csv, weight: 40 }
+
+  # Grades that you give yourself, in a CSV file with the columns id,grade.
+  # talk: { grades: talks.csv, outOf: 20, weight: 10 }
+`
+
+export function blankDraft(): Draft {
+  const text = `${header}
+roster: roster.csv
+# The key from "class new". Without it, only the public tests run.
+key: ~/peerlab.key
+# The zone of the deadlines, and of submission times that don't name one.
+timeZone: ${new Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC'}
+# Each started day costs this share of the points earned. Remove the line for no penalty.
+late: { rate: 10%/day, max: 50% }
+
+# An assignment counts once its file exists. The weights don't have to add up to 100.
+assignments:
+  week-3:
+    labs: [03-gossip]
+    due: 2027-02-08 # The end of that day
+    submissions: downloads/week-3.zip
+    weight: 25
+${examples}`
+  return { text }
+}
+
+/**
+ * Describes a graded class so that the file gives the same grades. It lists no downloads, because the rosters with
+ * their submission times may have been overwritten, whereas the results have both the work and its times.
+ *
+ * @param paths the absolute paths of the results and of the class file's directory
+ */
+export function draftFromResults(
+  { terms, assignments }: StoredTerm,
+  paths: { readonly results: string; readonly directory: string },
+): Draft {
+  const showPath = (path: string): string => toYaml(relative(paths.directory, path).replaceAll('\\', '/') || '.')
+  const { timeZone = 'UTC', asked, judgedBy, late } = terms
+  const roster = { path: findFreePath(paths.directory), text: rosterCsv(studentsOf(terms)) }
+  const keyPath = asked?.key === undefined ? '~/peerlab.key' : showPath(asked.key)
+  const lines = [
+    header,
+    `roster: ${showPath(roster.path)}`,
+    judgedBy.key === null
+      ? '# key: ~/peerlab.key # Adding one regrades all the work with hidden tests.'
+      : `key: ${keyPath} # It must be key ${judgedBy.key}, or grades can change.`,
+    `out: ${showPath(paths.results)}`,
+    `timeZone: ${toYaml(timeZone)}`,
+    ...(asked?.dateOrder === undefined ? [] : [`dateOrder: ${asked.dateOrder}`]),
+    ...(late === null ? [] : [`late: ${toYaml(formatLateRule(late))}`]),
+    '# The revisions of the labs that this class was given.',
+    `revisions: ${toYaml(revisionsOf(terms))}`,
+    '',
+    '# The results already have the work for these assignments, so list only new downloads under "submissions".',
+    'assignments:',
+    ...assignments.flatMap((assignment) => assignmentLines(assignment, timeZone)),
+    examples,
+  ]
+  return { text: lines.join('\n'), roster }
+}
+
+function assignmentLines(assignment: Assignment, zone: string): string[] {
+  const { name, kind, labs, excused = [], weight = findMax(assignment) } = assignment
+  const fields = {
+    ...(kind === 'labs' && labFields(assignment, zone)),
+    ...(kind === 'exam' && { exam: labs, answers: `${name}.csv` }),
+    ...(kind === 'imported' && { grades: `${name}.csv`, outOf: assignment.max }),
+    ...(excused.length > 0 && { excused }),
+    weight,
+  }
+  const key = name.length > 60 ? `${labs[0]} to ${labs.at(-1)}` : name
+  return [`  ${toYaml(key)}:`, ...Object.entries(fields).map(([field, value]) => `    ${field}: ${toYaml(value)}`)]
+}
+
+function labFields({ labs, terms }: LabAssignment, zone: string): object {
+  const students = terms.roster ?? []
+  // Moodle's worksheet can give every student a deadline although the class has none.
+  const ownDeadlines = students.flatMap((student) => deadlineOf(student, null) ?? [])
+  const due = terms.due ?? (ownDeadlines.length === 0 ? null : Math.min(...ownDeadlines))
+  const extensions = students
+    .filter((student) => deadlineOf(student, due) !== due)
+    .map((student) => [student.id, formatDeadline(deadlineOf(student, due)!, zone)])
+  const groups = [...Map.groupBy(students, ({ group }) => group)]
+    .filter(([group]) => group !== '')
+    .map(([group, members]) => [group, members.map(({ id }) => id)])
+  return {
+    labs: terms.labs.length > 0 ? terms.labs : labs,
+    ...(due !== null && { due: formatDeadline(due, zone) }),
+    late: terms.late === null || due === null ? 'none' : formatLateRule(terms.late),
+    ...(extensions.length > 0 && { extensions: Object.fromEntries(extensions) as object }),
+    groups: Object.fromEntries(groups) as object,
+    ...(terms.anyway === true && { anyway: true }),
+  }
+}
+
+/** Returns the shortest text that means exactly this time. */
+function formatDeadline(timestamp: number, zone: string): string {
+  const time = formatTime(timestamp, zone)
+  const exact = [time.split(' ')[0]!, time].find((text) => parseTimestamp(text, { zone }) === timestamp)
+  return exact ?? new Date(timestamp).toISOString()
+}
+
+function rosterCsv(students: readonly Student[]): string {
+  const rows = students.map(({ id, name, email, group, also }) => [
+    id,
+    name,
+    email,
+    group,
+    also?.find((each) => each !== email),
+  ])
+  return csvRows([['id', 'name', 'email', 'group', 'login'], ...rows])
+}
+
+function findFreePath(directory: string): string {
+  let path = join(directory, 'roster.csv')
+  for (let number = 2; existsSync(path); number++) path = join(directory, `roster-${number}.csv`)
+  return path
+}
+
+function toYaml(value: unknown): string {
+  return stringify(value, { collectionStyle: 'flow', lineWidth: 0, blockQuote: false }).trim()
+}

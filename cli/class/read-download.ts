@@ -1,0 +1,138 @@
+import { UsageError } from '../shared/failure.ts'
+import { readManifests, type Manifest } from '../grading/lab/manifest.ts'
+import type { PublicTests } from '../grading/submission/choose-work.ts'
+import type { Scan } from '../grading/submission/scan.ts'
+import { isInShard, type Shard } from '../shared/batch/shard.ts'
+import { compareCandidates, type CompareOptions } from './compare-candidates.ts'
+import { selectLabs } from './select-labs.ts'
+import type { DownloadFindings } from './class-overview.ts'
+import type { Download } from './history/carry-over.ts'
+import type { StoredClass } from './history/history.ts'
+import { withUploads } from './history/versions.ts'
+import { hasOffset, type DateOptions } from './roster/timestamps.ts'
+import type { Roster } from './roster/roster.ts'
+import type { TimeProblem } from './roster/roster-times.ts'
+import { findSubmissions, matchPeople, type Submission } from './submissions/find-submissions.ts'
+import type { LabSubmission } from './submissions/lab-submission.ts'
+import { findOtherWork, type OtherWork } from './submissions/other-work.ts'
+import { readLabSubmissions } from './submissions/read-lab-submissions.ts'
+import { platformTimeProblems, withPlatformTime } from './submissions/submission-times.ts'
+import type { AssignmentTerms } from './term/assignment.ts'
+
+/** A download whose submissions have been read and matched to students, but not graded yet. */
+export interface ReadDownload extends Download<AssignmentTerms> {
+  readonly findings: DownloadFindings
+  readonly timeProblems: readonly TimeProblem[]
+  /** Edited files of the labs that weren't requested. */
+  readonly otherWork: readonly OtherWork[]
+}
+
+export interface DownloadOptions extends Pick<AssignmentTerms, 'due' | 'late' | 'anyway'>, DateOptions {
+  readonly manifests: readonly Manifest[]
+  /** Whether the instructor chose the labs. If not, we skip labs that have no work. */
+  readonly labsSpecified: boolean
+  readonly roster: Roster | undefined
+  /** The class that is already in the results directory, if any. */
+  readonly earlier?: StoredClass | undefined
+  /** How to run the public tests. Without this, no code runs, and labs with several candidates stay `undecided`. */
+  readonly compare?: (CompareOptions & { readonly shard: Shard }) | undefined
+}
+
+/** Finds the submissions in a platform's download, reads their code for each lab, and matches them to students. */
+export async function readDownload(path: string, options: DownloadOptions): Promise<ReadDownload> {
+  const { manifests: requested, labsSpecified, roster, due, late, zone, anyway, earlier } = options
+  const challenges = readManifests().filter(({ challengeOf }) => requested.some(({ id }) => id === challengeOf))
+  const found = await findSubmissions(path, { manifests: [...requested, ...challenges], people: roster ?? null })
+  if (found.submissions.length === 0) {
+    throw new UsageError(
+      `No submissions found in ${path}.`,
+      "Use your platform's download. Each submission must be a directory, a ZIP archive, or a file named after the student, such as ada_gossip.ts.",
+    )
+  }
+  const matches = roster && matchPeople(found.submissions, roster)
+  const staffIds = new Set(roster?.others.map(({ id }) => id))
+  const isStaff = ({ name }: Submission): boolean => matches?.owners.get(name)?.every((id) => staffIds.has(id)) === true
+  const submissions = found.submissions.filter((submission) => !isStaff(submission))
+  const { allWork, otherWork } = await readWork(submissions, matches?.files, options)
+
+  const earlierOwners = new Map(earlier?.terms.owners)
+  const ownersOf = (name: string): readonly string[] => matches?.owners.get(name) ?? earlierOwners.get(name) ?? [name]
+  const earlierWork = (earlier?.labSubmissions ?? []).filter(
+    ({ lab, supersededBy }) => supersededBy === undefined && requested.some(({ id }) => id === lab),
+  )
+  const settled = earlier?.terms.labs ?? []
+  const counted = selectLabs([...allWork, ...earlierWork], { requested, labsSpecified, ownersOf, settled })
+  const isIncluded = ([name]: readonly [string, unknown]): boolean => submissions.some((each) => each.name === name)
+  const terms: AssignmentTerms = {
+    labs: counted.manifests.map(({ id }) => id),
+    roster: roster?.students ?? null,
+    due,
+    late,
+    submissions: submissions.map(({ name }) => name),
+    returns: submissions.map(({ name, returnTo }) => [name, returnTo]),
+    ...(matches && { owners: [...matches.owners].filter(isIncluded), unsure: [...matches.unsure].filter(isIncluded) }),
+    ...(roster?.sheet && { sheet: roster.sheet }),
+    ...(anyway === true && { anyway }),
+  }
+  const dated = new Set(roster?.students.flatMap(({ id, handedIn }) => (handedIn === undefined ? [] : id)))
+  const fileNameProblems = submissions.flatMap((submission) => {
+    const undated = ownersOf(submission.name).filter((id) => !dated.has(id))
+    return platformTimeProblems(submission, undated, options)
+  })
+  const hasLocalTimes = submissions.some(({ submittedAt }) => submittedAt !== undefined && !hasOffset(submittedAt))
+  const downloaded = allWork.filter(({ lab }) => terms.labs.includes(lab))
+  return {
+    path,
+    terms,
+    labSubmissions: withUploads(downloaded, terms, () => path),
+    chosen: new Set([...(matches?.files ?? [])].flatMap(([name, files]) => (files.length === 0 ? [] : name))),
+    otherWork,
+    timeProblems: [...(roster?.timeProblems ?? []), ...fileNameProblems],
+    findings: {
+      counted,
+      labsSpecified,
+      remarks: roster?.remarks ?? [],
+      withoutZone: roster?.withoutZone ?? 0,
+      lacksZone: zone === undefined && (roster?.lacksZone === true || hasLocalTimes),
+      notRead: found.notRead.map(({ name }) => name),
+      drafts: found.drafts,
+      flaggedLate: submissions.flatMap(({ name, isLate }) => (isLate === true ? name : [])),
+      staffSubmissions: found.submissions.filter(isStaff).map(({ name }) => name),
+    },
+  }
+}
+
+/** @param chosenFiles the files that the roster selects in each submission */
+async function readWork(
+  submissions: readonly Submission[],
+  chosenFiles: ReadonlyMap<string, readonly string[]> | undefined,
+  { manifests, anyway, compare, zone, order }: DownloadOptions,
+): Promise<{ readonly allWork: LabSubmission[]; readonly otherWork: OtherWork[] }> {
+  const otherLabs = readManifests().filter(({ id, graded }) => graded && !manifests.some((each) => each.id === id))
+  const allWork: LabSubmission[] = []
+  const otherWork: OtherWork[] = []
+  // Read the submissions one at a time, so that only one submission's archives are in memory.
+  for (const submission of submissions) {
+    const onScan = (scan: Scan): void => {
+      otherWork.push(...findOtherWork(submission.name, scan, otherLabs))
+    }
+    const chosen = chosenFiles?.get(submission.name)
+    const work = await readLabSubmissions(submission, manifests, { chosen, anyway, onScan })
+    allWork.push(...work.map((each) => withPlatformTime(each, submission, { zone, order })))
+  }
+  if (compare === undefined) return { allWork, otherWork }
+
+  const inShard = new Map(submissions.filter((_, i) => isInShard(compare.shard, i)).map((each) => [each.name, each]))
+  const readAgain = async (
+    { submission: name, lab }: LabSubmission,
+    publicTests: PublicTests,
+  ): Promise<LabSubmission> => {
+    const submission = inShard.get(name)!
+    const labs = manifests.filter(({ id }) => id === lab)
+    const [work] = await readLabSubmissions(submission, labs, { chosen: chosenFiles?.get(name), anyway, publicTests })
+    return withPlatformTime(work!, submission, { zone, order })
+  }
+  const ownWork = allWork.filter(({ submission }) => inShard.has(submission))
+  const decided = await compareCandidates(ownWork, readAgain, compare)
+  return { allWork: allWork.map((work) => decided.get(work) ?? work), otherWork }
+}

@@ -1,0 +1,31 @@
+import { isStarterText } from '../../grading/lab/is-starter-text.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
+import type { Scan } from '../../grading/submission/scan.ts'
+import type { LabSubmission } from './lab-submission.ts'
+
+/** An edited lab file in a download that isn't being graded for that lab. */
+export interface OtherWork {
+  readonly submission: string
+  readonly lab: string
+  readonly text: string
+}
+
+/** Looks only for each lab's main TypeScript file by name, which is quick, and enough for a notice. */
+export function findOtherWork(submission: string, { files }: Scan, labs: readonly Manifest[]): OtherWork[] {
+  return files.flatMap((file) => {
+    const named = labs.filter((lab) => lab.files[0] === file.name)
+    const isInLabDirectory = /(?:^|\/)labs\/./.test(file.folder)
+    const lab = named.find(({ id }) => file.folder.includes(id) || (named.length === 1 && !isInLabDirectory))
+    if (lab === undefined || file.textOrEmpty === '' || isStarterText(file.textOrEmpty, lab)) return []
+    return { submission, lab: lab.id, text: file.textOrEmpty }
+  })
+}
+
+/** Returns the submissions with code that isn't stored, by lab. Changes to whitespace don't count. */
+export function findUngraded(otherWork: readonly OtherWork[], stored: readonly LabSubmission[]): Map<string, string[]> {
+  const compact = (text: string): string => text.replace(/\s+/g, '')
+  const known = new Set(stored.flatMap(({ files }) => files.map(({ text }) => compact(text))))
+  const ungraded = otherWork.filter(({ text }) => !known.has(compact(text)))
+  const byLab = [...Map.groupBy(ungraded, ({ lab }) => lab)]
+  return new Map(byLab.map(([lab, work]) => [lab, [...new Set(work.map(({ submission }) => submission))]]))
+}

@@ -1,0 +1,136 @@
+import { resolve } from 'node:path'
+import { readKey } from '../../grading/key.ts'
+import { readManifests } from '../../grading/lab/manifest.ts'
+import { atRevision } from '../../grading/lab/revisions.ts'
+import { inputRequiredError, UsageError } from '../../shared/failure.ts'
+import { formatArgument } from '../../shared/format.ts'
+import { checkEncoding, checkZone, parseDateOption, parseDateOrder, parseLabList } from '../parse-options.ts'
+import { readDownload, type ReadDownload } from '../read-download.ts'
+import { readRoster } from '../roster/read-roster.ts'
+import type { Roster, RosterOptions } from '../roster/roster.ts'
+import { parseLateRule } from '../roster/timestamps.ts'
+import { optionsToSave, withSavedOptions, type GradingRequest } from '../saved-options.ts'
+import { findUngraded } from '../submissions/other-work.ts'
+import { labAssignments, type StoredTerm } from './assignment.ts'
+import type { Declaration, RunInputs } from './declaration.ts'
+import { describeTime } from './format-time.ts'
+import { routeDownload, type Routing } from './route-download.ts'
+
+/** Declares a class from the flags for one download, the options saved by the last run, and the stored assignments. */
+export async function declareFromFlags(flags: GradingRequest, run: RunInputs): Promise<Declaration> {
+  const { earlier } = run
+  rejectDeclaredClass(earlier)
+  const { request, remarks } = withSavedOptions(flags)
+  const { columns, encoding, timeZone: zone } = request
+  checkZone(zone)
+  checkEncoding(encoding)
+  const manifests = parseLabList(request.labs).map((manifest) => atRevision(manifest, run.revisions))
+  const late = parseLateRule(request.late, request.lateMax) ?? null
+  const order = parseDateOrder(request.dateOrder)
+  const due = parseDateOption('--due', request.due, { zone, order })
+  const labs = readManifests().map(({ id }) => id)
+  const rosterOptions = { columns, labs, encoding, zone, order, due }
+  const roster = request.roster === undefined ? undefined : readFlagsRoster(request.roster, rosterOptions, flags)
+  const hasOwnDeadlines = roster?.students.some(({ extension }) => extension !== undefined && 'until' in extension)
+  if (late !== null && due === null && hasOwnDeadlines !== true) {
+    throw new UsageError('--late requires --due.', 'Add a deadline, such as --due 2026-11-30T18:00+01:00.')
+  }
+  const key = request.key === undefined ? undefined : readKey(request.key)
+  const labsSpecified = request.labs !== undefined
+  const download = await readDownload(resolve(request.submissions), {
+    ...run,
+    manifests,
+    labsSpecified,
+    roster,
+    due,
+    late,
+    zone,
+    order,
+  })
+  const routing = routeDownload(earlier, download)
+  if (earlier !== undefined && !run.anyway) {
+    if (flags.due === undefined) confirmSavedDeadline(download, routing, request)
+    if (flags.labs === undefined) confirmSavedLabs(download, earlier)
+  }
+  return {
+    settings: {
+      roster: download.terms.roster,
+      due,
+      late,
+      timeZone: zone,
+      asked: optionsToSave(request),
+      ...(roster?.sheet && { sheet: roster.sheet }),
+    },
+    key,
+    assignments: routing.updates,
+    downloads: [{ assignment: routing.current.name, download, locate: (error) => error }],
+    answers: new Map(),
+    remarks: [...describeDeadlines(earlier, routing, zone), ...remarks],
+  }
+}
+
+/** Throws if a class file declares the class, because flags can't express its weights, exams, and imported grades. */
+export function rejectDeclaredClass(earlier: StoredTerm | undefined): void {
+  const file = earlier?.terms.classFile
+  if (file === undefined) return
+  throw new UsageError(
+    `These results belong to the class file ${file}.`,
+    `Add the download to that file, and run: npx peerlab class grade ${formatArgument(file)}`,
+  )
+}
+
+function readFlagsRoster(path: string, options: RosterOptions, flags: GradingRequest): Roster {
+  try {
+    return readRoster(path, options)
+  } catch (error) {
+    if (!(error instanceof UsageError) || options.columns === undefined || flags.columns !== undefined) throw error
+    const hint = `Peerlab reused --columns "${options.columns}" from the previous run. To clear it, add --columns none.`
+    throw new UsageError(error.message, `${error.fix}\n${hint}`, error)
+  }
+}
+
+/** If this week's download replaced last week's, the saved deadline would make its new lab late. */
+function confirmSavedDeadline(
+  { terms, labSubmissions }: ReadDownload,
+  { newLabs }: Routing,
+  { due }: GradingRequest,
+): void {
+  const isLate = labSubmissions.some(
+    ({ lab, firstSubmitted }) => newLabs.includes(lab) && (firstSubmitted?.at ?? 0) > (terms.due ?? Infinity),
+  )
+  if (!isLate || terms.late === null) return
+  throw inputRequiredError(
+    `This download has the first work on ${newLabs.join(', ')}, which would be late under the previous run's --due ${due}.`,
+    'Pass its own deadline with --due, or repeat that one to confirm it.',
+  )
+}
+
+/** If the new deadline is meant for a lab that the saved --labs leaves out, it would replace last week's deadline. */
+function confirmSavedLabs({ terms, otherWork }: ReadDownload, earlier: StoredTerm): void {
+  if (terms.due === earlier.terms.due) return
+  const skipped = [...findUngraded(otherWork, earlier.labSubmissions).keys()].filter(
+    (lab) => !labAssignments(earlier).some(({ labs }) => labs.includes(lab)),
+  )
+  if (skipped.length === 0) return
+  throw inputRequiredError(
+    `This download has work on ${skipped.join(', ')}, which the previous run's --labs leaves out. Which labs is the new deadline for?`,
+    `To add an assignment, use --labs ${[...terms.labs, ...skipped].join(',')}. To move the old deadline, use --labs ${terms.labs.join(',')}.`,
+  )
+}
+
+function describeDeadlines(
+  earlier: StoredTerm | undefined,
+  { updates, current }: Routing,
+  zone: string | undefined,
+): string[] {
+  const describe = (due: number | null): string => (due === null ? 'none' : describeTime(due, zone))
+  return updates.flatMap((update) => {
+    const { labs, due } = update.downloads[0]!.terms
+    if (labs.length === 0) return []
+    if (update !== current)
+      return `Keeping the earlier deadline (${describe(due)}), late penalty, and extensions for ${labs.join(', ')}.`
+    const before = labAssignments(earlier).find(({ name }) => name === update.name)?.terms
+    if (before === undefined || before.due === due) return []
+    return `Changing the deadline for ${labs.join(', ')} from ${describe(before.due)} to ${describe(due)}.`
+  })
+}

@@ -1,0 +1,110 @@
+import { maxPoints, readManifests } from '../../grading/lab/manifest.ts'
+import {
+  computeGrades,
+  meanPenalty,
+  roundToHundredths,
+  type ClassGrades,
+  type GradeInputs,
+} from '../grades/compute-grades.ts'
+import type { StudentGrade } from '../grades/student-grade.ts'
+import type { StoredClass } from '../history/history.ts'
+import { studentsOf, type Student } from '../roster/student.ts'
+import { uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
+import { activeAssignments, assignmentView, type LabAssignment, type StoredTerm } from './assignment.ts'
+
+export interface GradedAssignment {
+  readonly assignment: LabAssignment
+  /** Every assignment has the same students, in the same order. */
+  readonly grades: ClassGrades
+}
+
+/** Returns the stored work that counts toward grades, including earlier versions. */
+export function countedLabSubmissions({
+  terms,
+  labSubmissions,
+}: Pick<StoredClass, 'terms' | 'labSubmissions'>): LabSubmission[] {
+  const submissions = new Set(terms.submissions)
+  return labSubmissions.filter((work) => submissions.has(uploadName(work)) && terms.labs.includes(work.lab))
+}
+
+/** Computes the grades of each lab assignment, from its own work and settings alone. */
+export function gradeAssignments(term: StoredTerm, report: GradeInputs['report']): GradedAssignment[] {
+  const maxima = new Map(readManifests().map((manifest) => [manifest.id, maxPoints(manifest)]))
+  const submitters = countedLabSubmissions(term).map(uploadName)
+  return activeAssignments(term).map((assignment) => {
+    const view = assignmentView(term, assignment)
+    const grades = computeGrades({
+      ...view,
+      labSubmissions: countedLabSubmissions(view),
+      submitters,
+      report,
+      maxPointsOf: (lab) => maxima.get(lab) ?? 0,
+    })
+    const isSettled = assignment.terms.anyway === true && term.terms.anyway !== true
+    return { assignment, grades: isSettled ? withoutQuestions(grades) : grades }
+  })
+}
+
+/** The instructor has skipped this assignment's questions, but still wants to be asked about the others. */
+function withoutQuestions(grades: ClassGrades): ClassGrades {
+  return { ...grades, unmatched: [], reviews: grades.reviews.map((review) => ({ ...review, isQuestion: false })) }
+}
+
+/** Adds up the lab assignments, with the labs in course order. */
+export function combineGrades({ terms }: StoredTerm, graded: readonly GradedAssignment[]): ClassGrades {
+  const all = graded.map(({ grades }) => grades)
+  if (all.length === 1) return all[0]!
+  const students = terms.roster ?? all[0]?.all.map(({ student }) => student) ?? studentsOf(terms)
+  return {
+    all: students.map((student, i) =>
+      combineStudent(
+        student,
+        graded.map(({ assignment, grades }) => withLabeledRemarks(grades.all[i]!, assignment)),
+      ),
+    ),
+    unmatched: all.flatMap(({ unmatched }) => unmatched),
+    counted: [...new Set(all.flatMap(({ counted }) => counted))].sort(),
+    reviews: all.flatMap(({ reviews }) => reviews),
+  }
+}
+
+/** Says which assignment each remark is about, unless it starts with one of its labs already. */
+function withLabeledRemarks(grade: StudentGrade, { name, labs }: LabAssignment): StudentGrade {
+  const label = (remark: string): string => (labs.some((lab) => remark.startsWith(lab)) ? remark : `${name}: ${remark}`)
+  return { ...grade, remarks: grade.remarks.map(label) }
+}
+
+function combineStudent(student: Student, grades: readonly StudentGrade[]): StudentGrade {
+  const labs = grades
+    .flatMap((grade) => grade.parts.map((part, i) => ({ part, report: grade.labs[i]!, source: grade.sources[i] })))
+    .sort((a, b) => (a.part.lab < b.part.lab ? -1 : 1))
+  const newest = grades
+    .filter(({ submission }) => submission !== null)
+    .sort((a, b) => (a.handedIn ?? 0) - (b.handedIn ?? 0))
+    .at(-1)
+  const total = (field: 'points' | 'score' | 'max'): number | null =>
+    grades.some((grade) => grade[field] === null)
+      ? null
+      : roundToHundredths(grades.reduce((sum, grade) => sum + grade[field]!, 0))
+  const { question, unclearLabs } = grades.find((grade) => grade.question !== undefined) ?? {}
+  return {
+    student,
+    submission: newest?.submission ?? null,
+    sources: labs.some(({ source }) => source !== undefined) ? labs.map(({ source = '' }) => source) : [],
+    labs: labs.map(({ report }) => report),
+    parts: labs.map(({ part }) => part),
+    handedIn: newest?.handedIn ?? null,
+    handedInFrom: newest?.handedInFrom ?? '',
+    late: Math.max(0, ...grades.map(({ late }) => late)),
+    penalty: meanPenalty(
+      grades,
+      grades.map(({ penalty }) => penalty),
+    ),
+    points: total('points'),
+    score: total('score'),
+    max: total('max')!,
+    ...(question !== undefined && { question }),
+    ...(unclearLabs && { unclearLabs }),
+    remarks: grades.flatMap(({ remarks }) => remarks),
+  }
+}

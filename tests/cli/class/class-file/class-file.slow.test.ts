@@ -1,0 +1,199 @@
+import { readFileSync, rmSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import { initClass } from '../../../../cli/class/class-file/init-class.ts'
+import { readClassFile } from '../../../../cli/class/class-file/read-class-file.ts'
+import { mergeClasses } from '../../../../cli/class/merge-classes.ts'
+import { withdraw } from '../../../../cli/class/withdraw.ts'
+import { classHistoryFile } from '../../../../cli/labs/workspace/update-workspace.ts'
+import { ClassRuns } from '../../support/class-runs.ts'
+import { writeFiles } from '../../support/class.ts'
+import { gossipWith, writeClass, type Files } from '../../support/graded-class.ts'
+
+const file = `roster: roster.csv
+timeZone: Europe/Berlin
+late: { rate: 10%/day, max: 50% }
+assignments:
+  week-3: { labs: [03-gossip], due: 2026-11-09, submissions: 3/submissions, weight: 20 }
+  week-4: { labs: [04-partitions], due: 2026-11-16, submissions: 4/submissions, weight: 30, extensions: { bob: 2 days } }
+  talk: { grades: talks.csv, outOf: 20, weight: 50 }
+`
+const dated = (text: string, time: string): Files[string] => ({ text, time: Date.parse(`2026-11-${time}+01:00`) })
+
+/** Ann scores 25, 15, and 90%. Bob scores 9 and 15, and has no grade for the talk. */
+function createClass(): ClassRuns {
+  const runs = new ClassRuns('id,name\nann,Ann Ash\nbob,Bob Birch\n')
+  writeClass(runs.path('3'), {
+    'ann/gossip.ts': dated(gossipWith('deliver', 'spread'), '09T23:59'),
+    'bob/gossip.ts': dated(gossipWith('deliver'), '10T00:01'),
+  })
+  writeClass(runs.path('4'), { 'ann/store.ts': dated('merge', '15T12:00'), 'bob/store.ts': dated('merge', '18T12:00') })
+  writeFiles(runs.path(''), { 'talks.csv': 'id,grade\nann,18\nbob,\n' })
+  return runs
+}
+const grades = { ann: '54.5', bob: '12.6' }
+
+describe('grading with a class file', () => {
+  it('weights the assignments that have a grade, and names the students who lack one', async () => {
+    const runs = createClass()
+    expect(await runs.gradeFile(file)).toEqual({
+      exitCode: 0,
+      output: expect.stringContaining('talk: No grade yet for Bob'),
+    })
+    expect(runs.byId('grade')).toEqual(grades)
+    expect(runs.byId('graded_weight')).toEqual({ ann: '100', bob: '50' })
+  })
+
+  it('leaves out an excused assignment, and one whose download is still to come', async () => {
+    const runs = createClass()
+    rmSync(runs.path('4'), { recursive: true })
+    const { output } = await runs.gradeFile(file.replace('weight: 20', 'weight: 20, excused: [Ann Ash]'))
+    expect(output).toContain('week-4: Waiting for 4/submissions')
+    expect(runs.byId('grade')).toEqual({ ann: '90', bob: '9' })
+  })
+
+  it("shows the deadlines, extensions, and late work in a dry run, in the class's time zone", async () => {
+    const { output } = await createClass().gradeFile(file, { dryRun: true })
+    expect(output).toMatch(/Due 2026-11-09 23:59 Europe\/Berlin.*\n.*\(bob\) +submitted 2026-11-10 00:01.*10% penalty/)
+    expect(output).toMatch(/\(bob\) +extension until 2026-11-18 23:59/)
+  })
+
+  it("names new work on last week's lab without grading it", async () => {
+    const runs = createClass()
+    writeClass(runs.path('4'), { 'bob/gossip.ts': dated(gossipWith('spread', 'repair'), '16T12:00') })
+    expect((await runs.gradeFile(file)).output).toContain('week-4: Not grading the work on 03-gossip from bob.')
+    expect(runs.byId('grade')).toEqual(grades)
+  })
+
+  it('keeps a replaced version and its result while its assignment is removed and renamed', async () => {
+    const runs = createClass()
+    await runs.gradeFile(file)
+    await runs.gradeFile(file.replace(/ +week-3.*\n/, ''))
+    writeClass(runs.path('3'), { 'ann/gossip.ts': dated(gossipWith('once'), '12T12:00') })
+    expect((await runs.gradeFile(file.replace('week-3', 'first'))).output).toContain('Skipping 4 of 5')
+    expect(runs.byId('first')).toEqual({ ann: '25', bob: '9' })
+  })
+
+  it("asks nothing about a departed student's old uploads, and gives a newcomer 0", async () => {
+    const runs = createClass()
+    await runs.gradeFile(file)
+    runs.setRoster('id,name\nann,Ann Ash\ncem,Cem Cedar\n')
+    expect(await runs.gradeFile(file.replace('bob: 2 days', ''))).toMatchObject({ exitCode: 0 })
+    expect(runs.byId('grade')).toEqual({ ann: '54.5', cem: '0' })
+  })
+
+  it("keeps a late submission's time if a second download repeats the code without one", async () => {
+    const runs = createClass()
+    writeClass(runs.path('again'), { 'ann/gossip.ts': dated(gossipWith('deliver', 'spread'), '01T12:00') })
+    writeFiles(runs.path(''), { 'a.csv': 'id,handed_in\nann,2026-11-11 10:00', 'b.csv': 'id\nann' })
+    await runs.gradeFile(file.replace('3/submissions', '[3/submissions, again/submissions], roster: [a.csv, b.csv]'))
+    await runs.gradeFile()
+    expect(runs.byId('week-3')).toEqual({ ann: '20', bob: '9' })
+  })
+
+  it('sets and withdraws grades by assignment', async () => {
+    const runs = createClass()
+    await runs.gradeFile(file)
+    await runs.set('bob', '10', 'talk')
+    await runs.gradeFile()
+    await runs.run((context) => withdraw(context, { student: 'ann', lab: 'week-3', out: runs.path('class.yaml') }))
+    expect(runs.byId('grade')).toEqual({ ann: '49.5', bob: '31.3' })
+  })
+
+  it('gives the same grades in shards', async () => {
+    const runs = createClass()
+    const folders = [runs.path('a'), runs.path('b')]
+    for (const [i, out] of folders.entries()) await runs.gradeFile(file, { out, shard: `${i + 1}/2` })
+    await runs.run((context) => mergeClasses(context, { folders, out: runs.out }))
+    expect(runs.byId('grade')).toEqual(grades)
+  })
+
+  it("fills in each assignment's Moodle worksheet, and keeps a grade that was entered there", async () => {
+    const runs = createClass()
+    const worksheet = (bobsGrade: string): string =>
+      'Identifier,Full name,Status,Grade,Maximum Grade,Grade can be changed,Last modified (grade)\n' +
+      `Participant 1,Ann Ash,,,100,Yes,-\nParticipant 2,Bob Birch,,${bobsGrade},100,Yes,-\n`
+    writeFiles(runs.path(''), { '3.csv': worksheet(''), '4.csv': worksheet('9') })
+    await runs.gradeFile(file.replace(/(\d)\/submissions/g, '$&, roster: $1.csv'))
+    expect(runs.column('week-3/gradebook-moodle.csv', 'Grade')).toEqual(['25', '9'])
+    expect(runs.byId('week-4')).toEqual({ ann: '15', bob: '9' })
+  })
+
+  it('rejects flags that would compete with the file', async () => {
+    const runs = createClass()
+    await expect(runs.gradeFile(file, { due: '2026-12-01' })).rejects.toThrow("--due can't be combined")
+    await runs.gradeFile()
+    await expect(runs.grade('3')).rejects.toThrow('These results belong to the class file')
+  })
+
+  it("refuses to guess which assignment the class roster's submission times are for", async () => {
+    const runs = createClass()
+    runs.setRoster('id,handed_in\nann,2026-11-16T10:00Z\nbob,')
+    await expect(runs.gradeFile(file)).rejects.toThrow(/class.yaml:5: The class's roster has submission times/)
+  })
+
+  it.each([
+    ['timeZone', 'timezone', 2, 'Did you mean "timeZone"?'],
+    ['Europe/Berlin', 'Berlin', 2, 'Invalid time zone "Berlin"'],
+    ['10%/day', '10', 3, 'Invalid rate "10"'],
+    ['03-gossip', '03-gosip', 5, 'Did you mean "03-gossip"?'],
+    ['2026-11-09', '2026-11-31', 5, 'Invalid date'],
+    ['due: 2026-11-09,', '', 5, 'no deadline'],
+    ['week-3', '../up', 5, 'name of a directory'],
+    ['04-partitions', '03-gossip', 6, '"week-3" already grades'],
+    ['bob:', 'bbo:', 6, 'Did you mean "bob"?'],
+    ['2 days', '2026-11-11', 6, 'ends before'],
+    [', weight: 50', '', 7, 'has no "weight"'],
+    ['outOf: 20', 'outOf: 0', 7, 'Invalid maximum'],
+  ])('reports the line and a fix if "%s" becomes "%s"', async (from, to, line, problem) => {
+    const grading = createClass().gradeFile(file.replace(from, to))
+    await expect(grading).rejects.toThrow(problem)
+    await expect(grading).rejects.toMatchObject({
+      exitCode: 2,
+      message: expect.stringContaining(`class.yaml:${line}: `),
+      fix: expect.stringMatching(/\w/),
+    })
+  })
+})
+
+describe('imported grades', () => {
+  async function importTalks(csv: string): Promise<Record<string, string>> {
+    const runs = createClass()
+    writeFiles(runs.path(''), { 'talks.csv': csv })
+    await runs.gradeFile(file.replace(/ +week.*\n/g, ''))
+    return runs.byId('talk')
+  }
+
+  it.each([
+    '\uFEFFName;Punkte\r\nBirch, Bob;0\r\nAnn Ash;17,5\r\n',
+    'id,comment,talk\nANN,fine,87.5%\nbob,absent,0/20\n',
+  ])('reads %j', async (csv) => {
+    expect(await importTalks(csv)).toEqual({ ann: '87.5', bob: '0' })
+  })
+
+  it.each([
+    ['bob,21', 'Invalid grade "21"'],
+    ['eve,3', 'The roster has no student or group "eve"'],
+    ['ann,3', '"Ann Ash (ann)" has two grades'],
+  ])('rejects the row %s with its line', async (row, problem) => {
+    await expect(importTalks(`id,grade\nann,18\n${row}`)).rejects.toThrow(`talks.csv:3: ${problem}`)
+  })
+})
+
+describe('class init', () => {
+  it('writes a file whose commented examples are valid, and never overwrites it', async () => {
+    const runs = new ClassRuns()
+    const path = runs.path('class.yaml')
+    await runs.run((context) => initClass(context, { path }))
+    writeFiles(runs.path(''), { 'class.yaml': readFileSync(path, 'utf8').replace(/^ {2}# (?= *[\w-]+:)/gm, '  ') })
+    await expect(runs.run((context) => initClass(context, { path }))).rejects.toThrow('already exists')
+    expect(readClassFile(path).assignments.map(({ kind }) => kind)).toEqual(['labs', 'labs', 'exam', 'imported'])
+  })
+
+  it('refuses a directory inside the student repository', async () => {
+    const runs = new ClassRuns()
+    writeFiles(runs.path('course'), { [classHistoryFile]: '{}' })
+    await expect(runs.run((context) => initClass(context, { path: runs.path('course/private') }))).rejects.toThrow(
+      'is the student repository',
+    )
+  })
+})

@@ -1,0 +1,202 @@
+/** Grades random terms from real files with a fake grader, through both the class file and the flags. */
+import { describe, expect, it } from 'vitest'
+import { initClass } from '../../../../cli/class/class-file/init-class.ts'
+import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
+import { cases, fc } from '../../../support/fast-check.ts'
+import { ClassRuns, type RunResult } from '../../support/class-runs.ts'
+import { writeClass } from '../../support/graded-class.ts'
+
+const labs = ['02-discovery', '03-gossip', '04-partitions'].map((id) => findManifest(id))
+const students = ['ann', 'bob', 'cem'] as const
+const team: readonly Id[] = ['ann', 'bob']
+const hourMs = 3_600_000
+
+type Id = (typeof students)[number]
+type Mode = 'the file' | 'flags'
+
+interface Upload {
+  readonly student: Id
+  /** The number of tasks that the code passes. */
+  readonly passed: number
+  /** Negative if it's before the deadline. */
+  readonly hoursLate: number
+}
+
+interface Week {
+  readonly downloads: readonly (readonly Upload[])[]
+  readonly extensionDays: Partial<Record<Id, number>>
+  readonly hasTeam: boolean
+  readonly weight: number
+}
+
+const downloadIn = (hours: readonly number[]): fc.Arbitrary<Upload[]> =>
+  fc.uniqueArray(
+    fc.record({
+      student: fc.constantFrom(...students),
+      passed: fc.constantFrom(1, 4, 5, 9),
+      hoursLate: fc.constantFrom(...hours),
+    }),
+    { minLength: 1, maxLength: 3, selector: ({ student }) => student },
+  )
+const randomWeek: fc.Arbitrary<Week> = fc.record({
+  downloads: fc.tuple(downloadIn([-30, 0, 1, 24]), downloadIn([25, 49, 140])),
+  extensionDays: fc.dictionary(fc.constantFrom(...students), fc.integer({ min: 1, max: 3 }), { maxKeys: 2 }),
+  hasTeam: fc.boolean(),
+  weight: fc.integer({ min: 1, max: 40 }),
+})
+const randomTerm = fc.array(randomWeek, { minLength: 2, maxLength: labs.length })
+
+const timeIn = (week: number, hoursLate = 0): string =>
+  new Date(Date.UTC(2026, 10, 2 + 7 * week) + hoursLate * hourMs).toISOString()
+
+/** The arithmetic that docs/class.md promises. */
+function expectedScore({ downloads, extensionDays, hasTeam }: Week, week: number, id: Id): number {
+  const members = hasTeam && team.includes(id) ? team : [id]
+  const uploads = downloads.flat().filter(({ student }) => members.includes(student))
+  const scores = uploads.map(({ passed, hoursLate }) => {
+    const points = labs[week]!.tasks.slice(0, passed).reduce((sum, task) => sum + task.points, 0)
+    const daysLate = Math.max(0, Math.ceil(hoursLate / 24) - (extensionDays[id] ?? 0))
+    return (points * (100 - Math.min(50, 10 * daysLate))) / 100
+  })
+  return Math.max(0, ...scores)
+}
+
+/** Returns the term as it stands after each download. */
+function stages(term: readonly Week[]): Week[][] {
+  return term.flatMap((week, i) =>
+    week.downloads.map((_, last) => [...term.slice(0, i), { ...week, downloads: week.downloads.slice(0, last + 1) }]),
+  )
+}
+
+class TermRuns extends ClassRuns {
+  constructor() {
+    super(['id', ...students].join('\n'))
+  }
+
+  /** With flags, this grades only the term's last download. */
+  gradeTerm(mode: Mode, term: readonly Week[]): Promise<RunResult> {
+    const saved = term.map((week, i) => week.downloads.map((uploads, j) => this.#save(`${i}-${j}`, uploads, week, i)))
+    if (mode === 'flags') {
+      const ids = term.map((_, i) => labs[i]!.id)
+      const rules = { labs: ids.join(), due: timeIn(term.length - 1), late: '10%/day', lateMax: '50%', anyway: true }
+      return this.grade('', {}, { ...saved.at(-1)!.at(-1), ...rules })
+    }
+    const assignments = term.map(({ weight }, i) => {
+      const submissions = saved[i]!.map((each) => each.submissions)
+      const roster = saved[i]!.map((each) => each.roster)
+      return `  week-${i}: ${JSON.stringify({ labs: labs[i]!.id, due: timeIn(i), submissions, roster, weight, anyway: true })}`
+    })
+    return this.gradeFile(
+      ['roster: roster.csv', 'late: { rate: 10%/day, max: 50% }', 'assignments:', ...assignments].join('\n'),
+    )
+  }
+
+  #save(
+    name: string,
+    uploads: readonly Upload[],
+    { hasTeam, extensionDays }: Week,
+    week: number,
+  ): { submissions: string; roster: string } {
+    const lab = labs[week]!
+    const files = uploads.map(({ student, passed }) => {
+      const tasks = lab.tasks.slice(0, passed).map(({ id }) => id)
+      return [`${student}/${lab.files[0]}`, { text: `export const passes = '${tasks.join(' ')}'`, time: 0 }] as const
+    })
+    const rows = students.map((id) => {
+      const upload = uploads.find(({ student }) => student === id)
+      return [
+        id,
+        hasTeam && team.includes(id) ? 'red' : '',
+        extensionDays[id],
+        upload && timeIn(week, upload.hoursLate),
+      ].join()
+    })
+    const { submissions, roster } = writeClass(
+      this.path(name),
+      Object.fromEntries(files),
+      ['id,group,extension,handed_in', ...rows].join('\n'),
+    )
+    return { submissions, roster: roster! }
+  }
+}
+
+function isListed({ output }: RunResult, id: Id, week: number): boolean {
+  return output.includes(`class set ${id} ${labs[week]!.id} POINTS`)
+}
+
+describe.each<Mode>(['the file', 'flags'])('a random term graded with %s', (mode) => {
+  it('follows the documented arithmetic, and no download lowers a grade or changes another assignment', async () => {
+    const property = fc.asyncProperty(randomTerm, async (term) => {
+      const runs = new TermRuns()
+      const previous = new Map<Id, number[]>()
+      for (const stage of stages(term)) {
+        await runs.gradeTerm(mode, stage)
+        const current = stage.length - 1
+        for (const id of students) {
+          const before = previous.get(id) ?? []
+          const after = runs.labScores(id)
+          expect(after.slice(0, current)).toEqual(before.slice(0, current))
+          expect(after[current]).toBeGreaterThanOrEqual(before[current] ?? 0)
+          expect(after).toEqual(stage.map((week, i) => expectedScore(week, i, id)))
+          previous.set(id, after)
+        }
+      }
+    })
+    await fc.assert(property, cases(6))
+  })
+
+  it('never lets an extension hurt, and lists exactly the grades that fall or that differ within a group', async () => {
+    const property = fc.asyncProperty(randomWeek, async (week) => {
+      const runs = new TermRuns()
+      await runs.gradeTerm(mode, stages([week])[0]!)
+      const granted = await runs.gradeTerm(mode, [week])
+      const extended = new Map(students.map((id) => [id, runs.labScores(id)[0]!]))
+      const teamBest = Math.max(...team.map((id) => extended.get(id)!))
+      const revoked = await runs.gradeTerm(mode, [{ ...week, extensionDays: {} }])
+      for (const [id, score] of extended) {
+        const plain = runs.labScores(id)[0]!
+        expect(score).toBeGreaterThanOrEqual(plain)
+        expect(isListed(granted, id, 0)).toBe(week.hasTeam && team.includes(id) && score < teamBest)
+        expect(isListed(revoked, id, 0)).toBe(plain < score)
+      }
+    })
+    await fc.assert(property, cases(8))
+  })
+
+  it('lists a manual grade whenever the stored work earns more', async () => {
+    const property = fc.asyncProperty(randomWeek, fc.nat(60), async (week, points) => {
+      const runs = new TermRuns()
+      await runs.gradeTerm(mode, stages([week])[0]!)
+      await runs.set('cem', String(points), labs[0]!.id)
+      expect(isListed(await runs.gradeTerm(mode, [week]), 'cem', 0)).toBe(points < expectedScore(week, 0, 'cem'))
+    })
+    await fc.assert(property, cases(5))
+  })
+})
+
+it('writes the same weighted gradebook week by week as at the end', async () => {
+  const property = fc.asyncProperty(randomTerm, async (term) => {
+    const weekly = new TermRuns()
+    for (const stage of stages(term)) await weekly.gradeTerm('the file', stage)
+    const atEnd = new TermRuns()
+    await atEnd.gradeTerm('the file', term)
+    expect(weekly.read('gradebook.csv')).toBe(atEnd.read('gradebook.csv'))
+    const weights = term.reduce((sum, { weight }) => sum + weight, 0)
+    for (const id of students) {
+      const total = term.reduce((sum, week, i) => sum + week.weight * expectedScore(week, i, id), 0)
+      expect(Math.abs(Number(atEnd.byId('grade')[id]) - total / weights)).toBeLessThan(0.00501)
+    }
+  })
+  await fc.assert(property, cases(4))
+})
+
+it('keeps every grade when a class moves from flags to the file that "class init --from" writes', async () => {
+  const property = fc.asyncProperty(randomTerm, async (term) => {
+    const runs = new TermRuns()
+    for (const stage of stages(term)) await runs.gradeTerm('flags', stage)
+    await runs.run((context) => initClass(context, { path: runs.path(''), from: runs.out }))
+    await runs.gradeFile()
+    for (const id of students) expect(runs.labScores(id)).toEqual(term.map((week, i) => expectedScore(week, i, id)))
+  })
+  await fc.assert(property, cases(3))
+})
