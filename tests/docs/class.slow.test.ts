@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { archiveLimits } from '../../cli/grading/submission/entries.ts'
 import { submissionLimits } from '../../cli/grading/submission/scan.ts'
 import { gramTokens, windowGrams } from '../../cli/class/similarity/winnowing.ts'
@@ -29,6 +29,7 @@ beforeAll(() => {
   }
   const [, roster] = /```csv\n([^]*?)```/.exec(pages)!
   for (const name of ['roster.csv', 'class/roster.csv']) writeFileSync(join(dir, name), roster!)
+  writeFiles(join(dir, 'p2p-class'), { 'roster.csv': 'id\ns1042\n', 'talks.csv': 'id,grade\ns1042,17\n' })
 })
 
 afterAll(() => rmSync(dir, { recursive: true, force: true }))
@@ -90,14 +91,26 @@ describe('the class grading docs', () => {
   const commands = [...pages.matchAll(/^```sh\n([^]*?)^```/gm)].flatMap(([, block]) => commandsIn(block!))
 
   it('the commands succeed in order and write the documented files', async () => {
-    expect(commands).toHaveLength(12)
+    expect(commands).toHaveLength(13)
+    // The file from "class init" looks for the key in the home directory.
+    for (const name of ['HOME', 'USERPROFILE']) vi.stubEnv(name, dir)
     for (const command of commands) await run(command)
+    vi.unstubAllEnvs()
     const created = ['grades', 'p2p-course', 'peerlab.key', 'shard-1', 'shard-2', 'trial-grades']
-    expect(readdirSync(dir)).toEqual([...created, 'class', 'roster.csv', 'submissions', 'trial'].toSorted())
+    expect(readdirSync(dir)).toEqual(
+      [...created, 'class', 'p2p-class', 'roster.csv', 'submissions', 'trial'].toSorted(),
+    )
     const [, table = ''] = /^\| File \| Contents \|\n([^]*?)\n\n/m.exec(pages)!
     const files = [...table.matchAll(/^\| `([\w./-]+)` \|/gm)].map(([, name]) => name!.replace('/', ''))
-    expect(files).toHaveLength(5)
+    expect(files).toHaveLength(4)
     expect(readdirSync(join(dir, 'grades'))).toEqual(expect.arrayContaining([...files, 'regrade-03-gossip-cost.csv']))
+  })
+
+  it("the guide's class file works as printed", async () => {
+    const [, text] = /```yaml\n([^]*?)```/.exec(read('class.md'))!
+    writeFiles(join(dir, 'p2p-class'), { 'guide.yaml': text!.replace('~/', '../') })
+    await run('npx peerlab class grade p2p-class/guide.yaml')
+    expect(readFileSync(join(dir, 'p2p-class/grades/gradebook.csv'), 'utf8')).toContain('s1042,,,85,10,,,,85,')
   })
 
   it.each(['examples/class-github-actions.yml', 'examples/class-slurm.sh', 'examples/class-kubernetes.yaml'])(
