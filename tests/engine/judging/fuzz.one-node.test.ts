@@ -66,8 +66,8 @@ test('the fuzzer fails a node that floods the network, but tolerates a few extra
   const { finding } = await fuzzed(sending(200))
   expect(finding).toMatchObject({
     property: "a few injected messages don't trigger a flood",
-    expected: 'at most 48 packets (the run has 6 without the fuzzer)',
-    happened: expect.stringMatching(/^the nodes sent 2\d\d packets after the fuzzer injected 1 message$/),
+    expected: 'The nodes should send at most 48 packets',
+    happened: expect.stringMatching(/^they sent 2\d\d packets after the fuzzer injected 1 message\. The run has 6 /),
   })
 })
 

@@ -59,8 +59,8 @@ test.each([[null], [7], [{ seed: 999 }], [{ seed: '123456' }], [{ seed: 1000.5 }
 )
 
 test.each([
-  [{ cause: 'constructor' }, /cause is "constructor"; expected cause to be one of bad-deploy, /],
-  [{ peer: 8 }, /peer is 8; expected peer to be one of peer-01, /],
+  [{ cause: 'constructor' }, /cause is "constructor".*cause should be one of bad-deploy, /],
+  [{ peer: 8 }, /peer is 8.*peer should be one of peer-01, /],
 ])('the invalid answer %j gets a list of the valid ones', async (change, message) => {
   expect(await diagnose('cause', { ...correct, ...change })).toMatch(message)
 })

@@ -108,6 +108,20 @@ describe('soak tests', () => {
     expect(verdict.finding.cause!.includes('32 bits')).toBe(hasHint)
   })
 
+  test('a leak names the field that grows, even if another field is larger', async () => {
+    class Leaking extends Gossip {
+      readonly table = Array.from({ length: 5000 }, () => 0)
+      readonly heard: Address[] = []
+      override onMessage(from: Address, message: GossipMessage): void {
+        this.heard.push(from)
+        super.onMessage(from, message)
+      }
+    }
+    const verdict = await grade(gossipChecks, 'bad-input', { Gossip: Leaking })
+    const sentence = { but: '`heard` gained 200 entries over 200 malformed messages' }
+    expect(verdict).toMatchObject({ finding: { rule: 'state/leak', focus: { sentence } } })
+  })
+
   test('code that leaks a timer for every malformed message fails the soak tests', async () => {
     class Leaking extends Gossip {
       readonly host: Host<GossipMessage>

@@ -29,6 +29,9 @@ test('wellFormed names the field of a message or report that has the wrong type'
 test('findMismatch points to the innermost invalid value', () => {
   const shape = listOf(orNull(record({ id: bytes })), 0, 3)
   expect(findMismatch([null, { id: [1] }], shape, 'result')).toEqual({
+    path: 'result[1].id',
+    wanted: 'a Uint8Array',
+    actual: '[1]',
     expected: 'result[1].id to be a Uint8Array',
     happened: 'result[1].id is [1]',
   })

@@ -1,5 +1,12 @@
 import { expect, test } from 'vitest'
-import { callSite, findDefinition, topFrame } from '../../../../engine/judging/diagram/search-source.ts'
+import {
+  callSite,
+  findDefinition,
+  findField,
+  findRemoval,
+  followDispatch,
+  topFrame,
+} from '../../../../engine/judging/diagram/search-source.ts'
 
 test.each([
   '  onMessage(from: Address, message: Message): void {',
@@ -29,4 +36,43 @@ test.each([
 ])('with a helper that runs "%s", the call site is line %i', (body, line) => {
   const sources = { 'lab.ts': `#send(to, message) {\n  ${body}\n}` }
   expect(callSite('at lab.ts:2:3\nat lab.ts:9:5', sources)?.line).toBe(line)
+})
+
+const downloader = {
+  'lab.ts': `class Downloader {
+  readonly #pending = new Map<number, Request>()
+  onMessage(from, message) {
+    if (message.type === 'have') this.#onHave(from)
+    else if (message.type === 'piece' && isValid(message)) this.#onPiece(from)
+  }
+  onTimer() {
+    this.#expire()
+  }
+  #onHave(from) {}
+  #onPiece(from) {
+    this.#pending.delete(from)
+  }
+  #expire() {
+    this.#pending.clear()
+  }
+}`,
+}
+
+test.each([
+  ['have', 10],
+  ['piece', 11],
+  ['other(', 3],
+])('a message of type %s is handled at line %i', (type, line) => {
+  expect(followDispatch(downloader, { file: 'lab.ts', line: 3 }, type).line).toBe(line)
+})
+
+test.each([
+  [3, 12],
+  [7, 15],
+])('the handler at line %i removes entries at line %i', (handler, line) => {
+  expect(findRemoval(downloader, { file: 'lab.ts', line: handler }, '#pending').line).toBe(line)
+})
+
+test("finds a field's declaration", () => {
+  expect(findField(downloader, '#pending')?.line).toBe(2)
 })

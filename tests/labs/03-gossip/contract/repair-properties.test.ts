@@ -18,6 +18,6 @@ test("the cost includes lost packets and doesn't count publishing as a delivery"
   expect(costsAtMost(cost).measure(evidence).value).toBe(cost)
   expect(costsAtMost(cost).check(evidence)).toBeUndefined()
   expect(costsAtMost(1).check(evidence).happened).toContain(
-    `${deliveries} deliveries took ${packets.length} packets (${countsByType(packets).join(', ')}): ${cost.toFixed(2)} each`,
+    `it cost ${cost.toFixed(2)}. ${deliveries} deliveries took ${packets.length} packets (${countsByType(packets).join(', ')})`,
   )
 })
