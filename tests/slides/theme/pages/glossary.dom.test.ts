@@ -9,7 +9,9 @@ const glossary = [
   { term: 'TTL', also: ['hop limit'], meaning: 'How far a message travels.' },
   { term: 'fanout', meaning: 'How many peers get a message.' },
 ]
-const claims = [{ claim: 'Gossip is free', instead: 'It sends duplicates.', verdict: 'wrong', slide: '', sources: [] }]
+const claims = [
+  { claim: 'Gossip is free', instead: 'It sends duplicates.', verdict: 'wrong', slide: '', section: 7, sources: [] },
+]
 
 async function open(attrs: object) {
   mockSlidev()
@@ -38,4 +40,9 @@ test('searches synonyms, definitions, and claims, ignoring case and surrounding 
   await page.get('input').setValue('duplicates')
   expect(page.text()).toContain(strings.glossary.none)
   expect(page.text()).toContain('Gossip is free')
+})
+
+test("links a claim to its own section, even when its slide's number differs", async () => {
+  const { page } = await open({ claimSlides: { 'Gossip is free': 9 } })
+  expect(page.get('section.entry a').attributes('href')).toBe('./read/gossip/#7')
 })
