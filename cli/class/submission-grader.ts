@@ -64,6 +64,7 @@ export class SandboxedGrader implements SubmissionGrader {
     if (labSubmission.undecided !== undefined) throw new Error(labSubmission.undecided)
     return await gradeFiles(this.#grader, manifest, labSubmission.files, {
       assignedSeeds,
+      diagrams: true,
       signal,
       ...(tasks === undefined ? {} : { tasks }),
     })

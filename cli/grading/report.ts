@@ -23,7 +23,7 @@ export interface TaskVerdict {
   /** A multiline description of the failure. It may quote student code, so never treat it as markup. */
   readonly message?: string
   readonly details?: FailureDetails
-  /** Present if the submission asked for `diagrams` and a public check failed. Reports never include it. */
+  /** Present if the submission asked for `diagrams` and a public check failed. */
   readonly diagram?: FailureDiagram
   /** Whether the failure occurred in a hidden test. */
   readonly isHidden?: boolean
@@ -42,8 +42,9 @@ export interface TaskReport {
   readonly seed?: number
   readonly replay?: string
   readonly message?: string
-  /** For our own use. {@link toPublishedReport} removes it. */
+  /** For our own use. {@link toPublishedReport} removes it, and the diagram. */
   readonly details?: FailureDetails
+  readonly diagram?: FailureDiagram
   readonly isHidden?: boolean
   readonly seconds: number
 }
@@ -132,7 +133,7 @@ export function describeFailure(task: TaskReport): string {
 
 /** Returns a report with only the documented fields, for JSON output. */
 export function toPublishedReport<Report extends Pick<LabReport, 'tasks'>>(report: Report): Report {
-  return { ...report, tasks: report.tasks.map(({ details: _, ...task }) => task) }
+  return { ...report, tasks: report.tasks.map(({ details: _details, diagram: _diagram, ...task }) => task) }
 }
 
 /**
@@ -151,7 +152,7 @@ export function makeReport(
       message: 'the grader returned no result for this task',
     }
   const reports = tasks.map(({ id: task, title: name, tier, points }): TaskReport => {
-    const { task: _, measured: _measured, diagram: _diagram, seconds = 0, message, ...verdict } = verdictFor(task)
+    const { task: _, measured: _measured, seconds = 0, message, ...verdict } = verdictFor(task)
     const score = verdict.status === 'passed' ? points : 0
     const messageField = message === undefined ? {} : { message: printable(message) }
     return { id: task, title: name, tier, ...verdict, ...messageField, score, max: points, seconds }

@@ -1,8 +1,4 @@
-/**
- * The style sheet for generated reports. It matches the course's design, uses color only for data, and loads no
- * resources.
- */
-export const pageStyle = `
+export const paletteStyle = `
 :root {
   color-scheme: light dark;
   --paper: #fbfaf7; --ink: #14181f; --soft: #5a6472; --line: #d9d6cc; --panel: #ffffff;
@@ -13,7 +9,13 @@ export const pageStyle = `
     --paper: #0f141b; --ink: #eef1f5; --soft: #a3adba; --line: #2b3440; --panel: #161d26;
     --a: #5cb3ff; --b: #ff9a52; --c: #3fcfa3;
   }
-}
+}`
+
+/**
+ * The style sheet for generated reports. It matches the course's design, uses color only for data, and loads no
+ * resources.
+ */
+export const pageStyle = `${paletteStyle}
 * { box-sizing: border-box; }
 body {
   margin: 0 auto; max-width: 1120px; padding: 40px 32px 80px; background: var(--paper); color: var(--ink);
@@ -40,6 +42,10 @@ th { color: var(--soft); font-weight: 600; }
 td, th { max-width: 420px; overflow-wrap: break-word; }
 td code { white-space: nowrap; }
 td.bar, td:first-child { white-space: nowrap; }
+td small { display: block; max-width: min(110ch, 80vw); color: var(--soft); font-size: 14px; white-space: normal; }
+.student { border-top: 1px solid var(--line); }
+.student td { padding-bottom: 0; border: 0; }
+.student td[colspan] { padding: 0 0 8px; }
 .meter { display: inline-block; width: 80px; height: 10px; border: 1px solid var(--a); vertical-align: baseline; }
 .meter i { display: block; height: 100%; background: var(--a); }
 figure { margin: 0; }

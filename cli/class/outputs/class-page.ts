@@ -1,6 +1,6 @@
 import { mean, median } from '@peerlab/engine/measures'
 import type { LabReport } from '../../grading/report.ts'
-import { studentFileName } from './file-names.ts'
+import type { TermResults } from '../term/term-results.ts'
 import { histogram } from './histogram.ts'
 import { html, type Markup } from '../../../shared/html.ts'
 import type { FailureGroup, ItemStatistics, SubmissionReports } from './item-analysis.ts'
@@ -13,10 +13,13 @@ import type { LabSimilarity } from '../similarity/lab-similarity.ts'
 import { examsSection } from '../exam/exam-links.ts'
 import { medalsSection } from './medals.ts'
 import { reviewSection } from './review-list.ts'
+import { htmlPage } from './html-page.ts'
+import { assignmentsSection, studentsSection } from './term-section.ts'
 
 export interface PageData {
   readonly grades: ClassGrades
-  /** The submissions that count toward a grade and have a report for every lab. */
+  readonly term: TermResults
+  /** The work that counts toward a grade. */
   readonly rows: readonly SubmissionReports[]
   readonly items: readonly ItemStatistics[]
   readonly failures: readonly FailureGroup[]
@@ -24,16 +27,19 @@ export interface PageData {
   readonly terms: ClassTerms
   /** The IDs of the students who have an oral exam page. Default: none. */
   readonly examined?: readonly string[]
+  /** The names of the class file's exams that have sheets. Default: none. */
+  readonly preparedExams?: readonly string[]
 }
 
 const maxFailureGroups = 40
 
 const sections = [
+  ['assignments', 'Assignments'],
   ['scores', 'Scores'],
+  ['students', 'Students'],
   ['tasks', 'Tasks'],
   ['failures', 'Failures'],
   ['similar', 'Similar code'],
-  ['students', 'Students'],
   ['medals', 'Medals'],
   ['exams', 'Oral exams'],
   ['how', 'Grading environment'],
@@ -48,52 +54,48 @@ export function renderClassPage(data: PageData): string {
   const shownSections = sections.filter(
     ([id]) => (id !== 'exams' || examined.length > 0) && (id !== 'medals' || medals !== null),
   )
-  const page = html`<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<meta name="referrer" content="no-referrer">
-<title>Class summary: ${terms.labs.join(', ')}</title>
-<style>`
-  const body = html`</style>
-</head>
-<body>
-<main>
-<h1>Class summary</h1>
-<p class="soft">${terms.labs.join(', ')}</p>
-<nav>${shownSections.map(([id, name]) => html`<a href="#${id}">${name}</a>`)}</nav>
-${reviewSection(data.grades)}${keyStatistics(data)}
-${list('Submissions', terms.account ?? [])}
-${scores(data)}
-${tasks(data.items)}
-${failures(data.failures)}
-${similaritySection(data.similarities)}
-${students(data)}${medals}${examsSection(examined)}
-${environmentSection(data)}
-</main>
-</body>
-</html>
-`
-  return page.text + pageStyle + body.text
+  const content = html`<h1>Class summary</h1>
+    <p class="soft">${terms.labs.join(', ')}</p>
+    <nav>${shownSections.map(([id, name]) => html`<a href="#${id}">${name}</a>`)}</nav>
+    ${reviewSection(data.grades)}${keyStatistics(data)} ${list('Submissions', terms.account ?? [])}
+    ${assignmentsSection(data.term, data.preparedExams)} ${scores(data)}
+    ${studentsSection(data.grades.all, data.term, data.similarities)} ${tasks(data.items)} ${failures(data.failures)}
+    ${similaritySection(data.similarities)} ${medals}${examsSection(examined)} ${environmentSection(data)}`
+  return htmlPage(`Class summary: ${terms.labs.join(', ')}`, pageStyle, content)
 }
 
-function keyStatistics({ grades }: PageData): Markup {
-  const { all } = grades
+function keyStatistics(data: PageData): Markup {
+  const { all } = data.grades
   const submitted = all.filter(hasSubmitted)
   const pending = all.filter(({ score }) => score === null).length
-  const statistics: readonly (readonly [string, string | number])[] = [
-    ['students', all.length],
-    ['submitted', submitted.length],
-    ...(pending === 0 ? [] : [['not graded yet', pending] as const]),
-    ['median of submitted work', formatAverage(median, submitted)],
-    ['mean of submitted work', formatAverage(mean, submitted)],
-    ['mean, counting missing work as 0', formatAverage(mean, all)],
-  ]
+  const shares = shownFractions(data)
+  const statistics: readonly (readonly [string, string | number])[] = data.term.isDeclared
+    ? [
+        ['students', all.length],
+        [
+          'assignments graded',
+          `${data.term.assignments.filter(({ isGraded }) => isGraded).length} of ${data.term.assignments.length}`,
+        ],
+        ['median grade so far', formatAverage(median, shares)],
+        ['mean grade so far', formatAverage(mean, shares)],
+      ]
+    : [
+        ['students', all.length],
+        ['submitted', submitted.length],
+        ...(pending === 0 ? [] : [['not graded yet', pending] as const]),
+        ['median of submitted work', formatAverage(median, shares)],
+        ['mean of submitted work', formatAverage(mean, shares)],
+        ['mean, counting missing work as 0', formatAverage(mean, scoreFractions(all))],
+      ]
   return html`<div class="figures">
     ${statistics.map(([name, value]) => html`<div class="panel"><b>${value}</b>${name}</div>`)}
   </div>`
+}
+
+/** Returns the weighted grades if a class file declares weights, or else the scores of submitted work, from 0 to 1. */
+function shownFractions({ grades, term }: PageData): number[] {
+  if (!term.isDeclared) return scoreFractions(grades.all.filter(hasSubmitted))
+  return term.students.flatMap(({ grade }) => (grade === null ? [] : grade / 100))
 }
 
 /** A manual grade counts as a submission, because the instructor has seen the work. */
@@ -106,16 +108,18 @@ function scoreFractions(grades: readonly StudentGrade[]): number[] {
   return grades.flatMap(({ score, max }) => (score === null || max === 0 ? [] : [score / max]))
 }
 
-function formatAverage(average: (values: readonly number[]) => number, grades: readonly StudentGrade[]): string {
-  const shares = scoreFractions(grades)
+function formatAverage(average: (values: readonly number[]) => number, shares: readonly number[]): string {
   return shares.length === 0 ? 'none' : percent(average(shares))
 }
 
-function scores({ grades }: PageData): Markup {
-  const missing = grades.all.filter((grade) => !hasSubmitted(grade) && grade.score !== null)
+function scores(data: PageData): Markup {
+  const { grades, term, terms } = data
+  const missing = grades.all.filter((grade) => !hasSubmitted(grade) && grade.score !== null && terms.labs.length > 0)
   return html`<h2 id="scores">Scores</h2>
-    <p class="soft">Scores of the students who submitted work, after late penalties.</p>
-    <div class="panel">${histogram(scoreFractions(grades.all.filter(hasSubmitted)))}</div>
+    <p class="soft">
+      ${term.isDeclared ? 'Weighted grades so far' : 'Scores of the students who submitted work'}, after late penalties.
+    </p>
+    <div class="panel">${histogram(shownFractions(data))}</div>
     ${warningList(
       'Nothing submitted (0 points):',
       missing.map(({ student }) => student.id),
@@ -133,7 +137,7 @@ function warningList(title: string, all: readonly string[]): Markup | null {
 function tasks(items: readonly ItemStatistics[]): Markup {
   return html`<h2 id="tasks">Tasks</h2>
     <p class="soft">
-      Discrimination is the correlation between passing a task and the score on all other tasks (the corrected
+      Discrimination is the correlation between passing a task and the score on the lab’s other tasks (the corrected
       item-total correlation). A value near 1 means that stronger students pass the task. If it’s near 0 or negative,
       review the task. It’s unreliable with fewer than about 30 submissions, and doesn’t apply if all or none of them
       passed.
@@ -194,55 +198,6 @@ function failures(groups: readonly FailureGroup[]): Markup {
             </table>`
       }${omitted > 0 ? html`<p class="soft">${omitted} more not shown.</p>` : null}
     </div>`
-}
-
-function students({ grades, similarities, terms }: PageData): Markup {
-  const hasRoster = terms.roster !== null
-  return html`<h2 id="students">Students</h2>
-    <p class="soft">
-      “Reference similarity” is the share of a student’s code that also appears in the reference solution or in one of
-      the engine’s protocols. Keep in mind that students can read the engine’s source.
-    </p>
-    <div class="panel wide" tabindex="0">
-      <table>
-        <tr>
-          <th>id</th>
-          ${
-            hasRoster
-              ? html`<th>name</th>
-                  <th>group</th>`
-              : null
-          }${terms.labs.map(
-            (lab) =>
-              html`<th class="number">${lab}</th>
-                <th class="number">reference similarity</th>`,
-          )}
-          <th class="number">score</th>
-          <th>remarks</th>
-        </tr>
-        ${grades.all.map((grade) => studentRow(grade, similarities, hasRoster))}
-      </table>
-    </div>`
-}
-
-function studentRow(grade: StudentGrade, similarities: readonly LabSimilarity[], hasRoster: boolean): Markup {
-  const { student, sources, parts, score, max, remarks } = grade
-  return html`<tr>
-    <td><a href="reports/${studentFileName(student.id)}.md">${student.id}</a></td>
-    ${
-      hasRoster
-        ? html`<td>${student.name}</td>
-            <td>${student.group}</td>`
-        : null
-    }
-    ${similarities.map(({ referenceSimilarity }, i) => {
-      const share = referenceSimilarity.get(sources[i] ?? '')
-      return html`<td class="number">${parts[i]?.points ?? '–'}</td>
-        <td class="number">${share === undefined ? '–' : percent(share)}</td>`
-    })}
-    <td class="number">${score === null ? '–' : `${round(score)} of ${max}`}</td>
-    <td>${remarks.join('; ')}</td>
-  </tr> `
 }
 
 function environmentSection({ rows }: PageData): Markup {

@@ -1,3 +1,5 @@
+import { mean } from '@peerlab/engine/measures'
+import type { StudentGrade } from '../grades/student-grade.ts'
 import type { LabReport, TaskReport } from '../../grading/report.ts'
 import { readStoredDetails, type TaskFailureText } from '../../grading/failure-details.ts'
 
@@ -18,7 +20,7 @@ export interface ItemStatistics {
   readonly mean: number | null
   /**
    * The corrected item-total correlation (Nunnally and Bernstein 1994, "Psychometric Theory") between passing this task
-   * and the points on all other tasks, from -1 to 1. Because a task is pass/fail, this is a point-biserial correlation.
+   * and the points on the lab's other tasks, from -1 to 1. Because a task is pass/fail, this is a point-biserial correlation.
    * Null if all or none of the submissions passed, or if they all have the same points on the other tasks.
    */
   readonly discrimination: number | null
@@ -40,30 +42,44 @@ export interface SubmissionReports {
   readonly reports: readonly LabReport[]
 }
 
-/** Returns statistics for each task, in report order. Every row must have a report for every lab. */
+/** Returns one row for each lab's work that counts. A group's work appears once, and missing work doesn't appear. */
+export function countedReports(grades: readonly StudentGrade[], labs: readonly string[]): SubmissionReports[] {
+  return labs.flatMap((_, i) => {
+    const bySubmission = new Map<string, LabReport>()
+    for (const grade of grades) {
+      const report = grade.labs[i]
+      if (report && grade.parts[i]!.isGraded) bySubmission.set(grade.sources[i] ?? grade.student.id, report)
+    }
+    return [...bySubmission].map(([submission, report]) => ({ submission, reports: [report] }))
+  })
+}
+
+/** Returns statistics for each task, over everyone who has a report for its lab. */
 export function itemStatistics(rows: readonly SubmissionReports[]): ItemStatistics[] {
-  const [first] = rows
-  if (first === undefined) return []
-  const totals = rows.map(({ reports }) => reports.reduce((sum, { score }) => sum + score, 0))
-  return first.reports.flatMap(({ lab, tasks }, labNumber) =>
-    tasks.map(({ id, title, max }, taskNumber) => {
-      const items = rows.map(({ reports }) => reports[labNumber]!.tasks[taskNumber]!)
-      const passes = items.map(({ status }) => (status === 'passed' ? 1 : 0))
-      const passed = passes.filter((value) => value === 1).length
-      const restScores = items.map(({ score }, i) => totals[i]! - score)
-      return {
-        lab,
-        task: id,
-        title,
-        max,
-        graded: rows.length,
-        passed,
-        share: passed / rows.length,
-        mean: items.reduce((sum, { score }) => sum + score, 0) / rows.length,
-        discrimination: correlation(passes, restScores),
-      }
-    }),
-  )
+  const reports = rows.flatMap((row) => row.reports)
+  return [...Map.groupBy(reports, ({ lab }) => lab).values()].flatMap(labStatistics)
+}
+
+function labStatistics(reports: readonly LabReport[]): ItemStatistics[] {
+  const { lab, tasks } = reports[0]!
+  return tasks.map(({ id, title, max }) => {
+    const results = reports.map((report) => report.tasks.find((task) => task.id === id))
+    const passes = results.map((task) => (task?.status === 'passed' ? 1 : 0))
+    const scores = results.map((task) => task?.score ?? 0)
+    const restScores = reports.map(({ score }, i) => score - scores[i]!)
+    const passed = passes.filter((value) => value === 1).length
+    return {
+      lab,
+      task: id,
+      title,
+      max,
+      graded: reports.length,
+      passed,
+      share: passed / reports.length,
+      mean: mean(scores),
+      discrimination: correlation(passes, restScores),
+    }
+  })
 }
 
 /** Returns Pearson's correlation coefficient, or null if either variable is constant. */

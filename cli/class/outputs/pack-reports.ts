@@ -1,4 +1,4 @@
-import { strToU8 } from 'fflate'
+import { textFile, type PackageFiles } from '../platforms/package-files.ts'
 import { createZip } from '../platforms/write-package.ts'
 import type { ClassTerms } from '../grades/class-terms.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
@@ -10,11 +10,11 @@ import { studentFileName } from './file-names.ts'
  * because that's how Moodle, Canvas, and Brightspace decide who receives a file. Students with no graded work get no
  * report.
  *
- * @param reports keyed by student ID
+ * @param render Returns a student's report in each format, keyed by file extension.
  */
 export function packReports(
   grades: readonly StudentGrade[],
-  reports: ReadonlyMap<string, string>,
+  render: (grade: StudentGrade) => Readonly<Record<string, string>>,
   { sheet, returns }: Pick<ClassTerms, 'sheet' | 'returns'>,
 ): Uint8Array {
   const byName = new Map(returns)
@@ -24,11 +24,13 @@ export function packReports(
     byName.get(submission ?? '') ??
     `${studentFileName(student.id)}/`
   const byPrefix = Map.groupBy(graded, pathPrefixOf)
-  const files = [...byPrefix].flatMap(([prefix, recipients]) =>
-    recipients.map(({ student: { id } }) => {
-      const name = recipients.length === 1 ? 'report' : studentFileName(id)
-      return [`${prefix}${name}.md`, { data: strToU8(reports.get(id)!), isExecutable: false }] as const
-    }),
-  )
-  return createZip(new Map(files))
+  const files: PackageFiles = new Map()
+  for (const [prefix, recipients] of byPrefix) {
+    for (const grade of recipients) {
+      const name = recipients.length === 1 ? 'report' : studentFileName(grade.student.id)
+      for (const [extension, text] of Object.entries(render(grade)))
+        files.set(`${prefix}${name}.${extension}`, textFile(text))
+    }
+  }
+  return createZip(files)
 }

@@ -2,7 +2,7 @@ import { findManifest } from '../../grading/lab/manifest.ts'
 import type { ClassTerms } from '../grades/class-terms.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import { renderExam } from '../exam/exam-files.ts'
-import { oralExamPaths, studentPagePath } from '../exam/exam-paths.ts'
+import { oralExamPaths, studentPagePath, examPaths } from '../exam/exam-paths.ts'
 import { renderOralExams } from '../exam/oral-exams.ts'
 import { labSimilarity } from '../similarity/lab-similarity.ts'
 import type { StoredTerm } from '../term/assignment.ts'
@@ -11,21 +11,22 @@ import { countedLabSubmissions } from '../term/lab-grades.ts'
 import { renderClassPage } from './class-page.ts'
 import { studentFileName } from './file-names.ts'
 import { gradebookCsv } from './gradebook.ts'
-import { failureGroups, itemStatistics, type SubmissionReports } from './item-analysis.ts'
+import { countedReports, failureGroups, itemStatistics } from './item-analysis.ts'
 import { packReports } from './pack-reports.ts'
 import { studentJson, studentReport } from './student-report.ts'
 import { termGradebookCsv } from './term-gradebook.ts'
+import { studentPage } from './student-page.ts'
 
 /** Renders the prepared oral exams and the summary page, which links to them. Both are keyed by path. */
-export function renderSummaryAndExams(out: string, stored: StoredTerm, { grades }: FinalGrades): Map<string, string> {
+export function renderSummaryAndExams(
+  out: string,
+  stored: StoredTerm,
+  { grades, term }: FinalGrades,
+): Map<string, string> {
   const { terms } = stored
   const labSubmissions = countedLabSubmissions(stored)
   const manifests = terms.labs.map((lab) => findManifest(lab))
-  const rows = grades.counted.flatMap((submission): SubmissionReports[] => {
-    const { labs } = grades.all.find((grade) => grade.submission === submission)!
-    const reports = labs.flatMap((lab) => lab ?? [])
-    return reports.length === terms.labs.length ? [{ submission, reports }] : []
-  })
+  const rows = countedReports(grades.all, terms.labs)
   const similarities = manifests.map((manifest, i) => {
     const counted = new Set(grades.all.flatMap(({ sources }) => sources[i] ?? []))
     return labSimilarity(
@@ -40,8 +41,9 @@ export function renderSummaryAndExams(out: string, stored: StoredTerm, { grades 
     ...exams.flatMap(({ name }) => [...renderExam({ out, name }, students)]),
   ])
   const examined = students.map(({ id }) => id).filter((id) => files.has(studentPagePath(oralExamPaths.sheets, id)))
+  const preparedExams = exams.map(({ name }) => name).filter((name) => files.has(examPaths(name).sheets))
   const page = { grades, rows, items: itemStatistics(rows), failures: failureGroups(rows), similarities, terms }
-  files.set('index.html', renderClassPage({ ...page, examined }))
+  files.set('index.html', renderClassPage({ ...page, term, examined, preparedExams }))
   return files
 }
 
@@ -53,24 +55,29 @@ export function renderReports(
   const files = new Map<string, string | Uint8Array>()
   for (const grade of grades.all) {
     const name = studentFileName(grade.student.id)
+    files.set(`reports/${name}.html`, studentPage(grade, term))
     files.set(`reports/${name}.md`, studentReport(grade))
     files.set(`reports/${name}.json`, studentJson(grade))
   }
   const addUploads = (
-    prefix: string,
     all: readonly StudentGrade[],
     own: Pick<ClassTerms, 'labs' | 'sheet' | 'returns'>,
+    assignment?: string,
   ): void => {
-    const reports = new Map(all.map((grade) => [grade.student.id, studentReport(grade)]))
+    const prefix = assignment === undefined ? '' : `${assignment}/`
+    const render = (grade: StudentGrade): Record<string, string> => ({
+      html: studentPage(grade, term, assignment),
+      md: studentReport(grade),
+    })
     const manifests = own.labs.map((lab) => findManifest(lab))
-    files.set(`${prefix}reports.zip`, packReports(all, reports, own))
+    files.set(`${prefix}reports.zip`, packReports(all, render, own))
     files.set(`${prefix}gradebook.csv`, gradebookCsv(all, manifests))
   }
   if (term.isDeclared) {
     files.set('gradebook.csv', termGradebookCsv(term))
-    for (const each of assignments) addUploads(`${each.assignment.name}/`, each.grades.all, each.assignment.terms)
+    for (const each of assignments) addUploads(each.grades.all, each.assignment.terms, each.assignment.name)
   } else {
-    addUploads('', grades.all, terms)
+    addUploads(grades.all, terms)
   }
   return files
 }

@@ -66,7 +66,7 @@ export function reviewSection({ all, reviews }: ClassGrades): Markup | null {
 function renderItem({ student, status, reasons, commands }: ReviewItem): Markup {
   return html`<div class="review">
     <div>
-      <a href="reports/${studentFileName(student.id)}.md">${displayName(student)}</a>
+      <a href="reports/${studentFileName(student.id)}.html">${displayName(student)}</a>
       <div class="warn">${status}</div>
     </div>
     <div>

@@ -1,6 +1,6 @@
 import { safeLine, safeText, truncateText } from '../../../shared/safe-text.ts'
 import type { Isolation } from '../../grading/sandbox/isolation.ts'
-import type { LabReport, TaskReport } from '../../grading/report.ts'
+import { toPublishedReport, type LabReport, type TaskReport } from '../../grading/report.ts'
 import { formatDuration } from '../grades/lateness.ts'
 import type { LabGrade, StudentGrade } from '../grades/student-grade.ts'
 import { displayName } from '../roster/student.ts'
@@ -10,7 +10,7 @@ import { describeMedal } from '../../../course/labs/challenges.ts'
  * The length limit for a failure message, in UTF-16 code units. A message can quote arbitrary output from the student's
  * code.
  */
-const maxMessageLength = 10_000
+export const maxMessageLength = 10_000
 /** Long enough for any directory name, since file systems allow at most 255 bytes. */
 const maxNameLength = 300
 
@@ -41,7 +41,14 @@ export function studentJson({ student, labs, ...grade }: StudentGrade): string {
     name: safeLine(name, maxNameLength),
     group: safeLine(group, maxNameLength),
   }
-  const all = { student: identity, ...grade, submission, sources, handedIn, labs }
+  const all = {
+    student: identity,
+    ...grade,
+    submission,
+    sources,
+    handedIn,
+    labs: labs.map((lab) => lab && toPublishedReport(lab)),
+  }
   const sanitize = (_: string, value: unknown): unknown => (typeof value === 'string' ? safeText(value) : value)
   return `${JSON.stringify(all, sanitize, 2)}\n`
 }
@@ -58,7 +65,7 @@ function submissionDetails({ student, submission, handedIn, late, penalty, remar
   ]
 }
 
-function labLines({ lab, max, byHand }: LabGrade, report: LabReport | null): string[] {
+function labLines({ lab, points, max, isGraded, byHand }: LabGrade, report: LabReport | null): string[] {
   const manualGradeLines =
     byHand === undefined
       ? []
@@ -67,6 +74,7 @@ function labLines({ lab, max, byHand }: LabGrade, report: LabReport | null): str
           `**${byHand.points} of ${max} points** (manual grade): ${escapeMarkdown(byHand.why)}`,
           ...(report ? ['', 'Autograder result:'] : []),
         ]
+  if (points === 0 && !isGraded && report === null) return ['', `## ${lab}`, '', 'We found no work for this lab.']
   if (report === null) return byHand === undefined ? [] : ['', `## ${lab}`, ...manualGradeLines]
   return [
     '',

@@ -149,7 +149,7 @@ describe('class grade', () => {
     expect(page).not.toMatch(/<(?:script|link|img|iframe|form|object|embed|base)\b/i)
     expect(page).not.toMatch(/\s(?:src|on\w+|action)\s*=/i)
     expect(
-      [...page.matchAll(/href="([^"]*)"/g)].every(([, to]) => /^(?:#\w+|reports\/[a-z0-9_-]+\.md)$/.test(to!)),
+      [...page.matchAll(/href="([^"]*)"/g)].every(([, to]) => /^(?:#\w+|reports\/[a-z0-9_-]+\.html)$/.test(to!)),
     ).toBe(true)
     expect(page).not.toMatch(/url\(|@import/)
   })

@@ -28,5 +28,5 @@ test("a diagram names the send's line in a helper file, and leaves the report as
 
   expect(verdicts[0]!.diagram?.code).toEqual({ file: 'reply.ts', line: 3, note: 'Sent hi to node 0' })
   expect(verdicts[1]!.diagram).toBeUndefined()
-  expect({ ...drawn.tasks[0], seconds: 0 }).toEqual({ ...plain.tasks[0], seconds: 0 })
+  expect({ ...drawn.tasks[0], seconds: 0, diagram: undefined }).toEqual({ ...plain.tasks[0], seconds: 0 })
 }, 60_000)

@@ -74,3 +74,9 @@ export function formatError(error: unknown): string {
   const { message, fix = '' } = error as CliError
   return `${message}\n${fix}`
 }
+
+/** A term without assignments, for tests of the class page's other parts. */
+export function emptyTerm(grades: readonly StudentGrade[]) {
+  const students = grades.map(({ student }) => ({ student, assignments: [], grade: null, gradedWeight: 0 }))
+  return { isDeclared: false, timeZone: 'UTC', assignments: [], students }
+}

@@ -17,6 +17,7 @@ import type { LabSubmission } from '../../../../cli/class/submissions/lab-submis
 import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
 import { captureOutput, reportOf } from '../../support/class.ts'
+import { emptyTerm } from '../../support/class-data.ts'
 
 const manifests = [findManifest('03-gossip'), findManifest('04-partitions')] as const
 const labs = manifests.map(({ id }) => id)
@@ -224,6 +225,7 @@ it('the summary page shows the median and mean of submitted work, and the mean i
   const all = gradesFor(roster, submitted, { manualGrades })
   const open = all.all.map((grade) => (grade.student.id === 'open' ? { ...grade, score: null } : grade))
   const page = renderClassPage({
+    term: emptyTerm(open),
     ...{ grades: { ...all, all: open }, rows: [], items: [], failures: [], similarities: [], terms },
   })
   expect(page).toMatch(/Nothing submitted \(0 points\):<\/span> none<\/p>/)
@@ -276,6 +278,7 @@ it('the summary page shows per-task statistics, placeholders for ungraded tasks,
   const item = { ...{ lab: labs[0]!, title: 'Spread', max: 15 }, graded: 4, passed: 1, mean: 3.75 }
   const failure = { ...{ lab: labs[0]!, reason: 'it stops' }, status: 'failed' as const, submissions: ['ann'] }
   const page = renderClassPage({
+    term: emptyTerm([]),
     ...{ grades: { all: [], unmatched: [], counted: [], reviews: [] }, rows: [], similarities: [], terms },
     items: [
       { ...item, task: 'spread', share: 0.25, discrimination: -0.5 },

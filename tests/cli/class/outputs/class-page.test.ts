@@ -6,7 +6,7 @@ import { renderClassPage, type PageData } from '../../../../cli/class/outputs/cl
 import { gradebookCsv } from '../../../../cli/class/outputs/gradebook.ts'
 import type { LabReport } from '../../../../cli/grading/report.ts'
 import { gossip, reportOf } from '../../support/class.ts'
-import { markOf, range, studentOf, termsOf } from '../../support/class-data.ts'
+import { markOf, range, studentOf, termsOf, emptyTerm } from '../../support/class-data.ts'
 
 const gradesOf = (...all: StudentGrade[]): PageData['grades'] => ({ all, unmatched: [], counted: [], reviews: [] })
 const page = (data: Partial<PageData>): string =>
@@ -17,6 +17,7 @@ const page = (data: Partial<PageData>): string =>
     failures: [],
     similarities: [],
     terms: termsOf(),
+    term: emptyTerm(data.grades?.all ?? []),
     ...data,
   })
 const sectionOf = (text: string, id: string): string => text.split(`<h2 id="${id}">`)[1]!.split('<h2')[0]!
@@ -64,7 +65,7 @@ it('the histogram includes only students who submitted work, and the remaining s
   expect(textOf(scores)).toMatch(/Nothing submitted \(0 points\): bob Submissions that match no student: x$/)
 })
 
-it("shows each student's points and similarity per lab, with name and group only if there is a roster", () => {
+it("shows each student's points, with their remarks and similarity on a row of their own", () => {
   const parts = [{ lab: 'a', points: 12, score: 10.8, max: 100, isGraded: true }]
   const student = studentOf('Ann', { name: 'Ann Ash', group: 'red' })
   const data = {
@@ -77,12 +78,13 @@ it("shows each student's points and similarity per lab, with name and group only
   const section = sectionOf(page({ ...data, terms: termsOf({ roster: [student] }) }), 'students')
   const table = tableOf(section)
   expect(table).toEqual([
-    ['id', 'name', 'group', '03-gossip', 'reference similarity', 'score', 'remarks'],
-    ['Ann', 'Ann Ash', 'red', '12', '26%', '10.81 of 100', 'late; renamed'],
-    ['bob', '', '', '–', '–', '–', ''],
+    ['student', 'points'],
+    ['Ann Ann Ash (group red)', '10.81 of 100'],
+    ['late renamed Reference similarity: 26% in 03-gossip'],
+    ['bob', '–'],
+    [''],
   ])
-  expect(section).toMatch(/href="reports\/ann-[0-9a-f]{16}\.md"/)
-  expect(tableOf(sectionOf(page(data), 'students'))).toEqual(table.map((row) => row.toSpliced(1, 2)))
+  expect(section).toMatch(/href="reports\/ann-[0-9a-f]{16}\.html"/)
 })
 
 it('the summary page shows at most 40 groups of similar failures with five student names each, and counts the rest', () => {

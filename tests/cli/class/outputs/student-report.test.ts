@@ -125,7 +125,7 @@ no file
 `)
   const none = { lab: 'one', points: 0, score: 0, max: 30, isGraded: false }
   const nothing = gradeOf('cem', { submission: null, handedIn: null, score: 0, labs: [null], parts: [none] })
-  expect(studentReport(nothing)).toBe('# cem: 0 of 60 points\n')
+  expect(studentReport(nothing)).toBe('# cem: 0 of 60 points\n\n## one\n\nWe found no work for this lab.\n')
   expect(JSON.parse(studentJson(nothing))).toMatchObject({ submission: null, handedIn: null })
 })
 
@@ -143,7 +143,7 @@ it('packs each report under the path that the platform expects, and skips studen
     gradeOf('eve', { parts: [{ ...parts[0]!, isGraded: false }] }),
     gradeOf('fay', { parts, score: null }),
   ]
-  const reports = new Map(grades.map(({ student: { id } }) => [id, `for ${id}`]))
+  const reports = ({ student: { id } }) => ({ md: `for ${id}` })
   const files = (platform?: 'moodle'): Record<string, string> => {
     const sheet = platform && { platform, header: [], rows: [], marks: [] }
     const zip = unzipSync(packReports(grades, reports, { returns: [['team', 'Team 7/']], ...(sheet && { sheet }) }))

@@ -1,0 +1,28 @@
+import { html, type Markup } from '../../../shared/html.ts'
+
+/**
+ * Wraps content in a page that can't run scripts or make requests.
+ *
+ * @param style Trusted CSS, which isn't escaped.
+ */
+export function htmlPage(title: string, style: string, content: Markup): string {
+  const beforeStyle = html`<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<meta name="referrer" content="no-referrer">
+<title>${title}</title>
+<style>`
+  const afterStyle = html`</style>
+</head>
+<body>
+<main>
+${content}
+</main>
+</body>
+</html>
+`
+  return beforeStyle.text + style + afterStyle.text
+}

@@ -1,0 +1,76 @@
+/** A student's report as a self-contained page. */
+import { html, type Markup } from '../../../shared/html.ts'
+import { roundToHundredths } from '../grades/compute-grades.ts'
+import type { StudentGrade } from '../grades/student-grade.ts'
+import { displayName } from '../roster/student.ts'
+import { formatTime } from '../term/format-time.ts'
+import type { AssignmentGrade, AssignmentSummary, TermGrade, TermResults } from '../term/term-results.ts'
+import { htmlPage } from './html-page.ts'
+import { labSection } from './lab-section.ts'
+import { studentPageStyle } from './student-page-style.ts'
+import { formatAssignmentGrade } from './term-section.ts'
+
+/**
+ * Shows only this student's results, with all of their text escaped.
+ *
+ * @param assignment Limits the page to the assignment with this name. Default: the whole term.
+ */
+export function studentPage(grade: StudentGrade, term: TermResults, assignment?: string): string {
+  const own = term.students.find(({ student }) => student.id === grade.student.id)!
+  const name = displayName(grade.student)
+  const { group } = grade.student
+  const sections = term.assignments.flatMap((summary, i) =>
+    assignment === undefined || summary.name === assignment
+      ? assignmentSection(grade, term, own.assignments[i]!, i)
+      : [],
+  )
+  const content = html`<h1>${name}</h1>
+    ${term.isDeclared && assignment === undefined ? termSummary(own, term.assignments) : pointsSummary(grade)}
+    ${group === '' ? null : html`<p class="soft">Group ${group}: one submission counts for every member.</p>`}
+    ${sections}`
+  return htmlPage(`Grades: ${name}`, studentPageStyle, content)
+}
+
+function pointsSummary({ score, max }: StudentGrade): Markup {
+  return html`<p class="total"><b>${score === null ? 'No grade yet' : `${score} of ${max} points`}</b></p>`
+}
+
+function termSummary(own: TermGrade, assignments: readonly AssignmentSummary[]): Markup {
+  const rows = assignments.map(
+    ({ name, weight }, i) =>
+      html`<div class="row item">
+        <a href="#assignment-${i}">${name}</a> <span class="soft">weight ${weight}</span>
+        <span>${formatAssignmentGrade(own.assignments[i]!)}</span>
+      </div>`,
+  )
+  const total =
+    own.grade === null ? html`<b>No grade yet</b>` : html`<b>${own.grade}%</b> The weighted mean of your grades so far`
+  return html`<p class="total">${total}</p>
+    ${rows}`
+}
+
+function assignmentSection(grade: StudentGrade, term: TermResults, own: AssignmentGrade, index: number): Markup {
+  const { name, kind, labs } = term.assignments[index]!
+  const { score, max, status, remarks } = own
+  const labSections = grade.parts.flatMap((part, i) =>
+    kind === 'labs' && status !== 'excused' && labs.includes(part.lab) ? labSection(part, grade.labs[i] ?? null) : [],
+  )
+  const result = score === null ? formatAssignmentGrade(own) : `${roundToHundredths(score)} of ${max}`
+  return html`<h2 class="row" id="assignment-${index}"><span>${name}</span> <span>${result}</span></h2>
+    ${times(own, term.timeZone)}
+    ${
+      remarks.length === 0
+        ? null
+        : html`<ul>
+            ${remarks.map((remark) => html`<li>${remark}</li>`)}
+          </ul>`
+    }
+    ${labSections}`
+}
+
+function times({ deadline, submittedAt }: AssignmentGrade, timeZone: string): Markup | null {
+  const facts: string[] = []
+  if (deadline !== null) facts.push(`Your deadline: ${formatTime(deadline, timeZone)}`)
+  if (submittedAt !== null) facts.push(`Submitted: ${formatTime(submittedAt, timeZone)}`)
+  return facts.length === 0 ? null : html`<p class="soft">${facts.join(' · ')} (${timeZone})</p>`
+}

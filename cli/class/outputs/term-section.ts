@@ -1,0 +1,118 @@
+/** The class page's tables of assignments and of students. */
+import { mean, median } from '@peerlab/engine/measures'
+import { html, type Markup } from '../../../shared/html.ts'
+import { roundToHundredths } from '../grades/compute-grades.ts'
+import type { StudentGrade } from '../grades/student-grade.ts'
+import type { LabSimilarity } from '../similarity/lab-similarity.ts'
+import { formatTime } from '../term/format-time.ts'
+import type { AssignmentGrade, TermGrade, TermResults } from '../term/term-results.ts'
+import { studentFileName } from './file-names.ts'
+import { examPaths } from '../exam/exam-paths.ts'
+
+export function formatAssignmentGrade({ status, percent }: AssignmentGrade): string {
+  if (status === 'excused') return 'excused'
+  return percent === null ? 'not graded' : `${roundToHundredths(percent)}%`
+}
+
+/** @param preparedExams The names of the exams whose sheets exist. */
+export function assignmentsSection(term: TermResults, preparedExams: readonly string[] = []): Markup {
+  const { assignments, students, timeZone, isDeclared } = term
+  const rows = assignments.map(({ name, kind, labs, due, weight }, i) => {
+    const percentages = students.flatMap((student) => student.assignments[i]!.percent ?? [])
+    const lateCount = students.filter((student) => student.assignments[i]!.penalty > 0).length
+    const average = (compute: typeof mean): string =>
+      percentages.length === 0 ? '–' : `${Math.round(compute(percentages))}%`
+    const contents = { labs: labs.join(', '), exam: `exam on ${labs.join(', ')}`, imported: 'imported' }[kind]
+    return html`<tr>
+      <td>
+        ${name} ${isDeclared ? html`<small>${contents}</small>` : null}
+        ${preparedExams.includes(name) ? examLinks(name) : null}
+      </td>
+      <td>${due === null ? '–' : formatTime(due, timeZone)}</td>
+      ${numberCells([weight, `${percentages.length} of ${students.length}`, lateCount, average(median), average(mean)])}
+    </tr>`
+  })
+  return html`<h2 id="assignments">Assignments</h2>
+    <p class="soft">The averages include late penalties, and count a missing lab as 0.</p>
+    <div class="panel wide" tabindex="0">
+      <table>
+        <tr>
+          <th>assignment</th>
+          <th>due (${timeZone})</th>
+          ${numberHeaders(['weight', 'graded', 'late', 'median', 'mean'])}
+        </tr>
+        ${rows}
+      </table>
+    </div>`
+}
+
+function examLinks(exam: string): Markup {
+  const { sheets, keys } = examPaths(exam)
+  return html`<small><a href="${sheets}">Sheets to print</a> · <a href="${keys}">Examiner’s keys</a></small>`
+}
+
+export function studentsSection(
+  grades: readonly StudentGrade[],
+  term: TermResults,
+  similarities: readonly LabSimilarity[],
+): Markup {
+  const headers = [term.isDeclared ? 'grade so far' : 'points', ...term.assignments.map(({ name }) => name)]
+  const rows = grades.map((grade, i) => {
+    const own = term.students[i]!
+    const { id, name, group } = grade.student
+    const remarks = term.isDeclared ? labeledRemarks(own) : grade.remarks
+    const notes = [...remarks, ...describeSimilarity(grade, similarities)]
+    return html`<tbody class="student">
+      <tr>
+        <td><a href="reports/${studentFileName(id)}.html">${id}</a> ${name}${group && ` (group ${group})`}</td>
+        <td class="number"><b>${term.isDeclared ? formatTermGrade(own) : formatPoints(grade)}</b></td>
+        ${numberCells(own.assignments.map(formatAssignmentGrade))}
+      </tr>
+      <tr>
+        <td colspan="${headers.length + 1}">${notes.map((note) => html`<small>${note}</small>`)}</td>
+      </tr>
+    </tbody>`
+  })
+  return html`<h2 id="students">Students</h2>
+    <p class="soft">
+      Grades include late penalties. “Reference similarity” is the share of a student’s code that also appears in the
+      reference solution or in one of the engine’s protocols. Keep in mind that students can read the engine’s source.
+    </p>
+    <div class="panel wide" tabindex="0">
+      <table>
+        <tr>
+          <th>student</th>
+          ${numberHeaders(headers)}
+        </tr>
+        ${rows}
+      </table>
+    </div>`
+}
+
+function labeledRemarks({ assignments }: TermGrade): string[] {
+  return assignments.flatMap(({ name, remarks }) => remarks.map((remark) => `${name}: ${remark}`))
+}
+
+function describeSimilarity({ sources }: StudentGrade, similarities: readonly LabSimilarity[]): string[] {
+  const shares = similarities.flatMap(({ lab, referenceSimilarity }, i) => {
+    const share = referenceSimilarity.get(sources[i] ?? '')
+    return share === undefined ? [] : `${Math.round(100 * share)}% in ${lab}`
+  })
+  return shares.length === 0 ? [] : [`Reference similarity: ${shares.join(', ')}`]
+}
+
+function formatTermGrade({ grade }: TermGrade): string {
+  return grade === null ? '–' : `${grade}%`
+}
+
+function formatPoints({ score, max }: StudentGrade): string {
+  return score === null ? '–' : `${roundToHundredths(score)} of ${max}`
+}
+
+function numberHeaders(names: readonly string[]): Markup[] {
+  return names.map((name) => html`<th class="number">${name}</th>`)
+}
+
+function numberCells(values: readonly (string | number)[]): Markup[] {
+  return values.map((value) => html`<td class="number">${value}</td>`)
+}

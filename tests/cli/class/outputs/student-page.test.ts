@@ -1,0 +1,95 @@
+import { expect, test } from 'vitest'
+import { countedReports, itemStatistics } from '../../../../cli/class/outputs/item-analysis.ts'
+import { studentPage } from '../../../../cli/class/outputs/student-page.ts'
+import { studentJson } from '../../../../cli/class/outputs/student-report.ts'
+import { assignmentsSection } from '../../../../cli/class/outputs/term-section.ts'
+import { markOf, studentOf } from '../../support/class-data.ts'
+import { gossip, reportOf } from '../../support/class.ts'
+
+const markup = '<img src=x>'
+const diagram = { sentence: { should: 'Node 1 should deliver', but: `it sent ${markup}` }, setting: '' }
+const failing = reportOf(gossip, [{ task: 'deliver', status: 'failed', message: markup, diagram }])
+const passing = reportOf(gossip, [{ task: 'deliver', status: 'passed' }])
+const part = (lab, points, isGraded = true) => ({ lab, points, score: points, max: 100, isGraded })
+const ann = markOf('ann', {
+  student: studentOf('ann', { name: markup }),
+  labs: [{ ...failing, output: markup }, null],
+  parts: [part(gossip.id, 0), part('next', 0, false)],
+})
+const bob = markOf('bob', {
+  sources: ['bob', 'bob'],
+  labs: [passing, { ...passing, lab: 'next' }],
+  parts: [part(gossip.id, 10), part('next', 30)],
+})
+
+const due = Date.parse('2027-02-08T22:59Z')
+const result = (name, score) => ({
+  name,
+  status: 'graded',
+  score,
+  max: 100,
+  percent: score,
+  deadline: due,
+  submittedAt: null,
+  penalty: 0,
+  remarks: [markup],
+})
+const term = {
+  isDeclared: true,
+  timeZone: 'Europe/Berlin',
+  assignments: [
+    { name: 'week-1', kind: 'labs', labs: [gossip.id], weight: 1, due },
+    { name: 'week-2', kind: 'labs', labs: ['next'], weight: 3, due: null },
+  ],
+  students: [
+    { student: ann.student, grade: 0, assignments: [result('week-1', 0), result('week-2', 0)] },
+    { student: bob.student, grade: 25, assignments: [result('week-1', 10), result('week-2', 30)] },
+  ],
+}
+const text = (page) => page.replace(/<style>[^]*<\/style>|<[^>]*>/g, ' ').replace(/\s+/g, ' ')
+
+test("a page leads with that student's weighted grade and each assignment's", () => {
+  expect(text(studentPage(bob, term))).toMatch(/25% The weighted .* week-1 weight 1 10% week-2 weight 3 30%/)
+})
+
+test("a page gives times in the class's zone", () => {
+  expect(studentPage(ann, term)).toContain('Your deadline: 2027-02-08 23:59 (Europe/Berlin)')
+})
+
+test('a page names the lab that the student skipped', () => {
+  expect(text(studentPage(ann, term))).toContain('next 0 of 100 We found no work for this lab.')
+})
+
+test("a page draws the failure, and the student's text stays text", () => {
+  const page = studentPage(ann, term)
+  expect(page).toContain('Node 1 should deliver')
+  expect(page).not.toContain(markup)
+})
+
+test("an assignment's page leaves out the other assignments", () => {
+  const page = studentPage(bob, term, 'week-2')
+  expect(page).toContain('week-2')
+  expect(page).not.toContain('week-1')
+})
+
+test('a page reveals no failure while the grade is pending', () => {
+  const pending = { ...ann, parts: [part(gossip.id, null), ann.parts[1]] }
+  expect(studentPage(pending, term)).not.toContain('Node 1 should deliver')
+})
+
+test('the JSON report has no diagrams', () => {
+  expect(studentJson(ann)).not.toContain('diagram')
+})
+
+test('the class page averages each assignment by itself', () => {
+  expect(text(assignmentsSection(term).text)).toContain('23:59 1 2 of 2 0 5% 5% week-2 next – 3 2 of 2 0 15% 15%')
+})
+
+test("a lab's statistics count everyone who submitted it, and a group once", () => {
+  const teammate = { ...bob, student: studentOf('cem') }
+  const items = itemStatistics(countedReports([ann, bob, teammate], [gossip.id, 'next']))
+  expect(items.filter(({ task }) => task === 'deliver')).toMatchObject([
+    { lab: gossip.id, passed: 1, graded: 2 },
+    { lab: 'next', passed: 1, graded: 1 },
+  ])
+})
