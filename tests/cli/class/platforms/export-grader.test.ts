@@ -1,4 +1,4 @@
-/** Tests how autograder packages are generated and written. write-package.test.ts checks their real contents. */
+/** Tests how autograder packages are generated and written. write-package.slow.test.ts checks their real contents. */
 import { unzipSync } from 'fflate'
 import fs, { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
