@@ -109,10 +109,6 @@ export class YamlValue {
     return isEmpty(this.#node)
   }
 
-  get isMapping(): boolean {
-    return isMap(this.#node)
-  }
-
   /** The first line of the value as the user wrote it. */
   get written(): string {
     const [start = 0, end = 0] = this.#node?.range ?? []

@@ -15,7 +15,7 @@ export {
   type PlannedNode,
   type PlannedRequest,
 } from './08-dos/botnet/plan.ts'
-export { opNodeSetup, type ScoreSetup } from './08-dos/gossipsub-score/setup.ts'
+export { opNodeSetup, setupOf as resolveScoreSetup, type ScoreSetup } from './08-dos/gossipsub-score/setup.ts'
 export { parameters as scoreParameters } from './08-dos/gossipsub-score/parameters.ts'
 export { scoreWorld } from './08-dos/gossipsub-score/world.ts'
 export * from './released-names.ts'

@@ -115,8 +115,8 @@ describe('class grade', () => {
       const files = filesOf(at('out'))
       const csv = files['gradebook.csv']!
       expect(csv).toContain('\nx y red,')
-      const [name] = Object.keys(files).filter((path) => path.startsWith('reports/x-y'))
-      const report = JSON.parse(files[name!.replace('.md', '.json')]!) as { submission: string; sources: string[] }
+      const [name] = Object.keys(files).filter((path) => /^reports.x-y.*json$/.test(path))
+      const report = JSON.parse(files[name!]!) as { submission: string; sources: string[] }
       expect([report.submission, ...report.sources]).toEqual(['x y red', 'x y red', 'x y red'])
       for (const text of [csv, files['index.html']!]) expect(text).not.toMatch(/(?![\r\n\t])\p{Cc}|\u202e/u)
     },

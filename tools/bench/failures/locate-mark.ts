@@ -9,5 +9,7 @@ export function locateMark(line: number, source: string, solution: string): Mark
     .map((statement) => (statement.type === 'ExportNamedDeclaration' && statement.declaration) || statement)
     .map((declaration) => (declaration.type === 'ClassDeclaration' ? declaration.body.body : [declaration]))
   const marked = members.flat().find(({ loc }) => loc!.start.line <= line && line <= loc!.end.line)
-  return marked === undefined || solution.includes(source.slice(marked.start!, marked.end!)) ? 'elsewhere' : 'changed method'
+  return marked === undefined || solution.includes(source.slice(marked.start!, marked.end!))
+    ? 'elsewhere'
+    : 'changed method'
 }

@@ -1,7 +1,7 @@
+import { resolveScoreSetup } from '@peerlab/engine/scenarios'
 import { expect, test } from 'vitest'
 import { abbreviateTopics } from '../../../../cli/simulate/score/similar-topics.ts'
 import { chooseLag } from '../../../../cli/simulate/score/trials.ts'
-import { setupOf } from '../../../../engine/scenarios/08-dos/gossipsub-score/setup.ts'
 import { configWith, mildTopic } from './configs.ts'
 
 test("slow peers miss both files' delivery windows", () => {
@@ -17,5 +17,5 @@ test('the simulator restores the topics that a replay link abbreviates', () => {
   const config = configWith({ params: { topics }, rates: { blocks: 1, votes: 2 } })
   const setup = abbreviateTopics(config)
   expect(setup.scoring.topics.votes_1).toEqual({ like: 'votes_0' })
-  expect(setupOf({ setup, topics: null })).toEqual(config)
+  expect(resolveScoreSetup({ setup, topics: null })).toEqual(config)
 })
