@@ -84,7 +84,8 @@ export async function gradeClass(
     const replaceLabs = (): readonly string[] => (plan.replaceGrades ? terms.labs : [])
     const published = isComplete ? writeOutputs(state, plan.out, { replaceLabs }) : undefined
     for (const line of published?.notes ?? []) context.out.line(line)
-    if (published?.term.isDeclared) for (const line of describeResults(published.term)) context.out.line(line)
+    if (published?.term.isDeclared)
+      for (const line of describeResults(published.term, terms.asOf)) context.out.line(line)
     for (const line of examNotes) context.out.line(line)
     report(context, plan, outcome, labSubmissions.length)
     if (plan.oralExams && outcome.stoppedBy === undefined) {

@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { readKey } from '../../grading/key.ts'
-import { findManifest } from '../../grading/lab/manifest.ts'
+import { findManifest, readManifests } from '../../grading/lab/manifest.ts'
 import { atRevision } from '../../grading/lab/revisions.ts'
 import { parseShard } from '../../shared/batch/shard.ts'
 import { CliError } from '../../shared/failure.ts'
+import { formatNames } from '../../shared/format-names.ts'
 import { readDownload, type ReadDownload } from '../read-download.ts'
 import type { Roster } from '../roster/roster.ts'
 import type { Student } from '../roster/student.ts'
@@ -49,7 +50,7 @@ class DeclarationReader {
       assignments,
       downloads: this.#downloads,
       answers: this.#answers,
-      remarks: this.#remarks,
+      remarks: [...this.#remarks, ...describeOrphanedGrades(this.#file, this.#run)],
     }
   }
 
@@ -143,6 +144,16 @@ function describeEntry({ name, labs, weight = 1, excused }: Entry, students: rea
     return withLine(value, () => requireStudents(text, students))
   })
   return { name, labs, weight, excused: found.map(({ id }) => id) }
+}
+
+/** Manual grades for an exam or an imported assignment are stored under its name, so renaming it leaves them behind. */
+function describeOrphanedGrades({ assignments }: ClassFile, { earlier }: RunInputs): string[] {
+  const known = [...assignments.map(({ name }) => name), ...readManifests().map(({ id }) => id)]
+  const orphaned = earlier?.manualGrades.filter(({ lab }) => !known.includes(lab)) ?? []
+  return [...Map.groupBy(orphaned, ({ lab }) => lab)].map(([name, grades]) => {
+    const students = formatNames(grades.map(({ student, points }) => `${student} (${points})`))
+    return `The class file no longer has "${name}", so its manual grades don't count: ${students}.`
+  })
 }
 
 function missingFileError({ source }: FileReference, fix: string): CliError {

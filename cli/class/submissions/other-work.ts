@@ -13,9 +13,7 @@ export interface OtherWork {
 /** Looks only for each lab's main TypeScript file by name, which is quick, and enough for a notice. */
 export function findOtherWork(submission: string, { files }: Scan, labs: readonly Manifest[]): OtherWork[] {
   return files.flatMap((file) => {
-    const named = labs.filter((lab) => lab.files[0] === file.name)
-    const isInLabDirectory = /(?:^|\/)labs\/./.test(file.folder)
-    const lab = named.find(({ id }) => file.folder.includes(id) || (named.length === 1 && !isInLabDirectory))
+    const lab = labs.find((each) => each.files[0] === file.name)
     if (lab === undefined || file.textOrEmpty === '' || isStarterText(file.textOrEmpty, lab)) return []
     return { submission, lab: lab.id, text: file.textOrEmpty }
   })
@@ -23,9 +21,10 @@ export function findOtherWork(submission: string, { files }: Scan, labs: readonl
 
 /** Returns the submissions with code that isn't stored, by lab. Changes to whitespace don't count. */
 export function findUngraded(otherWork: readonly OtherWork[], stored: readonly LabSubmission[]): Map<string, string[]> {
-  const compact = (text: string): string => text.replace(/\s+/g, '')
-  const known = new Set(stored.flatMap(({ files }) => files.map(({ text }) => compact(text))))
-  const ungraded = otherWork.filter(({ text }) => !known.has(compact(text)))
+  if (otherWork.length === 0) return new Map()
+  const toKey = (lab: string, text: string): string => `${lab} ${text.replace(/\s+/g, '')}`
+  const known = new Set(stored.flatMap(({ lab, files }) => files.map(({ text }) => toKey(lab, text))))
+  const ungraded = otherWork.filter(({ lab, text }) => !known.has(toKey(lab, text)))
   const byLab = [...Map.groupBy(ungraded, ({ lab }) => lab)]
   return new Map(byLab.map(([lab, work]) => [lab, [...new Set(work.map(({ submission }) => submission))]]))
 }

@@ -56,8 +56,12 @@ function deadlineLines({ terms }: LabAssignment, { terms: { timeZone }, labSubmi
   ]
 }
 
-/** Summarizes each assignment, and names the students whose weighted grade still leaves one out. */
-export function describeResults({ assignments, students }: TermResults): string[] {
+/**
+ * Summarizes each assignment, and names the students whose weighted grade still leaves one out.
+ *
+ * @param now in ms since 1970
+ */
+export function describeResults({ assignments, students, timeZone }: TermResults, now = Infinity): string[] {
   const rows = assignments.map(({ name, weight }, i) => {
     const percents = students.flatMap((grade) => grade.assignments[i]!.percent ?? [])
     const average = percents.length === 0 ? '-' : `${formatNumber(mean(percents), 1)}%`
@@ -66,8 +70,11 @@ export function describeResults({ assignments, students }: TermResults): string[
   const pendingLines = assignments.flatMap(({ name, isGraded }, i) => {
     const pending = students.filter((grade) => grade.assignments[i]!.status === 'pending')
     if (!isGraded || pending.length === 0) return []
-    const names = formatNames(pending.map(({ student }) => displayName(student)))
-    return `${name}: No grade yet for ${names}, so their weighted grade leaves it out.`
+    const names = pending.map(({ student, assignments: own }) => {
+      const deadline = own[i]!.deadline ?? 0
+      return `${displayName(student)}${deadline > now ? ` until ${formatTime(deadline, timeZone)}` : ''}`
+    })
+    return `${name}: No grade yet for ${formatNames(names)}, so their weighted grade leaves it out.`
   })
   return [...columns([['assignment', 'weight', 'graded', 'mean'], ...rows]), ...pendingLines]
 }

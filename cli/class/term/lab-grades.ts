@@ -55,15 +55,14 @@ export function combineGrades({ terms }: StoredTerm, graded: readonly GradedAssi
   const all = graded.map(({ grades }) => grades)
   if (all.length === 1) return all[0]!
   const students = terms.roster ?? all[0]?.all.map(({ student }) => student) ?? studentsOf(terms)
+  const combined = students.map((student, i) => {
+    const own = graded.map(({ assignment, grades }) => withLabeledRemarks(grades.all[i]!, assignment))
+    return combineStudent(student, own)
+  })
   return {
-    all: students.map((student, i) =>
-      combineStudent(
-        student,
-        graded.map(({ assignment, grades }) => withLabeledRemarks(grades.all[i]!, assignment)),
-      ),
-    ),
+    all: combined,
     unmatched: all.flatMap(({ unmatched }) => unmatched),
-    counted: [...new Set(all.flatMap(({ counted }) => counted))].sort(),
+    counted: [...new Set(combined.flatMap(({ submission }) => submission ?? []))].sort(),
     reviews: all.flatMap(({ reviews }) => reviews),
   }
 }

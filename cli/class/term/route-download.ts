@@ -1,4 +1,5 @@
 /** The flags describe one download but no assignments, so this works out the assignments that they stand for. */
+import { labCodeHasher } from '../grades/lab-code.ts'
 import type { Download } from '../history/carry-over.ts'
 import { studentFinder } from '../history/follow-students.ts'
 import { classWideSheet, withAssignmentRow } from '../roster/assignment-roster.ts'
@@ -118,7 +119,8 @@ function resubmissions(
 }
 
 function hasSameCode(stored: LabSubmission, { challenge, ...work }: LabSubmission): boolean {
-  if (contentHash(stored) !== contentHash(work)) return false
+  const hash = labCodeHasher()
+  if (hash(stored) !== hash(work)) return false
   return challenge === undefined || contentHash(stored.challenge ?? { files: [] }) === contentHash(challenge)
 }
 

@@ -1,5 +1,5 @@
 /**
- * Measures `peerlab class grade` with hidden tests and oral exams. Run it on an idle machine, and add --json for JSON
+ * Measures a weekly `peerlab class grade`, with hidden tests. Run it on an idle machine, and add --json for JSON
  * output.
  *
  *     npm run bench:class-grade                          20 students on 03-gossip
@@ -7,7 +7,7 @@
  *     npm run bench:class-grade -- --lab 02-discovery    choose the lab
  */
 import { execFile } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -40,10 +40,16 @@ async function measure(manifest: Manifest): Promise<void> {
   try {
     await writeClass(submissions, manifest)
     writeFileSync(key, 'the same key for every benchmark')
+    const classFile = join(dir, 'class.yaml')
+    writeFileSync(join(dir, 'roster.csv'), ['id', ...readdirSync(submissions)].join('\n'))
+    writeFileSync(
+      classFile,
+      `roster: roster.csv\nkey: key\nassignments:\n  week: { labs: ${lab}, submissions: submissions }`,
+    )
     // A clone bundles the grader on first use, which isn't part of grading.
     await peerlab('grade', lab, '--submission', foldersOf(lab).solution)
     const [start, stop] = [performance.now(), watchUsage({ includeSelf: false })]
-    await peerlab('class', 'grade', submissions, '--labs', lab, '--key', key, '--out', join(dir, 'grades'))
+    await peerlab('class', 'grade', classFile)
     const result = { lab, students, seconds: Math.round((performance.now() - start) / 1000), ...stop() }
     if (values.json) console.log(JSON.stringify(result, null, 2))
     else console.table([result])

@@ -57,11 +57,14 @@ describe('grading with a class file', () => {
     expect(output).toMatch(/\(bob\) +extension until 2026-11-18 23:59/)
   })
 
-  it("names new work on last week's lab without grading it", async () => {
+  it("names new work on last week's lab and grades it only once that assignment lists the download", async () => {
     const runs = createClass()
     writeClass(runs.path('4'), { 'bob/gossip.ts': dated(gossipWith('spread', 'repair'), '16T12:00') })
     expect((await runs.gradeFile(file)).output).toContain('week-4: Not grading the work on 03-gossip from bob.')
     expect(runs.byId('grade')).toEqual(grades)
+    const listed = file.replace('3/submissions', '[3/submissions, 4/submissions]')
+    expect(await runs.gradeFile(listed)).toMatchObject({ exitCode: 0 })
+    expect(runs.byId('week-3')).toEqual({ ann: '25', bob: '15' })
   })
 
   it('keeps a replaced version and its result while its assignment is removed and renamed', async () => {
@@ -97,6 +100,7 @@ describe('grading with a class file', () => {
     await runs.gradeFile()
     await runs.run((context) => withdraw(context, { student: 'ann', lab: 'week-3', out: runs.path('class.yaml') }))
     expect(runs.byId('grade')).toEqual({ ann: '49.5', bob: '31.3' })
+    expect((await runs.gradeFile(file.replace('talk:', 'demo:'))).output).toContain("don't count: bob (10)")
   })
 
   it('gives the same grades in shards', async () => {
