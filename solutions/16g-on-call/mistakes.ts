@@ -38,13 +38,13 @@ export const mistakes: readonly Mistake[] = [
     name: 'acts-before-the-alert',
     changes: [[commands, 'ban client-3 at 0']],
     task: 'mitigate',
-    says: /no command before the alert fires at 50 s/,
+    says: /No command should run before the alert fires at 50 s/,
   },
   {
     name: 'fixes-without-a-diagnosis',
     changes: [["'expensive-queries'", "'slow-reader'"]],
     task: 'recover',
-    says: /"cause" to pass first/,
+    says: /"cause" should pass first/,
   },
   {
     name: 'refuses-deep-queries',

@@ -77,14 +77,15 @@ test('an error report names the node and gives the location of the handler that 
 })
 
 test.each([
-  ['node 1 never finished', 'nearest', 'message'],
-  ['too many packets', 'start', 'start'],
+  ['node 1 never finished', [1], 'nearest', 'message'],
+  ['too many packets', [], 'start', 'start'],
 ])(
   'the debugger still finds a relevant handler for the failure "%s", which no single event caused',
-  async (happened, expectedReason, kind) => {
+  async (happened, nodes, expectedReason, kind) => {
     const property: Property = {
       title: 'finishes',
-      check: ({ sent }) => (sent.some(({ from }) => from === 1) ? undefined : { expected: 'progress', happened }),
+      check: ({ sent }) =>
+        sent.some(({ from }) => from === 1) ? undefined : { expected: 'progress', happened, nodes },
     }
     const { reason, operation } = await fail(taskWith(property))
     expect([reason, operation]).toMatchObject([expectedReason, { node: 1, event: { kind } }])

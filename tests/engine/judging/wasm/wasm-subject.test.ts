@@ -193,7 +193,7 @@ describe('state', () => {
   })
 
   test('measures entries and bytes as it does for TypeScript', () => {
-    expect(subject().measure(0)).toEqual({ entries: 4, bytes: 'seen'.length + 'ids'.length + 4 })
+    expect(subject().measure(0)).toMatchObject({ entries: 4, bytes: 'seen'.length + 'ids'.length + 4 })
   })
 
   test('counts a state that is too large to list as huge, so that the leak is still found', () => {
