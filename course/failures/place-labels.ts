@@ -105,9 +105,11 @@ function candidatesFor({ headline, texts, tone, anchors, isBeside }: LabelReques
   })
 }
 
-/** Breaks at spaces only, so a long word gets a line of its own. */
+/** Breaks after a comma if it can, and otherwise at a space, so a long word gets a line of its own. */
 function wrap(text: string, maxLength: number): string[] {
-  return text.match(new RegExp(`\\S.{0,${maxLength - 1}}(?= |$)|\\S+`, 'g')) ?? []
+  const clause = `\\S.{0,${maxLength - 1}}(?:$|(?<=,)(?= ))`
+  const words = `\\S.{0,${maxLength - 1}}(?= )`
+  return text.match(new RegExp(`${clause}|${words}|\\S+`, 'g')) ?? []
 }
 
 /** Returns the area that two boxes share. */

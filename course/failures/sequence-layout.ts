@@ -98,7 +98,7 @@ function layOutRows(
   const height = Math.max(frameHeight, Math.floor(fixedHeight + slotCount * rowHeight))
   const frame: Box = { x: axisWidth, y: headHeight, width: width - axisWidth, height: height - headHeight }
   const obstacles = [
-    ...lanes.map((x) => ({ x, y: 0, width: 1.5, height })),
+    ...lanes.map((x) => ({ x: x - 2, y: 0, width: 4, height })),
     ...rows.map((row) => around(row, 10)),
     ...arrows.flatMap((arrow) =>
       along(arrow.start, arrow.end, 24).map((at) => around(at, arrow.message.status === 'missing' ? 8 : 4)),

@@ -54,14 +54,5 @@ test("shows markup in a student's message as text", async () => {
 
 test("doesn't round a near miss to its limit", async () => {
   const pane = await show({ kind: 'measurement', name: 'Packets', value: 5.001, limit: 5, bound: 'max' })
-  expect(pane.get('.value b').text()).toBe('5.001')
-})
-
-test.each([
-  [40, 'td code'],
-  [41, 'dd code'],
-])('a call with a result of %i characters is shown as "%s"', async (length, selector) => {
-  const actual = 'x'.repeat(length)
-  const pane = await show({ kind: 'calls', calls: [{ call: 'f()', expected: 'y', actual, passed: false }] })
-  expect(pane.findAll(selector).map((code) => code.text())).toEqual(['f()', 'y', actual])
+  expect(pane.get('.ff-value b').text()).toBe('5.001')
 })

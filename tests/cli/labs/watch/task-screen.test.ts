@@ -93,6 +93,15 @@ test.each(readManifests())('every hint of $id fits in 80×24, and its code block
   }
 })
 
+test("a long task's text gives way to the whole figure only after an attempt", () => {
+  const view = { ...viewOf(), text: { tasks: [{ text: 'rule '.repeat(170), details: '' }] } }
+  const first = taskScreen(view, [], 0, out).join('\n')
+  const later = taskScreen({ ...view, isAttempted: true }, [], 0, out).join('\n')
+  expect(first.match(/rule/g)).toHaveLength(170)
+  expect(later).toContain(sequenceLines(figure, out).join('\n'))
+  expect(later).toContain('(m shows the task)')
+})
+
 test('a huge failure keeps the first line, the place, and the keys, and loses its control characters', () => {
   const lines = taskScreen({ ...viewOf(), failure: { message: '漢\u001b[2J '.repeat(500) } }, ['keys'], 0, out)
   expect(heightOf(lines, 80)).toBe(24)
@@ -118,11 +127,11 @@ test('the first line announces the end of the core tasks', () => {
 })
 
 test.each([
-  ['Handled m0', 'Edit gossip.ts:90  (the call came in at line 66)'],
-  ['Sent m0', 'gossip.ts:66  (this task starts at line 90)'],
-  ['Threw TypeError', 'gossip.ts:66'],
-])('for "%s" outside the code of the task, the place is "%s"', (note, heading) => {
-  const place = { path: 'gossip.ts', line: 66, taskLine: 90, note }
+  ['entry', 'Edit gossip.ts:90  (the call came in at line 66)'],
+  [undefined, 'gossip.ts:66  (this task starts at line 90)'],
+  ['exception', 'gossip.ts:66'],
+])('for a mark of kind %s outside the code of the task, the place is "%s"', (kind, heading) => {
+  const place = { path: 'gossip.ts', line: 66, taskLine: 90, note: 'Ran', kind }
   expect(taskScreen({ ...viewOf(), place }, [], 0, out)).toContain(heading)
 })
 
@@ -136,17 +145,14 @@ test('an early failure shows no points until the other tasks have been checked',
   expect(taskScreen(viewOf(), [], 0, out)[0]).toMatch(/of 10, 0 points$/)
 })
 
-test.each(['Handled m0', 'The check failed after a call to hear()'])(
-  'for "%s", the handler is quoted only if it is the code to edit',
-  (note) => {
-    const view = viewOf()
-    const place = { ...view.place!, note }
-    expect(taskScreen({ ...view, place }, [], 0, out)).toContain('> 66  code')
-    const elsewhere = taskScreen({ ...view, place: { ...place, taskLine: 90 } }, [], 0, out)
-    expect(elsewhere).not.toContain('> 66  code')
-    expect(elsewhere.join('\n')).toContain(note)
-  },
-)
+test('a handler is quoted only if it is the code to edit', () => {
+  const view = viewOf()
+  const place = { ...view.place!, kind: 'entry' }
+  expect(taskScreen({ ...view, place }, [], 0, out)).toContain('> 66  code')
+  const elsewhere = taskScreen({ ...view, place: { ...place, taskLine: 90 } }, [], 0, out)
+  expect(elsewhere).not.toContain('> 66  code')
+  expect(elsewhere.join('\n')).toContain('Handled m0')
+})
 
 test('the pages have the replay line that the READMEs mention', () => {
   const failure = { message: '', details: { explanation: { replay: 'npx peerlab run' } }, seed: 11, diagram }
