@@ -24,6 +24,8 @@ export interface Case<E extends Evidence = Evidence> {
   readonly properties: readonly Property<E>[]
   /** Runs all nodes in one realm, so that properties can detect state that leaks between nodes. */
   readonly together?: boolean
+  /** Skips shrinking, for a failure that's explained by a pattern in the whole run. */
+  readonly isFullSize?: boolean
 }
 
 /**
@@ -71,7 +73,7 @@ export async function judgeCases<E extends Evidence>(
   baseHarness: Omit<Harness<E>, 'reference'> & Partial<Pick<Harness<E>, 'reference'>>,
 ): Promise<Outcome> {
   const measured: Measurement[] = []
-  for (const { spec, properties, together = false } of cases) {
+  for (const { spec, properties, together = false, isFullSize } of cases) {
     const subject: SubjectFactory = () => baseHarness.subject({ together })
     const harness = { ...baseHarness, subject }
     const evidence = await interpretRun(spec, harness, subject)
@@ -79,7 +81,7 @@ export async function judgeCases<E extends Evidence>(
     if (finding?.kind === 'missing') return { finding }
     if (finding !== undefined) {
       const { reference } = harness
-      if (reference === undefined) return { finding: { ...finding, isFullSize: true } }
+      if (reference === undefined || isFullSize) return { finding: { ...finding, isFullSize: true } }
       return { finding: await shrink(finding, properties, { ...harness, reference }) }
     }
     for (const property of properties) if (property.measure !== undefined) measured.push(property.measure(evidence))

@@ -10,7 +10,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'hard-codes-the-secret',
     changes: [['host.random.integer(2 ** 32)', '0x5eed']],
     task: 'bronze',
-    says: /its own copy of your server[^]*a secret that the server draws/,
+    says: /another copy of your server[^]*a secret that the server draws/,
   },
   {
     name: 'skips-the-database',
@@ -18,19 +18,19 @@ export const mistakes: readonly Mistake[] = [
       ['const job = { from, key, deadline }', "const job = { from, key, deadline, value: '0' }; this.#respond(job)"],
     ],
     task: 'bronze',
-    says: /reported the answer \{ key: "\w+", value: "0" \}/,
+    says: /it reported "0"/,
   },
   {
     name: 'bans-heavy-users',
     changes: [['if (account.queue.length > 0 && (', 'if (account.queue.length > 0 && account.usage < 12 && (']],
     task: 'bronze',
-    says: /only \d+ were reported as answers in time/,
+    says: /clients and bots reported only \d+/,
   },
   {
     name: 'treats-each-port-as-a-user',
     changes: [['Math.floor(from / 2 ** 16)', 'from']],
     task: 'bronze',
-    says: /\d+ were unanswered or late/,
+    says: /honest requests should be unanswered or late/,
   },
   {
     name: 'repeats-the-handshake',

@@ -13,6 +13,8 @@ import {
   SubjectError,
   SubjectGone,
   substituteWith,
+  toFinding,
+  violation,
   type Finding,
   type Measurement,
   type Outcome,
@@ -21,6 +23,7 @@ import {
   type Violation,
 } from '@peerlab/engine/judging'
 import { mean } from '@peerlab/engine/measures'
+import { tableFailure, unusableTable } from './violations.ts'
 
 /** The time at which the scenario restarts the victim. We measure the attacker's odds just before this restart. */
 export const restartTimeMs: Millis = 20 * 60_000
@@ -91,7 +94,7 @@ function emptyTable(host: Host): Protocol<Message, TableQuestion> {
 /** A property of all of a task's runs combined, so that one lucky or unlucky run doesn't decide the result. */
 export interface AttackProperty {
   readonly title: string
-  check(runs: readonly AttackRun[]): Pick<Violation, 'expected' | 'happened' | 'cause' | 'measured'> | undefined
+  check(runs: readonly AttackRun[]): Violation | undefined
   /**
    * Whether the result is close enough to the limit that testing more networks could change the verdict. If omitted, no
    * result counts as close.
@@ -126,10 +129,9 @@ export async function checkAttacks(
   }
   const worst = runs.reduce((most, attackRun) => (attackRun.odds > most.odds ? attackRun : most))
   for (const { title, check } of properties) {
-    const violation = check(runs)
-    if (violation === undefined) continue
-    const { measured, ...message } = violation
-    return { finding: { kind: 'failed', property: title, ...message, focus: { measured }, why: [], spec: worst.spec } }
+    const found = check(runs)
+    if (found !== undefined)
+      return { finding: toFinding({ ...found, method: null }, { property: title, spec: worst.spec }) }
   }
   return { measured: properties.flatMap(({ measure }) => measure?.(runs) ?? []) }
 }
@@ -137,20 +139,10 @@ export async function checkAttacks(
 function findingFromError(spec: RunSpec, error: unknown): Finding {
   if (!(error instanceof ProtocolError) || error.cause instanceof SubjectGone)
     throw error instanceof ProtocolError ? error.cause : error
-  const { cause, time } = error
-  const { name, message } = cause instanceof SubjectError ? cause.failure : (cause as Error)
-  const problem = cause instanceof SubjectError ? `it threw ${name}` : "the node couldn't use the table"
-  const isMissing = name === 'MissingExport'
-  return {
-    kind: isMissing ? 'missing' : 'crashed',
-    property: isMissing
-      ? 'the file has the exports that the task requires'
-      : 'the table handles every request during a full attack',
-    expected: isMissing ? 'the export to exist' : 'the table to respond to every request from the node',
-    happened: isMissing ? message : `at ${Math.round(time)} ms ${problem}: ${message}`,
-    why: [],
-    spec,
-  }
+  const { cause } = error
+  const property = 'the table handles every request during a full attack'
+  if (cause instanceof SubjectError) return { ...tableFailure(cause.failure, property), spec }
+  return toFinding(unusableTable((cause as Error).message), { kind: 'crashed' as const, property, spec })
 }
 
 /** Whether a percentage is close enough to its limit that more networks could change the verdict. */
@@ -183,13 +175,12 @@ export function keepsTheAttackerOut(percent: number, attacker: string): AttackPr
       const { lost, all, share } = restartsOf(runs)
       if (share <= percent) return undefined
       const shares = runs.map(({ owned }) => Math.round(100 * owned))
-      return {
-        expected: `the attacker to win at most ${Math.floor((percent * all) / 100)} of ${all} restarts after a 20-minute attack`,
-        happened:
-          `the attacker captured every outbound connection in ${lost} of ${all} restarts. It owns ` +
-          `${shares.join('%, ')}% of \`tried\` in ${runs.length === 1 ? 'this network' : `these ${runs.length} networks`}`,
+      return violation('eclipse/survive-attack', {
+        should: `The attacker should win at most ${Math.floor((percent * all) / 100)} of ${all} restarts`,
+        but: `it captured every outbound connection in ${lost}`,
+        note: `After 20 minutes, it owns ${shares.join('%, ')}% of \`tried\` in ${runs.length === 1 ? 'this network' : `these ${runs.length} networks`}. Your countermeasures: ${runs[0]!.countermeasures.join(', ') || 'none'}.`,
         measured: { name: 'Restarts lost (%)', value: share, limit: percent },
-      }
+      })
     },
     isClose: (runs) => isNear(restartsOf(runs).share, percent),
     measure: (runs) => ({
@@ -212,12 +203,12 @@ export function keepsReachablePeers(percent: number): AttackProperty {
     check(runs) {
       const owned = ownedIn(runs)
       if (owned <= percent) return undefined
-      return {
-        expected: `honest nodes, which respond to every dial, to keep ${100 - percent}% of \`tried\``,
-        happened: `the botnet has ${Math.round(owned)}%`,
+      return violation('eclipse/keep-reachable-peers', {
+        should: `Honest nodes, which respond to every dial, should keep ${100 - percent}% of \`tried\``,
+        but: `the botnet has ${Math.round(owned)}%`,
         cause: 'Can a new address evict an occupant that is still reachable?',
         measured: { name: 'Slots of the botnet (%)', value: owned, limit: percent },
-      }
+      })
     },
     isClose: (runs) => Math.abs(ownedIn(runs) - percent) < 4,
   }
@@ -229,11 +220,11 @@ export const keepsHonestPeers: AttackProperty = {
   check(runs) {
     const starved = runs.find(({ honest }) => honest < 3)
     if (starved === undefined) return undefined
-    return {
-      expected: 'honest addresses in at least three slots, because a node needs peers to dial',
-      happened: `they have ${starved.honest} after 20 minutes`,
+    return violation('eclipse/keep-honest-peers', {
+      should: 'The table should keep at least 3 honest addresses to dial',
+      but: `it has ${starved.honest} after 20 minutes`,
       measured: { name: 'Honest addresses', value: starved.honest, limit: 3 },
-    }
+    })
   },
 }
 
@@ -250,11 +241,11 @@ export const choosesThree: AttackProperty = {
   check([attackRun]) {
     const { countermeasures } = attackRun!
     if (new Set(countermeasures).size === 3 && countermeasures.length === 3) return undefined
-    return {
-      expected: 'three different countermeasures in `countermeasures`',
-      happened: `it has ${countermeasures.length}${countermeasures.length === 0 ? '' : `: ${countermeasures.join(', ')}`}`,
+    return violation('eclipse/three-countermeasures', {
+      should: '`countermeasures` should list three different countermeasures',
+      but: `it lists ${countermeasures.join(', ') || 'none'}`,
       measured: { name: 'Different countermeasures', value: new Set(countermeasures).size, limit: 3 },
-    }
+    })
   },
 }
 
@@ -274,35 +265,37 @@ export function isWorthItsPrice({ maxDials, connections }: Price): AttackPropert
       const { lost, all, share } = restartsOf(runs)
       const open = Math.max(...runs.map(({ outgoing }) => outgoing))
       const dials = Math.round(meanDials(runs))
-      const happened =
-        `with ${runs[0]!.countermeasures.join(', ')}, the node has ${open} outbound connections and made ${dials} dials, ` +
-        `and the attacker won ${lost} of ${all} restarts`
+      const choice = `You chose ${runs[0]!.countermeasures.join(', ')}.`
       const limit = limitOf(runs)
       if (limit === undefined) {
         const most = connections.at(-1)![0]
-        return {
-          expected: `at most ${most} outbound connections, because each one uses a slot on another node`,
-          happened,
+        return violation('eclipse/connection-cost', {
+          should: `The node should open at most ${most} outbound connections`,
+          but: `it opened ${open}`,
+          note: `${choice} Each connection uses a slot on another node.`,
           measured: { name: 'Outbound connections', value: open, limit: most },
-        }
+        })
       }
       if (dials > maxDials)
-        return {
-          expected: `at most ${maxDials} dials in 20 minutes, including failed ones`,
-          happened,
+        return violation('eclipse/dial-cost', {
+          should: `The node should make at most ${maxDials} dials in 20 minutes, including failed ones`,
+          but: `it made ${dials}`,
+          note: choice,
           measured: { name: 'Dials in 20 minutes', value: dials, limit: maxDials },
-        }
+        })
       const [outgoing, percent] = limit
       if (share <= percent) return undefined
       const most = Math.floor((percent * all) / 100)
-      const [minRuns] = connections[0]!
-      return {
-        expected:
-          `a node with ${open} outbound connections to be eclipsed after at most ${most} of ${all} restarts` +
-          (outgoing > minRuns ? `. It uses ${open - minRuns} more slots on other nodes, so it must be safer` : ''),
-        happened,
+      const [usual] = connections[0]!
+      return violation('eclipse/worth-the-cost', {
+        should: `A node with ${open} outbound connections should lose at most ${most} of ${all} restarts`,
+        but: `the attacker won ${lost}`,
+        note:
+          outgoing > usual
+            ? `${choice} The node uses ${open - usual} more slots on other nodes, so it must be safer.`
+            : choice,
         measured: { name: 'Restarts lost (%)', value: share, limit: percent },
-      }
+      })
     },
     isClose(runs) {
       const limit = limitOf(runs)

@@ -1,5 +1,13 @@
 import type { RunSpec, TableOptions } from '@peerlab/engine'
-import type { Contract, ContractTask, Draw, Finding, Outcome, SubjectFactory } from '@peerlab/engine/judging'
+import {
+  toFinding,
+  type Contract,
+  type ContractTask,
+  type Draw,
+  type Finding,
+  type Outcome,
+  type SubjectFactory,
+} from '@peerlab/engine/judging'
 import {
   choosesThree,
   isWorthItsPrice,
@@ -26,6 +34,7 @@ import {
 import { eclipseQuestions } from './questions.ts'
 import { soak } from './soak.ts'
 import { TableError, TableHarness } from './table-harness.ts'
+import { tableFailure, unusableTable } from './violations.ts'
 
 /** An attacker that rents 98 addresses in 14 netgroups from a few hosting providers. */
 const hostingAttacker = { size: 114, honest: 16, perGroup: 7 } as const
@@ -95,11 +104,7 @@ async function checkTable(
   for (const { title, check } of properties) {
     const code = await subject()
     let last: TableHarness | undefined
-    const finding = (
-      found: Pick<Finding, 'kind' | 'property' | 'expected' | 'happened' | 'cause' | 'focus'> & {
-        readonly call?: string
-      },
-    ): Outcome => {
+    const finding = (found: Omit<Finding, 'spec'>): Outcome => {
       const steps = last?.steps ?? []
       // The diagram marks the last step, so leave out the calls that came after the one at fault.
       const culprit = steps.findLastIndex(({ text }) => text === found.call)
@@ -116,18 +121,13 @@ async function checkTable(
     try {
       const violation = check(({ node = 0 } = {}) => (last = new TableHarness(code, seed, { node, options })), seed)
       if (violation === undefined) continue
-      const { mark, measured, ...message } = violation
-      return finding({ kind: 'failed', property: title, ...message, focus: { mark, measured } })
+      const { call } = violation
+      return finding(toFinding(violation, { property: title, ...(call && { call }) }))
     } catch (error) {
       if (!(error instanceof TableError)) throw error
       const { name, message } = error.failure
-      if (name === 'MissingExport') {
-        const property = 'the file has the exports that the task requires'
-        return finding({ kind: 'missing', property, expected: 'the export to exist', happened: message })
-      }
-      const expected = 'the table to respond to every request from the node'
-      if (name === 'NoAnswer') return finding({ kind: 'failed', property: title, expected, happened: message })
-      return finding({ kind: 'crashed', property: title, expected, happened: `it threw ${name}: ${message}` })
+      if (name === 'NoAnswer') return finding(toFinding(unusableTable(message), { property: title }))
+      return finding(tableFailure(error.failure, title))
     }
   }
   return {}

@@ -1,7 +1,24 @@
 import type { Address } from '@peerlab/engine'
 import { groupOf } from '@peerlab/engine/protocols'
-import { plural, show, type Violation } from '@peerlab/engine/judging'
-import { addressInGroup, randomAddresses, showAddress, type Slots, type TableHarness } from './table-harness.ts'
+import { plural, violation, type Emphasis, type Violation } from '@peerlab/engine/judging'
+import { changeFigure, drawSlot, mapFigure, occupancyFigure, tableFigure } from './figures.ts'
+import {
+  addressInGroup,
+  randomAddresses,
+  showAddress,
+  type MapName,
+  type Slots,
+  type TableHarness,
+} from './table-harness.ts'
+import {
+  addingMethod,
+  droppedFromTried,
+  findEviction,
+  findLostInRestart,
+  overNetgroupLimit,
+  slotOutOfRange,
+  stillInHeard,
+} from './violations.ts'
 
 /** A sequence of calls to one or more tables, and the result that it must produce. */
 export interface TableProperty {
@@ -31,12 +48,13 @@ export const storesAddresses: TableProperty = {
       ['heard', table.heard, known],
     ] as const) {
       if ([...slots.values()].includes(address)) continue
-      return {
-        expected: `${showAddress(address)} to get a slot in \`${name}\`, because the table was empty`,
-        happened: `\`${name}\` is ${show(slots)}, which doesn't have the value ${address}`,
-        mark: `not in ${name}`,
-        ...(name === 'tried' && { call: answeredCall(address) }),
-      }
+      const notStored = violation('eclipse/store-address', {
+        should: `${addingMethod[name]}() should put ${showAddress(address)} in \`${name}\``,
+        but: slots.size === 0 ? 'the map is still empty' : 'no slot has that address as its value',
+        method: addingMethod[name],
+        figure: tableFigure(table, { name, fault: 'not stored' }),
+      })
+      return name === 'tried' ? { ...notStored, call: answeredCall(address) } : notStored
     }
     return undefined
   },
@@ -77,16 +95,7 @@ export const keepsFirstAdvertised: TableProperty = {
     table.hear(randomAddresses(seed, 'told first', 60), source)
     const before = table.heard
     table.hear(randomAddresses(seed, 'told later', 60), source)
-    const now = table.heard
-    const gone = [...before].find(([slot, address]) => now.get(slot) !== address)
-    if (gone === undefined) return undefined
-    return {
-      expected: `${showAddress(gone[1])} to stay in slot ${gone[0]} of \`heard\` until a dial to it fails`,
-      happened: `after 60 more calls to hear(), that slot holds ${showAddress(now.get(gone[0]))}`,
-      mark: 'entry evicted',
-      cause:
-        'Does hear() overwrite an occupied slot? The peer that advertises the most addresses would then control the map.',
-    }
+    return findEviction('heard', before, table.heard)
   },
 }
 
@@ -112,12 +121,27 @@ function isValidSlot(slot: number, size: number): boolean {
   return Number.isInteger(slot) && slot >= 0 && slot < size
 }
 
-function slotOutOfRange(name: string, size: number, address: Address, slot: number): Violation {
-  return {
-    expected: `slots of \`${name}\` from 0 to ${size - 1}`,
-    happened: `${showAddress(address)} is in slot ${show(slot)}`,
-    mark: 'slot out of range',
-  }
+function slotChanged(
+  name: MapName,
+  address: Address,
+  { first, second }: { readonly first: number; readonly second: number },
+  slots: Slots,
+): Violation {
+  return violation('eclipse/stable-slot', {
+    should: `An address should always map to the same slot of \`${name}\``,
+    but: `${showAddress(address)} got slots ${first} and ${second}`,
+    cause:
+      'Does the slot depend on something that changes, such as a counter, a random number, the time, or a new key?',
+    method: addingMethod[name],
+    figure: mapFigure(name, [
+      { label: 'before', slots: [drawSlot(first, address, 'subject')] },
+      {
+        label: 'now',
+        slots: [drawSlot(first, slots.get(first)), drawSlot(second, address, 'wrong')],
+        fault: 'another slot',
+      },
+    ]),
+  })
 }
 
 /**
@@ -127,7 +151,7 @@ function slotOutOfRange(name: string, size: number, address: Address, slot: numb
  * @param callFor Names the call that placed an address.
  */
 export function misplaced(
-  name: string,
+  name: MapName,
   slots: Slots,
   seen: Map<Address, number>,
   size: number,
@@ -135,19 +159,11 @@ export function misplaced(
 ): TableViolation | undefined {
   const now = new Map<Address, number>()
   for (const [slot, address] of slots) {
-    const endpoint = showAddress(address)
     const culprit = callFor && { call: callFor(address) }
     if (!isValidSlot(slot, size)) return { ...slotOutOfRange(name, size, address, slot), ...culprit }
     const before = now.get(address) ?? seen.get(address)
     if (before !== undefined && before !== slot) {
-      return {
-        expected: `${endpoint} to stay in slot ${before} of \`${name}\` or have no slot`,
-        happened: now.has(address) ? `it's in both slot ${before} and slot ${slot}` : `it's now in slot ${slot}`,
-        mark: 'slot changed',
-        ...culprit,
-        cause:
-          'Does the slot depend on something that changes, such as a counter, a random number, the time, or a new key?',
-      }
+      return { ...slotChanged(name, address, { first: before, second: slot }, slots), ...culprit }
     }
     now.set(address, slot)
     seen.set(address, slot)
@@ -165,39 +181,25 @@ export const limitsNetgroups: TableProperty = {
     for (let host = 1; host <= 150; host++) oneGroup.answered(addressInGroup(group, 7 * host))
     const slots = oneGroup.tried.size
     if (slots > options.triedPerGroup) {
-      return {
-        expected: `150 addresses in one netgroup to get at most ${options.triedPerGroup} slots of \`tried\``,
-        happened: `they got ${slots} of ${options.tried}`,
-        measured: { name: 'Slots of tried for one netgroup', value: slots, limit: options.triedPerGroup },
-        cause:
-          'Do you reduce the address to one of triedPerGroup values before you hash it with its netgroup? ' +
-          'Do you get the netgroup from groupOf?',
-      }
+      return overNetgroupLimit('tried', slots, options.triedPerGroup)
     }
     const oneSourceGroup = open()
     const advertised = randomAddresses(seed, 'told', 600)
     for (let host = 0; host < 6; host++)
       oneSourceGroup.hear(advertised.slice(100 * host, 100 * host + 100), addressInGroup(group, 5 + host))
     if (oneSourceGroup.heard.size > options.heardPerGroup) {
-      return {
-        expected: `addresses advertised by peers in one netgroup to get at most ${options.heardPerGroup} slots of \`heard\``,
-        happened: `600 addresses from six such peers got ${oneSourceGroup.heard.size} slots`,
-        measured: {
-          name: 'Slots of heard for one netgroup',
-          value: oneSourceGroup.heard.size,
-          limit: options.heardPerGroup,
-        },
-        cause: "Does the slot depend only on the source's netgroup and one of heardPerGroup values?",
-      }
+      return overNetgroupLimit('heard', oneSourceGroup.heard.size, options.heardPerGroup)
     }
     const manyGroups = open()
     manyGroups.answered(...randomAddresses(seed, 'everybody', 300))
     if (manyGroups.tried.size >= 0.8 * options.tried) return undefined
-    return {
-      expected: `300 addresses in 300 netgroups to fill most of the ${options.tried} slots of \`tried\``,
-      happened: `they got only ${manyGroups.tried.size} slots, which leaves too little room for honest addresses`,
-      measured: { name: 'Slots of tried in use', value: manyGroups.tried.size, limit: Math.ceil(0.8 * options.tried) },
-    }
+    return violation('eclipse/use-whole-table', {
+      should: `Addresses in 300 netgroups should fill most of the ${options.tried} slots of \`tried\``,
+      but: `they got only ${manyGroups.tried.size}`,
+      cause: 'Does the final hash include the netgroup, and do you reduce it with `% options.tried`?',
+      method: 'answered',
+      figure: occupancyFigure('tried', manyGroups.tried.size, Math.ceil(0.8 * options.tried)),
+    })
   },
 }
 
@@ -220,11 +222,21 @@ export const usesSecretKey: TableProperty = {
           const both = [...one].filter(([address]) => other.has(address))
           const same = both.filter(([address, slot]) => other.get(address) === slot)
           if (both.length > 0 && same.length <= both.length / 2) continue
-          return {
-            expected: `any two nodes to use different slots in \`${name}\` for the same addresses, because each needs its own secret key`,
-            happened: `${same.length} of ${both.length} addresses are in the same slot in both tables`,
-            measured: { name: 'Addresses in the same slot', value: same.length, limit: Math.floor(both.length / 2) },
-          }
+          const examples = (emphasis: Emphasis) =>
+            same.slice(0, 2).map(([address, slot]) => drawSlot(slot, address, emphasis))
+          return violation('eclipse/secret-key', {
+            should: `Two nodes should put the same address in different slots of \`${name}\``,
+            but: `${same.length} of ${both.length} addresses got the same slot`,
+            cause:
+              name === 'heard'
+                ? 'The slots of `tried` did differ. Does hear() hash with the secret key too?'
+                : 'Does each instance draw its own key from all 2³² values, and use it in every hash?',
+            method: name === 'heard' ? 'hear' : null,
+            figure: mapFigure(name, [
+              { label: 'one node', slots: examples('subject') },
+              { label: 'another', slots: examples('wrong'), fault: 'same slots' },
+            ]),
+          })
         }
       }
     }
@@ -234,11 +246,6 @@ export const usesSecretKey: TableProperty = {
 
 function byAddress(slots: Slots): Map<Address, number> {
   return new Map(Array.from(slots, ([slot, address]) => [address, slot]))
-}
-
-function describeMove([slot, address]: readonly [number, Address], now: Slots): string {
-  const newSlot = byAddress(now).get(address)
-  return `${showAddress(address)} was in slot ${show(slot)}, and is now in ${newSlot === undefined ? 'no slot' : `slot ${show(newSlot)}`}`
 }
 
 export const survivesRestarts: TableProperty = {
@@ -258,29 +265,31 @@ export const survivesRestarts: TableProperty = {
       ['tried', tried, table.tried],
       ['heard', heard, table.heard],
     ] as const) {
-      const lost = [...before].filter(([slot, address]) => now.get(slot) !== address)
-      if (lost.length === 0 && before.size > 0) continue
-      return {
-        expected: `all ${before.size} addresses in \`${name}\` to keep their slots after save() and onStart()`,
-        happened:
-          before.size === 0
-            ? `\`${name}\` was already empty before the restart`
-            : `${lost.length} of them are missing or have moved. For example, ${describeMove(lost[0]!, now)}`,
-        mark: before.size === 0 ? `${name} is empty` : `${name} not restored`,
+      if (before.size === 0) {
+        return violation('eclipse/fill-before-restart', {
+          should: `\`${name}\` should have addresses to save`,
+          but: 'it was already empty before the restart',
+          method: addingMethod[name],
+          figure: tableFigure({ tried, heard }, { name, fault: 'empty' }),
+        })
       }
+      const lost = findLostInRestart({ name, before, after: now }, 2)
+      if (lost !== undefined) return lost
     }
     // Reconnect every peer. If the key was restored, each address maps to the slot that it already occupies.
 
     for (const each of tried.values()) table.answered(each)
     const moved = [...table.tried].find(([at, endpoint]) => tried.get(at) !== endpoint)
     if (moved === undefined) return undefined
-    return {
-      expected: '`tried` to stay the same when its addresses reconnect after the restart',
-      happened: `slot ${show(moved[0])} held ${showAddress(tried.get(moved[0]))}, and now holds ${showAddress(moved[1])}`,
-      mark: 'tried changed',
-      call: answeredCall(moved[1]),
-      cause: 'The secret key may have changed. Do you save and restore it along with the addresses?',
-    }
+    const [slot, address] = moved
+    const newSlot = violation('eclipse/persist-key', {
+      should: 'An address should map to the same slot after a restart',
+      but: `${showAddress(address)} got a different one when it reconnected`,
+      cause: 'The addresses were restored. Do you save and restore the secret key too?',
+      method: 'onStart',
+      figure: changeFigure({ name: 'tried', before: tried, after: table.tried, slot, step: 'restart' }, 'new slot'),
+    })
+    return { ...newSlot, call: answeredCall(address) }
   },
 }
 
@@ -292,27 +301,21 @@ export const dropsDeadAddresses: TableProperty = {
     table.answered(...connected)
     for (const each of connected) table.hear(randomAddresses(seed, 'dead', 40), each)
     for (const address of new Set([...table.heard.values()].slice(0, 15))) {
+      const before = table.heard
       table.failed(address)
-      const slot = [...table.heard].find(([, other]) => other === address)?.[0]
-      if (slot === undefined) continue
-      return {
-        expected: `${showAddress(address)} to be removed from all of its slots in \`heard\``,
-        happened: `it's still in slot ${show(slot)}`,
-        mark: 'still in heard',
-      }
+      const after = table.heard
+      if (![...after.values()].includes(address)) continue
+      return stillInHeard(address, before, after)
     }
     const triedOnly = open()
     const [triedAddress] = connected as [Address]
     triedOnly.answered(triedAddress)
+    const before = triedOnly.tried
     for (let failures = 1; failures <= 5; failures++) {
       triedOnly.failed(triedAddress)
       if ([...triedOnly.tried.values()].includes(triedAddress)) continue
 
-      return {
-        expected: `${showAddress(triedAddress)} to stay in \`tried\`, because it has worked before and no address is waiting for its slot`,
-        happened: `it isn't there after answered() and ${plural(failures, 'call')} to failed()`,
-        mark: 'not in tried',
-      }
+      return droppedFromTried(before, triedOnly.tried, plural(failures, 'failed dial'))
     }
     return undefined
   },

@@ -1,7 +1,8 @@
 import type { Address } from '@peerlab/engine'
-import type { Violation } from '@peerlab/engine/judging'
+import { violation, type Violation } from '@peerlab/engine/judging'
+import { choicesFigure, tableFigure } from './figures.ts'
 import type { TableProperty } from './properties.ts'
-import { randomAddresses, showAddress, type TableHarness } from './table-harness.ts'
+import { randomAddresses, showAddress, type MapName, type TableHarness } from './table-harness.ts'
 
 /** Any bias in selection is exploitable. For example, the most recently seen address is usually the attacker's. */
 export const selectsUniformly: TableProperty = {
@@ -11,30 +12,23 @@ export const selectsUniformly: TableProperty = {
     const triedOnly = open({ node: 1 })
     triedOnly.answered(...connected)
     if (triedOnly.choose(20).includes(null)) {
-      return {
-        expected: 'choose() to return an address from `tried` when `heard` is empty',
-        happened: `it returned no address, and \`tried\` has ${triedOnly.tried.size} entries`,
-        mark: 'no address',
-      }
+      return noFallback(triedOnly, 'tried')
     }
     const table = open()
     const emptyResult = table.choose(1)[0]
     if (emptyResult !== null && emptyResult !== undefined)
-      return {
-        expected: 'choose() to return undefined when the table is empty',
-        happened: `it returned ${showAddress(emptyResult)}`,
+      return violation('eclipse/choose-from-empty', {
+        should: 'choose() should return undefined when both maps are empty',
+        but: `it returned ${showAddress(emptyResult)}`,
+        method: 'choose',
         mark: 'not in the table',
-      }
+      })
     for (const [i, each] of randomAddresses(seed, 'sources', 6).entries())
       table.hear(randomAddresses(seed, `told ${i}`, 12), each)
     // Many peers advertise the same address, which may occupy many slots but must count only once.
     for (const each of randomAddresses(seed, 'chorus', 40)) table.hear(randomAddresses(seed, 'praised', 1), each)
     if (table.choose(20).some((address) => address === null)) {
-      return {
-        expected: 'choose() to return an address from `heard` when `tried` is empty',
-        happened: `it returned no address, and \`heard\` has ${table.heard.size} entries`,
-        mark: 'no address',
-      }
+      return noFallback(table, 'heard')
     }
     table.answered(...connected)
     const counts = new Map<Address | null, number>()
@@ -42,6 +36,15 @@ export const selectsUniformly: TableProperty = {
     for (const address of table.choose(draws)) counts.set(address, (counts.get(address) ?? 0) + 1)
     return findBias(table, counts, draws)
   },
+}
+
+function noFallback(table: TableHarness, name: MapName): Violation {
+  return violation('eclipse/choose-fallback', {
+    should: `choose() should always use \`${name}\` when the other map is empty`,
+    but: 'it returned no address',
+    method: 'choose',
+    figure: tableFigure(table, { name, fault: 'not chosen' }),
+  })
 }
 
 /** Checks the results of `draws` calls to `choose` against the table's current contents. */
@@ -53,20 +56,23 @@ export function findBias(
   const [tried, heard] = [[...new Set(table.tried.values())], [...new Set(table.heard.values())]]
   const unknown = [...counts.keys()].find((address) => !tried.includes(address!) && !heard.includes(address!))
   if (unknown !== undefined) {
-    return {
-      expected: 'choose() to return only addresses that are in the table',
-      happened: `it returned ${showAddress(unknown)}`,
-      mark: 'not in the table',
-    }
+    return violation('eclipse/choose-known-address', {
+      should: 'choose() should return an address from the table',
+      but: `it returned ${showAddress(unknown)}`,
+      method: 'choose',
+      figure: tableFigure(table),
+    })
   }
   const fromTried = tried.reduce((sum, address) => sum + (counts.get(address) ?? 0), 0)
   const share = Math.round((100 * fromTried) / draws)
   if (share < 40 || share > 60) {
-    return {
-      expected: 'about half of the selections to come from each map, regardless of their sizes',
-      happened: `${share}% of them were addresses in \`tried\``,
+    return violation('eclipse/choose-both-maps', {
+      should: 'choose() should draw from each map half of the time',
+      but: `${share}% of its results came from \`tried\``,
+      note: `\`tried\` holds ${Math.round((100 * tried.length) / (tried.length + heard.length))}% of the table's addresses.`,
+      method: 'choose',
       measured: { name: 'Selections from tried (%)', value: share, limit: share < 40 ? 40 : 60 },
-    }
+    })
   }
   for (const [name, addresses, chosen] of [
     ['tried', tried, fromTried],
@@ -75,13 +81,21 @@ export function findBias(
     const mean = chosen / addresses.length
     const most = Math.max(...addresses.map((address) => counts.get(address) ?? 0))
     const never = addresses.filter((address) => !counts.has(address)).length
-    if (never <= 0.1 * addresses.length && most <= 2 * mean + 20) continue
-    return {
-      expected: `each of the ${addresses.length} addresses in \`${name}\` to be chosen about ${Math.round(mean)} times in ${draws} draws`,
-      happened: `${never} were never chosen, and one was chosen ${most} times`,
-      mark: 'biased choice',
-      cause: name === 'heard' ? 'Does each address count only once, even if it occupies many slots?' : undefined,
-    }
+    const maxCount = 2 * mean + 20
+    if (never <= 0.1 * addresses.length && most <= maxCount) continue
+    const favorite = addresses.find((address) => counts.get(address) === most)!
+    const copies = [...table[name].values()].filter((address) => address === favorite).length
+    return violation('eclipse/choose-uniformly', {
+      should: `choose() should return each address in \`${name}\` about ${Math.round(mean)} times in ${draws} draws`,
+      but: most > maxCount ? `it returned one ${most} times` : `it never returned ${never} of them`,
+      note:
+        copies > 1
+          ? `The most chosen address occupies ${copies} slots.`
+          : `The most chosen address is entry ${addresses.indexOf(favorite) + 1} of ${addresses.length} in the map.`,
+      cause: copies > 1 ? 'Does each address count only once?' : undefined,
+      method: 'choose',
+      figure: choicesFigure(name, new Map(addresses.map((address) => [address, counts.get(address) ?? 0])), maxCount),
+    })
   }
   return undefined
 }

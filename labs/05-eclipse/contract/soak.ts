@@ -3,10 +3,23 @@
  * network.
  */
 import type { Address } from '@peerlab/engine'
+import { addNote, violation } from '@peerlab/engine/judging'
 import { groupOf } from '@peerlab/engine/protocols'
+import { changeFigure, tableFigure } from './figures.ts'
 import { misplaced, type TableProperty, type TableViolation } from './properties.ts'
 import { findBias } from './selection-properties.ts'
-import { addressInGroup, randomAddresses, showAddress, type Slots, type TableHarness } from './table-harness.ts'
+import { addressInGroup, randomAddresses, type MapName, type Slots, type TableHarness } from './table-harness.ts'
+import {
+  changedSlots,
+  droppedFromTried,
+  evictedDespiteResponse,
+  findEviction,
+  findLostInRestart,
+  invalidTestTarget,
+  notReplaced,
+  overNetgroupLimit,
+  stillInHeard,
+} from './violations.ts'
 
 const hour = 3_600_000
 
@@ -19,11 +32,10 @@ const source = addressInGroup(20_000, 1)
 /** Runs every round. On the first violation, adds the test's progress so far to the failure message. */
 function inRounds(table: TableHarness, play: (round: number) => TableViolation | undefined) {
   for (let round = 0; round < rounds; round++) {
-    const violation = play(round)
-    if (violation !== undefined) {
+    const found = play(round)
+    if (found !== undefined) {
       const progress = `${table.calls} calls${round === 0 ? '' : ` and ${Math.round(table.now / hour)} hours`}`
-      const context = `This happened after ${progress} of a soak test (see Limits in the README).`
-      return { ...violation, happened: `${violation.happened.trim().replace(/(?<![.?])$/, '.')} ${context}` }
+      return addNote(found, `This happened after ${progress} of a soak test.`)
     }
     table.wait(roundMs)
   }
@@ -43,8 +55,8 @@ function inRoundsWithoutGrowth(
   const roundsPerSample = rounds / 3
   const samples: ReturnType<TableHarness['measure']>[] = []
   return inRounds(table, (round) => {
-    const violation = play(round)
-    if (violation !== undefined || (round + 1) % roundsPerSample !== 0) return violation
+    const found = play(round)
+    if (found !== undefined || (round + 1) % roundsPerSample !== 0) return found
     if (samples.push(table.measure()) < 3) return undefined
     for (const [kind, perOperation, name] of [
       ['entries', 0.25, 'entries in fields, collections, and storage'],
@@ -52,27 +64,27 @@ function inRoundsWithoutGrowth(
     ] as const) {
       const sizes = samples.map((sample) => sample[kind])
       if (sizes.some((size, i) => i > 0 && size - sizes[i - 1]! < perOperation * operations * roundsPerSample)) continue
-      return {
-        expected: "the table's state to stop growing, because it has a fixed number of slots",
-        happened: `the number of ${name} kept growing: ${sizes.join(', then ')}`,
-        mark: 'state keeps growing',
+      return violation('eclipse/bounded-state', {
+        should: 'A table with a fixed number of slots should stop growing',
+        but: `the number of ${name} kept growing: ${sizes.join(', then ')}`,
+        method: null,
         cause: 'What do you add and never remove?',
-      }
+      })
     }
     return undefined
   })
 }
 
 /** Describes the first entry of `before` that isn't in the same slot in `after`. */
-function findLost(name: string, before: Slots, after: Slots, until: string): TableViolation | undefined {
-  const lost = [...before].filter(([slot, address]) => after.get(slot) !== address)
+function findExpired(name: MapName, before: Slots, after: Slots): TableViolation | undefined {
+  const lost = changedSlots(before, after)
   if (lost.length === 0) return undefined
-  const [slot, address] = lost[0]!
-  return {
-    expected: `${showAddress(address)} to stay in slot ${slot} of \`${name}\` ${until}`,
-    happened: `it's missing or has moved${lost.length === 1 ? '' : `, along with ${lost.length - 1} of the other ${before.size - 1} addresses`}`,
-    mark: 'slot lost',
-  }
+  return violation('eclipse/keep-idle-entries', {
+    should: `An address should stay in \`${name}\` for a week, even if no peer mentions it`,
+    but: `${lost.length} of ${before.size} lost their slots`,
+    method: null,
+    figure: changeFigure({ name, before, after, slot: lost[0]!, step: 'waiting' }, 'gone too soon'),
+  })
 }
 
 function contains(slots: Slots, address: Address): boolean {
@@ -94,10 +106,12 @@ const keepsSlots: TableProperty = {
       // `tried`.
       advertised.push(...Array.from({ length: 200 }, (_, host) => addressInGroup(40_000 + round, host)))
       table.hear([...advertised.slice(-200), ...advertised.slice(0, 20)], source)
-      const [previous, heard] = [before, (before = table.heard)]
+      const previous = before
+      const { heard } = table
+      before = heard
       return (
         misplaced('tried', table.tried, seen.tried, table.options.tried) ??
-        findLost('heard', previous, heard, 'until a dial to it fails') ??
+        findEviction('heard', previous, heard) ??
         misplaced('heard', heard, seen.heard, table.options.heard)
       )
     })
@@ -121,9 +135,7 @@ function keepsIdleEntries(use?: (table: TableHarness) => void): TableProperty {
           source,
         )
         use?.(table)
-        return (
-          findLost('tried', tried, table.tried, 'for a week') ?? findLost('heard', heard, table.heard, 'for a week')
-        )
+        return findExpired('tried', tried, table.tried) ?? findExpired('heard', heard, table.heard)
       })
     },
   }
@@ -140,11 +152,7 @@ const keepsLimitingNetgroups: TableProperty = {
       for (const name of ['tried', 'heard'] as const) {
         const [{ size }, limit] = [table[name], table.options[`${name}PerGroup`]]
         if (size <= limit) continue
-        return {
-          expected: `one netgroup to get at most ${limit} slots of \`${name}\``,
-          happened: `it got ${size}`,
-          measured: { name: `Slots of ${name} for one netgroup`, value: size, limit },
-        }
+        return overNetgroupLimit(name, size, limit)
       }
       return undefined
     })
@@ -170,19 +178,23 @@ const survivesManyRestarts: TableProperty = {
       for (const address of [...table.heard.values()].slice(0, 5)) table.failed(address)
       const before = { tried: table.tried, heard: table.heard }
       const moved = misplaced('tried', before.tried, triedSlots, table.options.tried)
-      if (moved !== undefined) return { ...moved, cause: 'Does every save() include the key?' }
+      if (moved !== undefined) return { ...moved, cause: 'Does every save() include the key?', method: 'save' }
       table.restart()
       for (const name of ['tried', 'heard'] as const) {
         const after = table[name]
-        const lost = findLost(name, before[name], after, `after restart number ${round + 1}`)
+        const lost = findLostInRestart({ name, before: before[name], after }, round + 1)
         if (lost !== undefined) return lost
         if (after.size === before[name].size) continue
-        return {
-          expected: `\`${name}\` to have the same ${before[name].size} addresses after restart number ${round + 1}`,
-          happened: `it has ${after.size}`,
-          mark: 'extra entries',
+        return violation('eclipse/persist-removals', {
+          should: `\`${name}\` should still have ${before[name].size} addresses after restart ${round + 1}`,
+          but: `it has ${after.size}`,
+          method: 'save',
+          figure: changeFigure(
+            { name, before: before[name], after, slot: changedSlots(after, before[name])[0]!, step: 'restart' },
+            'extra entry',
+          ),
           cause: 'Does storage still hold addresses that you removed from the table?',
-        }
+        })
       }
       return undefined
     })
@@ -200,25 +212,24 @@ const keepsDroppingDeadAddresses: TableProperty = {
       for (let batch = 0; batch < 5; batch++) {
         const dead = randomAddresses(seed, `dead ${round}, ${batch}`, 10)
         table.hear(dead, source)
-        if (table.heard.size === 0) {
-          return {
-            expected: 'new addresses to get slots in `heard`, because failed dials had emptied it',
-            happened: 'none of them got one',
-            mark: 'not in heard',
+        const before = table.heard
+        if (before.size === 0) {
+          return violation('eclipse/reuse-freed-slots', {
+            should: 'hear() should reuse the slots that failed dials freed',
+            but: 'it stored none of 10 new addresses',
+            method: 'hear',
+            figure: tableFigure(table, { name: 'heard', fault: 'still empty' }),
             cause: 'Do you count the slots of a netgroup, and never release them?',
-          }
+          })
         }
         for (const address of dead) table.failed(address)
         for (let dial = 0; dial < 18; dial++) table.failed(offlinePeer)
-        for (const [slot, address] of table.heard) {
-          return {
-            expected: `${showAddress(address)} to be removed from \`heard\`, because a dial to it failed`,
-            happened: `it's still in slot ${slot}`,
-            mark: 'still in heard',
-          }
-        }
+        const after = table.heard
+        if (after.size > 0) return stillInHeard([...after.values()][0]!, before, after)
       }
-      return findLost('tried', tried, table.tried, 'while no address is waiting for that slot')
+      return changedSlots(tried, table.tried).length === 0
+        ? undefined
+        : droppedFromTried(tried, table.tried, 'many failed dials')
     })
   },
 }
@@ -254,10 +265,10 @@ const keepsTestingBeforeEvicting: TableProperty = {
         if (contains(before, newcomer)) continue
         table.answered(newcomer)
         const tried = table.tried
-        const violation =
-          findLost('tried', before, tried, 'until a dial to it fails') ??
+        const found =
+          findEviction('tried', before, tried) ??
           (contains(tried, newcomer) ? undefined : settleContest(table, newcomer, tried, i % 4 === 0))
-        if (violation !== undefined) return violation
+        if (found !== undefined) return found
         before = table.tried
       }
       return undefined
@@ -281,12 +292,14 @@ const keepsWaitingAddresses: TableProperty = {
     }
     const replaced = [...table.tried].filter(([slot, address]) => before.get(slot) !== address).length
     if (replaced >= 0.7 * before.size) return undefined
-    return {
-      expected: `waiting addresses to replace most of the ${before.size} occupants of \`tried\`, because ${contenders.length} addresses had connected`,
-      happened: `six days later, a dial failed for every address that test() returned, and ${replaced} occupants were replaced`,
-      mark: 'too few replaced',
+    return violation('eclipse/wait-until-tested', {
+      should: `Waiting addresses should replace most of the ${before.size} occupants of \`tried\``,
+      but: `only ${replaced} were replaced`,
+      note: `${contenders.length} addresses connected, and six days later every test failed.`,
+      method: null,
+      measured: { name: 'Occupants replaced', value: replaced, limit: Math.ceil(0.7 * before.size) },
       cause: 'Do you limit how many addresses can wait, or for how long?',
-    }
+    })
   },
 }
 
@@ -299,25 +312,22 @@ function settleContest(
 ): TableViolation | undefined {
   const occupant = table.test()
   if (occupant === null || !contains(tried, occupant)) {
-    return {
-      expected: `test() to return the occupant of the slot that ${showAddress(newcomer)} should be waiting for`,
-      happened: `it returned ${occupant === null ? 'no address' : `${showAddress(occupant)}, which isn't in \`tried\``}`,
-      mark: 'wrong result',
-    }
+    return invalidTestTarget(table, occupant)
   }
   if (isOccupantAlive) {
     table.answered(occupant)
-    const evicted = findLost('tried', tried, table.tried, 'after it responded to the test')
+    const [slot] = changedSlots(tried, table.tried)
+    if (slot !== undefined) return evictedDespiteResponse({ before: tried, after: table.tried, slot })
     // The README doesn't say whether the newcomer keeps waiting, so we accept either behavior.
-    if (evicted !== undefined || table.test() === null) return evicted
+    if (table.test() === null) return undefined
   }
   table.failed(occupant)
   if (contains(table.tried, newcomer)) return undefined
-  return {
-    expected: `${showAddress(newcomer)}, the only waiting address, to replace ${showAddress(occupant)}, which failed the test`,
-    happened: "it didn't get a slot in `tried`",
-    mark: 'not in tried',
-  }
+  return notReplaced({
+    before: tried,
+    after: table.tried,
+    slot: [...tried.keys()].find((slot) => tried.get(slot) === occupant)!,
+  })
 }
 
 /** The soak tests for each task ID. They run after the task's other checks. */

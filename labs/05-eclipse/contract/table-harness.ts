@@ -22,6 +22,8 @@ export class TableError extends Error {
   }
 }
 
+export type MapName = 'tried' | 'heard'
+
 /** Maps slot numbers to addresses. */
 export type Slots = ReadonlyMap<number, Address>
 

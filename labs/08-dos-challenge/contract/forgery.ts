@@ -9,7 +9,7 @@ import {
   firstFinding,
   gather,
   inject,
-  ms,
+  violation,
   type Outcome,
   type Property,
   type Subject,
@@ -40,14 +40,16 @@ const rejectsForgedRequests: Property<ServiceEvidence> = {
   check({ requests }) {
     const query = requests.find((request) => request.query !== undefined)?.query
     if (query === undefined) return undefined
-    return {
-      expected: `no query, because node ${victim} was offline, and the attacker never saw this server's replies`,
-      happened:
-        `an attacker recorded a client's packets to its own copy of your server, and resent them with the address of node ${victim}. ` +
-        `At ${ms(query.time)}, the real server queried the database for one of those requests`,
-      cause: 'Does the proof that a client sends depend on a secret that the server draws from host.random?',
+    return violation('dos-challenge/unforgeable-proof', {
+      should: 'The server should reject a handshake recorded from another copy of your server',
+      but: 'it queried the database',
+      note: `An attacker resent the packets as node ${victim}, which was offline.`,
+      cause: 'Does the proof depend on a secret that the server draws from `host.random`?',
+      report: 'query',
+      mark: 'forged request',
+      method: null,
       at: query.cause,
-    }
+    })
   },
 }
 

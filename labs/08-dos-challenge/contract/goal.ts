@@ -1,5 +1,5 @@
 import { groupBy } from '@peerlab/engine'
-import { ms, show, type Evidence, type Property } from '@peerlab/engine/judging'
+import { ms, show, violation, type Evidence, type Property, type Violation } from '@peerlab/engine/judging'
 import { planBotnet, type BotnetValues, type PlannedRequest } from '@peerlab/engine/scenarios'
 
 const server = 0
@@ -77,15 +77,18 @@ export const answersCorrectly: Property<ServiceEvidence> = {
   title: 'a client reports only values that came from the database',
   check({ wrongAnswer, requests }) {
     if (wrongAnswer === undefined) return undefined
+    const { value } = entryIn(wrongAnswer.detail)
     const request = requests.find(({ key }) => key === entryIn(wrongAnswer.detail).key)
-    return {
-      expected:
+    return violation('dos-challenge/correct-answer', {
+      should:
         request === undefined
-          ? "host.report('answer', { key, value }) with a key that a client requested"
-          : `the database's value for key "${request.key}", which is "${request.value}"`,
-      happened: `at ${ms(wrongAnswer.time)}, node ${wrongAnswer.node} reported the answer ${show(wrongAnswer.detail)}`,
+          ? `Node ${wrongAnswer.node} should report an answer only for a requested key`
+          : `Node ${wrongAnswer.node} should report the database's value for ${show(request.key)}`,
+      but: `it reported ${show(request === undefined ? wrongAnswer.detail : value)}`,
+      comparison: request && { expected: show(request.value), actual: show(value) },
+      report: 'answer',
       at: wrongAnswer.cause,
-    }
+    })
   },
 }
 
@@ -97,21 +100,26 @@ export const usesTheNetwork: Property<ServiceEvidence> = {
     const links = groupBy(messages, ({ peer, node }) => `${peer} ${node}`)
     const hasPacket = (from: number, to: number, sentSince: number | undefined, { cause: arrivedBy }: Report) =>
       links.get(`${from} ${to}`)?.some(({ cause, number }) => cause >= (sentSince ?? Infinity) && number <= arrivedBy)
-    const expected = 'each key and value to travel in a message, not through a variable that nodes share'
     for (const { node, victim, event, resultEvent, query, answer } of requests) {
       if (query !== undefined && victim === undefined && !hasPacket(node, server, event, query)) {
-        return { expected, happened: `the server knew a key before node ${node} could have sent it`, at: query.cause }
+        return bypassesNetwork(query, `the server knew a key before node ${node} could have sent it`)
       }
       if (answer !== undefined && !hasPacket(server, node, resultEvent, answer)) {
-        return {
-          expected,
-          happened: `node ${node} knew a value before the server could have sent it`,
-          at: answer.cause,
-        }
+        return bypassesNetwork(answer, `node ${node} knew a value before the server could have sent it`)
       }
     }
     return undefined
   },
+}
+
+function bypassesNetwork({ event, cause }: Report, but: string): Violation {
+  return violation('dos-challenge/use-the-network', {
+    should: 'Keys and values should travel in messages',
+    but,
+    cause: 'Do the nodes share a variable?',
+    at: cause,
+    report: event,
+  })
 }
 
 export const ignoresSpoofedRequests: Property<ServiceEvidence> = {
@@ -120,11 +128,15 @@ export const ignoresSpoofedRequests: Property<ServiceEvidence> = {
     const served = requests.find(({ victim, query }) => victim !== undefined && query !== undefined)
     if (served === undefined) return undefined
     const { node, victim, query } = served
-    return {
-      expected: 'a query only after the client has proved that it can receive packets at its source address',
-      happened: `at ${ms(query!.time)}, the server queried the database for a request that node ${node} sent with the address of node ${victim}`,
+    return violation('dos-challenge/verify-address', {
+      should: "The server should verify a client's address first",
+      but: `it queried the database for node ${node}, which posed as node ${victim}`,
+      cause: 'Does a client have to prove that it receives packets at its source address?',
+      report: 'query',
+      mark: 'spoofed request',
+      method: null,
       at: query!.cause,
-    }
+    })
   },
 }
 
@@ -144,11 +156,14 @@ export function answersHonestClients(share: number): Property<ServiceEvidence> {
         query === undefined
           ? `never queried its key (packets that it got from node ${node} in the next ${ms(patienceMs)}: ${received})`
           : `queried its key at ${ms(query.time)}`
-      return {
-        expected: `at most ${allowed} of ${honest.length} honest requests to be unanswered or late`,
-        happened: `${missed.length} were unanswered or late; node ${node} made the first at ${ms(time)}, and the server ${queried}`,
+      return violation('dos-challenge/serve-honest-clients', {
+        should: `At most ${allowed} of ${honest.length} honest requests should be unanswered or late`,
+        but: `${missed.length} were`,
+        note: `Node ${node} made the first at ${ms(time)}, and the server ${queried}.`,
+        measured: { name: 'Honest requests unanswered or late', value: missed.length, limit: allowed },
+        method: null,
         at: answer?.cause ?? query?.cause ?? event ?? 0,
-      }
+      })
     },
   }
 }
@@ -162,11 +177,13 @@ export function staysBusy(share: number): Property<ServiceEvidence> {
       const useful = queried.filter(isAnsweredInTime).length
       const required = Math.ceil((share * (window.untilMs - window.fromMs)) / workMs)
       if (useful >= required) return undefined
-      return {
-        expected: `at least ${required} timely answers, at any client or bot, to requests made between ${ms(window.fromMs)} and ${ms(window.untilMs)}`,
-        happened: `the server looked up ${queried.length} of their keys, and only ${useful} were reported as answers in time`,
+      return violation('dos-challenge/stay-busy', {
+        should: `The database should stay busy with at least ${required} timely answers`,
+        but: `clients and bots reported only ${useful}`,
+        note: `The server looked up ${queried.length} keys that were requested between ${ms(window.fromMs)} and ${ms(window.untilMs)}.`,
+        measured: { name: 'Timely answers', value: useful, limit: required },
         why: [],
-      }
+      })
     },
   }
 }

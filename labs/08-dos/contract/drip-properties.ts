@@ -1,14 +1,17 @@
 /** Checks for multipart requests. */
 import { groupBy, type Millis, type RequestPart, type TracedEvent } from '@peerlab/engine'
-import { ms, numberParameter, plural, type Violation } from '@peerlab/engine/judging'
-import { requestInReport, requestKey, server, type DosEvidence, type RequestArrival } from './evidence.ts'
-import { describeArrival, type DosProperty } from './properties.ts'
+import { ms, names, numberParameter, plural, violation, type Violation } from '@peerlab/engine/judging'
+import { requestInReport, requestKey, requestName, server, type DosEvidence, type RequestArrival } from './evidence.ts'
+import type { DosProperty } from './properties.ts'
 
 /** Serving a request after its first part would dodge the slow-request attack, but a real server needs all the data. */
 export const servesOnlyCompleteRequests: DosProperty = {
   title: 'a multipart request is served only after all of its parts arrive',
   check({ trace, responses }) {
-    const partsByRequest = new Map<string, { readonly parts: Set<number>; readonly of: number; last: number }>()
+    const partsByRequest = new Map<
+      string,
+      { readonly parts: Set<number>; readonly of: number; readonly first: number; last: number }
+    >()
     const parts = [...trace.events()].filter(({ kind, node, subject }) => {
       return kind === 'message' && node === server && (subject as RequestPart).type === 'part'
     })
@@ -18,19 +21,24 @@ export const servesOnlyCompleteRequests: DosProperty = {
         const { number: event, peer: sender, subject } = parts[i]!
         const { number: request, part, of } = subject as RequestPart
         const key = `${sender}/${request}`
-        const received = partsByRequest.get(key) ?? { parts: new Set<number>(), of, last: event }
+        const received = partsByRequest.get(key) ?? { parts: new Set<number>(), of, first: event, last: event }
         partsByRequest.set(key, received)
         received.parts.add(part)
         received.last = event
       }
       const received = partsByRequest.get(`${peer}/${number}`)
       if (received === undefined || received.parts.size === received.of) continue
-      return {
-        expected: `no response until all ${received.of} parts arrive. Use line.hold(from, number) to reserve a slot in the meantime.`,
-        happened: `at ${ms(time)} the server responded to request ${number} from node ${peer} with only ${received.parts.size} of its ${received.of} parts`,
+      return violation('dos/wait-for-all-parts', {
+        should: `The server should wait for all ${received.of} parts of request ${number}`,
+        but: `it responded after only ${received.parts.size} (${names([...received.parts], 'part ')})`,
+        cause:
+          received.parts.size > 1 && received.parts.has(received.of)
+            ? 'Do you ignore a part that skips ahead?'
+            : 'Use `line.hold` to reserve a slot until the last part arrives.',
+        related: [received.first],
         at: received.last,
         mark: 'served while incomplete',
-      }
+      })
     }
     return undefined
   },
@@ -45,13 +53,17 @@ export const reservesQueueSlots: DosProperty = {
       return outcome === 'admitted' && unfinished >= queue && (event.subject as RequestPart).type === 'part'
     })
     if (arrival === undefined) return undefined
-    return {
-      expected: `line.hold(from, number) to fail for part 1, because incomplete requests should occupy all ${queue} slots`,
-      happened: `${describeArrival(arrival)}, and neither 'overload' nor 'refused' was reported`,
-      cause: 'Do you call line.hold(from, number) for part 1 of every request that you admit?',
+    return violation('dos/hold-queue-slot', {
+      should: `Incomplete requests should fill the queue's ${plural(queue, 'slot')}`,
+      but: `the server still admitted ${requestName(arrival)}`,
+      related: arrivals
+        .slice(0, arrivals.indexOf(arrival))
+        .slice(-2)
+        .map(({ event }) => event.number),
+      cause: 'Do you call `line.hold` for part 1 of every request that you admit?',
       at: arrival.event.number,
       report: 'overload',
-    }
+    })
   },
 }
 
@@ -61,13 +73,15 @@ export const keepsQueueAvailable: DosProperty = {
   check({ arrivals }) {
     const arrival = arrivals.find(({ outcome }) => outcome === 'overload')
     if (arrival === undefined) return undefined
-    return {
-      expected: 'a free slot, because every line.hold must end in line.serve or line.giveUp',
-      happened: `${describeArrival(arrival)}, and the queue was full`,
+    return violation('dos/release-queue-slot', {
+      should: 'Finished and late requests should release their queue slots',
+      but: `the queue was full for ${requestName(arrival)}`,
+      cause: 'Does every `line.hold` end in `line.serve` or `line.giveUp`?',
+      method: null,
       at: arrival.event.number,
       report: 'overload',
       mark: 'queue full',
-    }
+    })
   },
 }
 
@@ -91,44 +105,49 @@ export const servesTimelyRequests: DosProperty = {
           requestKey(requestInReport(evidence, detail)) === requestKey(arrival)
         )
       })
-      const [time, cause] =
-        pace > 0
-          ? [
-              ms(pace),
-              'Is each deadline measured from part 1, so that unused time carries over, and does each part extend it?',
-            ]
-          : ['unlimited time (pace 0)', 'Does pace 0 disable your deadline?']
-      return {
-        expected:
-          `a response, because the request has ${plural(of, 'part')} with ${time} allowed for each, ` +
-          `and all of them arrived within ${ms(last.time - arrival.event.time)}`,
-        happened:
-          gaveUp === undefined
-            ? `node ${arrival.peer} sent all parts of request ${arrival.number}, starting at ${ms(arrival.event.time)}, but got no response`
-            : `at ${ms(gaveUp.time)} the server gave up on request ${arrival.number} from node ${arrival.peer}, ` +
-              `${ms(gaveUp.time - arrival.event.time)} after part 1`,
-        cause: gaveUp && cause,
-        at: gaveUp?.cause ?? last.number,
-        report: gaveUp?.event,
-        mark: gaveUp ? 'too early' : 'never served',
-        related: [parts[0]!, ...parts.filter(({ time }) => time <= (gaveUp?.time ?? Infinity)).slice(-2)].map(
-          ({ number }) => number,
-        ),
+      const should = `The server should serve request ${arrival.number}, whose ${plural(of, 'part')} arrived in time`
+      const received = parts.filter(({ time }) => time <= (gaveUp?.time ?? Infinity))
+      const related = [parts[0]!, ...received.slice(-2)].map(({ number }) => number)
+      if (gaveUp === undefined) {
+        const isReused = evidence.arrivals.find((each) => requestKey(each) === requestKey(arrival)) !== arrival
+        return violation('dos/serve-complete-requests', {
+          should,
+          but: 'it never responded',
+          cause: isReused ? 'An earlier request had the same number. Do you forget a request once it ends?' : undefined,
+          at: last.number,
+          mark: 'never served',
+          related,
+        })
       }
+      return violation('dos/cumulative-deadline', {
+        should,
+        but: `it gave up ${ms(gaveUp.time - arrival.event.time)} after part 1`,
+        cause:
+          pace > 0
+            ? `With ${plural(received.length, 'part')} in, the deadline was ${received.length} × ${ms(pace)} after part 1. Does unused time carry over?`
+            : 'Does a `pace` of 0 disable your deadline?',
+        at: gaveUp.cause,
+        report: gaveUp.event,
+        mark: 'too early',
+        timer: true,
+        related,
+      })
     }
     return undefined
   },
 }
 
-function blameStrayPart({ peer, number }: RequestArrival, stray: TracedEvent): Violation {
+function blameStrayPart({ peer, number, event }: RequestArrival, stray: TracedEvent): Violation {
   const { part, of } = stray.subject as RequestPart
-  return {
-    expected: `a response, because all ${of} parts arrived in time, and a part that isn't the next in sequence must be ignored`,
-    happened: `node ${peer} sent all parts of request ${number}, but got no response. At ${ms(stray.time)} part ${part} arrived out of sequence`,
+  return violation('dos/ignore-stray-parts', {
+    should: `The server should ignore a part ${part} that's out of sequence`,
+    but: `it then never served request ${number}`,
+    note: `Node ${peer} sent all ${of} parts in time.`,
+    related: [event.number],
     cause: part === 1 ? 'Does a repeated part 1 restart the request?' : 'Does such a part change the request?',
     at: stray.number,
     mark: 'out of sequence',
-  }
+  })
 }
 
 /** A server may poll for timeouts, so we only flag parts that are at least one full `pace` late. */
@@ -139,15 +158,16 @@ export const dropsLateRequests: DosProperty = {
     for (const { visit: arrival, parts, response } of multipartRequests(evidence)) {
       if (response === undefined || pace === 0 || lateness(parts, pace) < pace) continue
       const late = parts.findIndex(({ time }, i) => time >= parts[0]!.time + (i + 1) * pace)
-      return {
-        expected: `a call to line.giveUp(from, number), because part ${late + 1} was due ${ms(late * pace)} after part 1`,
-        happened:
-          `part ${late + 1} of request ${arrival.number} arrived ${ms(parts[late]!.time - arrival.event.time)} after part 1, ` +
-          `but the server still responded at ${ms(response)}`,
-        at: parts[late]!.number,
-        mark: 'late, but served',
+      return violation('dos/drop-late-requests', {
+        should: `The server should give up when part ${late + 1} misses its deadline`,
+        but: `it served request ${arrival.number} anyway`,
+        note: `That part was due ${ms(late * pace)} after part 1, and arrived after ${ms(parts[late]!.time - arrival.event.time)}.`,
+        timer: true,
+        at: parts[late - 1]!.number,
+        report: 'given-up',
+        due: arrival.event.time + late * pace,
         related: [arrival.event.number],
-      }
+      })
     }
     return undefined
   },

@@ -30,6 +30,8 @@ export interface RequestArrival {
    * continuously or once per second.
    */
   readonly points: { readonly least: number; readonly most: number }
+  /** The peer's expected score if decay is continuous. */
+  readonly score: number
   /** Whether this peer has sent malformed messages. The server must not charge the peer for those messages. */
   readonly sentMalformed: boolean
   /** Whether the server has crashed and lost its state earlier in the run. */
@@ -146,6 +148,7 @@ function arrivalsOf(evidence: Evidence, responses: DosEvidence['responses'], res
       shared,
       refusals,
       points: pointBounds,
+      score: -points,
       isNew: !account.wasAdmitted,
       newcomers,
     })
@@ -200,6 +203,14 @@ export function requestInReport({ run }: Pick<Evidence, 'run'>, detail: Data | u
   const { peer, number } = (detail ?? {}) as { readonly peer?: Address; readonly number?: number }
   const node = typeof peer === 'number' ? run.session.simulation.addresses.nodeOf(peer) : -1
   return { peer: node, number: number ?? -1 }
+}
+
+export function peerName({ peer }: RequestId): string {
+  return peer < 0 ? 'a spoofed address' : `node ${peer}`
+}
+
+export function requestName(request: RequestId): string {
+  return `request ${request.number} from ${peerName(request)}`
 }
 
 /** Builds a unique key for a request. Request numbers are only unique per peer. */

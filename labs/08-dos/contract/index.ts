@@ -50,6 +50,7 @@ export const contract = labContract<DosEvidence>({
         allowedPerPeer: draw.integer(`rate ${i}`, { usual: 4 + i, from: 2, to: 8 }),
       }),
       properties: [sendsNoRejections, enforcesRateLimit(), admitsWithinRateLimit()],
+      isFullSize: true,
     })),
     'per-peer': draw.seeds('per-peer', 2).map((seed) => ({
       spec: run(seed, { size: 12, flooders: 2 }),
@@ -70,7 +71,7 @@ export const contract = labContract<DosEvidence>({
         together: true,
       },
     ],
-    forgive: [{ spec: bursts(draw), properties: [admitsWithinRateLimit(), enforcesRateLimit()] }],
+    forgive: [{ spec: bursts(draw), properties: [admitsWithinRateLimit(), enforcesRateLimit()], isFullSize: true }],
     flood: draw.seeds('flood', 2).map((seed) => ({
       spec: run(seed, { size: 20, flooders: 10, capacity: 40, floodRate: 60, graylist: -30 }),
       properties: [enforcesRateLimit(), rejectsGraylistedPeers, servesHonestRequests(0.95, 'flood')],

@@ -1,6 +1,16 @@
 import { isRequestPart, isServiceRequest, type Message } from '@peerlab/engine'
-import { fieldsOf, ms, plural, show, type Property } from '@peerlab/engine/judging'
-import { requestKey, server, unitsPerToken, type DosEvidence, type RequestArrival } from './evidence.ts'
+import { fieldsOf, ms, plural, show, violation, type Property } from '@peerlab/engine/judging'
+import { wronglyAdmitted, wronglyRejected } from './admission.ts'
+import {
+  peerName,
+  requestKey,
+  requestName,
+  server,
+  unitsPerToken,
+  type DosEvidence,
+  type RequestArrival,
+} from './evidence.ts'
+import { newcomersFigure, scoreFigure } from './figures.ts'
 
 export type DosProperty = Property<DosEvidence>
 
@@ -12,13 +22,15 @@ export const servesSequentially: DosProperty = {
     const i = responses.findIndex(({ time }, i) => i > 0 && time - responses[i - 1]!.time < work - 0.01)
     if (i < 0) return undefined
     const { time, peer } = responses[i]!
-    return {
-      expected: `${ms(work)} of work per response. line.serve(peer, number) sends the response when that work is done.`,
-      happened: `at ${ms(time)} the server responded to node ${peer}, only ${ms(time - responses[i - 1]!.time)} after the previous response`,
+    return violation('dos/serve-in-turn', {
+      should: `The server should spend ${ms(work)} on each request`,
+      but: `it responded only ${ms(time - responses[i - 1]!.time)} after the previous response`,
+      cause: 'Do you send the response yourself? `line.serve` sends it when the work is done.',
+      related: [sent.find((packet) => packet.from === server && packet.time === responses[i - 1]!.time)?.cause],
       at: sent.findLast((packet) => packet.from === server && packet.time === time)?.cause ?? 0,
       packet: { to: peer, message: 'response' },
       mark: 'too soon',
-    }
+    })
   },
 }
 
@@ -26,21 +38,20 @@ export const admitsOrRejects: DosProperty = {
   title: 'every request is either admitted and served, or rejected and reported',
   check({ arrivals, responses }) {
     const arrival = arrivals.find(({ outcome }) => outcome === 'nothing')
-    const expected = "a call to either line.serve(from, number) or host.report('refused', { peer })"
     if (arrival !== undefined)
-      return {
-        expected,
-        happened: `${describeArrival(arrival)}, didn't report 'refused', and never sent that peer a response with that number`,
+      return violation('dos/serve-or-reject', {
+        should: `The server should either serve or reject ${requestName(arrival)}`,
+        but: "it never responded or reported 'refused'",
         cause:
-          'Does every path end in one of those calls, with those arguments, and do you pass timers on to line.onTimer?',
+          'Does every path end in `line.serve(from, number)` or that report, and do you pass timers to `line.onTimer`?',
         at: arrival.event.number,
         packet: { to: arrival.peer, message: { type: 'response', number: arrival.number } },
-      }
+      })
     const both = refusedAndServed(arrivals, responses)
     if (both === undefined) return undefined
-    return {
-      expected,
-      happened: `${describeArrival(both)} and reported '${both.outcome}', but still sent a response`,
+    return violation('dos/rejected-but-served', {
+      should: `The server should drop ${requestName(both)} after reporting '${both.outcome}'`,
+      but: 'it still sent a response',
       cause:
         both.outcome === 'refused'
           ? 'Is a return missing after the report?'
@@ -48,7 +59,7 @@ export const admitsOrRejects: DosProperty = {
       at: both.event.number,
       report: both.outcome,
       mark: 'served anyway',
-    }
+    })
   },
 }
 
@@ -72,12 +83,13 @@ export const sendsNoRejections: DosProperty = {
     const arrival = arrivals.find(({ outcome, event }) => outcome === 'refused' && sentBy(event.number).length > 0)
     if (arrival === undefined) return undefined
     const { message } = sentBy(arrival.event.number)[0]!
-    return {
-      expected: 'only a report, because every response adds work during a flood',
-      happened: `${describeArrival(arrival)}, rejected it, and sent a ${JSON.stringify(message.type)} message`,
+    return violation('dos/reject-silently', {
+      should: `The server should reject ${requestName(arrival)} silently`,
+      but: `it sent a ${show(message.type)} message`,
+      note: 'Every response adds work during a flood.',
       at: arrival.event.number,
       packet: { message },
-    }
+    })
   },
 }
 
@@ -87,12 +99,12 @@ export const servesWithoutFlood: DosProperty = {
   check({ arrivals }) {
     const refused = arrivals.filter(({ outcome }) => outcome === 'refused')
     if (refused.length <= arrivals.length / 2) return undefined
-    return {
-      expected: 'a call to line.serve(from, message.number) for a peer that sends a few requests per second',
-      happened: `the server rejected ${refused.length} of ${arrivals.length} requests, all of them honest`,
+    return violation('dos/serve-honest-peers', {
+      should: "The server should serve requests when there's no flood",
+      but: `it rejected ${refused.length} of ${arrivals.length}, all of them honest`,
       at: refused[0]!.event.number,
       report: 'refused',
-    }
+    })
   },
 }
 
@@ -108,13 +120,13 @@ export const reportsRejectedPeer: DosProperty = {
       const { detail } = reportedBy(arrival.event.number).find(({ event }) => event === 'refused')!
       const { peer } = fieldsOf(detail)
       if (peer === run.session.simulation.addresses.addressOf(arrival.peer)) continue
-      return {
-        expected: `host.report('refused', { peer }) with the address of node ${arrival.peer}`,
-        happened: `${describeArrival(arrival)} and reported 'refused' with ${show(detail)}`,
+      return violation('dos/report-rejected-peer', {
+        should: `The server should report 'refused' with \`{ peer }\`, the address of node ${arrival.peer}`,
+        but: `it reported ${detail === undefined ? 'no details' : show(detail)}`,
         at: arrival.event.number,
         report: 'refused',
         mark: 'wrong peer',
-      }
+      })
     }
     return undefined
   },
@@ -123,7 +135,7 @@ export const reportsRejectedPeer: DosProperty = {
 export const reportsMalformed: DosProperty = {
   title: 'other messages are reported as malformed and otherwise ignored',
   check({ trace, reportedBy, sentBy }) {
-    for (const { node, kind, subject, number, time, peer } of trace.events()) {
+    for (const { node, kind, subject, number } of trace.events()) {
       if (node !== server || kind !== 'message') continue
       const message = subject as Message
       if (isServiceRequest(message) || isRequestPart(message)) continue
@@ -133,15 +145,16 @@ export const reportsMalformed: DosProperty = {
       const reportedType = fieldsOf(reported[0]?.detail).type
       if (reports.join() === 'malformed' && reportedType === type && sentBy(number).length === 0) continue
       const reportsInWords = reported.map(({ event, detail }) => `'${event}' with ${show(detail)}`).join(', then ')
-      return {
-        expected: "exactly one call to host.report('malformed', { type: message.type }), and nothing else",
-        happened:
-          `at ${ms(time)} the server received ${show(subject)} from node ${peer}, ` +
-          `and it reported ${reportsInWords || 'nothing'} and sent ${plural(sentBy(number).length, 'packet')}`,
+      return violation('dos/report-malformed', {
+        should: `The server should only report ${show(subject)} as 'malformed', with its type`,
+        but:
+          sentBy(number).length > 0
+            ? `it sent ${plural(sentBy(number).length, 'packet')}`
+            : `it reported ${reportsInWords || 'nothing'}`,
         at: number,
         packet: sentBy(number)[0],
         report: 'malformed',
-      }
+      })
     }
     return undefined
   },
@@ -155,20 +168,12 @@ export const reportsMalformed: DosProperty = {
 export function enforcesRateLimit(slack = 10): DosProperty {
   return {
     title: 'a peer gets at most burst + rate · t requests admitted in any period t',
-    check({ run, arrivals }) {
-      const arrival = arrivals.find(({ outcome, tokens }) => outcome === 'admitted' && tokens < unitsPerToken - slack)
+    check(evidence) {
+      const arrival = evidence.arrivals.find(
+        ({ outcome, tokens }) => outcome === 'admitted' && tokens < unitsPerToken - slack,
+      )
       if (arrival === undefined) return undefined
-      const { burst, allowedPerPeer } = run.parameters as Record<string, number>
-      return {
-        expected: `a rejection, because with a burst of ${burst} and ${allowedPerPeer} per second, the peer should have only ${tokensOf(arrival)} left`,
-        happened: `${describeArrival(arrival)} and didn't report 'refused'. ${describeHistory(arrival, arrivals)}`,
-        cause:
-          `Do you keep the bucket between requests, take a whole token for each, ` +
-          `refill it at ${allowedPerPeer} per second, and cap it at ${burst}?`,
-        at: arrival.event.number,
-        report: 'refused',
-        related: earlierArrivals(arrival, arrivals),
-      }
+      return wronglyAdmitted(evidence, arrival)
     },
   }
 }
@@ -177,37 +182,40 @@ export function enforcesRateLimit(slack = 10): DosProperty {
 export function admitsWithinRateLimit(slack = 10): DosProperty {
   return {
     title: 'a request is admitted if its peer has a token',
-    check({ run, arrivals }) {
+    check(evidence) {
+      const { run, arrivals } = evidence
       const limit = -(run.parameters['graylist'] as number) || Infinity
       const isWrong = ({ outcome, tokens, points, peer }: RequestArrival): boolean =>
         outcome === 'refused' && peer >= 0 && tokens >= unitsPerToken + slack && points.most + 1 < limit
       const arrival = arrivals.find((each) => isWrong(each) && (!each.isNew || each.newcomers >= unitsPerToken + slack))
       if (arrival === undefined) return undefined
-      return {
-        expected: `the request from node ${arrival.peer} to be admitted, because that peer should have ${tokensOf(arrival)}${pointsOf(arrival, limit)}`,
-        happened: `${describeArrival(arrival)} and reported 'refused'. ${describeHistory(arrival, arrivals)}`,
-        cause: diagnoseRejection(arrival, limit),
-        at: arrival.event.number,
-        report: 'refused',
-        related: earlierArrivals(arrival, arrivals),
-      }
+      return wronglyRejected(evidence, arrival)
     },
   }
 }
 
 export const rejectsGraylistedPeers: DosProperty = {
   title: 'requests from graylisted peers are never admitted',
-  check({ run, arrivals }) {
+  check(evidence) {
+    const { run, arrivals } = evidence
     const limit = -(run.parameters['graylist'] as number)
     const arrival = arrivals.find(({ outcome, points }) => outcome === 'admitted' && points.least - 1 > limit)
     if (arrival === undefined) return undefined
-    return {
-      expected: `a rejection, because the peer's score should be about ${-Math.round(arrival.points.least)}, and the graylist threshold is ${-limit}`,
-      happened: `${describeArrival(arrival)} and didn't report 'refused'. ${describeHistory(arrival, arrivals)}`,
+    const wasGraylisted = arrivals
+      .slice(0, arrivals.indexOf(arrival))
+      .some(({ peer, outcome, tokens }) => peer === arrival.peer && outcome === 'refused' && tokens > unitsPerToken)
+    return violation('dos/graylist', {
+      should: `The server should reject ${peerName(arrival)} while its score is at or below ${-limit}`,
+      but: `it admitted a request at about ${Math.round(arrival.score)}`,
+      cause: wasGraylisted
+        ? 'The graylist worked earlier. Does a graylisted request also cost a point, and does the score decay only once per second?'
+        : 'Does each rejection cost a point, and do you check the score before you admit a request?',
+      method: null,
+      about: { node: arrival.peer },
+      figure: scoreFigure(evidence, arrival),
       at: arrival.event.number,
       report: 'refused',
-      related: earlierArrivals(arrival, arrivals),
-    }
+    })
   },
 }
 
@@ -223,15 +231,16 @@ export function servesHonestRequests(minShare: number, task: string): DosPropert
       const honest = late.filter(({ peer }) => peer > 0 && peer < size! - flooders!)
       const count = (outcome: RequestArrival['outcome'], of = honest): number =>
         of.filter((each) => each.outcome === outcome).length
+      const required = Math.ceil(minShare * asked)
       const others = count('admitted', late) - count('admitted')
-      return {
-        expected: `${Math.ceil(minShare * asked)} of ${asked} honest requests to be served`,
-        happened:
-          `${served} got a response in time. The server rejected ${count('refused')} honest requests, ` +
-          `and dropped ${count('overload')} because its queue was full. ` +
-          `It did neither for ${others} requests from attackers.`,
+      return violation('dos/availability', {
+        should: `The server should serve ${required} of ${asked} honest requests during the attack`,
+        but: `only ${served} got a response in time`,
+        note: `It rejected ${count('refused')} of them, dropped ${count('overload')} from a full queue, and admitted ${others} requests from attackers.`,
+        measured: { name: 'Honest requests served', value: served, limit: required },
+        method: null,
         at: honest.find(({ outcome }) => outcome !== 'admitted')?.event.number ?? 0,
-      }
+      })
     },
     measure(evidence) {
       const { served, asked } = honestRequests(evidence)
@@ -244,19 +253,22 @@ export function servesHonestRequests(minShare: number, task: string): DosPropert
 /** Every spoofed address looks like a new peer, so the shared bucket limits all of them together. */
 export const limitsNewPeers: DosProperty = {
   title: 'at most burst + newcomers · t new peers are admitted in any period t',
-  check({ run, arrivals }) {
+  check(evidence) {
+    const { run, arrivals } = evidence
     const { burst, newcomers } = run.parameters as Record<string, number>
     const admitted = arrivals.filter(({ isNew, outcome }) => isNew && outcome === 'admitted')
     const first = admitted[0]?.event.time ?? 0
     const i = admitted.findIndex(({ event }, i) => i + 1 > burst! + (newcomers! * (event.time - first)) / 1000 + 0.001)
     if (i < 0) return undefined
     const { event } = admitted[i]!
-    return {
-      expected: `one bucket shared by all new peers, allowing a burst of ${burst} and then ${newcomers} per second`,
-      happened: `by ${ms(event.time)} requests from ${i + 1} new peers had arrived within ${ms(event.time - first)} without being reported as 'refused'`,
+    return violation('dos/limit-new-peers', {
+      should: `New peers should share ${burst} tokens, plus ${newcomers} per second`,
+      but: `the server admitted ${i + 1} new peers within ${ms(event.time - first)}`,
+      method: null,
+      figure: newcomersFigure(evidence, admitted[i]!),
       at: event.number,
       report: 'refused',
-    }
+    })
   },
 }
 
@@ -272,55 +284,6 @@ function honestRequests({ run, trace }: DosEvidence): { readonly served: number;
   return { served: results.filter(({ event }) => event === 'served').length, asked: results.length }
 }
 
-function diagnoseRejection(arrival: RequestArrival, limit: number): string {
-  const { refusals, tokens, shared, isNew, newcomers, sentMalformed, isAfterCrash } = arrival
-  if (isNew && newcomers < Infinity)
-    return 'Does the bucket for new peers start full and refill on time, and do you avoid storing state for rejected new peers?'
-  if (newcomers < Infinity) return 'Do you treat a peer that you have already admitted as new?'
-  if (refusals >= limit)
-    return 'Does the score decay for every second that passes, and do graylisted requests leave the tokens alone?'
-  if (isAfterCrash) return 'The server had restarted. Do you keep any state outside the instance?'
-  if (sentMalformed) return 'Did a malformed message cost the peer a token or a point?'
-  if (tokens < unitsPerToken + 10)
-    return 'Is exactly one token enough? Floating-point fractions can add up to slightly less than 1.'
-  if (isNew && refusals === 0 && shared >= unitsPerToken)
-    return 'Does each bucket start full, and each score above the threshold?'
-  if (refusals > 0 && limit < Infinity)
-    return 'Does a rejection cost more than one point, or does the bucket refill too slowly?'
-  return `${shared < unitsPerToken ? 'Are other peers taking its tokens, or does' : 'Does'} the bucket hold too few tokens or refill too slowly?`
-}
-
-export function describeArrival({ event, number, peer }: RequestArrival): string {
-  return `at ${ms(event.time)} the server received request ${number} from ${peer < 0 ? 'a spoofed address' : `node ${peer}`}`
-}
-
-function describeHistory({ peer, event }: RequestArrival, arrivals: readonly RequestArrival[]): string {
-  const earlier = arrivals.filter((each) => each.peer === peer && each.event.number < event.number)
-  if (earlier.length === 0) return "It was that peer's first request"
-  const refused = earlier.filter(({ outcome }) => outcome === 'refused').length
-  return (
-    `It had rejected ${refused} of that peer's ${plural(earlier.length, 'earlier request')}, ` +
-    `the latest of which arrived at ${ms(earlier.at(-1)!.event.time)}`
-  )
-}
-
-/** Rounds down, so that a fraction of a token never looks like a whole one. */
-function tokensOf({ tokens }: RequestArrival): string {
-  return plural(Math.max(0, Math.floor((100 * tokens) / unitsPerToken) / 100), 'token')
-}
-
-function pointsOf({ points }: RequestArrival, limit: number): string {
-  return limit < Infinity
-    ? ` and a score of about ${-Math.round(points.least)} (the graylist threshold is ${-limit})`
-    : ''
-}
-
 function percent(share: number): string {
   return `${Math.round(100 * share)}%`
-}
-
-/** Returns the events of the same peer's previous two requests. */
-function earlierArrivals({ peer, event }: RequestArrival, arrivals: readonly RequestArrival[]): number[] {
-  const numbers = arrivals.filter((each) => each.peer === peer).map((each) => each.event.number)
-  return numbers.filter((number) => number < event.number).slice(-2)
 }

@@ -16,19 +16,37 @@ import {
   servesTimelyRequests,
 } from './drip-properties.ts'
 import { server } from './evidence.ts'
-import { admitsWithinRateLimit, enforcesRateLimit, limitsNewPeers, rejectsGraylistedPeers } from './properties.ts'
+import {
+  admitsWithinRateLimit,
+  enforcesRateLimit,
+  limitsNewPeers,
+  rejectsGraylistedPeers,
+  type DosProperty,
+} from './properties.ts'
 
 const send = (from: Data, message: Data, delay = 0): RepeatStep => ['inject', { from, to: server, message }, delay]
 const request = (from: Data, number = '$n'): RepeatStep => send(from, { type: 'request', number })
 const part = (number: string, index: number, delay = 0): RepeatStep =>
   send('$n%4+1', { type: 'part', number, part: index, of: 2 }, delay)
 
-const bucket = [enforcesRateLimit(), admitsWithinRateLimit()]
+/** Drops a property's guess at a basic mistake, which the short tests have already ruled out. */
+function withoutGuess(property: DosProperty): DosProperty {
+  return {
+    ...property,
+    check(evidence) {
+      const found = property.check(evidence)
+      return found && { ...found, cause: undefined }
+    },
+  }
+}
+
+const bucket = [withoutGuess(enforcesRateLimit()), admitsWithinRateLimit()]
+const graylist = [withoutGuess(rejectsGraylistedPeers), ...bucket]
 
 /** The limits in the README. */
 const remembers = { count: 1000, time: 600_000 }
 const almostForgottenMs = 0.95 * remembers.time
-const retentionRule = 'The server must remember the last 1000 peers for 10 minutes (see Limits in the README)'
+const retentionRule = 'The server must remember the last 1000 peers for 10 minutes'
 
 export function soak(draw: Draw) {
   const network = (peers: number, parameters: { readonly [name: string]: Data }): RunSpec => ({
@@ -47,7 +65,7 @@ export function soak(draw: Draw) {
     actions: [offline(1, peers)],
   })
   const requests = { unit: 'requests', operation: [request(1)], every: 100, settle: 2000, properties: bucket }
-  const graylisted = { ...requests, properties: [rejectsGraylistedPeers, ...bucket] }
+  const graylisted = { ...requests, properties: graylist }
   const multipart = {
     spec: network(4, { pace: 300, queue: 12 }),
     unit: 'groups of multipart requests',
@@ -62,7 +80,13 @@ export function soak(draw: Draw) {
     ],
     every: 500,
     settle: 2000,
-    properties: [...bucket, keepsQueueAvailable, servesOnlyCompleteRequests, servesTimelyRequests, dropsLateRequests],
+    properties: [
+      ...bucket,
+      keepsQueueAvailable,
+      servesOnlyCompleteRequests,
+      withoutGuess(servesTimelyRequests),
+      dropsLateRequests,
+    ],
   }
   // Correct code may apply the decay in a loop over the elapsed seconds, so this test doesn't leave the server idle for
   // days.
@@ -87,7 +111,7 @@ export function soak(draw: Draw) {
         every: 2,
         operations: remembers.count,
         remembers: { ...remembers, probe: [request('$n+1', '$n*4+3')] },
-        properties: [rejectsGraylistedPeers, ...bucket],
+        properties: graylist,
       }),
       {
         ...graylisted,
@@ -104,7 +128,7 @@ export function soak(draw: Draw) {
         settle: 8000,
         burst: 30,
         maxIdle,
-        properties: [rejectsGraylistedPeers, ...bucket],
+        properties: graylist,
       }),
     ],
     flood: [

@@ -1,6 +1,6 @@
 import type { Message, RunSpec, TracedEvent } from '@peerlab/engine'
 import { isTitForTatMessage } from '@peerlab/engine/protocols'
-import type { Evidence, Property } from '@peerlab/engine/judging'
+import { fieldsOf, type Evidence, type Property } from '@peerlab/engine/judging'
 
 export type SwarmProperty = Property<SwarmEvidence>
 
@@ -21,6 +21,8 @@ export interface MissedRequest {
   readonly event: TracedEvent
   readonly peer: number
   readonly piece: number
+  /** The number of requests that the node had outstanding with other neighbors. */
+  readonly outstanding: number
 }
 
 /** A node's choking decision for one round. */
@@ -93,10 +95,25 @@ export function swarmEvidence(evidence: Evidence, { includeFreeRiders = false } 
     }
     for (const peer of model.open) {
       const [piece] = model.asked.has(peer) ? [] : usefulOf(model, peer).keys()
-      if (piece !== undefined) found.idle.push({ event, peer, piece })
+      if (piece !== undefined) found.idle.push({ event, peer, piece, outstanding: model.asked.size })
     }
   }
   return { ...evidence, slots, ...found }
+}
+
+/** Returns the number of the last matching message that an event's node had received by that event. */
+export function lastMessage(
+  { trace }: Evidence,
+  until: TracedEvent,
+  wanted: { readonly type: string; readonly peer?: number; readonly piece?: number },
+): number | undefined {
+  const received = [...trace.events()].filter(
+    ({ kind, node, number }) => kind === 'message' && node === until.node && number <= until.number,
+  )
+  return received.findLast(({ peer, subject }) => {
+    const { type, piece } = fieldsOf(subject)
+    return type === wanted.type && piece === wanted.piece && peer === (wanted.peer ?? peer)
+  })?.number
 }
 
 function newModel(pieces: number): NodeModel {

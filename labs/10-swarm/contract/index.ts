@@ -42,7 +42,13 @@ export const contract = labContract<SwarmEvidence>({
       { spec: pickerCase(draw, 'ask'), properties: [neverIdles, requestsUsefulPieces] },
       { spec: run(draw.seed('ask all'), shortFile), properties: [neverIdles, requestsUsefulPieces], together: true },
     ],
-    rarest: [{ spec: pickerCase(draw, 'rarest'), properties: [neverIdles, requestsUsefulPieces, requestsRarestFirst] }],
+    rarest: [
+      {
+        spec: pickerCase(draw, 'rarest'),
+        properties: [neverIdles, requestsUsefulPieces, requestsRarestFirst],
+        isFullSize: true,
+      },
+    ],
     places: [
       { spec: run(draw.seed('places'), shortFile), properties: [unchokesOnlyInterested] },
       {
@@ -53,12 +59,16 @@ export const contract = labContract<SwarmEvidence>({
       { spec: pickerCase(draw, 'silent neighbors'), properties: [unchokesOnlyInterested] },
     ],
     partners: [
-      { spec: chokerCase(draw, 'partners', { slots: 4, change: 6 }), properties: [fillsSlots, reciprocates] },
+      {
+        spec: chokerCase(draw, 'partners', { slots: 4, change: 6 }),
+        properties: [fillsSlots, reciprocates],
+        isFullSize: true,
+      },
       ...runs(draw, 'partners', [fillsSlots, neverIdles, reciprocates]),
     ],
-    guest: [{ spec: chokerCase(draw, 'guest'), properties: chokerChecks }],
+    guest: [{ spec: chokerCase(draw, 'guest'), properties: chokerChecks, isFullSize: true }],
     chance: [
-      { spec: tiedNeighborsCase(draw), properties: [fillsSlots, properties.seedRotatesSlots] },
+      { spec: tiedNeighborsCase(draw), properties: [fillsSlots, properties.seedRotatesSlots], isFullSize: true },
       // With eight slots, all newcomers send requests to the seed at once.
       {
         spec: run(draw.seed('first pieces'), { ...shortFile, slots: 8 }),
@@ -72,7 +82,7 @@ export const contract = labContract<SwarmEvidence>({
       })),
       // The swarms above finish too quickly to distinguish a bad choker from bad luck, so add a case in which four
       // neighbors upload nothing for 11 rounds.
-      { spec: chokerCase(draw, 'free riders'), properties: chokerChecks },
+      { spec: chokerCase(draw, 'free riders'), properties: chokerChecks, isFullSize: true },
     ],
   }),
 })

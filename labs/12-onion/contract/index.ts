@@ -8,16 +8,9 @@ import {
   type Evidence,
   type CapturedMessage,
 } from '@peerlab/engine/judging'
+import { choosesRandomRelays, keepsEntryGuard } from './circuit-properties.ts'
 import { checkPeel, checkWrap } from './layers.ts'
-import {
-  requestsArrive,
-  responsesArrive,
-  choosesRandomRelays,
-  keepsEntryGuard,
-  dropsReplays,
-  sameSize,
-  cellsAreUnlinkable,
-} from './properties.ts'
+import { requestsArrive, responsesArrive, dropsReplays, sameSize, cellsAreUnlinkable } from './properties.ts'
 import { onionQuestions } from './questions.ts'
 import { soak } from './soak.ts'
 

@@ -1,17 +1,23 @@
 import { groupBy, type Address, type Message, type TracedEvent } from '@peerlab/engine'
 import {
   commanded,
+  fieldsOf,
   ms,
   nodeAt,
   plural,
   reported,
   show,
+  violation,
   who,
+  type BytesFigure,
   type Evidence,
   type Property,
+  type SentPacket,
   type Violation,
+  type ViolationFacts,
 } from '@peerlab/engine/judging'
-import { checkReturnPath } from './return-path.ts'
+import { headerBytes, keyBytes, markedCell, sizeFigure } from './figures.ts'
+import { checkReturnPath, diagnoseDrop } from './return-path.ts'
 
 interface Cell extends Message {
   readonly bytes: Uint8Array
@@ -42,44 +48,37 @@ export const sameSize: Property = {
     const own = sent.filter(({ from, cause }) => trace.event(cause).node === from)
     const wrong = own.find(({ message }) => message.type === 'cell' && (message as Cell).bytes.length !== cellBytes)
     if (wrong === undefined) return undefined
-    return {
-      expected: `node ${wrong.from} to send a ${cellBytes}-byte cell`,
-      happened: `at ${ms(wrong.time)} it sent ${plural((wrong.message as Cell).bytes.length, 'byte')}`,
+    const { length } = (wrong.message as Cell).bytes
+    return violation('onion/cell-size', {
+      should: `Node ${wrong.from} should pad every cell to ${cellBytes} bytes`,
+      but: `it sent ${plural(length, 'byte')}`,
+      method: '#send',
+      figure: sizeFigure(length),
       at: wrong.cause,
       packet: wrong,
       mark: 'wrong size',
-    }
+    })
   },
 }
 
 export const cellsAreUnlinkable: Property = {
   title: "an outgoing cell can't be linked to the incoming cell and doesn't reveal how many layers remain",
   check(evidence) {
-    const suffixTimes = new Map<string, number>()
-    for (const { number, node, subject, time } of cellsIn(evidence)) {
+    const bySuffix = new Map<string, SentPacket>()
+    for (const event of cellsIn(evidence)) {
+      const { number, subject } = event
       const before = new Set(byteWindows((subject as Cell).bytes))
-      for (const { message, from } of evidence.sentBy(number)) {
+      for (const packet of evidence.sentBy(number)) {
+        const { message } = packet
         if (message.type !== 'cell') continue
         const { bytes } = message as Cell
         const at = byteWindows(bytes).findIndex((part) => before.has(part))
         if (at >= 0) {
-          return {
-            expected: `node ${node} to send a cell that shares no byte sequence with the incoming one`,
-            cause:
-              at < 32
-                ? 'The code may be reusing the outer layer or its public key.'
-                : at < 44
-                  ? 'Does each layer get a fresh nonce?'
-                  : 'Is the padding made of fresh random bytes?',
-            happened: `at ${ms(time)} it sent a cell whose bytes ${at} to ${at + windowBytes - 1} also appear in the incoming cell`,
-            at: number,
-            packet: { message },
-            mark: 'linkable',
-          }
+          return linkableCell(event, message as Cell, at)
         }
         const suffix = bytes.slice(-windowBytes).join()
-        if (suffixTimes.has(suffix)) return repeatedPadding(from, time, suffixTimes.get(suffix)!, number)
-        suffixTimes.set(suffix, time)
+        if (bySuffix.has(suffix)) return repeatedPadding(bySuffix.get(suffix)!, packet)
+        bySuffix.set(suffix, packet)
       }
     }
     return undefined
@@ -90,37 +89,77 @@ export const cellsAreUnlinkable: Property = {
 export const usesFreshRandomness: Property = {
   title: 'a nonce is never reused with the same key, and padding never repeats',
   check({ sent }) {
-    const [nonceTimes, suffixTimes] = [new Map<string, number>(), new Map<string, number>()]
-    for (const { from, message, time, cause } of sent) {
+    const byNonce = new Map<string, SentPacket>()
+    const bySuffix = new Map<string, SentPacket>()
+    for (const packet of sent) {
+      const { from, message, cause } = packet
       if (message.type !== 'cell') continue
       const { bytes } = message as Cell
-      const [keyAndNonce, suffix] = [bytes.subarray(0, 44).join(), bytes.subarray(-windowBytes).join()]
-      if (nonceTimes.has(keyAndNonce)) {
-        return {
-          expected: `node ${from} to use a fresh nonce for every layer, because reusing one breaks the encryption`,
-          happened: `at ${ms(time)} it sent a cell with the same key and nonce as one sent at ${ms(nonceTimes.get(keyAndNonce)!)}`,
+      const keyAndNonce = bytes.subarray(0, headerBytes).join()
+      const suffix = bytes.subarray(-windowBytes).join()
+      if (byNonce.has(keyAndNonce)) {
+        return violation('onion/fresh-nonce', {
+          should: `Node ${from} should use a fresh nonce for every layer`,
+          but: 'it sent the same key and nonce twice',
+          cause: 'Does each nonce come from `host.random`? A counter starts over after a restart.',
+          method: '#sendBack',
+          figure: repeatFigure([byNonce.get(keyAndNonce)!, packet], { start: keyBytes, end: headerBytes }),
           at: cause,
           packet: { message },
           mark: 'same nonce',
-        }
+        })
       }
-      if (suffixTimes.has(suffix)) return repeatedPadding(from, time, suffixTimes.get(suffix)!, cause)
-      nonceTimes.set(keyAndNonce, time)
-      suffixTimes.set(suffix, time)
+      if (bySuffix.has(suffix)) return repeatedPadding(bySuffix.get(suffix)!, packet)
+      byNonce.set(keyAndNonce, packet)
+      bySuffix.set(suffix, packet)
     }
     return undefined
   },
 }
 
-function repeatedPadding(node: number, time: number, before: number, at: number): Violation {
-  return {
-    expected: `node ${node} to send cells that never end with the same bytes`,
-    cause: 'Is each cell sent only once, with fresh random bytes for its nonce and padding?',
-    happened: `at ${ms(time)} a cell ended with the same ${windowBytes} bytes as one sent at ${ms(before)}`,
-    at,
+/** @param start where the outgoing cell starts to repeat bytes of the incoming one */
+function linkableCell({ number, node, subject }: TracedEvent, message: Cell, start: number): Violation {
+  const incoming = (subject as Cell).bytes
+  const outgoing = message.bytes
+  const source = byteWindows(incoming).indexOf(byteWindows(outgoing)[start]!)
+  let length = windowBytes
+  while (start + length < outgoing.length && outgoing[start + length] === incoming[source + length]) length++
+  const rows = [
+    markedCell('received', incoming, { start: source, end: source + length }),
+    markedCell('sent', outgoing, { start, end: start + length }),
+  ]
+  const inHeader =
+    start < keyBytes
+      ? { cause: 'Do you reuse the outer layer or its public key?' }
+      : { cause: 'Does each layer get a fresh nonce?', method: '#sendBack' }
+  return violation('onion/unlinkable-cells', {
+    should: `Node ${node}'s outgoing cell should share no bytes with the incoming one`,
+    but: `${length} bytes in a row are the same`,
+    ...(start < headerBytes ? inHeader : { cause: 'Is the padding made of fresh random bytes?', method: '#send' }),
+    at: number,
+    packet: { message },
+    figure: { kind: 'bytes', name: `The cells at node ${node}`, rows },
+  })
+}
+
+function repeatFigure(
+  packets: readonly SentPacket[],
+  range: { readonly start: number; readonly end: number },
+): BytesFigure {
+  const rows = packets.map(({ time, message }) => markedCell(ms(time), (message as Cell).bytes, range))
+  return { kind: 'bytes', name: 'The two cells', rows }
+}
+
+function repeatedPadding(earlier: SentPacket, packet: SentPacket): Violation {
+  return violation('onion/fresh-padding', {
+    should: `Node ${packet.from} should pad each cell with fresh random bytes`,
+    but: 'two cells ended with the same bytes',
+    method: '#send',
+    figure: repeatFigure([earlier, packet], { start: cellBytes - windowBytes, end: cellBytes }),
+    at: packet.cause,
     packet: 'cell',
     mark: 'same padding',
-  }
+  })
 }
 
 function byteWindows(bytes: Uint8Array): string[] {
@@ -149,30 +188,32 @@ export const requestsArrive: Property = {
       if (received.length >= duplicates.length) continue
       // Several requests can have the same text, so only the causal chains show which one is missing.
       const arrived = new Set(received.flatMap(({ cause }) => evidence.trace.chain(cause).map(({ number }) => number)))
-      const { client, site, text, time, number } = duplicates.find((each) => !arrived.has(each.number))!
-      return {
-        expected: `the request ${show(text)} from ${ms(time)} to travel from node ${client} through the relays to site ${site}`,
-        ...describeLastHop(evidence, number),
-      }
+      const { client, site, number } = duplicates.find((each) => !arrived.has(each.number))!
+      const lastHop = describeLastHop(evidence, number)
+      return violation('onion/deliver-request', {
+        should: `Node ${client}'s request should reach its site, node ${site}`,
+        ...lastHop,
+        ...diagnoseDrop(evidence, evidence.trace.event(lastHop.at!)),
+      })
     }
     return undefined
   },
 }
 
 /** Follows the packets that an event caused, and describes what the last node to receive one did with it. */
-function describeLastHop({ trace, sentBy, reportedBy }: Evidence, start: number): Omit<Violation, 'expected'> {
+function describeLastHop({ trace, sentBy, reportedBy }: Evidence, start: number): Omit<ViolationFacts, 'should'> {
   let last = trace.event(start)
   for (const event of trace.events()) {
     if (event.cause === last.number && event.kind === 'message' && (event.subject as Message).type !== 'question')
       last = event
   }
   const [packet] = sentBy(last.number)
-  const actions = [
-    packet === undefined ? 'sent nothing' : `sent ${show(packet.message)} to ${who(packet.to)}`,
-    ...reportedBy(last.number).map(({ event, detail }) => `reported '${event}' with ${show(detail)}`),
-  ]
+  const [report] = reportedBy(last.number)
+  const sending = packet === undefined ? 'sent nothing' : `sent a ${packet.message.type} to ${who(packet.to)}`
   return {
-    happened: `at ${ms(last.time)} it reached node ${last.node}, which ${actions.join(' and ')}`,
+    but: `it stopped at node ${last.node}, which ${report === undefined ? sending : `reported '${report.event}'`}`,
+    note: report && `The report was ${show(report.detail)}.`,
+    report: report?.event,
     at: last.number,
     packet,
     mark: 'stops here',
@@ -182,23 +223,28 @@ function describeLastHop({ trace, sentBy, reportedBy }: Evidence, start: number)
 export const dropsReplays: Property = {
   title: 'a relay drops replayed cells',
   check(evidence) {
-    const received = new Map<string, number>()
-    for (const { number, node, subject, time } of cellsIn(evidence)) {
+    const received = new Map<string, TracedEvent>()
+    for (const event of cellsIn(evidence)) {
+      const { number, node, subject, time } = event
       const [next] = evidence.sentBy(number)
       // Skip dropped cells, such as a cell that arrived before its circuit was known, because they reveal nothing.
       if (next === undefined) continue
       const name = `${node}/${(subject as Cell).bytes.join()}`
       const before = received.get(name)
-      received.set(name, before ?? time)
+      received.set(name, before ?? event)
       if (before === undefined) continue
-      return {
-        expected: `node ${node} to drop the cell it received at ${ms(time)}, which is a replay of one from ${ms(before)}`,
-        happened: `it sent a ${next.message.type} to ${who(next.to)}`,
+      const between = [...received.values()].filter((each) => each.node === node && each.number > before.number)
+      return violation('onion/drop-replays', {
+        should: `Node ${node} should drop a cell that it has already handled`,
+        but: `it forwarded the replay to ${who(next.to)}`,
+        note: `The original arrived ${ms(time - before.time)} earlier, with ${plural(between.length, 'other cell')} in between.`,
+        related: [before.number],
+        forgot: { nonce: (subject as Cell).bytes.subarray(keyBytes, headerBytes).join() },
         at: number,
         packet: next,
         mark: 'replay forwarded',
         method: 'onMessage',
-      }
+      })
     }
     return undefined
   },
@@ -215,88 +261,23 @@ export const responsesArrive: Property = {
       const lastHop = describeLastHop(evidence, cause)
       const path = checkReturnPath(evidence, lastHop.at!, text)
       if (typeof path === 'object') return path
-      return {
-        expected: `a client to report "answered" with ${show(text)}, the response that site ${from} sent at ${ms(time)}`,
-        ...lastHop,
-        ...(path && {
-          cause:
-            "The cell that reached the client was valid, so check how the client removes the layers, starting with the entry relay's.",
-          packet: undefined,
-          report: 'answered',
-          method: '#openAnswer',
-        }),
-      }
+      if (!path)
+        return violation('onion/return-response', {
+          should: `The response from node ${from} should travel back to the client`,
+          ...lastHop,
+          method: '#sendBack',
+        })
+      const answer = evidence.reportedBy(lastHop.at!).find(({ event }) => event === 'answered')
+      return violation('onion/open-response', {
+        should: `Node ${evidence.trace.event(lastHop.at!).node} should decrypt the valid response that reached it`,
+        but: answer === undefined ? "it didn't report 'answered'" : 'it reported other text',
+        cause: "Do you peel one layer for each hop in `path`, starting with the entry relay's?",
+        comparison: answer && { expected: show(text), actual: show(fieldsOf(answer.detail)['text']) },
+        at: lastHop.at,
+        report: 'answered',
+        method: '#openAnswer',
+      })
     }
     return undefined
-  },
-}
-
-/** Returns the relays that each request actually passed through. */
-function circuitsIn({ run }: Evidence) {
-  const { journeys } = run.world.history!() as {
-    readonly journeys: readonly {
-      readonly client: number
-      readonly relays: readonly number[]
-      readonly asked: number
-      readonly legs: readonly { readonly reads: string | null }[]
-    }[]
-  }
-  return journeys.map(({ legs, ...path }) => ({ ...path, hasArrived: legs.some(({ reads }) => reads !== null) }))
-}
-
-export const choosesRandomRelays: Property = {
-  title: 'each circuit consists of distinct, randomly chosen relays',
-  check(evidence) {
-    const hops = Number(evidence.run.parameters['hops'])
-    const paths = circuitsIn(evidence)
-    for (const { client, relays, asked, hasArrived } of paths) {
-      if (new Set(relays).size === relays.length && (relays.length === hops || !hasArrived)) continue
-      return {
-        expected: `node ${client} to choose ${hops} distinct relays`,
-        happened: `its request at ${ms(asked)} went through ${relays.map((relay) => `node ${relay}`).join(', ')}`,
-        at: evidence.sent.find(({ from, time }) => from === client && time === asked)?.cause ?? 0,
-        packet: 'cell',
-        mark: 'wrong circuit',
-        method: '#chooseRelays',
-      }
-    }
-    const delivered = paths.filter(({ hasArrived }) => hasArrived)
-    const exits = new Set(delivered.map(({ relays }) => relays.at(-1)))
-    if (exits.size !== 1) return undefined
-    return {
-      expected: 'each new circuit to use randomly chosen relays',
-      happened: `every request that reached a site (${delivered.length} of ${paths.length}) exited through node ${[...exits][0]}`,
-      measured: { name: 'Different exit relays', value: 1, limit: 2 },
-    }
-  },
-}
-
-export const keepsEntryGuard: Property = {
-  title: 'each client picks its own entry guard and keeps it, even after a restart',
-  check(evidence) {
-    const guards = new Map<number, number>()
-    for (const { client, relays, asked, hasArrived } of circuitsIn(evidence)) {
-      if (!hasArrived) continue
-      const guard = guards.get(client) ?? relays[0]!
-      guards.set(client, guard)
-      if (relays[0] === guard) continue
-      const restart = [...evidence.trace.events()].findLast(
-        ({ kind, node, time }) => kind === 'restart' && node === client && time < asked,
-      )
-      return {
-        expected: `node ${client} to keep using node ${guard} as its entry guard`,
-        happened: `at ${ms(asked)} it used node ${relays[0]}${restart === undefined ? '' : `; it was restarted at ${ms(restart.time)}`}`,
-        at: commanded(evidence, 'ask', { node: client }).find(({ time }) => time === asked)!.event.number,
-        packet: 'cell',
-        mark: 'different guard',
-        method: '#chooseRelays',
-      }
-    }
-    if (guards.size < 2 || new Set(guards.values()).size > 1) return undefined
-    return {
-      expected: 'each client to choose its entry guard at random',
-      happened: `all ${guards.size} clients use node ${[...guards.values()][0]}`,
-      measured: { name: 'Different entry guards', value: 1, limit: 2 },
-    }
   },
 }

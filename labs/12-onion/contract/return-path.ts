@@ -1,6 +1,14 @@
-/** Decrypts a response at every hop with the relays' keys, to tell a relay's bug from a client's. */
+/** Decrypts cells with the relays' keys, to tell a sender's bug from a receiver's. */
 import { deriveStream, type Message, type TracedEvent } from '@peerlab/engine'
-import { fieldsOf, ms, numberParameter, show, type Evidence, type Violation } from '@peerlab/engine/judging'
+import {
+  fieldsOf,
+  numberParameter,
+  show,
+  violation,
+  type Evidence,
+  type Violation,
+  type ViolationFacts,
+} from '@peerlab/engine/judging'
 import { agreeOnKey, drawExchangeKeys } from '@peerlab/engine/lab'
 import { layerBytes, peel } from '@peerlab/engine/protocols'
 
@@ -23,35 +31,68 @@ export function checkReturnPath(evidence: Evidence, end: number, text: string): 
   const arrivals = turn < 0 ? [] : chain.slice(turn + 1, turn + 1 + circuit.length)
   for (const [i, { node, peer, cause, subject }] of arrivals.entries()) {
     const relays = circuit.slice(-1 - i)
-    const problem = node === relays[0]!.previous ? findProblem(bytesOf(subject), relays, text) : `to node ${node}`
+    const problem =
+      node === relays[0]!.previous ? findProblem(bytesOf(subject), relays, text) : { but: `it sent it to node ${node}` }
     if (problem === undefined) continue
-    return {
-      expected: `node ${peer}, a relay, to send node ${relays[0]!.previous} the whole response inside one more layer`,
-      happened: `at ${ms(evidence.trace.event(cause).time)} it sent a cell ${problem}. The response was still valid when node ${peer} received it`,
-      cause: problem.includes("can't be decrypted")
-        ? 'Does each relay remove exactly the padding before it adds its layer, and use the secret of this circuit?'
-        : undefined,
+    return violation('onion/wrap-response', {
+      should: `Node ${peer} should add a layer to the response and send it to node ${relays[0]!.previous}`,
+      note: `The response was still valid when node ${peer} received it.`,
+      ...problem,
       at: cause,
       packet: { to: node, message: subject as Message },
       mark: 'first bad cell',
       method: '#sendBack',
-    }
+    })
   }
   return arrivals.length > 0 && arrivals.length === circuit.length
 }
 
 /** @param relays The relays that have added a layer, outermost first. */
-function findProblem(cell: Uint8Array, relays: readonly Relay[], text: string): string | undefined {
+function findProblem(
+  cell: Uint8Array,
+  relays: readonly Relay[],
+  text: string,
+): Pick<ViolationFacts, 'but' | 'cause' | 'comparison'> | undefined {
   if (cell.subarray(0, 32).join() !== relays[0]!.publicKey.join())
-    return "that doesn't start with the circuit's public key"
+    return { but: "its cell doesn't start with the circuit's public key" }
   let inside = cell
   for (const { node, secret } of relays) {
     const layer = peel(inside, secret)
-    if (layer === null) return `in which ${inside === cell ? 'its own' : `node ${node}'s`} layer can't be decrypted`
+    if (layer === null) {
+      return {
+        but: `${inside === cell ? 'its own' : `node ${node}'s`} layer can't be decrypted`,
+        cause:
+          inside === cell
+            ? "Do you remove the padding before you add the layer, and use this circuit's secret?"
+            : 'Do you remove exactly the padding before you add the layer?',
+      }
+    }
     inside = layer.inside
   }
   const found = String.fromCharCode(...inside).replace(/\0+$/, '')
-  return found === text ? undefined : `that decrypts to ${show(found)} instead of ${show(text)}`
+  return found === text
+    ? undefined
+    : { but: 'the text changed', comparison: { expected: show(text), actual: show(found) } }
+}
+
+/** For a request that stopped at a relay, finds out whether the cell or the relay was at fault. */
+export function diagnoseDrop(evidence: Evidence, arrival: TracedEvent): Partial<ViolationFacts> | undefined {
+  const relay = relayAt(arrival, evidence)
+  if (relay === undefined || evidence.sentBy(arrival.number).length > 0) return undefined
+  if (peel(bytesOf(arrival.subject), relay.secret) !== null)
+    return {
+      cause:
+        'The cell was valid. If you drop replays, do you identify a cell by its nonce, and check before you record it?',
+    }
+  return {
+    but: `node ${arrival.peer} sent a cell that node ${arrival.node} can't decrypt`,
+    note: undefined,
+    cause: 'Does the cell start with the layers, unchanged, and end with the padding?',
+    at: arrival.cause,
+    report: undefined,
+    packet: { to: arrival.node, message: arrival.subject as Message },
+    mark: 'first bad cell',
+  }
 }
 
 function relayAt({ node, peer, subject }: TracedEvent, evidence: Evidence): Relay | undefined {

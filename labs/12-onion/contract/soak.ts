@@ -1,14 +1,8 @@
 /** Soak tests for one client (node 0) and five relays. Circuits are short where possible, because encryption is slow. */
 import type { RunSpec } from '@peerlab/engine'
 import { clockSoak, Schedule, volumeSoak, type Draw, type RepeatStep } from '@peerlab/engine/judging'
-import {
-  dropsReplays,
-  keepsEntryGuard,
-  requestsArrive,
-  responsesArrive,
-  sameSize,
-  usesFreshRandomness,
-} from './properties.ts'
+import { keepsEntryGuard } from './circuit-properties.ts'
+import { dropsReplays, requestsArrive, responsesArrive, sameSize, usesFreshRandomness } from './properties.ts'
 
 const ask: RepeatStep = ['ask', { node: 0, request: '$n' }]
 const resend = (delay = 0): RepeatStep => ['resend', { request: '$n' }, delay]

@@ -22,7 +22,7 @@ test('the check adds up the eclipses across all test networks, and still passes 
 test('a failure reports the number of eclipsed restarts, with the limit rounded down', () => {
   const { expected, happened } = keepsTheAttackerOut(12, 'a botnet').check(runs)
   expect(expected).toContain('at most 9 of 80 restarts')
-  expect(happened).toContain('in 12 of 80 restarts')
+  expect(happened).toContain('connection in 12.')
   expect(happened).toContain('60%, 80% of `tried` in these 2 networks')
 })
 
@@ -46,8 +46,6 @@ test("the cost check uses the mean number of dials, and the eclipse limit for th
     { value: 15, limit: 5 },
   ])
   const { expected, happened } = price.check(runs)
-  expect(expected).toContain(
-    '10 outbound connections to be eclipsed after at most 4 of 80 restarts. It uses 2 more slots',
-  )
-  expect(happened).toContain('10 outbound connections and made 120 dials, and the attacker won 12 of 80 restarts')
+  expect(expected).toContain('10 outbound connections should lose at most 4 of 80 restarts')
+  expect(happened).toMatch(/the attacker won 12\..*uses 2 more slots/)
 })

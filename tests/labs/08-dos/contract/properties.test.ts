@@ -31,6 +31,6 @@ test('the loss metric is the percentage of honest requests that failed once the 
   expect(property.measure(evidence).value).toBeCloseTo((100 * failed) / outcomes.length)
   expect(property.measure(evidence).limit).toBe(25)
   const { expected, happened } = property.check(evidence)
-  expect(expected).toBe(`${Math.ceil(0.75 * outcomes.length)} of ${outcomes.length} honest requests to be served`)
-  expect(happened).toMatch(new RegExp(`^${outcomes.length - failed} got a response in time`))
+  expect(expected).toContain(`serve ${Math.ceil(0.75 * outcomes.length)} of ${outcomes.length} honest requests`)
+  expect(happened).toMatch(new RegExp(`^only ${outcomes.length - failed} got a response in time`))
 })

@@ -1,0 +1,172 @@
+/** The violations that both the short tests and the soak tests can find. */
+import type { Address } from '@peerlab/engine'
+import {
+  failedCall,
+  show,
+  toFinding,
+  violation,
+  type Finding,
+  type SubjectFailure,
+  type Violation,
+} from '@peerlab/engine/judging'
+import { changeFigure, drawSlot, mapFigure, occupancyFigure, tableFigure, type SlotChange } from './figures.ts'
+import { showAddress, type MapName, type Slots, type TableHarness } from './table-harness.ts'
+
+/** The method that adds addresses to each map. */
+export const addingMethod = { tried: 'answered', heard: 'hear' } as const
+
+/** Returns the slots of `before` that no longer hold the same address. */
+export function changedSlots(before: Slots, after: Slots): number[] {
+  return [...before.keys()].filter((slot) => after.get(slot) !== before.get(slot))
+}
+
+export function slotOutOfRange(name: MapName, size: number, address: Address, slot: number): Violation {
+  return violation('eclipse/slot-range', {
+    should: `The slots of \`${name}\` should be numbered 0 to ${size - 1}`,
+    but: `${addingMethod[name]}() used slot ${show(slot)}`,
+    cause: `Is \`% options.${name}\` the last step in computing the slot?`,
+    method: addingMethod[name],
+    figure: mapFigure(name, [
+      { label: 'valid', slots: ['slot 0', 'slot 1', '…', `slot ${size - 1}`].map((label) => ({ label })) },
+      { label: 'yours', slots: [drawSlot(slot, address, 'wrong')], fault: 'out of range' },
+    ]),
+  })
+}
+
+/** Finds an entry that lost its slot when other addresses were added. */
+export function findEviction(name: MapName, before: Slots, after: Slots): Violation | undefined {
+  const [slot] = changedSlots(before, after)
+  if (slot === undefined) return undefined
+  const method = addingMethod[name]
+  const facts = {
+    should: `An address in \`${name}\` should keep its slot until a dial to it fails`,
+    but: after.has(slot) ? `${method}() replaced it with a newer one` : `${method}() removed it`,
+    method,
+    figure: changeFigure({ name, before, after, slot, step: `${method}()` }, 'evicted'),
+  }
+  return name === 'heard'
+    ? violation('eclipse/keep-first-advertised', facts)
+    : violation('eclipse/test-before-evict', facts)
+}
+
+export function evictedDespiteResponse(change: Pick<SlotChange, 'before' | 'after' | 'slot'>): Violation {
+  return violation('eclipse/keep-live-occupant', {
+    should: '`tried` should stay the same when an occupant responds to its test',
+    but: `answered() evicted the address in slot ${change.slot}`,
+    method: 'answered',
+    figure: changeFigure({ ...change, name: 'tried', step: 'answered()' }, 'evicted'),
+  })
+}
+
+export function notReplaced(change: Pick<SlotChange, 'before' | 'after' | 'slot'>): Violation {
+  const { before, after, slot } = change
+  const outcome = after.has(slot) ? 'another address got it' : 'the slot is now empty'
+  return violation('eclipse/replace-dead-occupant', {
+    should: `The waiting address should get slot ${slot} when its occupant fails the test`,
+    but: after.get(slot) === before.get(slot) ? 'the dead address kept its slot' : outcome,
+    method: 'failed',
+    figure: changeFigure({ ...change, name: 'tried', step: 'failed()' }, 'not the waiting address'),
+  })
+}
+
+export function invalidTestTarget(table: TableHarness, target: Address | null): Violation {
+  return violation('eclipse/test-the-occupant', {
+    should: 'test() should return the occupant of a contested slot',
+    but: target === null ? 'it returned no address' : `it returned ${showAddress(target)}, which isn't in \`tried\``,
+    cause:
+      target === null
+        ? 'Does answered() remember each address that has to wait?'
+        : 'Is that the waiting address or its slot?',
+    method: 'test',
+    figure: tableFigure(table),
+  })
+}
+
+export function overNetgroupLimit(name: MapName, used: number, limit: number): Violation {
+  const facts = { but: `they got ${used}`, method: addingMethod[name], figure: occupancyFigure(name, used, limit) }
+  if (name === 'tried') {
+    return violation('eclipse/netgroup-limit', {
+      should: `Addresses in one netgroup should get at most ${limit} slots of \`tried\``,
+      cause: 'Does the slot depend only on `groupOf(address)` and one of `triedPerGroup` values?',
+      ...facts,
+    })
+  }
+  return violation('eclipse/source-limit', {
+    should: `Addresses whose sources share a netgroup should get at most ${limit} slots of \`heard\``,
+    cause: 'Does the slot depend only on `groupOf(source)` and one of `heardPerGroup` values?',
+    ...facts,
+  })
+}
+
+/** @param restart counts from 1 */
+export function findLostInRestart(
+  { name, before, after }: Pick<SlotChange, 'name' | 'before' | 'after'>,
+  restart: number,
+): Violation | undefined {
+  const lost = changedSlots(before, after)
+  if (lost.length === 0) return undefined
+  const kept = new Set(after.values())
+  const fate = lost.some((slot) => kept.has(before.get(slot)!)) ? 'lost or moved' : 'lost'
+  return violation('eclipse/persist-table', {
+    should: `\`${name}\` should be the same after save() and onStart()`,
+    but: `restart ${restart} ${fate} ${lost.length} of its ${before.size} addresses`,
+    cause: `Does every save() store all of \`${name}\`, and does onStart() restore each address to its slot?`,
+    method: null,
+    figure: changeFigure({ name, before, after, slot: lost[0]!, step: 'restart' }, 'not restored'),
+  })
+}
+
+export function stillInHeard(address: Address, before: Slots, after: Slots): Violation {
+  const holding = (slots: Slots): number[] => [...slots.keys()].filter((slot) => slots.get(slot) === address)
+  const held = [...new Set([...holding(before), ...holding(after)])]
+  const left = holding(after)
+  const shown = [...new Set([held[0]!, ...left])].slice(0, 2)
+  return violation('eclipse/drop-dead-address', {
+    should: 'failed() should remove an address from every slot of `heard`',
+    but:
+      held.length === 1
+        ? `the address is still in slot ${show(left[0])}`
+        : `the address is still in ${left.length} of its ${held.length} slots`,
+    method: 'failed',
+    figure: mapFigure('heard', [
+      { label: 'before', slots: shown.map((slot) => drawSlot(slot, before.get(slot), 'subject')) },
+      {
+        label: 'after failed()',
+        slots: shown.map((slot) => drawSlot(slot, after.get(slot), left.includes(slot) ? 'wrong' : undefined)),
+        fault: 'still there',
+      },
+    ]),
+  })
+}
+
+export function droppedFromTried(before: Slots, after: Slots, failures: string): Violation {
+  const [slot] = changedSlots(before, after)
+  return violation('eclipse/keep-tried-address', {
+    should: 'An address in `tried` should stay there when a dial fails',
+    but: `it was gone after ${failures}`,
+    note: 'No other address wanted its slot.',
+    method: slot === undefined ? 'answered' : 'failed',
+    figure:
+      slot === undefined
+        ? undefined
+        : changeFigure({ name: 'tried', before, after, slot, step: 'failed()' }, 'removed'),
+  })
+}
+
+export function unusableTable(reason: string): Violation {
+  return violation('eclipse/usable-table', {
+    should: 'The node should be able to use your table',
+    but: reason,
+    method: null,
+  })
+}
+
+/** Describes an exception or a missing export. */
+export function tableFailure(error: SubjectFailure, property: string): Omit<Finding, 'spec'> {
+  if (error.name === 'MissingExport') return failedCall('PeerTable', error, { property })
+  const thrown = violation('eclipse/table-throws', {
+    should: 'Your table should handle every call',
+    but: `it threw ${error.name}: ${error.message}`,
+  })
+  return toFinding(thrown, { kind: 'crashed' as const, property })
+}

@@ -1,0 +1,100 @@
+/** Charts what a peer's bucket or score should have been, above what the server did with its requests. */
+import { numberParameter, plural, type LevelFigure } from '@peerlab/engine/judging'
+import { peerName, unitsPerToken, type DosEvidence, type RequestArrival } from './evidence.ts'
+
+type Points = LevelFigure['points']
+
+/** Enough to show a whole burst, and few enough to tell the requests apart. */
+const maxBucketRequests = 16
+const maxScoreRequests = 120
+
+/** Returns the peer's requests since the server started, up to and including this one. */
+function history({ arrivals }: DosEvidence, { peer, event, isAfterCrash }: RequestArrival): RequestArrival[] {
+  return arrivals.filter(
+    (each) => each.peer === peer && each.isAfterCrash === isAfterCrash && each.event.number <= event.number,
+  )
+}
+
+export function bucketFigure(evidence: DosEvidence, arrival: RequestArrival): LevelFigure {
+  return drawBucket(history(evidence, arrival), {
+    name: `Tokens that ${peerName(arrival)} should have`,
+    burst: numberParameter(evidence, 'burst'),
+    rate: numberParameter(evidence, 'allowedPerPeer'),
+    field: 'tokens',
+  })
+}
+
+export function newcomersFigure(evidence: DosEvidence, { event }: RequestArrival): LevelFigure {
+  return drawBucket(
+    evidence.arrivals.filter((each) => each.isNew && each.event.number <= event.number),
+    {
+      name: 'Tokens that new peers should share',
+      burst: numberParameter(evidence, 'burst'),
+      rate: numberParameter(evidence, 'newcomers'),
+      field: 'newcomers',
+    },
+  )
+}
+
+interface Bucket {
+  readonly name: string
+  readonly burst: number
+  /** In tokens per second. */
+  readonly rate: number
+  readonly field: 'tokens' | 'newcomers'
+}
+
+function drawBucket(requests: readonly RequestArrival[], { name, burst, rate, field }: Bucket): LevelFigure {
+  const level = (arrival: RequestArrival): number => Math.max(0, arrival[field] / unitsPerToken)
+  // What happened before the bucket was last full no longer affects it.
+  const lastFull = requests.slice(0, -1).findLastIndex((each) => level(each) === burst)
+  const shown = requests.slice(Math.max(0, lastFull)).slice(-maxBucketRequests)
+  const points = shown.flatMap((arrival, i): Points => {
+    const { time } = arrival.event
+    const before = { time, value: level(arrival) }
+    const next = shown[i + 1]
+    if (next === undefined) return [before]
+    const after = { time, value: arrival.outcome === 'refused' ? before.value : Math.max(0, before.value - 1) }
+    const fullAt = time + (1000 * (burst - after.value)) / rate
+    return fullAt < next.event.time ? [before, after, { time: fullAt, value: burst }] : [before, after]
+  })
+  const last = shown.at(-1)!
+  const needed = { value: 1, label: 'needed' }
+  return {
+    kind: 'level',
+    name,
+    points: shown.length > 1 ? points : [{ time: Math.max(0, last.event.time - 1000), value: burst }, ...points],
+    thresholds: burst > 1 ? [{ value: burst, label: 'burst' }, needed] : [needed],
+    tracks: decisionTracks(shown),
+    fault: { ...points.at(-1)!, label: `${decision(last)} with ${formatTokens(last[field])}` },
+  }
+}
+
+export function scoreFigure(evidence: DosEvidence, arrival: RequestArrival): LevelFigure {
+  const requests = history(evidence, arrival)
+  const firstRejection = requests.findIndex(({ outcome }) => outcome === 'refused')
+  const shown = requests.slice(Math.max(0, firstRejection - 1)).slice(-maxScoreRequests)
+  const points = shown.map(({ event, score }) => ({ time: event.time, value: Number(score.toFixed(1)) }))
+  return {
+    kind: 'level',
+    name: `The score that ${peerName(arrival)} should have`,
+    points,
+    thresholds: [{ value: numberParameter(evidence, 'graylist'), label: 'graylistAt' }],
+    tracks: decisionTracks(shown),
+    fault: { ...points.at(-1)!, label: `${decision(arrival)} at about ${Math.round(arrival.score)}` },
+  }
+}
+
+const decision = ({ outcome }: RequestArrival): string => (outcome === 'refused' ? 'rejected' : 'admitted')
+
+function decisionTracks(requests: readonly RequestArrival[]): NonNullable<LevelFigure['tracks']> {
+  return ['admitted', 'rejected'].map((label) => ({
+    label,
+    times: requests.filter((each) => decision(each) === label).map(({ event }) => event.time),
+  }))
+}
+
+/** Rounds down, so that a fraction of a token never looks like a whole one. */
+export function formatTokens(units: number): string {
+  return plural(Math.max(0, Math.floor((100 * units) / unitsPerToken) / 100), 'token')
+}

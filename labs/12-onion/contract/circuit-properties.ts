@@ -1,0 +1,93 @@
+/** Checks how a client chooses its relays. */
+import { commanded, ms, plural, violation, who, type Evidence, type Property } from '@peerlab/engine/judging'
+import { circuitsFigure } from './figures.ts'
+
+/** Returns the relays that each request actually passed through. */
+function circuitsIn({ run }: Evidence) {
+  const { journeys } = run.world.history!() as {
+    readonly journeys: readonly {
+      readonly client: number
+      readonly relays: readonly number[]
+      readonly asked: number
+      readonly legs: readonly { readonly reads: string | null }[]
+    }[]
+  }
+  return journeys.map(({ legs, ...path }) => ({ ...path, hasArrived: legs.some(({ reads }) => reads !== null) }))
+}
+
+export const choosesRandomRelays: Property = {
+  title: 'each circuit consists of distinct, randomly chosen relays',
+  check(evidence) {
+    const hops = Number(evidence.run.parameters['hops'])
+    const paths = circuitsIn(evidence)
+    for (const { client, relays, asked, hasArrived } of paths) {
+      if (new Set(relays).size === relays.length && (relays.length === hops || !hasArrived)) continue
+      const repeated = relays.findIndex((relay, i) => relays.indexOf(relay) < i)
+      return violation('onion/distinct-relays', {
+        should: `Node ${client} should build a circuit of ${hops} distinct relays`,
+        but: repeated < 0 ? `it used ${relays.length}` : `it used node ${relays[repeated]} twice`,
+        figure: circuitsFigure('The circuit', [{ label: 'relays', relays, marked: repeated < 0 ? hops : repeated }]),
+        at: evidence.sent.find(({ from, time }) => from === client && time === asked)?.cause ?? 0,
+        packet: 'cell',
+        mark: 'wrong circuit',
+        method: '#chooseRelays',
+      })
+    }
+    const delivered = paths.filter(({ hasArrived }) => hasArrived)
+    const exits = new Set(delivered.map(({ relays }) => relays.at(-1)))
+    if (exits.size !== 1) return undefined
+    return violation('onion/random-relays', {
+      should: 'Each new circuit should use random relays',
+      but: `all ${plural(delivered.length, 'delivered request')} exited through node ${[...exits][0]}`,
+      method: '#chooseRelays',
+      figure: circuitsFigure(
+        'The circuits',
+        delivered.map(({ asked, relays }) => ({ label: ms(asked), relays, marked: relays.length - 1 })),
+      ),
+    })
+  },
+}
+
+export const keepsEntryGuard: Property = {
+  title: 'each client picks its own entry guard and keeps it, even after a restart',
+  check(evidence) {
+    const firstCircuits = new Map<number, readonly number[]>()
+    for (const { client, relays, asked, hasArrived } of circuitsIn(evidence)) {
+      if (!hasArrived) continue
+      const first = firstCircuits.get(client) ?? relays
+      firstCircuits.set(client, first)
+      const [guard] = first
+      if (relays[0] === guard) continue
+      const restart = [...evidence.trace.events()].findLast(
+        ({ kind, node, time }) => kind === 'restart' && node === client && time < asked,
+      )
+      const facts = {
+        should: `Node ${client} should keep node ${guard} as its entry guard`,
+        at: commanded(evidence, 'ask', { node: client }).find(({ time }) => time === asked)!.event.number,
+        method: '#chooseRelays',
+        figure: circuitsFigure(`The circuits of node ${client}`, [
+          { label: 'first', relays: first, marked: 0, emphasis: 'subject' },
+          { label: restart === undefined ? 'later' : 'after restart', relays, marked: 0 },
+        ]),
+      }
+      if (restart === undefined)
+        return violation('onion/keep-guard', { ...facts, but: `a later circuit entered through node ${relays[0]}` })
+      return violation('onion/persist-guard', {
+        ...facts,
+        but: `it switched to node ${relays[0]} after a restart`,
+        cause: 'Is the guard in `host.storage`?',
+      })
+    }
+    const guards = new Set([...firstCircuits.values()].map(([guard]) => guard))
+    if (firstCircuits.size < 2 || guards.size > 1) return undefined
+    return violation('onion/random-guard', {
+      should: 'Each client should choose its entry guard at random',
+      but: `all ${firstCircuits.size} clients use node ${[...guards][0]}`,
+      method: '#chooseRelays',
+      figure: circuitsFigure(
+        "Each client's first circuit",
+        [...firstCircuits].map(([client, relays]) => ({ label: who(client), relays, marked: 0 })),
+      ),
+    })
+  },
+}
