@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { loadedLab } from '../../recording/loaded-lab.ts'
 import { recordPicture } from '../../recording/record-picture.ts'
-import { renderCaption } from '../../ui/demo/beats/beat-text.ts'
+import { compareRuns } from '../../ui/pictures/compare-runs.ts'
 import { PictureRun, requestFor, sceneWith } from '../../ui/pictures/lab-picture.ts'
 import { importStarter } from '../support/import-lab-code.ts'
 
@@ -23,15 +23,23 @@ async function draw(id: string, task: string, directory: string, overrides = {})
   const code = { ...exports, ...overrides }
   const data = recordPicture(request, loadedLab(code, lab.exports[0], ''))
   const run = new PictureRun(scene, request.spec, data)
-  const read = (value: string) => run.read(scene.columns.find((each) => each.value === value) ?? { value }).text
-  const caption = renderCaption(scene.caption(run), read)
-    .parts.map(({ text }) => text)
-    .join('')
-  return { caption, numbers: scene.columns.map(({ value }) => read(value)), stoppedBy: data.stoppedBy }
+  const { parts } = run.caption()
+  const cells = compareRuns([run]).map(({ value, cells: [cell] }) => ({ ...cell, text: `${cell.text} ${value}` }))
+  const marks = scene.viewProps
+    ?.gridOf?.(run)
+    .rows.flatMap((row) => row.cells.map((tone) => ({ text: row.label, tone })))
+  const orange = [...parts, ...cells, ...(marks ?? [])].filter(({ tone }) => tone === 'b').map(({ text }) => text)
+  return {
+    caption: parts.map(({ text }) => text).join(''),
+    numbers: cells.map(({ text }) => text),
+    // Gossip's view draws duplicates in orange, because they're waste even when the code is correct.
+    faults: orange.filter((text) => !text.endsWith('duplicates')),
+    stoppedBy: data.stoppedBy,
+  }
 }
 
-/** These tasks fix a problem that an earlier task introduces, so the starter doesn't have it yet. */
-const sameAsStarter = ['02-discovery/slow']
+/** In these scenes, a single run of the starter does nothing that correct code couldn't. */
+const showsNoFault = ['secret', 'restart', 'choose', 'attack'].map((task) => `05-eclipse/${task}`)
 
 describe.each(labs)('$id', (lab) => {
   const tasks = lab.tasks.map(({ id }) => id)
@@ -40,16 +48,15 @@ describe.each(labs)('$id', (lab) => {
     expect(Object.keys((await pictureOf(lab)).tasks ?? {}).filter((id) => !tasks.includes(id))).toEqual([])
   })
 
-  test.each(tasks.filter((task) => !sameAsStarter.includes(`${lab.id}/${task}`)))(
-    'the picture for %s tells the solution from the starter',
-    async (task) => {
-      const [starter, solution] = [await draw(lab.id, task, 'labs'), await draw(lab.id, task, 'solutions')]
-      expect(starter.stoppedBy).toBeUndefined()
-      expect(solution.stoppedBy).toBeUndefined()
-      expect(starter.caption + solution.caption).not.toMatch(/NaN|undefined|Infinity|–|\]\(/)
-      expect(solution).not.toEqual(starter)
-    },
-  )
+  test.each(tasks)('the picture for %s marks a fault in the starter and none in the solution', async (task) => {
+    const [starter, solution] = [await draw(lab.id, task, 'labs'), await draw(lab.id, task, 'solutions')]
+    expect(starter.stoppedBy).toBeUndefined()
+    expect(solution.stoppedBy).toBeUndefined()
+    expect(starter.caption + solution.caption).not.toMatch(/NaN|undefined|Infinity|–|\]\(/)
+    expect(solution).not.toEqual(starter)
+    expect(solution.faults).toEqual([])
+    if (!showsNoFault.includes(`${lab.id}/${task}`)) expect(starter.faults).not.toEqual([])
+  })
 })
 
 test.each([

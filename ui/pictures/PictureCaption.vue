@@ -1,16 +1,11 @@
 <!-- Says in one sentence what a lab's picture shows. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { renderCaption } from '../demo/beats/beat-text.ts'
 import type { PictureRun } from './lab-picture.ts'
 
 const { run } = defineProps<{ run: PictureRun }>()
 
-const caption = computed(() => {
-  const { columns } = run.scene
-  const read = (name: string): string => run.read(columns.find(({ value }) => value === name) ?? { value: name }).text
-  return renderCaption(run.scene.caption(run), read)
-})
+const caption = computed(() => run.caption())
 </script>
 
 <template>

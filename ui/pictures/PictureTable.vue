@@ -15,10 +15,10 @@ const columns = computed(() => compareRuns(rows.map(({ run }) => run)))
       <tr>
         <td></td>
         <th
-          v-for="{ label, tone } of columns"
+          v-for="{ label, cells } of columns"
           :key="label"
           scope="col"
-          :style="{ color: `var(--tone-${tone ?? 'a'})` }"
+          :style="{ color: `var(--tone-${cells.at(-1)!.tone})` }"
         >
           {{ label }}
         </th>
@@ -27,7 +27,7 @@ const columns = computed(() => compareRuns(rows.map(({ run }) => run)))
     <tbody>
       <tr v-for="(row, i) of rows" :key="row.label">
         <th scope="row">{{ row.label }}</th>
-        <td v-for="{ label, tone, cells } of columns" :key="label" :style="{ color: `var(--tone-${tone ?? 'a'})` }">
+        <td v-for="{ label, cells } of columns" :key="label" :style="{ color: `var(--tone-${cells[i]!.tone})` }">
           <div class="cell">
             <b :style="{ minWidth: `${Math.max(2, ...cells.map(({ text }) => text.length))}ch` }">{{
               cells[i]!.text

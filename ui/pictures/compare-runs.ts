@@ -1,4 +1,4 @@
-import { findScenario } from '@peerlab/engine'
+import { findScenario, type Tone } from '@peerlab/engine'
 import type { PictureColumn, PictureRun } from './lab-picture.ts'
 
 export interface Comparison extends PictureColumn {
@@ -6,7 +6,7 @@ export interface Comparison extends PictureColumn {
   /** The value of a full bar. */
   readonly max: number
   /** One for each run. `share` is the length of its bar, from 0 to 1. */
-  readonly cells: readonly { readonly text: string; readonly share: number }[]
+  readonly cells: readonly { readonly text: string; readonly share: number; readonly tone: Tone }[]
 }
 
 /** Reads each of a scene's columns from one or more of its runs, on a common scale. */
@@ -21,7 +21,11 @@ export function compareRuns(runs: readonly PictureRun[]): Comparison[] {
       ...column,
       max,
       label: column.label ?? measures.find(({ name }) => name === column.value)?.label ?? column.value,
-      cells: readings.map(({ text, number }) => ({ text, share: Math.max(0, number / max) || 0 })),
+      cells: readings.map(({ text, number }, i) => ({
+        text,
+        share: Math.max(0, number / max) || 0,
+        tone: runs[i]!.goalTone(column.value) ?? column.tone ?? 'a',
+      })),
     }
   })
 }

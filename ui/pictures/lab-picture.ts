@@ -1,5 +1,5 @@
 /** A lab's picture is its module's main view, drawn from a run of the student's code. */
-import { findScenario, type RunSpec } from '@peerlab/engine'
+import { findScenario, type RunSpec, type Tone } from '@peerlab/engine'
 import type { CallReply } from '@peerlab/engine/judging'
 import type { Component } from 'vue'
 import type { Manifest } from '../../course/labs/manifest.ts'
@@ -7,7 +7,7 @@ import type { ResultColumn } from '../../recording/beats.ts'
 import type { PictureCall, PictureData, PictureRequest } from '../../recording/record-picture.ts'
 import { Recording } from '../../recording/recording.ts'
 import type { PacketEntry, ReportEntry } from '../../recording/transcript.ts'
-import { readValue, type Reading } from '../demo/beats/beat-text.ts'
+import { readValue, renderCaption, type Reading } from '../demo/beats/beat-text.ts'
 import { BeatRun } from '../player/beat-runs.ts'
 import { strings } from './strings.ts'
 
@@ -33,7 +33,10 @@ export interface Scene {
   readonly settings?: string
   /** The parameters that the student can vary. */
   readonly controls?: readonly string[]
-  /** One sentence that's true of the run, whatever the code did. It has the same markup as a beat's caption. */
+  /**
+   * One sentence that's true of the run, whatever the code did. It has the same markup as a beat's caption, and the
+   * name of a goal can replace a tone, as in `[{stale} stale connections](stale)`.
+   */
   readonly caption: (run: PictureRun) => string
   /** The headline of the lab's results. */
   readonly title?: (run: PictureRun) => string
@@ -41,14 +44,19 @@ export interface Scene {
   readonly columns: readonly PictureColumn[]
   /** Derived values, which columns and captions can name. */
   readonly values?: { readonly [name: string]: (run: PictureRun) => number | string }
+  /** By the name of a value or metric. A value is blue if it meets its goal and orange if not, whatever its column's tone. */
+  readonly goals?: { readonly [name: string]: Goal }
 }
+
+/** Returns whether correct code can produce a value, which is NaN if it's missing. */
+export type Goal = (value: number, run: PictureRun) => boolean
 
 export interface PictureColumn extends ResultColumn {
   /** The conditions of the measurement, such as `with 10% loss`. Only the results show it. */
   readonly note?: string
 }
 
-/** A default scene, and what each task and the results change about it. Their `parameters` are merged with its own. */
+/** A default scene, and what each task and the results change about it. `parameters` and `goals` are merged. */
 export interface LabPicture extends Scene {
   readonly tasks?: { readonly [task: string]: Partial<Scene> }
   readonly results?: Partial<Scene>
@@ -92,10 +100,30 @@ export class PictureRun extends BeatRun {
     const derive = this.scene.values?.[column.value]
     return readValue(column, [this], derive && { [column.value]: () => derive(this) })
   }
+
+  /** Returns the tone that says whether a value meets its goal, or undefined if it has none. */
+  goalTone(value: string): Tone | undefined {
+    const goal = this.scene.goals?.[value]
+    return goal && (goal(this.read({ value }).number, this) ? 'a' : 'b')
+  }
+
+  caption(): ReturnType<typeof renderCaption> {
+    const { scene } = this
+    const markup = scene.caption(this).replaceAll(/(?<=\]\()\w+(?=\))/g, (name) => this.goalTone(name) ?? name)
+    return renderCaption(
+      markup,
+      (name) => this.read(scene.columns.find(({ value }) => value === name) ?? { value: name }).text,
+    )
+  }
 }
 
 export function sceneWith(base: Scene, changes: Partial<Scene> = {}): Scene {
-  return { ...base, ...changes, parameters: { ...base.parameters, ...changes.parameters } }
+  return {
+    ...base,
+    ...changes,
+    parameters: { ...base.parameters, ...changes.parameters },
+    goals: { ...base.goals, ...changes.goals },
+  }
 }
 
 export function requestFor({ id, scenario }: PicturedLab, scene: Scene): PictureRequest {

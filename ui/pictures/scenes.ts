@@ -3,6 +3,7 @@ import type { Data, RunSpec, Tone } from '@peerlab/engine'
 import { act, inject, plural, show, type CallReply } from '@peerlab/engine/judging'
 import { defineAsyncComponent, type Component } from 'vue'
 import type { PictureCall } from '../../recording/record-picture.ts'
+import { exactly } from './goals.ts'
 import type { PictureRun, Scene } from './lab-picture.ts'
 
 export type Actions = NonNullable<RunSpec['actions']>
@@ -97,8 +98,8 @@ export function malformedScene(time: number, from: number, to: number, messages:
     actions: messages.map((message, i) => inject(time + i, from, to, message)),
     controls: [],
     values: { malformed },
-    caption: (run) =>
-      `Node ${to} gets ${sent}, and [reports {malformed}](${malformed(run) === messages.length ? 'a' : 'b'}).`,
+    goals: { malformed: exactly(messages.length) },
+    caption: () => `Node ${to} gets ${sent}, and [reports {malformed}](malformed).`,
     columns: [{ value: 'malformed', label: 'reported as malformed', max: messages.length }],
   }
 }

@@ -1,5 +1,6 @@
 import { inject, plural } from '@peerlab/engine/judging'
 import { defineAsyncComponent } from 'vue'
+import { atLeast, exactly } from '../../../ui/pictures/goals.ts'
 import type { LabPictures, PictureColumn, PictureRun } from '../../../ui/pictures/lab-picture.ts'
 import { crash, malformedScene, outOf, range, restart } from '../../../ui/pictures/scenes.ts'
 
@@ -26,6 +27,7 @@ export const pictures: LabPictures = {
     seed: 1,
     parameters: { size: 6 },
     maxEvents: 1000,
+    goals: { answers: exactly(5) },
     view: defineAsyncComponent(() => import('./GreetingRing.vue')),
     caption(run) {
       const count = run.packets('welcome', 1).length
@@ -51,6 +53,7 @@ export const pictures: LabPictures = {
     settings: 'No loss',
     controls: ['loss', 'serverLeaves'],
     values: { served, banned, perPiece, sentToRestarted },
+    goals: { received: exactly(1), served: exactly(peers), banned: atLeast(1) },
     caption: (run) => `${complete(run)} get the whole file.`,
     columns: [received, time],
     tasks: {
@@ -65,7 +68,7 @@ export const pictures: LabPictures = {
       verify: {
         parameters: { liars: 0.3 },
         caption: (run) =>
-          `Malicious peers [corrupt what they send](b), and the nodes report [${plural(banned(run), 'ban')}](a).`,
+          `Malicious peers corrupt what they send, and the nodes report [${plural(banned(run), 'ban')}](banned).`,
         columns: [{ value: 'banned', label: 'bans' }],
       },
       retry: {
@@ -92,12 +95,12 @@ export const pictures: LabPictures = {
         seed: 3,
         actions: [...crash(3500, [1]), ...restart(3600, [1])],
         caption: (run) =>
-          `Node 1 restarts during its download. For a file of ${pieces} pieces, it’s [sent ${sentToRestarted(run)}](b).`,
-        columns: [received, { value: 'sentToRestarted', label: 'sent to node 1', tone: 'b' }],
+          `Node 1 restarts during its download. For a file of ${pieces} pieces, it’s [sent ${sentToRestarted(run)}](d).`,
+        columns: [received, { value: 'sentToRestarted', label: 'sent to node 1', tone: 'd' }],
       },
       cost: {
-        caption: (run) => `${complete(run)} get the whole file, with [{messages} packets](b) in all.`,
-        columns: [received, { value: 'perPiece', label: 'packets per piece', tone: 'b' }],
+        caption: (run) => `${complete(run)} get the whole file, with [{messages} packets](d) in all.`,
+        columns: [received, { value: 'perPiece', label: 'packets per piece', tone: 'd' }],
       },
     },
     results: {
@@ -126,6 +129,7 @@ export const pictures: LabPictures = {
     },
     // A challenge invents its own messages, so only the network view can draw it.
     view: 'network',
+    goals: { received: exactly(1) },
     caption: (run) => `With {loss} of packets lost, ${complete(run)} get the whole file.`,
     columns: [received, time],
   },

@@ -1,11 +1,12 @@
 import { inject, plural } from '@peerlab/engine/judging'
-import type { LabPictures, PictureColumn, PictureRun } from '../../../ui/pictures/lab-picture.ts'
+import { defineAsyncComponent } from 'vue'
+import { atLeast, exactly } from '../../../ui/pictures/goals.ts'
+import type { LabPictures, PictureColumn, PictureRun, Scene } from '../../../ui/pictures/lab-picture.ts'
 import { crash, malformedScene, outOf, range, restart } from '../../../ui/pictures/scenes.ts'
 import { connectionsAt, type Connection } from '../views/connections.ts'
+import { dialers, hasReplied, listener } from './handshakes.ts'
 
 const nodes = range(9, 1)
-const dialers = [3, 5, 7, 9]
-const hellos = dialers.map((node) => inject(500, node, 1, { type: 'hello' }))
 const crashed = [3, 6]
 
 const connections = ({ recording, time }: PictureRun): Connection[] => connectionsAt(recording, time)
@@ -13,18 +14,29 @@ const peersOf = (run: PictureRun, node: number): number => run.recording.connect
 const joined = (run: PictureRun, among = nodes): number => among.filter((node) => peersOf(run, node) > 0).length
 const links = (run: PictureRun): number =>
   connections(run).filter(({ from, to, isMutual }) => isMutual && from > 0 && to > 0).length
-const oneSided = (run: PictureRun): number => connections(run).filter(({ isMutual }) => !isMutual).length
 const stale = (run: PictureRun): number => connections(run).filter(({ to }) => crashed.includes(to)).length
 const refused = (run: PictureRun): number => run.packets('full', 1).length
-const welcomed = (run: PictureRun): number =>
-  dialers.filter((node) => run.packets('welcome', 1).some(({ to }) => to === node)).length
+const welcomed = (run: PictureRun): number => dialers.filter((node) => hasReplied(run, node, 'welcome')).length
+const closed = (run: PictureRun): number => dialers.filter((node) => hasReplied(run, node, 'bye')).length
+const inboundSlots = (run: PictureRun): number => Math.min(dialers.length, Number(run.parameter('limit')))
 const deadDials = (run: PictureRun): number =>
   run.packets('hello').filter(({ time, to }) => time > 4000 && crashed.includes(to)).length
 const fakeDials = (run: PictureRun): number => run.packets('hello').filter(({ to }) => to < 0).length
 
 const joinedColumn: PictureColumn = { value: 'joined', label: 'nodes with a peer', max: nodes.length }
 const linksColumn: PictureColumn = { value: 'links', label: 'peer connections' }
-const linksAnd = (value: string, label: string): PictureColumn[] => [linksColumn, { value, label, tone: 'b' }]
+const linksAnd = (value: string, label: string): PictureColumn[] => [linksColumn, { value, label, tone: 'd' }]
+
+const handshakeView = defineAsyncComponent(() => import('./HandshakeReplies.vue'))
+
+/** The test sends one node a message in the name of four others. `expected` gives the reply to each, in order of arrival. */
+function handshakeScene(type: string, expected: (run: PictureRun, index: number) => string): Partial<Scene> {
+  return {
+    view: handshakeView,
+    viewProps: { type, expected },
+    actions: [...crash(1, dialers), ...dialers.map((node, i) => inject(200 * (i + 1), node, listener, { type }))],
+  }
+}
 
 export const pictures: LabPictures = {
   '02-discovery': {
@@ -34,14 +46,22 @@ export const pictures: LabPictures = {
     view: 'connections',
     settings: 'Target 3',
     controls: ['target', 'loss'],
-    values: { joined, links, oneSided, stale, refused, welcomed, deadDials, fakeDials },
+    values: { joined, links, closed, stale, refused, welcomed, deadDials, fakeDials },
+    goals: {
+      joined: exactly(nodes.length),
+      links: atLeast(nodes.length - 1),
+      welcomed: exactly(dialers.length),
+      closed: exactly(dialers.length),
+      stale: exactly(0),
+      fakeDials: exactly(0),
+    },
     caption: (run) =>
-      `${outOf(joined(run), nodes.length, 'nodes')} have a peer, and they open [${plural(links(run), 'connection')}](a) to each other.`,
+      `${outOf(joined(run), nodes.length, 'nodes')} have a peer, and they open [${plural(links(run), 'connection')}](links) to each other.`,
     columns: [joinedColumn, linksColumn],
     tasks: {
       welcome: {
-        parameters: { joining: 0, target: 0, duration: 560 },
-        actions: hellos,
+        parameters: { joining: 0, target: 0, duration: 1000 },
+        ...handshakeScene('hello', () => 'welcome'),
         controls: [],
         caption: (run) =>
           `The test dials node 1 on behalf of four others, and it welcomes ${outOf(welcomed(run), dialers.length)}.`,
@@ -57,28 +77,31 @@ export const pictures: LabPictures = {
       dead: {
         parameters: { target: 6, joining: 6000, duration: 30_000 },
         settings: 'Target 6',
+        // Noticing that a connected peer has crashed is a later task.
+        viewProps: { toleratesStale: true },
         actions: crash(4000, crashed),
-        caption: (run) => `Two nodes crash, and the others go on to [dial them ${plural(deadDials(run), 'time')}](b).`,
+        caption: (run) => `Two nodes crash, and the others go on to [dial them ${plural(deadDials(run), 'time')}](d).`,
         columns: linksAnd('deadDials', 'dials to dead nodes'),
       },
       slow: {
         parameters: { joining: 0, target: 0, duration: 1000 },
-        actions: dialers.map((node) => inject(500, 1, node, { type: 'hello' })),
+        ...handshakeScene('welcome', () => 'bye'),
         controls: [],
         caption: (run) =>
-          `Node 1 gets four welcomes with no dial pending, which leaves [${plural(connections(run).length, 'connection')}](b) open.`,
-        columns: [{ value: 'oneSided', label: 'open at one end', tone: 'b', max: dialers.length }],
+          `Node 1 gets four welcomes with no dial pending, and closes ${outOf(closed(run), dialers.length)} with a bye.`,
+        columns: [{ value: 'closed', max: dialers.length }],
       },
       limits: {
-        parameters: { joining: 0, target: 0, limit: 2, duration: 560 },
-        actions: hellos,
+        goals: { welcomed: exactly(inboundSlots), refused: exactly((run) => dialers.length - inboundSlots(run)) },
+        parameters: { joining: 0, target: 0, limit: 2, duration: 1000 },
+        ...handshakeScene('hello', (run, index) => (index < inboundSlots(run) ? 'welcome' : 'full')),
         settings: 'Limit 2',
         controls: ['limit'],
         caption: () =>
-          'Four peers dial node 1, whose inbound limit is {limit}. It [welcomes {welcomed}](a) and [refuses {refused}](b).',
+          'Four peers dial node 1, whose inbound limit is {limit}. It [welcomes {welcomed}](welcomed) and [refuses {refused}](refused).',
         columns: [
           { value: 'welcomed', max: dialers.length },
-          { value: 'refused', tone: 'b', max: dialers.length },
+          { value: 'refused', max: dialers.length },
         ],
       },
       'bad-input': malformedScene(4000, 0, 1, [
@@ -90,17 +113,18 @@ export const pictures: LabPictures = {
         parameters: { joining: 0, duration: 8000 },
         actions: nodes.slice(1).map((node) => inject(10, 1, node, { type: 'full', peers: range(8, 1000) })),
         caption: (run) =>
-          `The test sends fake addresses that no node asked for, and the nodes [dial them ${plural(fakeDials(run), 'time')}](b).`,
+          `The test sends fake addresses that no node asked for, and the nodes [dial them ${plural(fakeDials(run), 'time')}](fakeDials).`,
         columns: linksAnd('fakeDials', 'fake addresses dialed'),
       },
       silence: {
         parameters: { silence: 6000, duration: 20_000 },
         actions: crash(7000, crashed),
         caption: (run) =>
-          `Two nodes crash. After 13 s, the others [keep ${plural(stale(run), 'connection')}](b) to them.`,
+          `Two nodes crash. After 13 s, the others [keep ${plural(stale(run), 'connection')}](stale) to them.`,
         columns: linksAnd('stale', 'to crashed nodes'),
       },
       restart: {
+        viewProps: { toleratesStale: true },
         parameters: { silence: 6000, duration: 20_000 },
         actions: [...crash(7000, [0, ...crashed]), ...restart(16_000, crashed)],
         caption: (run) =>
@@ -108,11 +132,14 @@ export const pictures: LabPictures = {
       },
       cost: {
         caption: (run) =>
-          `The nodes open [${plural(links(run), 'connection')}](a) to each other, with [{messages} packets](b) in all.`,
+          `The nodes open [${plural(links(run), 'connection')}](links) to each other, with [{messages} packets](d) in all.`,
         columns: linksAnd('messages', 'packets'),
       },
     },
     results: {
+      viewProps: { hidesBootnodeLinks: true },
+      caption: (run) =>
+        `Without counting the bootnode, the nodes have [${plural(links(run), 'connection')}](links) to each other.`,
       title: (run) => `One bootnode is enough to connect ${joined(run)} of ${nodes.length} nodes`,
       columns: [
         { value: 'outgoing', label: 'Outbound connections', note: 'per node, with a target of 3' },
@@ -125,9 +152,9 @@ export const pictures: LabPictures = {
     parameters: { size: 13, joining: 3000, loss: 0.1, duration: 25_000 },
     actions: [...crash(10_000, [0]), ...crash(12_000, crashed)],
     view: 'beliefs',
-    caption: () => 'The bootnode and two peers crash. In the end, [{deadEntries} of the known addresses](b) are dead.',
+    caption: () => 'The bootnode and two peers crash. In the end, [{deadEntries} of the known addresses](d) are dead.',
     columns: [
-      { value: 'deadEntries', label: 'dead addresses', tone: 'b', missing: 'none' },
+      { value: 'deadEntries', label: 'dead addresses', tone: 'd', missing: 'none' },
       { value: 'messages', label: 'packets' },
     ],
   },

@@ -7,7 +7,13 @@ import type { Player } from '../../../ui/player/use-player.ts'
 import ViewArea from '../../../ui/views/ViewArea.vue'
 import { connectionsAt, type Connection } from './connections.ts'
 
-const { player } = defineProps<{ player: Player; active: boolean }>()
+const { player, hidesBootnodeLinks } = defineProps<{
+  player: Player
+  active: boolean
+  /** Draws a connection that's open at only one end in gray, because it isn't a mistake in this run. */
+  toleratesStale?: boolean
+  hidesBootnodeLinks?: boolean
+}>()
 defineEmits<{ why: [node: number, byKeyboard: boolean] }>()
 
 const [bandHeight, rowY] = [40, 100]
@@ -17,7 +23,8 @@ const first = computed(() => parameterOf(player, 'bootnodes'))
 const isBootnodeUp = computed(() => states.value.some(({ id }) => id === 'bootnode'))
 const connections = computed(() => {
   const all = player.recording.value ? connectionsAt(player.recording.value, player.readout.value) : []
-  return all.filter(({ from, to }) => Math.max(from, to) >= first.value)
+  const isPeer = (node: number): boolean => node >= first.value
+  return all.filter(({ from, to }) => (hidesBootnodeLinks ? isPeer(from) && isPeer(to) : isPeer(from) || isPeer(to)))
 })
 const oneSided = computed(() => connections.value.filter(({ isMutual }) => !isMutual))
 const mutual = computed(() => connections.value.filter(({ isMutual }) => isMutual))
@@ -43,7 +50,11 @@ function layout(width: number, height: number) {
   >
     <g fill="none" stroke-width="2.5">
       <path :d="mutual.map(pathOf).join('')" stroke="var(--tone-a)" />
-      <path :d="oneSided.map(pathOf).join('')" stroke="var(--tone-b)" stroke-dasharray="6 5" />
+      <path
+        :d="oneSided.map(pathOf).join('')"
+        :stroke="toleratesStale ? 'var(--idle)' : 'var(--tone-b)'"
+        stroke-dasharray="6 5"
+      />
     </g>
     <rect :class="isBootnodeUp ? 'fill-d' : 'formula'" x="1" y="1" :width="width - 2" :height="bandHeight" rx="10" />
     <g text-anchor="middle">
@@ -66,6 +77,8 @@ function layout(width: number, height: number) {
         >no connections</text
       >
     </g>
-    <text v-if="oneSided.length > 0" class="of-b" :y="height - 6">dashed: open at only one end</text>
+    <text v-if="oneSided.length > 0" :class="toleratesStale ? 'soft-text' : 'of-b'" :y="height - 6"
+      >dashed: open at only one end</text
+    >
   </ViewArea>
 </template>

@@ -1,11 +1,13 @@
 import { deriveWords, findScenario } from '@peerlab/engine'
 import { act, inject, plural } from '@peerlab/engine/judging'
+import { between, exactly } from '../../../ui/pictures/goals.ts'
 import type { LabPictures, PictureColumn, Scene } from '../../../ui/pictures/lab-picture.ts'
 import type { BeatRun } from '../../../ui/player/beat-runs.ts'
 import { spreadOf, type Spread } from '../views/spread.ts'
 
 const seed = 1
 const size = 60
+const quietAfterMs = 55_000
 const publish = act(100, 'publish', { node: 0 })
 /** The nodes that the test sends a rumor to, or takes offline. */
 const chosen = [10, 20, 30]
@@ -40,21 +42,21 @@ const invalidCopies = (run: BeatRun): number => rumorPackets(run).filter(({ sent
 
 function describeSpread(run: BeatRun): string {
   const missed = size - reached(run)
-  if (missed === size - 1) return `Only [the publisher](d) has the rumor, and ${missed} nodes never deliver it.`
+  if (missed === size - 1) return `Only [the publisher](d) has the rumor, and [${missed} nodes never deliver it](b).`
   if (missed === 0)
     return `The rumor [reaches all ${size}](a), at a cost of [${plural(duplicates(run), 'duplicate')}](b).`
-  return `The rumor [stops at hop {hops}](a), so it misses ${plural(missed, 'node')}.`
+  return `The rumor [stops at hop {hops}](reached), so it misses ${plural(missed, 'node')}.`
 }
 
 function describeRepair(run: BeatRun): string {
   const found = repaired(run)
   const push = `Your [push reaches ${reached(run) - found}](a) of ${size} nodes`
-  if (found === 0) return `${push}, and repair finds no more.`
+  if (found === 0) return `${push}, and [repair finds no more](reached).`
   return `${push}, and [repair finds ${reached(run) === size ? `the last ${found}` : `${found} more`}](c).`
 }
 
 const reachedColumn: PictureColumn = { value: 'reached', max: size }
-const reachedAnd = (column: PictureColumn): PictureColumn[] => [reachedColumn, { tone: 'b', ...column }]
+const reachedAnd = (column: PictureColumn): PictureColumn[] => [reachedColumn, column]
 /** A delivery only counts if it has the nonce that the scenario gave the publisher. */
 const nonce = deriveWords(seed, 'nonce', 'm0')[0]!.toString(16).padStart(8, '0')
 const rumor = { type: 'rumor', id: 'm0', payload: { nonce }, ttl: 1 }
@@ -78,31 +80,41 @@ export const pictures: LabPictures = {
     settings: 'Fanout 3, no loss',
     controls: ['fanout', 'loss'],
     values: { reached, chosenReached, duplicates, repaired, echoes, mostCopies, invalidCopies, lastPacket },
+    goals: {
+      // A small fanout or TTL can miss most nodes even with correct code, so we only require forwarding.
+      reached: (_, run) => run.metric('hops') >= Math.min(2, Number(run.parameter('ttl'))),
+      chosenReached: exactly(chosen.length),
+      echoes: exactly(0),
+      invalidCopies: exactly(0),
+      hops: between(1, 'ttl'),
+      mostCopies: between(1, 'fanout'),
+      lastPacket: between(1, quietAfterMs),
+    },
     caption: describeSpread,
-    columns: reachedAnd({ value: 'duplicates' }),
+    columns: reachedAnd({ value: 'duplicates', tone: 'b' }),
     tasks: {
       deliver: {
         parameters: { ttl: 1 },
         actions: [publish, ...chosen.map((node) => inject(101, 0, node, rumor))],
         controls: [],
-        caption: () => 'The test sends 3 nodes a rumor, and [{chosenReached} of 3 deliver it](a).',
+        caption: () => 'The test sends 3 nodes a rumor, and [{chosenReached} of 3 deliver it](chosenReached).',
         columns: [{ value: 'chosenReached', label: 'delivered', max: chosen.length }],
       },
       once: {
         caption: (run) =>
-          `The rumor [reaches {reached}](a), and [returns to its sender ${plural(echoes(run), 'time')}](b).`,
+          `The rumor [reaches {reached}](reached), and [returns to its sender ${plural(echoes(run), 'time')}](echoes).`,
         columns: reachedAnd({ value: 'echoes', label: 'sent back' }),
       },
       ttl: {
         parameters: { ttl: 3 },
         settings: 'TTL 3',
         controls: ['ttl', 'fanout'],
-        caption: (run) => `With a TTL of {ttl}, the rumor [travels ${plural(run.metric('hops'), 'hop')}](a).`,
-        columns: reachedAnd({ value: 'hops', label: 'hops', tone: 'a', max: 6 }),
+        caption: (run) => `With a TTL of {ttl}, the rumor [travels ${plural(run.metric('hops'), 'hop')}](hops).`,
+        columns: reachedAnd({ value: 'hops', label: 'hops', max: 6 }),
       },
       fanout: {
         caption: (run) =>
-          `With a fanout of {fanout}, the busiest node [sends ${plural(mostCopies(run), 'packet')}](a).`,
+          `With a fanout of {fanout}, the busiest node [sends ${plural(mostCopies(run), 'packet')}](mostCopies).`,
       },
       'bad-input': {
         actions: [
@@ -110,10 +122,14 @@ export const pictures: LabPictures = {
           ...[256, 2.5, '3'].map((ttl, i) => inject(0, 0, chosen[i]!, { ...rumor, id: `n${i}`, ttl })),
           { ...publish, time: 5000 },
         ],
-        caption: (run) => `Three rumors with an invalid TTL are [forwarded ${plural(invalidCopies(run), 'time')}](b).`,
+        caption: (run) =>
+          `Three rumors with an invalid TTL are [forwarded ${plural(invalidCopies(run), 'time')}](invalidCopies).`,
         columns: reachedAnd({ value: 'invalidCopies', label: 'invalid copies' }),
       },
-      repair: lossy,
+      repair: {
+        ...lossy,
+        goals: { reached: exactly(size) },
+      },
       restart: {
         ...lossy,
         parameters: { repairRounds: 12 },
@@ -123,21 +139,21 @@ export const pictures: LabPictures = {
           publish,
           ...chosen.map((node) => act(2500, 'restart', { node })),
         ],
-        caption: () => 'Three nodes are down during the push, and [{chosenReached} of 3 catch up](c).',
+        caption: () => 'Three nodes are down during the push, and [{chosenReached} of 3 catch up](chosenReached).',
       },
       silence: {
         ...lossy,
         caption: (run) =>
-          lastPacket(run) > 55_000
+          lastPacket(run) > quietAfterMs
             ? 'After almost a minute, the nodes are [still sending](b).'
-            : 'The rumor [reaches {reached}](a), and the network is [quiet after {lastPacket}](c).',
-        columns: reachedAnd({ value: 'lastPacket', label: 'last packet', unit: 'ms', tone: 'c', max: 60_000 }),
+            : 'The rumor [reaches {reached}](reached), and the network is [quiet after {lastPacket}](lastPacket).',
+        columns: reachedAnd({ value: 'lastPacket', label: 'last packet', unit: 'ms', max: 60_000 }),
       },
       cost: {
         parameters: { repairRounds: 6 },
         caption: (run) =>
-          `The rumor [reaches {reached}](a), with [${plural(run.metric('messages'), 'packet')}](b) in all.`,
-        columns: reachedAnd({ value: 'messages', label: 'packets' }),
+          `The rumor [reaches {reached}](reached), with [${plural(run.metric('messages'), 'packet')}](d) in all.`,
+        columns: reachedAnd({ value: 'messages', label: 'packets', tone: 'd' }),
       },
     },
     results: {

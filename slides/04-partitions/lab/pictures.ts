@@ -2,6 +2,7 @@ import { act, plural } from '@peerlab/engine/judging'
 import type { PartitionOverview } from '@peerlab/engine/scenarios'
 import { defineAsyncComponent } from 'vue'
 import { fieldsOf, itemsOf } from '../../../recording/transcript.ts'
+import { atLeast, exactly } from '../../../ui/pictures/goals.ts'
 import type { LabPictures, PictureColumn, PictureRun, Scene } from '../../../ui/pictures/lab-picture.ts'
 import {
   callsScene,
@@ -94,20 +95,21 @@ function largestPackets(run: PictureRun): Grid {
     columns: range(26, 1).map((count) => (count % 5 === 0 ? String(count) : '')),
     rows: range(8).map((i) => ({
       label: `${i + 1}.`,
-      cells: (packets[i] ?? []).slice(0, 26).map((sent) => (isNew(sent) ? 'a' : 'b')),
+      cells: (packets[i] ?? []).slice(0, 26).map((sent) => (isNew(sent) ? 'a' : 'idle')),
     })),
-    key: { a: 'new write', b: 'older entry' },
+    key: { a: 'new write', idle: 'older entry' },
   }
 }
 
 const everywhereColumn: PictureColumn = { value: 'everywhere', label: 'writes on every node' }
 const largeStore: Partial<Scene> = {
   parameters: { earlier: 24, duration: 8000 },
+  goals: { everywhere: exactly(26) },
   caption: (run) =>
-    `After 2 new writes to a store of 24, the nodes [send ${plural(entriesSent(run), 'entry', 'entries')}](b).`,
+    `After 2 new writes to a store of 24, the nodes [send ${plural(entriesSent(run), 'entry', 'entries')}](d).`,
   columns: [
     { ...everywhereColumn, max: 26 },
-    { value: 'entriesSent', label: 'entries sent', tone: 'b' },
+    { value: 'entriesSent', label: 'entries sent', tone: 'd' },
   ],
 }
 const noNetwork = { duration: 1 }
@@ -131,6 +133,7 @@ export const pictures: LabPictures = {
     settings: 'No loss',
     controls: ['loss'],
     values: { everywhere, written, overwritten, entriesSent },
+    goals: { everywhere: exactly(2), written: exactly(2) },
     caption: (run) =>
       `Each side writes during a partition. After it heals, ${outOf(everywhere(run), 2, 'writes')} are on every node.`,
     columns: [{ ...everywhereColumn, max: 2 }],
@@ -183,12 +186,13 @@ export const pictures: LabPictures = {
           `A node crashes right after its write. In the end, ${outOf(everywhere(run), 2, 'writes')} are on every node.`,
       },
       overwritten: {
+        goals: { everywhere: exactly(1), overwritten: atLeast(1) },
         actions: sameCoin,
         caption: (run) =>
-          `Both sides write the same key, and the nodes [report a lost write ${plural(overwritten(run), 'time')}](b).`,
+          `Both sides write the same key, and the nodes [report a lost write ${plural(overwritten(run), 'time')}](overwritten).`,
         columns: [
           { ...everywhereColumn, max: 1 },
-          { value: 'overwritten', label: 'losses reported', tone: 'b' },
+          { value: 'overwritten', label: 'losses reported' },
         ],
       },
       split: { ...largeStore, ...gridScene(largestPackets) },

@@ -1,8 +1,10 @@
 import { plural } from '@peerlab/engine/judging'
+import { atLeast, atMost, exactly } from '../../../ui/pictures/goals.ts'
 import type { LabPictures, PictureColumn, PictureRun } from '../../../ui/pictures/lab-picture.ts'
 import { crash, range, restart } from '../../../ui/pictures/scenes.ts'
 import { pictureOf, victimAt, type Victim } from '../views/victim.ts'
 
+const triedPerGroup = 4
 const restartMs = 70_000
 
 const triedAt = ({ recording }: PictureRun, time: number): NonNullable<Victim['tried']> =>
@@ -23,7 +25,7 @@ function unmoved(run: PictureRun): number {
 }
 
 const honestColumn: PictureColumn = { value: 'honest', label: 'honest in tried' }
-const hostileColumn: PictureColumn = { value: 'hostile', label: 'attacker’s in tried', tone: 'b' }
+const hostileColumn: PictureColumn = { value: 'hostile', label: 'attacker’s in tried', tone: 'd' }
 const unmovedColumn: PictureColumn = { value: 'unmoved', label: 'in the same slot', tone: 'c' }
 const beforeRestart = { strike: 0, duration: 80_000 }
 const botnet = { perGroup: 1 }
@@ -46,20 +48,27 @@ export const pictures: LabPictures = {
     maxEvents: 30_000,
     view: 'truth',
     values: { hostile, honest, repeats, captured, unmoved, heard },
+    goals: {
+      honest: atLeast(1),
+      repeats: exactly(0),
+      // One honest connection is enough to prevent an eclipse.
+      captured: atMost((run) => peers(run).length - 1),
+    },
     caption: (run) =>
-      `After the attack and a restart, the attacker holds [{captured} of ${peers(run).length} outbound connections](b).`,
-    columns: [hostileColumn, { value: 'captured', label: 'connections captured', tone: 'b', max: 8 }],
+      `After the attack and a restart, the attacker holds [{captured} of ${peers(run).length} outbound connections](captured).`,
+    columns: [hostileColumn, { value: 'captured', label: 'connections captured', max: 8 }],
     tasks: {
       place: {
         parameters: { ...beforeRestart, size: 37, round: 30_000 },
         caption: (run) =>
-          `The attacker keeps reconnecting, and [repeated addresses take ${plural(repeats(run), 'extra slot')}](b) in tried.`,
-        columns: [honestColumn, { value: 'repeats', label: 'repeated addresses', tone: 'b' }],
+          `The attacker keeps reconnecting, and [repeated addresses take ${plural(repeats(run), 'extra slot')}](repeats) in tried.`,
+        columns: [honestColumn, { value: 'repeats', label: 'repeated addresses' }],
       },
       groups: {
+        goals: { hostile: atMost((run) => run.metric('groups') * triedPerGroup) },
         parameters: { ...beforeRestart, perGroup: 12 },
         caption: (run) =>
-          `With 48 addresses in {groups} netgroups, the attacker [takes ${plural(hostile(run), 'slot')}](b) in tried.`,
+          `With 48 addresses in {groups} netgroups, the attacker [takes ${plural(hostile(run), 'slot')}](hostile) in tried.`,
         columns: [honestColumn, hostileColumn],
       },
       secret: {
@@ -71,22 +80,25 @@ export const pictures: LabPictures = {
         columns: [unmovedColumn],
       },
       restart: {
+        goals: { unmoved: atLeast((run) => triedAt(run, restartMs - 1).length) },
         parameters: { gather: 10_000, round: 120_000, duration: restartMs + 10 },
         caption: (run) =>
-          `After a restart, [{unmoved} of ${triedAt(run, restartMs - 1).length} tried addresses](c) are still in their slots.`,
+          `After a restart, [{unmoved} of ${triedAt(run, restartMs - 1).length} tried addresses](unmoved) are still in their slots.`,
         columns: [unmovedColumn],
       },
       dead: {
+        goals: { heard: atMost(9) },
         viewProps: { minHeightForNewTable: 0 },
         parameters: { size: 37, strike: 0, start: 300_000, duration: 290_000 },
         actions: crash(0, range(10, 2)),
         caption: (run) =>
-          `Ten of the 11 seed addresses are dead. After dialing, the node keeps [${plural(heard(run), 'address', 'addresses')}](b) in heard, its new table.`,
-        columns: [honestColumn, { value: 'heard', label: 'in heard', tone: 'b' }],
+          `Ten of the 11 seed addresses are dead. After dialing, the node keeps [${plural(heard(run), 'address', 'addresses')}](heard) in heard, its new table.`,
+        columns: [honestColumn, { value: 'heard', label: 'in heard' }],
       },
       test: {
+        goals: { honest: atLeast(6) },
         parameters: { ...botnet, ...beforeRestart, size: 100 },
-        caption: (run) => `A botnet competes for the slots in tried, and [honest peers keep ${honest(run)}](a).`,
+        caption: (run) => `A botnet competes for the slots in tried, and [honest peers keep ${honest(run)}](honest).`,
         columns: [honestColumn, hostileColumn],
       },
       botnet: { parameters: botnet },

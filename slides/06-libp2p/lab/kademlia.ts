@@ -2,6 +2,7 @@ import { act, plural, show } from '@peerlab/engine/judging'
 import { closestContacts, commonPrefixLength, xorDistance } from '@peerlab/engine/protocols'
 import { fullTable, type KademliaHistory } from '@peerlab/engine/scenarios'
 import { defineAsyncComponent } from 'vue'
+import { atLeast, between } from '../../../ui/pictures/goals.ts'
 import type { LabPicture, PictureColumn, PictureRun, Scene } from '../../../ui/pictures/lab-picture.ts'
 import {
   callsScene,
@@ -130,6 +131,7 @@ export const kademlia: LabPicture = {
   settings: 'k = 2, alpha = 1',
   controls: ['k', 'alpha'],
   values: { queried, inFlight },
+  goals: { queried: atLeast(1), inFlight: between((run) => Math.min(2, Number(run.parameter('alpha'))), 'alpha') },
   caption: describeLookup,
   columns: [{ value: 'queried', label: 'nodes queried' }, time],
   tasks: {
@@ -169,7 +171,7 @@ export const kademlia: LabPicture = {
       parameters: { k: 4, alpha: 3 },
       settings: 'k = 4, alpha = 3',
       caption: (run) =>
-        `With an alpha of {alpha}, your lookup has [at most ${plural(inFlight(run), 'request')}](a) in flight.`,
+        `With an alpha of {alpha}, your lookup has [at most ${plural(inFlight(run), 'request')}](inFlight) in flight.`,
       columns: [{ value: 'inFlight', label: 'most in flight' }, time],
     },
     dead: {

@@ -10,6 +10,7 @@ import {
 import type { DialerInspection } from '@peerlab/engine/scenarios'
 import { defineAsyncComponent } from 'vue'
 import { fieldsOf, itemsOf } from '../../../recording/transcript.ts'
+import { atLeast } from '../../../ui/pictures/goals.ts'
 import type { LabPicture, PictureRun } from '../../../ui/pictures/lab-picture.ts'
 import { callsScene, outOf, type ExampleCall } from '../../../ui/pictures/scenes.ts'
 import { formatParts, textOf } from './address-parts.ts'
@@ -60,6 +61,7 @@ export const multiaddr: LabPicture = {
   seed: 7,
   maxEvents: 5000,
   view: 'routes',
+  goals: { through: atLeast((run) => routes(run).length) },
   caption: (run) => `The dialers connect on ${outOf(working(run), routes(run).length, 'usable routes')}.`,
   columns: [{ value: 'through', label: 'dials that connect' }],
   tasks: {
@@ -87,8 +89,9 @@ export const multiaddr: LabPicture = {
       { heading: 'bytes', figure },
     ),
     dial: {
+      goals: { through: atLeast(1) },
       caption: (run) =>
-        `Your dial plans connect on [${working(run)} of ${routes(run).length} routes](a). Secure WebSockets (WSS) and relays come in a later task.`,
+        `Your dial plans connect on [${working(run)} of ${routes(run).length} routes](through). Secure WebSockets (WSS) and relays come in a later task.`,
     },
     'bad-text': callsScene(
       (score) => `Your parser locates the error in ${score} malformed addresses.`,

@@ -1,5 +1,6 @@
 import { act, inject } from '@peerlab/engine/judging'
 import { fieldsOf, itemsOf } from '../../../recording/transcript.ts'
+import { atLeast, atMost, exactly } from '../../../ui/pictures/goals.ts'
 import type { LabPictures, PictureColumn, PictureRun } from '../../../ui/pictures/lab-picture.ts'
 import { outOf, range, type Actions } from '../../../ui/pictures/scenes.ts'
 import { peerAt, peers, portOf } from '../views/nat-snapshot.ts'
@@ -47,6 +48,14 @@ export const pictures: LabPictures = {
     view: 'nat',
     viewProps: { topic: 'connection', minWidth },
     values: { direct, heard, relayed, skew, strayReplies },
+    goals: {
+      direct: exactly(2),
+      heard: exactly(2),
+      relayed: exactly(2),
+      skew: atMost(20),
+      strayReplies: exactly(0),
+      carried: atLeast(1),
+    },
     caption: (run) => `Starting from the relay, ${describeDirect(run)}.`,
     columns: [directColumn, { value: 'time', label: 'time to connect', tone: 'c', missing: 'never' }],
     tasks: {
@@ -55,7 +64,7 @@ export const pictures: LabPictures = {
         caption: (run) =>
           Number.isNaN(skew(run))
             ? 'At least one peer [never sends a probe](b).'
-            : 'Alice and Bob send their first probes [{skew} apart](a).',
+            : 'Alice and Bob send their first probes [{skew} apart](skew).',
         columns: [{ value: 'skew', label: 'between the first probes', unit: 'ms' }],
       },
       punch: { settings: 'NAT types', controls: ['alice', 'bob'] },
@@ -81,9 +90,9 @@ export const pictures: LabPictures = {
         parameters: { alice: 'EI-EI' },
         viewProps: { topic: 'strangers', minWidth },
         actions: range(3).map((token) => inject(1200 + 10 * token, stranger, alice, { type: 'probe', token })),
-        caption: (run) =>
-          `A stranger sends 3 probes with guessed tokens, and Alice [answers {strayReplies}](${strayReplies(run) === 0 ? 'a' : 'b'}).`,
-        columns: [directColumn, { value: 'strayReplies', label: 'replies to the stranger', tone: 'b', max: 3 }],
+        caption: () =>
+          `A stranger sends 3 probes with guessed tokens, and Alice [answers {strayReplies}](strayReplies).`,
+        columns: [directColumn, { value: 'strayReplies', label: 'replies to the stranger', max: 3 }],
       },
       'keep-alive': {
         parameters: { alice: 'EI-AD', bob: 'APD-APD', mappingLifetime: 20_000, duration: 51_000 },
@@ -96,7 +105,7 @@ export const pictures: LabPictures = {
         parameters: { duration: 61_000 },
         caption: (run) =>
           `In one minute, ${describeDirect(run)}, and the circuit [${run.packets('circuit-close').length > 0 ? 'is closed](a)' : 'stays open](b)'}.`,
-        columns: [directColumn, { value: 'messages', label: 'packets from all hosts', tone: 'b' }],
+        columns: [directColumn, { value: 'messages', label: 'packets from all hosts', tone: 'd' }],
       },
     },
     results: {

@@ -1,4 +1,7 @@
+import type { Tone } from '@peerlab/engine'
 import { inject } from '@peerlab/engine/judging'
+import { TokenBucket } from '@peerlab/engine/protocols'
+import { atLeast, atMost, exactly } from '../../../ui/pictures/goals.ts'
 import type { LabPictures, PictureColumn, PictureRun, Scene } from '../../../ui/pictures/lab-picture.ts'
 import { crash, gridScene, range } from '../../../ui/pictures/scenes.ts'
 import { flood } from '../values.ts'
@@ -8,8 +11,8 @@ const server = 0
 
 const rejected = (run: PictureRun): number => run.reports('refused', server).length
 const honest: PictureColumn = { value: 'honestServed', label: 'honest requests served', unit: 'share', missing: '0%' }
-const hostile: PictureColumn = { value: 'floodServed', label: 'flood served', unit: 'share', tone: 'b', missing: '0%' }
-const serves = 'the node serves [{honestServed} of honest requests](a)'
+const hostile: PictureColumn = { value: 'floodServed', label: 'flood served', unit: 'share', missing: '0%' }
+const serves = 'the node serves [{honestServed} of honest requests](honestServed)'
 
 /** Like the check, leaves out the requests from the start of the flood, when no attacker is graylisted yet. */
 function servedOnceSettled(run: PictureRun): number {
@@ -21,29 +24,54 @@ function servedOnceSettled(run: PictureRun): number {
   return count('served') / (count('served') + count('unserved'))
 }
 
+/** The share of a flood that fits in the attackers' buckets, with a margin for its random timing. */
+function allowedShare(run: PictureRun): number {
+  const parameter = (name: string): number => Number(run.parameter(name))
+  const seconds = (parameter('duration') - parameter('start')) / 1000
+  return (1.2 * (parameter('burst') + seconds * parameter('allowedPerPeer'))) / (seconds * parameter('floodRate'))
+}
+
+/** Returns the times of the requests that a correct bucket admits. */
+function admissible(run: PictureRun, times: readonly number[]): number[] {
+  const bucket = new TokenBucket({
+    burst: Number(run.parameter('burst')),
+    tokens: Number(run.parameter('allowedPerPeer')),
+    per: 1000,
+  })
+  return times.filter((time) => bucket.take(time))
+}
+
 /** Draws what happens to each of one peer's requests. `rounds` has their times, in one row per round. */
 function requestsScene(heading: string, rounds: readonly (readonly number[])[]): Partial<Scene> {
   const isServed = (run: PictureRun, number: number): boolean =>
     run.packets('response', server).some(({ message }) => message['number'] === number)
   const times = rounds.flat()
+  const tone = (run: PictureRun, time: number): Tone => {
+    if (isServed(run, time) !== admissible(run, times).includes(time)) return 'b'
+    return isServed(run, time) ? 'a' : 'idle'
+  }
   return {
     ...gridScene((run) => ({
       heading,
       columns: rounds[0]!.map((_, i) => String(i + 1)),
       rows: rounds.map((round) => ({
         label: `at ${round[0]! / 1000} s`,
-        cells: round.map((time) => (isServed(run, time) ? 'a' : 'b')),
+        cells: round.map((time) => tone(run, time)),
       })),
-      key: { a: 'served', b: 'not served' },
+      key: { a: 'served', idle: 'not served', b: 'wrong decision' },
     })),
     actions: [
       ...crash(0, range(4, 1)),
       ...times.map((time) => inject(time, 1, server, { type: 'request', number: time })),
     ],
     values: { rejected, admitted: (run) => times.filter((time) => isServed(run, time)).length },
+    goals: {
+      admitted: exactly((run) => admissible(run, times).length),
+      rejected: exactly((run) => times.length - admissible(run, times).length),
+    },
     columns: [
       { value: 'admitted', label: 'served', max: times.length },
-      { value: 'rejected', tone: 'b', max: times.length },
+      { value: 'rejected', max: times.length },
     ],
   }
 }
@@ -70,7 +98,8 @@ export const pictures: LabPictures = {
     settings: 'Rate limit',
     controls: ['burst', 'allowedPerPeer'],
     values: flood,
-    caption: () => `In a flood, ${serves} and [{floodServed} of the attackers’](b).`,
+    goals: { honestServed: atLeast(0.9), floodServed: atMost(allowedShare), held: atMost(10) },
+    caption: () => `In a flood, ${serves} and [{floodServed} of the attackers’](floodServed).`,
     columns: [honest, hostile],
     tasks: {
       answer: {
@@ -86,9 +115,12 @@ export const pictures: LabPictures = {
         ),
         parameters: onePeer,
         caption: () =>
-          'A bucket of {burst} that gains {allowedPerPeer} tokens per second should admit 22. Your node [serves {admitted} of 48 requests](a).',
+          'A bucket of {burst} that gains {allowedPerPeer} tokens per second should admit 22. Your node [serves {admitted} of 48 requests](admitted).',
       },
-      graylist: { parameters: { graylist: -20 } },
+      graylist: {
+        goals: { floodServed: atMost((run) => 0.7 * allowedShare(run)) },
+        parameters: { graylist: -20 },
+      },
       forgive: {
         ...requestsScene(
           'one peer’s requests, in bursts',
@@ -96,7 +128,7 @@ export const pictures: LabPictures = {
         ),
         parameters: { ...onePeer, graylist: -10, decay: 0.8, duration: 18_000 },
         caption: () =>
-          'A peer exceeds its burst of {burst} every 4 s, so 40 requests should pass. Your node [serves {admitted} of 60](a).',
+          'A peer exceeds its burst of {burst} every 4 s, so 40 requests should pass. Your node [serves {admitted} of 60](admitted).',
       },
       flood: {
         parameters: { size: 20, flooders: 10, floodRate: 20, graylist: -10, burst: 4 },
@@ -112,9 +144,10 @@ export const pictures: LabPictures = {
         ),
         parameters: { ...onePeer, burst: 1, allowedPerPeer: 10 },
         caption: () =>
-          'A token takes exactly 100 ms, so requests 1 and 11 should both pass. Your node [serves {admitted} in 3 rounds](a).',
+          'A token takes exactly 100 ms, so requests 1 and 11 should both pass. Your node [serves {admitted} in 3 rounds](admitted).',
       },
       spoofing: {
+        goals: { floodServed: atMost(0.25) },
         parameters: { source: 'made-up', newcomers: 10 },
         caption: () => `Each attack packet has a new source address, and ${serves}.`,
       },
@@ -129,7 +162,7 @@ export const pictures: LabPictures = {
           duration: 14_000,
         },
         caption: () => `Attackers send their requests very slowly, and ${serves}.`,
-        columns: [honest, { value: 'held', label: 'slots held by attackers', tone: 'b', max: 20 }],
+        columns: [honest, { value: 'held', label: 'slots held by attackers', max: 20 }],
       },
     },
     results: {

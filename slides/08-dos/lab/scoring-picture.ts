@@ -1,9 +1,10 @@
 import type { ScoreOverview } from '@peerlab/engine/scenarios'
 import { conditions, network, trialsByTask, type Trial } from '../../../labs/08b-scoring/contract/trials.ts'
+import { atLeast, exactly } from '../../../ui/pictures/goals.ts'
 import type { LabPicture, PictureColumn, PictureRun, Scene } from '../../../ui/pictures/lab-picture.ts'
 
-const wronged: PictureColumn = { value: 'belowZero', label: 'honest scores below 0', tone: 'b' }
-const kept: PictureColumn = { value: 'outlierMeshes', label: 'attacker’s mesh links', tone: 'b', max: network.size - 1 }
+const wronged: PictureColumn = { value: 'belowZero', label: 'honest scores below 0' }
+const kept: PictureColumn = { value: 'outlierMeshes', label: 'attacker’s mesh links', max: network.size - 1 }
 const degree: PictureColumn = { value: 'meshDegree', label: 'mesh size', max: network.size - 1 }
 
 function caption(run: PictureRun): string {
@@ -12,7 +13,7 @@ function caption(run: PictureRun): string {
     return `At ${Math.round(lowest.time / 1000)} s, node ${lowest.node} scores [honest node ${lowest.peer} below 0](b).`
   if (attacker === null) return 'Even the lowest honest score [never falls below 0](a).'
   const meshes = run.metric('outlierMeshes')
-  return `The attacker, node ${attacker.peer}, ends up in [${meshes} of ${network.size - 1} meshes](${meshes > 0 ? 'b' : 'a'}).`
+  return `The attacker, node ${attacker.peer}, ends up in [${meshes} of ${network.size - 1} meshes](outlierMeshes).`
 }
 
 const sceneOf = (trial: Trial): Partial<Scene> => ({
@@ -27,6 +28,7 @@ export const scoringPicture: LabPicture = {
   builtIn: true,
   calls: [['topicScores']],
   chosenParameter: 'topics',
+  goals: { belowZero: exactly(0), outlierMeshes: exactly(0), meshDegree: atLeast(1) },
   caption,
   columns: [wronged, degree],
   tasks: Object.fromEntries(Object.entries(trialsByTask).map(([task, [trial]]) => [task, sceneOf(trial!)])),

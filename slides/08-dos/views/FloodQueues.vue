@@ -66,7 +66,7 @@ const scene = computed((): Scene | undefined => {
   const lane = (who: 'honest' | 'flood', name: string): Lane => ({
     name,
     note: `${formatCount(asked[who], 'request')}/s`,
-    tone: who === 'honest' ? 'a' : 'b',
+    tone: who === 'honest' ? 'a' : flooders > 0 ? 'b' : 'idle',
     bucket: who === 'flood' && hasOwnBuckets ? 1 : 0,
     offered: asked[who] / fullRate,
     served: { share: served[who] / fullRate, note: `${served[who]}/s` },

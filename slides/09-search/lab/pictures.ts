@@ -1,4 +1,5 @@
 import { plural } from '@peerlab/engine/judging'
+import { atLeast, atMost, between } from '../../../ui/pictures/goals.ts'
 import type { LabPictures, PictureColumn, PictureRun, Scene } from '../../../ui/pictures/lab-picture.ts'
 import { malformedScene } from '../../../ui/pictures/scenes.ts'
 
@@ -10,6 +11,9 @@ const hits = (run: PictureRun): number => run.packets('hit').length
 const replicas = (run: PictureRun): number => run.reports('copied').length
 const lateSteps = (run: PictureRun): number =>
   run.packets('walk').filter(({ time }) => time > (run.reports('found')[0]?.time ?? Infinity)).length
+
+const perWalker = (run: PictureRun, parameter: string): number =>
+  Number(run.parameter('walkers')) * Number(run.parameter(parameter))
 
 function describeOutcome(run: PictureRun): string {
   const [found, missed] = [run.reports('found').length, run.reports('not-found').length]
@@ -26,7 +30,7 @@ const found: PictureColumn = { value: 'found', label: 'songs found', missing: '0
 const manySearches: Partial<Scene> = {
   parameters: { searches: 24, interval: 2000, checkEvery: 4, steps: 256, copying: 0.3, duration: 60_000 },
   caption: () =>
-    '{searches} searches [find {found} of the songs](a), with [{perSearch} messages](c) each. This is the last one.',
+    '{searches} searches [find {found} of the songs](found), with [{perSearch} messages](c) each. This is the last one.',
   columns: [found, { value: 'perSearch', label: 'messages per search', tone: 'c' }],
 }
 
@@ -48,18 +52,27 @@ export const pictures: LabPictures = {
     settings: '4 walkers',
     controls: ['walkers'],
     values: { visited, walked, hits, replicas, lateSteps },
+    goals: {
+      visited: atLeast(1),
+      found: atLeast(0.9),
+      replicas: atLeast(1),
+      lateSteps: atMost((run) => perWalker(run, 'checkEvery')),
+    },
     caption: (run) =>
       `The walkers visit [${plural(visited(run), 'node')}](c), and the requester ${describeOutcome(run)}.`,
     columns: [found, steps],
     tasks: {
       walk: {
         parameters: { duration: 1000 },
-        caption: (run) => `Your walkers take ${plural(walked(run), 'step')}, and [visit {visited} of {size} nodes](c).`,
-        columns: [{ value: 'visited', label: 'nodes visited', tone: 'c', max: 60 }],
+        caption: (run) =>
+          `Your walkers take ${plural(walked(run), 'step')}, and [visit {visited} of {size} nodes](visited).`,
+        columns: [{ value: 'visited', label: 'nodes visited', max: 60 }],
       },
       ttl: {
+        goals: { walked: between(1, (run) => perWalker(run, 'steps')) },
         parameters: { steps: 3 },
-        caption: (run) => `With a TTL of {steps}, {walkers} walkers [take ${plural(walked(run), 'step')}](c) in all.`,
+        caption: (run) =>
+          `With a TTL of {steps}, {walkers} walkers [take ${plural(walked(run), 'step')}](walked) in all.`,
         columns: [steps],
       },
       check: {
@@ -67,8 +80,8 @@ export const pictures: LabPictures = {
         caption: (run) =>
           run.reports('found').length === 0
             ? 'The search [doesn’t find the song](b).'
-            : `After the song is found, your walkers [take ${plural(lateSteps(run), 'more step')}](b).`,
-        columns: [steps, { value: 'lateSteps', label: 'after the hit', tone: 'b' }],
+            : `After the song is found, your walkers [take ${plural(lateSteps(run), 'more step')}](lateSteps).`,
+        columns: [steps, { value: 'lateSteps', label: 'after the hit' }],
       },
       'give-up': { parameters: { steps: 2, checkEvery: 3, copies: 1 }, columns: [steps] },
       'bad-input': malformedScene(1, 1, 2, [
@@ -84,7 +97,7 @@ export const pictures: LabPictures = {
       },
       copies: {
         parameters: { copying: 1 },
-        caption: (run) => `The search leaves [${plural(replicas(run), 'new replica')}](a) of the song.`,
+        caption: (run) => `The search leaves [${plural(replicas(run), 'new replica')}](replicas) of the song.`,
         columns: [{ value: 'replicas' }],
       },
       cost: manySearches,

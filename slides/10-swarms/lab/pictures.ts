@@ -1,4 +1,5 @@
 import { inject, plural } from '@peerlab/engine/judging'
+import { atLeast, between, exactly } from '../../../ui/pictures/goals.ts'
 import type { LabPictures, PictureRun, Scene } from '../../../ui/pictures/lab-picture.ts'
 import { crash, gridScene, outOf, range } from '../../../ui/pictures/scenes.ts'
 
@@ -26,7 +27,8 @@ const useful = (run: PictureRun): number =>
 const rarest = (run: PictureRun): number =>
   neighbors.filter((node, i) => requested(run, node)[0] === offers[i]!.at(-1)).length
 
-const picking: Partial<Scene> = {
+/** Shows each neighbor's offer and the request that it gets. `acceptable` returns the correct picks from an offer. */
+const picking = (acceptable: (offer: readonly number[]) => readonly number[]): Partial<Scene> => ({
   ...gridScene((run) => ({
     heading: 'pieces',
     columns: range(10).map(String),
@@ -34,7 +36,7 @@ const picking: Partial<Scene> = {
       label: `node ${node}`,
       cells: range(10).map((piece) => {
         const isOffered = offers[i]!.includes(piece)
-        if (requested(run, node).includes(piece)) return isOffered ? 'a' : 'b'
+        if (requested(run, node).includes(piece)) return acceptable(offers[i]!).includes(piece) ? 'a' : 'b'
         return isOffered ? 'idle' : undefined
       }),
     })),
@@ -46,7 +48,7 @@ const picking: Partial<Scene> = {
     ...neighbors.map((node, i) => inject(10, node, peer, { type: 'have', pieces: offers[i]! })),
     ...neighbors.map((node, i) => inject(200 + 50 * i, node, peer, { type: 'unchoke' })),
   ],
-}
+})
 
 function isUnchoked(run: PictureRun, node: number, round: number): boolean {
   const count = (type: string): number =>
@@ -97,19 +99,29 @@ export const pictures: LabPictures = {
     maxEvents: 20_000,
     view: 'fill',
     values: { useful, rarest, filled, rewarded, guests, longestShare },
-    caption: () => 'Contributors get [{givers} of the file](a), and free riders get [{riders}](b).',
+    goals: {
+      useful: exactly(neighbors.length),
+      rarest: exactly(neighbors.length),
+      filled: exactly(3 * rounds),
+      rewarded: exactly(2 * rounds),
+      guests: atLeast(2),
+      longestShare: between(1, rounds - 1),
+      givers: exactly(1),
+      giversTime: atLeast(0),
+    },
+    caption: () => 'Contributors get [{givers} of the file](givers), and free riders get [{riders}](d).',
     columns: [
       { value: 'giversTime', label: 'contributors’ time', missing: 'never' },
-      { value: 'ridersTime', label: 'free riders’ time', tone: 'b', missing: 'never' },
+      { value: 'ridersTime', label: 'free riders’ time', tone: 'd', missing: 'never' },
     ],
     tasks: {
       ask: {
-        ...picking,
+        ...picking((offer) => offer),
         caption: (run) => `Your peer asks ${outOf(useful(run), 5, 'neighbors')} for a piece that they have.`,
         columns: [{ value: 'useful', label: 'neighbors asked', max: 5 }],
       },
       rarest: {
-        ...picking,
+        ...picking((offer) => offer.slice(-1)),
         caption: (run) => `Your peer asks ${outOf(rarest(run), 5, 'neighbors')} for their rarest piece.`,
         columns: [{ value: 'rarest', label: 'rarest pieces requested', max: 5 }],
       },
@@ -127,18 +139,18 @@ export const pictures: LabPictures = {
       },
       guest: {
         ...unequal,
-        caption: () => 'Three neighbors upload nothing, and [{guests} of 3 get a turn](a).',
+        caption: () => 'Three neighbors upload nothing, and [{guests} of 3 get a turn](guests).',
         columns: [{ value: 'guests', label: 'given a turn', max: 3 }],
       },
       chance: {
         ...choking([1, 1, 1, 1, 1]),
         caption: () =>
-          `All five neighbors are tied, and the luckiest is unchoked in [{longestShare} of ${rounds} rounds](a).`,
+          `All five neighbors are tied, and the luckiest is unchoked in [{longestShare} of ${rounds} rounds](longestShare).`,
         columns: [{ value: 'longestShare', label: 'most rounds for one neighbor', max: rounds }],
       },
       'early-seed': {
         parameters: { seedLeaves: true },
-        caption: () => 'The seed leaves early, and contributors get [{givers} of the file](a).',
+        caption: () => 'The seed leaves early, and contributors get [{givers} of the file](givers).',
       },
     },
     results: { title: (run) => `Your swarm gets the file to ${plural(run.metric('complete'), 'peer')}` },

@@ -8,6 +8,7 @@ import {
   storageNode,
   type InjectedRequest,
 } from '../../../labs/11-records/contract/runs.ts'
+import { atLeast, exactly } from '../../../ui/pictures/goals.ts'
 import type { LabPictures, PictureColumn, PictureRun, Scene } from '../../../ui/pictures/lab-picture.ts'
 import { crash, examplesScene, outOf, range, restart, type Actions, type Example } from '../../../ui/pictures/scenes.ts'
 
@@ -56,7 +57,7 @@ function putsScene(puts: readonly Put[]): Partial<Scene> {
 }
 
 const currentColumn: PictureColumn = { value: 'current', label: 'reads of the latest' }
-const rejectedColumn: PictureColumn = { value: 'rejected', label: 'puts rejected', tone: 'c', max: stores }
+const rejectedColumn: PictureColumn = { value: 'rejected', label: 'puts rejected', max: stores }
 const quiet = { stores, liars: 0, readers: 1 }
 const hours = { ...quiet, duration: 3.6 * hour }
 const lateReads = readAt(2000, 2400, 2800, 3200, 3600)
@@ -71,6 +72,12 @@ export const pictures: LabPictures = {
     view: 'versions',
     viewProps: { isPlain: true },
     values: { current, rejected, holders, republished },
+    goals: {
+      current: exactly((run) => reads(run).length),
+      rejected: atLeast(stores),
+      holders: exactly(0),
+      republished: atLeast(1),
+    },
     caption: (run) => `{liars} of {stores} nodes replay an old version, and ${describeReads(run)}.`,
     columns: [currentColumn],
     tasks: {
@@ -108,15 +115,15 @@ export const pictures: LabPictures = {
         parameters: hours,
         actions: [...crash(1000, [owner]), ...periodicReads],
         caption: () =>
-          'The owner leaves, so its record should expire in 2 hours. After 3.5 hours, [{holders} of {stores} nodes](b) still serve it.',
-        columns: [{ value: 'holders', label: 'nodes that serve it', tone: 'b', max: stores }],
+          'The owner leaves, so its record should expire in 2 hours. After 3.5 hours, [{holders} of {stores} nodes](holders) still serve it.',
+        columns: [{ value: 'holders', label: 'nodes that serve it', max: stores }],
       },
       announce: {
         parameters: hours,
         actions: periodicReads,
         caption: (run) =>
-          `In 3.5 hours, the owner [republishes ${plural(republished(run), 'time')}](c), and ${describeReads(run)}.`,
-        columns: [currentColumn, { value: 'republished', tone: 'c' }],
+          `In 3.5 hours, the owner [republishes ${plural(republished(run), 'time')}](republished), and ${describeReads(run)}.`,
+        columns: [currentColumn, { value: 'republished' }],
       },
       restart: {
         parameters: quiet,

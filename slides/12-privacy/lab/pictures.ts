@@ -2,6 +2,7 @@ import { act, plural } from '@peerlab/engine/judging'
 import { cellBytes, wrap } from '@peerlab/engine/protocols'
 import type { OnionHistory } from '@peerlab/engine/scenarios'
 import { defineAsyncComponent } from 'vue'
+import { atLeast, between, exactly } from '../../../ui/pictures/goals.ts'
 import type { LabPictures, PictureColumn, PictureRun } from '../../../ui/pictures/lab-picture.ts'
 import {
   callsScene,
@@ -66,9 +67,17 @@ export const pictures: LabPictures = {
     view: 'knowledge',
     viewProps: { hidesAttacker: true },
     values: { answered, atSite, fullSize, circuits, guards, keptGuards },
+    goals: {
+      atSite: between(1, (run) => journeys(run).length),
+      answered: atLeast(1),
+      fullSize: exactly((run) => run.packets('cell').length),
+      circuits: atLeast(2),
+      guards: atLeast(2),
+      keptGuards: exactly(clients.length),
+    },
     caption: (run) =>
-      `The site gets [${plural(atSite(run), 'request')}](a), and the clients get [${plural(answered(run), 'response')}](c).`,
-    columns: [atSiteColumn, { value: 'answered', label: 'responses', tone: 'c' }],
+      `The site gets [${plural(atSite(run), 'request')}](atSite), and the clients get [${plural(answered(run), 'response')}](answered).`,
+    columns: [atSiteColumn, { value: 'answered', label: 'responses' }],
     tasks: {
       wrap: {
         ...examplesScene(
@@ -102,18 +111,18 @@ export const pictures: LabPictures = {
       },
       size: {
         caption: (run) =>
-          `${outOf(fullSize(run), run.packets('cell').length, 'cells')} are ${cellBytes} bytes long, and the site gets ${plural(atSite(run), 'request')}.`,
-        columns: [atSiteColumn, { value: 'fullSize', label: 'full-size cells', tone: 'c' }],
+          `${outOf(fullSize(run), run.packets('cell').length, 'cells')} are ${cellBytes} bytes long, and the site gets [${plural(atSite(run), 'request')}](atSite).`,
+        columns: [atSiteColumn, { value: 'fullSize', label: 'full-size cells' }],
       },
       replay: {
         actions: relays.map((node) => act(2500, 'replay', { node, count: 4 })),
         caption: (run) =>
-          `An attacker replays cells. The clients send ${plural(journeys(run).length, 'request')}, and [the site gets {atSite}](a).`,
+          `An attacker replays cells. The clients send ${plural(journeys(run).length, 'request')}, and [the site gets {atSite}](atSite).`,
         columns: [atSiteColumn],
       },
       path: {
         caption: (run) =>
-          `Three clients build [${plural(circuits(run), 'different circuit')}](a) of three distinct relays.`,
+          `Three clients build [${plural(circuits(run), 'different circuit')}](circuits) of three distinct relays.`,
         columns: [{ value: 'circuits', label: 'different circuits', max: 3 }],
       },
       guard: {
@@ -133,9 +142,9 @@ export const pictures: LabPictures = {
         })),
         actions: [...crash(restartMs, clients), ...restart(restartMs + 1, clients)],
         caption: (run) =>
-          `Three clients choose [${plural(guards(run), 'entry relay')}](c) in all. After a restart, ${outOf(keptGuards(run), clients.length)} keep theirs.`,
+          `Three clients choose [${plural(guards(run), 'entry relay')}](guards) in all. After a restart, ${outOf(keptGuards(run), clients.length)} keep theirs.`,
         columns: [
-          { value: 'guards', label: 'different guards', tone: 'c', max: 3 },
+          { value: 'guards', label: 'different guards', max: 3 },
           { value: 'keptGuards', label: 'guards kept', max: 3 },
         ],
       },

@@ -2,6 +2,7 @@ import { inject, plural, show } from '@peerlab/engine/judging'
 import { quorumOf } from '@peerlab/engine/protocols'
 import { defineAsyncComponent } from 'vue'
 import { fieldsOf } from '../../../recording/transcript.ts'
+import { atLeast, exactly } from '../../../ui/pictures/goals.ts'
 import type { LabPictures, PictureColumn, PictureRun } from '../../../ui/pictures/lab-picture.ts'
 import { callsScene, crash, outOf, restart, type Actions } from '../../../ui/pictures/scenes.ts'
 
@@ -27,7 +28,7 @@ const votedFor = (run: PictureRun): number =>
 const oneRequest = { interval: 60_000, timeout: 60_000, duration: 1500 }
 const agreed: PictureColumn = { value: 'agreed', label: 'entries agreed' }
 const describeLog = (run: PictureRun): string =>
-  `the replicas [agree on ${plural(run.metric('agreed'), 'entry', 'entries')}](a), with [{split} in conflict](b)`
+  `the replicas [agree on ${plural(run.metric('agreed'), 'entry', 'entries')}](agreed), with [{split} in conflict](split)`
 
 export const pictures: LabPictures = {
   '13-agreement': {
@@ -36,8 +37,16 @@ export const pictures: LabPictures = {
     maxEvents: 5000,
     view: 'quorums',
     values: { prepared, committed, executed, votedFor },
+    goals: {
+      prepared: exactly(3),
+      committed: exactly(2),
+      executed: exactly(3),
+      votedFor: exactly(1),
+      agreed: atLeast(1),
+      split: exactly(0),
+    },
     caption: (run) => `The first leader equivocates, and ${describeLog(run)}.`,
-    columns: [agreed, { value: 'split', label: 'in conflict', tone: 'b' }],
+    columns: [agreed, { value: 'split', label: 'in conflict' }],
     tasks: {
       quorum: {
         ...callsScene(
@@ -61,7 +70,8 @@ export const pictures: LabPictures = {
       },
       prepare: {
         parameters: oneRequest,
-        caption: () => 'Only two honest replicas get the same proposal, and [{committed} of 3 send a commit](a).',
+        caption: () =>
+          'Only two honest replicas get the same proposal, and [{committed} of 3 send a commit](committed).',
         columns: [{ value: 'committed', label: 'replicas that commit', max: 3 }],
       },
       commit: { parameters: { liars: 0 }, caption: (run) => `With an honest leader, ${describeLog(run)}.` },
@@ -90,8 +100,8 @@ export const pictures: LabPictures = {
           inject(650, client, 2, { type: 'request', request: carol }),
           vote(850, 2, 'pre-prepare', carol),
         ],
-        caption: (run) =>
-          `A replica restarts between two conflicting proposals, and [votes for {votedFor} of them](${votedFor(run) === 1 ? 'a' : 'b'}).`,
+        caption: () =>
+          `A replica restarts between two conflicting proposals, and [votes for {votedFor} of them](votedFor).`,
         columns: [{ value: 'votedFor', label: 'proposals voted for', max: 2 }],
       },
     },

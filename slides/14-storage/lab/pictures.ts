@@ -1,6 +1,7 @@
 import { act, plural } from '@peerlab/engine/judging'
 import { flipBitAt, keeper, withSeededPieces } from '../../../labs/14-storage/contract/evidence.ts'
 import type { PacketEntry } from '../../../recording/transcript.ts'
+import { atLeast, exactly } from '../../../ui/pictures/goals.ts'
 import type { LabPictures, PictureColumn, PictureRun, Scene } from '../../../ui/pictures/lab-picture.ts'
 import { gridScene, range } from '../../../ui/pictures/scenes.ts'
 
@@ -60,26 +61,33 @@ export const pictures: LabPictures = {
     maxEvents: 15_000,
     view: 'pieces',
     values: { usedDisks, fullestSite, rebuilt, corrupt },
+    goals: {
+      usedDisks: exactly(total),
+      fullestSite: exactly(total / sites),
+      left: atLeast(needed),
+      rebuilt: atLeast(1),
+      corrupt: exactly(0),
+    },
     caption: (run) => `Disks fail and three sites burn down, and the file ${describeFile(run)}.`,
     columns: [left, { value: 'repairs', tone: 'c' }],
     tasks: {
       disks: {
         ...placement,
         caption: (run) =>
-          `Your code stores the file’s {total} pieces [on ${plural(usedDisks(run), 'disk')}](${usedDisks(run) === total ? 'a' : 'b'}).`,
+          `Your code stores the file’s {total} pieces [on ${plural(usedDisks(run), 'disk')}](usedDisks).`,
         columns: [{ value: 'usedDisks', label: 'disks used', max: total }],
       },
       sites: {
         ...placement,
-        caption: () => 'A fire at the fullest site would [destroy {fullestSite} of {total} pieces](b).',
-        columns: [{ value: 'fullestSite', label: 'pieces at the fullest site', tone: 'b', max: total }],
+        caption: () => 'A fire at the fullest site would [destroy {fullestSite} of {total} pieces](fullestSite).',
+        columns: [{ value: 'fullestSite', label: 'pieces at the fullest site', max: total }],
       },
       mend: {
         parameters: { ...reliable, duration: 10_000 },
         actions: range(3).map((site) => act(3500, 'fire', { site })),
         caption: (run) =>
-          `Three sites burn down. Your code [rebuilds ${plural(rebuilt(run), 'piece')}](c), and the file ${describeFile(run)}.`,
-        columns: [left, { value: 'rebuilt', tone: 'c', max: total }],
+          `Three sites burn down. Your code [rebuilds ${plural(rebuilt(run), 'piece')}](rebuilt), and the file ${describeFile(run)}.`,
+        columns: [left, { value: 'rebuilt', max: total }],
       },
       lazy: {
         caption: (run) =>
@@ -93,11 +101,8 @@ export const pictures: LabPictures = {
           range(5).map((piece) => ({ disk: piece + 1, piece, ...(piece < 2 && { damage: flipBitAt(0.5) }) })),
         ).actions,
         caption: (run) =>
-          `Two of the last five pieces are corrupt. Your code rebuilds ${plural(rebuilt(run), 'piece')}, with [{corrupt} wrong](b).`,
-        columns: [
-          { value: 'rebuilt', tone: 'c' },
-          { value: 'corrupt', label: 'wrong', tone: 'b' },
-        ],
+          `Two of the last five pieces are corrupt. Your code [rebuilds ${plural(rebuilt(run), 'piece')}](rebuilt), with [{corrupt} wrong](corrupt).`,
+        columns: [{ value: 'rebuilt' }, { value: 'corrupt', label: 'wrong' }],
       },
     },
     results: {

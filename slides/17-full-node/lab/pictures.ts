@@ -1,12 +1,13 @@
 import { plural } from '@peerlab/engine/judging'
+import { atLeast, atMost } from '../../../ui/pictures/goals.ts'
 import type { LabPictures, PictureRun } from '../../../ui/pictures/lab-picture.ts'
 
 const stages = ['join', 'relay', 'sync', 'heal', 'eclipse', 'flood', 'mainnet']
 
 function describeNode(run: PictureRun): string {
   const lag = run.metric('lag')
-  const chain = lag === 0 ? '[has every block](a)' : `[lacks ${plural(lag, 'block')}](b)`
-  return `The node ends with [${plural(run.metric('peers'), 'honest peer')}](a), and ${chain} of the best chain.`
+  const chain = lag === 0 ? '[has every block](a)' : `[lacks ${plural(lag, 'block')}](lag)`
+  return `The node ends with [${plural(run.metric('peers'), 'honest peer')}](peers), and ${chain} of the best chain.`
 }
 
 const chainLength = 384
@@ -14,7 +15,7 @@ const chainLength = 384
 function describeSync(run: PictureRun): string {
   return run.metric('height') === chainLength
     ? `The node [imports ${chainLength} blocks](a) in {time}. The medals use a chain of 1024, which takes longer.`
-    : `The node [imports {height} of ${chainLength} blocks](a) in 30 seconds.`
+    : `The node [imports {height} of ${chainLength} blocks](b) in 30 seconds.`
 }
 
 export const pictures: LabPictures = {
@@ -24,6 +25,7 @@ export const pictures: LabPictures = {
     parameters: { blocks: chainLength, duration: 30_000 },
     maxEvents: 20_000,
     view: 'ranges',
+    goals: { time: atLeast(0) },
     caption: describeSync,
     columns: [
       { value: 'time', label: 'time to catch up', missing: 'never' },
@@ -37,10 +39,15 @@ export const pictures: LabPictures = {
     seed: 11,
     parameters: { stage: 'relay' },
     view: 'heads',
+    goals: {
+      peers: atLeast(1),
+      // The newest block may still be on its way.
+      lag: atMost(1),
+    },
     caption: describeNode,
     columns: [
       { value: 'peers', label: 'honest peers' },
-      { value: 'lag', label: 'blocks behind', tone: 'b' },
+      { value: 'lag', label: 'blocks behind' },
     ],
     tasks: Object.fromEntries(stages.map((stage) => [stage, { parameters: { stage } }])),
     results: {

@@ -3,7 +3,7 @@ import type { Data } from '../../../core/data.ts'
 import type { EventKind } from '../../../core/event-queue.ts'
 import type { Observer } from '../../../core/observer.ts'
 import type { Millis } from '../../../core/time.ts'
-import type { RequestPart } from '../../../layers/request-queue.ts'
+import type { RequestPart, ServiceLineOptions } from '../../../layers/request-queue.ts'
 
 /**
  * Tracks the ground truth that the server can't see: which node really sent each request despite spoofing, whose
@@ -12,27 +12,33 @@ import type { RequestPart } from '../../../layers/request-queue.ts'
 export class RequestTracker implements Observer {
   readonly #server: number
   readonly #queueCapacity: number
+  readonly #workMs: Millis
   readonly #network: Network
   /** Each packet's real sender and whether it's flood traffic, keyed by sequence number. */
   readonly #inFlight = new Map<number, Sender>()
   /** The first request is being served, and the rest are waiting. */
   #admitted: Request[] = []
+  /** When the server should have started on the first admitted request. */
+  #servingSince: Millis = 0
+  #now: Millis = 0
   /** Incomplete multipart requests, keyed by claimed sender and request number. */
   readonly #partialRequests = new Map<string, Request>()
   /** The request that just arrived. We don't know whether it was admitted until the server's handler has run. */
   #arriving: Request | undefined
   readonly #counts = { honest: { asked: 0, served: 0 }, flood: { asked: 0, served: 0 } }
 
-  /** @param queueCapacity how many requests can wait at the server */
-  constructor(server: number, queueCapacity: number, network: Network) {
+  constructor(server: number, { queue, work }: Required<ServiceLineOptions>, network: Network) {
     this.#server = server
-    this.#queueCapacity = queueCapacity
+    this.#queueCapacity = queue
+    this.#workMs = work
     this.#network = network
   }
 
   /** The real senders of the waiting requests, oldest first. Excludes the request being served. */
   get queue(): readonly number[] {
     this.#admitArriving()
+    // A request that's long overdue was never queued: the student's server ignored it without a report.
+    if (this.#admitted.length > 0 && this.#now > this.#servingSince + 2 * this.#workMs) return []
     return [...this.#admitted.slice(1), ...this.#partialRequests.values()].map(({ from }) => from)
   }
 
@@ -59,7 +65,7 @@ export class RequestTracker implements Observer {
 
   onEvent(
     _n: number,
-    _t: Millis,
+    time: Millis,
     kind: EventKind,
     node: number,
     peer: number,
@@ -69,11 +75,14 @@ export class RequestTracker implements Observer {
   ): void {
     if (node !== this.#server) return
     this.#admitArriving()
+    this.#now = time
+    if (this.#admitted.length === 0) this.#servingSince = time
     if (kind === 'message') {
       const sender = this.#inFlight.get(seq)
       this.#inFlight.delete(seq)
       if (sender !== undefined) this.#onRequest(sender, peer, subject as Partial<RequestPart>)
     } else if (kind === 'timer' && subject === 'work') {
+      this.#servingSince = time
       const done = this.#admitted.shift()
       if (done !== undefined) this.#counts[done.kind].served++
     }

@@ -61,7 +61,7 @@ export function floodWorld({ parameters: values, simulate }: ScenarioContext<Val
   })
   const { addresses } = simulation
   const flooding = new Set<number>()
-  const tracker = new RequestTracker(server, values.queue, {
+  const tracker = new RequestTracker(server, labOptions(values), {
     isFlooding: (node) => flooding.has(node),
     nodeOf: (address) => addresses.nodeOf(address),
   })
