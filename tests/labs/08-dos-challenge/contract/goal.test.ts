@@ -52,8 +52,8 @@ test("the check fails a server that trusts a client's claim about its own addres
 })
 
 test.each([
-  ['a wrong value', (key: string) => key, /the answer \{ key: "\w{16}", value: "guess" \}/],
-  ['an unknown key', () => 'unknown', /the answer \{ key: "unknown", value: "guess" \}/],
+  ['a wrong value', (key: string) => key, /it reported "guess"/],
+  ['an unknown key', () => 'unknown', /it reported \{ key: "unknown", value: "guess" \}/],
 ])('the check explains an answer with %s', async (_, reportedKey, explanation) => {
   class Guesser {
     readonly #host: Host
