@@ -27,14 +27,20 @@ const maxLargeHeadlineLength = 125
 
 /** Returns everything but the diagram's `setting` and `code`. */
 export function failureHtml(diagram: FailureDiagram, options: DrawingOptions = {}): Markup {
-  const { figure, code } = diagram
-  return html`${explanationHtml(diagram)}${figure && figureHtml(figure, { line: code?.line, ...options })}`
+  const { figure } = diagram
+  return html`${explanationHtml(diagram)}${figure && figureHtml(figure, { line: sendingLine(diagram), ...options })}`
+}
+
+/** Returns the marked line, unless it ran at an earlier event or is only where a handler starts. */
+export function sendingLine({ code, earlier }: FailureDiagram): number | undefined {
+  return earlier === undefined && code?.kind === undefined ? code?.line : undefined
 }
 
 /** Returns what comes before the figure: the headline, the earlier change, the note, and the compared values. */
 export function explanationHtml(diagram: FailureDiagram): Markup {
   const { headline, sentence, earlier, note, comparison } = diagram
-  const size = headlineText(diagram).length > maxLargeHeadlineLength ? 'ff-long' : ''
+  const isCrowded = diagram.figure?.kind === 'sequence' && [earlier, note, comparison].filter(Boolean).length > 1
+  const size = isCrowded || headlineText(diagram).length > maxLargeHeadlineLength ? 'ff-long' : ''
   const outcome = html`<b class="ff-wrong">${withCode(sentence.but)}.</b>`
   const text = headline === undefined ? html`${withCode(sentence.should)}, but ${outcome}` : withCode(headline)
   return html`<div class="failure-text">

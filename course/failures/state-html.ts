@@ -18,8 +18,13 @@ function labeledRow(label: string, content: Markup, fault: string | undefined): 
 }
 
 export function slotsHtml({ rows }: SlotsFigure): Markup {
-  const labels = rows.flatMap(({ slots }) => slots.flatMap(({ label }) => label ?? []))
+  const labels = rows.flatMap(({ slots }) =>
+    slots.flatMap(({ label = '', detail = '' }) => [label, ...detail.split(' ')]),
+  )
   const longest = Math.max(0, ...labels.map(({ length }) => length))
+  const columns = Math.max(1, ...rows.map(({ slots, omitted }) => slots.length + (omitted ? 1 : 0)))
+  const slotHeight = rows.length * Math.ceil(columns / 4) > 3 ? 46 : 72
+  const sizes = `--label-length: ${longest}; --columns: ${columns}; --slot-height: ${slotHeight}px`
   const drawn = rows.map(({ label, slots, omitted, fault }) => {
     const rest = omitted ? strings.omitted(omitted) : slots.length === 0 ? strings.none : undefined
     const content = html`<div class="ff-slots">
@@ -27,9 +32,7 @@ export function slotsHtml({ rows }: SlotsFigure): Markup {
     </div>`
     return labeledRow(label, content, fault)
   })
-  return html`<div class="ff-rows ${longest === 0 ? 'ff-unlabeled' : ''}" style="--label-length: ${longest}">
-    ${drawn}
-  </div>`
+  return html`<div class="ff-rows ${longest === 0 ? 'ff-unlabeled' : ''}" style="${sizes}">${drawn}</div>`
 }
 
 function slotHtml({ label, detail, isEmpty, emphasis }: Slot): Markup {
@@ -41,7 +44,7 @@ function slotHtml({ label, detail, isEmpty, emphasis }: Slot): Markup {
 export function bytesHtml({ rows }: BytesFigure): Markup {
   // On a linear scale, a one-byte field would vanish beside a payload.
   const weigh = ({ length }: ByteField): number => Math.round(6 + Math.sqrt(length))
-  const weights = rows.map(({ fields }) => fields.reduce((sum, field) => sum + weigh(field), 0))
+  const totals = rows.map(({ fields }) => fields.reduce((sum, { length }) => sum + length, 0))
   const fieldHtml = (field: ByteField): Markup =>
     html`<div class="ff-box" data-emphasis="${field.emphasis}" style="flex-grow: ${weigh(field)}">
       <b>${field.label}</b> ${field.content && html`<code>${field.content}</code>`}
@@ -51,7 +54,7 @@ export function bytesHtml({ rows }: BytesFigure): Markup {
     const content = fields.length > 0 ? fields.map(fieldHtml) : html`<i class="ff-soft">${strings.none}</i>`
     return labeledRow(
       label,
-      html`<div class="ff-fields" style="width: ${percent(weights[i]!, Math.max(...weights))}">${content}</div>`,
+      html`<div class="ff-fields" style="width: ${percent(totals[i]!, Math.max(...totals))}">${content}</div>`,
       fault,
     )
   })
@@ -61,7 +64,7 @@ export function bytesHtml({ rows }: BytesFigure): Markup {
 export function rankingHtml({ rows, cutoff }: RankingFigure): Markup {
   const highest = Math.max(...rows.map(({ value }) => value))
   const drawn = rows.map(({ label, value, valueLabel, choice, fault }, i) => {
-    const tone = fault ? 'ff-wrong' : choice ? 'ff-right' : 'ff-soft'
+    const tone = fault ? 'ff-wrong' : choice ? 'ff-ink' : 'ff-soft'
     return html`<div class="ff-rank ${tone}">
         <b>${label}</b>
         <span class="ff-number">${valueLabel ?? formatNumber(value)}</span>

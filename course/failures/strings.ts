@@ -33,7 +33,7 @@ export function formatNumber(value: number, maximumFractionDigits = 2): string {
 
 /** Milliseconds match the headline, but a soak test lasts for weeks, which doesn't fit beside an axis. */
 export function formatTime(timeMs: number): string {
-  if (timeMs < 100_000) return `${formatNumber(timeMs, 0)} ms`
+  if (timeMs < 100_000) return `${Math.round(timeMs)} ms`
   if (timeMs < 10_000_000) return `${formatNumber(timeMs / 1000, 1)} s`
   return `${formatNumber(timeMs / 3_600_000, 1)} h`
 }

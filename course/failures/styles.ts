@@ -79,8 +79,14 @@ export const failureStyles = html`
 .ff-rows { display: grid; align-items: center; gap: 16px 14px; grid-template-columns: auto minmax(0, 1fr); }
 .ff-row-label { font-weight: 700; }
 .ff-row-fault { margin-top: -10px; grid-column: -2; }
-.ff-slots { display: flex; flex-wrap: wrap; gap: 5px; }
-.ff-slots i { align-self: center; }
+.ff-slots {
+  --column: clamp(var(--label-length) * 0.8ch + 18px, 100% / var(--columns) - 6px, 210px);
+  display: grid;
+  gap: 5px;
+  grid-template-columns: repeat(auto-fill, min(100%, var(--column)));
+}
+.ff-unlabeled .ff-slots { --column: clamp(24px, 100% / var(--columns) - 6px, 40px); }
+.ff-slots i { align-self: center; white-space: nowrap; }
 .ff-box {
   display: flex;
   box-sizing: border-box;
@@ -93,8 +99,15 @@ export const failureStyles = html`
   font-size: 14px;
   text-align: center;
 }
-.ff-slots .ff-box { min-width: min(100%, var(--label-length) * 0.85ch + 24px); min-height: 46px; overflow-wrap: anywhere; }
-.ff-unlabeled .ff-slots .ff-box { --ff-tint: currentColor; --ff-shade: var(--ff-idle); min-height: 24px; border-radius: 5px; }
+.ff-box b { font-size: 16px; }
+.ff-slots .ff-box { min-height: var(--slot-height); padding: 4px; overflow-wrap: anywhere; }
+.ff-unlabeled .ff-slots .ff-box {
+  --ff-tint: currentColor;
+  --ff-shade: var(--ff-idle);
+  min-height: 0;
+  border-radius: 5px;
+  aspect-ratio: 1;
+}
 .ff-box[data-emphasis='subject'] { border: 2px solid; background: var(--ff-tint); color: var(--ff-right); }
 .ff-box[data-emphasis='wrong'] { border: 3px solid; background: var(--ff-tint); color: var(--ff-wrong); }
 .ff-box[data-emphasis='missing'] { border: 2px dashed; background: none; color: var(--ff-wrong); }
@@ -102,21 +115,36 @@ export const failureStyles = html`
 .ff-bytes { grid-template-columns: minmax(0, 1fr); }
 .ff-bytes .ff-row-label { margin-bottom: -12px; color: var(--ff-soft); }
 .ff-fields { display: flex; min-width: fit-content; flex-wrap: wrap; gap: 2px; }
-.ff-fields .ff-box { min-height: 58px; flex-basis: 0; border-radius: 4px; }
+.ff-fields .ff-box { min-height: 72px; flex-basis: 0; border-radius: 4px; }
 .ff-fields span { white-space: nowrap; }
 
 /* Rankings */
 .ff-ranking { display: grid; gap: 2px 12px; grid-template-columns: auto auto minmax(40px, 1fr) auto; }
-.ff-rank { display: grid; align-items: center; padding: 6px 10px; border-radius: 8px; grid-column: 1 / -1; grid-template-columns: subgrid; }
+.ff-rank {
+  display: grid;
+  align-items: center;
+  padding: 7px 10px;
+  border-radius: 8px;
+  font-size: 16px;
+  grid-column: 1 / -1;
+  grid-template-columns: subgrid;
+}
 .ff-rank.ff-wrong { background: var(--ff-tint); }
 .ff-number { text-align: right; }
-.ff-bar { min-width: 3px; height: 18px; border-radius: 3px; background: currentColor; }
+.ff-bar { min-width: 3px; height: 22px; border-radius: 3px; background: currentColor; }
+.ff-ink > .ff-bar { background: var(--ff-right); }
 .ff-soft > .ff-bar { opacity: 0.4; }
 .ff-cutoff { display: flex; align-items: center; gap: 8px; grid-column: 1 / -1; }
 .ff-cutoff::before { flex: 1; border-top: 2px dashed var(--ff-idle); content: ''; }
 
 /* Measurements */
-.ff-limit, .ff-value { width: max-content; margin: 6px 0 6px var(--at); font-size: 18px; font-weight: 700; translate: calc(-1 * var(--at)); }
+.ff-limit, .ff-value {
+  width: max-content;
+  margin: 6px 0 6px var(--at);
+  font-size: 18px;
+  font-weight: 700;
+  translate: calc(-1 * var(--at));
+}
 .ff-limit { --at: var(--limit); }
 .ff-value { --at: var(--value); }
 .ff-value b { font-size: 32px; }
@@ -127,19 +155,46 @@ export const failureStyles = html`
 .ff-min::after { border-left-width: 2px; inset: 0 0 0 var(--limit); }
 
 /* Values */
-.ff-comparison { display: grid; clear: both; padding: 8px 14px; border-radius: 10px; margin-top: 8px; background: var(--ff-shade); gap: 4px; overflow-wrap: anywhere; }
+.ff-comparison {
+  display: grid;
+  clear: both;
+  padding: 8px 14px;
+  border-radius: 10px;
+  margin-top: 8px;
+  background: var(--ff-shade);
+  gap: 4px;
+  overflow-wrap: anywhere;
+}
 .failure-figure .ff-comparison { padding-block: 16px; font-size: 17px; gap: 14px; }
-.ff-comparison dl { display: grid; align-items: baseline; margin: 0; column-gap: 14px; grid-template-columns: max-content minmax(0, 1fr); row-gap: inherit; }
+.ff-comparison dl {
+  display: grid;
+  align-items: baseline;
+  margin: 0;
+  column-gap: 14px;
+  grid-template-columns: max-content minmax(0, 1fr);
+  row-gap: inherit;
+}
 .ff-comparison dt { color: var(--ff-soft); }
 .ff-comparison dd { margin: 0; }
 .ff-comparison dd code { white-space: pre-wrap; }
 .ff-comparison mark { border-radius: 3px; background: var(--ff-tint); box-shadow: 0 2px; font-weight: 700; }
-.ff-passed-call { overflow: hidden; padding: 7px 14px; color: var(--ff-soft); text-overflow: ellipsis; white-space: nowrap; }
+.ff-passed-call {
+  overflow: hidden;
+  padding: 7px 14px;
+  color: var(--ff-soft);
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
 .ff-calls { width: 100%; margin-top: 10px; border-collapse: collapse; }
 .ff-calls :is(th, td) { padding: 8px; text-align: left; }
 .ff-calls td:nth-child(2), .ff-calls tr:not(.ff-failed) td { overflow-wrap: anywhere; }
 .ff-calls tbody tr { border-top: 1px solid var(--ff-line); }
-.ff-calls tr:not(.ff-failed) code { display: -webkit-box; overflow: hidden; -webkit-box-orient: vertical; -webkit-line-clamp: 2; }
+.ff-calls tr:not(.ff-failed) code {
+  display: -webkit-box;
+  overflow: hidden;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 2;
+}
 .ff-failed { background: var(--ff-shade); font-weight: 700; }
 .ff-bit { font-family: var(--font-mono, monospace); font-size: 21px; }
 .ff-outline { fill: none; stroke: currentColor; stroke-width: 1.5; }

@@ -301,7 +301,7 @@ export const mistakes: readonly Mistake[] = [
       ['failed(address: Address): void {', 'failed(address: Address): void {\n    this.#dead.add(address)'],
     ],
     task: 'dead',
-    says: /should stop growing/,
+    says: /should stop growing\n.*`#\w+` grew from/,
   },
   {
     name: 'limits-waiting-addresses',

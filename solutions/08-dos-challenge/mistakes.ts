@@ -1,7 +1,7 @@
 import type { Mistake } from '@peerlab/engine/judging'
 
 const checkCookie = 'message.cookie !== cookie'
-const spoofed = /queried the database for a request that node \d+ sent with the address of node \d+/
+const spoofed = /queried the database for node \d+, which posed as node \d+/
 
 export const mistakes: readonly Mistake[] = [
   { name: 'trusts-source-addresses', changes: [[checkCookie, 'false']], task: 'bronze', says: spoofed },

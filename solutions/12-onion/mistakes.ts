@@ -126,7 +126,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'opens-one-layer-of-the-answer',
     changes: [['for (const { secret } of path) inside', 'for (const { secret } of path.slice(0, 1)) inside']],
     task: 'answer',
-    says: /it reported other text/,
+    says: /it reported unreadable bytes/,
   },
   {
     name: 'comes-back-to-its-first-relay',

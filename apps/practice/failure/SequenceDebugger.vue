@@ -3,6 +3,7 @@
 import type { RunLink } from '@peerlab/engine'
 import { ms, type SequenceFigure } from '@peerlab/engine/judging'
 import { computed, inject, ref, watch } from 'vue'
+import { sendingLine } from '../../../course/failures/failure-html.ts'
 import ChangedValues from '../../../ui/debugger/ChangedValues.vue'
 import { sourceViewerKey } from '../../../ui/debugger/source-viewer.ts'
 import StepView from '../../../ui/debugger/StepView.vue'
@@ -52,7 +53,7 @@ watch(shown, (current, _, onCleanup) => {
     <SequenceDiagram
       v-model="index"
       :figure="figure"
-      :line="failure.diagram?.code?.line"
+      :line="failure.diagram && sendingLine(failure.diagram)"
       @node="debugAt($event, row.time, row.event)"
     />
     <div class="event-card panel">

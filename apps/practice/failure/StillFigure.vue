@@ -17,6 +17,10 @@ const drawing = computed(() => figureHtml(figure, { width: Math.max(narrowWidth,
 
 <style scoped>
 .still-figure {
-  padding-top: 2vh;
+  display: grid;
+  grid-template: 1fr auto 3fr / minmax(0, 1fr);
+}
+.still-figure > :deep(figure) {
+  grid-row: 2;
 }
 </style>

@@ -45,7 +45,10 @@ export function figureLines(diagram: FailureDiagram | undefined, out: Output, ma
   const lines =
     figure.kind === 'calls'
       ? callLines(figure, out, maxLines)
-      : [out.bold(truncate(`  ${plainText(figure.name)}`, out.columns)), ...chartLines(figure, out, maxLines - 1)]
+      : [
+          out.bold(truncate(`  ${plainText(figure.name, (code) => code)}`, out.columns)),
+          ...chartLines(figure, out, maxLines - 1),
+        ]
   return lines.length <= maxLines ? lines : []
 }
 

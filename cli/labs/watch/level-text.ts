@@ -48,7 +48,7 @@ export function levelLines(figure: LevelFigure, out: Output, maxLines: number): 
     return (
       margin(track.label) +
       cells.join('') +
-      out.dim(columns.size === 0 ? ` ${strings.none}` : ` ${track.times.length} in all`)
+      out.dim(columns.size === 0 ? ` ${strings.none}` : ` ×${track.times.length}`)
     )
   })
   return [

@@ -101,7 +101,9 @@ function drawEvent(figure: SequenceFigure, event: SequenceRow, index: number, ou
   const { node, kind, label, change, fault, skipped } = event
   const time = formatTime(event.time)
   const sent = figure.messages.filter(({ sentAt }) => sentAt === index)
-  const text = [truncate(label, 60), truncate(change ?? '', 60)].filter(Boolean).join(', ')
+  const received = figure.messages.find(({ receivedAt }) => receivedAt === index)
+  const arrival = received && sent.length === 0 ? `gets ${received.label}` : ''
+  const text = [truncate(label || arrival, 60), truncate(change ?? '', 60)].filter(Boolean).join(', ')
   const symbol = change !== undefined ? '■' : kind === 'pending' || kind === 'deadline' ? '◷' : '●'
   const gap = { lines: [out.dim(`${' '.repeat(firstLifeline)}⋮ ${strings.skipped(skipped, index)}`)], isGap: true }
   const own = {

@@ -49,7 +49,7 @@ export function slotLines({ rows }: SlotsFigure, out: Output): string[] {
   const draw = ({ label, detail, isEmpty, emphasis }: Slot): string => {
     if (hasLabels) return box([label ?? (isEmpty && strings.empty), detail].filter(Boolean).join(', '), emphasis, out)
     if (emphasis === undefined) return out.dim(isEmpty ? '·' : '■')
-    return emphasize({ subject: '●', wrong: '✗', missing: '○' }[emphasis], emphasis, out)
+    return emphasize({ subject: '●', wrong: '◆', missing: '○' }[emphasis], emphasis, out)
   }
   return rows.flatMap(({ slots, omitted, fault }, i) => {
     const rest = omitted ? [out.dim(strings.omitted(omitted))] : []
@@ -82,7 +82,7 @@ export function rankingLines({ rows, cutoff }: RankingFigure, out: Output, maxLi
       .repeat(Math.max(0, Math.ceil((barColumns * value) / highest)))
       .padEnd(barColumns)
     const outcome = [choice, fault && `✗ ${fault}`].filter(Boolean).join(' ')
-    const style = fault ? out.orange : choice ? out.blue : out.dim
+    const style = fault ? out.orange : choice ? out.bold : out.dim
     const line = style(truncate(`  ${labels[i]}  ${values[i]} ${bar} ${outcome}`.trimEnd(), out.columns))
     const rule =
       cutoff?.count === i + 1 ? [out.dim(truncate(`  ${'╌'.repeat(barColumns)} ↑ ${cutoff.label}`, out.columns))] : []

@@ -3,7 +3,7 @@ import type { Message } from '../../core/data.ts'
 import { fieldsOf } from '../queries.ts'
 import { formatValue } from '../subject/show.ts'
 
-const identifyingFields = ['id', 'key', 'piece', 'index', 'number', 'name']
+const identifyingFields = ['id', 'key', 'piece', 'index', 'part', 'number', 'name']
 const plumbingFields = ['requestId', 'replyTo', 'sender', 'payload', 'signature']
 const maxDetails = 3
 

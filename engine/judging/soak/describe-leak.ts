@@ -63,8 +63,8 @@ export function describeLeak<E extends Evidence>(
 }
 
 /** Returns the field that grew the most in the last phase. The largest one may be bounded. */
-function findGrowingField(
-  samples: readonly Sample[],
+export function findGrowingField(
+  samples: readonly Pick<Sample, 'parts'>[],
   resource: 'entries' | 'bytes',
 ): { name: string; sizes: number[] } | undefined {
   const fields = samples.at(-1)!.parts.map(({ name }) => {

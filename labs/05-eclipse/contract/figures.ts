@@ -30,10 +30,14 @@ export interface SlotChange {
   readonly step: string
 }
 
-/** Shows a slot before and after a step, beside another slot that the same address was or is in. */
+/** Shows a slot before and after a step, beside its address's other slot, or else an unchanged one. */
 export function changeFigure({ name, before, after, slot, step }: SlotChange, fault: string): SlotsFigure {
   const address = before.get(slot) ?? after.get(slot)
-  const other = [...after, ...before].find((entry) => entry[0] !== slot && entry[1] === address)?.[0]
+  const others = [...after, ...before].filter(([each]) => each !== slot)
+  const [other] =
+    others.find(([, occupant]) => occupant === address) ??
+    others.find(([each]) => before.get(each) === after.get(each)) ??
+    []
   const row = (slots: Slots, emphasis: Emphasis): Slot[] => [
     drawSlot(slot, slots.get(slot), emphasis),
     ...(other === undefined ? [] : [drawSlot(other, slots.get(other))]),

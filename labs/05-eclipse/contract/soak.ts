@@ -3,7 +3,7 @@
  * network.
  */
 import type { Address } from '@peerlab/engine'
-import { addNote, violation } from '@peerlab/engine/judging'
+import { addNote, violation, type StateSize } from '@peerlab/engine/judging'
 import { groupOf } from '@peerlab/engine/protocols'
 import { changeFigure, tableFigure } from './figures.ts'
 import { misplaced, type TableProperty, type TableViolation } from './properties.ts'
@@ -16,6 +16,7 @@ import {
   findEviction,
   findLostInRestart,
   invalidTestTarget,
+  keepsGrowing,
   notReplaced,
   overNetgroupLimit,
   stillInHeard,
@@ -53,23 +54,18 @@ function inRoundsWithoutGrowth(
   play: (round: number) => TableViolation | undefined,
 ): TableViolation | undefined {
   const roundsPerSample = rounds / 3
-  const samples: ReturnType<TableHarness['measure']>[] = []
+  const samples: StateSize[] = []
   return inRounds(table, (round) => {
     const found = play(round)
     if (found !== undefined || (round + 1) % roundsPerSample !== 0) return found
     if (samples.push(table.measure()) < 3) return undefined
-    for (const [kind, perOperation, name] of [
-      ['entries', 0.25, 'entries in fields, collections, and storage'],
-      ['bytes', 2, 'bytes in strings and byte arrays'],
+    for (const [kind, perOperation] of [
+      ['entries', 0.25],
+      ['bytes', 2],
     ] as const) {
       const sizes = samples.map((sample) => sample[kind])
       if (sizes.some((size, i) => i > 0 && size - sizes[i - 1]! < perOperation * operations * roundsPerSample)) continue
-      return violation('eclipse/bounded-state', {
-        should: 'A table with a fixed number of slots should stop growing',
-        but: `the number of ${name} kept growing: ${sizes.join(', then ')}`,
-        method: null,
-        cause: 'What do you add and never remove?',
-      })
+      return keepsGrowing(samples, kind, roundsPerSample * roundMs)
     }
     return undefined
   })

@@ -8,7 +8,14 @@ import {
   type TableOptions,
   type TableQuestion,
 } from '@peerlab/engine'
-import { show, type NodeEvent, type Reply, type Subject, type SubjectFailure } from '@peerlab/engine/judging'
+import {
+  show,
+  type NodeEvent,
+  type Reply,
+  type StateSize,
+  type Subject,
+  type SubjectFailure,
+} from '@peerlab/engine/judging'
 import type { Step } from '@peerlab/engine/measures'
 import { formatEndpoint } from '@peerlab/engine/protocols'
 
@@ -105,7 +112,7 @@ export class TableHarness {
   }
 
   /** Returns the size of the table's memory and storage, or zeros if the code under test can't be inspected. */
-  measure(): { readonly entries: number; readonly bytes: number } {
+  measure(): StateSize {
     return this.#subject.measure?.(this.#node) ?? { entries: 0, bytes: 0 }
   }
 

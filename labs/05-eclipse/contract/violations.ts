@@ -2,10 +2,12 @@
 import type { Address } from '@peerlab/engine'
 import {
   failedCall,
+  findGrowingField,
   show,
   toFinding,
   violation,
   type Finding,
+  type StateSize,
   type SubjectFailure,
   type Violation,
 } from '@peerlab/engine/judging'
@@ -42,7 +44,7 @@ export function findEviction(name: MapName, before: Slots, after: Slots): Violat
     should: `An address in \`${name}\` should keep its slot until a dial to it fails`,
     but: after.has(slot) ? `${method}() replaced it with a newer one` : `${method}() removed it`,
     method,
-    figure: changeFigure({ name, before, after, slot, step: `${method}()` }, 'evicted'),
+    figure: changeFigure({ name, before, after, slot, step: `${method}()` }, 'the old address is gone'),
   }
   return name === 'heard'
     ? violation('eclipse/keep-first-advertised', facts)
@@ -150,6 +152,29 @@ export function droppedFromTried(before: Slots, after: Slots, failures: string):
       slot === undefined
         ? undefined
         : changeFigure({ name: 'tried', before, after, slot, step: 'failed()' }, 'removed'),
+  })
+}
+
+/** @param samples the table's size at the end of each interval */
+export function keepsGrowing(samples: readonly StateSize[], unit: 'entries' | 'bytes', intervalMs: number): Violation {
+  const field = findGrowingField(
+    samples.map(({ parts = [] }) => ({ parts })),
+    unit,
+  )
+  const name = field === undefined ? 'its state' : `\`${field.name}\``
+  const sizes = field?.sizes ?? samples.map((sample) => sample[unit])
+  const points = sizes.map((value, i) => ({ time: (i + 1) * intervalMs, value }))
+  return violation('eclipse/bounded-state', {
+    should: 'A table with a fixed number of slots should stop growing',
+    but: `${name} grew from ${sizes[0]} to ${sizes.at(-1)} ${unit}`,
+    cause: 'What do you add and never remove?',
+    method: null,
+    figure: {
+      kind: 'level',
+      name: `The size of ${name}, in ${unit}`,
+      points,
+      fault: { ...points.at(-1)!, label: 'still growing' },
+    },
   })
 }
 

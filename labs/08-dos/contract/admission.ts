@@ -11,7 +11,7 @@ import { peerName, unitsPerToken, type DosEvidence, type RequestArrival } from '
 import { findBucketFaults, isBucketShared } from './faulty-buckets.ts'
 import { bucketFigure, formatTokens, newcomersFigure, scoreFigure } from './figures.ts'
 
-type Diagnosis = Pick<ViolationFacts, 'note' | 'cause' | 'method' | 'about'>
+type Diagnosis = Pick<ViolationFacts, 'note' | 'cause' | 'method'>
 
 export function wronglyAdmitted(evidence: DosEvidence, arrival: RequestArrival): Violation {
   return violation('dos/rate-limit', {
@@ -32,9 +32,8 @@ function diagnoseAdmission(evidence: DosEvidence, arrival: RequestArrival): Diag
   const admitted = requests.filter(({ outcome }) => outcome !== 'refused').length
   const note = `It admitted ${admitted} of this peer's ${requests.length} requests.`
   if (admitted === requests.length) {
-    const cause =
-      'Do you keep the bucket and its refill time between requests, and refill it per second, not per millisecond?'
-    return { note, cause, method: null, about: { node: arrival.peer } }
+    const cause = 'Is your refill per second, not per millisecond? Do you keep the bucket and update its refill time?'
+    return { note, cause, method: null }
   }
   const cause = `Does the bucket gain ${numberParameter(evidence, 'allowedPerPeer')} tokens per second, with each interval counted once?`
   return diagnoseBucket(evidence, arrival) ?? { note, cause, method: null }
@@ -69,7 +68,7 @@ export function wronglyRejected(evidence: DosEvidence, arrival: RequestArrival):
       should: `The server should admit ${peer}, whose score of about ${Math.round(score)} is above ${threshold}`,
       note: `The peer should have ${formatTokens(tokens)}.`,
       cause: diagnoseScore(evidence, arrival),
-      about: { node: arrival.peer },
+      about: scoreChange(evidence, arrival),
       figure: scoreFigure(evidence, arrival),
     })
   }
@@ -81,11 +80,25 @@ export function wronglyRejected(evidence: DosEvidence, arrival: RequestArrival):
   })
 }
 
+function previousRequest({ arrivals }: DosEvidence, { peer, event }: RequestArrival): RequestArrival | undefined {
+  return arrivals.findLast((each) => each.peer === peer && each.event.number < event.number)
+}
+
+/** After a rejection, the last change to a peer's state shows the server's own score. Otherwise, it's about the queue. */
+export function scoreChange(evidence: DosEvidence, arrival: RequestArrival): ViolationFacts['about'] {
+  const previous = previousRequest(evidence, arrival)
+  if (previous?.outcome !== 'refused') return undefined
+  const wasServedSince = evidence.responses.some(
+    ({ peer, time }) => peer === arrival.peer && time > previous.event.time && time <= arrival.event.time,
+  )
+  return wasServedSince ? undefined : { node: arrival.peer }
+}
+
 function diagnoseScore(evidence: DosEvidence, arrival: RequestArrival): string {
-  const { peer, event, refusals, sentMalformed } = arrival
+  const { event, refusals, sentMalformed } = arrival
   if (refusals < -numberParameter(evidence, 'graylist'))
     return `It had only ${plural(refusals, 'rejection')}. Does each cost one point, and do you compare the score with \`graylistAt\`?`
-  const previous = evidence.arrivals.findLast((each) => each.peer === peer && each.event.number < event.number)!
+  const previous = previousRequest(evidence, arrival)!
   const idleSeconds = Math.floor((event.time - previous.event.time) / 1000)
   if (idleSeconds > 1)
     return `It was idle for over ${idleSeconds} seconds. Does the score decay for every second that passes?`

@@ -56,6 +56,21 @@ export function markedCell(
   return { label, fields: fields.filter(({ length }) => length > 0) }
 }
 
+/** @param result what the client reported, if anything */
+export function responseFigure(hops: number, text: string, result: string | undefined): SlotsFigure {
+  const layers = Array.from({ length: hops }, (_, i) => ({ label: `layer ${i + 1}`, detail: `path[${i}]` }))
+  const reported: Slot =
+    result === undefined ? { label: 'text', emphasis: 'missing' } : { label: 'text', detail: result, emphasis: 'wrong' }
+  return {
+    kind: 'slots',
+    name: 'The response, from the outside in',
+    rows: [
+      { label: 'received', slots: [...layers, { label: 'text', detail: text, emphasis: 'subject' }] },
+      { label: 'reported', slots: [reported] },
+    ],
+  }
+}
+
 export interface DrawnCircuit {
   readonly label: string
   readonly relays: readonly number[]

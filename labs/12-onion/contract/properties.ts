@@ -4,6 +4,7 @@ import {
   fieldsOf,
   ms,
   nodeAt,
+  numberParameter,
   plural,
   reported,
   show,
@@ -16,7 +17,7 @@ import {
   type Violation,
   type ViolationFacts,
 } from '@peerlab/engine/judging'
-import { headerBytes, keyBytes, markedCell, sizeFigure } from './figures.ts'
+import { headerBytes, keyBytes, markedCell, responseFigure, sizeFigure } from './figures.ts'
 import { checkReturnPath, diagnoseDrop } from './return-path.ts'
 
 interface Cell extends Message {
@@ -268,11 +269,14 @@ export const responsesArrive: Property = {
           method: '#sendBack',
         })
       const answer = evidence.reportedBy(lastHop.at!).find(({ event }) => event === 'answered')
+      const opened = answer && fieldsOf(answer.detail)['text']
+      const isGarbled = typeof opened === 'string' && /[^ -~]/.test(opened)
+      const result = isGarbled ? 'unreadable bytes' : show(opened)
       return violation('onion/open-response', {
         should: `Node ${evidence.trace.event(lastHop.at!).node} should decrypt the valid response that reached it`,
-        but: answer === undefined ? "it didn't report 'answered'" : 'it reported other text',
+        but: answer === undefined ? "it didn't report 'answered'" : `it reported ${result}`,
         cause: "Do you peel one layer for each hop in `path`, starting with the entry relay's?",
-        comparison: answer && { expected: show(text), actual: show(fieldsOf(answer.detail)['text']) },
+        figure: responseFigure(numberParameter(evidence, 'hops'), text, answer && result),
         at: lastHop.at,
         report: 'answered',
         method: '#openAnswer',

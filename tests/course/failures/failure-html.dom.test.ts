@@ -44,7 +44,7 @@ test('a sequence shows downtime, a neglected node, the earlier change, and a pen
   const page = draw(figures.sequence)
   expect(page.texts('.ff-small')).toEqual(['down', 'never dialed'])
   expect(page.all('.ff-outage, .ff-change, .ff-clock')).toHaveLength(3)
-  expect(page.texts('text')).toEqual(expect.arrayContaining(['removes x', '9,000 ms', 'too late']))
+  expect(page.texts('text')).toEqual(expect.arrayContaining(['removes x', '9000 ms', 'too late']))
   expect(page.texts('text').join(' ')).toContain('x, receiver down')
 })
 

@@ -42,13 +42,14 @@ test('a grid puts each mark under its column, and describes it', async () => {
   ])
 })
 
-test('a table scales each column to its limit, or else to its largest value', () => {
+test('a table scales each column to its limit, or else to its largest value, and marks a missed goal', () => {
   const scene = { columns: [{ value: 'sent' }, { value: 'lost', limit: 10 }] }
   const rowOf = (label: string, values: object) => ({
     label,
     run: {
       scene,
       spec: { scenario: 'hello' },
+      goalTone: (value) => (value === 'lost' && values[value] > 0 ? 'b' : undefined),
       read: ({ value }) => ({ number: values[value], text: `${values[value]}` }),
     },
   })
@@ -57,4 +58,5 @@ test('a table scales each column to its limit, or else to its largest value', ()
   })
   expect(textsOf(table, 'tbody tr')).toEqual(['Before 2 5', 'Now 8 0'])
   expect(stylesOf(table, '.bar', '--share')).toEqual(['25%', '50%', '100%'])
+  expect(textsOf(table, 'td[style*=tone-b]')).toEqual(['5'])
 })

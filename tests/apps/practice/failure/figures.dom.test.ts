@@ -28,7 +28,7 @@ test('a sequence marks its faults and gaps, and draws each fate differently', ()
     '2 earlier events',
     '5 ms',
     '1 other event',
-    '99,999 ms',
+    '99999 ms',
     '100 s',
   ])
   expect(diagram.findAll('.ff-diamond')).toHaveLength(2)

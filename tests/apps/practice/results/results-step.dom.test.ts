@@ -13,7 +13,12 @@ const scene = { columns: [{ value: 'copies', limit: 4 }], title: () => 'It sprea
 const pictureOf = (number: number) => ({
   scene: shallowRef(scene),
   problem: ref(),
-  run: shallowRef({ scene, spec: { scenario: 'hello' }, read: () => ({ number, text: `${number}` }) }),
+  run: shallowRef({
+    scene,
+    spec: { scenario: 'hello' },
+    goalTone: vi.fn(),
+    read: () => ({ number, text: `${number}` }),
+  }),
 })
 
 async function open(passed: string[]) {

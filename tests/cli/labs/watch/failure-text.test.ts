@@ -23,8 +23,8 @@ test('a sequence that is too tall keeps the earlier change and the fault', () =>
   expect(draw(figures.sequence, 4)).toEqual([
     '          node 0               node 2               node 1',
     '          down                                      never dialed',
-    '  1,000 ms  ┊                    ■ removes x          │',
-    '  9,000 ms  ┊                    ◷ retry is due ✗ too late',
+    '   1000 ms  ┊                    ■ removes x          │',
+    '   9000 ms  ┊                    ◷ retry is due ✗ too late',
   ])
 })
 
