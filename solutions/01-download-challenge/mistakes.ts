@@ -22,13 +22,13 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'bronze',
-    says: /reported .*, which doesn't match a piece of the file/,
+    says: /its report doesn't match a piece of the file/,
   },
   {
     name: 'reports-blocks-before-decoding',
     changes: [['if (this.#isComplete) this.#reportFile()', 'this.#reportFile()']],
     task: 'bronze',
-    says: /reported .*, which doesn't match a piece of the file/,
+    says: /its report doesn't match a piece of the file/,
   },
   {
     name: 'sends-each-peer-one-block',

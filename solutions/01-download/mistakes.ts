@@ -13,7 +13,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'never-uploads',
     changes: [["if (data !== undefined) this.#host.send(from, { type: 'piece', piece, data })", '']],
     task: 'serve',
-    says: /node 0 received a request for piece \d+ from node \d+, but didn't send it/,
+    says: /request for piece \d+\n.*didn't send that piece/,
   },
   {
     name: 'begins-in-silence',
@@ -34,37 +34,37 @@ export const mistakes: readonly Mistake[] = [
     name: 'asks-everybody-for-the-same',
     changes: [[' && !inFlight.has(piece)', '']],
     task: 'download',
-    says: /requested piece \d+ from node \d+, although it had requested it from node \d+ .* and had no reply yet/,
+    says: /requested that piece again.*had no reply yet/,
   },
   {
     name: 'believes-every-byte',
     changes: [['!bytesEqual(sha256(data), this.#options.hashes[piece]!)', 'data.length === 0']],
     task: 'verify',
-    says: /reported a corrupt copy of piece \d+ from node \d+\ncause +Do you compare every byte/,
+    says: /reported a corrupt copy from node \d+\ncause +Do you compare every byte/,
   },
   {
     name: 'compares-only-the-first-byte',
     changes: [['a.every((byte, i) => byte === b[i])', 'a[0] === b[0]']],
     task: 'verify',
-    says: /reported a corrupt copy of piece \d+ from node \d+\ncause +Do you compare every byte/,
+    says: /reported a corrupt copy from node \d+\ncause +Do you compare every byte/,
   },
   {
     name: 'asks-the-liar-again',
     changes: [['      this.#banned.add(from)\n      this.#offers.delete(from)\n', '']],
     task: 'verify',
-    says: /requested piece \d+ from node \d+, although a corrupt piece had arrived from that peer/,
+    says: /for sending a corrupt piece\n.*another request immediately/,
   },
   {
     name: 'waits-for-ever',
     changes: [['if (now < deadline) continue', 'if (now < 1000 * deadline) continue']],
     task: 'retry',
-    says: /it wasn't requested again\ncause +Do you retry a request after 5000 ms/,
+    says: /it never retried\ncause +Do you retry a request after 5000 ms/,
   },
   {
     name: 'has-no-patience',
     changes: [['this.#host.now + this.#options.timeout', 'this.#host.now']],
     task: 'retry',
-    says: /although it had requested it from node \d+ [\d.]+ ms earlier/,
+    says: /wait 5000 ms.*\n.*requested that piece again after [\d.]+ ms/,
   },
   {
     name: 'says-everything-once',
@@ -76,7 +76,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'keeps-it-to-itself',
     changes: [['      this.#announce(piece)\n', '']],
     task: 'failover',
-    says: /didn't announce it to node \d+.* within 3000 ms/,
+    says: /didn't tell node \d+.* within 3000 ms/,
   },
   {
     name: 'trusts-its-input',
@@ -88,7 +88,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'asks-the-dead-again',
     changes: [['      this.#offers.delete(peer) // skip this peer until its next announcement\n', '']],
     task: 'failover',
-    says: /requested from node 0 at [\d.]+ ms, and that node crashed at [\d.]+ ms.*\ncause +Do you try a different peer/,
+    says: /still asking node 0, which crashed at.*\ncause +Do you try a different peer/,
   },
   {
     name: 'compares-arrays-by-identity',
@@ -96,7 +96,7 @@ export const mistakes: readonly Mistake[] = [
       ['!bytesEqual(sha256(data), this.#options.hashes[piece]!)', 'sha256(data) !== this.#options.hashes[piece]'],
     ],
     task: 'download',
-    says: /a valid copy of piece \d+ from node \d+ but didn't report it\ncause +Your hash check may reject valid data/,
+    says: /didn't report that piece\ncause +Does your hash check reject valid data/,
   },
   {
     name: 'asks-for-all-at-once',
@@ -134,13 +134,13 @@ export const mistakes: readonly Mistake[] = [
     name: 'tells-who-knows',
     changes: [['.filter((peer) => !this.#offers.get(peer)?.has(piece))', '']],
     task: 'cost',
-    says: /each piece cost [\d.]+ packets, for a total of \d+ \(\d+ have/,
+    says: /The swarm sent \d+ packets \(\d+ have/,
   },
   {
     name: 'forgets-who-gave',
     changes: [["this.#host.report('piece', { piece, peer: from })", "this.#host.report('piece', { piece })"]],
     task: 'download',
-    says: /got piece \d+ from node 0 but reported the peer as undefined/,
+    says: /the sender, node 0,.*\n.*reported the peer as undefined/,
   },
   {
     name: 'takes-an-empty-list-for-garbage',
@@ -157,7 +157,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'bad-input',
-    says: /requested piece 1 from node 5, but had received no valid announcement/,
+    says: /No valid have message from node 5 had listed that piece/,
   },
   {
     name: 'stores-before-it-checks',
@@ -168,7 +168,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'restart',
-    says: /reported piece \d+ on restarting, although it hadn't reported that piece before/,
+    says: /verified before the crash\n.*also reported piece \d+/,
   },
   {
     name: 'comes-back-in-silence',
@@ -203,7 +203,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'serve',
-    says: /node 0 received a request for piece 5 from node \d+, but didn't send it/,
+    says: /request for piece 5\n.*didn't send that piece.*It had sent that piece to node \d+ before/,
   },
   {
     name: 'takes-the-server-for-the-giver',
@@ -214,13 +214,13 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'download',
-    says: /got piece \d+ from node \d+ but reported the peer as \d+/,
+    says: /the sender, node 1,.*\n.*reported the peer as (node )?0/,
   },
   {
     name: 'remembers-one-liar',
     changes: [['      this.#banned.add(from)\n', '      this.#banned.clear()\n      this.#banned.add(from)\n']],
     task: 'verify',
-    says: /although a corrupt piece had arrived from that peer at/,
+    says: /for sending a corrupt piece\n.*another request [\d.]+ ms later/,
   },
   {
     name: 'forgives-a-liar-after-ten-seconds',
@@ -233,7 +233,7 @@ export const mistakes: readonly Mistake[] = [
       ['      this.#banned.add(from)\n', '      this.#banned.add(from)\n      this.#until = this.#host.now + 10_000\n'],
     ],
     task: 'verify',
-    says: /at 4\d+(\.\d+)? ms, node 2 requested piece \d+ from node \d+, although a corrupt piece had arrived from that peer/,
+    says: /for sending a corrupt piece\n.*another request 3\d{4}(\.\d)? ms later/,
   },
   {
     name: 'looks-for-the-hash-anywhere',
@@ -244,13 +244,13 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'verify',
-    says: /reported a corrupt copy of piece \d+ from node \d+\ncause +Do you compare every byte/,
+    says: /reported a corrupt copy from node \d+\. The data is that of piece \d+/,
   },
   {
     name: 'knows-the-timeout-by-heart',
     changes: [['this.#host.now + this.#options.timeout', 'this.#host.now + 5000']],
     task: 'retry',
-    says: /to wait 8000 ms \(options\.timeout\)/,
+    says: /should wait 8000 ms \(options\.timeout\)/,
   },
   {
     name: 'beats-too-often',

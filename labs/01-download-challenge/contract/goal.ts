@@ -1,8 +1,11 @@
 import { groupBy, type Message } from '@peerlab/engine'
-import { bytesOf, ms, plural, show, type Evidence, type Property } from '@peerlab/engine/judging'
+import { bytesOf, ms, plural, show, violation, who, type Evidence, type Property } from '@peerlab/engine/judging'
 import { randomFile } from '@peerlab/engine/protocols'
 
 const server = 0
+
+/** The number of pieces that fit in a figure. */
+const maxSlots = 64
 
 /** The first time that a peer reported a piece and proved that it has the data. */
 interface Receipt {
@@ -56,12 +59,13 @@ export const reportsOnlyWhatArrived: Property<TransferEvidence> = {
   title: 'a peer reports only pieces that reached it through the network',
   check({ trace, file, receipts, falseReport }) {
     if (falseReport !== undefined) {
-      return {
-        expected:
-          "host.report('piece', { piece, data }) with a piece's index (a number) and its exact bytes (a Uint8Array)",
-        happened: `at ${ms(falseReport.time)}, node ${falseReport.node} reported ${show(falseReport.detail)}, which doesn't match a piece of the file`,
+      return violation('download-challenge/wrong-piece', {
+        should: `Node ${falseReport.node} should report a piece's index and its exact bytes`,
+        but: "its report doesn't match a piece of the file",
+        note: `It reported ${show(falseReport.detail)}. The format is { piece: number, data: Uint8Array }.`,
+        report: 'piece',
         at: falseReport.cause,
-      }
+      })
     }
     const receiptsByEvent = groupBy(receipts, ({ cause }) => cause)
     const unusedBytes = new Map<number, number>()
@@ -71,11 +75,13 @@ export const reportsOnlyWhatArrived: Property<TransferEvidence> = {
       const balance = (unusedBytes.get(node) ?? 0) + received - reported
       unusedBytes.set(node, balance)
       if (balance >= 0) continue
-      return {
-        expected: 'the file to travel in messages, not in your code or in a variable that nodes share',
-        happened: `node ${node} reported ${-balance} more bytes than it had received`,
+      return violation('download-challenge/bypasses-network', {
+        should: `Node ${node} should get the file through messages`,
+        but: `it reported ${-balance} more bytes than it had received`,
+        cause: 'Is the file in your code, or in a variable that nodes share?',
+        report: 'piece',
         at: number,
-      }
+      })
     }
     return undefined
   },
@@ -87,11 +93,26 @@ export const everyPeerCompletes: Property<TransferEvidence> = {
     for (let node = server + 1; node < run.session.simulation.size; node++) {
       const own = receipts.filter((receipt) => receipt.node === node)
       if (own.length === file.length) continue
-      return {
-        expected: `node ${node} to report all ${file.length} pieces within ${ms(Number(run.parameters['duration']))}`,
-        happened: `it reported ${plural(own.length, 'piece')}`,
+      return violation('download-challenge/incomplete', {
+        should: `Node ${node} should report all ${file.length} pieces within ${ms(Number(run.parameters['duration']))}`,
+        but: `it reported ${plural(own.length, 'piece')}`,
+        method: null,
+        figure: {
+          kind: 'slots',
+          name: 'Pieces reported',
+          rows: [
+            {
+              label: who(node),
+              slots: file
+                .slice(0, maxSlots)
+                .map((_, piece) => (own.some((receipt) => receipt.piece === piece) ? {} : { emphasis: 'missing' })),
+              omitted: Math.max(0, file.length - maxSlots),
+              fault: `${file.length - own.length} missing`,
+            },
+          ],
+        },
         at: own.at(-1)?.cause ?? 0,
-      }
+      })
     }
     return undefined
   },

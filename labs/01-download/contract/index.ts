@@ -1,6 +1,7 @@
 import { bytes, listOf, whole, type RunSpec } from '@peerlab/engine'
 import { Download, randomFile } from '@peerlab/engine/protocols'
 import { act, inject, labContract, leavesMessagesAlone, type Draw } from '@peerlab/engine/judging'
+import { costsAtMost, finishesWithin } from './cost.ts'
 import { announcesEachRound } from './round-properties.ts'
 import { downloadEvidence, type DownloadEvidence, type DownloadProperty } from './evidence.ts'
 import {
@@ -10,9 +11,7 @@ import {
   requestsOnlyAnnounced,
   bansMaliciousPeers,
   completes,
-  costsAtMost,
   dropsMalformed,
-  finishesWithin,
   reportsSender,
   reportsOnlyVerified,
   reportsPieces,

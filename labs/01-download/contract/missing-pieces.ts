@@ -1,22 +1,18 @@
 import { groupBy } from '@peerlab/engine'
-import { ms, who } from '@peerlab/engine/judging'
+import { ms, plural, violation, who, type Violation } from '@peerlab/engine/judging'
 import { server, type SentRequest, type DownloadEvidence } from './evidence.ts'
 
-/** A piece that a node never obtained, with an explanation and the most relevant event. */
-export interface MissingPiece {
+interface MissingPiece {
   readonly node: number
   readonly piece: number
-  readonly text: string
-  readonly cause?: string | undefined
-  readonly at: number
 }
 
 /**
  * Picks the most informative missing piece: preferably a piece that was requested, or else a piece that a neighbor has.
  * If no neighbor has the piece, the root cause is at some other node.
  */
-export function explainMissingPiece(evidence: DownloadEvidence): MissingPiece | undefined {
-  const allMissing: Omit<MissingPiece, 'text' | 'at'>[] = []
+export function explainMissingPiece(evidence: DownloadEvidence): Violation | undefined {
+  const allMissing: MissingPiece[] = []
   for (const [node, { owned }] of evidence.records) {
     for (let piece = 0; piece < evidence.pieces; piece++) if (!owned.has(piece)) allMissing.push({ node, piece })
   }
@@ -26,7 +22,7 @@ export function explainMissingPiece(evidence: DownloadEvidence): MissingPiece | 
     ) ??
     allMissing.find(({ node, piece }) => holders(evidence, node, piece).length > 0) ??
     allMissing[0]
-  return missing === undefined ? undefined : { ...missing, ...whyMissing(evidence, missing) }
+  return missing && whyMissing(evidence, missing)
 }
 
 /** Beyond this many simultaneous requests to one neighbor, the requests just queue up. */
@@ -53,15 +49,17 @@ function holders({ run, records }: DownloadEvidence, node: number, piece: number
   return neighbors.filter((peer) => records.get(peer)?.owned.has(piece) === true)
 }
 
-function whyMissing(
-  evidence: DownloadEvidence,
-  { node, piece }: Pick<MissingPiece, 'node' | 'piece'>,
-): Omit<MissingPiece, 'node' | 'piece'> {
+function whyMissing(evidence: DownloadEvidence, { node, piece }: MissingPiece): Violation {
   const record = evidence.records.get(node)!
-  const timeOf = (event: number): string => ms(evidence.trace.event(event).time)
-  const received = record.received.get(piece)
-  if (received !== undefined)
-    return { text: `it arrived at ${timeOf(received)}, but the node didn't report it`, at: received }
+  const arrival = record.received.get(piece)
+  if (arrival !== undefined) {
+    return violation('download/piece-ignored', {
+      should: `Node ${node} should finish the download`,
+      but: `it never reported piece ${piece}, although a valid copy arrived`,
+      at: arrival,
+      report: 'piece',
+    })
+  }
   const last = record.requests.filter((request) => request.piece === piece).at(-1)
   if (last !== undefined) return whyNotAnswered(evidence, node, last)
   const offers = [...record.offers].flatMap(([peer, pieces]) =>
@@ -69,46 +67,86 @@ function whyMissing(
   )
   const [offer] = offers
   if (offer !== undefined) {
-    const text = `an announcement arrived from node ${offer.peer} at ${timeOf(offer.event)}, but the node never requested it`
-    return { text, at: offer.event }
+    return violation('download/never-requested', {
+      should: `Node ${node} should download piece ${piece}, which node ${offer.peer} announced`,
+      but: 'it never requested that piece',
+      note: `It sent ${plural(record.requests.length, 'request')}, and ended with ${record.owned.size} of ${evidence.pieces} pieces.`,
+      at: offer.event,
+      mark: `piece ${piece} announced`,
+      method: null,
+    })
   }
   const [holder] = holders(evidence, node, piece)
-  if (holder === undefined)
-    return { text: `no honest, running neighbor has reported it${describeServerCrash(evidence)}`, at: 0 }
-  const since = evidence.records.get(holder)!.owned.get(piece)!
-  return {
-    text: `node ${holder} has had it since ${timeOf(since)}, but node ${node} never received an announcement`,
-    at: since,
+  if (holder === undefined) {
+    return violation('download/piece-unavailable', {
+      should: `Node ${node} should get piece ${piece}`,
+      but: `no honest, running neighbor has reported it${describeServerCrash(evidence)}`,
+    })
   }
+  return violation('download/never-announced', {
+    should: `Node ${node} should learn that node ${holder} has piece ${piece}`,
+    but: 'it never received an announcement',
+    cause: 'A have message can be lost. Do you announce all of your pieces in each round?',
+    at: evidence.records.get(holder)!.owned.get(piece),
+    mark: `has piece ${piece}`,
+    neglected: { node, mark: 'never learns' },
+    method: null,
+  })
 }
 
-function whyNotAnswered(
-  evidence: DownloadEvidence,
-  node: number,
-  request: SentRequest,
-): Omit<MissingPiece, 'node' | 'piece'> {
+function whyNotAnswered(evidence: DownloadEvidence, node: number, request: SentRequest): Violation {
   const { run, timeout, records, sent } = evidence
   const { now } = run.session.simulation
-  const requested = `it was last requested from ${who(request.peer)} at ${ms(request.time)}`
+  const { piece, peer } = request
   if (request.answer !== undefined) {
-    const reply = records.get(node)!.malicious.has(request.peer) ? 'a corrupt reply' : 'a reply'
-    return { text: `${requested} and ${reply} arrived, but the node never retried`, at: request.answer }
+    const reply = records.get(node)!.malicious.has(peer) ? 'a corrupt reply' : 'an unusable reply'
+    return violation('download/retry-after-bad-reply', {
+      should: `Node ${node} should request piece ${piece} again after ${reply} from ${who(peer)}`,
+      but: 'it never retried',
+      cause: 'Does the piece still count as in flight?',
+      at: request.answer,
+      mark: 'never retried',
+      related: [request.event],
+    })
   }
-  const crashMs = crashTimeOf(evidence, request.peer)
-  const outcome = crashMs === undefined ? 'no reply arrived' : `that node crashed at ${ms(crashMs)}`
+  const crashMs = crashTimeOf(evidence, peer)
+  const lastRequest = {
+    at: request.event,
+    packet: { to: peer, message: { type: 'request', piece } },
+    mark: 'last request',
+  }
   if (now - request.time < 2 * timeout) {
-    const cause =
-      crashMs === undefined ? describeRequestBurst(evidence) : 'Do you try a different peer when a request times out?'
-    return { text: `${requested}, and ${outcome}`, cause, at: request.event }
+    if (crashMs === undefined) {
+      return violation('download/unfinished', {
+        should: `Node ${node} should finish the download within ${ms(now)}`,
+        but: `it was still waiting for piece ${piece} from ${who(peer)}`,
+        cause: describeRequestBurst(evidence),
+        ...lastRequest,
+        method: null,
+      })
+    }
+    return violation('download/failover', {
+      should: `Node ${node} should get piece ${piece} from a running peer`,
+      but: `it was still asking ${who(peer)}, which crashed at ${ms(crashMs)}`,
+      cause: 'Do you try a different peer when a request times out?',
+      ...lastRequest,
+      method: 'onTimer',
+    })
   }
   const lastAnnouncement = sent.findLast(
-    ({ from, to, message }) => from === request.peer && to === node && message.type === 'have',
+    ({ from, to, message }) => from === peer && to === node && message.type === 'have',
   )
   const cause =
     crashMs === undefined && lastAnnouncement !== undefined && now - lastAnnouncement.time > maxSilenceMs
-      ? `Node ${request.peer} hasn't sent it a have message since ${ms(lastAnnouncement.time)}. Do you send one in each round?`
+      ? `Node ${peer} hasn't sent it a have message since ${ms(lastAnnouncement.time)}. Do you send one in each round?`
       : `Do you retry a request after ${timeout} ms?`
-  return { text: `${requested} and ${outcome}, but it wasn't requested again`, cause, at: request.event }
+  return violation('download/retry', {
+    should: `Node ${node} should request piece ${piece} again after ${who(peer)} ${crashMs === undefined ? "didn't answer" : 'crashed'}`,
+    but: 'it never retried',
+    cause,
+    ...lastRequest,
+    method: 'onTimer',
+  })
 }
 
 /** A node that announces to one random neighbor per round will have reached every neighbor within this time. */

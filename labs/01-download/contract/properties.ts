@@ -1,7 +1,6 @@
-import { groupBy } from '@peerlab/engine'
-import { ms, names, plural, show, who } from '@peerlab/engine/judging'
+import { ms, names, plural, show, violation, who } from '@peerlab/engine/judging'
 import { reportedPiece, server, type SentRequest, type DownloadProperty, type NodeEvent } from './evidence.ts'
-import { describeRequestBurst, explainMissingPiece } from './missing-pieces.ts'
+import { explainMissingPiece } from './missing-pieces.ts'
 
 export const reportsOnlyVerified: DownloadProperty = {
   title: 'a node reports a piece only after receiving it and verifying its hash',
@@ -11,25 +10,38 @@ export const reportsOnlyVerified: DownloadProperty = {
         const piece = reportedPiece(report)
         if (piece === undefined || record.received.has(piece) || record.ownedBeforeRestart.has(piece)) continue
         const isCorrupt = message?.type === 'piece' && message.piece === piece && !isIntact(piece, message.data)
-        const action =
-          piece >= pieces
-            ? `reported piece ${piece}, but the file's last piece is ${pieces - 1}`
-            : isCorrupt
-              ? `reported a corrupt copy of piece ${piece} from node ${event.peer}`
-              : event.kind === 'restart'
-                ? `reported piece ${piece} on restarting, although it hadn't reported that piece before the crash`
-                : `reported piece ${piece} without having received a valid copy`
-        const cause = isCorrupt
-          ? "Do you compare every byte of the hash with that piece's own hash before you accept it?"
-          : event.kind === 'restart'
-            ? 'Do you store only verified pieces, each with its index?'
-            : undefined
-        return {
-          expected: "host.report('piece', { piece, peer }) only after sha256(data) matches options.hashes[piece]",
-          happened: `at ${ms(event.time)}, node ${node} ${action}`,
-          cause,
-          report: 'piece',
+        if (piece >= pieces) {
+          return violation('download/piece-out-of-range', {
+            should: `Node ${node} should report only pieces 0 to ${pieces - 1}`,
+            but: `it reported piece ${piece}`,
+            report: 'piece',
+          })
         }
+        if (isCorrupt) {
+          const other = [...Array(pieces).keys()].find((index) => isIntact(index, message.data))
+          return violation('download/verify-hash', {
+            should: `Node ${node} should accept piece ${piece} only if its hash matches`,
+            but: `it reported a corrupt copy from node ${event.peer}`,
+            note: other === undefined ? undefined : `The data is that of piece ${other}.`,
+            cause: `Do you compare every byte of sha256(data) with options.hashes[${piece}] before you accept it?`,
+            report: 'piece',
+            mark: 'corrupt piece',
+          })
+        }
+        if (event.kind === 'restart') {
+          return violation('download/store-only-verified', {
+            should: `Node ${node} should reload only pieces that it had verified before the crash`,
+            but: `it also reported piece ${piece}`,
+            cause: 'Do you store only verified pieces, each with its index?',
+            report: 'piece',
+            about: { piece },
+          })
+        }
+        return violation('download/report-only-received', {
+          should: `Node ${node} should report piece ${piece} only after receiving it`,
+          but: 'no valid copy had arrived',
+          report: 'piece',
+        })
       }
       return undefined
     }),
@@ -38,17 +50,18 @@ export const reportsOnlyVerified: DownloadProperty = {
 export const sendsOnlyIntact: DownloadProperty = {
   title: 'a node never sends a corrupt piece',
   check: ({ walk, isIntact, pieces }) =>
-    walk(({ event, node, sent }) => {
+    walk(({ node, sent }) => {
       for (const { to, message } of sent) {
         const { piece, data } = message as { readonly piece?: unknown; readonly data?: unknown }
         if (message.type !== 'piece') continue
         if (Number.isInteger(piece) && Number(piece) < pieces && isIntact(Number(piece), data)) continue
-        return {
-          expected: "{ type: 'piece', piece, data } with the correct data for that piece",
-          happened: `at ${ms(event.time)}, node ${node} sent piece ${show(piece)} to ${who(to)} with the data ${show(data)}, which isn't that piece's content`,
+        return violation('download/send-intact', {
+          should: `Node ${node} should send ${who(to)} the content of piece ${show(piece)}`,
+          but: 'it sent other data',
+          note: `The data was ${show(data)}.`,
           packet: { to, message },
           mark: 'wrong data',
-        }
+        })
       }
       return undefined
     }),
@@ -58,7 +71,7 @@ export const sendsOnlyIntact: DownloadProperty = {
 export const announcesOnlyOwned: DownloadProperty = {
   title: 'a node announces only the pieces it has',
   check: ({ walk }) =>
-    walk(({ event, node, record, sent }) => {
+    walk(({ node, record, sent }) => {
       for (const { message } of sent) {
         const { pieces } = message as { readonly pieces?: unknown }
         if (message.type !== 'have' || !Array.isArray(pieces)) continue
@@ -66,13 +79,14 @@ export const announcesOnlyOwned: DownloadProperty = {
           (each) => !record.received.has(each) && !record.ownedBeforeRestart.has(each),
         )
         if (piece === undefined) continue
-        return {
-          expected: `node ${node} to announce only pieces it has received`,
-          happened: `at ${ms(event.time)}, node ${node} announced piece ${piece} without having received a valid copy`,
+        return violation('download/announce-only-owned', {
+          should: `Node ${node} should announce only pieces that it has`,
+          but: `it announced piece ${piece} without having received a valid copy`,
+          mark: `lacks piece ${piece}`,
           cause:
             'The list may come from the wrong collection, or from a module-level or static variable, which all nodes share.',
           packet: { message },
-        }
+        })
       }
       return undefined
     }),
@@ -90,12 +104,12 @@ export const announcesAtStart: DownloadProperty = {
           .flatMap(({ message }) => (message as { readonly type: string; readonly pieces: readonly number[] }).pieces),
       )
       if (announced.size === pieces) continue
-      return {
-        expected: `node ${server} to send { type: 'have', pieces } with all ${pieces} indexes to node ${peer} at startup`,
-        happened: `it announced ${plural(announced.size, 'piece')} to node ${peer}`,
+      return violation('download/announce-at-start', {
+        should: `Node ${server} should announce all ${pieces} pieces to every neighbor at startup`,
+        but: `it announced ${plural(announced.size, 'piece')} to node ${peer}`,
         at: 1,
         packet: { to: peer, message: 'have' },
-      }
+      })
     }
     return undefined
   },
@@ -109,23 +123,23 @@ export const answersRequests: DownloadProperty = {
       if (message?.type !== 'request' || !record.owned.has(message.piece) || record.malicious.has(peer))
         return undefined
       if (run.session.simulation.now < time + timeout || !run.session.simulation.isUp(node)) return undefined
-      const isReply = (packet: (typeof sent)[number]): boolean =>
+      const carriesPiece = (packet: (typeof sent)[number]): boolean =>
         packet.from === node &&
         packet.to === peer &&
-        packet.cause >= number &&
-        packet.time <= time + timeout &&
         packet.message.type === 'piece' &&
         (packet.message as { readonly type: string; readonly piece: unknown }).piece === message.piece
-      if (sent.some(isReply)) return undefined
-      return {
-        expected:
-          `node ${node} to send { type: 'piece', piece: ${message.piece}, data } to node ${peer}, ` +
-          `because it ${node === server ? 'started with' : 'has reported'} that piece`,
-        happened:
-          `at ${ms(time)}, node ${node} received a request for piece ${message.piece} from node ${peer}, ` +
-          `but didn't send it to that node within ${timeout} ms`,
+      if (sent.some((packet) => packet.cause >= number && packet.time <= time + timeout && carriesPiece(packet)))
+        return undefined
+      const earlier = sent.findLast((packet) => packet.cause < number && carriesPiece(packet))
+      return violation('download/serve-requests', {
+        should: `Node ${node} should answer node ${peer}'s request for piece ${message.piece}`,
+        but: `it didn't send that piece within ${ms(timeout)}`,
+        note: earlier
+          ? `It had sent that piece to node ${peer} before, but a reply can be lost.`
+          : `Node ${node} ${node === server ? 'started with' : 'had reported'} that piece.`,
+        related: [earlier?.cause],
         packet: { to: peer, message: { type: 'piece', piece: message.piece } },
-      }
+      })
     }),
 }
 
@@ -140,14 +154,12 @@ export const reportsPieces: DownloadProperty = {
       )
       if (!wasRequested || record.malicious.has(event.peer) || reports.some((each) => reportedPiece(each) === piece))
         return undefined
-      return {
-        expected: `node ${node} to call host.report('piece', { piece: ${piece}, peer })`,
-        happened:
-          `at ${ms(event.time)}, node ${node} received a valid copy of piece ${piece} from node ${event.peer} ` +
-          "but didn't report it",
-        cause: 'Your hash check may reject valid data. Try logging its result.',
+      return violation('download/report-piece', {
+        should: `Node ${node} should report piece ${piece} when a valid copy arrives from node ${event.peer}`,
+        but: "it didn't report that piece",
+        cause: 'Does your hash check reject valid data? Compare the bytes, because === compares arrays by identity.',
         report: 'piece',
-      }
+      })
     }),
 }
 
@@ -161,19 +173,22 @@ export function reportsSender(kind: 'message' | 'restart'): DownloadProperty {
     title: 'a piece report identifies the peer that sent the piece',
     check: ({ walk, run }) =>
       walk(({ event, node, reports }) => {
-        const [sender, source] =
-          kind === 'message' ? [event.peer, `node ${event.peer}`] : [node, 'its own storage after a restart']
+        const sender = kind === 'message' ? event.peer : node
+        const source = kind === 'message' ? `the sender, node ${sender},` : 'itself, after a restart,'
         for (const report of event.kind === kind ? reports : []) {
           const { piece, peer } = (report.detail ?? {}) as { readonly piece?: number; readonly peer?: unknown }
           if (report.event !== 'piece' || peer === run.session.simulation.addresses.addressOf(sender)) continue
-          return {
-            expected: `node ${node} to call host.report('piece', { piece: ${piece}, peer }) with the address of node ${sender}`,
-            happened:
-              `at ${ms(event.time)}, node ${node} got piece ${piece} from ${source} but reported ` +
-              `the peer as ${typeof peer === 'string' ? 'the string ' : ''}${show(peer)}`,
+          return violation('download/report-sender', {
+            should: `Node ${node} should report ${source} as the peer for piece ${piece}`,
+            but: `it reported the peer as ${show(peer)}`,
+            comparison: {
+              name: 'peer',
+              expected: show(run.session.simulation.addresses.addressOf(sender)),
+              actual: show(peer),
+            },
             report: 'piece',
             mark: 'wrong peer',
-          }
+          })
         }
         return undefined
       }),
@@ -184,19 +199,28 @@ export const requestsOnlyAnnounced: DownloadProperty = {
   title: 'a node requests only missing pieces, and only from peers that announced them',
   check: (evidence) =>
     evidence.walk((nodeEvent) => {
-      const { event, node, record, reports } = nodeEvent
+      const { node, record, reports } = nodeEvent
       for (const { piece, peer } of requestsOf(nodeEvent)) {
         const isOwned = record.owned.has(piece) || reports.some((report) => reportedPiece(report) === piece)
         if (!isOwned && record.offers.get(peer)?.has(piece) === true) continue
-        return {
-          expected: 'each request to be for a missing piece that the neighbor announced in a have message',
-          happened:
-            `at ${ms(event.time)}, node ${node} requested piece ${piece} from ${who(peer)}, ` +
-            (isOwned
-              ? `but it ${node === server ? 'started with' : 'had already reported'} that piece`
-              : 'but had received no valid announcement of it from there'),
-          packet: { to: peer, message: { type: 'request', piece } },
+        const packet = { to: peer, message: { type: 'request', piece } }
+        if (isOwned) {
+          return violation('download/request-only-missing', {
+            should: `Node ${node} should request only missing pieces`,
+            but: `it requested piece ${piece}, which it ${node === server ? 'started with' : 'had already reported'}`,
+            packet,
+            mark: 'already has it',
+            related: [record.owned.get(piece)],
+          })
         }
+        return violation('download/request-only-announced', {
+          should: `Node ${node} should request piece ${piece} only from a peer that announced it`,
+          but: `it asked ${who(peer)}`,
+          note: `No valid have message from ${who(peer)} had listed that piece.`,
+          packet,
+          mark: 'never announced',
+          about: { piece },
+        })
       }
       return undefined
     }),
@@ -219,14 +243,16 @@ export const avoidsDuplicateRequests: DownloadProperty = {
         requests.push(request)
         if (open === undefined) continue
         const since = event.time - open.time
-        return {
-          expected: `node ${node} to wait ${timeout} ms (options.timeout) for piece ${request.piece} and request other pieces in the meantime`,
-          happened:
-            `at ${ms(event.time)}, node ${node} requested piece ${request.piece} from node ${request.peer}, although it had requested it from ` +
-            `node ${open.peer} ${since === 0 ? 'at the same time' : `${ms(since)} earlier, at ${ms(open.time)},`} and had no reply yet`,
+        return violation('download/duplicate-request', {
+          should: `Node ${node} should wait ${ms(timeout)} (options.timeout) for piece ${request.piece}`,
+          but: `it requested that piece again ${since === 0 ? 'immediately' : `after ${ms(since)}`}`,
+          note: `Its request to node ${open.peer} at ${ms(open.time)} had no reply yet.`,
+          nodes: [open.peer],
+          related: [open.event],
+          forgot: { piece: request.piece },
           packet: { to: request.peer, message: { type: 'request', piece: request.piece } },
           mark: 'requested again',
-        }
+        })
       }
       return undefined
     }),
@@ -236,18 +262,19 @@ export const bansMaliciousPeers: DownloadProperty = {
   title: 'a node never sends another request to a peer that sent a corrupt piece',
   check: ({ walk, trace }) =>
     walk((nodeEvent) => {
-      const { event, node, record } = nodeEvent
+      const { node, record } = nodeEvent
       const repeated = requestsOf(nodeEvent).find(({ peer }) => record.malicious.has(peer))
       if (repeated === undefined) return undefined
       const corruptReply = trace.event(record.malicious.get(repeated.peer)!)
-      return {
-        expected: `node ${node} to use other peers, because node ${repeated.peer} is malicious`,
-        happened:
-          `at ${ms(event.time)}, node ${node} requested piece ${repeated.piece} from node ${repeated.peer}, although a corrupt piece ` +
-          `had arrived from that peer at ${ms(corruptReply.time)}`,
+      const elapsed = repeated.time - corruptReply.time
+      return violation('download/ban-malicious', {
+        should: `Node ${node} should ban node ${repeated.peer} for sending a corrupt piece`,
+        but: `it sent that peer another request ${elapsed === 0 ? 'immediately' : `${ms(elapsed)} later`}`,
+        related: [corruptReply.number],
+        forgot: elapsed > 0 ? { node: repeated.peer } : undefined,
         packet: { to: repeated.peer, message: { type: 'request', piece: repeated.piece } },
         mark: 'to a malicious peer',
-      }
+      })
     }),
 }
 
@@ -276,12 +303,12 @@ export const announcesNewPieces: DownloadProperty = {
             (announced.get(`${node}/${peer}/${piece}`) ?? Infinity) > time + maxAnnounceDelayMs,
         )
         if (unaware.length === 0) continue
-        return {
-          expected: `node ${node} to immediately send { type: 'have', pieces: [${piece}] } to the neighbors that might not have it`,
-          happened: `node ${node} received piece ${piece} at ${ms(time)} but didn't announce it to ${names(unaware)} within ${maxAnnounceDelayMs} ms`,
+        return violation('download/announce-new-piece', {
+          should: `Node ${node} should announce piece ${piece} as soon as it arrives`,
+          but: `it didn't tell ${names(unaware)} within ${ms(maxAnnounceDelayMs)}`,
           at,
           packet: { to: unaware[0], message: { type: 'have', pieces: [piece] } },
-        }
+        })
       }
     }
     return undefined
@@ -290,22 +317,7 @@ export const announcesNewPieces: DownloadProperty = {
 
 export const completes: DownloadProperty = {
   title: 'every running peer completes the download',
-  check(evidence) {
-    const missing = explainMissingPiece(evidence)
-    if (missing === undefined) return undefined
-    const peers = [...evidence.records].filter(([node]) => node !== server)
-    const done = peers.filter(([, { owned }]) => owned.size === evidence.pieces)
-    return {
-      expected: `${plural(peers.length, 'peer')} with all ${evidence.pieces} pieces`,
-      happened:
-        `when the run ended at ${ms(evidence.run.session.simulation.now)}, ${done.length} of ${peers.length} peers had finished. ` +
-        `Node ${missing.node} hasn't reported piece ${missing.piece}: ${missing.text}`,
-      cause: missing.cause,
-      at: missing.at,
-      sentence: { should: `Node ${missing.node} should get piece ${missing.piece}`, but: missing.text.split('. ')[0]! },
-      mark: `piece ${missing.piece} stalls`,
-    }
-  },
+  check: explainMissingPiece,
 }
 
 /** Also checks the converse: a well-formed message must not be reported as malformed. */
@@ -316,61 +328,12 @@ export const dropsMalformed: DownloadProperty = {
       if (event.kind !== 'message') return undefined
       if (message === undefined) return { rejects: true }
       return {
+        rule: 'download/accept-valid',
         neverReports: 'malformed',
-        should: 'accept the message',
-        because: 'an empty list is valid, and piece indexes start at 0',
+        should: `accept a valid ${message.type} message`,
+        note: 'An empty list is valid, and piece indexes start at 0.',
       }
     }),
-}
-
-/** @param maxFactor the time limit, as a multiple of the Kurose-Ross lower bound */
-export function finishesWithin(maxFactor: number): DownloadProperty {
-  const name = 'Time relative to the lower bound'
-  const measures = ({ run }: Parameters<DownloadProperty['check']>[0]) =>
-    run.world.measures() as { readonly [name: string]: number }
-  return {
-    title: `all peers finish within ${maxFactor} times the lower bound max{F/u_s, F/d_min, NF/(u_s+Σu_i)}`,
-    check(evidence) {
-      const { time, swarmTime, serverTime, fromServer } = measures(evidence)
-      if (time! <= maxFactor * swarmTime!) return undefined
-      const last = evidence.trace.reports.findLast((report) => reportedPiece(report) !== undefined)
-      const seconds = (value: number): string => `${(value / 1000).toFixed(1)} s`
-      return {
-        expected: `at most ${seconds(maxFactor * swarmTime!)} (the lower bound is ${seconds(swarmTime!)})`,
-        happened:
-          `the download took ${seconds(time!)} (a server alone takes ${seconds(serverTime!)}), and ` +
-          `${Math.round(100 * fromServer!)}% of the pieces came from the server`,
-        cause: describeRequestBurst(evidence) ?? "Some peers' uplinks may have been idle.",
-        at: last?.cause ?? 0,
-      }
-    },
-    measure(evidence) {
-      const { time, swarmTime } = measures(evidence)
-      return { name, value: time! / swarmTime!, limit: maxFactor }
-    },
-  }
-}
-
-export function costsAtMost(maxPackets: number): DownloadProperty {
-  const costOf = ({ sent, records, pieces }: Parameters<DownloadProperty['check']>[0]): number =>
-    sent.length / ((records.size - 1) * pieces)
-  return {
-    title: `the swarm sends at most ${maxPackets} packets per downloaded piece`,
-    check(evidence) {
-      const { sent } = evidence
-      const cost = costOf(evidence)
-      if (cost <= maxPackets) return undefined
-      const kinds = [...groupBy(sent, ({ message }) => message.type)].sort(([, a], [, b]) => b.length - a.length)
-      return {
-        expected: `at most ${maxPackets} packets per downloaded piece, including the request and the reply`,
-        happened:
-          `each piece cost ${cost.toFixed(2)} packets, for a total of ${sent.length} ` +
-          `(${kinds.map(([type, packets]) => `${packets.length} ${type}`).join(', ')})`,
-        at: sent.at(-1)!.cause,
-      }
-    },
-    measure: (evidence) => ({ name: 'Packets per piece', value: costOf(evidence), limit: maxPackets }),
-  }
 }
 
 /**

@@ -1,20 +1,26 @@
-import { fieldsOf, ms, plural } from '@peerlab/engine/judging'
+import { fieldsOf, plural, violation } from '@peerlab/engine/judging'
 import type { DownloadProperty } from './evidence.ts'
 import { requestsOf } from './properties.ts'
 
 export const keepsPieces: DownloadProperty = {
   title: 'a restarted peer keeps the pieces it had',
-  check: ({ walk }) =>
+  check: ({ walk, trace }) =>
     walk((nodeEvent) => {
       const { event, node, record } = nodeEvent
       const repeated = requestsOf(nodeEvent).find(({ piece }) => record.ownedBeforeRestart.has(piece))
       if (repeated === undefined) return undefined
-      return {
-        expected: `node ${node} to load its ${plural(record.ownedBeforeRestart.size, 'piece')} from host.storage in onStart`,
-        happened: `at ${ms(event.time)}, node ${node} requested piece ${repeated.piece} from node ${repeated.peer}, which it had before restarting`,
+      const restart = [...trace.events()].findLast(
+        (each) => each.kind === 'restart' && each.node === node && each.number <= event.number,
+      )
+      return violation('download/keep-pieces', {
+        should: `Node ${node} should keep its ${plural(record.ownedBeforeRestart.size, 'piece')} through a crash`,
+        but: `it requested piece ${repeated.piece}, which it had before restarting`,
+        cause: 'Do you save every verified piece to host.storage, and load them all in onStart?',
+        related: [restart?.number],
+        method: null,
         packet: { to: repeated.peer, message: { type: 'request', piece: repeated.piece } },
         mark: 'already had it',
-      }
+      })
     }),
 }
 
@@ -22,7 +28,7 @@ export const keepsPieces: DownloadProperty = {
 export const announcesAfterRestart: DownloadProperty = {
   title: 'a restarted peer announces its pieces to every neighbor',
   check: ({ walk, run }) =>
-    walk(({ event: { kind, time, number }, node, record, sent }) => {
+    walk(({ event: { kind }, node, record, sent }) => {
       if (kind !== 'restart' || record.ownedBeforeRestart.size === 0) return undefined
       const notified = new Set(
         sent
@@ -31,13 +37,11 @@ export const announcesAfterRestart: DownloadProperty = {
       )
       const skipped = [...run.session.simulation.topology.neighbors(node)].find((peer) => !notified.has(peer))
       if (skipped === undefined) return undefined
-      return {
-        expected: `node ${node} to send { type: 'have', pieces } to node ${skipped} in onStart, after loading its storage`,
-        happened:
-          `at ${ms(time)}, node ${node} restarted and announced nothing to node ${skipped}, ` +
-          `although it had reported ${plural(record.ownedBeforeRestart.size, 'piece')} before the crash`,
+      return violation('download/announce-after-restart', {
+        should: `Node ${node} should announce its ${plural(record.ownedBeforeRestart.size, 'saved piece')} to every neighbor`,
+        but: `it restarted and announced nothing to node ${skipped}`,
         packet: { to: skipped, message: 'have' },
-      }
+      })
     }),
 }
 

@@ -1,5 +1,5 @@
 import type { Millis, TracedEvent } from '@peerlab/engine'
-import { ms, plural, who, type SentPacket, type Violation } from '@peerlab/engine/judging'
+import { ms, plural, violation, who, type SentPacket, type Violation } from '@peerlab/engine/judging'
 import { isDownloadMessage } from '@peerlab/engine/protocols'
 import { server, type DownloadProperty } from './evidence.ts'
 
@@ -26,12 +26,15 @@ export const announcesEachRound: DownloadProperty = {
       : isRandom || announcements.length < 2
         ? ''
         : `, all to ${who(announcements[0]!.to)}`
-    return {
-      expected: `node ${server} to announce all ${pieces} pieces to one random neighbor every ${periodMs} ms (options.period)`,
-      happened: `between startup and ${ms(now)}, it sent ${plural(announcements.length, 'have message')}${detail}`,
+    return violation('download/announce-each-round', {
+      should: `Node ${server} should announce all pieces to one random neighbor every ${periodMs} ms (options.period)`,
+      but: `it sent ${plural(announcements.length, 'have message')} in ${ms(now)}${detail}`,
+      method: 'onTimer',
+      related: [announcements.at(-2)?.cause],
+      mark: `last of ${announcements.length}`,
       at: announcements.at(-1)?.cause ?? trace.length,
       packet: announcements.at(-1),
-    }
+    })
   },
 }
 
@@ -46,18 +49,19 @@ export const keepsAnnouncing: DownloadProperty = {
     const checkGap = (now: Millis): Violation | undefined =>
       last === undefined || now - last.time <= maxRoundGapMs
         ? undefined
-        : {
-            expected: `node ${server} to announce all ${pieces} pieces to one random neighbor every ${periodMs} ms (options.period)`,
-            happened: `between ${ms(last.time)} and ${ms(now)}, it sent no have message that listed all of them`,
+        : violation('download/keep-announcing', {
+            should: `Node ${server} should announce all ${pieces} pieces every ${periodMs} ms (options.period)`,
+            but: `it sent no full list between ${ms(last.time)} and ${ms(now)}`,
+            timer: true,
             at: last.number,
             mark: 'no full list after this',
-          }
+          })
     const isComplete = ({ message }: SentPacket): boolean =>
       isDownloadMessage(message, pieces) && message.type === 'have' && new Set(message.pieces).size === pieces
     for (const event of trace.events()) {
       if (event.node !== server) continue
-      const violation = checkGap(event.time)
-      if (violation !== undefined) return violation
+      const gap = checkGap(event.time)
+      if (gap !== undefined) return gap
       if (event.kind === 'crash') last = undefined
       else if (event.kind === 'start' || event.kind === 'restart' || sentBy(event.number).some(isComplete)) last = event
     }

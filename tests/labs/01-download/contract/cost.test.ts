@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { downloadEvidence } from '../../../../labs/01-download/contract/evidence.ts'
-import { costsAtMost, finishesWithin } from '../../../../labs/01-download/contract/properties.ts'
+import { costsAtMost, finishesWithin } from '../../../../labs/01-download/contract/cost.ts'
 import { countsByType, gatherAndReplay } from '../../replay.ts'
 
 const spec = {
@@ -26,7 +26,7 @@ test('costsAtMost() measures packets per downloaded piece and breaks the total d
   expect(costsAtMost(cost).measure(evidence).value).toBe(cost)
   expect(costsAtMost(cost).check(evidence)).toBeUndefined()
   expect(costsAtMost(2).check(evidence).happened).toBe(
-    `each piece cost ${cost.toFixed(2)} packets, for a total of ${run.sent().length} (${counts.join(', ')})`,
+    `it cost ${cost.toFixed(2)} on average. The swarm sent ${run.sent().length} packets (${counts.join(', ')}).`,
   )
 })
 
@@ -36,9 +36,8 @@ test('finishesWithin() compares a slow download with the lower bound and the ser
   const seconds = pieces.at(-1)!.time / 1000
   const fromServer = Math.round((100 * pieces.filter(({ from }) => from === 0).length) / 32)
   const { expected, happened } = finishesWithin(0.5).check(evidence)
-  expect(expected).toBe('at most 2.0 s (the lower bound is 4.0 s)')
-  expect(happened).toContain(
-    `the download took ${seconds.toFixed(1)} s (a server alone takes 8.0 s), and ${fromServer}% of the pieces`,
-  )
+  expect(expected).toBe('All peers should finish within 2.0 s')
+  expect(happened).toContain('The lower bound is 4.0 s, and a server alone takes 8.0 s')
+  expect(happened).toContain(`the download took ${seconds.toFixed(1)} s, and ${fromServer}% of the pieces`)
   expect(finishesWithin(2).measure(evidence).value).toBeCloseTo(seconds / 4)
 })

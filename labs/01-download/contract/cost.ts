@@ -1,0 +1,57 @@
+import { groupBy } from '@peerlab/engine'
+import { violation } from '@peerlab/engine/judging'
+import { reportedPiece, server, type DownloadProperty } from './evidence.ts'
+import { describeRequestBurst } from './missing-pieces.ts'
+
+/** @param maxFactor the time limit, as a multiple of the Kurose-Ross lower bound */
+export function finishesWithin(maxFactor: number): DownloadProperty {
+  const name = 'Time relative to the lower bound'
+  const measures = ({ run }: Parameters<DownloadProperty['check']>[0]) =>
+    run.world.measures() as { readonly [name: string]: number }
+  return {
+    title: `all peers finish within ${maxFactor} times the lower bound max{F/u_s, F/d_min, NF/(u_s+Σu_i)}`,
+    check(evidence) {
+      const { time, swarmTime, serverTime, fromServer } = measures(evidence)
+      if (time! <= maxFactor * swarmTime!) return undefined
+      const last = evidence.trace.reports.findLast((report) => reportedPiece(report) !== undefined)
+      const seconds = (value: number): string => `${(value / 1000).toFixed(1)} s`
+      return violation('download/speed', {
+        should: `All peers should finish within ${seconds(maxFactor * swarmTime!)}`,
+        but: `the download took ${seconds(time!)}, and ${Math.round(100 * fromServer!)}% of the pieces came from the server`,
+        note: `The lower bound is ${seconds(swarmTime!)}, and a server alone takes ${seconds(serverTime!)}.`,
+        method: null,
+        cause:
+          describeRequestBurst(evidence) ??
+          "Some peers' uplinks may have been idle. Do you keep a request in flight to every neighbor that has a missing piece?",
+        at: last?.cause ?? 0,
+      })
+    },
+    measure(evidence) {
+      const { time, swarmTime } = measures(evidence)
+      return { name, value: time! / swarmTime!, limit: maxFactor }
+    },
+  }
+}
+
+export function costsAtMost(maxPackets: number): DownloadProperty {
+  const costOf = ({ sent, records, pieces }: Parameters<DownloadProperty['check']>[0]): number =>
+    sent.length / ((records.size - 1) * pieces)
+  return {
+    title: `the swarm sends at most ${maxPackets} packets per downloaded piece`,
+    check(evidence) {
+      const { sent } = evidence
+      const cost = costOf(evidence)
+      if (cost <= maxPackets) return undefined
+      const kinds = [...groupBy(sent, ({ message }) => message.type)].sort(([, a], [, b]) => b.length - a.length)
+      return violation('download/cost', {
+        should: `Each downloaded piece should cost at most ${maxPackets} packets`,
+        but: `it cost ${cost.toFixed(2)} on average`,
+        cause: kinds[0]?.[0] === 'have' ? 'Do you announce a piece to neighbors that already have it?' : undefined,
+        note: `The swarm sent ${sent.length} packets (${kinds.map(([type, packets]) => `${packets.length} ${type}`).join(', ')}).`,
+        method: null,
+        at: sent.at(-1)!.cause,
+      })
+    },
+    measure: (evidence) => ({ name: 'Packets per piece', value: costOf(evidence), limit: maxPackets }),
+  }
+}
