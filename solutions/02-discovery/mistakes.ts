@@ -19,7 +19,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'welcome',
-    says: /received get-peers from node \d+, and sent back no peers message/,
+    says: /get-peers with a list of addresses\n.*sent back no peers message/,
   },
   {
     name: 'does-not-report-who-called',
@@ -41,13 +41,13 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'enter',
-    says: /reported a connection with node \d+, but no welcome opened a connection in that event/,
+    says: /reported node \d+ without that handshake/,
   },
   {
     name: 'calls-the-bootnode-once',
     changes: [[giveUp, '']],
     task: 'enter',
-    says: /dialed a bootnode \d times, most recently at [\d.]+ ms, and has no connection/,
+    says: /dialed \d times, most recently at [\d.]+ ms, and has no connection/,
   },
   {
     name: 'asks-nobody',
@@ -72,7 +72,7 @@ export const mistakes: readonly Mistake[] = [
       ['if (peer === this.#host.address || this.#known.has(peer)) continue', 'if (this.#known.has(peer)) continue'],
     ],
     task: 'loop',
-    says: /sent \{ type: "hello" \} to itself/,
+    says: /sent hello to itself/,
   },
   {
     name: 'asks-only-once',
@@ -89,7 +89,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'waits-for-ever',
     changes: [[giveUp, '']],
     task: 'dead',
-    says: /didn't lead to a connection, and it hasn't dialed since [\d.]+ ms\ncause +Do you abandon a dial after 2000 ms/,
+    says: /hasn't dialed since [\d.]+ ms.*\ncause +Do you abandon a dial after 2000 ms/,
   },
   {
     name: 'remembers-the-dead',
@@ -101,19 +101,19 @@ export const mistakes: readonly Mistake[] = [
     name: 'takes-late-welcomes',
     changes: [[bye, '    } else this.#connect(from, true)']],
     task: 'slow',
-    says: /the welcome arrived [\d.]+ ms after the dial \(dialTimeout is 2000 ms\)/,
+    says: /abandon a dial after 2000 ms.*\n.*accepted node \d+'s welcome after 3700 ms/,
   },
   {
     name: 'says-no-bye',
     changes: [[bye, '    }']],
     task: 'slow',
-    says: /after dialing \(dialTimeout is 2000 ms\), and didn't send bye/,
+    says: /late welcome with bye\n.*didn't send bye/,
   },
   {
     name: 'welcomes-everybody',
     changes: [['incoming >= limit - target', 'incoming >= 1000']],
     task: 'limits',
-    says: /received a hello from node \d+ and sent welcome/,
+    says: /hello with full\n.*it sent welcome/,
   },
   {
     name: 'counts-no-waiting-calls',
@@ -158,7 +158,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'hearsay',
-    says: /since the last response from their only source, node \d+/,
+    says: /\(maxPerSource\)\n.*dialed 4 that came only from node \d+/,
   },
   {
     name: 'knows-without-bound',
@@ -170,7 +170,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'hearsay',
-    says: /\d+ unverified addresses dialed since the last response/,
+    says: /\(maxPerSource\)\n.*dialed 4 that came only from node \d+/,
   },
   {
     name: 'drops-the-quiet',
@@ -182,7 +182,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'counts-on-the-dead',
     changes: [["      this.#disconnect(peer, 'silence')\n      this.#giveUp(peer)\n", '']],
     task: 'silence',
-    says: /hadn't reported a disconnection from node \d+, which crashed at [\d.]+ ms/,
+    says: /never reported a disconnection from node \d+, which crashed at [\d.]+ ms/,
   },
   {
     name: 'answers-no-ping',
@@ -223,7 +223,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'waits-too-long',
     changes: [['now + dialTimeout', 'now + 2 * dialTimeout']],
     task: 'slow',
-    says: /the welcome arrived [\d.]+ ms after the dial \(dialTimeout is 2000 ms\)/,
+    says: /abandon a dial after 2000 ms.*\n.*accepted node \d+'s welcome after 3700 ms/,
   },
   {
     name: 'refuses-who-called-at-the-same-time',
@@ -267,13 +267,13 @@ export const mistakes: readonly Mistake[] = [
     name: 'calls-the-first-bootnode-only',
     changes: [['Array.from(neighbors).filter(isFree)', 'Array.from(neighbors).slice(0, 1).filter(isFree)']],
     task: 'enter',
-    says: /dialed a bootnode \d+ times, most recently at [\d.]+ ms, and has no connection/,
+    says: /kept dialing node 0, and never dialed node 1, which is online/,
   },
   {
     name: 'knows-the-period-by-heart',
     changes: [["this.#host.setTimer('beat', period)", "this.#host.setTimer('beat', 1000)"]],
     task: 'loop',
-    says: /to send get-peers every 500 ms/,
+    says: /should send get-peers every 500 ms/,
   },
   {
     name: 'never-forgives-an-address',
@@ -296,19 +296,19 @@ export const mistakes: readonly Mistake[] = [
       ['    this.#connections.set(peer, {', '    if (!isOutgoing) this.#incoming++\n    this.#connections.set(peer, {'],
     ],
     task: 'limits',
-    says: /received a hello from node 9 and sent full/,
+    says: /node 9's hello with welcome\n.*it sent full/,
   },
   {
     name: 'does-not-read-who-else-there-is',
     changes: [['    this.#verify(from)\n    this.#learn(peers, from)\n', '    this.#verify(from)\n']],
     task: 'limits',
-    says: /node 1 received the address of node 2 from node 0, but never dialed it/,
+    says: /which node 0 listed in a full message\n.*never dialed it/,
   },
   {
     name: 'knows-the-time-of-a-call-by-heart',
     changes: [['now + dialTimeout', 'now + 2000']],
     task: 'limits',
-    says: /received a welcome from node \d+ and didn't report the connection/,
+    says: /didn't report the connection.*dialTimeout is 3000 ms/,
   },
   {
     name: 'believes-all-from-whom-it-once-asked',
@@ -320,19 +320,19 @@ export const mistakes: readonly Mistake[] = [
     name: 'names-eight-whatever-is-allowed',
     changes: [['this.#host.random.sample(others, this.#options.maxShared)', 'this.#host.random.sample(others, 8)']],
     task: 'hearsay',
-    says: /with \d addresses, although maxShared is 6/,
+    says: /at most 6 addresses \(maxShared\)\n.*message lists [78]/,
   },
   {
     name: 'knows-the-silence-by-heart',
     changes: [['const { silence } = this.#options', 'const silence = 6000']],
     task: 'silence',
-    says: /and to drop it after 7500 ms/,
+    says: /keep an idle peer for 7500 ms/,
   },
   {
     name: 'saves-ten-addresses',
     changes: [["storage.set('peers', this.#verified)", "storage.set('peers', this.#verified.slice(0, 10))"]],
     task: 'restart',
-    says: /connected to 30 peers when it crashed.* never dialed 20 of them/,
+    says: /all 30 connected peers.*\n.*never dialed 20 of them/,
   },
   {
     name: 'stores-every-verified-peer',
@@ -352,7 +352,7 @@ export const mistakes: readonly Mistake[] = [
       ['this.#dials.set(peer, now + dialTimeout)', 'this.#dials.set(peer, now + dialTimeout)\nthis.#dialCount++'],
     ],
     task: 'dead',
-    says: /had no connections, but dialed no peer/,
+    says: /while it has no connections\n.*dialed no peer/,
   },
   {
     name: 'closes-connections-after-a-day',

@@ -1,4 +1,4 @@
-import { fieldsOf, ms, plural, who, type SentPacket } from '@peerlab/engine/judging'
+import { fieldsOf, ms, plural, violation, who, type SentPacket } from '@peerlab/engine/judging'
 import type { Address } from '@peerlab/engine'
 import type { DiscoveryProperty } from './evidence.ts'
 
@@ -11,7 +11,8 @@ export const endsWithBye: DiscoveryProperty = {
         message?.type === 'bye' &&
         nodeState.connections.has(peer) && {
           reports: { name: 'disconnected', fields: { peer: run.session.simulation.addresses.addressOf(peer) } },
-          should: "remove the connection and call host.report('disconnected', { peer, reason: 'bye' })",
+          rule: 'discovery/close-on-bye',
+          should: `report 'disconnected' when node ${peer} sends bye`,
         },
     ),
 }
@@ -27,6 +28,7 @@ export const handlesSimultaneousDial: DiscoveryProperty = {
       const connection = nodeState.connections.get(peer)
       if (message?.type !== 'welcome' || connection === undefined) return undefined
       return {
+        rule: 'discovery/simultaneous-dial',
         neverSends: { to: peer, message: 'bye' },
         should: 'ignore a welcome from a peer that is already connected',
         related: [connection.event],
@@ -44,12 +46,12 @@ export const suggestsPeersWhenFull: DiscoveryProperty = {
         (peer) => peer !== event.peer && nodeState.connections.has(peer),
       )
       if (full === undefined || peers?.length !== 0 || others.length === 0) return undefined
-      return {
-        expected: `node ${node} to send { type: 'full', peers } with some known addresses, such as node ${others[0]!}'s`,
-        happened: `at ${ms(event.time)} node ${node} sent full with an empty list to node ${event.peer}`,
+      return violation('discovery/suggest-when-full', {
+        should: `Node ${node} should suggest other peers, such as node ${others[0]!}`,
+        but: `it sent full with an empty list to node ${event.peer}`,
         packet: full,
         mark: 'empty list',
-      }
+      })
     }),
 }
 
@@ -63,7 +65,7 @@ export const sharesRandomSample: DiscoveryProperty = {
   title: 'a node shares a random sample of its addresses',
   check({ walk, options: { maxShared } }) {
     const lists = new Map<number, (readonly Address[])[]>()
-    return walk(({ event, node, nodeState, sent }) => {
+    return walk(({ node, nodeState, sent }) => {
       // We can detect a bias only if the node has more addresses than fit in one list.
       if (nodeState.confirmedPeers.size < maxShared + 4) return undefined
       const fullLists = [...(lists.get(node) ?? []), ...sent.map(({ message }) => listIn(message))].filter(
@@ -73,14 +75,13 @@ export const sharesRandomSample: DiscoveryProperty = {
       const distinct = new Set(fullLists.flat())
       // The requester is excluded from each list, so even a fixed prefix can cover maxShared + 1 addresses.
       if (fullLists.length < minListsToCompare || distinct.size > maxShared + 1) return undefined
-      return {
-        expected: `a random sample, so that nodes don't all dial the same few peers: host.random.sample(others, options.maxShared)`,
-        happened:
-          `node ${node} had packets from ${nodeState.confirmedPeers.size} peers, ` +
-          `but its ${fullLists.length} lists covered only ${distinct.size} addresses`,
+      return violation('discovery/random-sample', {
+        should: `Node ${node} should share a random sample of its ${nodeState.confirmedPeers.size} verified peers`,
+        but: `its ${fullLists.length} lists covered only ${distinct.size} addresses`,
+        cause: 'Do you always take the first few, instead of calling host.random.sample?',
         packet: sent.find(({ message }) => listIn(message).length > 0),
         mark: 'same addresses',
-      }
+      })
     })
   },
 }
@@ -103,11 +104,23 @@ export const waitsForIdleTimeout: DiscoveryProperty = {
         // Allow for the first and last rounds falling outside the interval.
         const minPings = Math.floor((2 * silence) / 3 / period) - 2
         if (idleMs >= silence - 1 && pings >= minPings) continue
-        return {
-          expected: `node ${node} to ping node ${peer} every round once it has been idle for ${ms(silence / 3)}, and to drop it after ${ms(silence)}`,
-          happened: `at ${ms(event.time)} node ${node} dropped node ${peer} after ${ms(idleMs)} of idle time and ${plural(pings, 'ping')}`,
-          report: 'disconnected',
+        if (idleMs < silence - 1) {
+          return violation('discovery/idle-timeout', {
+            should: `Node ${node} should keep an idle peer for ${ms(silence)} (options.silence)`,
+            but: `it dropped node ${peer} after ${ms(idleMs)} of idle time and ${plural(pings, 'ping')}`,
+            report: 'disconnected',
+            mark: 'too early',
+            nodes: [peer],
+          })
         }
+        return violation('discovery/ping-every-round', {
+          should: `Node ${node} should ping an idle peer every round`,
+          but: `it dropped node ${peer} after ${ms(idleMs)} of idle time and ${plural(pings, 'ping')}`,
+          note: `Pings start after ${ms(silence / 3)} of idle time, and any of them can be lost.`,
+          report: 'disconnected',
+          mark: 'too few pings',
+          nodes: [peer],
+        })
       }
       return undefined
     }),
@@ -117,19 +130,20 @@ export const waitsForIdleTimeout: DiscoveryProperty = {
 export const persistsOnlyVerified: DiscoveryProperty = {
   title: 'a restarted node dials only addresses that it had verified',
   check({ walk, roles }) {
-    const restarted = new Set<number>()
+    const restarted = new Map<number, number>()
     return walk(({ event, node, nodeState, sent }) => {
-      if (event.kind === 'restart') restarted.add(node)
+      if (event.kind === 'restart') restarted.set(node, event.number)
       const dial = sent.find(({ to, message }) => message.type === 'hello' && !nodeState.addressSources.has(to))
       if (dial === undefined || !restarted.has(node) || roles[dial.to] === 'bootnode') return undefined
-      return {
-        expected: `node ${node} to save only verified addresses in host.storage`,
-        happened:
-          `at ${ms(event.time)} node ${node} dialed ${who(dial.to)}, ` +
-          `which had never sent it a packet and wasn't in any list that it had requested since restarting`,
+      return violation('discovery/save-only-verified', {
+        should: `Node ${node} should save only verified addresses`,
+        but: `after restarting it dialed ${who(dial.to)}, which had never sent it a packet`,
+        note: "That address wasn't in any list that it had requested since the restart.",
+        related: [restarted.get(node)],
+        method: null,
         packet: dial,
         mark: 'never verified',
-      }
+      })
     })
   },
 }

@@ -1,7 +1,6 @@
-import { fieldsOf, ms, plural, received, show, who } from '@peerlab/engine/judging'
-import { groupBy, type Address } from '@peerlab/engine'
+import { fieldsOf, ms, plural, received, show, violation, who } from '@peerlab/engine/judging'
+import { type Address } from '@peerlab/engine'
 import { isSolicited, mayBePending, opensByWelcome, isConnectedReport, type DiscoveryProperty } from './evidence.ts'
-import { outgoingOf } from './properties.ts'
 
 /**
  * A node may dial an unresponsive address this many times in a row. The count resets when the node learns the address
@@ -27,12 +26,13 @@ export const forgetsDeadAddresses: DiscoveryProperty = {
         const count = (failedDials.get(`${node}>${to}`) ?? 0) + 1
         failedDials.set(`${node}>${to}`, count)
         if (count <= maxFailedDials) continue
-        return {
-          expected: `node ${node} to forget unresponsive node ${to} until a peer sends its address again`,
-          happened: `at ${ms(event.time)} node ${node} dialed that node ${count} times in a row without a response`,
+        return violation('discovery/forget-dead-address', {
+          should: `Node ${node} should forget node ${to} when a dial times out`,
+          but: `it dialed that node ${count} times in a row without a response`,
+          related: [nodeState.pendingDials.get(to)?.event],
           packet: { to, message: 'hello' },
           mark: 'dialed again',
-        }
+        })
       }
       return undefined
     })
@@ -53,21 +53,24 @@ export const neverDialsTwice: DiscoveryProperty = {
           dialed.add(to)
           continue
         }
-        const why = nodeState.connections.has(to)
-          ? `they had connected at ${ms(nodeState.connections.get(to)!.since)}, with no bye or 'disconnected' report since`
-          : dialed.has(to)
-            ? 'it had already dialed that node in the same handler'
-            : `it had last dialed that node at ${ms(dial!.time)} (dialTimeout is ${options.dialTimeout} ms)`
-        return {
-          expected: `node ${node} to dial a peer other than node ${to}`,
-          happened: `at ${ms(event.time)} node ${node} dialed node ${to} again: ${why}`,
-          cause:
-            isPending && !nodeState.connections.has(to)
-              ? 'Do you skip peers with a pending dial, and is each deadline host.now + dialTimeout?'
-              : undefined,
-          packet: { to, message },
-          mark: 'dialed again',
+        const connection = nodeState.connections.get(to)
+        const redial = { packet: { to, message }, mark: 'dialed again' }
+        if (connection !== undefined) {
+          return violation('discovery/dial-connected-peer', {
+            should: `Node ${node} should skip peers that are already connected`,
+            but: `it dialed node ${to}`,
+            note: `They connected at ${ms(connection.since)}, with no bye or 'disconnected' report since.`,
+            related: [connection.event],
+            ...redial,
+          })
         }
+        return violation('discovery/dial-pending-peer', {
+          should: `Node ${node} should wait ${ms(options.dialTimeout)} (dialTimeout) for an answer`,
+          but: `it dialed node ${to} again ${dialed.has(to) ? 'in the same handler' : `after ${ms(event.time - dial!.time)}`}`,
+          cause: 'Do you skip peers with a pending dial, and is each deadline host.now + dialTimeout?',
+          ...(isPending && { related: [dial.event], forgot: { node: to } }),
+          ...redial,
+        })
       }
       return undefined
     }),
@@ -92,12 +95,13 @@ export const refusesLateWelcomes: DiscoveryProperty = {
         dial === undefined
           ? 'with no unanswered dial to that node'
           : `${ms(time - dial.time)} after dialing (dialTimeout is ${options.dialTimeout} ms)`
-      return {
-        expected: `node ${node} to send { type: 'bye' }, because node ${peer} will otherwise consider the connection open`,
-        happened: `at ${ms(time)} node ${node} received a welcome from node ${peer}, ${late}, and ${reportedConnected ? 'accepted it' : "didn't send bye"}`,
+      return violation('discovery/late-welcome', {
+        should: `Node ${node} should answer node ${peer}'s ${dial === undefined ? 'unexpected' : 'late'} welcome with bye`,
+        but: `it ${reportedConnected ? 'accepted the connection' : "didn't send bye"}`,
+        note: `The welcome arrived ${late}.`,
         packet: { to: peer, message: 'bye' },
         related: [dial?.event],
-      }
+      })
     }),
 }
 
@@ -112,14 +116,15 @@ export const keepsLimits: DiscoveryProperty = {
       const isRefused = sent.some(({ to, message: { type } }) => to === event.peer && type === 'bye')
       const count = outgoing.length - ended.length + (isRefused ? 0 : 1)
       if (count <= target) return undefined
-      return {
-        expected: `node ${node} to have at most ${plural(target, 'outbound connection')}, counting pending dials toward the limit`,
-        happened:
-          `at ${ms(event.time)} node ${node} received a welcome from node ${event.peer} and didn't send bye, ` +
-          `which makes ${count} outbound connections that it hasn't closed`,
+      return violation('discovery/outbound-limit', {
+        should: `Node ${node} should have at most ${plural(target, 'outbound connection')}`,
+        but: `accepting node ${event.peer}'s welcome makes ${count} outbound connections`,
+        cause: 'Do you count pending dials toward options.target when you dial?',
+        related: [nodeState.pendingDials.get(event.peer)?.event],
+        method: null,
         report: 'connected',
         mark: 'one too many',
-      }
+      })
     }),
 }
 
@@ -127,31 +132,41 @@ export const keepsLimits: DiscoveryProperty = {
 export const sharesOnlyVerified: DiscoveryProperty = {
   title: 'an address list has at most maxShared entries, all distinct and verified',
   check: ({ walk, options, nodeAt }) =>
-    walk(({ event, node, nodeState, sent }) => {
+    walk(({ node, nodeState, sent }) => {
       for (const { to, message: packet } of sent) {
         if (packet.type !== 'peers' && packet.type !== 'full') continue
         const { peers } = packet as { readonly type: string; readonly peers: readonly Address[] }
         const listed = peers.map(nodeAt)
         const unverified = listed.find((peer) => !nodeState.verifiedPeers.has(peer) && peer !== node)
-        const problem =
-          listed.length > options.maxShared
-            ? `with ${listed.length} addresses, although maxShared is ${options.maxShared}`
-            : new Set(peers).size < listed.length
-              ? 'with a duplicate address'
-              : listed.includes(node)
-                ? 'with its own address'
-                : listed.includes(to)
-                  ? "with the recipient's address"
-                  : unverified !== undefined
-                    ? `that lists ${who(unverified)}, from which it had never received a packet`
-                    : undefined
-        if (problem === undefined) continue
-        return {
-          expected: `node ${node} to send a random sample of at most ${options.maxShared} verified addresses`,
-          happened: `at ${ms(event.time)} node ${node} sent node ${to} a ${packet.type} message ${problem}`,
-          packet: { to, message: packet },
-          mark: 'wrong list',
+        const list = { packet: { to, message: packet }, mark: 'wrong list' }
+        if (listed.length > options.maxShared) {
+          return violation('discovery/max-shared', {
+            should: `Node ${node} should share at most ${options.maxShared} addresses (maxShared)`,
+            but: `its ${packet.type} message lists ${listed.length}`,
+            ...list,
+          })
         }
+        if (new Set(peers).size < listed.length) {
+          return violation('discovery/duplicate-address', {
+            should: `Node ${node} should list each address once`,
+            but: `its ${packet.type} message has a duplicate address`,
+            ...list,
+          })
+        }
+        if (listed.includes(node) || listed.includes(to)) {
+          return violation('discovery/share-only-others', {
+            should: `Node ${node} should tell node ${to} only about other peers`,
+            but: `its ${packet.type} message lists ${listed.includes(node) ? 'its own' : "the recipient's"} address`,
+            ...list,
+          })
+        }
+        if (unverified === undefined) continue
+        return violation('discovery/share-only-verified', {
+          should: `Node ${node} should share only verified addresses`,
+          but: `its ${packet.type} message lists ${who(unverified)}, from which it had never received a packet`,
+          ...(unverified >= 0 && { about: { node: unverified } }),
+          ...list,
+        })
       }
       return undefined
     }),
@@ -172,12 +187,15 @@ export const ignoresUnsolicitedLists: DiscoveryProperty = {
           continue
         if (to === node || (to < 0 && run.parameters['lie'] === 'made-up')) continue
         const lists = received({ trace }, undefined, { node }).filter(({ time }) => time <= event.time)
-        return {
-          expected: `node ${node} to accept a list only in reply to its own get-peers or hello`,
-          happened: `at ${ms(event.time)} node ${node} dialed ${who(to)}, which had appeared only in an unsolicited list`,
+        return violation('discovery/unsolicited-list', {
+          should: `Node ${node} should ignore lists that it didn't request`,
+          but: `it dialed ${who(to)}, which had appeared only in an unsolicited list`,
+          note: 'Each get-peers or hello allows one list in reply.',
+          mark: 'unsolicited address',
+          method: 'onMessage',
           packet: { to, message },
           related: [lists.findLast(({ message }) => [message.peers].flat().map(nodeAt).includes(to))?.event.number],
-        }
+        })
       }
       return undefined
     }),
@@ -207,19 +225,21 @@ export const limitsUnverifiedAddresses: DiscoveryProperty = {
           dialed.set(key, since)
           const maxAddresses = source < 0 ? options.maxKnown : options.maxPerSource
           if (since.size <= maxAddresses) continue
-          return {
-            expected:
-              source < 0
-                ? `node ${node} to store at most ${maxAddresses} addresses (maxKnown)`
-                : `node ${node} to store at most ${maxAddresses} unverified addresses from node ${source} (maxPerSource)`,
-            happened:
-              `at ${ms(event.time)} node ${node} dialed node ${to}, which makes ${since.size} unverified addresses ` +
-              (source < 0
-                ? 'dialed since the last response'
-                : `dialed since the last response from their only source, node ${source}`),
-            packet: { to, message: 'hello' },
-            mark: 'over the limit',
+          const dial = { packet: { to, message: 'hello' }, mark: 'over the limit', about: { node: to }, method: null }
+          if (source < 0) {
+            return violation('discovery/max-known', {
+              should: `Node ${node} should store at most ${maxAddresses} addresses (maxKnown)`,
+              but: `it dialed ${since.size} unverified addresses without receiving another list`,
+              ...dial,
+            })
           }
+          return violation('discovery/max-per-source', {
+            should: `Node ${node} should store at most ${maxAddresses} unverified addresses per source (maxPerSource)`,
+            but: `it dialed ${since.size} that came only from node ${source}`,
+            note: `Node ${source} sent no new list between those dials.`,
+            nodes: [source],
+            ...dial,
+          })
         }
       }
       return undefined
@@ -235,9 +255,12 @@ export const dropsMalformed: DiscoveryProperty = {
       if (event.kind !== 'message') return undefined
       if (message === undefined) return { rejects: true }
       return {
+        rule: 'discovery/accept-valid',
         neverReports: 'malformed',
-        should: 'accept the message',
-        because: 'a list of up to maxShared integers from 0 to 2^48 - 1 is valid',
+        should: `accept a valid ${message.type} message`,
+        note:
+          message.peers &&
+          `Its list has ${plural(message.peers.length, 'address', 'addresses')}. Up to maxShared integers from 0 to 2^48 - 1 are valid.`,
       }
     }),
 }
@@ -247,25 +270,35 @@ export const answersPings: DiscoveryProperty = {
   check: ({ walk }) =>
     walk(
       ({ event: { peer }, nodeState, message }) =>
-        message?.type === 'ping' && nodeState.connections.has(peer) && { sends: { to: peer, message: 'pong' } },
+        message?.type === 'ping' &&
+        nodeState.connections.has(peer) && {
+          rule: 'discovery/answer-ping',
+          because: 'that peer pinged it',
+          sends: { to: peer, message: 'pong' },
+        },
     ),
 }
 
 /** Without this rule, pings would dominate the traffic in a well-connected network. */
 export const pingsOnlyIdlePeers: DiscoveryProperty = {
   title: 'a node pings only peers that have been idle for a third of `silence`',
-  check: ({ walk, options: { silence, period } }) =>
+  check: ({ walk, trace, options: { silence, period } }) =>
     walk(({ event, node, nodeState, sent }) => {
       for (const { to, message } of sent) {
         const heard = nodeState.lastPacketFrom.get(to)
         if (message.type !== 'ping' || heard === undefined || event.time - heard >= silence / 3 - period) continue
-        return {
-          expected: `node ${node} to ping node ${to} only after ${ms(silence / 3)} of idle time (silence / 3)`,
-          happened: `at ${ms(event.time)} node ${node} pinged node ${to}, only ${ms(event.time - heard)} after receiving a packet from it`,
-          cause: 'Do you record the time of every packet from a peer, including the one that opens the connection?',
+        return violation('discovery/ping-only-idle', {
+          should: `Node ${node} should ping after ${ms(silence / 3)} of idle time (silence / 3)`,
+          but: `it pinged node ${to}, only ${ms(event.time - heard)} after receiving a packet from it`,
+          cause:
+            'Do you check the idle time, and reset it on every packet, including the one that opens the connection?',
+          related: [
+            received({ trace }, undefined, { node }).find(({ from, time }) => from === to && time === heard)?.event
+              .number,
+          ],
           packet: { to, message },
           mark: 'too early',
-        }
+        })
       }
       return undefined
     }),
@@ -283,13 +316,14 @@ export const keepsLivePeers: DiscoveryProperty = {
         if (held === undefined || !run.session.simulation.isUp(peer) || crashed.has(peer)) continue
         if (message?.type === 'bye' || sent.some(({ to, message: { type } }) => to === peer && type === 'bye')) continue
         const pinged = nodeState.pinged.get(peer)
-        return {
-          expected: `node ${node} to ping node ${peer} after a third of options.silence and keep the connection, because that peer is online`,
-          happened:
-            `at ${ms(event.time)} node ${node} dropped node ${peer}, although ` +
-            (pinged === undefined ? 'it had no unanswered ping' : `its first unanswered ping was at ${ms(pinged)}`),
+        return violation('discovery/keep-live-peer', {
+          should: `Node ${node} should ping an idle peer and keep it if it answers`,
+          but: `it dropped node ${peer}, ${pinged === undefined ? 'although it had no unanswered ping' : `${ms(event.time - pinged)} after pinging it`}`,
+          cause: 'Do you ping after a third of options.silence, and does a pong reset the idle time?',
+          mark: 'peer is online',
+          nodes: [peer],
           report: 'disconnected',
-        }
+        })
       }
       return undefined
     })
@@ -309,13 +343,15 @@ export const dropsIdlePeers: DiscoveryProperty = {
         const crash = crashes.get(peer)
         const limit = Math.max(crash ?? Infinity, since) + options.silence + 4 * options.period
         if (crash === undefined || simulation.isUp(peer) || simulation.now < limit) continue
-        return {
-          expected: `node ${node} to call host.report('disconnected', { peer, reason: 'silence' }) by ${ms(limit)} and dial another peer`,
-          happened: `by ${ms(simulation.now)} node ${node} hadn't reported a disconnection from node ${peer}, which crashed at ${ms(crash)}`,
+        return violation('discovery/drop-crashed-peer', {
+          should: `Node ${node} should drop a peer after ${ms(options.silence)} of silence`,
+          but: `it never reported a disconnection from node ${peer}, which crashed at ${ms(crash)}`,
+          note: `The run ended at ${ms(simulation.now)}.`,
+          nodes: [peer],
           at: event,
           mark: 'never closed',
           method: 'onTimer',
-        }
+        })
       }
     }
     return undefined
@@ -338,45 +374,17 @@ export const rejoinsAfterRestart: DiscoveryProperty = {
           : others.length === 0
             ? 'only the bootnode, which is offline'
             : plural(new Set(others.map(({ to }) => to)).size, 'peer')
-      return {
-        expected: `node ${node} to save verified addresses with host.storage.set and dial them after restarting`,
-        happened:
-          `node ${node} crashed at ${ms(time)} and restarted. It then dialed ${dialed}. ` +
-          `The run ended with ${plural(states.get(node)!.connections.size, 'connection')}, and with ${show(contents)} in its storage`,
+      return violation('discovery/rejoin', {
+        should: `Node ${node} should rejoin through its saved addresses after restarting`,
+        but: `it dialed ${dialed}`,
+        note: `The run ended with ${plural(states.get(node)!.connections.size, 'connection')}, and with ${show(contents)} in its storage.`,
+        packet: calls.at(-1),
+        mark: calls.length === 0 ? 'never rejoins' : 'last dial',
+        related: [number],
+        method: storage.keys().length === 0 ? null : 'onStart',
         at: calls.at(-1)?.cause ?? number,
-      }
+      })
     }
     return undefined
   },
-}
-
-/** @param maxPackets the packet budget per outbound connection */
-export function costsAtMost(maxPackets: number): DiscoveryProperty {
-  return {
-    title: `each outbound connection costs at most ${maxPackets} packets`,
-    check(evidence) {
-      const { value, total, connections } = costOf(evidence)
-      if (value <= maxPackets) return undefined
-      const counts = groupBy(
-        evidence.sent.filter(({ from }) => evidence.isUnderTest(from)),
-        ({ message: { type } }) => type,
-      )
-      const parts = [...counts].map(([type, { length }]) => `${length} ${type}`).join(', ')
-      return {
-        expected: `at most ${maxPackets} packets per outbound connection (hello, welcome, get-peers, and peers account for 4)`,
-        happened:
-          `by ${ms(evidence.run.session.simulation.now)}, ${connections} connections took ${total} packets (${parts}): ` +
-          `${value.toFixed(2)} each`,
-      }
-    },
-    measure: (evidence) => ({ name: 'Packets per connection', value: costOf(evidence).value, limit: maxPackets }),
-  }
-}
-
-function costOf(evidence: Parameters<DiscoveryProperty['check']>[0]) {
-  const { states, isCounted, sent, isUnderTest } = evidence
-  const nodes = [...states.keys()].filter(isCounted)
-  const connections = nodes.reduce((sum, node) => sum + outgoingOf(evidence, node).length, 0)
-  const total = sent.filter(({ from }) => isUnderTest(from)).length
-  return { total, connections, value: total / Math.max(connections, 1) }
 }

@@ -1,6 +1,7 @@
 import { address, listOf, unguessableAddresses, type RunSpec } from '@peerlab/engine'
 import { Discovery } from '@peerlab/engine/protocols'
 import { act, inject, labContract, leavesMessagesAlone, type Draw } from '@peerlab/engine/judging'
+import { costsAtMost } from './cost.ts'
 import {
   endsWithBye,
   waitsForIdleTimeout,
@@ -16,7 +17,6 @@ import {
   limitsUnverifiedAddresses,
   neverDialsTwice,
   rejoinsAfterRestart,
-  costsAtMost,
   dropsMalformed,
   dropsIdlePeers,
   forgetsDeadAddresses,

@@ -1,4 +1,4 @@
-import { fieldsOf, ms, names, plural, received, show, who } from '@peerlab/engine/judging'
+import { fieldsOf, ms, names, plural, received, show, violation, who } from '@peerlab/engine/judging'
 import { topologyFromEdges } from '@peerlab/engine'
 import { componentSizes } from '@peerlab/engine/measures'
 import {
@@ -22,17 +22,32 @@ export const reportsOnlyConnections: DiscoveryProperty = {
         const isThis = peer >= 0 && peer === event.peer
         if (isThis && (welcomes || opensByWelcome(options, { event, nodeState, message, reports, nodeAt }))) continue
         const dial = nodeState.pendingDials.get(peer)
-        const reason = nodeState.connections.has(peer)
-          ? `although they had connected at ${ms(nodeState.connections.get(peer)!.since)}, with no bye or 'disconnected' report since`
-          : message?.type === 'welcome' && peer === event.peer && dial !== undefined
-            ? `but the welcome arrived ${ms(event.time - dial.time)} after the dial (dialTimeout is ${options.dialTimeout} ms)`
-            : 'but no welcome opened a connection in that event'
-        return {
-          expected:
-            "one call to host.report('connected', { peer, isOutgoing }), when you send a welcome or receive one for your dial",
-          happened: `at ${ms(event.time)} node ${node} reported a connection with ${who(peer)}, ${reason}`,
-          report: 'connected',
+        const connection = nodeState.connections.get(peer)
+        if (connection !== undefined) {
+          return violation('discovery/report-once', {
+            should: `Node ${node} should report each connection once`,
+            but: `it reported ${who(peer)} as connected again`,
+            note: `They connected at ${ms(connection.since)}, with no bye or 'disconnected' report since.`,
+            report: 'connected',
+            mark: 'reported again',
+            related: [connection.event],
+          })
         }
+        if (message?.type === 'welcome' && peer === event.peer && dial !== undefined) {
+          return violation('discovery/expired-dial', {
+            should: `Node ${node} should abandon a dial after ${ms(options.dialTimeout)} (dialTimeout)`,
+            but: `it accepted ${who(peer)}'s welcome after ${ms(event.time - dial.time)}`,
+            report: 'connected',
+            mark: 'dial had expired',
+            related: [dial.event],
+          })
+        }
+        return violation('discovery/report-after-handshake', {
+          should: `Node ${node} should report 'connected' only when a welcome answers a hello`,
+          but: `it reported ${who(peer)} without that handshake`,
+          report: 'connected',
+          mark: 'no handshake',
+        })
       }
       return undefined
     }),
@@ -42,7 +57,7 @@ export const reportsOnlyConnections: DiscoveryProperty = {
 export const dialsOnlyReceivedAddresses: DiscoveryProperty = {
   title: 'a node dials only its bootnodes and addresses that it has received',
   check: (evidence) =>
-    evidence.walk(({ event, node, nodeState, sent }) => {
+    evidence.walk(({ node, nodeState, sent }) => {
       for (const { to, message } of sent) {
         if (message.type !== 'hello' || evidence.roles[to] === 'bootnode' || nodeState.mentionedPeers.has(to)) continue
         if (to === node) continue // neverDialsItself gives a more helpful message
@@ -55,13 +70,13 @@ export const dialsOnlyReceivedAddresses: DiscoveryProperty = {
           recipient === undefined
             ? 'Did your code make it up, or read it from a module-level variable?'
             : `Node ${recipient} did receive it. Do you keep addresses in a module-level or static variable, which all nodes share?`
-        return {
-          expected: `node ${node} to dial only addresses that it received in messages`,
-          happened: `at ${ms(event.time)} node ${node} dialed ${who(to)}, which wasn't in any valid message it received`,
+        return violation('discovery/unknown-address', {
+          should: `Node ${node} should dial only addresses that it knows`,
+          but: `it dialed ${who(to)}, which wasn't in any valid message it received`,
           cause,
           packet: { to, message },
           mark: 'unknown address',
-        }
+        })
       }
       return undefined
     }),
@@ -70,16 +85,16 @@ export const dialsOnlyReceivedAddresses: DiscoveryProperty = {
 export const neverDialsItself: DiscoveryProperty = {
   title: 'a node never dials itself, even if a list contains its address',
   check: ({ walk }) =>
-    walk(({ event, node, sent }) => {
+    walk(({ node, sent }) => {
       const packet = sent.find(({ to }) => to === node)
       if (packet === undefined) return undefined
-      return {
-        expected: `node ${node} to send only to other nodes`,
-        happened: `at ${ms(event.time)} node ${node} sent ${show(packet.message)} to itself`,
+      return violation('discovery/dial-self', {
+        should: `Node ${node} should send only to other nodes`,
+        but: `it sent ${packet.message.type} to itself`,
         cause: "Do you skip host.address in address lists? A bootnode's list can include the requester.",
         packet,
         mark: 'sent to itself',
-      }
+      })
     }),
 }
 
@@ -96,19 +111,19 @@ export const answersHello: DiscoveryProperty = {
       const wanted = taken < inboundSlots ? 'welcome' : 'full'
       if (answers.length === 1 && (answer === wanted || mayBePending(options, nodeState, peer, event.time)))
         return undefined
-      const state = `going by its packets and reports, ${taken} of its ${plural(inboundSlots, 'inbound slot')} (limit - target) should be in use`
-      // Slots come in a later task, so they would only confuse a student who doesn't answer at all yet.
-      const reason = answers.length === 0 && taken === 0 ? '' : `: ${state}`
+      const slots = `Going by its packets and reports, ${taken} of its ${plural(inboundSlots, 'inbound slot')} (limit - target) should be in use.`
       const did =
         answers.length === 0
-          ? 'sent it neither welcome nor full'
+          ? 'sent neither welcome nor full'
           : `sent ${answers.length === 1 ? answer : plural(answers.length, 'response')}`
-      return {
-        expected: `node ${node} to send ${wanted === 'full' ? "{ type: 'full', peers }" : "{ type: 'welcome' }"} to node ${peer}${reason}`,
-        happened: `at ${ms(event.time)} node ${node} received a hello from node ${peer} and ${did}`,
+      return violation(answers.length === 1 ? 'discovery/inbound-limit' : 'discovery/answer-hello', {
+        should: `Node ${node} should answer node ${peer}'s hello with ${wanted}`,
+        but: `it ${did}`,
+        // Slots come in a later task, so they would only confuse a student who doesn't answer at all yet.
+        note: answers.length === 0 && taken === 0 ? undefined : slots,
         packet: answers.at(-1) ?? { to: peer, message: wanted },
         related: [received({ trace }, 'bye', { node }).findLast(({ time }) => time < event.time)?.event.number],
-      }
+      })
     }),
 }
 
@@ -126,16 +141,24 @@ export const reportsConnections: DiscoveryProperty = {
       const claim = fieldsOf(connectedReport?.detail).isOutgoing
       if (claim === isOutgoing || (isIncoming && claim === true && mayBePending(options, nodeState, peer, event.time)))
         return undefined
-      const what = isOutgoing ? `received a welcome from node ${peer}` : `sent a welcome to node ${peer}`
-      return {
-        expected: `node ${node} to call host.report('connected', { peer, isOutgoing: ${isOutgoing} }) with the address of node ${peer}`,
-        happened:
-          `at ${ms(event.time)} node ${node} ${what} and ` +
-          (connectedReport === undefined
-            ? "didn't report the connection"
-            : `reported the connection with isOutgoing: ${show(claim)}`),
-        report: 'connected',
-      }
+      const what = isOutgoing ? `receiving node ${peer}'s welcome` : `welcoming node ${peer}`
+      const dial = isOutgoing ? nodeState.pendingDials.get(peer) : undefined
+      return violation(
+        connectedReport === undefined ? 'discovery/report-connection' : 'discovery/connection-direction',
+        {
+          should: `Node ${node} should report 'connected' with isOutgoing: ${isOutgoing} after ${what}`,
+          but:
+            connectedReport === undefined
+              ? "it didn't report the connection"
+              : `it reported the connection with isOutgoing: ${show(claim)}`,
+          ...(dial &&
+            !connectedReport && {
+              note: `The welcome arrived ${ms(event.time - dial.time)} after the dial (dialTimeout is ${options.dialTimeout} ms).`,
+            }),
+          related: [dial?.event],
+          report: 'connected',
+        },
+      )
     }),
 }
 
@@ -144,7 +167,11 @@ export const requestsPeersOnConnect: DiscoveryProperty = {
   check: ({ walk, options, nodeAt }) =>
     walk(({ event, nodeState, message, reports }) => {
       if (!opensByWelcome(options, { event, nodeState, message, reports, nodeAt })) return undefined
-      return { sends: { to: event.peer, message: 'get-peers' }, because: 'its dial has just succeeded' }
+      return {
+        rule: 'discovery/request-on-connect',
+        sends: { to: event.peer, message: 'get-peers' },
+        because: 'its dial has just succeeded',
+      }
     }),
 }
 
@@ -159,14 +186,13 @@ export const answersGetPeers: DiscoveryProperty = {
       const others = [...nodeState.confirmedPeers].filter((other) => other !== peer && nodeState.connections.has(other))
       const isEmpty = answer !== undefined && (answer.message as { readonly peers?: unknown[] }).peers?.length === 0
       if (answer !== undefined && !(isEmpty && others.length > 0)) return undefined
-      return {
-        expected:
-          `node ${node} to send { type: 'peers', peers } to node ${peer}, ` +
-          `listing peers such as those that it has connected to: ${names(others) || 'none so far'}`,
-        happened: `at ${ms(event.time)} node ${node} received get-peers from node ${peer}, and sent back ${isEmpty ? 'an empty list' : 'no peers message'}`,
+      return violation('discovery/answer-get-peers', {
+        should: `Node ${node} should answer node ${peer}'s get-peers with a list of addresses`,
+        but: `it sent back ${isEmpty ? 'an empty list' : 'no peers message'}`,
+        note: others.length === 0 ? 'An empty list is a valid answer.' : `It's connected to ${names(others)}.`,
         packet: { to: peer, message: 'peers' },
         mark: 'empty list',
-      }
+      })
     }),
 }
 
@@ -191,18 +217,36 @@ export const joinsThroughBootnode: DiscoveryProperty = {
       const dials = sent.filter(
         ({ from, to, message: { type } }) => from === node && evidence.roles[to] === 'bootnode' && type === 'hello',
       )
-      const did =
-        dials.length === 0
-          ? 'never dialed a bootnode'
-          : `dialed a bootnode ${dials.length === 1 ? 'once' : `${dials.length} times`}, most recently at ${ms(dials.at(-1)!.time)}`
-      const since = bootnodeRestart === undefined ? '' : ` since ${ms(bootnodeRestart.time)}`
-      return {
-        expected: `node ${node} to be connected, because a bootnode in host.neighbors has been online${since}`,
-        happened: `node ${node} ${did}, and has no connection at ${ms(end)}`,
-        at: dials.at(-1)?.cause ?? nodeState.pendingDials.values().next().value?.event ?? 0,
-        packet: dials.at(-1),
-        mark: 'last dial',
+      const last = dials.at(-1)
+      const untried = [...simulation.topology.neighbors(node)].find(
+        (peer) => evidence.roles[peer] === 'bootnode' && simulation.isUp(peer) && !dials.some(({ to }) => to === peer),
+      )
+      const neglected = untried === undefined ? undefined : { node: untried, mark: 'never dialed' }
+      if (last === undefined) {
+        return violation('discovery/dial-bootnode', {
+          should: `Node ${node} should send hello to a bootnode in host.neighbors`,
+          but: 'it never dialed a bootnode',
+          at: [...trace.events()].find((event) => event.node === node && event.kind === 'timer')?.number,
+          packet: { to: untried, message: 'hello' },
+        })
       }
+      const lastDial = { at: last.cause, packet: last, mark: 'last dial' }
+      if (neglected !== undefined && dials.length > 1 && !simulation.isUp(last.to)) {
+        return violation('discovery/try-other-bootnodes', {
+          should: `Node ${node} should try another bootnode when one is down`,
+          but: `it kept dialing node ${last.to}, and never dialed node ${untried}, which is online`,
+          cause: 'Do you pick from host.neighbors at random each time?',
+          ...lastDial,
+          neglected,
+        })
+      }
+      return violation('discovery/retry-bootnode', {
+        should: `Node ${node} should keep dialing bootnodes until it's connected`,
+        but: `it dialed ${plural(dials.length, 'time')}, most recently at ${ms(last.time)}, and has no connection`,
+        note: `The run ended at ${ms(end)}, and a bootnode had been online${bootnodeRestart === undefined ? '' : ` since ${ms(bootnodeRestart.time)}`}.`,
+        ...lastDial,
+        neglected,
+      })
     }
     return undefined
   },
@@ -219,7 +263,7 @@ export function reachesTarget(minShare = 1): DiscoveryProperty {
         ? 'every node reaches its outbound connection target'
         : `at least ${100 * minShare}% of nodes reach their outbound connection target`,
     check(evidence) {
-      const { states, isCounted, options, run } = evidence
+      const { states, isCounted, options } = evidence
       const nodes = [...states.keys()].filter(isCounted)
       const isSettled = (node: number): boolean =>
         outgoingOf(evidence, node).length >= options.target ||
@@ -228,24 +272,11 @@ export function reachesTarget(minShare = 1): DiscoveryProperty {
       const belowTarget = nodes.filter((node) => !isSettled(node))
       const [first] = belowTarget
       if (first === undefined || belowTarget.length <= (1 - minShare) * nodes.length) return undefined
-      const { text, cause, at } = diagnoseBelowTarget(evidence, first)
-      const summary = `${belowTarget.length} of ${plural(nodes.length, 'node')} below the target`
-      const has = outgoingOf(evidence, first).length
-      return {
-        expected:
-          `node ${first} to have ${plural(options.target, 'outbound connection')} to live, ` +
-          `responsive peers (options.target), or a connection to every other node`,
-        happened:
-          `at ${ms(run.session.simulation.now)} node ${first} has ${has} whose ` +
-          `handshake completed and that neither end has closed (${summary}): ${text}`,
-        cause,
-        at,
-        sentence: {
-          should: `Node ${first} should have ${plural(options.target, 'outbound connection')}`,
-          but: `it has ${has}: ${text}`,
-        },
-        mark: 'stays below its target',
-      }
+      const outbound = outgoingOf(evidence, first).length
+      return diagnoseBelowTarget(evidence, first, {
+        should: `Node ${first} should reach ${plural(options.target, 'outbound connection')}`,
+        note: `It ended with ${plural(outbound, 'working outbound connection')}, and ${belowTarget.length} of ${plural(nodes.length, 'node')} fell short.`,
+      })
     },
   }
 }
@@ -262,12 +293,12 @@ export const staysConnected: DiscoveryProperty = {
       )
     const parts = componentSizes(topologyFromEdges(run.session.simulation.size, edges), isCounted)
     if (parts.length <= 1) return undefined
-    return {
-      expected: 'each node to connect to a few random peers, so that the network forms a single component',
-      happened: `at ${ms(run.session.simulation.now)} the network has ${parts.length} components, with ${names(parts, '')} nodes`,
+    return violation('discovery/stay-connected', {
+      should: 'The network should stay connected without its bootnodes',
+      but: `it has ${parts.length} components, with ${names(parts, '')} nodes`,
       cause: 'Do all nodes pick the same peers, or connect only to the bootnode?',
       measured: { name: 'Components', value: parts.length, limit: 1 },
-    }
+    })
   },
 }
 

@@ -2,7 +2,7 @@
  * Properties for soak tests. These hold throughout a run, whereas the equivalent properties for short runs check only
  * the final state.
  */
-import { fieldsOf, ms, plural } from '@peerlab/engine/judging'
+import { fieldsOf, ms, plural, violation } from '@peerlab/engine/judging'
 import type { DiscoveryProperty, NodeState } from './evidence.ts'
 
 /** The time allowed for a restarted node to try all of its saved addresses when none of those addresses responds. */
@@ -23,11 +23,11 @@ export const sharesAtMostMaxKnown: DiscoveryProperty = {
         for (const address of Array.isArray(peers) ? peers : []) shared.add(address)
       }
       if (shared.size <= maxKnown + limit) return undefined
-      return {
-        expected: `node ${node} to store at most ${maxKnown} addresses (maxKnown), however many peers contact it`,
-        happened: `by ${ms(event.time)} node ${node} had sent node ${requester} ${shared.size} different addresses without learning a new one`,
+      return violation('discovery/max-known-verified', {
+        should: `Node ${node} should store at most ${maxKnown} addresses (maxKnown)`,
+        but: `it shared ${shared.size} different addresses without learning a new one`,
         measured: { name: 'Addresses shared', value: shared.size, limit: maxKnown + limit },
-      }
+      })
     })
   },
 }
@@ -38,19 +38,21 @@ export const keepsDialing: DiscoveryProperty = {
     let last = { node: -1, time: Infinity, number: 0 }
     const stalled = (now: number, at: number) =>
       now - last.time > dialTimeout + 4 * period
-        ? {
-            expected: `node ${last.node} to dial a known address or a bootnode whenever its earlier dials have timed out`,
-            happened: `node ${last.node} had no connections, but dialed no peer between ${ms(last.time)} and ${ms(now)}`,
+        ? violation('discovery/keep-dialing', {
+            should: `Node ${last.node} should keep dialing while it has no connections`,
+            but: `it dialed no peer between ${ms(last.time)} and ${ms(now)}`,
+            mark: 'still no dial',
+            related: [last.number],
             at,
-          }
+          })
         : undefined
-    const violation = walk(({ event, nodeState, sent }) => {
+    const stall = walk(({ event, nodeState, sent }) => {
       const found = event.kind === 'restart' ? undefined : stalled(event.time, event.number)
       const isBusy = nodeState.connections.size > 0 || sent.some(({ message }) => message.type === 'hello')
       if (found === undefined && (isBusy || event.time === nodeState.started)) last = event
       return found
     })
-    if (violation !== undefined || !run.session.simulation.isUp(last.node)) return violation
+    if (stall !== undefined || !run.session.simulation.isUp(last.node)) return stall
     return stalled(run.session.simulation.now, trace.length)
   },
 }
@@ -62,11 +64,13 @@ export const closesIdleConnections: DiscoveryProperty = {
       for (const peer of nodeState.connections.keys()) {
         const lastPacket = nodeState.lastPacketFrom.get(peer)!
         if (event.time - lastPacket <= silence + 4 * period) continue
-        return {
-          expected: `node ${node} to call host.report('disconnected', { peer }) after ${ms(silence)} of idle time`,
-          happened: `by ${ms(event.time)} node ${node} hadn't reported a disconnection from node ${peer}, whose last packet arrived at ${ms(lastPacket)}`,
+        return violation('discovery/drop-idle-peer', {
+          should: `Node ${node} should report 'disconnected' after ${ms(silence)} of idle time`,
+          but: `it still hadn't dropped node ${peer} after ${ms(event.time - lastPacket)}`,
+          nodes: [peer],
+          method: 'onTimer',
           mark: 'still connected',
-        }
+        })
       }
       return undefined
     }),
@@ -84,14 +88,14 @@ export const keepsActivePeers: DiscoveryProperty = {
           .map(({ detail }) => nodeAt(fieldsOf(detail).peer)),
       ].find((each) => nodeState.connections.has(each))
       if (peer === undefined) return undefined
-      return {
-        expected: `node ${node} to stay connected to node ${peer}`,
-        happened:
-          `at ${ms(event.time)} node ${node} closed the connection, ` +
-          `although the peer's last packet arrived at ${ms(nodeState.lastPacketFrom.get(peer)!)}`,
-        packet: { to: peer, message: 'bye' },
+      return violation('discovery/keep-active-peer', {
+        should: `Node ${node} should stay connected to node ${peer}`,
+        but: `it closed the connection, although the peer's last packet arrived ${ms(event.time - nodeState.lastPacketFrom.get(peer)!)} earlier`,
+        note: `The connection had been open for ${ms(event.time - nodeState.connections.get(peer)!.since)}.`,
+        packet: sent.find(({ to, message }) => to === peer && message.type === 'bye'),
+        nodes: [peer],
         report: 'disconnected',
-      }
+      })
     }),
 }
 
@@ -110,13 +114,13 @@ export const redialsAllSavedAddresses: DiscoveryProperty = {
       )
       const lost = saved.filter((peer) => !dials.some(({ to }) => to === peer))
       if (lost.length === 0) return undefined
-      return {
-        expected: `node ${node} to save all of its verified addresses, and to try each one until it has enough connections`,
-        happened:
-          `node ${node} was connected to ${plural(saved.length, 'peer')} when it crashed. After restarting at ${ms(event.time)}, ` +
-          `it never dialed ${lost.length} of them, including node ${lost[0]!}`,
-        packet: { to: lost[0], message: 'hello' },
-      }
+      return violation('discovery/save-all-verified', {
+        should: `Node ${node} should remember all ${plural(saved.length, 'connected peer')} through a crash`,
+        but: `after restarting it never dialed ${lost.length} of them`,
+        neglected: { node: lost[0]!, mark: 'never dialed' },
+        mark: `${lost.length} never dialed`,
+        method: null,
+      })
     })
   },
 }
@@ -129,10 +133,12 @@ export const rejoinsEveryTime: DiscoveryProperty = {
       const before = states.get(node)
       states.set(node, nodeState)
       if (event.kind !== 'restart' || before === undefined || before.connections.size > 0) return undefined
-      return {
-        expected: `node ${node} to keep its saved addresses up to date, so that it can rejoin without a bootnode`,
-        happened: `node ${node} started at ${ms(before.started)}, and had no connection when it next crashed`,
-      }
+      return violation('discovery/rejoin-every-time', {
+        should: `Node ${node} should rejoin after every restart`,
+        but: `it started at ${ms(before.started)}, and had no connection when it next crashed`,
+        cause: 'Do you keep the saved addresses up to date?',
+        method: null,
+      })
     })
   },
 }

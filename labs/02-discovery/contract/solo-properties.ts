@@ -1,5 +1,5 @@
 /** The properties in this file are checked on a single online node that receives injected messages. */
-import { ms, plural } from '@peerlab/engine/judging'
+import { ms, plural, violation } from '@peerlab/engine/judging'
 import { isSolicited, type DiscoveryProperty } from './evidence.ts'
 
 export const requestsPeersEveryRound: DiscoveryProperty = {
@@ -13,13 +13,16 @@ export const requestsPeersEveryRound: DiscoveryProperty = {
         )
         const rounds = Math.floor((now - since) / period)
         if (Math.abs(requests.length - rounds) <= 0.3 * rounds + 1) continue
-        return {
-          expected: `node ${node} to send get-peers every ${period} ms (options.period), because it has no address to dial`,
-          happened: `node ${node} has been connected to node ${peer} since ${ms(since)}, but sent get-peers ${plural(requests.length, 'time')} by ${ms(now)}`,
+        return violation('discovery/request-every-round', {
+          should: `Node ${node} should send get-peers every ${period} ms (options.period)`,
+          but: `it sent ${plural(requests.length, 'request')} in ${ms(now - since)}`,
+          note: `It's below its target, has no address to dial, and is connected to node ${peer}.`,
+          related: [requests.at(-2)?.cause],
+          method: 'onTimer',
           at: requests.at(-1)?.cause ?? event,
           packet: requests.at(-1),
           mark: 'last request',
-        }
+        })
       }
     }
     return undefined
@@ -36,16 +39,16 @@ export const dialsReceivedAddresses: DiscoveryProperty = {
         const own = dials.filter(({ to }) => to === peer)
         if (own.some(({ time }) => time >= event.time)) continue
         const before = own.at(-1)
-        return {
-          expected: `node ${node} to dial node ${peer} within the next few rounds`,
-          happened:
-            `at ${ms(event.time)} node ${node} received the address of node ${peer} from node ${event.peer}, ` +
-            `but never dialed it${before === undefined ? '' : ' again'}`,
+        return violation(before === undefined ? 'discovery/dial-new-address' : 'discovery/retry-relearned-address', {
+          should: `Node ${node} should dial node ${peer}, which node ${event.peer} listed in a ${message.type} message`,
+          but: `it never dialed it${before === undefined ? '' : ' again'}`,
+          neglected: { node: peer, mark: before === undefined ? 'never dialed' : 'never redialed' },
+          mark: `lists node ${peer}`,
+          related: [before?.cause],
           cause:
             before &&
             `It last dialed that node at ${ms(before.time)}. Do you retry a failed address when a peer sends it again?`,
-          packet: { to: peer, message: 'hello' },
-        }
+        })
       }
       return undefined
     })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { discoveryEvidence } from '../../../../labs/02-discovery/contract/evidence.ts'
-import { costsAtMost } from '../../../../labs/02-discovery/contract/fault-properties.ts'
+import { costsAtMost } from '../../../../labs/02-discovery/contract/cost.ts'
 import { countsByType, gatherAndReplay } from '../../replay.ts'
 
 const spec = { scenario: 'bootstrap', seed: 1, parameters: { size: 12, gone: 0, joining: 2000, duration: 8000 } }
@@ -15,6 +15,6 @@ test("the discovery cost is the number of packets per outbound connection, exclu
   expect(costsAtMost(cost).measure(evidence).value).toBe(cost)
   expect(costsAtMost(cost).check(evidence)).toBeUndefined()
   expect(costsAtMost(1).check(evidence).happened).toContain(
-    `${connections} connections took ${packets.length} packets (${countsByType(packets).join(', ')}): ${cost.toFixed(2)} each`,
+    `it cost ${cost.toFixed(2)} on average. ${connections} connections took ${packets.length} packets (${countsByType(packets).join(', ')})`,
   )
 })
