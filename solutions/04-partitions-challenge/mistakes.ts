@@ -11,13 +11,13 @@ export const mistakes: readonly Mistake[] = [
     name: 'never-retransmits',
     changes: [["this.#host.setTimer('retry', retryAfterMs)", '']],
     task: 'bronze',
-    says: /it never did; \d+ of \d+ writes were unreported/,
+    says: /it never did\. \d+ of \d+ writes were unreported/,
   },
   {
     name: 'only-fetches',
     changes: [['else if (this.#toPush.length > 0)', 'else if (false)']],
     task: 'bronze',
-    says: /it never did; \d+ of \d+ writes were unreported/,
+    says: /it never did\. \d+ of \d+ writes were unreported/,
   },
   {
     name: 'adopts-older-values',

@@ -7,25 +7,25 @@ export const mistakes: readonly Mistake[] = [
     name: 'the-last-to-come-wins',
     changes: [['other === undefined || supersedes(entry, other)', 'true']],
     task: 'merge',
-    says: /the higher time wins, whichever store has it/,
+    says: /keep the higher time, whichever store has it/,
   },
   {
     name: 'forgets-deletions',
     changes: [['return [...merged.values()]', 'return [...merged.values()].filter(({ value }) => value !== null)']],
     task: 'merge',
-    says: /a tombstone is an entry, so it must stay/,
+    says: /keep a newer tombstone/,
   },
   {
     name: 'leaves-a-tie-to-the-order',
     changes: [['return JSON.stringify(a.value) > JSON.stringify(b.value)', 'return false']],
     task: 'laws',
-    says: /the order must not matter \(commutative\)/,
+    says: /should be commutative/,
   },
   {
     name: 'compares-a-text-with-null',
     changes: [['return JSON.stringify(a.value) > JSON.stringify(b.value)', 'return a.value! > b.value!']],
     task: 'laws',
-    says: /value: null.*the order must not matter|the order must not matter.*value: null/s,
+    says: /should be commutative[^]*= null/,
   },
   {
     name: 'digest-of-an-order',
@@ -37,13 +37,13 @@ export const mistakes: readonly Mistake[] = [
     name: 'digest-without-the-time',
     changes: [['JSON.stringify([key, value, time, writer])', 'JSON.stringify([key, value, writer])']],
     task: 'digest',
-    says: /the time differs.*would never detect the difference/s,
+    says: /the time differs[^]*the same digest for both/,
   },
   {
     name: 'takes-the-time-from-a-clock',
     changes: [['(this.#find(key)?.time ?? 0) + 1', 'Math.round(this.#host.now)']],
     task: 'write',
-    says: /This time is too high.*such as a clock/,
+    says: /it used time 900[^]*such as a clock/,
   },
   {
     name: 'module-level-state',
@@ -65,7 +65,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'stores-only-its-own-writes',
     changes: [[persistEntry, `if (entry.writer === this.#host.address) ${persistEntry}`]],
     task: 'restart',
-    says: /as learned and then crashed[^]*Do you save the entry/,
+    says: /had learned before its crash[^]*Do you save each learned entry/,
   },
   {
     name: 'takes-up-only-new-keys',
@@ -76,7 +76,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'heal',
-    says: /didn't report it as learned: its last report was coin \d+ = "p\d+"/,
+    says: /learn the newer entry for coin \d+/,
   },
   {
     name: 'sorts-the-message-that-it-got',
@@ -94,7 +94,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'loses-in-silence',
     changes: [['if (before?.time === entry.time)', 'if (before === entry)']],
     task: 'overwritten',
-    says: /It reported nothing as overwritten/,
+    says: /it reported nothing as overwritten/,
   },
   {
     name: 'sends-the-whole-store',
@@ -111,7 +111,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'cost',
-    says: /the replicas sent \d+ bytes to repair \d+ missing entries/,
+    says: /The replicas sent \d+ bytes to repair \d+ missing entries/,
   },
   {
     name: 'looks-keys-up-in-an-object',
@@ -122,7 +122,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'merge',
-    says: /even an empty object has a "constructor" property/,
+    says: /keep the key "constructor"/,
   },
   {
     name: 'compares-times-as-texts',
@@ -134,13 +134,13 @@ export const mistakes: readonly Mistake[] = [
     name: 'takes-a-deletion-for-nothing',
     changes: [['(this.#find(key)?.time ?? 0) + 1', '(this.#find(key)?.value ? this.#find(key)!.time : 0) + 1']],
     task: 'write',
-    says: /Its previous report was coin 3 = null[^]*This time is too low/,
+    says: /it used time 1.*Its previous report was coin 3 = null/,
   },
   {
     name: 'learns-one-entry-of-a-message',
     changes: [['newTo(this.#entries, entries)', 'newTo(this.#entries, entries).slice(0, 1)']],
     task: 'heal',
-    says: /it had reported no entry for this key/,
+    says: /The message had 2 entries, and node \d+ reported 1/,
   },
   {
     name: 'leaves-out-empty-parts',
@@ -151,13 +151,13 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'split',
-    says: /even for empty subranges[^]*That includes "\w+", but not "\w+"/,
+    says: /even for empty subranges[^]*it sent \d for the prefix/,
   },
   {
     name: 'writes-the-text-null',
     changes: [['const entry = { key, value, time,', 'const entry = { key, value: String(value), time,']],
     task: 'write',
-    says: /with a = null \(time 2, writer 7\)[^]*it reported a = "null"/,
+    says: /write a = null \(time 2, writer 7\)[^]*it reported a = "null"/,
   },
   {
     name: 'stores-no-deletions',
@@ -183,13 +183,13 @@ export const mistakes: readonly Mistake[] = [
     name: 'knows-the-size-of-a-range-by-heart',
     changes: [['mine.length <= this.#options.rangeSize', 'mine.length <= 8']],
     task: 'split',
-    says: /with 6 entries and a rangeSize of 5, it sent \{ type: "range"/,
+    says: /With 6 entries and a rangeSize of 5[^]*it sent 'range'/,
   },
   {
     name: 'splits-one-entry-too-early',
     changes: [['mine.length <= this.#options.rangeSize', 'mine.length < this.#options.rangeSize']],
     task: 'split',
-    says: /with 5 entries and a rangeSize of 5, it sent \{ type: "compare"/,
+    says: /With 5 entries and a rangeSize of 5[^]*it sent 'compare'/,
   },
   {
     name: 'sums-up-the-first-entries',
@@ -225,13 +225,13 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'heal',
-    says: /to still have k7.0 = null[^]*sent no entry/,
+    says: /keep k7.0 = null forever[^]*sent no entry/,
   },
   {
     name: 'deletes-empty-strings',
     changes: [['const entry = { key, value, time,', 'const entry = { key, value: value || null, time,']],
     task: 'write',
-    says: /with a = ""[^]*it reported a = null/,
+    says: /write a = ""[^]*it reported a = null/,
   },
   {
     name: 'digest-depends-on-field-order',
@@ -242,6 +242,6 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'digest',
-    says: /same entries with their fields in the order key, value, time, writer/,
+    says: /digest\(\) should ignore the order of an entry's fields/,
   },
 ]

@@ -1,5 +1,5 @@
 import { groupBy, type Message } from '@peerlab/engine'
-import { bytesOf, ms, show, type Evidence, type Property } from '@peerlab/engine/judging'
+import { bytesOf, show, violation, type Evidence, type Property } from '@peerlab/engine/judging'
 import { divergedStores } from '@peerlab/engine/scenarios'
 
 type Report = Evidence['trace']['reports'][number]
@@ -52,13 +52,13 @@ export const learnsOnlyNewest: Property<RepairEvidence> = {
   check({ wrongReport }) {
     if (wrongReport === undefined) return undefined
 
-    return {
-      expected: "host.report('learned', { key, value }) only with the key's newest value",
-      happened:
-        `at ${ms(wrongReport.time)}, node ${wrongReport.node} reported ${show(wrongReport.detail)}, ` +
-        `which matches neither its latest entry nor a write that it missed`,
+    return violation('partitions-challenge/wrong-value', {
+      should: `Node ${wrongReport.node} should learn only a key's newest value`,
+      but: 'its report matches neither its latest entry nor a write that it missed',
+      note: `It reported ${show(wrongReport.detail)}. The format is { key, value }.`,
+      report: 'learned',
       at: wrongReport.cause,
-    }
+    })
   },
 }
 
@@ -74,11 +74,13 @@ export const learnsOnlyWhatArrived: Property<RepairEvidence> = {
       if (learned === 0) continue
       unusedBytes[node]! -= learned * valueBytes
       if (unusedBytes[node]! >= 0) continue
-      return {
-        expected: 'each value to travel in messages, not through a variable that nodes share',
-        happened: `node ${node} learned ${-unusedBytes[node]!} more bytes than it had received`,
+      return violation('partitions-challenge/bypasses-network', {
+        should: `Node ${node} should get each value through messages`,
+        but: `it learned ${-unusedBytes[node]!} more bytes than it had received`,
+        cause: 'Do the nodes share a variable?',
+        report: 'learned',
         at: number,
-      }
+      })
     }
     return undefined
   },
@@ -90,10 +92,13 @@ export const converges: Property<RepairEvidence> = {
     const missed = repairs.filter(({ report }) => report === undefined)
     if (missed[0] === undefined) return undefined
     const { node, key } = missed[0]
-    return {
-      expected: `node ${node} to report the newest value of key "${key}" as learned`,
-      happened: `it never did; ${missed.length} of ${repairs.length} writes were unreported at the end of the run`,
+    return violation('partitions-challenge/converge', {
+      should: `Node ${node} should report the newest value of key "${key}" as learned`,
+      but: 'it never did',
+      note: `${missed.length} of ${repairs.length} writes were unreported at the end of the run.`,
+      mark: 'last message',
+      method: null,
       at: [...trace.events()].findLast((event) => event.node === node && event.kind === 'message')?.number ?? 0,
-    }
+    })
   },
 }

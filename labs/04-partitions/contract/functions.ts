@@ -1,7 +1,17 @@
 import { deriveStream, type Data, type Random, type RunSpec } from '@peerlab/engine'
 import { merge, type StoreEntry } from '@peerlab/engine/protocols'
-import { failedCall, show, type Outcome, type SubjectFactory } from '@peerlab/engine/judging'
-import { isSame } from './evidence.ts'
+import {
+  failedCall,
+  plural,
+  show,
+  toFinding,
+  violation,
+  type Outcome,
+  type SubjectFactory,
+  type Violation,
+  type ViolationFacts,
+} from '@peerlab/engine/judging'
+import { formatEntry, isSame } from './evidence.ts'
 
 type Store = readonly StoreEntry[]
 
@@ -12,10 +22,7 @@ type Call = readonly [name: 'merge' | 'digest', ...stores: readonly Store[]]
 type Check = Generator<Call, Mismatch | undefined, Data>
 
 /** An incorrect result and the call that produced it. */
-interface Mismatch {
-  readonly expected: string
-  readonly happened: string
-  readonly cause?: string
+interface Mismatch extends Violation {
   readonly call: string
 }
 
@@ -38,7 +45,7 @@ export async function checkFunctions(
     step = check.next(reply.value)
   }
   const mismatch = step.value
-  return mismatch === undefined ? {} : { finding: { kind: 'failed', property, why: [], spec, ...mismatch } }
+  return mismatch === undefined ? {} : { finding: toFinding(mismatch, { property, spec, call: mismatch.call }) }
 }
 
 /** Checks that merge keeps the newest write for each key, including tombstones. */
@@ -49,40 +56,59 @@ export function* checkMerge(seed: number): Check {
     number,
     number,
   ]
-  const cases: readonly (readonly [mine: Store, theirs: Store, meaning: string])[] = [
-    [[entry('a', 'old', one, 1)], [entry('a', 'new', two, 0)], 'the higher time wins'],
-    [[entry('a', 'new', three, 0)], [entry('a', 'old', two, 3)], 'the higher time wins, whichever store has it'],
-    [[entry('a', 'x', two, one)], [entry('a', 'y', two, three)], 'the higher writer wins when the times are equal'],
-    [[entry('a', 'x', two, three)], [entry('a', 'y', two, one)], 'the higher writer wins when the times are equal'],
+  const cases: readonly (readonly [mine: Store, theirs: Store, goal: string])[] = [
+    [[entry('a', 'old', one, 1)], [entry('a', 'new', two, 0)], 'keep the entry with the higher time'],
+    [[entry('a', 'new', three, 0)], [entry('a', 'old', two, 3)], 'keep the higher time, whichever store has it'],
+    [[entry('a', 'x', two, one)], [entry('a', 'y', two, three)], 'keep the higher writer when the times are equal'],
+    [[entry('a', 'x', two, three)], [entry('a', 'y', two, one)], 'keep the higher writer when the times are equal'],
     [[entry('a', 'old', 9, 1)], [entry('a', 'new', 10, 0)], 'compare times as numbers, so that 10 is greater than 9'],
     [[entry('a', 'x', two, 10)], [entry('a', 'y', two, 9)], 'compare writers as numbers, so that 10 is greater than 9'],
     [[entry('a', 'x', one, 1)], [entry('b', 'y', two, 0)], 'keep a key that only one of the stores has'],
-    [
-      [entry('constructor', 'x', one, 1)],
-      [],
-      'even an empty object has a "constructor" property, so keep the entries in a Map',
-    ],
-    [[entry('a', null, two, 1)], [entry('a', 'x', one, 2)], 'a tombstone is an entry, so it must stay in the store'],
-    [[entry('a', null, one, 1)], [entry('a', 'x', two, 0)], 'a newer write replaces a tombstone'],
-    [[], [entry('a', null, one, 1)], 'tombstones must be replicated too'],
-    [[entry('', 'x', one, 1)], [entry('', '', two, 0)], 'an empty string is a valid key and a valid value'],
-    [[entry('a', 'old', 2 ** 53 - 2, 1)], [entry('a', 'new', 2 ** 53 - 1, 0)], 'a time can be any safe integer'],
+    [[entry('constructor', 'x', one, 1)], [], 'keep the key "constructor", which plain objects inherit and Maps lack'],
+    [[entry('a', null, two, 1)], [entry('a', 'x', one, 2)], 'keep a newer tombstone like any other entry'],
+    [[entry('a', null, one, 1)], [entry('a', 'x', two, 0)], 'replace a tombstone with a newer write'],
+    [[], [entry('a', null, one, 1)], "copy the other store's tombstone"],
+    [[entry('', 'x', one, 1)], [entry('', '', two, 0)], 'accept an empty string as a key and as a value'],
+    [[entry('a', 'old', 2 ** 53 - 2, 1)], [entry('a', 'new', 2 ** 53 - 1, 0)], 'compare times up to 2^53 - 1 exactly'],
     ...Array.from(
       { length: 10 },
-      (_, i) => [randomStore(random, i, 99), randomStore(random, i, 99), 'the newest entry for each key'] as const,
+      (_, i) => [randomStore(random, i, 99), randomStore(random, i, 99), 'keep the newest entry for each key'] as const,
     ),
   ]
-  for (const [mine, theirs, meaning] of cases) {
+  for (const [mine, theirs, goal] of cases) {
     const expectedStore = merge(mine, theirs)
     const result = yield ['merge', mine, theirs]
     if (isSameStore(result, expectedStore)) continue
-    return {
-      expected: `${formatStore(expectedStore)}: ${meaning}`,
-      happened: `it returned ${formatStore(result)}`,
-      call: formatCall('merge', mine, theirs),
-    }
+    return wrongResult(['merge', mine, theirs], {
+      rule: 'partitions/merge-newest',
+      should: `merge() should ${goal}`,
+      but: describeMerge(result, expectedStore),
+      comparison: compareStores(expectedStore, result),
+    })
   }
   return undefined
+}
+
+function wrongResult(
+  [name, ...stores]: Call,
+  { rule, ...facts }: ViolationFacts & { readonly rule: string },
+): Mismatch {
+  return { ...violation(rule, { ...facts, method: name }), call: formatCall(name, ...stores) }
+}
+
+function describeMerge(result: unknown, expected: Store): string {
+  if (!Array.isArray(result)) return "it didn't return an array"
+  if (result.length !== expected.length)
+    return `it returned ${plural(result.length, 'entry', 'entries')} instead of ${expected.length}`
+  const extra: unknown = result.find((each) => !hasEntry(expected, each))
+  return extra === undefined ? 'it left out an entry' : `it kept ${formatEntry(extra)}`
+}
+
+/** Sorts both stores, so that only a real difference is highlighted. */
+function compareStores(expected: unknown, actual: unknown): ViolationFacts['comparison'] {
+  const format = (store: unknown): string =>
+    Array.isArray(store) ? `[${store.map(formatEntry).sort().join(', ')}]` : show(store)
+  return { expected: format(expected), actual: format(actual) }
 }
 
 /** Ties between a string and a tombstone, which trip up JavaScript's `>` operator and string conversion. */
@@ -100,42 +126,57 @@ export function* checkMergeLaws(seed: number): Check {
   for (const [a, b, c] of [...drawn, ...ties]) {
     const ab = yield* merged(a, b)
     const invalid = findInvalidEntry(ab, a, b)
-    if (invalid !== undefined) return { ...invalid, call: formatCall('merge', a, b) }
-    const laws: readonly (readonly [law: string, one: string, result: Store, other: string, same: Store])[] = [
-      ['the order must not matter (commutative)', 'merge(a, b)', ab, 'merge(b, a)', yield* merged(b, a)],
-      [
-        'merging the same store twice must change nothing (idempotent)',
-        'merge(a, b)',
-        ab,
-        'merge(merge(a, b), b)',
-        yield* merged(ab, b),
-      ],
-      [
-        'the grouping must not matter (associative)',
-        'merge(merge(a, b), c)',
-        yield* merged(ab, c),
-        'merge(a, merge(b, c))',
-        yield* merged(a, yield* merged(b, c)),
-      ],
+    if (invalid !== undefined) return invalid
+    const laws = [
+      {
+        rule: 'partitions/merge-commutative',
+        law: 'commutative',
+        one: 'merge(a, b)',
+        result: ab,
+        other: 'merge(b, a)',
+        same: yield* merged(b, a),
+      },
+      {
+        rule: 'partitions/merge-idempotent',
+        law: 'idempotent',
+        one: 'merge(a, b)',
+        result: ab,
+        other: 'merge(merge(a, b), b)',
+        same: yield* merged(ab, b),
+      },
+      {
+        rule: 'partitions/merge-associative',
+        law: 'associative',
+        one: 'merge(merge(a, b), c)',
+        result: yield* merged(ab, c),
+        other: 'merge(a, merge(b, c))',
+        same: yield* merged(a, yield* merged(b, c)),
+      },
     ]
-    for (const [law, one, result, other, same] of laws) {
+    for (const { rule, law, one, result, other, same } of laws) {
       if (isSameStore(result, same)) continue
-      return {
-        expected: `${one} and ${other} to have the same entries: ${law}`,
-        happened: `${one} is ${formatStore(result)}, and ${other} is ${formatStore(same)}`,
-        call: `${one}, where a = ${formatStore(a)}, b = ${formatStore(b)}${one.includes('c') ? `, c = ${formatStore(c)}` : ''}`,
-      }
+      const broken = violation(rule, {
+        should: `merge() should be ${law}`,
+        but: `${one} differs from ${other}`,
+        note: `The expected value is your own result for ${other}.`,
+        cause: 'Do you break a tie in time and writer by value, including null?',
+        comparison: compareStores(same, result),
+        method: 'merge',
+      })
+      const inputs = `a = ${formatStore(a)}, b = ${formatStore(b)}${law === 'associative' ? `, c = ${formatStore(c)}` : ''}`
+      return { ...broken, call: `${one}, where ${inputs}` }
     }
   }
   for (const [a, b] of ties) {
     const [one, other] = [yield* merged(a, withReversedFields(b)), yield* merged(withReversedFields(a), b)]
     if (isSameStore(one, other)) continue
-    return {
-      expected: `${formatStore(other)}, as for the same entries with their fields in another order`,
-      happened: `it returned ${formatStore(one)}`,
+    return wrongResult(['merge', a, withReversedFields(b)], {
+      rule: 'partitions/merge-field-order',
+      should: "merge() should ignore the order of an entry's fields",
+      but: 'reordering them changed the winner',
       cause: fieldOrderCause,
-      call: formatCall('merge', a, withReversedFields(b)),
-    }
+      comparison: compareStores(other, one),
+    })
   }
   return undefined
 }
@@ -145,7 +186,7 @@ function* merged(mine: Store, theirs: Store): Generator<Call, Store, Data> {
 }
 
 /** Checks that a merge neither invents an entry nor drops a key. */
-function findInvalidEntry(result: Store, a: Store, b: Store): Omit<Mismatch, 'call'> | undefined {
+function findInvalidEntry(result: Store, a: Store, b: Store): Mismatch | undefined {
   const all = [...a, ...b]
   const keys = [...new Set(all.map(({ key }) => key))]
   const isRight =
@@ -153,10 +194,11 @@ function findInvalidEntry(result: Store, a: Store, b: Store): Omit<Mismatch, 'ca
     result.length === keys.length &&
     keys.every((key) => all.some((each) => each.key === key && hasEntry(result, each)))
   if (isRight) return undefined
-  return {
-    expected: `exactly one unmodified entry for each of ${keys.join(', ')}`,
-    happened: `it returned ${formatStore(result)}`,
-  }
+  return wrongResult(['merge', a, b], {
+    rule: 'partitions/merge-one-per-key',
+    should: `merge() should return one unmodified entry for each of ${keys.join(', ')}`,
+    but: `it returned ${formatStore(result)}`,
+  })
 }
 
 /** Checks that `digest` ignores the order of entries, but changes when any field changes. */
@@ -170,25 +212,30 @@ export function* checkDigest(seed: number): Check {
   for (const order of orders) digests.push(yield ['digest', order])
   const [digest, ...others] = digests
   const moved = others.findIndex((other) => other !== digest)
-  if (typeof digest !== 'string' || moved >= 0) {
-    const happened =
-      typeof digest === 'string'
-        ? `${show(others[moved])} for another order. That call was ${formatCall('digest', orders[moved + 1]!)}`
-        : "that isn't a string"
-    return {
-      expected: 'the same string for the same entries in any order',
-      happened: `it returned ${show(digest)}, and ${happened}`,
-      call: formatCall('digest', base),
-    }
+  if (typeof digest !== 'string') {
+    return wrongResult(['digest', base], {
+      rule: 'partitions/digest-type',
+      should: 'digest() should return a string',
+      but: `it returned ${show(digest)}`,
+    })
+  }
+  if (moved >= 0) {
+    return wrongResult(['digest', orders[moved + 1]!], {
+      rule: 'partitions/digest-order',
+      should: 'digest() should return the same string for the same entries in any order',
+      but: 'reordering them changed the digest',
+      comparison: { expected: show(digest), actual: show(others[moved]) },
+    })
   }
   const reordered = yield ['digest', withReversedFields(base)]
   if (reordered !== digest) {
-    return {
-      expected: `${show(digest)}, as for the same entries with their fields in the order key, value, time, writer`,
-      happened: `it returned ${show(reordered)}`,
+    return wrongResult(['digest', withReversedFields(base)], {
+      rule: 'partitions/digest-field-order',
+      should: "digest() should ignore the order of an entry's fields",
+      but: 'reordering them changed the digest',
       cause: fieldOrderCause,
-      call: formatCall('digest', withReversedFields(base)),
-    }
+      comparison: { expected: show(digest), actual: show(reordered) },
+    })
   }
   const stores: readonly (readonly [difference: string, store: Store])[] = [
     ['', base],
@@ -209,22 +256,26 @@ export function* checkDigest(seed: number): Check {
     const before = seen.get(result)
     seen.set(result, i)
     if (before === undefined) continue
-    return {
-      expected: `a different digest than for ${formatStore(stores[before]![1])}${before === 0 ? `: ${difference}` : ''}`,
-      happened: `both are ${show(result)}. Two replicas would never detect the difference`,
-      call: formatCall('digest', store),
-    }
+    return wrongResult(['digest', store], {
+      rule: 'partitions/digest-collision',
+      should: `digest() should tell two stores apart${before === 0 ? ` when ${difference}` : ''}`,
+      but: 'it returned the same digest for both',
+      note: `The other store was [${stores[before]![1].map(formatEntry).join(', ')}].`,
+      comparison: { expected: 'a different digest', actual: show(result) },
+    })
   }
   // The digest must also cover every entry of a large store.
   const large = Array.from({ length: 40 }, (_, i) => entry(`k${i}`, 'x', time, 3))
   for (const i of [0, random.integer(40), 39]) {
     const other = large.with(i, { ...large[i]!, value: 'y' })
     if ((yield ['digest', large]) === (yield ['digest', other])) {
-      return {
-        expected: `a different digest when the value of ${large[i]!.key}, one of 40 entries, changes`,
-        happened: 'the digests are equal, so two replicas would never detect the difference',
-        call: formatCall('digest', other),
-      }
+      return wrongResult(['digest', other], {
+        rule: 'partitions/digest-every-entry',
+        should: `digest() should change with the value of ${large[i]!.key}, one of 40 entries`,
+        but: 'it stayed the same',
+        cause: 'Does the digest cover every entry?',
+        comparison: { expected: 'a different digest', actual: 'the same digest' },
+      })
     }
   }
   return undefined

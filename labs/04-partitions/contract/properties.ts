@@ -1,8 +1,16 @@
-import { datagramHeader, encodedSize, groupBy, type TracedEvent } from '@peerlab/engine'
+import { datagramHeader, encodedSize, groupBy } from '@peerlab/engine'
 import { stepsTo } from '@peerlab/engine/measures'
 import { isNewer, isStoreEntry, type StoreEntry } from '@peerlab/engine/protocols'
-import { fieldsOf, ms, plural, show, type Property, type SentPacket, type Violation } from '@peerlab/engine/judging'
-import { entriesIn, formatEntry, isSame, type Claim, type StoreEvidence, type Write } from './evidence.ts'
+import {
+  fieldsOf,
+  plural,
+  show,
+  violation,
+  type Property,
+  type SentPacket,
+  type Violation,
+} from '@peerlab/engine/judging'
+import { entriesIn, formatEntry, isSame, type StoreEvidence, type Write } from './evidence.ts'
 
 type StoreProperty = Property<StoreEvidence>
 
@@ -12,22 +20,22 @@ export const reportsOnlyReceivedEntries: StoreProperty = {
     const invented = claims.find(({ isLegitimate }) => !isLegitimate)
     if (invented === undefined) return undefined
     const { report, entry } = invented
-    const [expected, problem] =
-      report.event === 'written'
-        ? [
-            "host.report('written', entry) only in onCommand, and 'learned' for all other entries",
-            "it wasn't handling a write command",
-          ]
-        : [
-            "host.report('learned', { ...entry }) only for entries that you received or reloaded, with all fields unchanged",
-            "no message had delivered that entry, and it wasn't the last one reported for its key",
-          ]
-    return {
-      expected,
-      happened: `at ${ms(report.time)} node ${report.node} reported ${formatEntry(entry)} as ${report.event}, but ${problem}`,
+    if (report.event === 'written') {
+      return violation('partitions/written-without-command', {
+        should: `Node ${report.node} should report 'written' only in onCommand`,
+        but: `it reported ${entry.key} as written without a write command`,
+        note: "Report all other entries as 'learned'.",
+        at: report.cause,
+        report: 'written',
+      })
+    }
+    return violation('partitions/invented-entry', {
+      should: `Node ${report.node} should learn only entries that it received or saved`,
+      but: `it reported ${formatEntry(entry)}`,
+      note: "No message had delivered that entry, and it wasn't the last one reported for its key.",
       at: report.cause,
       report: report.event,
-    }
+    })
   },
 }
 
@@ -36,8 +44,8 @@ export const acknowledgesWrites: StoreProperty = {
   title: 'each write is reported as written once, with a time one higher than the entry that it replaces',
   check(evidence) {
     for (const write of evidence.writes) {
-      const violation = checkWrite(write, evidence)
-      if (violation !== undefined) return { ...violation, at: write.event.number, report: 'written' }
+      const wrong = checkWrite(write, evidence)
+      if (wrong !== undefined) return { ...wrong, at: write.event.number, report: 'written' }
     }
     return undefined
   },
@@ -50,35 +58,52 @@ function checkWrite({ event, key, value, known }: Write, evidence: StoreEvidence
     time: (known?.time ?? 0) + 1,
     writer: event.node as StoreEntry['writer'],
   }
-  const at = `at ${ms(event.time)} node ${event.node} received the write ${key} = ${show(value)}`
   const reports = evidence.reportedBy(event.number).filter((report) => report.event === 'written')
-  const expected = `node ${event.node} to call host.report('written', entry) once, with ${formatEntry(expectedEntry)}`
   const [report] = reports
   if (report === undefined || reports.length > 1) {
-    return { expected, happened: `${at} and reported 'written' ${plural(reports.length, 'time')}` }
+    return violation('partitions/acknowledge-write', {
+      should: `Node ${event.node} should report its write to ${key} once`,
+      but: `it reported 'written' ${plural(reports.length, 'time')}`,
+    })
   }
   const entry = report.detail
-  if (!isStoreEntry(entry)) return { expected, happened: `${at} and reported ${show(entry)}` }
-  if (isSame(expectedEntry, entry)) return undefined
-  const before =
-    known === undefined
-      ? "It hadn't reported an entry for this key before"
-      : `Its previous report was ${formatEntry(known)}`
-  return {
-    expected,
-    happened: `${at} and reported ${formatEntry(entry)}. ${before}`,
-    cause: diagnoseTime(entry, expectedEntry, evidence),
+  if (!isStoreEntry(entry)) {
+    return violation('partitions/entry-shape', {
+      should: `Node ${event.node} should report its write as { key, value, time, writer }`,
+      but: "the report isn't a valid entry",
+      comparison: { expected: show(expectedEntry), actual: show(entry) },
+    })
   }
+  if (isSame(expectedEntry, entry)) return undefined
+  const comparison = { expected: formatEntry(expectedEntry), actual: formatEntry(entry) }
+  const field = (['key', 'value', 'writer'] as const).find((name) => entry[name] !== expectedEntry[name])
+  if (field !== undefined) {
+    return violation('partitions/write-fields', {
+      should: `Node ${event.node} should write ${key} with the ${field} ${show(expectedEntry[field])}`,
+      but: `it used ${show(entry[field])}`,
+      mark: `wrong ${field}`,
+      comparison,
+    })
+  }
+  const previous = evidence.claims.find((claim) => claim.report.node === event.node && isSame(claim.entry, known))
+  return violation('partitions/lamport-time', {
+    should: `Node ${event.node} should write ${key} with time ${expectedEntry.time}, ${known === undefined ? 'as its first entry for that key' : 'one more than the entry it replaces'}`,
+    but: `it used time ${entry.time}`,
+    note: known && `Its previous report was ${formatEntry(known)}.`,
+    cause: diagnoseTime(entry, expectedEntry, evidence),
+    mark: `time ${entry.time}, not ${expectedEntry.time}`,
+    related: [previous?.report.cause],
+    comparison,
+  })
 }
 
 /** Suggests the likely cause of an incorrect Lamport timestamp. */
-function diagnoseTime(entry: StoreEntry, expectedEntry: StoreEntry, { claims }: StoreEvidence): string | undefined {
-  if (entry.time === expectedEntry.time) return undefined
-  if (entry.time < expectedEntry.time)
-    return "This time is too low. Did you store the key's previous entry, and add 1 to its time?"
+function diagnoseTime(entry: StoreEntry, expectedEntry: StoreEntry, { claims }: StoreEvidence): string {
+  if (entry.time === expectedEntry.time - 1) return "Do you add 1 to the stored entry's time?"
+  if (entry.time < expectedEntry.time) return "Do you find that entry, even if it's a tombstone, and add 1 to its time?"
   const other = claims.find((claim) => claim.entry.key === entry.key && claim.entry.time === entry.time - 1)
   return other === undefined || other.report.node === entry.writer
-    ? "This time is too high. Does it depend on anything but the key's previous entry, such as a clock or other keys?"
+    ? "Does the time depend on anything but the key's previous entry, such as a clock or other keys?"
     : `Could this time follow the write by node ${other.report.node}? A module-level or static variable is shared by all nodes.`
 }
 
@@ -91,46 +116,30 @@ export const survivesCrashes: StoreProperty = {
       const reloaded = groupBy(entriesIn({ entries: back.map(({ detail }) => detail) }), ({ key }) => key)
       for (const entry of had.values()) {
         if (reloaded.get(entry.key)?.some((other) => isSame(entry, other))) continue
-        const { happened, at } = forgotten(entry, event, claims, back.length)
-        const why = [...stepsTo(trace, at!), ...stepsTo(trace, event.number).slice(-1)]
-        return {
-          expected: expectedReload(event.node),
-          happened,
-          cause: 'Do you save the entry to host.storage, and does onStart read it back and report it?',
+        const { report } = claims.findLast(
+          (claim) =>
+            claim.report.node === event.node && claim.report.cause < event.number && isSame(claim.entry, entry),
+        )!
+        const why = [...stepsTo(trace, report.cause), ...stepsTo(trace, event.number).slice(-1)]
+        return violation('partitions/survive-crash', {
+          should: `Node ${event.node} should reload ${entry.key}, which it had ${report.event} before its crash`,
+          but: `it reported ${back.length === 0 ? 'nothing' : 'only other entries'} as learned`,
+          note:
+            back.length === 0
+              ? undefined
+              : `It had ${plural(had.size, 'entry', 'entries')}, and reloaded ${back.length}.`,
+          cause: `Do you save each ${report.event} entry to host.storage, and report it in onStart?`,
+          comparison: { expected: formatEntry(entry), actual: formatHeld(reloaded.get(entry.key)?.[0]) },
+          related: [report.cause],
+          method: null,
           why,
           at: event.number,
           mark: `${entry.key} not reloaded`,
-          sentence: {
-            should: `Node ${event.node} should reload ${formatEntry(entry)} after its crash`,
-            but: `it reported ${back.length === 0 ? 'nothing' : 'only other entries'} as learned`,
-          },
-        }
+        })
       }
     }
     return undefined
   },
-}
-
-function expectedReload(node: number): string {
-  return `node ${node} to reload the entry in onStart and report it as learned`
-}
-
-function forgotten(
-  entry: StoreEntry,
-  restart: TracedEvent,
-  claims: readonly Claim[],
-  back: number,
-): Omit<Violation, 'expected'> {
-  const { report } = claims.findLast(
-    (claim) => claim.report.node === restart.node && claim.report.cause < restart.number && isSame(claim.entry, entry),
-  )!
-
-  return {
-    happened:
-      `at ${ms(report.time)} node ${report.node} reported ${formatEntry(entry)} as ${report.event} and then crashed. When it restarted at ` +
-      `${ms(restart.time)}, it reported ${back === 0 ? 'nothing' : 'only other entries'} as learned`,
-    at: report.cause,
-  }
 }
 
 /** The newer write must win regardless of arrival order. */
@@ -140,13 +149,15 @@ export const neverRegresses: StoreProperty = {
     const back = claims.find(({ entry, before }) => before !== undefined && isNewer(before, entry))
     if (back === undefined) return undefined
     const { report, entry, before } = back
-    return {
-      expected: `node ${report.node} to keep ${formatEntry(before!)}`,
-      happened: `at ${ms(report.time)} node ${report.node} reported the older entry ${formatEntry(entry)} as ${report.event}`,
+    return violation('partitions/keep-newest', {
+      should: `Node ${report.node} should keep its newer entry for ${entry.key}`,
+      but: `it reported an older one as ${report.event}`,
+      comparison: { expected: formatEntry(before), actual: formatEntry(entry) },
+      about: { key: entry.key },
       at: report.cause,
       report: report.event,
       mark: 'older entry',
-    }
+    })
   },
 }
 
@@ -156,7 +167,7 @@ export const learnsAll: StoreProperty = {
   check({ trace, claims }) {
     const claimsIn = groupBy(claims, ({ report }) => report.cause)
     const held = new Map<string, StoreEntry>()
-    for (const { kind, node, peer, number, time, subject } of trace.events()) {
+    for (const { kind, node, peer, number, subject } of trace.events()) {
       for (const { entry } of claimsIn.get(number) ?? []) held.set(`${node}/${entry.key}`, entry)
       const missed = (kind === 'message' ? entriesIn(subject) : []).find((entry) => {
         const has = held.get(`${node}/${entry.key}`)
@@ -164,21 +175,22 @@ export const learnsAll: StoreProperty = {
       })
       if (missed === undefined) continue
       const has = held.get(`${node}/${missed.key}`)
-      return {
-        expected: `node ${node} to store ${formatEntry(missed)} and call host.report('learned', { ...entry })`,
-        happened:
-          `at ${ms(time)} node ${node} received the entry from node ${peer}, but didn't report it as learned: ` +
-          describeLastReport(has),
+      return violation('partitions/learn-newer', {
+        should: `Node ${node} should learn ${has === undefined ? 'the new key' : 'the newer entry for'} ${missed.key} from node ${peer}`,
+        but: "it didn't report that entry as learned",
+        note: `The message had ${plural(entriesIn(subject).length, 'entry', 'entries')}, and node ${node} reported ${claimsIn.get(number)?.length ?? 0}.`,
+        comparison: { name: 'Last report', expected: formatEntry(missed), actual: formatHeld(has) },
+        method: '#learn',
         at: number,
         mark: `${missed.key} not learned`,
-      }
+      })
     }
     return undefined
   },
 }
 
-function describeLastReport(entry: StoreEntry | undefined): string {
-  return entry === undefined ? 'it had reported no entry for this key' : `its last report was ${formatEntry(entry)}`
+function formatHeld(entry: StoreEntry | undefined): string {
+  return entry === undefined ? 'no entry' : formatEntry(entry)
 }
 
 export const learnsOnce: StoreProperty = {
@@ -187,14 +199,15 @@ export const learnsOnce: StoreProperty = {
     const again = claims.find(({ report, entry, before }) => report.event === 'learned' && isSame(before, entry))
     if (again === undefined) return undefined
     const { report, entry } = again
-    return {
-      expected: `node ${report.node} to skip entries that it already has (newTo(held, offered) returns the new ones)`,
-      happened: `at ${ms(report.time)} node ${report.node} reported ${formatEntry(entry)} as learned, but it had already reported that entry`,
-      cause: "Did you store the entry the first time, and do you skip entries that aren't new?",
+    return violation('partitions/learn-once', {
+      should: `Node ${report.node} should report ${entry.key} as learned only if it's new`,
+      but: 'it had already reported that entry',
+      cause: 'Did you store the entry the first time, and do you filter with newTo(held, offered)?',
+      related: [claims.find((claim) => claim.report.node === report.node && isSame(claim.entry, entry))?.report.cause],
       at: report.cause,
       report: 'learned',
       mark: 'reported again',
-    }
+    })
   },
 }
 
@@ -218,16 +231,20 @@ export const converges: StoreProperty = {
     const written = claims.find(
       ({ report, entry }) => report.event === 'written' && isSame(entry, expectedEntry),
     )!.report
-    return {
-      expected: `all replicas to have ${formatEntry(expectedEntry)}, which node ${written.node} reported as written`,
-      happened:
-        `by the end (${ms(simulation.lastEventTime)}), node ${node} hadn't converged: ${describeLastReport(has)}. ` +
-        (brought === undefined
-          ? 'No message delivered the expected entry to it'
-          : `It received the expected entry from node ${brought.peer} at ${ms(brought.time)}`),
+    return violation(brought === undefined ? 'partitions/never-delivered' : 'partitions/not-kept', {
+      should: `Node ${node} should end up with node ${written.node}'s write to ${key}`,
+      but:
+        brought === undefined ? 'no message delivered that entry' : `it didn't keep the copy from node ${brought.peer}`,
+      comparison: {
+        name: `Last report of node ${node}`,
+        expected: formatEntry(expectedEntry),
+        actual: formatHeld(has),
+      },
+      nodes: [node],
+      method: brought === undefined ? '#compare' : '#learn',
       at: brought?.number ?? written.cause,
       mark: brought === undefined ? `never reaches node ${node}` : 'not stored',
-    }
+    })
   },
 }
 
@@ -243,29 +260,28 @@ export const reportsOverwrites: StoreProperty = {
       )
       if (isReported) continue
       const others = reports.filter(({ cause }) => cause === report.cause).map(({ detail }) => formatEntry(detail))
-      return {
-        expected: `node ${report.node} to call host.report('overwritten', { ...entry }) with ${formatEntry(before!)}`,
-        happened:
-          `at ${ms(report.time)} node ${report.node} reported ${formatEntry(entry)}, which has the same time, as ${report.event}. ` +
-          `It reported ${others.join(', ') || 'nothing'} as overwritten`,
+      return violation('partitions/report-overwrite', {
+        should: `Node ${report.node} should report its old entry for ${entry.key} as overwritten`,
+        but: `it reported ${others.length === 0 ? 'nothing' : 'a different entry'} as overwritten`,
+        note: `The new entry, ${formatEntry(entry)}, has the same time.`,
+        comparison: { expected: formatEntry(before), actual: others.join(', ') || 'no entry' },
+        method: others.length === 0 ? '#learn' : undefined,
         at: report.cause,
         report: 'overwritten',
-      }
+      })
     }
     const wrong = reports.find(
       ({ cause, detail }) =>
         !due.some(({ report, before }) => report.cause === cause && isStoreEntry(detail) && isSame(detail, before)),
     )
     if (wrong === undefined) return undefined
-    return {
-      expected:
-        'a report only when the new entry has the same time as the old one. A writer with a later time may have seen it',
-      happened:
-        `at ${ms(wrong.time)} node ${wrong.node} reported ${formatEntry(wrong.detail)} as overwritten, ` +
-        `without reporting a replacement for it that has the same time`,
+    return violation('partitions/false-overwrite', {
+      should: `Node ${wrong.node} should report 'overwritten' only for concurrent writes`,
+      but: 'no write with the same time replaced this entry',
+      note: `It reported ${formatEntry(wrong.detail)}. A writer with a later time may have seen it.`,
       at: wrong.cause,
       report: 'overwritten',
-    }
+    })
   },
 }
 
@@ -273,16 +289,16 @@ export const reportsOverwrites: StoreProperty = {
 export const splitsRanges: StoreProperty = {
   title: 'a replica sends a range in full only if it has at most `rangeSize` entries in that range',
   check({ sent }) {
-    for (const { time, from, to, message, cause } of sent) {
+    for (const { from, to, message, cause } of sent) {
       const count = entriesIn(message).length
       if (message.type !== 'range' || count <= rangeSize) continue
-      return {
-        expected: `node ${from} to send digests of the 16 subranges, because rangeSize is ${rangeSize}`,
-        happened: `at ${ms(time)} node ${from} sent a range message with ${count} entries to node ${to}`,
+      return violation('partitions/split-large-range', {
+        should: `Node ${from} should split a range of more than ${rangeSize} entries (rangeSize)`,
+        but: `it sent a range message with ${count} entries`,
         at: cause,
         packet: { to, message },
         mark: 'not split',
-      }
+      })
     }
     return undefined
   },
@@ -298,23 +314,28 @@ export const sendsAllSubranges: StoreProperty = {
       ({ cause, message }) => message.type === 'compare' && trace.event(cause).kind === 'message',
     )
     for (const packets of groupBy(responses, ({ cause, to }) => `${cause}/${to}`).values()) {
-      const { time, from, to, cause } = packets[0]!
+      const { from, to, cause } = packets[0]!
       const prefixes = packets.flatMap(({ message }) => prefixesIn(message))
       const compared = prefixesIn(trace.event(cause).subject as object)
       for (const [range, parts] of groupBy(prefixes, (prefix) => prefix.slice(0, -1))) {
         if (new Set(parts).size === 16) continue
-        const missing = [...'0123456789abcdef'].map((digit) => range + digit).find((part) => !parts.includes(part))
-        return {
-          expected: `node ${from} to split a range by appending each of the 16 hexDigits to its prefix, even for empty subranges`,
-          happened:
-            `at ${ms(time)} node ${from} received the prefixes ${show(compared)} from node ${to}, and replied with ${show(prefixes)}. ` +
-            (missing === undefined
-              ? `That's more than 16 subranges of ${show(range)}`
-              : `That includes ${show(parts[0])}, but not ${show(missing)}`),
+        const subranges = [...'0123456789abcdef'].map((digit) => range + digit)
+        return violation('partitions/all-subranges', {
+          should: `Node ${from} should split a range into 16 digests, even for empty subranges`,
+          but: `it sent ${new Set(parts).size} for the prefix ${show(range)}`,
+          note: `It was answering the prefixes ${show(compared)} from node ${to}.`,
+          comparison: {
+            name: 'Prefixes',
+            expected: subranges.join(' '),
+            actual: parts
+              .toSorted()
+              .map((part) => part || '""')
+              .join(' '),
+          },
           at: cause,
           packet: { to, message: 'compare' },
           mark: 'wrong subranges',
-        }
+        })
       }
     }
     return undefined
@@ -336,12 +357,13 @@ export function costsAtMost(maxBytes: number): StoreProperty {
       const each = bytes / Math.max(entries, 1)
       if (each <= maxBytes) return undefined
       const store = encodedSize([...evidence.latest.values()].map((entry) => ({ ...entry })))
-      return {
-        expected: `at most ${maxBytes} bytes per entry, by using digests to find the difference and sending only that`,
-        happened:
-          `after the partition healed, the replicas sent ${bytes} bytes to repair ${entries} missing entries (${Math.round(each)} ` +
-          `bytes each). The whole store is ${store} bytes`,
-      }
+      return violation('partitions/cost', {
+        should: `Repairing the partition should cost at most ${maxBytes} bytes per missing entry`,
+        but: `it cost ${Math.round(each)}`,
+        note: `The replicas sent ${bytes} bytes to repair ${entries} missing entries. The whole store is ${store} bytes.`,
+        cause: 'Do you send only the ranges whose digests differ?',
+        method: '#compare',
+      })
     },
     measure(evidence) {
       const { bytes, entries } = trafficAfterHealing(evidence)

@@ -1,27 +1,28 @@
 /** Drives a single student replica directly, using options and commands that the scenario doesn't offer. */
 import { deriveWords, type Address, type Data, type Message, type Millis, type RunSpec } from '@peerlab/engine'
 import {
+  failedCall,
   fieldsOf,
   plural,
   show,
+  toFinding,
+  violation,
   type Effect,
-  type Finding,
   type NodeEvent,
   type Outcome,
   type Reply,
   type Subject,
   type SubjectFactory,
   type SubjectFailure,
+  type Violation,
 } from '@peerlab/engine/judging'
 import { type StoreEntry } from '@peerlab/engine/protocols'
 import { entriesIn, formatEntry, isSame } from './evidence.ts'
 
-type Mismatch = Pick<Finding, 'expected' | 'happened' | 'cause'>
-
 /** A sequence of calls to a replica, and the result that it must produce. */
 export interface ReplicaProperty {
   readonly title: string
-  check(replica: Replica): Mismatch | undefined
+  check(replica: Replica): Violation | undefined
 }
 
 export async function checkReplica(
@@ -30,20 +31,12 @@ export async function checkReplica(
   subject: SubjectFactory,
 ): Promise<Outcome> {
   const replica = new Replica(await subject(), rangeSize)
-  const found = (kind: Finding['kind'], mismatch: Mismatch): Outcome => ({
-    finding: { kind, property: title, ...mismatch, why: [], spec, call: summarize(replica.calls) },
-  })
   replica.start()
   const mismatch = check(replica)
-  if (replica.failure !== undefined) {
-    const { name, message } = replica.failure
-    const kind = name === 'MissingExport' ? 'missing' : 'crashed'
-    return found(kind, {
-      expected: 'the replica to handle the call without throwing',
-      happened: kind === 'missing' ? message : `it threw ${name}: ${message}`,
-    })
-  }
-  return mismatch === undefined ? {} : found('failed', mismatch)
+  const context = { property: title, spec, call: summarize(replica.calls) }
+  if (replica.failure !== undefined)
+    return { finding: { ...failedCall(replica.lastHandler, replica.failure, { property: title }), ...context } }
+  return mismatch === undefined ? {} : { finding: toFinding(mismatch, context) }
 }
 
 function summarize(calls: readonly string[]): string {
@@ -58,6 +51,7 @@ export class Replica {
   readonly rangeSize: number
   /** The calls made so far, formatted for the failure message. */
   readonly calls: string[] = []
+  lastHandler = 'onStart'
   failure: SubjectFailure | undefined
   readonly #subject: Subject
   readonly #disk = new Map<string, Data>()
@@ -72,7 +66,7 @@ export class Replica {
   /** Starts or restarts the replica, and returns the entries that it reports as learned. */
   start(): readonly unknown[] {
     if (this.failure !== undefined) return []
-    this.#logCall('onStart()')
+    this.#logCall('onStart', '')
     this.#subject.remove(node)
     this.#timers.clear()
     const created = this.#subject.create({
@@ -90,14 +84,14 @@ export class Replica {
 
   /** Writes a key, and returns the entries that the replica reports as written. */
   write(key: string, value: string | null): readonly unknown[] {
-    this.#logCall(`onCommand({ type: 'put', key: '${key}', value: ${value === null ? 'null' : `'${value}'`} })`)
+    this.#logCall('onCommand', `{ type: 'put', key: '${key}', value: ${value === null ? 'null' : `'${value}'`} }`)
     const command = { type: 'put', key, value }
     return reported('written', this.#deliver({ kind: 'command', now: this.#now, command }))
   }
 
   /** Delivers a neighbor's message, and returns the messages that the replica sends in response. */
   receive(message: Message & { readonly [field: string]: unknown }): readonly Message[] {
-    this.#logCall(`onMessage(${neighbor}, ${show(message)})`)
+    this.#logCall('onMessage', `${neighbor}, ${show(message)}`)
     const effects = this.#deliver({ kind: 'message', now: this.#now, from: neighbor, message })
     return effects.flatMap((effect) => (effect.do === 'send' ? [effect.message] : []))
   }
@@ -109,13 +103,15 @@ export class Replica {
       const timer = this.#timers.get(name)
       if (timer === undefined || timer.now > this.#now) continue
       this.#timers.delete(name)
-      this.#logCall(`onTimer(${show(name)})`)
+      this.#logCall('onTimer', show(name))
       this.#deliver({ ...timer, now: this.#now })
     }
   }
 
-  #logCall(call: string): void {
-    if (this.failure === undefined) this.calls.push(call)
+  #logCall(handler: string, args: string): void {
+    if (this.failure !== undefined) return
+    this.lastHandler = handler
+    this.calls.push(`${handler}(${args})`)
   }
 
   #deliver(event: NodeEvent): readonly Effect[] {
@@ -159,10 +155,13 @@ export const keepsDeletions: ReplicaProperty = {
       const expectedEntry = { key: 'a', value, time: i + 1, writer: address }
       const written = replica.write('a', value)
       if (written.length === 1 && isSame(written[0], expectedEntry)) continue
-      return {
-        expected: `host.report('written', entry) with ${formatEntry(expectedEntry)}`,
-        happened: `it reported ${formatEntries(written)} as written`,
-      }
+      return violation('partitions/write-any-value', {
+        should: `The replica should write ${formatEntry(expectedEntry)}`,
+        but: `it reported ${formatEntries(written)}`,
+        note: 'A deletion (null) or an empty string is a write like any other.',
+        comparison: { expected: formatEntry(expectedEntry), actual: formatEntries(written) },
+        method: 'onCommand',
+      })
     }
     return undefined
   },
@@ -176,11 +175,13 @@ export const storesDeletions: ReplicaProperty = {
     const learned = replica.start()
     const expectedEntry = { key: 'a', value: null, time: 2, writer: address }
     if (learned.some((entry) => isSame(entry, expectedEntry))) return undefined
-    return {
-      expected: `host.report('learned', entry) in onStart, with ${formatEntry(expectedEntry)}`,
-      happened: `it reported ${formatEntries(learned)} as learned`,
+    return violation('partitions/save-tombstones', {
+      should: "The replica should reload a deleted key's tombstone after a restart",
+      but: `it reported ${formatEntries(learned)} as learned`,
+      comparison: { expected: formatEntry(expectedEntry), actual: formatEntries(learned) },
+      method: null,
       cause: 'Do you save and reload entries whose value is null? If not, a deleted value could be resurrected.',
-    }
+    })
   },
 }
 
@@ -208,15 +209,18 @@ export function keepsEntriesForever({ restarts }: { readonly restarts: boolean }
         )
         if (lost === undefined) continue
         const found = formatEntries(held.filter((each) => fieldsOf(each).key === lost.key))
-        const did = restarts ? 'restarted and reported' : 'was asked for its whole store and sent'
-        return {
-          expected: `the replica to still have ${formatEntry(lost)}`,
-          happened: `after ${writes} writes to the key "busy" in about ${writes} hours, it ${did} ${found} for ${show(lost.key)}`,
+        const did = restarts ? 'reloaded' : 'sent'
+        return violation('partitions/keep-entries', {
+          should: `The replica should keep ${lost.key} = ${show(lost.value)} forever`,
+          but: `after about ${writes} hours it ${did} ${found} for that key`,
+          note: `The key "busy" was written ${writes} times in that period.`,
+          comparison: { expected: formatEntry(lost), actual: found },
+          method: null,
           cause:
             round === 0
               ? 'Do you treat null or an empty string as a missing value?'
               : 'Do entries expire after some time, or after a number of writes, rounds, or restarts?',
-        }
+        })
       }
       return undefined
     },
@@ -243,13 +247,19 @@ export const splitsLargeRanges: ReplicaProperty = {
       const isRight =
         more.length === 0 && (count > rangeSize ? ranges.length === 16 : entriesIn(message ?? {}).length === count)
       if (isRight) continue
-      return {
-        expected:
-          count > rangeSize ? "one 'compare' message with 16 digests" : `one 'range' message with all ${count} entries`,
-        happened:
-          `with ${plural(count, 'entry', 'entries')} and a rangeSize of ${rangeSize}, ` +
-          `it sent ${more.length > 0 ? `${more.length + 1} messages` : message === undefined ? 'nothing' : show(message)}`,
-      }
+      const contents =
+        ranges.length > 0
+          ? plural(ranges.length, 'digest')
+          : plural(entriesIn(message ?? {}).length, 'entry', 'entries')
+      const reply = message === undefined ? 'nothing' : `'${message.type}' with ${contents}`
+      const actual = more.length > 0 ? `${more.length + 1} messages` : reply
+      const expected = count > rangeSize ? "'compare' with 16 digests" : `'range' with ${count} entries`
+      return violation('partitions/range-size', {
+        should: `With ${plural(count, 'entry', 'entries')} and a rangeSize of ${rangeSize}, the replica should ${count > rangeSize ? 'split the range' : 'send them all'}`,
+        but: `it sent ${actual}`,
+        comparison: { expected, actual },
+        method: '#compare',
+      })
     }
     return undefined
   },

@@ -23,6 +23,6 @@ test('the sync cost is the number of bytes per entry learned after the partition
   expect(costsAtMost(1).measure(evidence).value).toBe(bytes / entries)
   expect(costsAtMost(bytes / entries).check(evidence)).toBeUndefined()
   expect(costsAtMost(1).check(evidence).happened).toContain(
-    `the replicas sent ${bytes} bytes to repair ${entries} missing entries (${Math.round(bytes / entries)} bytes each)`,
+    `it cost ${Math.round(bytes / entries)}. The replicas sent ${bytes} bytes to repair ${entries} missing entries`,
   )
 })
