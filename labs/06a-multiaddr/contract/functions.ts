@@ -1,4 +1,4 @@
-import { deriveStream, firstDifference, type Data, type Random } from '@peerlab/engine'
+import { deriveStream, type Data, type Random } from '@peerlab/engine'
 import {
   decodeMultiaddr,
   describeDialFailure,
@@ -13,7 +13,8 @@ import {
   type MultiaddrFault,
   type MultiaddrProtocol,
 } from '@peerlab/engine/protocols'
-import { inCode, plural, show, type Call } from '@peerlab/engine/judging'
+import { expectCall, fieldsOf, type Call } from '@peerlab/engine/judging'
+import { explainComponents, explainEncoding, explainPlan, formatBytes, notBytes } from './diagnosis.ts'
 
 type Stack = readonly MultiaddrProtocol[]
 
@@ -50,20 +51,37 @@ export function varintCalls(seed: number): readonly Call[] {
     const all = Uint8Array.from([...before, ...bytes, ...randomBytes(random, 2)])
     const end = before.length + bytes.length
     return [
-      bytesCall('encodeVarint', [number], bytes),
-      {
+      expectCall('multiaddr/encode-varint', {
+        name: 'encodeVarint',
+        args: [number],
+        should: `encodeVarint() should encode ${number} as ${formatBytes(bytes)}`,
+        result: bytes,
+        format: formatBytes,
+        explain: (actual) => ({
+          but: actual instanceof Uint8Array ? `it returned ${formatBytes(actual)}` : notBytes,
+          note: 'Each byte (shown in hex) holds 7 bits, least significant first. Its top bit is set if another byte follows.',
+        }),
+      }),
+      expectCall('multiaddr/decode-varint', {
         name: 'decodeVarint',
         args: [all, before.length],
-        expected: `{ value: ${number}, end: ${end} }, because the bytes at offset ${before.length} are ${inCode(bytes)} (hex)`,
-        problemIn: (result) => describeMismatch({ value: number, end }, result),
-      } satisfies Call,
+        should: `decodeVarint() should read ${formatBytes(bytes)} (hex) at offset ${before.length} as ${number}, ending at ${end}`,
+        result: { value: number, end },
+      }),
     ]
   })
 }
 
 export function encodeCalls(seed: number): readonly Call[] {
   return validAddresses(deriveStream(seed, 'encode')).map((components) =>
-    bytesCall('encodeMultiaddr', [plain(components)], encodeMultiaddr(components)),
+    expectCall('multiaddr/encode', {
+      name: 'encodeMultiaddr',
+      args: [plain(components)],
+      should: "encodeMultiaddr() should write each component's code, length (if needed), and value",
+      result: encodeMultiaddr(components),
+      format: formatBytes,
+      explain: (actual) => explainEncoding(components, actual),
+    }),
   )
 }
 
@@ -157,13 +175,13 @@ export function badBytesCalls(seed: number): readonly Call[] {
 }
 
 /** Inside a multiaddr, a ten-byte varint would be rejected anyway as an unknown code, so test the limit directly. */
-const longVarintCall: Call = {
+const longVarintCall = expectCall('multiaddr/varint-too-long', {
   name: 'decodeVarint',
   args: [Uint8Array.from([...Array<number>(9).fill(0x80), 1]), 0],
-  expected: '{ at: 0, reason }, because the varint has ten bytes and at most nine are allowed',
-  problemIn: (result) =>
-    (result as { readonly at?: Data } | null)?.at === 0 ? undefined : `it returned ${show(result)}`,
-}
+  should: 'decodeVarint() should reject a varint of ten bytes, because at most nine are allowed',
+  described: '{ at: 0, reason }',
+  accepts: (result) => fieldsOf(result).at === 0,
+})
 
 function parseCall(components: readonly MultiaddrComponent[]): Call {
   return componentsCall('parseMultiaddr', formatMultiaddr(components), components)
@@ -175,45 +193,31 @@ function decodeCall(bytes: Uint8Array): Call {
 
 /** Expects either the correct components or an error at the correct offset. The error's wording isn't checked. */
 function componentsCall(name: string, arg: Data, reference: readonly MultiaddrComponent[] | MultiaddrFault): Call {
+  const isText = typeof arg === 'string'
   if (!isMultiaddrFault(reference)) {
-    const components = plain(reference)
-    return {
+    return expectCall(isText ? 'multiaddr/parse' : 'multiaddr/decode', {
       name,
       args: [arg],
-      expected: `the components ${show(components)}`,
-      problemIn: (result) => describeMismatch(components, result),
-    }
+      should: `${name}() should return the components ${reference.map(({ protocol }) => protocol).join(', ')}`,
+      result: plain(reference),
+      explain: (actual) => explainComponents(reference, actual),
+    })
   }
   const { at, reason } = reference
-  const unit = typeof arg === 'string' ? 'character' : 'byte'
-  return {
+  const unit = isText ? 'character' : 'byte'
+  return expectCall(isText ? 'multiaddr/reject-bad-text' : 'multiaddr/reject-bad-bytes', {
     name,
     args: [arg],
-    expected: `{ at: ${at}, reason }, because of an error at ${unit} ${at}: ${reason}`,
-    problemIn(result) {
-      const found = (result ?? {}) as { readonly at?: Data; readonly reason?: Data }
-      const isRight = found.at === at && typeof found.reason === 'string' && found.reason !== ''
-      return isRight ? undefined : `it returned ${show(result)}`
+    should: `${name}() should report an error at ${unit} ${at} (${reason})`,
+    described: `{ at: ${at}, reason }`,
+    accepts: (result) => fieldsOf(result).at === at && isExplanation(fieldsOf(result).reason),
+    explain(actual) {
+      if (Array.isArray(actual)) return { but: 'it accepted the address' }
+      const reported = fieldsOf(actual).at
+      if (reported === at) return { but: 'its error has no reason' }
+      return typeof reported === 'number' ? { but: `it pointed at ${unit} ${reported}` } : undefined
     },
-  }
-}
-
-function bytesCall(name: string, args: readonly Data[], reference: Uint8Array): Call {
-  return {
-    name,
-    args,
-    expected: `the bytes ${inCode(reference)} (hex)`,
-    problemIn: (result) => {
-      if (!(result instanceof Uint8Array)) return `it returned ${show(result)}, which is not a Uint8Array`
-      if (firstDifference(reference, result) === undefined) return undefined
-      if (result.length === 0) return 'it returned 0 bytes'
-      const returned = `it returned ${plural(result.length, 'byte')}: ${inCode(result)} (hex)`
-      const at = reference.findIndex((byte, i) => i < result.length && byte !== result[i])
-      if (at < 0) return `${returned}, instead of ${plural(reference.length, 'byte')}`
-      const [right, wrong] = [reference, result].map((bytes) => inCode(bytes.subarray(at, at + 1)))
-      return `${returned}; the first difference is at offset ${at}: ${wrong} instead of ${right}`
-    },
-  }
+  })
 }
 
 function dialCall(components: readonly MultiaddrComponent[]): Call {
@@ -221,26 +225,24 @@ function dialCall(components: readonly MultiaddrComponent[]): Call {
   const call = { name: 'planDial', args: [plain(components)] }
   const text = formatMultiaddr(components)
   if (typeof reference !== 'string') {
-    const plan: Data = { ...reference, host: { ...reference.host } }
-    return {
+    return expectCall('multiaddr/plan-dial', {
       ...call,
-      expected: `the plan ${show(plan)} for ${text}`,
-      problemIn: (result) => describeMismatch(plan, result),
-    }
+      should: `planDial() should return the plan for ${text}`,
+      result: { ...reference, host: { ...reference.host } },
+      explain: (actual) => explainPlan(reference, actual),
+    })
   }
-  return {
+  return expectCall('multiaddr/reject-undialable', {
     ...call,
-    expected: `a string that explains why ${text} can't be dialed (${describeDialFailure(reference)})`,
-    problemIn: (result) => (typeof result === 'string' && result !== '' ? undefined : `it returned ${show(result)}`),
-  }
+    should: `planDial() should explain why ${text} can't be dialed (${describeDialFailure(reference)})`,
+    described: 'a string with the reason',
+    accepts: isExplanation,
+    explain: (actual) => (fieldsOf(actual).host === undefined ? undefined : { but: 'it returned a plan' }),
+  })
 }
 
-/** Describes the first difference from the expected result, or returns undefined if there's none. */
-function describeMismatch(reference: Data, result: Data): string | undefined {
-  const difference = firstDifference(reference, result)
-  if (difference === undefined) return undefined
-  const hasPath = !difference.startsWith('the value')
-  return `it returned ${show(result)}${hasPath ? `; first difference (expected → actual): ${difference}` : ''}`
+function isExplanation(value: unknown): boolean {
+  return typeof value === 'string' && value !== ''
 }
 
 /**

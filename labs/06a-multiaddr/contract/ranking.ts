@@ -2,6 +2,8 @@ import { deriveStream, firstDifference, type Data, type RunSpec } from '@peerlab
 import {
   failedCall,
   show,
+  toFinding,
+  violation,
   type Finding,
   type Outcome,
   type Subject,
@@ -37,7 +39,7 @@ interface DialCase {
   readonly candidates: readonly Candidate[]
 }
 
-type Violation = Pick<Finding, 'kind' | 'property' | 'expected' | 'happened' | 'cause'>
+type Failure = Omit<Finding, 'spec'>
 
 /** Simulates dialing many peers in the submission's order and checks the mean number of dials per connection. */
 export async function checkRanking(seed: number, spec: RunSpec, subject: SubjectFactory): Promise<Outcome> {
@@ -46,8 +48,8 @@ export async function checkRanking(seed: number, spec: RunSpec, subject: Subject
   const orders: (readonly [DialCase, readonly Candidate[]])[] = []
   for (const dialCase of generateCases(seed)) {
     const order = orderOf(dialCase, code)
-    const violation = Array.isArray(order) ? checkBestFirst(dialCase, order) : (order as Violation)
-    if (violation !== undefined) return { finding: { ...violation, why: [], spec, call: callFor(dialCase) } }
+    const failure = Array.isArray(order) ? checkBestFirst(dialCase, order) : (order as Failure)
+    if (failure !== undefined) return { finding: { ...failure, spec, call: callFor(dialCase) } }
     const dialed = order as readonly Candidate[]
     orders.push([dialCase, dialed])
     const firstWorking = dialed.findIndex(({ works }) => works)
@@ -67,18 +69,14 @@ export async function checkRanking(seed: number, spec: RunSpec, subject: Subject
   }
   const { dialCase, wasted } = attempts.toSorted((a, b) => b.wasted.length - a.wasted.length)[0]!
   const example = wasted.find(({ isSupported }) => !isSupported) ?? wasted[0]!
-  const finding: Finding = {
-    kind: 'failed',
-    property: 'few dials are wasted',
-    expected: `at most ${maxDialsPerConnection} dials per connection (filtering out unsupported dial plans gives about 1.1)`,
-    happened:
-      `it took ${value.toFixed(1)}; ${dialCase.who} wasted ${wasted.length} dials, including ` +
-      `${formatCandidate(example)}, ${example.isSupported ? 'which was unreachable' : "which it doesn't support"}`,
-    why: [],
-    spec,
-    call: callFor(dialCase),
-  }
-  return { finding }
+  const waste = violation('multiaddr/wasted-dials', {
+    should: `rankDials() should need at most ${maxDialsPerConnection} dials per connection`,
+    but: `it needed ${value.toFixed(1)}`,
+    note: `For example, ${dialCase.who} tried ${formatCandidate(example)}, ${example.isSupported ? 'which was unreachable' : "which it doesn't support"}.`,
+    measured: { name: 'Dials per connection', value, limit: maxDialsPerConnection },
+    method: 'rankDials',
+  })
+  return { finding: toFinding(waste, { property: 'few dials are wasted', spec, call: callFor(dialCase) }) }
 }
 
 /** An unsupported plan is a bug even if an earlier plan happened to connect first. */
@@ -89,15 +87,15 @@ function findUnsupportedPlan(
   for (const [dialCase, order] of orders) {
     const candidate = order.find(({ isSupported }) => !isSupported)
     if (candidate === undefined) continue
-    return {
-      kind: 'failed',
-      property: "the ranking excludes dial plans that the dialer doesn't support",
-      expected: `only plans that ${dialCase.who} supports`,
-      happened: `the ranking contains ${formatCandidate(candidate)}, which it doesn't support`,
-      why: [],
-      spec,
-      call: callFor(dialCase),
-    }
+    const unsupported = violation('multiaddr/unsupported-plan', {
+      should: `rankDials() should filter the plans for ${dialCase.who}`,
+      but: `it kept ${formatCandidate(candidate)}, which that dialer doesn't support`,
+      note: `The dialer is ${show(dialCase.dialer)}.`,
+      comparison: { expected: formatOrder(order.filter(({ isSupported }) => isSupported)), actual: formatOrder(order) },
+      method: 'rankDials',
+    })
+    const property = "the ranking excludes dial plans that the dialer doesn't support"
+    return toFinding(unsupported, { property, spec, call: callFor(dialCase) })
   }
   return undefined
 }
@@ -126,38 +124,61 @@ function generateCases(seed: number): readonly DialCase[] {
   }).flat()
 }
 
-function orderOf({ candidates, dialer }: DialCase, code: Subject): readonly Candidate[] | Violation {
+function orderOf({ candidates, dialer }: DialCase, code: Subject): readonly Candidate[] | Failure {
   const reply = code.call('rankDials', [candidates.map(({ plan }) => ({ ...plan, host: { ...plan.host } })), dialer])
-  const rule = {
-    property: 'the ranking contains only the given dial plans',
-    expected: 'an array of unmodified dial plans from the input, without duplicates',
-  }
-  if (!reply.ok) return failedCall('rankDials', reply.error, rule)
-  if (!Array.isArray(reply.value)) return { kind: 'failed', ...rule, happened: `it returned ${show(reply.value)}` }
+  const property = 'the ranking contains only the given dial plans'
+  const expected = 'an array of unmodified dial plans from the input, without duplicates'
+  const invalid = (but: string, note?: string): Failure =>
+    toFinding(
+      violation('multiaddr/only-given-plans', {
+        should: `rankDials() should return ${expected}`,
+        but,
+        comparison: reply.ok ? { expected: 'distinct plans from the input', actual: show(reply.value) } : undefined,
+        note,
+        method: 'rankDials',
+      }),
+      { property },
+    )
+  if (!reply.ok) return failedCall('rankDials', reply.error, { property, expected })
+  if (!Array.isArray(reply.value)) return invalid(`it returned ${show(reply.value)}`)
   const order: Candidate[] = []
   for (const plan of reply.value as readonly Data[]) {
     const candidate = candidates.find((each) => firstDifference(each.plan, plan) === undefined)
     if (candidate === undefined || order.includes(candidate)) {
-      const problem = candidate === undefined ? ", which isn't in the input" : ' more than once'
-      return { kind: 'failed', ...rule, happened: `its result contains ${show(plan)}${problem}` }
+      const problem = candidate === undefined ? "isn't in the input" : 'appears more than once'
+      return invalid(`one item ${problem}`, `The item is ${show(plan)}.`)
     }
     order.push(candidate)
   }
   return order
 }
 
-function checkBestFirst({ who, candidates }: DialCase, order: readonly Candidate[]): Violation | undefined {
+function checkBestFirst({ who, candidates }: DialCase, order: readonly Candidate[]): Failure | undefined {
   const best = candidates.filter(({ works }) => works).toSorted((a, b) => rank(a) - rank(b))[0]
   const first = order.find(({ works }) => works)
   if (best === undefined || (first !== undefined && rank(first) === rank(best))) return undefined
-  return {
-    kind: 'failed',
+  const isDropped = !order.includes(best)
+  const preference = first?.plan.target === best.plan.target ? 'QUIC before TCP' : 'direct before relayed'
+  const supported = candidates.filter(({ isSupported }) => isSupported).sort((a, b) => rank(a) - rank(b))
+  const facts = { comparison: { expected: formatOrder(supported), actual: formatOrder(order) }, method: 'rankDials' }
+  const wrong = isDropped
+    ? violation('multiaddr/dropped-plan', {
+        should: `rankDials() should keep the plans that ${who} supports`,
+        but: `it dropped ${formatCandidate(best)}`,
+        ...facts,
+      })
+    : violation('multiaddr/best-plan-first', {
+        should: `rankDials() should put ${preference}`,
+        but: `it ranked ${formatCandidate(first!)} above ${formatCandidate(best)}`,
+        ...facts,
+      })
+  return toFinding(wrong, {
     property: 'the best working dial plan comes first: direct before relayed, then QUIC before TCP',
-    expected: `${who} to connect over ${formatCandidate(best)}, which is reachable`,
-    happened:
-      `${first === undefined ? 'it failed to connect' : `it connected over ${formatCandidate(first)}`}; ` +
-      `the order was: ${order.map(formatCandidate).join(', ') || 'empty'}`,
-  }
+  })
+}
+
+function formatOrder(order: readonly Candidate[]): string {
+  return `[${order.map(formatCandidate).join(', ')}]`
 }
 
 /** Returns a candidate's rank. A lower rank is better. */
