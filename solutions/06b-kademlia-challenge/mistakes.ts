@@ -35,7 +35,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'bronze',
-    says: /reported closest: .*; 60 of 60 lookups failed/,
+    says: /reported closest: .*\. 60 of 60 lookups failed/,
   },
   {
     name: 'responds-to-the-last-hop',

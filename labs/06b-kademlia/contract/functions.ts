@@ -9,7 +9,7 @@ import {
   type Contact,
   type Id,
 } from '@peerlab/engine/protocols'
-import { inCode, plural, show, type Call } from '@peerlab/engine/judging'
+import { expectCall, inCode, plural, show, type Call } from '@peerlab/engine/judging'
 
 /**
  * Covers IDs that differ early, late, or not at all. Short IDs come first because their failures are easier to read.
@@ -60,19 +60,14 @@ export function closestCalls(seed: number): readonly Call[] {
 }
 
 function xorCall(a: Id, b: Id): Call {
-  const reference = xorDistance(a, b)
-  return {
+  return expectCall('kademlia/xor-distance', {
     name: 'xorDistance',
     args: [a, b],
-    expected: `the bytes ${inCode(reference)} (hex)`,
-    problemIn: (result) => {
-      if (!(result instanceof Uint8Array)) return `it returned ${show(result)}, which is not a Uint8Array`
-      const difference = firstDifference(reference, result)
-      return difference === undefined
-        ? undefined
-        : `it returned ${plural(result.length, 'byte')}${result.length === 0 ? '' : `: ${inCode(result)} (hex)`}`
-    },
-  }
+    should: 'xorDistance() should return the bytewise XOR of two IDs',
+    result: xorDistance(a, b),
+    format: (result) => (result instanceof Uint8Array ? inCode(result) : show(result)),
+    explain: (result) => (result instanceof Uint8Array ? undefined : { but: 'its result is not a Uint8Array' }),
+  })
 }
 
 /** Tests both argument orders. */
@@ -82,53 +77,59 @@ function compareCalls(target: Id, a: Id, b: Id): readonly Call[] {
 
 function compareCall(target: Id, a: Id, b: Id): Call {
   const reference = Math.sign(compareDistance(target, a, b))
-  const [one, other] = [xorDistance(target, a), xorDistance(target, b)].map(inCode)
   const sign = (value: number): string => (value < 0 ? 'a negative number' : value > 0 ? 'a positive number' : '0')
   const meaning = reference < 0 ? 'a is closer' : reference > 0 ? 'b is closer' : 'a and b are equal'
-  return {
+  return expectCall('kademlia/compare-distance', {
     name: 'compareDistance',
     args: [target, a, b],
     bits: { 'a ^ target': xorDistance(target, a), 'b ^ target': xorDistance(target, b) },
-    expected: `${sign(reference)}, because ${meaning}. The distances are ${one} and ${other}, and the first byte that differs decides`,
-    problemIn: (result) => {
-      const isRight = typeof result === 'number' && Math.sign(result) === reference
-      return isRight ? undefined : `it returned ${show(result)}`
-    },
-  }
+    should: `compareDistance() should return ${sign(reference)} when ${meaning}`,
+    described: sign(reference),
+    accepts: (result) => typeof result === 'number' && Math.sign(result) === reference,
+    explain: () => ({
+      note:
+        reference === 0
+          ? undefined
+          : `The distances first differ in byte ${commonPrefixLength(a, b) >> 3}, and that byte decides.`,
+    }),
+  })
 }
 
 function bucketCall(a: Id, b: Id): Call {
   const reference = commonPrefixLength(a, b)
   const first = reference >> 3
   const bits = [a, b].map((id) => (id[first] ?? 0).toString(2).padStart(8, '0')).join(' and ')
-  return {
+  const reason = reference === 8 * a.length ? 'the IDs are equal' : `byte ${first} is ${bits} in binary`
+  return expectCall('kademlia/common-prefix', {
     name: 'commonPrefixLength',
     args: [a, b],
     bits: { a, b },
-    expected:
-      reference === 8 * a.length
-        ? `${reference}, because the IDs are equal`
-        : `${reference}, because byte ${first} is ${bits} in binary`,
-    problemIn: (result) => (result === reference ? undefined : `it returned ${show(result)}`),
-  }
+    should: `commonPrefixLength() should return ${reference}, because ${reason}`,
+    described: String(reference),
+    accepts: (result) => result === reference,
+  })
 }
 
 function closestCall(contacts: readonly Contact[], target: Id, count: number): Call {
   const reference = closestContacts(contacts, target, count)
-  return {
+  const byDistance = closestContacts(contacts, target, contacts.length)
+  const rank = (item: Data): number => byDistance.findIndex((contact) => firstDifference(contact, item) === undefined)
+  const label = (item: Data): string => (rank(item) < 0 ? show(item) : idToHex(byDistance[rank(item)]!.id))
+  return expectCall('kademlia/closest-contacts', {
     name: 'closestContacts',
     args: [contacts, target, count],
-    expected: `${reference.length} of the given contacts, unchanged and in this order: [${reference.map(({ id }) => idToHex(id)).join(', ')}]`,
-    problemIn(result) {
-      if (!Array.isArray(result)) return `it returned ${show(result)}, which is not an array`
-      if (firstDifference(reference, result) === undefined) return undefined
-      const names = (result as readonly Data[]).map((item) => {
-        const given = contacts.find((contact) => firstDifference(contact, item) === undefined)
-        return given === undefined ? show(item) : idToHex(given.id)
-      })
-      return `it returned ${plural(names.length, 'item')}: [${names.join(', ')}]`
+    should: `closestContacts() should return the closest ${reference.length} of ${contacts.length} contacts, closest first`,
+    result: reference,
+    format: (result) => (Array.isArray(result) ? `[${result.map(label).join(', ')}]` : show(result)),
+    explain(result) {
+      if (!Array.isArray(result)) return { but: 'its result is not an array' }
+      const ranks = result.map(rank)
+      if (ranks.includes(-1)) return { but: "it returned an item that isn't one of the given contacts" }
+      if (ranks.length !== reference.length) return { but: `it returned ${plural(ranks.length, 'contact')}` }
+      if (ranks.every((each, i) => each === contacts.length - 1 - i)) return { but: 'it put the farthest first' }
+      return { but: `by distance, its contacts rank ${ranks.map((each) => each + 1).join(', ')}` }
     },
-  }
+  })
 }
 
 function randomId(random: Random, bytes: number): Id {
