@@ -5,7 +5,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'tells-its-inside-address',
     changes: [['[this.#relay.observed!]', '[this.#host.address]']],
     task: 'endpoint',
-    says: /its private address \(host\.address, \d+\), which is unreachable/,
+    says: /it sent its private address \(host\.address\)/,
   },
   {
     name: 'the-caller-begins',
@@ -22,7 +22,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'waits-for-a-whole-round-trip',
     changes: [['(this.#host.now - this.#sentAt) / 2', 'this.#host.now - this.#sentAt']],
     task: 'moment',
-    says: /Bob \(node 2\) sent it at \d+ ms, 80 ms too late/,
+    says: /Bob \(node 2\) should probe at 520 ms.*\n.*80 ms too late/,
   },
   {
     name: 'does-not-wait',
@@ -34,19 +34,19 @@ export const mistakes: readonly Mistake[] = [
     name: 'draws-a-new-nonce-for-the-answer',
     changes: [['      this.#nonce = nonce\n', '      this.#nonce = randomToken(this.#host.random)\n']],
     task: 'moment',
-    says: /received punch-connect with nonce \d+ and sent punch-connect with nonce \d+/,
+    says: /its punch-connect has a different nonce/,
   },
   {
     name: 'sends-one-probe',
     changes: [["    this.#host.setTimer('probe', pause)\n", '']],
     task: 'punch',
-    says: /sent 1 probe, the last at \d+ ms/,
+    says: /sent 1 probe, and then none/,
   },
   {
     name: 'does-not-answer-probes',
     changes: [["    this.#host.send(from, { type: 'probe-reply', token: this.#peerToken })\n", '']],
     task: 'punch',
-    says: /received a probe from \w+ \(node \d\), but sent no probe-reply/,
+    says: /answer a valid probe.*\n.*sent no probe-reply/,
   },
   {
     name: 'takes-a-probe-for-a-way',
@@ -57,7 +57,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'punch',
-    says: /An incoming probe proves that you can receive packets, but not that yours get through/,
+    says: /Do you count a probe as a reply/,
   },
   {
     name: 'takes-any-answer',
@@ -80,7 +80,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'reports-each-answer',
     changes: [['else if (this.#direct === undefined) this.#onDirect(from)', 'else this.#onDirect(from)']],
     task: 'punch',
-    says: /it reported at \S+ ms and again at/,
+    says: /only for the first probe-reply\n.*it reported again/,
   },
   {
     name: 'knocks-only-where-it-was-told',
@@ -109,7 +109,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'fallback',
-    says: /was asked to send .*, and sent nothing/,
+    says: /through the relay\n.*Bob \(node 2\) sent nothing/,
   },
   {
     name: 'tries-once',
@@ -127,19 +127,19 @@ export const mistakes: readonly Mistake[] = [
     name: 'answers-strangers',
     changes: [["else if (message.token !== this.#ownToken) this.#host.report('stray-probe', { from })\n    ", '']],
     task: 'strangers',
-    says: /without one.*\{ type: "probe-reply", token: 7 \}/,
+    says: /no such reply had arrived.*\{ type: "probe-reply", token: 7 \}/,
   },
   {
     name: 'can-be-aimed-at-victims',
     changes: [[' && addresses.length <= maxAddresses', '']],
     task: 'strangers',
-    says: /addresses: \[0, 1, 2, 3\] \} over the circuit and sent 1 packet/,
+    says: /it sent 1 packet.*addresses: \[0, 1, 2, 3\]/,
   },
   {
     name: 'lets-the-door-close',
     changes: [["    this.#host.setTimer('probe', this.#options.keepAlive)\n", "    this.#host.cancelTimer('probe')\n"]],
     task: 'keep-alive',
-    says: /from \S+ ms to \S+ ms, it sent nothing directly to/,
+    says: /it sent nothing directly from \S+ ms to 100000 ms/,
   },
   {
     name: 'punches-for-ever',
@@ -148,7 +148,7 @@ export const mistakes: readonly Mistake[] = [
       ["    this.#host.setTimer('probe', this.#options.keepAlive)\n", ''],
     ],
     task: 'cost',
-    says: /the peers sent \d+, including \d+ after both had connected directly/,
+    says: /They sent \d{3,} after both had connected directly/,
   },
   {
     name: 'keeps-the-relay-busy',
@@ -160,7 +160,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'obeys-any-sync',
     changes: [['if (nonce === this.#nonce) this.#probe()', 'this.#probe()']],
     task: 'strangers',
-    says: /received punch-sync with nonce \d+ and sent 3 probes/,
+    says: /it probed after punch-sync with nonce 7099/,
   },
   {
     name: 'collects-victims',
@@ -179,7 +179,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'strangers',
-    says: /a new token for each circuit[^]*which repeats a value/,
+    says: /a new token for each circuit[^]*it repeated a value/,
   },
   {
     name: 'counts-its-nonces',
@@ -197,7 +197,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'answers-another-attempt',
     changes: [['      this.#attempt = attempt\n', '']],
     task: 'moment',
-    says: /received punch-connect with attempt 1 and sent punch-connect with attempt 0/,
+    says: /its punch-connect has a different attempt/,
   },
   {
     name: 'does-not-say-to-whom-the-way-leads',
@@ -205,13 +205,13 @@ export const mistakes: readonly Mistake[] = [
       ['{ peer: this.#circuit!.peer, address, attempt: this.#attempt }', '{ address, attempt: this.#attempt }'],
     ],
     task: 'punch',
-    says: /so peer is undefined/,
+    says: /peer is undefined/,
   },
   {
     name: 'hangs-up-at-once',
     changes: [["this.#host.setTimer('grace', this.#options.grace)", "this.#host.setTimer('grace', 0)"]],
     task: 'cost',
-    says: /to stay open for options.grace.*\n.*it was closed at/,
+    says: /should stay open for 5000 ms.*\n.*it was closed after 40 ms/,
   },
   {
     name: 'knocks-too-rarely',
@@ -228,13 +228,13 @@ export const mistakes: readonly Mistake[] = [
       ['const [attempt, nonce, token] = [this.#attempt,', 'const [attempt, nonce, token] = [this.#attempt - 1,'],
     ],
     task: 'endpoint',
-    says: /sent it with attempt 0\. Attempts start at 1/,
+    says: /its first punch-connect had attempt 0/,
   },
   {
     name: 'probes-one-address',
     changes: [['new Set(addresses)', 'new Set(addresses.slice(0, 1))']],
     task: 'punch',
-    says: /3 probes immediately[^]*sent 1 probe/,
+    says: /each of the 3 advertised addresses[^]*sent 1 probe/,
   },
   {
     name: 'answers-where-it-was-told',
@@ -245,7 +245,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'punch',
-    says: /receiving his probes at \S+ ms, but no reply reached him/,
+    says: /no reply reached him[^]*a probe's source address/,
   },
   {
     name: 'knows-the-pauses-by-heart',
@@ -253,37 +253,37 @@ export const mistakes: readonly Mistake[] = [
       ['const [minDelay, maxDelay] = probeInterval', 'const [minDelay, maxDelay] = [10, 0 * probeInterval[0] + 200]'],
     ],
     task: 'punch',
-    says: /but probeInterval is \[30, 60\]/,
+    says: /a random 30 to 60 ms \(probeInterval\)/,
   },
   {
     name: 'knows-the-number-of-attempts-by-heart',
     changes: [['if (this.#attempt < attempts)', 'if (this.#attempt < Math.min(attempts, 3))']],
     task: 'fallback',
-    says: /for attempts 1, 2, 3 and 4, because there's no direct connection[^]*attempts: 1, 2, 3 \(the last/,
+    says: /attempts 1 to 4[^]*its attempts were 1, 2, 3(?!,)/,
   },
   {
     name: 'tries-on-when-there-is-a-way',
     changes: [["['answer', 'attempt', 'over']", "['answer', 'over']"]],
     task: 'fallback',
-    says: /connected directly at \S+ ms\n.*sent punch-connect again/,
+    says: /once it's connected directly\n.*sent punch-connect again/,
   },
   {
     name: 'gives-up-what-it-has',
     changes: [["['answer', 'attempt', 'over']", "['answer', 'attempt']"]],
     task: 'fallback',
-    says: /connected directly at \S+ ms\n.*reported 'relayed'/,
+    says: /once it's connected directly\n.*reported 'relayed'/,
   },
   {
     name: 'takes-the-way-of-an-old-circuit',
     changes: [['    this.#direct = undefined\n', '']],
     task: 'fallback',
-    says: /way: 'relay' \}\)\n.*sent \{ type: "talk".*didn't report 'heard'/,
+    says: /didn't report 'heard'.*belongs to an earlier circuit/,
   },
   {
     name: 'goes-on-asking-after-the-answer',
     changes: [["      this.#host.cancelTimer('answer')\n      this.#sendOverCircuit(", '      this.#sendOverCircuit(']],
     task: 'loss',
-    says: /the reply arrived at[^]*it sent another one/,
+    says: /once the reply arrives\n.*it sent another one/,
   },
   {
     name: 'asks-twice-at-most',
@@ -295,7 +295,7 @@ export const mistakes: readonly Mistake[] = [
       ['  #ownToken = NaN\n', '  #ownToken = NaN\n  #connectCount = 0\n'],
     ],
     task: 'loss',
-    says: /in time, and it never retransmitted/,
+    says: /it never retransmitted.*punch-connect number 2/,
   },
   {
     name: 'measures-from-the-first-question',
@@ -315,7 +315,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'strangers',
-    says: /to keep its token for the lifetime of the circuit/,
+    says: /should keep its token for the lifetime of the circuit/,
   },
   {
     name: 'remembers-old-nonces',
@@ -325,7 +325,7 @@ export const mistakes: readonly Mistake[] = [
       ['      this.#nonce = nonce\n', '      this.#nonce = nonce\n      this.#nonces.add(nonce)\n'],
     ],
     task: 'strangers',
-    says: /received punch-sync with nonce 7003 and sent 3 probes/,
+    says: /it probed after punch-sync with nonce 7003/,
   },
   {
     name: 'knows-the-pause-of-keep-alive-by-heart',
@@ -378,6 +378,6 @@ export const mistakes: readonly Mistake[] = [
     name: 'rejects-address-zero',
     changes: [['(address) => isIntegerUpTo(', '(address) => address && isIntegerUpTo(']],
     task: 'strangers',
-    says: /one for each address in the latest punch-connect, \[0, 21\]/,
+    says: /sent 0 probes.*listed \[0, 21\]/,
   },
 ]

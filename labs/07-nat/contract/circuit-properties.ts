@@ -1,6 +1,6 @@
 /** Checks for runs in which Alice dials Bob many times, with enough time between dials for hole punching to finish. */
 import type { TracedReport } from '@peerlab/engine'
-import { ms, plural, show } from '@peerlab/engine/judging'
+import { ms, plural, show, violation } from '@peerlab/engine/judging'
 import { alice, bob, nodeLabel, peers, relay, type PunchProperty } from './evidence.ts'
 
 /** Returns the reports between the start of circuit `index` and the start of the next one. */
@@ -27,16 +27,17 @@ export function punchesOnEveryCircuit(outcome: 'direct' | 'relayed'): PunchPrope
               : reports.length === 0
                 ? 'never reported it'
                 : `reported it ${plural(reports.length, 'time')}`
-          return {
-            expected: `${nodeLabel(node)} to report '${outcome}' once for each circuit${outcome === 'direct' ? '' : `, with attempts: ${attempts}`}`,
-            happened: `its circuit number ${i + 1} opened at ${ms(time)}, and it ${did}`,
+          return violation('nat/punch-every-circuit', {
+            should: `${nodeLabel(node)} should report '${outcome}' once for each circuit${outcome === 'direct' ? '' : `, with attempts: ${attempts}`}`,
+            but: `on circuit number ${i + 1} it ${did}`,
+            method: null,
             cause: i === 0 ? undefined : 'Does each circuit start from a clean state?',
             at: cause,
             mark: 'circuit opens',
-          }
+          })
         })
       })
-      return violations.toSorted((a, b) => a.at - b.at)[0]
+      return violations.toSorted((a, b) => a.at! - b.at!)[0]
     },
   }
 }
@@ -50,19 +51,20 @@ export const neverReusesSecrets: PunchProperty = {
       [bob, 'nonce'],
     ] as const) {
       const circuitByValue = new Map<unknown, number>()
-      for (const { from, message, time, cause } of circuitSent) {
+      for (const { from, message, cause } of circuitSent) {
         if (from !== node || message.type !== 'punch-connect') continue
         const circuit = reportsOf(node, 'circuit').findLastIndex((report) => report.cause <= cause) + 1
         const first = circuitByValue.get(message[field]) ?? circuit
         circuitByValue.set(message[field], first)
         if (first === circuit) continue
-        return {
-          expected: `${nodeLabel(node)} to generate each ${field} with randomToken(this.#host.random)`,
-          happened: `at ${ms(time)}, on circuit number ${circuit}, it sent the same ${field} as on circuit number ${first}`,
+        return violation('nat/reused-secret', {
+          should: `${nodeLabel(node)} should use a new ${field} on circuit number ${circuit}`,
+          but: `it sent the same ${field} as on circuit number ${first}`,
+          cause: `Do you generate each ${field} with randomToken(this.#host.random)?`,
           at: cause,
           packet: 'punch-connect',
           mark: `same ${field}`,
-        }
+        })
       }
     }
     return undefined
@@ -81,12 +83,12 @@ export const closesEveryCircuit: PunchProperty = {
       const last = directs.toSorted((a, b) => a.time - b.time).at(-1)
       const end = closedAt.get(idOf(circuit)) ?? run.session.simulation.now
       if (last === undefined || end <= last.time + 2 * grace) continue
-      return {
-        expected: `one peer to close each circuit options.grace (${ms(grace)}) after connecting directly`,
-        happened: `on circuit number ${i + 1}, the peers were connected by ${ms(last.time)}, but it was still open at ${ms(end)}`,
+      return violation('nat/close-every-circuit', {
+        should: `One peer should close each circuit ${ms(grace)} (options.grace) after connecting directly`,
+        but: `circuit number ${i + 1} was still open after ${ms(end - last.time)}`,
         at: last.cause,
         mark: 'circuit stays open',
-      }
+      })
     }
     return undefined
   },

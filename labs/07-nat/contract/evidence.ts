@@ -1,5 +1,5 @@
 import { groupBy, type Address, type Message, type TracedEvent, type TracedReport } from '@peerlab/engine'
-import { who, type Evidence, type CapturedMessage, type Property, type SentPacket } from '@peerlab/engine/judging'
+import { who, type CapturedMessage, type Evidence, type Property, type SentPacket } from '@peerlab/engine/judging'
 
 /** The peer options that the checks depend on. Times are in milliseconds. */
 export interface PunchOptions {
@@ -86,6 +86,7 @@ export function punchEvidence(evidence: Evidence, options: Partial<PunchOptions>
   return {
     ...evidence,
     nodeNames: ['relay', 'Alice', 'Bob'],
+    nodeOrder: [alice, relay, bob],
     options: { ...scenarioOptions, ...options },
     inboundDials: received.filter(({ subject }) => (subject as Message).type === 'relay-stop'),
     circuitSent,

@@ -1,11 +1,11 @@
 import { firstDifference } from '@peerlab/engine'
-import { fieldsOf, ms, plural, show } from '@peerlab/engine/judging'
+import { fieldsOf, ms, plural, show, violation } from '@peerlab/engine/judging'
 import { bob, isPeer, other, peers, relay, nodeLabel, type PunchEvidence, type PunchProperty } from './evidence.ts'
 
 /** Retries matter because both NATs and relays can drop packets. */
 export const retriesFailedAttempts: PunchProperty = {
   title: 'the listener retries after each failed attempt until it has used them all',
-  check({ circuitSent, inboundDials, run, options }) {
+  check({ circuitSent, inboundDials, options }) {
     const listener = inboundDials[0]?.node ?? bob
     const connects = circuitSent.filter(({ from, message }) => from === listener && message.type === 'punch-connect')
     const attempts = new Set(connects.map(({ message }) => message.attempt))
@@ -13,18 +13,14 @@ export const retriesFailedAttempts: PunchProperty = {
     const all = Array.from({ length: options.attempts }, (_, i) => i + 1)
     if (attempts.size === all.length && all.every((attempt) => attempts.has(attempt))) return undefined
     const numbers = [...attempts].map((each) => show(each)).join(', ')
-    return {
-      expected:
-        `${nodeLabel(listener)} to send punch-connect for attempts ${all.slice(0, -1).join(', ')} and ${all.length}, ` +
-        `because there's no direct connection`,
-      happened:
-        last === undefined
-          ? `${nodeLabel(listener)} never sent punch-connect`
-          : `by ${ms(run.session.simulation.now)}, it had sent these attempts: ${numbers} (the last at ${ms(last.time)})`,
+    return violation('nat/retry-attempts', {
+      should: `${nodeLabel(listener)} should make attempts 1 to ${options.attempts} (options.attempts) while there's no direct connection`,
+      but: last === undefined ? 'it never sent punch-connect' : `its attempts were ${numbers}`,
+      comparison: { name: 'Attempts', expected: all.join(', '), actual: numbers || 'none' },
       at: last?.cause ?? 0,
       packet: last,
       mark: 'last attempt',
-    }
+    })
   },
 }
 
@@ -35,40 +31,46 @@ export const fallsBack: PunchProperty = {
     for (const node of peers) {
       const [report] = reportsOf(node, 'relayed')
       if (report === undefined) {
-        return {
-          expected: `${nodeLabel(node)} to call host.report('relayed', { peer, attempts }) ${ms(attempts * attemptDuration)} after the circuit opened`,
-          happened: `it still hadn't by ${ms(run.session.simulation.now)}`,
-          at: last?.cause ?? 0,
-          mark: 'last attempt',
-        }
+        const [circuit] = reportsOf(node, 'circuit')
+        return violation('nat/fall-back', {
+          should: `${nodeLabel(node)} should report 'relayed' ${ms(attempts * attemptDuration)} after the circuit opens`,
+          but: `it still hadn't by ${ms(run.session.simulation.now)}`,
+          at: circuit?.cause,
+          report: 'relayed',
+          due: circuit && circuit.time + attempts * attemptDuration,
+          method: null,
+        })
       }
       if (last !== undefined && report.time < last.time + attemptDuration / 5) {
-        return {
-          expected: `${nodeLabel(node)} to wait for the last attempt to finish (it started at ${ms(last.time)})`,
-          happened: `it reported 'relayed' at ${ms(report.time)}`,
+        return violation('nat/early-fallback', {
+          should: `${nodeLabel(node)} should give the last attempt ${ms(attemptDuration)}`,
+          but: `it reported 'relayed' ${ms(Math.abs(report.time - last.time))} ${report.time < last.time ? 'before' : 'after'} that attempt started`,
+          timer: true,
           at: report.cause,
           report: 'relayed',
           mark: 'too early',
-        }
+        })
       }
       const reportedAttempts = fieldsOf(report.detail).attempts
       if (reportedAttempts !== attempts) {
-        return {
-          expected: `${nodeLabel(node)} to report 'relayed' with attempts: ${attempts}`,
-          happened: `at ${ms(report.time)} it reported ${show(report.detail)}`,
+        return violation('nat/fallback-attempts', {
+          should: `${nodeLabel(node)} should report 'relayed' with attempts: ${attempts}`,
+          but: `it reported attempts: ${show(reportedAttempts)}`,
           at: report.cause,
           report: 'relayed',
-        }
+        })
       }
       const late = probes.find(({ from, time }) => from === node && time > report.time)
       if (late === undefined) continue
-      return {
-        expected: `${nodeLabel(node)} to stop probing after reporting 'relayed' at ${ms(report.time)}`,
-        happened: `at ${ms(late.time)} it still sent ${late.message.type} to ${nodeLabel(late.to)}`,
+      return violation('nat/stop-after-fallback', {
+        should: `${nodeLabel(node)} should stop probing after reporting 'relayed'`,
+        but: `it still sent ${late.message.type} to ${nodeLabel(late.to)}`,
+        cause: 'Do you cancel the probe timer when you fall back?',
+        related: [report.cause],
         at: late.cause,
         packet: late,
         mark: 'still sending',
-      }
+      })
     }
     return undefined
   },
@@ -89,14 +91,16 @@ export const stopsPunchingWhenConnected: PunchProperty = {
         const relayed = reportsOf(node, 'relayed').find((each) => each.time > time && each.time < end)
         const wrong = relayed ?? (isListener ? connect : undefined)
         if (wrong === undefined) continue
-        return {
-          expected: `${nodeLabel(node)} to stop hole punching after it connected directly at ${ms(time)}`,
-          happened: `at ${ms(wrong.time)} it ${relayed === undefined ? 'sent punch-connect again' : "reported 'relayed'"}`,
+        return violation(relayed === undefined ? 'nat/retry-when-connected' : 'nat/fallback-when-connected', {
+          should: `${nodeLabel(node)} should stop hole punching once it's connected directly`,
+          but: `it ${relayed === undefined ? 'sent punch-connect again' : "reported 'relayed'"}`,
+          mark: 'already connected',
+          related: [cause],
           cause: 'Do you cancel the timers for hole punching when you connect?',
           at: wrong.cause > cause ? wrong.cause : cause,
           packet: relayed === undefined ? connect : undefined,
           report: 'relayed',
-        }
+        })
       }
     }
     return undefined
@@ -119,34 +123,36 @@ export const retransmitsConnect: PunchProperty = {
       )
       const isRetransmission = next !== undefined && next.message.attempt === message.attempt
       if (answer !== undefined && isRetransmission && next.time > answer.event.time) {
-        return {
-          expected: `${nodeLabel(listener)} to stop retransmitting punch-connect after the reply arrived at ${ms(answer.event.time)}`,
-          happened: `at ${ms(next.time)} it sent another one for the same attempt`,
+        return violation('nat/stop-retransmitting', {
+          should: `${nodeLabel(listener)} should stop retransmitting punch-connect once the reply arrives`,
+          but: `it sent another one ${ms(next.time - answer.event.time)} later`,
+          related: [answer.event.number],
           cause: 'Do you accept the reply, and cancel the retransmission timer when it arrives?',
           at: next.cause,
           packet: next,
           mark: 'sent again',
-        }
+        })
       }
       if (answer === undefined && due < end && (next === undefined || next.time > due)) {
-        return {
-          expected: `${nodeLabel(listener)} to retransmit punch-connect whenever options.connectTimeout (${ms(connectTimeout)}) passes without a reply`,
-          happened:
-            `its punch-connect at ${ms(time)} got no reply with its nonce in time, and it ` +
-            (next === undefined ? 'never retransmitted' : `didn't retransmit until ${ms(next.time)}`),
+        return violation('nat/retransmit', {
+          should: `${nodeLabel(listener)} should retransmit an unanswered punch-connect after ${ms(connectTimeout)} (options.connectTimeout)`,
+          but: next === undefined ? 'it never retransmitted this one' : `it waited ${ms(next.time - time)}`,
+          note: `This was its punch-connect number ${i + 1}.`,
           at: cause,
           packet: 'punch-connect',
           mark: 'not retransmitted in time',
-        }
+        })
       }
       if (!isRetransmission || next.message.nonce !== message.nonce) continue
-      return {
-        expected: `${nodeLabel(listener)} to use a new nonce in each punch-connect, so that it can match replies to requests`,
-        happened: `at ${ms(next.time)} it reused the nonce that it sent at ${ms(time)}`,
+      return violation('nat/retransmitted-nonce', {
+        should: `${nodeLabel(listener)} should use a new nonce in each punch-connect`,
+        but: 'its retransmission reused the previous nonce',
+        note: 'The nonce tells it which request a reply belongs to.',
+        related: [cause],
         at: next.cause,
         packet: next,
         mark: 'same nonce',
-      }
+      })
     }
     return undefined
   },
@@ -176,18 +182,21 @@ export const deliversPayloads: PunchProperty = {
       const [packet] = sentBy(number)
       const drop = trace.drops.find(({ cause, from }) => cause === number && from === node)
       const sent = packet === undefined ? 'nothing' : `${show(packet.message)} to ${nodeLabel(packet.to)}`
-      const result = heard === undefined ? `didn't report 'heard' by ${ms(deadline)}` : `reported ${show(heard.detail)}`
-      return {
-        expected: `${nodeLabel(other(node))} to call host.report('heard', { peer, payload: ${show(payload)}, way: '${way}' })`,
-        happened:
-          `at ${ms(time)} ${nodeLabel(node)} was asked to send ${show(payload)}, and sent ${sent}. ` +
-          (drop === undefined ? `${nodeLabel(other(node))} ${result}` : `The packet was dropped (${drop.reason})`),
+      const result =
+        heard === undefined
+          ? "it didn't report 'heard'"
+          : `it reported ${show(delivery.payload)} with way: ${show(delivery.way)}`
+      return violation('nat/deliver-payload', {
+        should: `${nodeLabel(other(node))} should hear ${show(payload)} ${isDirect ? 'directly' : 'through the relay'}`,
+        but: result,
+        note: `${nodeLabel(node)} sent ${sent}${drop === undefined ? '' : `, and the packet was dropped (${drop.reason})`}.${!isDirect && directs.length > 0 ? ' Its direct connection belongs to an earlier circuit.' : ''}`,
+        packet: packet ?? { to: isDirect ? other(node) : relay, message: 'talk' },
         cause: payload ? undefined : `Do you treat ${show(payload)} as a missing payload? Only undefined is missing.`,
         at: number,
-        packet: packet ?? 'talk',
         mark: heard === undefined ? 'never heard' : 'heard differently',
         related: [heard?.cause],
-      }
+        method: packet === undefined ? '#sendPayload' : null,
+      })
     }
     return undefined
   },
@@ -197,20 +206,19 @@ export const deliversPayloads: PunchProperty = {
 export const ignoresInjectedPackets: PunchProperty = {
   title: 'a peer sends packets only to the relay and the other peer, even when it receives malicious input',
   check({ arrivals, circuitReceived, sentBy, reportedBy, probes }) {
-    for (const { node, peer, number, time, subject } of arrivals) {
+    for (const { node, peer, number, subject } of arrivals) {
       if (isPeer(peer)) continue
       const sent = sentBy(number).length
       const claims = reportedBy(number).find(({ event }) => event === 'heard' || event === 'direct')
       if (sent === 0 && claims === undefined) continue
-      return {
-        expected: `${nodeLabel(node)} to ignore the packet, because its token doesn't match the one sent over the circuit`,
-        happened:
-          `at ${ms(time)} ${nodeLabel(node)} received ${show(subject)} from an unknown host and ` +
-          (sent > 0 ? `sent ${plural(sent, 'packet')}` : `reported '${claims!.event}'`),
+      return violation('nat/check-token', {
+        should: `${nodeLabel(node)} should ignore an unknown host's ${subject.type}, whose token doesn't match`,
+        but: sent > 0 ? `it sent ${plural(sent, 'packet')}` : `it reported '${claims!.event}'`,
+        note: `The message was ${show(subject)}.`,
         at: number,
         packet: sentBy(number)[0],
         report: claims?.event,
-      }
+      })
     }
     for (const { event, message, isHonest } of circuitReceived) {
       if (isHonest) continue
@@ -225,30 +233,31 @@ export const ignoresInjectedPackets: PunchProperty = {
           : reports.length === 0
             ? "didn't report it"
             : `reported ${reported.map((each) => `'${each.event}' with ${show(each.detail)}`).join(', and ')}`
-      return {
-        expected: `${nodeLabel(event.node)} to call host.report('malformed', { type }) and do nothing else`,
-        happened: `at ${ms(event.time)} ${nodeLabel(event.node)} received ${show(message)} over the circuit and ${did}`,
+      return violation('nat/reject-malformed', {
+        should: `${nodeLabel(event.node)} should only report 'malformed' with { type: ${show(message.type)} }`,
+        but: `it ${did}`,
+        note: `The message was ${show(message)}.`,
         at: event.number,
         packet: sentBy(event.number)[0],
         report: 'malformed',
-      }
+      })
     }
     const stray = probes.find(({ from, to }) => to !== other(from))
     if (stray === undefined) return undefined
-    return {
-      expected: `${nodeLabel(stray.from)} to send only to the relay and to ${nodeLabel(other(stray.from))}`,
-      happened: `at ${ms(stray.time)} it sent ${stray.message.type} to ${stray.to < 0 ? 'an unassigned address' : nodeLabel(stray.to)}`,
+    return violation('nat/stray-packet', {
+      should: `${nodeLabel(stray.from)} should send only to the relay and to ${nodeLabel(other(stray.from))}`,
+      but: `it sent ${stray.message.type} to ${stray.to < 0 ? 'an unassigned address' : nodeLabel(stray.to)}`,
       at: stray.cause,
       packet: stray,
       mark: 'wrong receiver',
-    }
+    })
   },
 }
 
 /** A NAT mapping expires if no outbound packet uses it for a while. */
 export const keepsMappingAlive: PunchProperty = {
   title: 'each peer sends a keep-alive before its NAT mapping expires',
-  check({ reportsOf, probes, run }) {
+  check({ reportsOf, probes, run, options }) {
     const lifetime = run.parameters['mappingLifetime'] as number
     for (const node of peers) {
       const [direct] = reportsOf(node, 'direct')
@@ -257,12 +266,14 @@ export const keepsMappingAlive: PunchProperty = {
       const times = [direct.time, ...own.map(({ time }) => time), run.session.simulation.now]
       const silence = times.findIndex((time, i) => (times[i + 1] ?? time) - time >= lifetime)
       if (silence < 0) continue
-      return {
-        expected: `${nodeLabel(node)} to send a probe every options.keepAlive, because its NAT mapping expires after ${ms(lifetime)} without traffic`,
-        happened: `from ${ms(times[silence]!)} to ${ms(times[silence + 1]!)}, it sent nothing directly to ${nodeLabel(other(node))}`,
+      return violation('nat/keep-alive', {
+        should: `${nodeLabel(node)} should send a probe every ${ms(options.keepAlive)} (options.keepAlive)`,
+        but: `it sent nothing directly from ${ms(times[silence]!)} to ${ms(times[silence + 1]!)}`,
+        note: `It connected at ${ms(direct.time)}, and its NAT mapping expires after ${ms(lifetime)} without traffic.`,
+        method: null,
         at: direct.cause,
         measured: { name: 'Time without a packet (ms)', value: times[silence + 1]! - times[silence]!, limit: lifetime },
-      }
+      })
     }
     return undefined
   },
@@ -275,20 +286,22 @@ export const closesCircuit: PunchProperty = {
     const closed = reportsOf(relay, 'circuit-closed')[0]?.time ?? Infinity
     const [first] = peers.flatMap((node) => reportsOf(node, 'direct')).toSorted((a, b) => a.time - b.time)
     if (first !== undefined && closed < first.time + grace) {
-      return {
-        expected: `the circuit to stay open for options.grace (${ms(grace)}) after the first peer connected directly at ${ms(first.time)}`,
-        happened: `it was closed at ${ms(closed)}`,
+      return violation('nat/grace-period', {
+        should: `The circuit should stay open for ${ms(grace)} (options.grace) after a peer connects directly`,
+        but: `it was closed ${closed < first.time ? 'before that' : `after ${ms(closed - first.time)}`}`,
+        method: null,
         at: first.cause,
         mark: 'grace period starts',
-      }
+      })
     }
     if (direct === Infinity || closed <= direct + 2 * grace) return undefined
-    return {
-      expected: `one peer to close the circuit options.grace after connecting directly (both were connected by ${ms(direct)})`,
-      happened: `the circuit was still open at ${ms(Math.min(closed, run.session.simulation.now))}`,
+    return violation('nat/close-circuit', {
+      should: `One peer should close the circuit ${ms(grace)} (options.grace) after connecting directly`,
+      but: `the circuit was still open after ${ms(Math.min(closed, run.session.simulation.now) - direct)}`,
+      method: null,
       at: trace.reports.findLast(({ event }) => event === 'direct')!.cause,
       mark: 'circuit stays open',
-    }
+    })
   },
 }
 
@@ -301,11 +314,14 @@ export function costsAtMost(maxPackets: number): PunchProperty {
       if (probes.length <= maxPackets) return undefined
       const connectedAt = Math.max(...peers.map((node) => reportsOf(node, 'direct')[0]?.time ?? Infinity))
       const later = probes.filter(({ time }) => time > connectedAt).length
-      return {
-        expected: `at most ${maxPackets} packets: a few probes to connect, then one probe and reply per peer every options.keepAlive`,
-        happened: `the peers sent ${probes.length}, including ${later} after both had connected directly at ${ms(connectedAt)}`,
+      return violation('nat/cost', {
+        should: `Connecting and a minute of keep-alives should take at most ${maxPackets} packets`,
+        but: `the peers sent ${probes.length}`,
+        note: `They sent ${later} after both had connected directly at ${ms(connectedAt)}.`,
+        cause: 'Once connected, do you probe only every options.keepAlive?',
+        packet: probes[maxPackets],
         at: probes[maxPackets]!.cause,
-      }
+      })
     },
     measure: ({ probes }: PunchEvidence) => ({
       name: 'Packets in one minute',

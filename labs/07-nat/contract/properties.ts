@@ -1,4 +1,4 @@
-import { fieldsOf, leavesMessagesAlone, ms, plural, show } from '@peerlab/engine/judging'
+import { fieldsOf, leavesMessagesAlone, ms, plural, show, violation } from '@peerlab/engine/judging'
 import type { Address, Scenario } from '@peerlab/engine'
 import { alice, bob, nodeLabel, other, peers, relay, type PunchFields, type PunchProperty } from './evidence.ts'
 import { describeFailedPunch, findMalformedMessage } from './failed-punch.ts'
@@ -11,7 +11,7 @@ export const keepsMessagesUnchanged = leavesMessagesAlone('your code to copy a m
 export const reportsDirectAfterReply: PunchProperty = {
   title: 'a peer reports a direct connection only after a reply to its own probe',
   check({ trace, arrivals, tokensOf }) {
-    for (const { node, event, cause, time } of trace.reports) {
+    for (const { node, event, cause } of trace.reports) {
       if (event !== 'direct') continue
       const answer = arrivals.find(
         ({ node: at, number, subject: { type, token } }) =>
@@ -19,21 +19,18 @@ export const reportsDirectAfterReply: PunchProperty = {
       )
       if (answer !== undefined) continue
       const last = arrivals.findLast((each) => each.node === node && each.number <= cause)?.subject
-      return {
-        expected: `${nodeLabel(node)} to wait for a probe-reply with the token from its own punch-connect`,
-        happened:
-          `at ${ms(time)} ${nodeLabel(node)} reported a direct connection without one. ` +
-          (last === undefined
-            ? 'It had received no direct packets'
-            : `The last direct packet that it received was ${show(last)}`),
+      return violation('nat/direct-needs-reply', {
+        should: `${nodeLabel(node)} should report 'direct' only after a probe-reply with its own token`,
+        but: 'no such reply had arrived',
+        note: last === undefined ? 'It had received no direct packets.' : `Its last direct packet was ${show(last)}.`,
         cause:
           last?.type === 'probe'
-            ? 'Do you count a probe as a reply? An incoming probe proves that you can receive packets, but not that yours get through.'
+            ? "Do you count a probe as a reply? It doesn't prove that your packets get through."
             : undefined,
         at: cause,
         report: 'direct',
         mark: 'too early',
-      }
+      })
     }
     return undefined
   },
@@ -45,13 +42,14 @@ export const reportsOnce: PunchProperty = {
     for (const node of peers) {
       const [first, second] = reportsOf(node, 'direct')
       if (first === undefined || second === undefined) continue
-      return {
-        expected: `${nodeLabel(node)} to report 'direct' only for the first probe-reply`,
-        happened: `it reported at ${ms(first.time)} and again at ${ms(second.time)}`,
+      return violation('nat/report-once', {
+        should: `${nodeLabel(node)} should report 'direct' only for the first probe-reply`,
+        but: `it reported again ${ms(second.time - first.time)} later`,
+        related: [first.cause],
         at: second.cause,
         report: 'direct',
         mark: 'reported again',
-      }
+      })
     }
     return undefined
   },
@@ -61,27 +59,31 @@ export const reportsOnce: PunchProperty = {
 export const listenerSendsConnect: PunchProperty = {
   title: 'the listener sends punch-connect as soon as the circuit opens',
   check({ inboundDials, circuitSent }) {
-    for (const { node, number, time } of inboundDials) {
+    for (const { node, number } of inboundDials) {
       const connect = circuitSent.find(({ cause, message }) => cause === number && message.type === 'punch-connect')
       if (connect?.message.attempt === 1) continue
+      if (connect !== undefined) {
+        return violation('nat/first-attempt', {
+          should: `${nodeLabel(node)} should start each circuit with attempt 1`,
+          but: `its first punch-connect had attempt ${show(connect.message.attempt)}`,
+          at: number,
+          packet: connect,
+          mark: 'wrong attempt',
+        })
+      }
       const nextDial = inboundDials.find((dial) => dial.number > number)?.number ?? Infinity
       const early = circuitSent.find(
         ({ from, message, cause }) =>
           from === other(node) && message.type === 'punch-connect' && cause > number && cause < nextDial,
       )
-      return {
-        expected: `${nodeLabel(node)} to send { type: 'punch-connect', attempt: 1, nonce, token, addresses } over the circuit`,
-        happened:
-          `at ${ms(time)} ${nodeLabel(node)} was dialed (direction 'inbound'), but ` +
-          (connect === undefined
-            ? "didn't send it over the circuit in response"
-            : `sent it with attempt ${show(connect.message.attempt)}. Attempts start at 1 for each circuit.`) +
-          (early === undefined || connect !== undefined
-            ? ''
-            : `. The dialer, ${nodeLabel(other(node))}, sent one, but the listener must go first.`),
+      return violation('nat/listener-starts', {
+        should: `${nodeLabel(node)} should send punch-connect over an inbound circuit as soon as it opens`,
+        but: 'it sent none over the circuit',
+        note: early && `The dialer, ${nodeLabel(other(node))}, sent one, but the listener must go first.`,
+        method: '#onCircuit',
         at: number,
         packet: { to: relay, message: 'punch-connect' },
-      }
+      })
     }
     return undefined
   },
@@ -91,7 +93,7 @@ export const listenerSendsConnect: PunchProperty = {
 export const advertisesPublicEndpoint: PunchProperty = {
   title: 'punch-connect advertises the address that the relay observed',
   check({ circuitSent, observed, run }) {
-    for (const { from, message, cause, time } of circuitSent) {
+    for (const { from, message, cause } of circuitSent) {
       if (message.type !== 'punch-connect') continue
       const expectedAddress = observed(from, cause)
       const advertised = Array.isArray(message.addresses) ? (message.addresses as readonly Address[]) : []
@@ -101,18 +103,19 @@ export const advertisesPublicEndpoint: PunchProperty = {
         advertised.length === 1 &&
         circuitSent.some((each) => each.cause < cause && observed(from, each.cause) === advertised[0])
       const did = advertised.includes(inside)
-        ? `its private address (host.address, ${inside}), which is unreachable from outside its NAT`
+        ? 'its private address (host.address)'
         : `addresses: ${show(message.addresses)}`
-      return {
-        expected: `addresses: [${expectedAddress}], the address that the relay observed for ${nodeLabel(from)}`,
-        happened: `at ${ms(time)} ${nodeLabel(from)} sent ${nodeLabel(other(from))} ${did}`,
+      return violation('nat/public-address', {
+        should: `${nodeLabel(from)} should advertise only the address that the relay observed`,
+        but: `it sent ${did}`,
+        comparison: { name: 'addresses', expected: show([expectedAddress]), actual: show(message.addresses) },
         cause: isStale
           ? 'The relay observed that address earlier. Do you read this.#relay.observed each time?'
           : undefined,
         at: cause,
         packet: 'punch-connect',
         mark: 'wrong address',
-      }
+      })
     }
     return undefined
   },
@@ -124,28 +127,32 @@ export const answersConnect: PunchProperty = {
     const { circuitReceived, circuitSent, inboundDials } = evidence
     for (const { event, message, isHonest } of circuitReceived) {
       if (message.type !== 'punch-connect' || !isHonest) continue
-      const { node, number, time } = event
+      const { node, number } = event
       const isListener = inboundDials.some((call) => call.node === node && call.number < number)
       const type = isListener ? 'punch-sync' : 'punch-connect'
       const answer = circuitSent.find((each) => each.cause === number && each.message.type === type)
       const fields = isListener ? (['nonce'] as const) : (['nonce', 'attempt'] as const)
       const wrong = fields.find((field) => answer?.message[field] !== message[field])
       if (answer !== undefined && wrong === undefined) continue
-      const field = answer === undefined ? 'nonce' : wrong!
-      const did =
-        answer === undefined
-          ? `didn't send ${type} over the circuit in response`
-          : `sent ${type} with ${field} ${show(answer.message[field])}`
-      const rest = isListener ? '' : ', …'
-      return (
-        findMalformedMessage(evidence, number) ?? {
-          expected: `${nodeLabel(node)} to reply with { type: '${type}', ${field}: ${show(message[field])}${rest} }`,
-          happened: `at ${ms(time)} ${nodeLabel(node)} received punch-connect with ${field} ${show(message[field])} and ${did}`,
+      const malformed = findMalformedMessage(evidence, number)
+      if (malformed !== undefined) return malformed
+      if (answer === undefined || wrong === undefined) {
+        return violation('nat/answer-connect', {
+          should: `${nodeLabel(node)} should answer ${isListener ? 'the reply to its punch-connect with punch-sync' : 'punch-connect with its own punch-connect'}`,
+          but: 'it sent none over the circuit',
           at: number,
           packet: { to: relay, message: type },
-          mark: `wrong ${field}`,
-        }
-      )
+          method: '#onCircuitMessage',
+        })
+      }
+      return violation('nat/echo-fields', {
+        should: `${nodeLabel(node)} should echo the ${wrong} that it received`,
+        but: `its ${type} has a different ${wrong}`,
+        comparison: { name: wrong, expected: show(message[wrong]), actual: show(answer.message[wrong]) },
+        at: number,
+        packet: answer,
+        mark: `wrong ${wrong}`,
+      })
     }
     return undefined
   },
@@ -162,13 +169,14 @@ export const ignoresStaleReplies: PunchProperty = {
           ({ from, message, time }) => from === node && message.type === 'punch-connect' && time <= sync.time,
         )
         if (answer === undefined || request === undefined || answer.nonce === request.message.nonce) continue
-        return {
-          expected: `${nodeLabel(node)} to wait for a reply with its latest nonce, ${show(request.message.nonce)}`,
-          happened: `at ${ms(sync.time)} ${nodeLabel(node)} sent punch-sync after a reply with the nonce ${show(answer.nonce)}`,
+        return violation('nat/stale-reply', {
+          should: `${nodeLabel(node)} should wait for a reply with its latest nonce`,
+          but: `it sent punch-sync after a reply with the nonce ${show(answer.nonce)}`,
+          comparison: { name: 'Nonce in the reply', expected: show(request.message.nonce), actual: show(answer.nonce) },
           at: sync.cause,
           packet: sync,
           related: [request.cause],
-        }
+        })
       }
     }
     return undefined
@@ -197,7 +205,7 @@ export const probesSimultaneously: PunchProperty = {
         node: listener,
         time: answer.event.time + roundTrip / 2,
         at: answer.event.number,
-        why: `half of its ${ms(roundTrip)} round trip after sending punch-sync`,
+        why: `half of its ${ms(roundTrip)} round trip after punch-sync`,
       },
     ]
     for (const { node, time, at, why } of due) {
@@ -206,20 +214,22 @@ export const probesSimultaneously: PunchProperty = {
       const late = (first?.time ?? 0) - time
       const did =
         first === undefined
-          ? `hadn't sent a probe directly when the run ended at ${ms(run.session.simulation.now)}`
-          : `sent it at ${ms(first.time)}, ${ms(Math.abs(late))} too ${late < 0 ? 'early' : 'late'}`
-      return {
-        expected: `${nodeLabel(node)} to send its first probe at ${ms(time)}, ${why}`,
-        happened: `${nodeLabel(node)} ${did}`,
-        cause:
+          ? `had sent no probe by ${ms(run.session.simulation.now)}`
+          : `probed ${ms(Math.abs(late))} too ${late < 0 ? 'early' : 'late'}`
+      return violation(node === listener ? 'nat/wait-half-round-trip' : 'nat/probe-on-sync', {
+        should: `${nodeLabel(node)} should probe at ${ms(time)}, ${why}`,
+        but: `it ${did}`,
+        note:
           node === listener
-            ? `Do you set a timer with a delay of ${ms(roundTrip / 2)}, and probe with host.send when it fires?`
+            ? `Its latest punch-connect left at ${ms(connect.time)}, and the reply arrived at ${ms(answer.event.time)}, so the delay should be ${ms(roundTrip / 2)}.`
             : undefined,
-        at,
+        at: first?.cause ?? at,
+        mark: first && (late < 0 ? 'too early' : 'too late'),
+        timer: first === undefined ? node === listener : first.cause !== at,
+        due: first === undefined && node === listener ? time : undefined,
         packet: first ?? { to: other(node), message: 'probe' },
-        mark: late < 0 ? 'too early' : 'too late',
         related: [at],
-      }
+      })
     }
     return undefined
   },
@@ -240,21 +250,26 @@ export const keepsProbing: PunchProperty = {
       const isRegular = pauses.length > 4 && new Set(pauses.slice(0, -1).map((pause) => pause.toFixed(1))).size === 1
       if (wrong < 0 && !isRegular) continue
       const pause = pauses[Math.max(wrong, 0)]!
-      const did = isRegular
-        ? `always waited ${ms(pause)}`
-        : wrong === pauses.length - 1
-          ? `sent ${plural(own.length, 'probe')}, the last at ${ms(times[wrong]!)}`
-          : `waited ${ms(pause)} after its probe at ${ms(times[wrong]!)}, but probeInterval is [${minDelay}, ${maxDelay}]`
-      return {
-        expected:
-          isRegular || wrong < pauses.length - 1
-            ? `${nodeLabel(node)} to pick a new random delay between probeInterval[0] and probeInterval[1] for each probe`
-            : `${nodeLabel(node)} to keep probing until ${ms(run.session.simulation.now)}, because it never got a reply`,
-        happened: `${nodeLabel(node)} ${did}`,
-        at: own.findLast(({ time }) => time <= (times[Math.max(wrong, 0)] ?? 0))?.cause ?? 0,
-        packet: 'probe',
-        mark: `next pause ${ms(pause)}`,
+      const at = own.findLast(({ time }) => time <= (times[Math.max(wrong, 0)] ?? 0))?.cause
+      if (!isRegular && wrong === pauses.length - 1) {
+        return violation('nat/keep-probing', {
+          should: `${nodeLabel(node)} should keep probing until it gets a reply`,
+          but: `it sent ${plural(own.length, 'probe')}, and then none for ${ms(pause)}`,
+          at,
+          packet: 'probe',
+          mark: 'last probe',
+          timer: true,
+        })
       }
+      return violation('nat/probe-interval', {
+        should: `${nodeLabel(node)} should wait a random ${minDelay} to ${maxDelay} ms (probeInterval) between probes`,
+        but: `it ${isRegular ? 'always ' : ''}waited ${ms(pause)}`,
+        at: own.find(({ time }) => time === times[Math.max(wrong, 0) + 1])?.cause,
+        packet: 'probe',
+        mark: `after ${ms(pause)}`,
+        related: [at],
+        timer: true,
+      })
     }
     return undefined
   },
@@ -272,13 +287,14 @@ export const probesEachAddress: PunchProperty = {
       const advertised = (last!.addresses as readonly Address[]).length
       const probes = sentBy(event.number).filter((packet) => packet.message.type === 'probe').length
       if (probes === advertised) continue
-      return {
-        expected: `${plural(advertised, 'probe')} immediately, one for each address in the latest punch-connect, ${show(last!.addresses)}`,
-        happened: `at ${ms(event.time)} ${nodeLabel(event.node)} received punch-sync and sent ${plural(probes, 'probe')}`,
+      return violation('nat/probe-every-address', {
+        should: `${nodeLabel(event.node)} should probe each of the ${advertised} advertised addresses when punch-sync arrives`,
+        but: `it sent ${plural(probes, 'probe')}`,
+        note: `The latest punch-connect listed ${show(last!.addresses)}.`,
         at: event.number,
         packet: 'probe',
         mark: `${probes} instead of ${advertised}`,
-      }
+      })
     }
     return undefined
   },
@@ -291,14 +307,18 @@ export const repliesToProbeSource: PunchProperty = {
     const probe = arrivals.find(({ node, subject }) => node === alice && subject.type === 'probe')
     if (probe === undefined || reportsOf(bob, 'direct').length > 0) return undefined
     const reply = arrivals.find(({ node, subject }) => node === bob && subject.type === 'probe-reply')
-    const result =
-      reply === undefined ? 'no reply reached him' : `he didn't report 'direct' after receiving ${show(reply.subject)}`
-    return {
-      expected: `${nodeLabel(bob)} to get a reply to his probe, which his NAT sent from a new port, and to report 'direct'`,
-      happened: `${nodeLabel(alice)} started receiving his probes at ${ms(probe.time)}, but ${result}`,
+    const result = reply === undefined ? 'no reply reached him' : "he didn't report 'direct' when a reply arrived"
+    return violation('nat/reply-to-source', {
+      should: `${nodeLabel(bob)} should connect once his probes reach ${nodeLabel(alice)}`,
+      but: result,
+      note: 'His NAT sent the probes from a new port.',
+      cause:
+        reply === undefined
+          ? "Do you reply to a probe's source address, rather than the advertised one?"
+          : `Do you accept ${show(reply.subject)}?`,
       at: probe.number,
       packet: 'probe-reply',
-    }
+    })
   },
 }
 
@@ -306,21 +326,28 @@ export const repliesToProbeSource: PunchProperty = {
 export const answersProbes: PunchProperty = {
   title: 'a probe with a valid token gets a reply at its source address',
   check({ arrivals, sentBy, tokensOf }) {
-    for (const { node, peer, number, time, subject } of arrivals) {
+    for (const { node, peer, number, subject } of arrivals) {
       if (subject.type !== 'probe' || !tokensOf(node).has(subject.token)) continue
       const reply = sentBy(number).find(({ message }) => message.type === 'probe-reply')
       const token = fieldsOf(reply?.message).token
       if (reply?.to === peer && tokensOf(peer).has(token)) continue
-      const did =
-        reply === undefined ? 'sent no probe-reply directly' : `sent ${show(reply.message)} to ${nodeLabel(reply.to)}`
-      return {
-        expected:
-          `${nodeLabel(node)} to send { type: 'probe-reply', token: ${show([...tokensOf(peer)].at(-1))} } to ${nodeLabel(peer)}, ` +
-          `because a packet carries its receiver's token`,
-        happened: `at ${ms(time)} ${nodeLabel(node)} received a probe from ${nodeLabel(peer)}, but ${did}`,
+      if (reply?.to === peer) {
+        return violation('nat/reply-token', {
+          should: `${nodeLabel(node)} should put the receiver's token in a probe-reply`,
+          but: `it sent ${tokensOf(node).has(token) ? 'its own token' : show(token)}`,
+          comparison: { name: 'token', expected: show([...tokensOf(peer)].at(-1)), actual: show(token) },
+          at: number,
+          packet: reply,
+          mark: 'wrong token',
+        })
+      }
+      return violation('nat/answer-probe', {
+        should: `${nodeLabel(node)} should answer a valid probe from ${nodeLabel(peer)}`,
+        but:
+          reply === undefined ? 'it sent no probe-reply directly' : `it sent the probe-reply to ${nodeLabel(reply.to)}`,
         at: number,
         packet: reply ?? { to: peer, message: 'probe-reply' },
-      }
+      })
     }
     return undefined
   },
@@ -341,16 +368,8 @@ export const connectsDirectly: PunchProperty = {
     if (run.world.measures()['predicted'] === 0) return undefined // A separate check catches false reports.
     const node = peers.find((each) => reportsOf(each, 'direct').length === 0)
     if (node === undefined) return undefined
-    const failure = describeFailedPunch(evidence, node)
     const { alice: one, bob: two } = run.parameters as { readonly [name: string]: string }
-    return (
-      findMalformedMessage(evidence) ?? {
-        ...failure,
-        expected:
-          `${nodeLabel(node)} to report 'direct' by ${ms(run.session.simulation.now)}, ` +
-          `because their NATs (${natName(run.scenario, one!)} and ${natName(run.scenario, two!)}) allow a direct connection`,
-        happened: `${nodeLabel(node)} never did: ${failure.happened}`,
-      }
-    )
+    const nats = `The NATs (${natName(run.scenario, one!)} and ${natName(run.scenario, two!)}) allow a direct connection.`
+    return findMalformedMessage(evidence) ?? describeFailedPunch(evidence, node, nats)
   },
 }

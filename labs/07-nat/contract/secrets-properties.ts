@@ -1,6 +1,6 @@
 /** Checks that prevent reflection attacks: tokens and nonces must be unguessable, and address lists must be bounded. */
 import type { Data } from '@peerlab/engine'
-import { ms, plural, show } from '@peerlab/engine/judging'
+import { plural, show, violation } from '@peerlab/engine/judging'
 import { alice, bob, isPeer, other, peers, nodeLabel, type PunchProperty } from './evidence.ts'
 
 /** A generator with 32 or more random bits will almost never produce a value below this. */
@@ -21,13 +21,14 @@ export const usesFreshSecrets: PunchProperty = {
         return first !== undefined && first.message.token !== message.token
       })
       if (changed !== undefined) {
-        return {
-          expected: `${nodeLabel(node)} to keep its token for the lifetime of the circuit, because probes that carry it may still be in flight`,
-          happened: `at ${ms(changed.time)} it sent a different token`,
+        return violation('nat/keep-token', {
+          should: `${nodeLabel(node)} should keep its token for the lifetime of the circuit`,
+          but: 'it sent a different token',
+          note: 'Probes that carry the old token may still be in flight.',
           at: changed.cause,
           packet: changed,
           mark: 'different token',
-        }
+        })
       }
       const attempts = node === bob ? new Map(connects.map((each) => [each.message.attempt, each])) : new Map()
       for (const [name, sent] of [
@@ -38,14 +39,15 @@ export const usesFreshSecrets: PunchProperty = {
         const isReused = new Set(values).size < values.length
         if (!isReused && !values.some((each) => typeof each === 'number' && each < minUnguessable)) continue
         const last = sent.at(-1)!
-        const risk = isReused ? 'which repeats a value' : `which includes a value below ${minUnguessable}`
-        return {
-          expected: `${nodeLabel(node)} to generate a new ${name} for each ${name === 'token' ? 'circuit' : 'attempt'} with randomToken(this.#host.random)`,
-          happened: `by ${ms(last.time)} it had sent ${name} ${values.map((each) => show(each)).join(', then ')}, ${risk}`,
+        const risk = isReused ? 'it repeated a value' : `it used a value below ${minUnguessable}`
+        return violation(name === 'token' ? 'nat/fresh-token' : 'nat/fresh-nonce', {
+          should: `${nodeLabel(node)} should generate a new ${name} for each ${name === 'token' ? 'circuit' : 'attempt'} with randomToken()`,
+          but: risk,
+          note: `It sent ${values.map((each) => show(each)).join(', then ')}.`,
           at: last.cause,
           packet: last,
           mark: `guessable ${name}`,
-        }
+        })
       }
     }
     return undefined
@@ -68,18 +70,23 @@ export function limitsProbeTargets(maxAddresses: number): PunchProperty {
         const probes = sentBy(event.number).filter((packet) => packet.message.type === 'probe').length
         const isSync = message.type === 'punch-sync' && message.nonce === nonce
         if (probes <= (isSync ? maxAddresses : 0)) continue
-        const did =
-          `at ${ms(event.time)} ${nodeLabel(event.node)} received ${message.type} ` +
-          `with nonce ${String(message.nonce)} and sent ${plural(probes, 'probe')}`
-        return {
-          expected: isSync
-            ? `probes only to the addresses in the latest punch-connect, up to options.maxAddresses (${maxAddresses})`
-            : `${nodeLabel(event.node)} to wait for a punch-sync with the nonce from the latest punch-connect, ${String(nonce)}`,
-          happened: did,
-          cause: isSync && connects > 1 ? 'Does each punch-connect replace the previous list of addresses?' : undefined,
+        if (!isSync) {
+          return violation('nat/wait-for-sync', {
+            should: `${nodeLabel(event.node)} should probe only after a punch-sync with the latest nonce, ${show(nonce)}`,
+            but: `it probed after ${message.type} with nonce ${show(message.nonce)}`,
+            at: event.number,
+            packet: 'probe',
+            mark: 'too early',
+          })
+        }
+        return violation('nat/max-addresses', {
+          should: `${nodeLabel(event.node)} should probe at most ${maxAddresses} addresses (options.maxAddresses)`,
+          but: `it sent ${plural(probes, 'probe')}`,
+          cause: connects > 1 ? 'Does each punch-connect replace the previous list of addresses?' : undefined,
+          mark: `${probes} probes`,
           at: event.number,
           packet: 'probe',
-        }
+        })
       }
       return undefined
     },
@@ -95,7 +102,7 @@ export const reportsAllFields: PunchProperty = {
       relayed: { peer: 'string', attempts: 'number' },
       heard: { peer: 'string' },
     }
-    for (const { node, event, detail, time, cause } of trace.reports) {
+    for (const { node, event, detail, cause } of trace.reports) {
       const fieldTypes = isPeer(node) ? fields[event] : undefined
       if (fieldTypes === undefined) continue
       const actual = (detail ?? {}) as { readonly [field: string]: Data }
@@ -104,15 +111,14 @@ export const reportsAllFields: PunchProperty = {
           typeof actual[field] !== fieldTypes[field] || (field === 'peer' && actual[field] !== nameOf(other(node))),
       )
       if (wrong === undefined) continue
-      return {
-        expected: `'${event}' with { ${Object.entries(fieldTypes)
-          .map((field) => field.join(': '))
-          .join(', ')} }, where peer is this.#circuit.peer ('${nameOf(other(node))}')`,
-        happened: `at ${ms(time)} ${nodeLabel(node)} reported it with ${show(detail)}, so ${wrong} is ${show(actual[wrong])}`,
+      return violation('nat/report-fields', {
+        should: `${nodeLabel(node)} should report '${event}' with ${wrong === 'peer' ? `peer: "${nameOf(other(node))}" (this.#circuit.peer)` : `a ${fieldTypes[wrong]} as its ${wrong}`}`,
+        but: `${wrong} is ${show(actual[wrong])}`,
+        note: `It reported ${show(detail)}.`,
         at: cause,
         report: event,
         mark: `wrong ${wrong}`,
-      }
+      })
     }
     return undefined
   },

@@ -14,6 +14,6 @@ test('the packet cost counts traffic between the two peers, but not to or from t
   expect(costsAtMost(1).measure(evidence).value).toBe(direct.length)
   expect(costsAtMost(direct.length).check(evidence)).toBeUndefined()
   expect(costsAtMost(direct.length - 1).check(evidence).happened).toBe(
-    `the peers sent ${direct.length}, including ${later.length} after both had connected directly at ${at(connected)}`,
+    `the peers sent ${direct.length}. They sent ${later.length} after both had connected directly at ${at(connected)}.`,
   )
 })
