@@ -140,7 +140,9 @@ it("the order of the roster, the uploads, and the manual grades doesn't matter",
 })
 
 it('an upload that loses to a better one needs no review', () => {
-  forAllClasses((course) => expect(grade(course).reviews).toEqual([]))
+  forAllClasses((course) => {
+    expect(grade(course).reviews).toEqual([])
+  })
 })
 
 it("every upload may use the seeds of its group's members, and no others", () => {

@@ -41,7 +41,7 @@ describe('a second lab with its own deadline', () => {
       'Ann Ash (ann): 10 → 23.5 (04-partitions: no grade → 13.5)',
       'Bob Birch (bob): 9 → 21 (04-partitions: no grade → 12)',
     ])
-    expect(result.output).toMatch(/Keeping the earlier deadline \(2026-12-10T.* for 03-gossip\./)
+    expect(result.output).toMatch(/Keeping the earlier deadline \(2026-12-10 23:59 UTC.* for 03-gossip\./)
     expect(runs.column('gradebook.csv', 'remarks')[0]).toMatch(/04-partitions: [^;]* late /)
     expect(runs.column('gradebook.csv', 'penalty')).toEqual(['0.06', '0.16'])
     expect(changesIn(await runs.grade('week-2', {}, dueOn(17)))).toEqual([])
