@@ -20,6 +20,8 @@ export interface AnswerRow {
 /** What a column holds. A number stands for the answer to that question. */
 type Meaning = 'identifier' | 'name-part' | 'sheet' | 'why' | 'time' | number
 
+const questionHeader = /^(?:(?:q|a|question|answers?|to|response|frage|aufgabe|pregunta|domanda|vraag) ?)*(\d+)\b/
+
 const formatHint = 'Start the file with the header "id,q1,q2,q3,q4,q5,q6", as in answers-template.csv.'
 
 /** Reads a typed CSV file or a form's export. Throws if the file is unreadable, or a column is missing or ambiguous. */
@@ -67,7 +69,7 @@ function checkColumns(file: string, meanings: readonly (Meaning | undefined)[], 
 }
 
 function columnMeaning(header: string): Meaning | undefined {
-  const name = normalizeHeader(header).replace(/^(?:what is |enter )?your /, '')
+  const name = normalizeHeader(header.replace(/\s\(\D*\)/, '')).replace(/^(?:what is |enter )?your /, '')
   const isOneOf = (...fields: Parameters<typeof headersFor>[0][]): boolean => fields.flatMap(headersFor).includes(name)
   if (isOneOf(...identityFields, 'name')) return 'identifier'
   if (isOneOf('first', 'last')) return 'name-part'
@@ -76,7 +78,7 @@ function columnMeaning(header: string): Meaning | undefined {
   // Quiz forms add columns such as "Points - Q1" and "Q1 [Score]".
   if (/^(?:points|feedback) - |\[(?:score|feedback)\]$/i.test(header)) return undefined
   if (/^(?:why|oral)\b/.test(name)) return 'why'
-  const number = Number(/^\D*(\d+)\b/.exec(name)?.[1])
+  const number = Number(questionHeader.exec(name)?.[1])
   if (number === questionsPerSheet + 1) return 'why'
   return number >= 1 && number <= questionsPerSheet ? number : undefined
 }

@@ -105,7 +105,7 @@ const lookup: Topic = {
     const [closest] = contacts.toSorted((a, b) => (a ^ target) - (b ^ target))
     const start = command(`command: lookup ${bits(target)}`, { type: 'lookup', target: toId(target) })
     const options = { k: 2 + random.integer(2), alpha: 1 + random.integer(2) }
-    const steps = [start, nodes(closest!, cast.slice(2, 3 + random.integer(3))), wait(1500)]
+    const steps = [start, nodes(closest!, cast.slice(2)), wait(1500)]
     return situation(contacts, options, steps)
   },
   scope: 'find-node messages',

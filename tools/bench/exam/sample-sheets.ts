@@ -1,0 +1,38 @@
+import { makeSheet, type SheetOptions } from '../../../cli/class/exam/make-sheet.ts'
+import type { Sheet } from '../../../cli/class/exam/sheet.ts'
+import { studentWithId } from '../../../cli/class/roster/student.ts'
+import { contractOf } from '../../../cli/grading/lab/contract-of.ts'
+import { findManifest } from '../../../cli/grading/lab/manifest.ts'
+import { starterText } from '../../../cli/grading/lab/starter.ts'
+import { withLoadedCode } from '../../../cli/labs/course/grade-derived.ts'
+import { writeQuestions } from '../../../course/labs/exam/write-questions.ts'
+import { followHint } from '../../../course/labs/follow-hint.ts'
+
+/** Skips the sandbox and loads the code only once, so it's only for our own code, which has no module state. */
+const localExaminer: SheetOptions['examiner'] = {
+  examine(manifest, files, request) {
+    const texts = files.map(({ path, text }) => [path, text] as const)
+    return withLoadedCode(manifest, texts, async (load) => {
+      const subject = load()
+      return await writeQuestions(await contractOf(manifest.id), () => subject, request)
+    })
+  },
+}
+
+/** The starter with the core tasks' hints pasted in, which is shorter than the reference and designed differently. */
+export function codeFromHints(lab: string): string {
+  const manifest = findManifest(lab)
+  const hints = manifest.tasks.filter(({ tier }) => tier === 'core').flatMap((task) => task.hints)
+  return hints.reduce((source, hint) => followHint(source, hint), starterText(manifest, manifest.files[0]!))
+}
+
+/** @param code the main file of each lab, or undefined for the provided listing */
+export function sampleSheet(id: string, code: Readonly<Record<string, string | undefined>>): Promise<Sheet> {
+  const work = Object.entries(code).flatMap(([lab, text]) =>
+    text === undefined ? [] : { submission: id, lab, files: [{ path: findManifest(lab).files[0]!, text }] },
+  )
+  return makeSheet(
+    { student: studentWithId(id), labs: Object.keys(code), work },
+    { examiner: localExaminer, name: 'sample', key: undefined, signal: new AbortController().signal },
+  )
+}
