@@ -30,7 +30,7 @@ export function readAnswers(file: string): { readonly rows: AnswerRow[]; readonl
   const { text } = readCsvText(source)
   if (text.trim() === '') return { rows: [], unusedColumns: [] }
   // In a row of answers, a number would look like a question's header.
-  const table = readTable(text, file, (name) => !/^\d+$/.test(name) && columnMeaning(name) !== undefined, source.noun)
+  const table = readTable(text, file, (name) => !/^\d/.test(name) && columnMeaning(name) !== undefined, source.noun)
   if (table === undefined) throw new UsageError(`The answers file ${file} has no header row.`, formatHint)
   const meanings = table.header.map(columnMeaning)
   // Microsoft Forms numbers its responses in a first column called ID.
