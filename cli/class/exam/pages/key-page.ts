@@ -5,6 +5,9 @@ import { studentSection } from './printable-page.ts'
 import { numberParts, renderWhy, type NumberedPart } from './sheet-page.ts'
 import { describeActions } from './trace-diagram.ts'
 
+/** With more than this, a key wouldn't fit on one page, so it gives only their line numbers. */
+const maxQuotedStatements = 10
+
 /** Renders the examiner's copy: the answers, the runs that prove them, and the rubric. */
 export function renderKey(title: string, sheet: Sheet): Markup {
   const parts = numberParts(sheet)
@@ -51,7 +54,10 @@ function explainRemoval({ trace, intactTrace, options, answer }: RemovedLineQues
 function renderRubric(part: NumberedPart): Markup | undefined {
   const { why, first } = part
   if (why === undefined) return undefined
-  const lines = why.statements.map(({ line, code }) => html`<p>line ${line}: <code>${code}</code></p>`)
+  const lines =
+    why.statements.length > maxQuotedStatements
+      ? [html`lines ${why.statements.map(({ line }) => line).join(', ')}.`]
+      : why.statements.map(({ line, code }) => html`<p>line ${line}: <code>${code}</code></p>`)
   const rubric = [
     {
       criterion: 'Code',

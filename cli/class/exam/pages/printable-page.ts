@@ -36,7 +36,6 @@ code { font: 7.5pt/1.25 'Atkinson Hyperlegible Mono', Consolas, 'Liberation Mono
 .peer { padding-inline: 3pt; font-weight: 700; }
 .event { border-right: 1.5pt solid; }
 .event p, .reaction p { margin: 0; padding: 0 8pt 0 4pt; }
-.event .local { text-align: right; }
 .local { font-style: italic; }
 .arrow { position: relative; border-bottom: 0.75pt solid; }
 .arrow::after { position: absolute; right: 0; bottom: -3pt; border: solid transparent; border-width: 2.6pt 0 2.6pt 6pt; border-left-color: #111; content: ''; }
@@ -46,11 +45,14 @@ code { font: 7.5pt/1.25 'Atkinson Hyperlegible Mono', Consolas, 'Liberation Mono
 .options th { white-space: nowrap; }
 .options th:first-child { width: 14pt; }
 .options tr + tr { border-top: 0.5pt solid #ccc; }
+.beside .options { border: 0.5pt solid #777; }
+.beside .options th:first-child { padding-left: 5pt; }
 .options p { margin: 0; }
 .listings { break-before: page; }
 .line { display: grid; grid-template-columns: 26pt 20pt minmax(0, 1fr); break-inside: avoid; }
 .line code:nth-child(2) { padding-right: 4pt; border-right: 0.5pt solid #999; color: #555; text-align: right; }
 .line code:last-child { padding-left: 9ch; text-indent: -8ch; white-space: pre-wrap; tab-size: 2; }
+.line.after-gap code { padding-top: 3.5pt; }
 .line.marked code { font-weight: 700; }
 `
 

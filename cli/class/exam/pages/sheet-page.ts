@@ -26,10 +26,11 @@ export function renderSheet(title: string, sheet: Sheet): Markup {
     </p>
     <div class="boxes">${boxes}</div>
     <p class="note">
-      Each question follows one node that has just started, at 0 ms. Its peers send only what the diagram shows. The
-      clock moves only in steps where time passes, and every timer that's due by the end of such a step fires. The order
-      of actions within a step doesn't matter, a message to two peers counts twice, and ×2 means twice. No answer
-      depends on what <code>host.random</code> returns. A removed statement does nothing, and the code around it stays.
+      Each question follows one node from 0 ms. Its <code>onStart</code> has just run, and isn't part of any step. Its
+      peers send only what the diagram shows. The clock moves only in steps where time passes, and every timer that's
+      due by the end of such a step fires. Order within a step doesn't matter. "→ P, Q" means two messages, one to each
+      peer, and "×2" means twice. No answer depends on chance, and <code>random.sample</code> returns all the items if
+      there are too few. A removed statement does nothing, and the code around it stays.
     </p>
     ${parts.map(renderQuestions)} ${parts.flatMap((part) => renderWhy(part) ?? [])}
     <div class="listings">${parts.map(renderListing)}</div>`
@@ -56,13 +57,18 @@ function renderQuestions({ lab, notes, questions, first }: NumberedPart): Markup
     (question, i) =>
       html`<div class="question">
         <h3>${first + i}. ${question.prompt}</h3>
-        <p class="note">${question.given} ${question.kind === 'count' ? '' : `Only ${question.scope} are shown.`}</p>
+        <p class="note">${question.given} ${describeScope(question)}</p>
         ${renderBody(question)}
       </div>`,
   )
   return html`<h2>Lab ${lab}</h2>
     <p class="note">${notes}</p>
     ${items}`
+}
+
+function describeScope({ kind, scope }: ExamQuestion): string {
+  if (kind === 'count') return ''
+  return kind === 'next-action' ? `The options list only ${scope}.` : `The right side shows only ${scope}.`
 }
 
 function renderBody(question: ExamQuestion): Markup {
@@ -111,10 +117,13 @@ function renderListing({ lab, isProvided, listing, questions, first }: NumberedP
       : [],
   )
   const files = listing.map(({ path, lines }) => {
-    const rows = lines.map(({ number, text }) => {
+    const rows = lines.map(({ number, text }, i) => {
       const labels = marks.filter((mark) => mark.path === path && mark.line === number).map(({ label }) => label)
       const cells = [labels.join(' '), number, text].map((cell) => html`<code>${cell}</code>`)
-      return html`<div class="${labels.length > 0 ? 'line marked' : 'line'}">${cells}</div>`
+      const isAfterGap = lines[i - 1]?.number !== number - 1
+      return html`<div class="line${labels.length > 0 ? ' marked' : ''}${isAfterGap ? ' after-gap' : ''}">
+        ${cells}
+      </div>`
     })
     return html`<h2>${isProvided ? 'Provided code' : 'Your code'}: ${lab}/${path}</h2>
       <p class="note">Comments, types, and functions that these questions don't need are left out.</p>
