@@ -1,6 +1,6 @@
-import type { Random } from '@peerlab/engine'
+import type { Data, Random } from '@peerlab/engine'
 import { call, listOptions, plain } from '../steps.ts'
-import type { Fields, Step, Syllabus, Topic } from '../topic.ts'
+import type { Fields, Observation, Step, Syllabus, Topic } from '../topic.ts'
 
 /** @param parts such as `tcp/80` or `ws` */
 function callWithAddress(name: string, parts: readonly string[]): Step {
@@ -16,6 +16,19 @@ function drawHost(random: Random): string {
 }
 
 const transports = [['tcp/80'], ['udp/443', 'quic-v1'], ['tcp/80', 'ws'], ['tcp/443', 'tls', 'ws']]
+
+/** Describes bytes, a list of components, a decoded varint, or a fault. */
+function describeResult(result: Data): Observation {
+  if (result instanceof Uint8Array) return { text: `returns [${result.join(' ')}]`, count: result.length }
+  if (Array.isArray(result)) {
+    const components = result.map(({ protocol, value }: Fields) => `${plain(protocol)} "${plain(value)}"`)
+    return { text: `returns [${components.join(', ')}]` }
+  }
+  const { value, end, reason } = result as Fields
+  return { text: reason === undefined ? `returns value ${plain(value)}, end ${plain(end)}` : 'returns a fault' }
+}
+
+const results = { scope: 'the results, with bytes in decimal', describeResult }
 
 const planning: Topic = {
   id: 'planning',
@@ -59,11 +72,7 @@ const encoding: Topic = {
     options: null,
     steps: [callWithAddress('encodeMultiaddr', [drawHost(random), ...random.pick(transports)])],
   }),
-  scope: 'the returned bytes, in decimal',
-  describeResult: (bytes) => ({
-    text: `returns [${(bytes as Uint8Array).join(' ')}]`,
-    count: (bytes as Uint8Array).length,
-  }),
+  ...results,
   countPrompt: 'How many bytes long is the result?',
   why: {
     prompt: 'Why do only some values need their length on the wire?',
@@ -79,8 +88,7 @@ const varints: Topic = {
     const steps = [call(`encodeVarint(${value})`, 'encodeVarint', [value])]
     return { given: 'The node encodes a protocol code to send it to a peer.', options: null, steps }
   },
-  scope: encoding.scope,
-  describeResult: encoding.describeResult!,
+  ...results,
   askedSteps: 1,
   why: {
     prompt: 'Why are protocol codes varints rather than numbers of a fixed size?',
@@ -88,6 +96,38 @@ const varints: Topic = {
     consequence:
       'A fixed size either wastes bytes in every address or runs out, and changing it breaks every deployed peer.',
   },
+}
+
+const decoding: Topic = {
+  id: 'decoding',
+  draw(random, shared) {
+    const bytes = random.shuffle([1, 2, ...shared.sample([130, 133, 145, 162], 2)])
+    const at = Math.max(0, bytes.findLastIndex((byte) => byte < 128) - 1)
+    const steps = [call(`decodeVarint([${bytes.join(' ')}], ${at})`, 'decodeVarint', [Uint8Array.from(bytes), at])]
+    return { given: 'The node reads a varint from the bytes that a peer sent.', options: null, steps }
+  },
+  ...results,
+  askedSteps: 1,
+  why: varints.why,
+}
+
+const advertising: Topic = {
+  id: 'advertising',
+  draw(random) {
+    const parts = ['dns4/a', ...random.pick(transports)]
+    const text = `/${parts.join('/')}`
+    const steps = [
+      call(`parseMultiaddr("${text}")`, 'parseMultiaddr', [text]),
+      callWithAddress('encodeMultiaddr', parts),
+    ]
+    return {
+      given: 'The node prepares to advertise its address. Step 2 gets the correct components, whatever step 1 returns.',
+      options: null,
+      steps,
+    }
+  },
+  ...results,
+  why: encoding.why,
 }
 
 const ranking: Topic = {
@@ -133,5 +173,5 @@ export const multiaddr: Syllabus = {
     'An address in a call stands for its list of components. toBytes returns 4 bytes for an IPv4 address, 2 for a ' +
     'port (high byte first), and the ASCII code of each character for a name ("a" is 97).',
   helpers: ['ip4ToBytes', 'portToBytes', 'nameToBytes'],
-  topics: [planning, encoding, varints, ranking],
+  topics: [planning, encoding, varints, decoding, advertising, ranking],
 }
