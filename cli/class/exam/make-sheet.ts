@@ -100,6 +100,8 @@ async function makePart(
   options: SheetOptions,
 ): Promise<SheetPart | undefined> {
   const { lab } = request
+  // A lab that exports only a configuration has no node to trace.
+  if (!findManifest(lab).exports.some((name) => /^[A-Z]/.test(name))) return undefined
   const submitted = work.find((each) => each.lab === lab && each.files.length > 0)
   const own = submitted && (await askAbout(submitted.files, request, options))
   if (own !== undefined) return { ...own, isProvided: false }

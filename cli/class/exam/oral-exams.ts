@@ -2,10 +2,12 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { writeAtomically } from '../../../shared/write-atomically.ts'
+import { ownershipOf } from '../grades/ownership.ts'
 import type { ClassState } from '../history/state.ts'
 import { storedClassIn, storedGrades } from '../history/stored-class.ts'
-import type { Student } from '../roster/student.ts'
+import { studentsOf, type Student } from '../roster/student.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
+import { activeAssignments } from '../term/assignment.ts'
 import { printableSheets, renderExamPages } from './exam-files.ts'
 import { oralExamPaths } from './exam-paths.ts'
 import { FrozenSheets } from './frozen-sheets.ts'
@@ -30,10 +32,14 @@ export function renderOralExams(out: string, students: readonly Student[]): Map<
 export function oralCandidates(state: ClassState): Candidate[] {
   const stored = storedClassIn(state)!
   const { terms, labSubmissions } = stored
+  const submitters = new Set(
+    activeAssignments(stored).flatMap((each) => [
+      ...ownershipOf(each.terms, each.terms.submissions, studentsOf(each.terms)).owned.keys(),
+    ]),
+  )
   return storedGrades(state, stored).all.flatMap(({ student, submission, sources, parts }) => {
-    const isInShard =
-      submission === null ? terms.shard.startsWith('1/') : labSubmissions.some((each) => each.submission === submission)
-    if (!isInShard) return []
+    const isInShard = submitters.has(student.id) ? submission !== null : terms.shard.startsWith('1/')
+    if (!isInShard && terms.shard !== '1/1') return []
     const work = labSubmissions.filter(
       (each) =>
         each.missing === undefined && parts.some(({ lab }, i) => lab === each.lab && sources[i] === each.submission),

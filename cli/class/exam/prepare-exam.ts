@@ -26,7 +26,7 @@ export async function prepareExam(context: Context, request: ExamRequest): Promi
   const { name, candidates, answers } = request
   const store = new FrozenSheets(request)
   const frozen = store.byStudent(candidates.map(({ student }) => student))
-  const pending = candidates.filter(({ student }) => !frozen.has(student.id))
+  const pending = candidates.filter(({ student }) => (frozen.get(student.id)?.parts.length ?? 0) === 0)
   await makeSheets(context, { ...request, candidates: pending }, (sheet) => store.save(sheet))
   if (answers === undefined || !existsSync(answers)) {
     reportOutdatedSheets(context, candidates, store)

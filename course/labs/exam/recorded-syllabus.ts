@@ -19,7 +19,7 @@ interface Recording {
 
 const maxRecordedEvents = 600
 const maxTopics = 3
-const maxLength = { event: 110, given: 350 }
+const maxLength = { event: 110, given: 500 }
 /** Later events tend to depend on a history that wouldn't fit on the page. */
 const eventsPerNode = 10
 /** Larger integers are addresses or random IDs, which get short names. */
@@ -28,12 +28,17 @@ const maxPrintedInteger = 1e9
 /** The syllabus has no topics if the lab has no nodes, or if their events don't fit on paper. */
 export async function recordSyllabus(contract: Contract, subject: SubjectFactory): Promise<Syllabus> {
   const recordings = await record(contract, subject)
-  const busiestFirst = recordings.toSorted((a, b) => b.events.length - a.events.length)
+  const mostVariedFirst = recordings.toSorted((a, b) => variety(b) - variety(a))
   return {
     class: recordings[0]?.setup.class ?? '',
     notes: 'Names such as #1 stand for addresses and other long numbers.',
-    topics: busiestFirst.flatMap((recording, i) => toTopic(recording, `recorded-${i}`) ?? []).slice(0, maxTopics),
+    topics: mostVariedFirst.flatMap((recording, i) => toTopic(recording, `recorded-${i}`) ?? []).slice(0, maxTopics),
   }
+}
+
+/** Counts the types of messages and commands that a node received early on. */
+function variety({ events }: Recording): number {
+  return new Set(events.map((event) => (event.kind === 'message' ? event.message.type : event.kind))).size
 }
 
 async function record(contract: Contract, createSubject: SubjectFactory): Promise<Recording[]> {
@@ -55,15 +60,16 @@ async function record(contract: Contract, createSubject: SubjectFactory): Promis
       deliver(node, event) {
         eventCount++
         if (eventCount > maxRecordedEvents) throw enough
-        if (event.kind === 'message' || event.kind === 'command') nodes.get(node)?.events.push(event)
+        const events = nodes.get(node)?.events ?? []
+        const isInput = event.kind === 'message' || event.kind === 'command'
+        if (isInput && events.length < eventsPerNode && !containsBytes(event)) events.push(event)
         return subject.deliver(node, event)
       },
     }
   }
   try {
     for (const task of contract.tasks(publicDraw)) {
-      await task.check(async (options) => observe(await createSubject(options)), 'short')
-      if (recordings.length === 0 && contract.fuzzer === undefined) break
+      await task.check(async () => observe(await createSubject({ together: true })), 'short')
     }
   } catch (error) {
     if (eventCount <= maxRecordedEvents && error instanceof SubjectGone) throw error
@@ -76,8 +82,6 @@ function toTopic({ setup, events }: Recording, id: string): Topic | undefined {
   const notation = new Notation()
   const given = `The node is ${notation.value(address)}, with neighbors ${notation.value(neighbors)} and options ${notation.value(options)}.`
   const steps = events
-    .filter((event) => !containsBytes(event))
-    .slice(0, eventsPerNode)
     .flatMap((event) => toStep(event, notation) ?? [])
     .filter(({ event }) => event.length <= maxLength.event)
   if (steps.length === 0 || given.length > maxLength.given) return undefined
@@ -89,7 +93,8 @@ function toTopic({ setup, events }: Recording, id: string): Topic | undefined {
       return { given, address, neighbors, options, steps: [...history, ...ending] }
     },
     scope: 'the types of messages and reports',
-    describeSend: ({ to, message }) => ({ text: message.type, to: notation.value(to), count: 1 }),
+    // Many protocols pick their recipients at random.
+    describeSend: ({ message }) => ({ text: message.type, to: 'a peer', count: 1 }),
     describeReport: (event) => ({ text: `reports ${event}` }),
     askedSteps: 2,
     countPrompt: 'How many messages does the node send in these steps?',

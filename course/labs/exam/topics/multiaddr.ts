@@ -1,5 +1,5 @@
 import type { Data, Random } from '@peerlab/engine'
-import { call, listOptions, plain } from '../steps.ts'
+import { call, listOptions, plain, repeat } from '../steps.ts'
 import type { Fields, Observation, Step, Syllabus, Topic } from '../topic.ts'
 
 /** @param parts such as `tcp/80` or `ws` */
@@ -16,6 +16,12 @@ function drawHost(random: Random): string {
 }
 
 const transports = [['tcp/80'], ['udp/443', 'quic-v1'], ['tcp/80', 'ws'], ['tcp/443', 'tls', 'ws']]
+const directEndings = [[], ['p2p/P'], ['p2p/Q']]
+const otherEndings = [
+  ['p2p/P', 'p2p-circuit', 'p2p/Q'],
+  ['p2p/P', 'p2p-circuit'],
+  ['p2p/P', 'ws'],
+]
 
 /** Describes bytes, a list of components, a decoded varint, or a fault. */
 function describeResult(result: Data): Observation {
@@ -33,18 +39,8 @@ const results = { scope: 'the results, with bytes in decimal', describeResult }
 const planning: Topic = {
   id: 'planning',
   draw(random) {
-    const endings = random.sample(
-      [
-        [],
-        ['p2p/P'],
-        ['p2p/P', 'p2p-circuit', 'p2p/Q'],
-        ['p2p/Q', 'p2p-circuit', 'p2p/P'],
-        ['p2p/P', 'p2p-circuit'],
-        ['p2p/P', 'ws'],
-      ],
-      5,
-    )
-    const steps = endings.map((ending) => {
+    const steps = repeat(5, () => {
+      const ending = random.pick(random.chance(0.6) ? directEndings : otherEndings)
       const transport = random.pick([...transports, ['udp/443'], ['tcp/80', 'quic-v1']])
       return callWithAddress('planDial', [drawHost(random), ...transport, ...ending])
     })
