@@ -31,7 +31,7 @@ agenda:
       - slide: peer-roles
         minutes: 1
         notes: |
-          - **SAY** Here are both designs. Dashed arrows are requests, and solid ones are responses. **Client-server** is centralized: everyone asks the same machine, and its owner decides who gets an answer.
+          - **SAY** Here are both designs. Dashed arrows are requests, and solid ones are responses. **Client-server** is centralized: the **clients** all ask the same machine, and its owner decides who gets an answer.
           - **SAY** **Peer-to-peer** is decentralized: every node both asks and answers. The few nodes that you're connected to are your **peers**, or neighbors. A wallet that only asks, such as a **light client**, isn't one.
           - **SAY** Most apps that you've built are on the left, because they reach the chain through one provider's server. The right side looks like more work. Let's break both, and see what it buys.
       - slide: server-or-peers
@@ -41,7 +41,7 @@ agenda:
           - **SAY** Each dot is a user who searches for files. The server keeps the **index**, the list of who has what. We'll switch off the busiest machine.
           - **CLICK** Next stops the server. 0% of searches succeed, although every user and file is still online. That's a **single point of failure**.
           - **CLICK** Next runs without an index, so users ask their peers, who ask theirs. The busiest node fails, and 100% of searches still succeed.
-          - **SAY** That's the gain: there's no machine to break, and no owner who can lock you out. There's a second gain, too: each new user brings bandwidth, as long as it's willing to upload. The music service Napster worked like the left side. In 2001, a court order against one company was enough to end it.
+          - **SAY** That's the gain: there's no machine to break, and no owner who can lock you out. There's a second gain, too: each new user brings bandwidth, as long as it's willing to upload. The music service Napster kept its index like the left side. In 2001, a court order against one company was enough to end it.
       - slide: client-diversity
         minutes: 1
         optional: false
@@ -64,7 +64,7 @@ agenda:
         optional: false
         notes: |
           - **SAY** Passing data from peer to peer is slower, and it also has no moderator. Each orange diamond is a copy of a malicious file. A server's owner deletes it once. A peer can delete only its own copy.
-          - **SAY** The same goes for scams and illegal trade: whatever stops a censor also stops the police. A 2018 study found over 1,600 files in Bitcoin's blockchain, a few of them clearly objectionable, and no one can take them out.
+          - **SAY** The same goes for scams and illegal trade: whatever hinders a censor also hinders the police. A 2018 study found over 1,600 files in Bitcoin's blockchain, a few of them clearly objectionable, and no one can take them out.
           - **SAY** And since no one filters for you, your node has to **validate** every block, which means checking its signatures and rules itself.
       - slide: weakest-node
         minutes: 1
@@ -135,8 +135,8 @@ agenda:
         optional: true
         notes: |
           - **SAY** Gossip works just as well for an attacker. Suppose it sends one forged block, and nodes forward it without checking. Sixty honest peers send three copies each, so one packet becomes 181.
-          - **ASK** Where's the cheapest place to stop it?
-          - **SAY** At the first peer. So the order matters: validate first, and then forward. That adds a little delay at every hop, but it keeps your node from working for the attacker.
+          - **ASK** If the first peer validates it, it stops there. So why would anyone skip the check?
+          - **SAY** Because it adds a delay at every hop. Pay it anyway: validate first, and then forward, or your node is working for the attacker.
   - module: 04-partitions
     title: Catch up after a split
     only:
@@ -151,21 +151,21 @@ agenda:
         minutes: 2
         optional: true
         notes: |
-          - **SAY** First, it builds its own history. Each square is a block, and the producers are **miners**, as in Bitcoin. The side labeled “near” has more of them.
+          - **SAY** First, it builds its own history. Each square is a block, and the producers are **miners**, as in Bitcoin. Our block comes from the near side, which has more of them, and we're on the far side.
           - **CLICK** Next cuts the cable. The chain splits into two branches, which is a **fork**. The same coin pays Ana on one, and Ben on the other.
           - **CLICK** Next lets both grow.
           - **ASK** Ana and Ben can each show you a block. Who has been paid?
           - **CLICK** Next repairs the cable. Every node applies the same **fork choice** rule, which here is to take the longer chain. 8 blocks are discarded, along with Ben's payment. That's a **reorg**.
           - **CLICK** Next reveals the finding.
-          - **SAY** Every node followed the rules, and Ben still lost his money. Some chains choose to stop during a partition instead. And it doesn't take a cable: in 2013, Bitcoin split because two versions disagreed about one block. Now the losing side needs the blocks that it never saw.
+          - **SAY** Every node followed the rules, and Ben still lost his money. Some chains choose to stop during a partition instead. And it doesn't take a cable: in 2013, Bitcoin split because two versions disagreed about one block. Now our side needs the blocks that it never saw.
       - slide: one-copy
         minutes: 1.5
         optional: false
         notes: |
           - **SAY** To catch up, nodes ask their peers for what they missed. Each row is a peer, and each column is a piece of the data, such as a block.
           - **CLICK** Next plays the side that's cut off. Everyone has the same gaps, so asking doesn't help.
-          - **ASK** How many of them need a full copy for everyone to recover?
-          - **CLICK** Next gives just one peer a full copy, as if it had reached the other side. The green pieces spread until all 24 have everything.
+          - **ASK** If one peer gets a full copy, does it have to upload to all the others?
+          - **CLICK** Next gives just one peer a full copy, as if it had reached the other side. It needn't serve everyone, because the others pass the green pieces on, until all 24 have everything.
           - **SAY** One full copy is enough, and even scattered pieces would do. You check each piece against its hash, so you needn't trust the sender. But a hash can't tell you whether a newer block exists. For that, you need at least one honest peer.
   - module: 05-eclipse
     title: Keep honest peers
@@ -181,12 +181,12 @@ agenda:
         minutes: 1.5
         notes: |
           - **SAY** Here's how Bitcoin did it in 2015. Its address book is called **addrman**, for address manager, and has two tables.
-          - **SAY** An address that you've only heard about goes in the **new table**. After one successful connection, it moves to the **tried table**. That table is divided into **buckets** of limited size, so a new entry can **evict** an old one, or push it out.
+          - **SAY** An address that a peer has only told you about goes in the **new table**. After one successful connection, it moves to the **tried table**. That table is divided into **buckets** of limited size, so a new entry can **evict** an old one, or push it out.
           - **SAY** A connection that you dial is an **outbound connection**, and one that you accept is **inbound**. Anyone can dial you, so you rely on the outbound ones. The node has eight **slots** for them, and fills each with a random address from the tables. The idea is that anyone can make up an address, but no one can make up a successful connection. It sounds safe, so let's test it.
       - slide: predict-restart
         minutes: 1.5
         notes: |
-          - **SAY** Your node has eight honest peers, and strangers have been dialing it too. You restart it for an upgrade. How many of its old peers does it get back?
+          - **SAY** Say you run that Bitcoin node on a public server. It has eight honest peers, and strangers dial it too. You restart it for an upgrade. How many of its old peers does it get back?
           - **CLICK** Allow a minute for phones or hands. Next shows any phone votes, and then moves on.
       - slide: restart
         minutes: 1.5
@@ -206,9 +206,9 @@ agenda:
       - slide: ten-countermeasures
         minutes: 1.5
         notes: |
-          - **SAY** Defend each step. First, ignore long address lists that you didn't ask for.
+          - **SAY** Defend each step. First, ignore **floods** of addresses, meaning long lists that you didn't ask for.
           - **SAY** Second, use **test-before-evict**: dial an old entry before you replace it, and keep it if it answers. **Feeler connections** are short test dials that find more working addresses.
-          - **SAY** Third, save two of your peers, and redial them after a restart. Those are **anchor connections**, or anchors. Bitcoin also spreads its peers over different IP address ranges, which cost an attacker money, whereas keys are free.
+          - **SAY** Third, save two of your peers, and redial them after a restart. Those are **anchor connections**, or anchors. Each extra slot is one more random draw that the attacker has to win. Bitcoin also spreads its peers over different IP address ranges, which cost an attacker money, whereas keys are free.
           - **SEE** The attacker still gets some slots. But it needs all of them, and you need only one.
           - **SAY** Bitcoin has since adopted these tests and anchors, and an inbound connection no longer counts as tried. If your node guards money, also give it a fixed connection to a node that you trust.
   - module: 06-libp2p
@@ -218,26 +218,26 @@ agenda:
         minutes: 1
         optional: false
         notes: |
-          - **SAY** The attacker got one connection, but our anchors held. One of them, Bob, now has the block.
+          - **SAY** Back at our own node, the attacker got one connection, but our anchors, Bob and Carol, held. Bob now has the block.
           - **SAY** But all we did was redial an IP address, and those change hands. Is that really Bob? And how do we talk to him? So far, a connection has just been a line in a drawing, and now we have to build one.
           - **SAY** Every network has these problems, so Ethereum, Polkadot, and the file-sharing network **IPFS** use one library for them, **libp2p**. It's a set of specifications, with versions in Go, Rust, and JavaScript that can talk to each other. It starts with a better address.
       - slide: multiaddr
         minutes: 1.5
         notes: |
-          - **SAY** This is a **multiaddr**. Read the first from left to right: which machine, how to reach it and on which port, and who should answer.
-          - **SAY** That last part is the **peer ID**, which comes from Bob's public key, much like a wallet address. The middle part names a **protocol**, a set of rules for talking. **TCP**, **UDP**, and **QUIC** are protocols that carry bytes, and we'll compare them shortly.
-          - **SAY** The second address uses a domain name, and QUIC. Because each part names itself, a node can list several addresses, and you pick one that you support. The last goes through a **relay**, a node that forwards traffic for a peer that you can't dial directly. Now let's dial Bob. What do we say?
+          - **SAY** This is a **multiaddr**. Read the first from left to right: `/ip4` gives the IP address, `/tcp` the port, and `/p2p` who must answer.
+          - **SAY** That last part is the **peer ID**, which comes from Bob's public key, much like a wallet address. The middle part names a **protocol**, a set of rules for talking. **TCP**, **UDP**, and **QUIC** are the protocols that carry the bytes, a job called **transport**. We'll compare them shortly.
+          - **SAY** The second address has `/dns4`, for a domain name. Because each part names itself, a node can list several addresses, and you pick one that you support. In the last, `/p2p-circuit` means going through a **relay**, a node that forwards traffic for a peer that you can't dial directly. Now let's dial Bob. What do we say?
       - slide: protocol-ids
         minutes: 1.5
         notes: |
           - **SAY** Several things at once. One connection carries many conversations, called **streams**. Each starts with a **protocol ID**, in green, which works like the path in a URL.
           - **SAY** **Ping** asks whether Bob is still there. He echoes some random bytes, and you time the **round trip**, there and back. You need that, because a peer that loses power doesn't say goodbye.
           - **SAY** With the **identify protocol**, Bob introduces himself: his public key, his addresses, and the protocols that he speaks. He also tells you which address he sees you at. Gossip would be one more stream, and so would a protocol of your own. The version number in the ID lets old and new nodes share a network.
-          - **SAY** Now suppose that our other anchor, Carol, has moved. The third stream asks for her address in a shared directory, the **DHT**. But who keeps a directory when there's no server?
+          - **SAY** Now suppose that our other anchor, Carol, has moved. The third stream asks for her address in a shared directory, the distributed hash table, or **DHT**. But who keeps a directory when there's no server?
       - slide: dht
         minutes: 1
         notes: |
-          - **SAY** Everyone keeps a slice. DHT stands for **distributed hash table**, and libp2p's design is called **Kademlia**.
+          - **SAY** Everyone keeps a slice. The design that libp2p uses is called **Kademlia**.
           - **SAY** Here, a **key** is what you look up: the hash of Carol's peer ID, written in bits. Each peer knows the keys that are **closest** to its own ID, meaning that they start with the same bits. It has nothing to do with geography.
           - **SEE** Carol's key starts with one-one, so the peer on the right has her address. If you don't know that peer, you ask your way toward it. Several peers know each key, in case one leaves. And if you look up random keys, you meet new peers, so a DHT does discovery too.
       - slide: lookup
@@ -248,7 +248,7 @@ agenda:
           - **ASK** Which contact would you try first?
           - **CLICK** Next asks your closest contact. It replies with peers that are closer to the key.
           - **CLICK** Next asks the best of those. Watch the blue range shrink, as more leading bits match.
-          - **CLICK** Next finishes after 3 hops, because no peer is closer.
+          - **CLICK** Next finishes after 3 hops, which here means three requests, because no peer is closer.
           - **SAY** You sent every request yourself, which makes it an **iterative lookup**. Each reply typically rules out half of the remaining peers or more, so even a huge network takes only a few steps.
       - slide: multiaddr-dials
         minutes: 1.5
@@ -265,12 +265,12 @@ agenda:
         optional: true
         notes: |
           - **SAY** That's why libp2p's address book, the **peer store**, is organized by peer ID. Addresses change, but the ID stays. Each entry holds what identify told you: where that peer listens, and which protocols it speaks.
-          - **SAY** Discovery fills it from the left. This example is **Substrate**, the toolkit behind Polkadot. You know bootnodes and the DHT. **Reserved peers** are ones that the operator lists by hand, **mDNS** asks who's on your local network, and **authority discovery** looks up the validators in the DHT.
-          - **SAY** Several sources are safer than one, because an attacker has to poison them all. You dial a peer ID, the store supplies the address, and you open the streams on the right: one to hear about blocks, one to fetch them, and ping.
+          - **SAY** Discovery fills it from the left. This example is **Substrate**, the toolkit behind Polkadot. You know bootnodes and the DHT. **Reserved peers** are ones that the operator lists by hand, **mDNS** asks who's on your local network, and **authority discovery** looks up the **validators**, which produce the blocks, in the DHT.
+          - **SAY** Several sources are safer than one, because an attacker has to poison them all. You dial a peer ID, the store supplies the address, and you open the streams on the right: **notifications** to hear about blocks, **request-response** to fetch them, and ping.
       - slide: transports
         minutes: 1.5
         notes: |
-          - **SAY** We know it's Bob. What carries the bytes to him? That's the **transport**, and it has to cope with an internet that loses and reorders packets. Read each column from the bottom.
+          - **SAY** We know it's Bob. What carries the bytes to him? The transport has to cope with an internet that loses and reorders packets. Read each column from the bottom.
           - **SAY** TCP resends lost packets, and delivers everything in order. But it gives you a single pipe, which anyone along the way can read. So libp2p adds **Noise**, which does the handshake and encrypts, and **yamux**, which labels each chunk of data with its stream. Sharing a connection that way is **stream multiplexing**.
           - **SAY** UDP just sends packets, with no promises, so libp2p can't use it alone.
           - **SAY** QUIC builds all three missing parts on top of UDP, and connects faster. It needs one round trip before your first byte, while TCP and its layers need at least three. Between continents, that saves almost half a second. Some networks block UDP, so offer both QUIC and TCP.
@@ -298,7 +298,7 @@ agenda:
         optional: false
         notes: |
           - **SAY** The locks show that our connections are now verified and encrypted. But we dialed every one of them. While Bob validates the block, a newcomer finds our address and dials us, and nothing happens.
-          - **SAY** Your node runs at home, behind a **router**, the box that connects you to the internet. All of your devices share its one public IP address, through network address translation, or **NAT**.
+          - **SAY** Unlike that Bitcoin server, this node runs at home, behind a **router**, the box that connects you to the internet. All of your devices share its one public IP address, through network address translation, or **NAT**.
           - **SAY** You could live with that. But if no one accepted connections, there'd be no one to dial. Why is the packet dropped?
       - slide: mappings
         minutes: 1.5
@@ -318,7 +318,7 @@ agenda:
       - slide: hole-punch
         minutes: 1.5
         notes: |
-          - **SAY** Suppose that Bob is at home too. Both can dial out to a relay, so they use it to swap public addresses and agree on when to dial.
+          - **SAY** Alice and Bob are both **NATed**, or behind a NAT, like you and the newcomer. Both can dial out to a relay, so they use it to swap public addresses and agree on when to dial.
           - **CLICK** Next sends Bob's packet, which is dropped.
           - **ASK** Was that packet wasted? Look at his own wall.
           - **CLICK** Next sends Alice's. To Bob's NAT it looks like a reply, so this dial gets through.
@@ -349,8 +349,8 @@ agenda:
         optional: false
         notes: |
           - **SAY** The limit holds the attacker back, and there's our block.
-          - **ASK** Which of these seven jobs could we have skipped?
-          - **SAY** Each one answered a problem that the last one left. A bootnode gave us peers. Gossip moved the block, and one full copy brought it across a partition. Anchors kept an honest peer, and libp2p proved that it was Bob. Hole punching let others in, and per-peer limits kept them from overwhelming us.
+          - **ASK** Pick a row. What would have gone wrong without it?
+          - **SAY** Let's retrace the trip. A bootnode gave us peers. Gossip moved the block, and one full copy brought it across a partition. Anchors kept an honest peer, and libp2p proved that it was Bob. Hole punching let others in, and per-peer limits kept them from overwhelming us.
           - **SAY** The attacker is still connected. We never removed it, and in an open network we can't. We only made sure that no single stranger decides what we see.
           - **SAY** Now your node validates the block and forwards it. For that newcomer, you're Bob.
       - slide: read-next

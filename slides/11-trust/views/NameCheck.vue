@@ -45,7 +45,9 @@ const abbreviate = (peerId: string | undefined): string =>
         <text v-if="isCompared" class="huge-text" :y="rows.comparison * height" dy="0.25em">{{
           isBen ? '=' : '≠'
         }}</text>
-        <text v-else class="soft-text" :y="rows.comparison * height" dy="0.25em">never compared</text>
+        <text v-else class="soft-text" :y="rows.comparison * height" dy="0.25em">{{
+          state === 'refused' ? 'safety numbers differ' : 'never compared'
+        }}</text>
         <g :transform="`translate(0 ${rows.offered * height})`">
           <PictureIcon shape="key" :x="-130" :y="-8" :tone="isBen ? 'a' : 'b'" />
           <text x="20">{{ isBen ? 'Ben’s' : 'the router’s' }} key gives</text>

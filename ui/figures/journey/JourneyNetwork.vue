@@ -22,7 +22,7 @@ const router = { x: 550, width: 26, top: 38, height: 460, opening: 30 }
 
 const you = { x: nodeEdge - 66, y: 78 }
 const bob = { x: peerX, y: you.y }
-const secondPeer = { x: peerX, y: 170 }
+const carol = { x: peerX, y: 170 }
 const attacker = { x: peerX, y: 262 }
 const newcomer = { x: peerX, y: 362 }
 const bootnode = { x: peerX, y: 450 }
@@ -30,11 +30,11 @@ const near = { top: { x: 905, y: 120 }, middle: { x: 895, y: 260 }, bottom: { x:
 const far = { top: { x: 1025, y: 160 }, middle: { x: 1015, y: 300 }, bottom: { x: 1060, y: 430 } }
 const producer = { x: 1115, y: 270 }
 
-const peers = [bob, secondPeer, attacker]
+const peers = [bob, carol, attacker]
 const others = [...peers, ...Object.values(near), ...Object.values(far)]
 const links = [
-  spokes(near.top, [bob, secondPeer, near.middle]),
-  spokes(near.middle, [secondPeer, attacker, near.bottom]),
+  spokes(near.top, [bob, carol, near.middle]),
+  spokes(near.middle, [carol, attacker, near.bottom]),
   spokes(near.bottom, [bootnode]),
   spokes(far.middle, [far.top, far.bottom, producer]),
   spokes(producer, [far.top]),
@@ -96,8 +96,9 @@ function nodeTone(node: Point): Tone {
 
     <g v-if="hasSolved('eclipse')">
       <text :x="bob.x" :y="bob.y + 44">Bob</text>
+      <text :x="carol.x" :y="carol.y + 44">Carol</text>
       <text :x="attacker.x" :y="attacker.y + 44">attacker</text>
-      <text v-for="{ y } of [bob, secondPeer]" :key="y" class="fill-c" :x="wireLabelX" :y="y + 30">anchor</text>
+      <text v-for="{ y } of [bob, carol]" :key="y" class="fill-c" :x="wireLabelX" :y="y + 30">anchor</text>
     </g>
     <g v-if="hasSolved('nat')">
       <FigureNode v-for="x of floodXs" :key="x" :x :y="attacker.y" :r="9" tone="b" />
