@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url'
 import iconsResolver from 'unplugin-icons/resolver'
 import { demoDependencies } from './plugins/demo-dependencies.ts'
 import { fontDirs } from './plugins/font-dirs.ts'
+import { hookFiltersPlugin } from './plugins/hook-filters-plugin.ts'
 import { moduleComponentsPlugin } from './plugins/module-components-plugin.ts'
 import { slidevPatchesPlugin } from './plugins/slidev-patches.ts'
 import { sharedComponentDirs } from '../../course/modules/shared-components.ts'
@@ -25,7 +26,7 @@ export default {
       resolvers: [iconsResolver({ prefix: '', strict: true })],
     },
   },
-  plugins: [slidevPatchesPlugin, moduleComponentsPlugin(slides)],
+  plugins: [slidevPatchesPlugin, moduleComponentsPlugin(slides), hookFiltersPlugin],
   optimizeDeps: { include: [...demoDependencies] },
   // One style sheet loads faster than twenty small ones, even though the first slide doesn't need all of it.
   build: { cssCodeSplit: false, reportCompressedSize: false },
