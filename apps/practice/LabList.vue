@@ -1,27 +1,29 @@
-<!-- Lists the labs in course order, with the student's progress in each. -->
+<!-- Shows the labs as a path, with the student's progress in each. -->
 <script setup lang="ts">
-import LabMark from '../../ui/labs/LabMark.vue'
+import { computed } from 'vue'
+import ElectiveLabs from './lab-list/ElectiveLabs.vue'
+import { arrangeLabs } from './lab-list/lab-path.ts'
+import LabStop from './lab-list/LabStop.vue'
 import FilePicker from './FilePicker.vue'
 import { labs } from '../../ui/labs/code/labs.ts'
 import { strings } from './strings.ts'
 import { useLabList } from './use-lab-list.ts'
 
 const { workByLab, statusText, isSaved, rows, load, downloadAll } = useLabList()
+const path = computed(() => arrangeLabs(rows.value))
 </script>
 
 <template>
   <main class="lab-list">
-    <h1>{{ strings.title }}</h1>
-    <p class="intro">{{ strings.list.intro }}</p>
-    <ul>
-      <li v-for="lab of rows" :key="lab.id">
-        <a :href="`#${lab.id}`">{{ lab.title }}</a>
-        <span class="soft about">
-          {{ lab.summary }}
-        </span>
-        <LabMark :progress="lab.progress" :is-challenge="lab.challengeOf !== undefined" />
-      </li>
-    </ul>
+    <header>
+      <h1>{{ strings.list.title }}</h1>
+      <span class="soft">{{ strings.list.duration }}</span>
+    </header>
+    <ol class="core-path">
+      <LabStop v-for="stop of path.core" :key="stop.id" :stop="stop" :is-current="stop === path.current" />
+    </ol>
+    <h2>{{ strings.list.electives }}</h2>
+    <ElectiveLabs :stops="path.electives" :current="path.current" />
     <div class="files">
       <button type="button" class="button" :disabled="Object.keys(workByLab).length === 0" @click="downloadAll">
         {{ strings.list.download }}
@@ -32,48 +34,42 @@ const { workByLab, statusText, isSaved, rows, load, downloadAll } = useLabList()
       </span>
     </div>
     <p v-if="!isSaved" class="trouble" role="alert">{{ strings.files.notSaved }}</p>
-    <p class="soft">{{ strings.scoreDisclaimer }}</p>
+    <p class="soft">{{ strings.list.intro }} {{ strings.scoreDisclaimer }}</p>
   </main>
 </template>
 
+<style src="./lab-list/lab-list.css"></style>
+
 <style scoped>
 .lab-list {
-  max-width: 1000px;
-  padding: 48px 40px 64px;
+  max-width: 1440px;
+  padding: 26px clamp(16px, 3.2vw, 40px) 48px;
   margin: 0 auto;
+  font-size: 16px;
+}
+header {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+  justify-content: space-between;
+  margin-bottom: 16px;
+  gap: 4px 24px;
 }
 h1 {
   margin: 0;
-  font-size: 48px;
+  font-size: 35px;
 }
-.intro {
-  margin: 8px 0 28px;
-  color: var(--soft);
-  font-size: 21px;
+h2 {
+  display: flex;
+  align-items: center;
+  margin: 22px 0 14px;
+  font-size: 23px;
+  gap: 12px;
 }
-ul {
-  padding: 0;
-  margin: 0;
-  list-style: none;
-}
-li {
-  display: grid;
-  padding: 14px 0;
+h2::after {
+  flex: 1;
   border-top: 1px solid var(--hairline);
-  column-gap: 32px;
-  grid-template-columns: minmax(0, 1fr) 280px;
-}
-li > a {
-  width: fit-content;
-  color: var(--ink);
-  font-size: 22px;
-  font-weight: 600;
-}
-li > .lab-mark {
-  grid-area: 1 / 2 / 3;
-}
-.about {
-  grid-row: 2;
+  content: '';
 }
 .files {
   display: flex;
@@ -82,20 +78,6 @@ li > .lab-mark {
   align-items: center;
   padding-top: 20px;
   border-top: 1px solid var(--hairline);
-  margin-bottom: 28px;
-}
-@media (max-width: 700px) {
-  .lab-list {
-    padding: 24px 16px 48px;
-  }
-  h1 {
-    font-size: 38px;
-  }
-  li {
-    grid-template-columns: minmax(0, 1fr);
-  }
-  li > .lab-mark {
-    grid-area: auto;
-  }
+  margin: 28px 0 20px;
 }
 </style>

@@ -6,6 +6,17 @@ import { strings as labs } from '../../ui/labs/strings.ts'
 export const strings = {
   title: 'Practice',
   list: {
+    title: 'Build a network, one lab at a time',
+    duration: 'Most take about 30 minutes, in your browser.',
+    electives: 'Then choose an elective',
+    incidents: 'Incidents',
+    outages: (count: number) => `${count} outages`,
+    challenge: 'Challenge',
+    done: 'Done',
+    start: 'Start',
+    resume: 'Continue',
+    next: (task: string) => `Next: ${task}`,
+    place: (lab: string, task: number | undefined) => (task === undefined ? `${lab} lab` : `${lab} lab, task ${task}`),
     intro:
       'Work on any lab in your browser, with nothing to install. Your files stay on this device until you submit them.',
     minutes: (minutes: number) => `about ${minutes} minutes`,

@@ -46,7 +46,11 @@ export function useLabList() {
       const summary = [module, strings.list.minutes(lab.minutes), ...(graded ? [] : [strings.list.notGraded])].join(
         ', ',
       )
-      return { ...lab, progress: bestProgress(progress, terminalProgress.value[lab.id]), summary }
+      const best = bestProgress(progress, terminalProgress.value[lab.id])
+      // The terminal reports only how many tasks pass, and it leads students through them in order.
+      const passed = (best === progress ? done : tasks.slice(0, best.passed)).map(({ id }) => id)
+      const work = workByLab.value[lab.id]
+      return { ...lab, progress: best, passed, editedAt: work?.isUntouched ? undefined : work?.editedAt, summary }
     }),
   )
 

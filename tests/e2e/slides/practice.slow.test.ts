@@ -69,7 +69,7 @@ async function fromHistory(action: string): Promise<void> {
 
 test("a lab opens from the list, with the cursor in the first task's method and the provided code folded", async () => {
   expect(await accessibilityViolations(page)).toEqual([])
-  await page.getByRole('link', { name: lab.title }).click()
+  await page.locator(`.stop-link[href="#${lab.id}"]`).click()
   await page.getByRole('link', { name: strings.steps.start(0) }).click()
   await waitForText(strings.editor.noTypeErrors)
   // From here on, the site must work offline.
