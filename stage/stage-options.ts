@@ -6,6 +6,9 @@ import type { MakeRecording } from './http/recorded.ts'
 import type { SharingOptions } from './http/sharing.ts'
 import { Store } from './session/store.ts'
 
+/** The options that change when the presenter opens other slides. */
+export type Presented = Pick<StageOptions, 'shows' | 'page' | 'store'>
+
 export interface StageOptions {
   /** Resolves to the directory of the built decks. Called on the first request for them. */
   readonly decks: () => Promise<string>
@@ -37,6 +40,10 @@ export interface StageOptions {
   /** The ID of the module or workshop to present (default: the whole course). */
   readonly shows?: string | undefined
   readonly page?: PresentationPage | undefined
+  /** Loads each plan that the presenter can switch to, by ID. If it's set, the presenter gets the start page. */
+  readonly offeredPlans?: ReadonlyMap<string, () => Presented> | undefined
+  /** The offered plan to begin with, because it was being presented when the server last stopped. */
+  readonly resumedPlan?: string | undefined
   /**
    * The decks' Markdown entry file. We send its path only to local clients, which use the path to identify this server.
    */

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { Duplex } from 'node:stream'
-import type { StageOptions } from './stage-options.ts'
+import type { Presented, StageOptions } from './stage-options.ts'
 import { Audience } from './audience/audience.ts'
 import { contain, messageOf, reportFailure } from '../shared/contain.ts'
 import { SessionLabs } from './labs/session-labs.ts'
@@ -13,6 +13,7 @@ import { addressEntry, packageEntry, roomPath } from './protocol/messages.ts'
 import { hasLocalHostHeader, isLocalRequest } from './http/loopback-address.ts'
 import { slidesVersionName } from './protocol/presentation.ts'
 import { isSameOrigin, refuseUpgrade, Room } from './session/room.ts'
+import { RejectedRequestError } from './http/parse-request.ts'
 import { createRouter, sendText } from './http/router.ts'
 import { routes } from './http/routes.ts'
 import { audienceOrigin } from './http/sharing.ts'
@@ -22,6 +23,7 @@ import { watchWorkspace } from './labs/workspace.ts'
 
 /** The state that belongs to one audience, and that's replaced when the presenter starts a new session. */
 interface Session {
+  readonly presented: Presented
   readonly room: Room
   readonly audience: Audience
   readonly labs: SessionLabs
@@ -45,7 +47,7 @@ export class StageServer {
 
   constructor(options: StageOptions) {
     this.#options = options
-    this.#site = new Site(options)
+    this.#site = new Site(options, () => this.#session!.presented)
     this.#server = createServer(
       contain(
         'answer a request',
@@ -57,8 +59,8 @@ export class StageServer {
 
   /** Resolves once the server is accepting connections. */
   async listen(): Promise<void> {
-    const { port, shared, workspace } = this.#options
-    this.#session = this.#openSession(false)
+    const { port, shared, workspace, resumedPlan = '' } = this.#options
+    this.#session = this.#openSession(this.#loadPresented(resumedPlan), { isNew: false })
     this.#server.on(
       'upgrade',
       contain('connect a node', this.#handleUpgrade.bind(this), (_error, _request, socket) => socket.destroy()),
@@ -87,9 +89,17 @@ export class StageServer {
     await isClosed
   }
 
-  #openSession(isNew: boolean): Session {
-    const { workspace, packed, store: openStore = () => new Store() } = this.#options
-    const store = openStore(isNew)
+  /** @param plan an offered plan's ID, or an empty string for the slides that the server was started with */
+  #loadPresented(plan: string): Presented {
+    if (plan === '') return this.#options
+    const load = this.#options.offeredPlans?.get(plan)
+    if (load === undefined) throw new RejectedRequestError(`This server doesn't offer the plan "${plan}".`)
+    return load()
+  }
+
+  #openSession(presented: Presented, { isNew }: { readonly isNew: boolean }): Session {
+    const { workspace, packed } = this.#options
+    const store = presented.store?.(isNew) ?? new Store()
     const room = new Room((request) => this.#isPresenter(request), store)
     const labs = new SessionLabs(this.#options, room, store)
     const audience = new Audience(room, store, labs)
@@ -101,8 +111,8 @@ export class StageServer {
       () => network?.end(),
     ]
     room.publishEntry(packageEntry, packed !== undefined && existsSync(packed))
-    room.publishEntry(slidesVersionName, this.#options.page?.version ?? null)
-    const session: Session = { room, audience, labs, network, end: () => cleanups.forEach((end) => end()) }
+    room.publishEntry(slidesVersionName, presented.page?.version ?? null)
+    const session: Session = { presented, room, audience, labs, network, end: () => cleanups.forEach((end) => end()) }
     this.#publishAddress(session)
     return session
   }
@@ -153,15 +163,21 @@ export class StageServer {
         labs,
         network,
         runLive: () => (this.#liveRun ??= this.#options.runLive().finally(() => (this.#liveRun = undefined))),
-        startNewSession: () => this.#startNewSession(),
+        startNewSession: () => this.#replaceSession(this.#session!.presented, { isNew: true }),
+        present: (plan) => this.#present(plan),
       },
     )
   }
 
-  /** Disconnects every window. The windows then reconnect to the new session and start at the first slide. */
-  #startNewSession(): void {
+  #present(plan: string): void {
+    const presented = this.#loadPresented(plan)
+    if (presented.shows !== this.#session!.presented.shows) this.#replaceSession(presented, { isNew: false })
+  }
+
+  /** Disconnects every window. The windows then reconnect to the other session, and reload. */
+  #replaceSession(presented: Presented, options: { readonly isNew: boolean }): void {
     // Open the new session first, so that the current session survives if opening fails.
-    const next = this.#openSession(true)
+    const next = this.#openSession(presented, options)
     this.#session!.end()
     this.#session = next
   }

@@ -9,6 +9,10 @@ export async function loadPage(id: string): Promise<() => VNode> {
   const root = siteAddress()
   const initialSearch = new URLSearchParams(globalThis.location?.search).get('search')
   switch (id) {
+    case 'start.html': {
+      const { default: StartPage } = await import('../../slides/theme/pages/StartPage.vue')
+      return () => h(StartPage, { root, slidesUrl: siteAddress('slides.html') })
+    }
     case 'glossary.html': {
       const { default: Glossary } = await import('../../slides/theme/pages/Glossary.vue')
       const { claimSlides } = await import('virtual:claims')

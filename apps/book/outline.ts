@@ -1,4 +1,4 @@
-export const essayId = 'how-p2p-works'
+export { essayId } from '../../ui/page/site-menu.ts'
 
 /** The part of a chapter under one `##` heading. The first section is the introduction, under the chapter's title. */
 export interface OutlineSection {

@@ -2,6 +2,7 @@
 export const strings = {
   home: {
     title: 'Peerlab',
+    course: 'A course on peer-to-peer networks',
     subject: 'Learn peer-to-peer networking',
     tagline: 'An interactive book about peer-to-peer networks: how computers work together when nobody is in charge.',
     essay: (title: string) => `Read “${title}”`,

@@ -1,6 +1,8 @@
 import { ref, watch } from 'vue'
 import { nodeLab } from '../../network/wire/frames.ts'
 import type { Lab } from '../../ui/labs/code/labs.ts'
+import { saveLastPlace } from '../../ui/page/last-place.ts'
+import { labLabel } from './lab-list/lab-labels.ts'
 import { intro, linkTo, nextTask, stepNamed, type Step } from './steps/steps.ts'
 import { strings } from './strings.ts'
 import type { Drawer } from './use-drawer.ts'
@@ -37,6 +39,13 @@ export function useLabNavigation(
     else if (part === 'run' || part === 'dashboard') tab.value = strings.tabs.picture
   }
   watch(linked, open, { immediate: true })
+
+  function remember(current: Step): void {
+    const taskNumber = lab.tasks[current] === undefined ? undefined : current + 1
+    const label = strings.list.place(labLabel(lab).name, taskNumber)
+    saveLastPlace({ kind: 'lab', path: `practice/${linkTo(lab, current)}`, label })
+  }
+  watch(step, remember, { immediate: true })
 
   function go(next: Step): void {
     show(next)

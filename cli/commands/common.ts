@@ -3,7 +3,7 @@ import type { Command } from 'commander'
 import type { Context } from '../shared/context.ts'
 
 export const moduleHelp = 'A deck name or part of one, such as gossip'
-export const planHelp = 'Use a workshop plan: your own YAML file, or a built-in plan such as half-day'
+export const planHelp = 'Use a workshop plan: your own YAML file, or a built-in plan such as lecture'
 export const portHelp = 'Port to serve on (default: 3030, or the next free port)'
 export const noOpenHelp = 'Print the URL without opening a browser'
 export const setHelp = 'Override a parameter (repeat for each parameter)'

@@ -6,8 +6,9 @@ import { moduleHelp, noOpenHelp, planHelp, portHelp } from './common.ts'
 export function startCommand(context: Context): Command {
   return new Command('start')
     .summary('Open the slides and the book, to study or to present')
-    .description(`Serve the slides for the whole course or one module, and open them in your browser. The slides run on
-      this machine and work offline, and the book is at /read. Press Ctrl+C to stop the server. See docs/presenting.md for how to
+    .description(`Open the start page, which leads to the lecture, the decks, the book, and the labs. If you name a module
+      or a plan, its slides open instead. Everything runs on this machine and works offline.
+      Press Ctrl+C to stop the server. See docs/presenting.md for how to
       run a workshop.`)
     .usage('[module] [options]')
     .argument('[module]', `${moduleHelp} (default: the whole course)`)
@@ -32,7 +33,8 @@ export function startCommand(context: Context): Command {
     .option('--no-open', noOpenHelp)
     .details({
       examples: {
-        'Open the whole course': 'npx peerlab start',
+        'Open the start page': 'npx peerlab start',
+        'Give the one-hour lecture': 'npx peerlab start --plan lecture',
         'Open the gossip module': 'npx peerlab start gossip',
         'Present a half-day workshop and let the audience follow along': 'npx peerlab start --plan half-day --share',
         'Share the slides through a tunnel': 'npx peerlab start --port 3030 --public-url https://talk.example.com',

@@ -89,6 +89,9 @@ export interface OwnComponent {
 /** The id of the element that holds the plan, as JSON, in the slides' HTML page. */
 export const workshopElementId = 'peerlab-workshop'
 
+/** The id of the element in which a published site holds a plan that a link can select. */
+export const offeredPlanElementId = (plan: string): string => `${workshopElementId}-${plan}`
+
 /**
  * Whether slides and notes may refer to a module. Only workshops exclude modules, because the audience of a single deck
  * may have seen the others.

@@ -20,7 +20,8 @@ const movesFromSlides: readonly Move[] = [
      find-namespaces.ts grade-code.ts lab-checks.ts labs.ts load-code.ts messages.ts readme-plugin.ts
      starters-plugin.ts virtual-starters.d.ts work-store.ts work.ts worker.ts`,
   ],
-  ['read', 'apps/book/home', 'CoursePage.vue HomeNetwork.vue home-simulation.ts'],
+  ['read', 'apps/book/home', 'CoursePage.vue HomeNetwork.vue'],
+  ['read', 'ui/figures/live', 'home-simulation.ts'],
   ['read', 'apps/book/progress', 'ProgressPage.vue lab-progress.ts progress-file.ts progress.ts right-answers.ts'],
   ['read', 'apps/book/stills', 'StillFigure.vue still.ts'],
   ['read/chapter/parts', 'ui/figures', 'FigureSlider.vue'],
@@ -135,6 +136,7 @@ const fileMoves: readonly Move[] = [
   ],
   ['course/network', 'network/wire', 'codec.ts frames.ts'],
   ['course/network', 'network/node', 'board.ts live-node.ts node-client.ts uplink.ts'],
+  ['apps/book/home', 'ui/figures/live', 'home-simulation.ts'],
   ['stage', 'shared', 'contain.ts'],
   ['ui/demo/presented', 'recording', 'demo-steps.ts'],
   ['apps/book/chapter', 'ui/demo', 'format-time.ts'],

@@ -11,7 +11,7 @@ import type { SessionNetwork } from '../session/session-network.ts'
 import { networkFeedPath } from '../protocol/network-messages.ts'
 import * as paths from '../protocol/messages.ts'
 import { isLocalRequest } from './loopback-address.ts'
-import { planFilesPath } from '../protocol/presentation.ts'
+import { planFilesPath, presentationPath } from '../protocol/presentation.ts'
 import { serveRecording } from './recorded.ts'
 import { sendJson, sendNotFound, sendText, type Access, type Exchange, type Route } from './router.ts'
 import { parseJsonBody, readBody, RejectedRequestError } from './parse-request.ts'
@@ -29,6 +29,8 @@ export interface Stage {
   readonly network: SessionNetwork | undefined
   readonly runLive: () => Promise<unknown>
   readonly startNewSession: () => void
+  /** Switches to the session of an offered plan, or back for an empty string. */
+  readonly present: (plan: string) => void
 }
 
 type StageRoute = Route<Stage>
@@ -64,6 +66,7 @@ export const routes: readonly StageRoute[] = [
     stage.startNewSession()
     response.writeHead(204).end()
   }),
+  post(presentationPath, 'presenter', 'Only the presenter can choose the slides.', switchPresentation),
   get(networkFeedPath, 'same-origin', async ({ response }, { network }) => {
     if (network === undefined) return sendNotFound(response)
     const snapshot = await network.snapshot()
@@ -109,6 +112,11 @@ async function sendHomePage(exchange: Exchange, { site }: Stage): Promise<void> 
   const { request, response, isPresenter } = exchange
   if (isPresenter || !request.headers['user-agent']?.includes('Mobi')) return await site.sendDecks(exchange)
   response.writeHead(302, { location: paths.phonePath, 'cache-control': 'no-store' }).end()
+}
+
+async function switchPresentation({ request, response }: Exchange, { present }: Stage): Promise<void> {
+  present(await readBody(request, 100))
+  response.writeHead(204).end()
 }
 
 /** The apps load their files by relative URLs. */

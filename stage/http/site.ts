@@ -5,9 +5,9 @@ import { html } from '../../shared/html.ts'
 import { scenarioPath, scenarioTag, stageTag } from '../protocol/messages.ts'
 import { isLocalRequest } from './loopback-address.ts'
 import { setParticipantCookie } from '../audience/phones.ts'
-import { probeHeader, planFilesPath, slidesVersionName } from '../protocol/presentation.ts'
+import { offeredPlansTag, probeHeader, planFilesPath, slidesVersionName } from '../protocol/presentation.ts'
 import { sendNotFound, type Exchange } from './router.ts'
-import type { StageOptions } from '../stage-options.ts'
+import type { Presented, StageOptions } from '../stage-options.ts'
 
 /** Apps that are built when they're first requested. Each is served at `/<name>/`. */
 export const lazyApps = ['practice', 'embed', 'read'] as const
@@ -26,10 +26,12 @@ const toHashRoute = `<base href="/">
 /** Serves the built files of the decks and the other apps. */
 export class Site {
   readonly #options: StageOptions
+  readonly #presented: () => Presented
   readonly #fileServers: Partial<Record<App, FileServer>>
   readonly #directories: Partial<Record<App, string>> = {}
 
-  constructor(options: StageOptions) {
+  constructor(options: StageOptions, presented: () => Presented) {
+    this.#presented = presented
     this.#options = options
     this.#fileServers = { phone: serveDirectory(options.phone) }
   }
@@ -39,9 +41,12 @@ export class Site {
     const isProbe = probeHeader in request.headers
     const built = isProbe ? '<head>' : readFileSync(join(await this.#directoryOf('decks'), 'index.html'), 'utf8')
     setParticipantCookie(request, response)
-    const { shows = '', entry, scenario, page: presentation } = this.#options
+    const { entry, scenario, offeredPlans } = this.#options
+    const { shows = '', page: presentation } = this.#presented()
     const tags = [pathname === '/' || pathname === '/index.html' ? '' : toHashRoute, metaTag('name', stageTag, shows)]
     if (scenario !== undefined) tags.push(metaTag('name', scenarioTag, scenarioPath))
+    if (isPresenter && offeredPlans !== undefined)
+      tags.push(metaTag('name', offeredPlansTag, [...offeredPlans.keys()].join(' ')))
     if (isLocalRequest(request)) tags.push(metaTag('property', 'slidev:entry', entry))
     if (presentation !== undefined)
       tags.push(metaTag('name', slidesVersionName, presentation.version), presentation.head(isPresenter))
@@ -51,7 +56,7 @@ export class Site {
 
   /** Sends an image from the presenter's plan. */
   sendPlanFile({ response, pathname }: Exchange): void {
-    const file = this.#options.page?.files.get(pathname.slice(`/${planFilesPath}`.length))
+    const file = this.#presented().page?.files.get(pathname.slice(`/${planFilesPath}`.length))
     if (file === undefined) return sendNotFound(response)
     // The sandbox keeps an SVG file from running scripts if it's opened as a page.
     const headers = { 'cache-control': 'max-age=31536000, immutable', 'content-security-policy': 'sandbox' }

@@ -19,5 +19,11 @@ export const planFilesPath = 'plan-files/'
 /** The name of both the meta tag and the session entry that hold {@link PresentationPage.version}. */
 export const slidesVersionName = 'peerlab:slides-version'
 
+/** The meta tag that lists the plans that this window can open instead of the whole course, separated by spaces. */
+export const offeredPlansTag = 'peerlab:offered-plans'
+
+/** The presenter posts the id of an offered plan here to present it, or an empty body for the whole course. */
+export const presentationPath = '/presentation'
+
 /** A request with this header wants only the page's tags, to identify the server, so it mustn't wait for a build. */
 export const probeHeader = 'peerlab-probe'

@@ -15,7 +15,7 @@ const clip = { x: 0, y: 24, width: 1280, height: 672 }
 
 /** Captures the site's link preview images from the first slide of the course and of each deck. */
 export async function takePreviews(context: Context): Promise<void> {
-  const slides = [{ id: 'course', slide: 1 }, ...deckPages(join(projectRoot, 'slides'))]
+  const slides = [{ id: 'course', slide: 'course/cover' }, ...deckPages(join(projectRoot, 'slides'))]
   const stageOptions = { port: await findFreePort(defaultPort + 1), entry: resolveDeck(undefined).path }
   mkdirSync(outputDir, { recursive: true })
   await withStageServer(context, stageOptions, async (url) => {
@@ -23,8 +23,10 @@ export async function takePreviews(context: Context): Promise<void> {
     try {
       const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, colorScheme: 'light' })
       for (const { id, slide } of slides) {
+        // Otherwise, the previous slide would satisfy the wait below.
+        await page.goto('about:blank')
         await page.goto(`${url}#/${slide}`)
-        await page.locator(`.slidev-page-${slide}`).locator('visible=true').waitFor()
+        await page.locator('.slidev-layout').locator('visible=true').waitFor()
         const image = await page.screenshot({ clip, animations: 'disabled', type: 'jpeg', quality: 80 })
         writeFileSync(join(outputDir, `${id}.jpg`), image)
       }

@@ -1,6 +1,6 @@
 <!-- The navigation menu shared by every page of the site except the slides. -->
 <script setup lang="ts">
-import { sitePages, type SitePage, siteMenuLabel } from './site-menu.ts'
+import { siteMenuHtml, type SitePage, siteMenuLabel } from './site-menu.ts'
 
 defineProps<{
   /** The relative path from this page to the site root, such as `../`. */
@@ -11,16 +11,7 @@ defineProps<{
 </script>
 
 <template>
-  <nav class="site-menu" :aria-label="siteMenuLabel">
-    <a
-      v-for="{ id, path, name } of sitePages"
-      :key="id"
-      :href="root + path"
-      :aria-current="id === here ? 'page' : undefined"
-    >
-      {{ name }}
-    </a>
-  </nav>
+  <nav class="site-menu" :aria-label="siteMenuLabel" v-html="siteMenuHtml(root, here)"></nav>
 </template>
 
-<style scoped src="../styles/site-menu.css"></style>
+<style src="../styles/site-menu.css"></style>

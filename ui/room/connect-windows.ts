@@ -1,6 +1,9 @@
 import type { EntryChange, Entry, ServerMessage } from '../../stage/protocol/messages.ts'
+import { isolatedModule } from './linked-module.ts'
+import { chosenPlan } from './offered-plans.ts'
 
-const channelName = 'peerlab-room'
+/** The state refers to slides by number, so each deck and plan has its own. */
+const channelName = ['peerlab-room', isolatedModule ?? chosenPlan].filter(Boolean).join(':')
 const stateRequest = 'where are we?'
 
 /** A change broadcast to the other windows, tagged with the ID of the window that made it. */

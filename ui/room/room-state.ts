@@ -1,4 +1,5 @@
 import { readonly, ref, shallowReactive } from 'vue'
+import { firstSlideLink } from '../../course/decks/deck-link.ts'
 import type { EntryChange, EntryName, ServerMessage } from '../../stage/protocol/messages.ts'
 
 /** The shared session state, keyed by entry name. Values are immutable plain data, so shallow reactivity is enough. */
@@ -62,9 +63,6 @@ function applyMessage({ entries: updates, welcome }: ServerMessage): void {
 
 /** Reloads at the first slide, so that a new audience sees nothing left over from the previous session. */
 function restartForNewSession(): void {
-  const firstSlideHash = /^#\/(?:presenter\/)?\d/.test(location.hash)
-    ? location.hash.replace(/\d.*/, '1')
-    : location.hash
-  history.replaceState(null, '', firstSlideHash || location.href)
+  history.replaceState(null, '', firstSlideLink(location.hash) || location.href)
   location.reload()
 }

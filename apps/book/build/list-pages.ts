@@ -36,6 +36,7 @@ export function listPages(): BookPage[] {
   return [
     sitePage('', home.subject, home.tagline, 'apps/book/home/CoursePage'),
     ...chapters,
+    sitePage('start.html', home.course, themeStrings.start.tagline.join(' '), 'slides/theme/pages/StartPage'),
     sitePage('glossary.html', themeStrings.glossary.title, descriptions.glossary, 'slides/theme/pages/Glossary'),
     sitePage('systems.html', themeStrings.systems.title, descriptions.systems, 'slides/theme/pages/FieldGuide'),
     { ...sitePage('search', search.title, search.hint, 'apps/book/SearchPage'), needsScript: true },

@@ -1,4 +1,5 @@
 import { onBeforeUnmount, onMounted } from 'vue'
+import { saveLastPlace } from '../../../ui/page/last-place.ts'
 import type { Outline } from '../outline.ts'
 import { progress, saveProgress } from '../progress/progress.ts'
 
@@ -33,7 +34,9 @@ export function useReadingProgress(module: string, outline: Outline): void {
       if (isRead && isNew) saveProgress({ sections: [key] })
     }
     const { anchor, title, replaces } = current
-    if (anchor !== bookmarked) saveProgress({ at: { module, number: replaces[0] ?? 1, title, anchor } })
+    if (anchor === bookmarked) return
+    saveLastPlace({ kind: 'chapter', path: `read/${module}/#${anchor}`, label: title })
+    saveProgress({ at: { module, number: replaces[0] ?? 1, title, anchor } })
     bookmarked = anchor
   }
 

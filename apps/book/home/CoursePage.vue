@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { chapters, decks } from 'virtual:course'
-import { deckPath } from '../../../course/decks/deck-link.ts'
+import { coursePath, deckPath } from '../../../course/decks/deck-link.ts'
 import { moduleAddress, siteAddress } from '../addresses.ts'
 import HomeNetwork from './HomeNetwork.vue'
 import { essayId } from '../outline.ts'
@@ -65,7 +65,7 @@ const moduleCount = new Set(numbered.map(({ module }) => module)).size
       </ol>
     </template>
     <p>
-      <a :href="siteAddress('#/1')">{{ strings.home.workshop }}</a>
+      <a :href="siteAddress(coursePath)">{{ strings.home.workshop }}</a>
     </p>
   </main>
 </template>

@@ -3,7 +3,7 @@
  * script.
  */
 import { siteImage, withHead } from '../../../shared/page-head.ts'
-import { sitePages, siteMenuLabel } from '../../../ui/page/site-menu.ts'
+import { siteMenuHtml, siteMenuLabel } from '../../../ui/page/site-menu.ts'
 import { footerHtml } from '../footer.ts'
 import { strings } from '../strings.ts'
 import { upFrom } from './links.ts'
@@ -73,7 +73,7 @@ if (target) location.replace('${upFrom(path)}' + target)
 
 function documentHtml(page: Pick<Page, 'path' | 'title' | 'summary'>, body: string, styleSheet: string): string {
   const manual = upFrom(page.path)
-  const menu = sitePages.map(({ id, path, name }) => link(`${manual}../../${path}`, name, id === 'manual'))
+  const menu = siteMenuHtml(`${manual}../../`, 'manual')
   const html = `<!doctype html>
 <html lang="en">
 <head>
@@ -85,7 +85,7 @@ function documentHtml(page: Pick<Page, 'path' | 'title' | 'summary'>, body: stri
 <link rel="stylesheet" href="${manual}${styleSheet}">
 </head>
 <body>
-<nav class="site-menu" aria-label="${siteMenuLabel}">${menu.join('')}</nav>
+<nav class="site-menu" aria-label="${siteMenuLabel}">${menu}</nav>
 ${body}
 ${footerHtml}
 </body>

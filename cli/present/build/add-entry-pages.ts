@@ -31,7 +31,9 @@ export function addEntryPages(dir: string): void {
     mkdirSync(join(dir, name))
     writeFileSync(join(dir, name, 'index.html'), html)
   }
-  writeFileSync(join(dir, 'index.html'), homePage(readFileSync(join(dir, 'read', 'index.html'), 'utf8')))
+  const startPage = join(dir, 'read', 'start.html')
+  writeFileSync(join(dir, 'index.html'), homePage(readFileSync(startPage, 'utf8')))
+  rmSync(startPage)
   addPage('playground', withHead(redirectPage('playground', 'Open the playground'), heads.playground))
   // The book prerenders these at the same depth, so their relative links survive the move.
   for (const name of ['glossary', 'systems']) {
@@ -44,7 +46,7 @@ export function addEntryPages(dir: string): void {
 }
 
 /**
- * Turns the book's index page into the site's home page, one directory up. A URL whose hash is a slide route, such as
+ * Moves the start page that the book prerenders one directory up. A URL whose hash is a slide route, such as
  * `#/12`, redirects to the slides.
  */
 function homePage(page: string): string {

@@ -1,13 +1,13 @@
 import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { planFilesPath, type PresentationPage } from '../../../stage/protocol/presentation.ts'
 import type { Context } from '../../shared/context.ts'
 import { addedModules, courseContents, isAdded } from '../../shared/course-contents.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { isInstalled } from '../../shared/project.ts'
 import { resolvePresentation } from '../plan/presentation.ts'
+import { addPlan } from './add-plans.ts'
 import { slidesPage } from './page-script/urls.ts'
-import { editFile, type PublicUrls } from './public-urls.ts'
+import type { PublicUrls } from './public-urls.ts'
 import { publishSite } from './publish-site.ts'
 import { redirectTo } from './redirect-page.ts'
 import { recordFile } from './site-record.ts'
@@ -36,7 +36,7 @@ export async function buildPages(
     siteDir,
     withNotes,
     extend(dir) {
-      if (page !== undefined) addPlan(dir, page, withNotes)
+      if (page !== undefined) addPlan(dir, page.head(withNotes), page.files)
       addApiFallback(dir)
     },
   })
@@ -47,12 +47,6 @@ export async function buildPages(
   }
   for (const { id } of courseContents().labs.filter(isAdded)) context.out.line(`  Your lab ${id} is at practice/#${id}`)
   if (!isInstalled) context.out.line('To include the API reference and recorded demos, run "npm run build" instead.')
-}
-
-function addPlan(dir: string, { head, files }: PresentationPage, withNotes: boolean): void {
-  editFile(join(dir, slidesPage), (page) => page.replace('<head>', () => `<head>\n${head(withNotes)}`))
-  if (files.size > 0) mkdirSync(join(dir, planFilesPath))
-  for (const [name, { bytes }] of files) writeFileSync(join(dir, planFilesPath, name), bytes)
 }
 
 /** Redirects the overview's API link to the engine guide, because only `npm run build` generates the API reference. */

@@ -35,7 +35,10 @@ export function addPublicUrls(siteDir: string, { address, repository }: PublicUr
     html.replace('<base href="/"', () => `<base href="${escapeMarkup(new URL(address).pathname)}"`),
   )
   const listed = pages.filter((path) => /^(?:glossary|systems|practice|read)\/(?!(?:search|progress)\/)/.test(path))
-  writeFileSync(join(siteDir, 'sitemap.xml'), sitemapOf(listed.map((path) => canonicalUrl(path, address))))
+  writeFileSync(
+    join(siteDir, 'sitemap.xml'),
+    sitemapOf(['index.html', ...listed].map((path) => canonicalUrl(path, address))),
+  )
 }
 
 export function editFile(file: string, transform: (text: string) => string): void {
@@ -55,9 +58,8 @@ function parseUrl(flag: string, value: string | undefined): string | undefined {
   return url.href
 }
 
-/** The home page is both at the root and in `read/`. */
 function canonicalUrl(path: string, address: string): string {
-  return address + encodeURI(path.replace(/^read\/index\.html$|index\.html$/, ''))
+  return address + encodeURI(path.replace(/index\.html$/, ''))
 }
 
 function withAbsoluteUrls(html: string, path: string, address: string): string {

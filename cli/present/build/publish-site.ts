@@ -12,6 +12,7 @@ import { builtDecks, builtDemos, builtPractice, builtBook } from '../start/build
 import { addDecks } from './add-decks.ts'
 import { addEntryPages } from './add-entry-pages.ts'
 import { addPageScript } from './add-page-script.ts'
+import { addLecture } from './add-plans.ts'
 import { slidesPage } from './page-script/urls.ts'
 import { publishStarters } from './publish-starters.ts'
 import { addPublicUrls, checkPublicUrls, type PublicUrls } from './public-urls.ts'
@@ -40,6 +41,7 @@ export async function publishSite(context: Context, options: SiteOptions): Promi
       if (!withNotes) writeFileSync(join(dir, notesPath), '[]')
       await addDecks(context, dir, withNotes)
       addEntryPages(dir)
+      addLecture(dir, { withNotes })
       await extend(dir, courseDir)
       addPublicUrls(dir, urls)
       await addPageScript(dir)

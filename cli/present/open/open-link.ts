@@ -14,6 +14,7 @@ import { openInBrowser } from '../../shared/browser/open-browser.ts'
 import { hasBuildTools } from '../course-tree/build-tools.ts'
 import { choosePort, probePreferredPort } from '../start/choose-port.ts'
 import { resolveDeck } from '../start/decks.ts'
+import { offerLecture } from '../start/offer-lecture.ts'
 import { withStageServer } from '../start/serve-stage.ts'
 
 export interface OpenRequest {
@@ -57,7 +58,7 @@ export async function openLink(
   const added = userScenario !== undefined && needsOwnBuild(userScenario.id, usesLab) ? [userScenario.id] : []
   await withStageServer(
     context,
-    { port, entry: resolveDeck(undefined).path, scenario, added, buildMessage },
+    { port, entry: resolveDeck(undefined).path, offeredPlans: offerLecture(), scenario, added, buildMessage },
     async (server, stopped) => {
       show(server, ' (press Ctrl+C to stop)')
       await stopped

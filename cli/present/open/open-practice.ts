@@ -6,6 +6,7 @@ import { workspaceRoot } from '../../shared/project.ts'
 import { hasBuildTools, installHint, requireBuildTools } from '../course-tree/build-tools.ts'
 import { choosePort, probePreferredPort } from '../start/choose-port.ts'
 import { resolveDeck } from '../start/decks.ts'
+import { offerLecture } from '../start/offer-lecture.ts'
 import { withStageServer } from '../start/serve-stage.ts'
 
 export interface PracticeRequest {
@@ -33,7 +34,7 @@ export async function openPractice(
   const port = await choosePort(context, preferred, { isExplicit: requestedPort !== undefined, command })
   await withStageServer(
     context,
-    { port, entry: resolveDeck(undefined).path, added, opens: 'practice' },
+    { port, entry: resolveDeck(undefined).path, offeredPlans: offerLecture(), added, opens: 'practice' },
     async (server, stopped) => {
       show(server, ' (press Ctrl+C to stop)')
       await stopped

@@ -67,8 +67,9 @@ function addedIn(slides: readonly ShownSlide[], workshop: Workshop | undefined):
   return [...new Set(shown.filter(isAdded).map(({ id }) => id))]
 }
 
-function workshopElement(workshop: Workshop, withNotes: boolean): string {
+/** Returns the HTML element from which the slides read a plan. */
+export function workshopElement(workshop: Workshop, withNotes: boolean, id = workshopElementId): string {
   const json = JSON.stringify(workshop, (key, value: unknown) => (key === 'notesHtml' && !withNotes ? '' : value))
   // With "<" escaped, no title can close the element.
-  return `<script type="application/json" id="${workshopElementId}">${json.replaceAll('<', '\\u003c')}</script>`
+  return `<script type="application/json" id="${id}">${json.replaceAll('<', '\\u003c')}</script>`
 }

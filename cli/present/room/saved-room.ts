@@ -1,4 +1,4 @@
-import { readdirSync, statSync } from 'node:fs'
+import { readdirSync, statSync, utimesSync } from 'node:fs'
 import { join } from 'node:path'
 import { slidePositionEntry, type SlidePosition } from '../../../stage/protocol/messages.ts'
 import type { Phone } from '../../../stage/audience/phones.ts'
@@ -60,6 +60,21 @@ export function openSession(
   out.line(`Resuming the session from ${since} at slide ${slide}${details}.`)
   out.line(`To start a new session, run: ${command} --new-session`)
   return store
+}
+
+/** Makes a session the most recent one, even if nothing in it changes before the server stops. */
+export function markPresented({ file }: Store): void {
+  try {
+    if (file !== undefined) utimesSync(file, new Date(), new Date())
+  } catch {
+    // The session hasn't been saved, so there's nothing to resume.
+  }
+}
+
+/** Whether a plan has a session to resume on this port that's more recent than the whole course's. */
+export function wasPresentedLast(port: number, plan: string): boolean {
+  const changedAtMs = (file: string | undefined): number => (file === undefined ? 0 : statSync(file).mtimeMs)
+  return changedAtMs(latestSession(port, plan)) > changedAtMs(latestSession(port))
 }
 
 /** Returns the most recent session file for this port and deck, unless it has expired. */

@@ -14,7 +14,7 @@ export function addCoursePages(site: string): void {
     // Link previews are screenshots in this repository, so only the built-in decks have them.
     if (addedModules().some(({ id }) => id === page.id)) continue
     const image = existsSync(join(site, 'previews', `${page.id}.jpg`)) ? page.id : 'course'
-    const html = redirectPage(String(page.slide), 'Open the slides')
+    const html = redirectPage(page.slide, 'Open the slides')
     writeFileSync(join(site, page.id, 'index.html'), withHead(html, { ...page, imageUrl: `../previews/${image}.jpg` }))
   }
 }

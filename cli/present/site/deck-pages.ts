@@ -7,8 +7,8 @@ export interface DeckPage {
   readonly id: string
   readonly title: string
   readonly description: string
-  /** The number of the deck's first slide within the whole course. */
-  readonly slide: number
+  /** The id of the deck's first slide, such as `03-gossip/cover`. */
+  readonly slide: string
 }
 
 /**
@@ -17,8 +17,8 @@ export interface DeckPage {
  */
 export function deckPages(slides: string): readonly DeckPage[] {
   const shown = assembleSlides(readCourse(join(slides, 'course.md')), '')
-  return shown.flatMap(({ title, source: { frontmatter } }, index) => {
+  return shown.flatMap(({ id: slide, title, source: { frontmatter } }) => {
     const { module: id, info: description } = frontmatter as { readonly module?: string; readonly info: string }
-    return id === undefined ? [] : { id, title, description, slide: index + 1 }
+    return id === undefined ? [] : { id, title, description, slide }
   })
 }

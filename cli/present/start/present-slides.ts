@@ -2,7 +2,8 @@ import { spawn } from 'node:child_process'
 import { existsSync, realpathSync } from 'node:fs'
 import { constants, setPriority } from 'node:os'
 import { join } from 'node:path'
-import type { Store } from '../../../stage/session/store.ts'
+import { lecturePlan } from '../../../course/decks/deck-link.ts'
+import type { Presented } from '../../../stage/stage-options.ts'
 import { warnAboutShownSolutions } from '../../class/handout/shown-solutions.ts'
 import type { Context } from '../../shared/context.ts'
 import { isAdded } from '../../shared/course-contents.ts'
@@ -14,11 +15,12 @@ import { decksFolder } from './build-decks.ts'
 import { choosePort, probePreferredPort } from './choose-port.ts'
 import { presentableDecks } from './decks.ts'
 import { editDeck } from './edit-deck.ts'
+import { offerLecture } from './offer-lecture.ts'
 import { ownDesignDecks, prepareDeck } from './own-design.ts'
-import { brandingOf, resolvePresentation } from '../plan/presentation.ts'
+import { brandingOf, resolvePresentation, type Presentation } from '../plan/presentation.ts'
 import { warnAboutPlan } from '../plan/show-plan.ts'
 import { writeReport } from '../room/report-room.ts'
-import { openSession, sessionsDir } from '../room/saved-room.ts'
+import { markPresented, openSession, sessionsDir, wasPresentedLast } from '../room/saved-room.ts'
 import { serveDeck } from './serve-deck.ts'
 import { withStageServer } from './serve-stage.ts'
 import { parsePublicUrl, parseSiteUrl, startSharing, printSharingUrls } from './share.ts'
@@ -49,7 +51,7 @@ export async function presentSlides(context: Context, request: PresentRequest): 
   const publicOrigin = request.publicUrl === undefined ? undefined : parsePublicUrl(request.publicUrl)
   const siteUrl = request.siteUrl === undefined ? undefined : parseSiteUrl(request.siteUrl)
   const presentation = resolvePresentation(module, plan)
-  const { deck, plan: workshop, shows, slides, page, added } = presentation
+  const { deck, plan: workshop, added } = presentation
   const hasOwnDesign = request.share !== true && isAdded(deck) && ownDesignDecks().some(({ id }) => id === deck.id)
   if (module === undefined && workshop === undefined) presentableDecks(context)
   warnAboutPlan(context, presentation)
@@ -75,23 +77,35 @@ export async function presentSlides(context: Context, request: PresentRequest): 
   if (request.share === true) warnAboutShownSolutions(context)
   const shared = request.share === true ? { ...startSharing(context, port, publicOrigin), siteUrl } : undefined
   // The presenter can start new sessions while the server is running, and each one gets its own report.
-  const sessionFilePaths: (string | undefined)[] = []
-  const store = (isNew: boolean): Store => {
-    const session = openSession(context, {
-      port,
-      shows,
-      slides,
-      branding: workshop && brandingOf(workshop),
-      command: `npx peerlab ${command}${requestedPort === undefined ? '' : ` --port ${port}`}`,
-      isNew: isNew || request.newSession === true,
-    })
-    sessionFilePaths.push(session.file)
-    return session
+  const sessionFilePaths = new Set<string | undefined>()
+  /** --new-session applies once to each presentation, so that returning to one keeps its votes. */
+  const opened = new Set<string | undefined>()
+  const withStore = ({ shows, slides, page, plan: shownPlan }: Presentation): Presented => ({
+    shows,
+    page,
+    store(isNew) {
+      const session = openSession(context, {
+        port,
+        shows,
+        slides,
+        branding: shownPlan && brandingOf(shownPlan),
+        command: `npx peerlab ${command}${requestedPort === undefined ? '' : ` --port ${port}`}`,
+        isNew: isNew || (request.newSession === true && !opened.has(shows)),
+      })
+      if (opened.size > 0) markPresented(session)
+      opened.add(shows)
+      sessionFilePaths.add(session.file)
+      return session
+    },
+  })
+  const offer = presentation.shows === undefined && {
+    offeredPlans: offerLecture(withStore),
+    resumedPlan: request.newSession !== true && wasPresentedLast(port, lecturePlan) ? lecturePlan : undefined,
   }
   const needsOtherBuilds = added.length > 0 || !existsSync(decksFolder())
   await withStageServer(
     context,
-    { port, shows, page, entry: deck.path, shared, store, added },
+    { ...withStore(presentation), ...offer, port, entry: deck.path, shared, added },
     async (url, stopped) => {
       show(shared === undefined ? url : `${url}?key=${shared.key}`, 'press Ctrl+C to stop')
       if (shared !== undefined) printSharingUrls(context, port, shared)

@@ -14,7 +14,10 @@ import { playAudienceSubmissions } from '../../simulate/arena/play-audience-subm
 import { bundleUpload } from '../../grading/bundle-upload.ts'
 import { surviveErrors } from './survive-errors.ts'
 
-export type ServeOptions = Pick<StageOptions, 'port' | 'shows' | 'page' | 'entry' | 'shared' | 'store' | 'scenario'> & {
+export type ServeOptions = Pick<
+  StageOptions,
+  'port' | 'shows' | 'page' | 'entry' | 'shared' | 'store' | 'scenario' | 'offeredPlans' | 'resumedPlan'
+> & {
   /** The IDs of the authors' modules and labs that the slides must have. With none, the built-in decks are served. */
   readonly added?: readonly string[] | undefined
   /** The app to build before the server starts (default: the decks). The others are built on their first request. */

@@ -20,6 +20,13 @@ const progress = useProgress()
 /** An exported PDF is shared with others, so it leaves out the progress of the person who exported it. */
 const shownProgress = computed(() => ($renderContext.value === 'print' ? undefined : progress.value))
 
+function firstAddress(module: string): string | number | undefined {
+  const no = firstSlideOf(module, slides.value)
+  // A PDF links to its pages by number.
+  if (no === undefined || $renderContext.value === 'print') return no
+  return `/${String(slides.value[no - 1]?.meta.slide?.frontmatter?.['routeAlias'] ?? no)}`
+}
+
 const rows = computed(() =>
   courseModules.map(({ id, title, question }, index) => ({
     id,
@@ -27,7 +34,7 @@ const rows = computed(() =>
     title,
     question,
     /** Undefined if the workshop plan skips this module. */
-    slide: firstSlideOf(id, slides.value),
+    slide: firstAddress(id),
     labs: labsOf(id),
     lines: labRows(labsOf(id)),
   })),

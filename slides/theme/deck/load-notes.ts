@@ -2,7 +2,7 @@ import { slides } from '#slidev/slides'
 import type { Router } from 'vue-router'
 import { notesPath } from '../../../stage/protocol/messages.ts'
 
-const routesWithoutNotes = ['play', 'playground', 'glossary', 'systems']
+const routesWithoutNotes = ['play', 'start', 'decks', 'NotFound', 'playground', 'glossary', 'systems']
 
 /**
  * Loads the speaker notes before navigating to a page that displays them. Call this before the first navigation ends.

@@ -1,5 +1,6 @@
 import { slides } from '#slidev/slides'
 import { shallowReactive } from 'vue'
+import type { Router } from 'vue-router'
 import { assembleSlides, shownFrontmatter, type ShownSlide } from '../../../course/decks/assemble-slides.ts'
 import { identifySlides, type SourceSlide } from '../../../course/decks/slide-ids.ts'
 import { replaceSlideReferences } from '../../../course/decks/slide-references.ts'
@@ -8,6 +9,7 @@ import { isolatedModule } from '../../../ui/room/linked-module.ts'
 import { fitNotes, omitQuestionNotes } from './fit-notes.ts'
 import { outlineOf } from './outline.ts'
 import type { CourseSlide } from './plan.ts'
+import { routeBySlideId, slideAddress } from './slide-addresses.ts'
 import { presentationId } from '../../../ui/room/served.ts'
 import { workshop } from '../../../ui/room/workshop.ts'
 
@@ -21,7 +23,7 @@ interface SlideInfo extends SourceSlide {
 export let shownSlides: readonly ShownSlide[] = []
 
 /** The build contains every slide, so we pick slides at runtime and renumber them from 1, as Slidev expects. */
-export function selectSlides(): void {
+export function selectSlides(router: Router): void {
   const routes = slides.value
   const course = identifySlides(routes.map(({ meta }) => meta.slide as SlideInfo))
   const linked = course.find(({ module }) => module === isolatedModule)?.module
@@ -29,7 +31,10 @@ export function selectSlides(): void {
   slides.value = shownSlides.map((shown, index) => {
     const route = routes[shown.source.index]!
     const no = index + 1
-    const frontmatter = shownFrontmatter(shown, shownSlides)
+    const frontmatter = {
+      ...shownFrontmatter(shown, shownSlides),
+      routeAlias: slideAddress(router, shown, shownSlides),
+    }
     const hasOutline = 'module' in frontmatter && shown.notesHtml === undefined
     const fit = (html: string): string =>
       notesOf(shown, html) + (hasOutline ? outlineOf(no, slides.value as readonly CourseSlide[]) : '')
@@ -45,6 +50,7 @@ export function selectSlides(): void {
     const info = meta.slide as SlideInfo
     info.noteHTML = info.fitNotes(info.noteHTML ?? '')
   }
+  routeBySlideId(router, shownSlides, course)
   if (workshop !== undefined) keepTitle(workshop.title)
 }
 

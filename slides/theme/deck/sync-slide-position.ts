@@ -3,6 +3,9 @@ import { disableBuiltinSync, onSharedUpdate } from '@slidev/client'
 import { watch } from 'vue'
 import type { RouteLocationNormalized, Router } from 'vue-router'
 import { demoEntry, slidePositionEntry, type SlidePosition } from '../../../stage/protocol/messages.ts'
+import { namesSlide, selectionQuery } from './choose-slides.ts'
+import { isRestored } from './page-load.ts'
+import type { CourseSlide } from './plan.ts'
 import { isAhead, isSame, startsOver } from './slide-position.ts'
 import { room } from '../../../ui/room/room-state.ts'
 import { shareState } from './share-state.ts'
@@ -25,10 +28,13 @@ export async function syncSlidePosition(router: Router): Promise<void> {
 
   async function follow(position: SlidePosition): Promise<void> {
     const { name, query } = router.currentRoute.value
-    if (name === 'play' || name === 'presenter') {
+    if (name === 'play' || name === 'presenter' || name === 'start') {
       followed = position
       const path = name === 'presenter' && room.leads.value ? `/presenter/${position.slide}` : `/${position.slide}`
-      await router.replace({ path, query: { ...query, clicks: position.clicks === 0 ? undefined : position.clicks } })
+      await router.replace({
+        path,
+        query: { ...query, ...selectionQuery, clicks: position.clicks === 0 ? undefined : position.clicks },
+      })
     }
     // The notes-only page has no slide in its route, so it reads the position from Slidev's shared state.
     onSharedUpdate({ page: position.slide, clicks: position.clicks })
@@ -48,6 +54,8 @@ export async function syncSlidePosition(router: Router): Promise<void> {
   /** Chooses between the slide in this window's URL and the session's slide. */
   async function arrive(position: SlidePosition | undefined): Promise<void> {
     const route = router.currentRoute.value
+    // A projector stays on the start page until the presenter moves in another window.
+    if (route.name === 'start') return
     const requested = isRequestedByUser(route) ? positionOf(route) : undefined
     if (position === undefined || (requested !== undefined && room.leads.value)) return publishPosition(route)
     await follow(requested === undefined || isAhead(requested, position) ? position : requested)
@@ -59,6 +67,10 @@ export async function syncSlidePosition(router: Router): Promise<void> {
   let isArriving = initial === undefined && !room.leads.value
   await arrive(initial)
   router.beforeEach((to) => {
+    // The menu's link to the slides names no slide, so it mustn't move the session.
+    const session = room.get(slidePositionEntry)
+    if (to.redirectedFrom?.path === '/decks' && session !== undefined && !isSame(session, positionOf(to)))
+      return { path: `/${session.slide}`, query: { clicks: session.clicks || undefined } }
     if (room.leads.value) return true
     if (presenterRoutes.includes(String(to.name))) return `/${String(to.params['no'] ?? 1)}`
     return !isAhead(positionOf(to), room.get(slidePositionEntry))
@@ -81,17 +93,18 @@ export async function syncSlidePosition(router: Router): Promise<void> {
  * Whether the user opened this slide's URL. It's false for `/` and `/presenter`, which redirect to the first slide, and
  * for a reloaded or restored tab, whose URL may be out of date.
  */
-function isRequestedByUser({ redirectedFrom }: RouteLocationNormalized): boolean {
-  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
-  const isRestored =
-    (navigation?.type ?? 'navigate') !== 'navigate' || ('wasDiscarded' in document && document.wasDiscarded === true)
-  return redirectedFrom === undefined && !isRestored
+function isRequestedByUser(route: RouteLocationNormalized): boolean {
+  return namesSlide(route) && !isRestored()
 }
 
-/** Returns undefined if the route isn't a slide or its slide number doesn't exist. */
+/** Returns undefined if the route isn't a slide or its slide doesn't exist. */
 function positionOf({ name, params, query }: RouteLocationNormalized): SlidePosition | undefined {
-  const [slide, clicks] = [Number(params['no']), Number(query['clicks'] ?? 0)]
-  const isSlide = (name === 'play' || name === 'presenter') && slides.value.some(({ no }) => no === slide)
+  const address = params['no']
+  const slide = (slides.value as readonly CourseSlide[]).find(
+    ({ no, meta }) => no === Number(address) || meta.slide?.frontmatter?.['routeAlias'] === address,
+  )?.no
+  const clicks = Number(query['clicks'] ?? 0)
+  const isSlide = (name === 'play' || name === 'presenter') && slide !== undefined
   return isSlide && clicks !== unknownClicks ? { slide, clicks } : undefined
 }
 

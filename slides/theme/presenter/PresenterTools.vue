@@ -5,6 +5,7 @@ import { toggleOverview } from '@slidev/client/state/index.ts'
 import { addressEntry, blackoutEntry, invitationEntry } from '../../../stage/protocol/messages.ts'
 import { room } from '../../../ui/room/room-state.ts'
 import { scheduleClock } from './schedule-clock.ts'
+import { selectionQuery } from '../deck/choose-slides.ts'
 import { strings } from '../strings.ts'
 
 const isPointing = defineModel<boolean>('isPointing', { required: true })
@@ -43,8 +44,10 @@ function resetSchedule(): void {
     <button type="button" :aria-pressed="isDark" @click="isDark = !isDark">{{ strings.tools.dark }}</button>
     <button v-if="scheduleClock.startMs()" type="button" @click="resetSchedule">{{ strings.schedule.restart }}</button>
     <slot />
-    <RouterLink :to="{ path: `/${currentSlideNo}`, query: { clicks: clicks || undefined } }" target="_blank">{{
-      strings.tools.projector
-    }}</RouterLink>
+    <RouterLink
+      :to="{ path: `/${currentSlideNo}`, query: { ...selectionQuery, clicks: clicks || undefined } }"
+      target="_blank"
+      >{{ strings.tools.projector }}</RouterLink
+    >
   </div>
 </template>

@@ -2,9 +2,8 @@ import { slides } from '#slidev/slides'
 import { defineAppSetup } from '@slidev/types'
 import { scenarioList } from '../../../course/modules/scenario-list.ts'
 import { scenarioTag } from '../../../stage/protocol/messages.ts'
-import { linkedModule } from '../../../ui/room/linked-module.ts'
+import { needsOtherSession, switchSession } from '../deck/choose-slides.ts'
 import { loadNotes } from '../deck/load-notes.ts'
-import { firstSlideOf, type CourseSlide } from '../deck/plan.ts'
 import { connectToStage } from '../../../ui/room/connect-to-stage.ts'
 import { connectWindows } from '../../../ui/room/connect-windows.ts'
 import { syncSlidePosition } from '../deck/sync-slide-position.ts'
@@ -20,14 +19,14 @@ import { lazyViewsOf, loadViews } from '../../lazy-views.ts'
 
 export default defineAppSetup(async ({ app, router }) => {
   app.provide(hostKey, slidevHost).provide(viewsKey, lazyViewsOf)
+  const opened = router.resolve(router.options.history.location)
+  if (needsOtherSession(opened)) await switchSession(opened)
+  // Slidev's dev server shows the deck as written, unless a module or workshop was selected.
+  if (presentationId !== '' || import.meta.hot === undefined) selectSlides(router)
+  loadNotes(router)
   // The playground starts a run immediately, and any slide may look up a custom scenario.
   if (/\/playground\b/.test(location.href) || hasCustomScenarios()) await loadSimulator()
-  loadNotes(router)
   blurAfterPointerUse()
-  // Slidev's dev server shows the deck as written, unless a module or workshop was selected.
-  if (presentationId !== '' || import.meta.hot === undefined) selectSlides()
-  if (isServed && linkedModule !== undefined)
-    await router.replace(`/${firstSlideOf(linkedModule, slides.value as readonly CourseSlide[]) ?? 1}`)
   // `peerlab rehearse` reads the slide count from here.
   document.documentElement.dataset['slides'] = String(slides.value.length)
   await joinRoom(isServed ? connectToStage : connectWindows)

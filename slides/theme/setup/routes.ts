@@ -1,12 +1,30 @@
 import Play from '@slidev/client/pages/play.vue'
 import { defineRoutesSetup } from '@slidev/types'
-import type { RouteLocation } from 'vue-router'
+import type { RouteLocation, RouteRecordRaw } from 'vue-router'
+import { offeredPlans } from '../../../ui/room/offered-plans.ts'
+import { isServed } from '../../../ui/room/served.ts'
 
-const replacedPages = new Map<unknown, object>([
+/** Matches a number, or an id such as `03-gossip/fanout`. */
+const slideParameter = ':no([^/]+/[^/]+|[^/]+)'
+
+const changedRoutes = new Map<unknown, object>([
   // Slidev loads this page lazily, which delays the first slide by a round trip.
-  ['play', Play],
-  ['presenter', () => import('../presenter/PresenterView.vue')],
+  ['play', { path: `/${slideParameter}`, component: Play }],
+  ['presenter', { path: `/presenter/${slideParameter}`, component: () => import('../presenter/PresenterView.vue') }],
+  ['NotFound', { component: () => import('../pages/MissingSlide.vue') }],
 ])
+
+/** A published site has its start page in index.html. If there's nothing to choose, both paths open the slides. */
+function startRoutes(): RouteRecordRaw[] {
+  const component = () => import('../pages/StartPage.vue')
+  const hasChoice = offeredPlans.length > 0
+  return [
+    hasChoice && isServed ? { name: 'start', path: '/', component } : { path: '/', redirect: { path: '/1' } },
+    hasChoice
+      ? { name: 'decks', path: '/decks', component, props: { listsDecks: true } }
+      : { path: '/decks', redirect: { path: '/1' } },
+  ]
+}
 
 /** Slidev leaves these out of a build, but `peerlab export` prints the built decks. */
 const printRoutes = [
@@ -18,9 +36,8 @@ const searchProps = ({ query }: RouteLocation): object => ({ initialSearch: quer
 
 /** Replaces some of Slidev's pages, and adds the pages that aren't slides. */
 export default defineRoutesSetup((routes) => [
-  ...routes.map((route) =>
-    replacedPages.has(route.name) ? ({ ...route, component: replacedPages.get(route.name) } as typeof route) : route,
-  ),
+  ...routes.filter(({ path }) => path !== '').map((route) => ({ ...route, ...changedRoutes.get(route.name) })),
+  ...startRoutes(),
   ...printRoutes.filter(({ path }) => !routes.some((route) => route.path === path)),
   // The optional suffix describes a run. See `toLink`.
   { name: 'playground', path: '/playground/:run(.*)*', component: () => import('../pages/Playground.vue') },

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { chapterTemplate } from '../../../apps/book/build/chapter-template.ts'
 import { parseChapter } from '../../../apps/book/build/parse-chapter.ts'
-import { HomeSimulation } from '../../../apps/book/home/home-simulation.ts'
+import { HomeSimulation } from '../../../ui/figures/live/home-simulation.ts'
 
 const compile = (text: string, module = '03-gossip') => chapterTemplate(parseChapter(module, `# Title\n\n${text}`))
 const linkedTerms = (html: string) => Array.from(html.matchAll(/data-term="([^"]+)"/g), ([, term]) => term)

@@ -9,6 +9,7 @@ import { fromLink } from '@peerlab/engine'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { publishSite } from '../../../cli/present/build/publish-site.ts'
+import { resolvePresentation } from '../../../cli/present/plan/presentation.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { addCoursePages } from '../../../cli/present/site/course-pages.ts'
 import { courseModules } from '../../../slides/modules.ts'
@@ -100,10 +101,11 @@ async function clear(page: Page, next: string): Promise<void> {
   } else await page.goto('about:blank')
 }
 
-/** Links that differ only in a section, a search term, a run's settings, or a step of a lab open the same page. */
+/** Links that differ only in a section, a search term, a run's settings, a step of a lab, or a deck open the same page. */
 const pageKey = (url: string): string =>
   url
     .replace(/#\d*$|(?<=#[\w-]+)\/[\w-]+$|(?<=\/read\/.*)#.*|\?search=.*|(?<=\/playground\/[^?]+)\?.*/, '')
+    .replace(/(?<=\?module=).*/, '')
     .replace('index.html', '')
 
 test('every internal link opens a page with content, no error text, and no console errors', async () => {
@@ -133,7 +135,7 @@ test('every internal link opens a page with content, no error text, and no conso
   expect([...queue.keys()]).toEqual(expect.arrayContaining(reached.map((path) => root + path)))
 })
 
-test.each(['', 'read/how-p2p-works/', 'read/11-trust/', 'glossary/', 'systems/'])(
+test.each(['read/', 'read/how-p2p-works/', 'read/11-trust/', 'glossary/', 'systems/'])(
   'the page at /%s has its text, styles, and figures without JavaScript',
   async (path) => {
     const { root } = await visit()
@@ -152,6 +154,19 @@ test.each(['', 'read/how-p2p-works/', 'read/11-trust/', 'glossary/', 'systems/']
   },
 )
 
+test('the start page opens the lecture in one click, and offers to continue it on the next visit', async () => {
+  const { root, page, consoleErrors } = await visit()
+  await open(page, root)
+  await page.getByRole('link', { name: 'Start the one-hour lecture' }).click()
+  await page.locator('.slidev-layout:visible').waitFor()
+  await page.keyboard.press('ArrowRight')
+  const second = `${root}slides.html#/${resolvePresentation(undefined, 'lecture').slides[1]!.id}?plan=lecture`
+  await page.waitForURL(second)
+  await open(page, root)
+  expect(await page.getByRole('link', { name: /^Continue/ }).getAttribute('href')).toBe(second)
+  expect(consoleErrors).toEqual([])
+})
+
 test("the manual's search box finds a section of the manual and scrolls to it", async () => {
   const { root, page, consoleErrors } = await visit()
   await page.goto(`${root}read/manual/install/`)
@@ -166,7 +181,8 @@ test("the manual's search box finds a section of the manual and scrolls to it", 
 test('each kind of page opens on a host that removes trailing slashes and .html', async () => {
   const { root, page, consoleErrors } = await visit({ cleanUrls: true })
   for (const [path, expected] of [
-    ['', '.course-page'],
+    ['', '.start-page'],
+    ['read/', '.course-page'],
     ['read/05-eclipse/index.html?utm_source=news#3).', '.chapter'],
     ['read/manual/large-messages/', '.manual img'],
     ['03-gossip/?fbclid=1', '.slidev-layout'],

@@ -41,7 +41,7 @@ async function open(
 
 /** Waits until every window shows the given slide. */
 async function expectAllAt(slide: number, pages = [projector, notes, phone, first, second]): Promise<void> {
-  await eventually(() => pages.map((page) => slideNumber(page!))).toEqual(pages.map(() => slide))
+  await eventually(() => Promise.all(pages.map((page) => slideNumber(page!)))).toEqual(pages.map(() => slide))
 }
 
 beforeAll(async () => {

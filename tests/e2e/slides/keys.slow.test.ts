@@ -143,7 +143,7 @@ describe('keyboard-only use', () => {
     await page.keyboard.press('Shift+Tab')
     await page.keyboard.press('Enter')
     expect(await demo.time()).toBeLessThanOrEqual(time)
-    expect([slideNumber(page), await demo.beat()]).toEqual([slide, 1])
+    expect([await slideNumber(page), await demo.beat()]).toEqual([slide, 1])
   })
 
   test('the keyboard can seek, start playback from the scrubber, and change the parameters, speed, and seed', async () => {
@@ -170,7 +170,7 @@ describe('keyboard-only use', () => {
     expect(after.seed).toBe(before.seed + 1)
     expect(after.parameters!['fanout']).toBe((before.parameters!['fanout'] as number) + 1)
     await frames(page)
-    expect([slideNumber(page), await demo.beat()]).toEqual([slide, 1])
+    expect([await slideNumber(page), await demo.beat()]).toEqual([slide, 1])
   })
 
   test('the keyboard can select a node, trigger its action, and open its explanation, and focus is restored afterward', async () => {
@@ -191,7 +191,7 @@ describe('keyboard-only use', () => {
     await page.keyboard.press('Escape')
     expect(await demo.why.count()).toBe(0)
     await eventually(() => demo.network.evaluate((canvas) => canvas === canvas.ownerDocument.activeElement)).toBe(true)
-    expect([slideNumber(page), await demo.beat()]).toEqual([slide, 1])
+    expect([await slideNumber(page), await demo.beat()]).toEqual([slide, 1])
   })
 
   test('opens the drawer, operates its tabs and controls, and restores focus', async () => {
@@ -212,7 +212,7 @@ describe('keyboard-only use', () => {
     expect(await demo.drawer.count()).toBe(0)
     await eventually(() => more.evaluate((button) => button === button.ownerDocument.activeElement)).toBe(true)
     expect(readLink(await demo.link()).spec.parameters!['style']).toBe('flood')
-    expect([slideNumber(page), await demo.beat()]).toEqual([slide, 1])
+    expect([await slideNumber(page), await demo.beat()]).toEqual([slide, 1])
   })
 })
 

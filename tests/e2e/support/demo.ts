@@ -159,8 +159,9 @@ export class DemoPage {
 }
 
 /** Returns the 1-based number of the current slide. */
-export function slideNumber(page: Page): number {
-  return Number(/(\d+)(?:\?|$)/.exec(page.url())?.[1])
+export async function slideNumber(page: Page): Promise<number> {
+  const current = page.locator('#slideshow .slidev-page:not([style*="display: none"])')
+  return Number(await current.first().getAttribute('data-slidev-no'))
 }
 
 /** Waits for several animation frames, so that any running animation has advanced. */

@@ -31,7 +31,11 @@ test.each(['index.html', 'read/nat/index.html'])('%s gets an absolute URL for it
 })
 
 test('the sitemap lists each page with content once', () => {
-  expect(publish({ address })('sitemap.xml').match(/(?<=<loc>)[^<]+/g)).toEqual([`${address}/`, `${address}/read/nat/`])
+  expect(publish({ address })('sitemap.xml').match(/(?<=<loc>)[^<]+/g)).toEqual([
+    `${address}/`,
+    `${address}/read/`,
+    `${address}/read/nat/`,
+  ])
 })
 
 test('the footer links to the repository only if the publisher names one', () => {

@@ -12,6 +12,7 @@ const routes = [
   ...pages.map((name) => ({ name, path: `/${name}` })),
   ...['presenter', 'print'].map((name) => ({ name, path: `/${name}/:no` })),
   { name: 'play', path: '/:no' },
+  { path: '/decks', redirect: '/1' },
   { path: '/', redirect: '/1' },
   { path: '/presenter', redirect: '/presenter/1' },
 ].map((route) => ({ ...route, component: {} }))
@@ -90,6 +91,12 @@ test.each([
   const { at, takePositions } = await open(isPresenter, address, { slide: 3, clicks: 2 })
   expect(at()).toBe(address)
   expect(await takePositions()).toEqual(published)
+})
+
+test("the menu's link to the slides opens the session's slide", async () => {
+  const { go, takePositions } = await open(true, '/glossary', { slide: 3, clicks: 2 })
+  expect(await go('/decks')).toBe('/3?clicks=2')
+  expect(await takePositions()).toEqual([])
 })
 
 test('a reloaded presenter window follows the session, because its URL may be out of date', async () => {

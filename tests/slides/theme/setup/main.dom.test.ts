@@ -1,6 +1,7 @@
 /** Tests the startup of the decks, the phone page, and the practice site. */
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { createApp, isReactive, shallowRef } from 'vue'
+import { createMemoryHistory, createRouter } from 'vue-router'
 import type { Workshop } from '../../../../course/decks/workshops.ts'
 import { stageTag } from '../../../../stage/protocol/messages.ts'
 import { mockModules } from '../../../ui/support/mock-modules.ts'
@@ -80,7 +81,8 @@ async function startDecks({
     '/ui/room/served.ts': { isServed, presentationId: shows },
   })
   const { default: setUp } = await import('../../../../slides/theme/setup/main.ts')
-  await setUp({ app: createApp({}), router: {} })
+  const routes = [{ name: 'play', path: '/:no(.*)', component: {} }]
+  await setUp({ app: createApp({}), router: createRouter({ history: createMemoryHistory(), routes }) })
   return { done, count: document.documentElement.dataset['slides'], slides: slides.value }
 }
 
@@ -93,6 +95,13 @@ test.each([
   const { done, count } = await startDecks(options)
   expect(done).toEqual(['notes', 'keyboard', ...steps])
   expect(count).toEqual(slides)
+})
+
+test("a plan's notes replace the deck's, and lose the sentences about skipped slides", async () => {
+  const overrides = { relay: { notesHtml: '<p>Recall slide #nat. Next is slide #quiz.</p>' } }
+  const agenda = [{ module: '07-nat', slideIds: ['relay', 'quiz'], overrides }]
+  const { slides } = await startDecks({ workshop: { title: 'Talk', agenda } })
+  expect(slides[2]!.meta.slide.noteHTML).toBe('<p>Next is slide 4.</p>')
 })
 
 test('a workshop renumbers its slides from 1, and adapts their titles, clicks, and notes', async () => {
@@ -139,9 +148,12 @@ test("keeps Slidev's routes, and adds a lazily loaded route for each extra page"
     ...Object.fromEntries(names.map((name) => [`/slides/theme/pages/${name}.vue`, { default: name }])),
   })
   const { default: setUp } = await import('../../../../slides/theme/setup/routes.ts')
-  const [play, print, printNotes, ...pages] = setUp([{ path: '/:no' }])
-  expect([play, print, printNotes, ...pages].map((route) => route!.path.split('/')[1])).toEqual([
+  const routes = setUp([{ path: '/:no' }])
+  const pages = routes.slice(-names.length)
+  expect(routes.map((route) => route!.path.split('/')[1])).toEqual([
     ':no',
+    '',
+    'decks',
     'print',
     'presenter',
     'playground',

@@ -1,7 +1,7 @@
 import { topologyFromEdges, uniformLatency } from '@peerlab/engine'
 import { Flooding, type Rumor } from '@peerlab/engine/protocols'
-import { LiveNetwork, type MovingPacket } from '../../../ui/figures/live/live-network.ts'
-import { layOutNetwork, type Point } from '../../../ui/figures/network.ts'
+import { LiveNetwork, type MovingPacket } from './live-network.ts'
+import { layOutNetwork, type Point } from '../network.ts'
 
 /** A smaller canvas has no room for all the peers, so it shows only part of the network. */
 const minSizePx = 200
