@@ -227,6 +227,9 @@ h2 {
   .tagline {
     font-size: 1.15em;
   }
+  .tagline span {
+    display: inline;
+  }
   h2 {
     font-size: 1.4em;
   }
