@@ -8,7 +8,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'one-walker',
     changes: [['i < this.#options.walkers', 'i < 1']],
     task: 'walk',
-    says: /to send 3 walkers \(options\.walkers\)/,
+    says: /walk message 3 times \(options\.walkers\)/,
   },
   {
     name: 'floods',
@@ -16,7 +16,7 @@ export const mistakes: readonly Mistake[] = [
       [step, `for (const peer of others) this.#host.send(peer, { type: 'walk', id, item, asker, steps: steps + 1 })`],
     ],
     task: 'walk',
-    says: /to send 3 walkers .* sent \d+/s,
+    says: /walk message 3 times .*\n.*sent it \d+ times/,
   },
   {
     name: 'counts-no-steps',
@@ -77,7 +77,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'reports-each-hit',
     changes: [['if (this.#searches.delete(hit.id))', 'if (previous === undefined)']],
     task: 'hit',
-    says: /search s\d ended (for this node )?with a hit|it never started this search/,
+    says: /search s\d already had a hit/,
   },
   {
     name: 'walks-for-ever',
@@ -109,19 +109,19 @@ export const mistakes: readonly Mistake[] = [
     name: 'never-asks',
     changes: [[check, 'if (steps % checkEvery === checkEvery) return']],
     task: 'check',
-    says: /to the requester, node \d+, and nothing else/,
+    says: /only check back with the requester/,
   },
   {
     name: 'asks-and-goes-on',
     changes: [[`${check}\n    else this`, `${check}\n    this`]],
     task: 'check',
-    says: /to the requester, node \d+, and nothing else/,
+    says: /only check back with the requester/,
   },
   {
     name: 'lets-all-go-on',
     changes: [['    if (!this.#searches.has(id)) return\n', '']],
     task: 'check',
-    says: /search s\d ended with(out)? a hit at [\d.]+ ms, so that the walker stops/,
+    says: /ignore the check, because search s\d already/,
   },
   {
     name: 'never-gives-up',
@@ -144,19 +144,19 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'give-up',
-    says: /after the search started or a walker last checked back/,
+    says: /after a walker last checked back/,
   },
   {
     name: 'gives-up-what-it-has-found',
     changes: [['      this.#host.cancelTimer(hit.id)\n', '']],
     task: 'give-up',
-    says: /a hit arrived within options\.patience/,
+    says: /later reported the search as 'not-found'/,
   },
   {
     name: 'goes-on-when-it-has-given-up',
     changes: [['    this.#searches.delete(id)\n', '']],
     task: 'give-up',
-    says: /search s\d ended with(out)? a hit at [\d.]+ ms, so that the walker stops/,
+    says: /ignore the check, because search s\d already timed out/,
   },
   {
     name: 'drops-unknown-types-in-silence',
@@ -203,7 +203,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'sends-the-hit-of-its-own-search-on',
     changes: [['asker !== this.#host.address && !this', '!this']],
     task: 'way-back',
-    says: /A requester never forwards hits for its own search/,
+    says: /no return path for a walker that names it as the asker/,
   },
   {
     name: 'has-room-for-every-copy',
@@ -254,7 +254,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'sends-every-hit-back',
     changes: [['      this.#previousHop.set(hit.id, undefined)\n', '']],
     task: 'way-back',
-    says: /search s\d ended (for this node )?with a hit|it never started this search/,
+    says: /search s\d already had a hit/,
   },
   {
     name: 'one-timer-for-all-searches',
@@ -277,7 +277,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'one-search-at-a-time',
     changes: [['this.#searches.add(id)\n', 'this.#searches.clear()\n    this.#searches.add(id)\n']],
     task: 'way-back',
-    says: /to call host\.report\('found', \{ id: "s\d"/,
+    says: /report its search "s\d" as 'found'/,
   },
   {
     name: 'remembers-three-searches',

@@ -1,5 +1,5 @@
 import type { Message, Trace, TracedEvent } from '@peerlab/engine'
-import { ms, type Evidence, type Property } from '@peerlab/engine/judging'
+import type { Evidence, Property } from '@peerlab/engine/judging'
 
 /** The union of all search message fields. Each message type has only some of them. */
 export type MessageFields = {
@@ -11,6 +11,16 @@ export type MessageFields = {
   readonly holders: readonly number[]
 }
 
+interface Ending {
+  readonly event: number
+  readonly isFound: boolean
+}
+
+interface Replica {
+  readonly event: number
+  readonly item: string | undefined
+}
+
 /** A command or message delivered to a node, with the node's expected state beforehand. Addresses are node numbers. */
 export interface Delivery {
   readonly event: TracedEvent
@@ -19,10 +29,12 @@ export interface Delivery {
   readonly hasItem: boolean
   /** Whether this is one of the node's own active searches. */
   readonly isOpen: boolean
-  /**
-   * Describes how the search ended for this node, for use in failure messages. Undefined if the search hasn't ended.
-   */
-  readonly ending: string | undefined
+  /** How the search ended for this node. Undefined if it hasn't ended. */
+  readonly ending: Ending | undefined
+  /** The event in which the node started this search, or received its first walker. */
+  readonly firstSeen: number | undefined
+  /** The replica in the node's latest `copied` report. */
+  readonly replica: Replica | undefined
   /** The neighbor that sent this search's first walker. Undefined once a hit has been routed back to that neighbor. */
   readonly previous: number | undefined
   /** Whether a walker from another node's search has passed through this node. */
@@ -50,9 +62,10 @@ export function isInjection(trace: Trace, cause: number): boolean {
 
 /** A node's expected state, which is reset when it crashes. */
 interface NodeModel {
-  copy: string | undefined
+  replica: Replica | undefined
+  readonly firstSeen: Map<string, number>
   readonly open: Set<string>
-  readonly endings: Map<string, string>
+  readonly endings: Map<string, Ending>
   readonly cameFrom: Map<string, number | undefined>
 }
 
@@ -61,7 +74,13 @@ function deliveriesOf({ run, trace, reportedBy }: Evidence): Delivery[] {
   const items = Array.from({ length: world.simulation.size }, (_, node) => {
     return (world.inspect(node) as { readonly items: readonly string[] }).items
   })
-  const emptyModel = (): NodeModel => ({ copy: undefined, open: new Set(), endings: new Map(), cameFrom: new Map() })
+  const emptyModel = (): NodeModel => ({
+    replica: undefined,
+    firstSeen: new Map(),
+    open: new Set(),
+    endings: new Map(),
+    cameFrom: new Map(),
+  })
   const models = items.map(emptyModel)
   const deliveries: Delivery[] = []
   for (const event of trace.events()) {
@@ -72,23 +91,34 @@ function deliveriesOf({ run, trace, reportedBy }: Evidence): Delivery[] {
     const message = event.subject as MessageFields
     if (kind === 'command' || (kind === 'message' && isWellFormed(message))) {
       const { type, id, item, asker } = message
-      const hasItem = items[node]!.includes(item) || model.copy === item
+      const hasItem = items[node]!.includes(item) || model.replica?.item === item
       const isOpen = model.open.has(id)
-      const [ending, previous] = [model.endings.get(id), model.cameFrom.get(id)]
-      deliveries.push({ event, message, hasItem, isOpen, ending, previous, isOnPath: model.cameFrom.has(id) })
+      const previous = model.cameFrom.get(id)
+      deliveries.push({
+        event,
+        message,
+        hasItem,
+        isOpen,
+        previous,
+        ending: model.endings.get(id),
+        firstSeen: model.firstSeen.get(id),
+        replica: model.replica,
+        isOnPath: model.cameFrom.has(id),
+      })
+      if ((type === 'search' || type === 'walk') && !model.firstSeen.has(id)) model.firstSeen.set(id, number)
       if (type === 'search') model.open.add(id)
       if (type === 'walk' && !hasItem && asker !== node && !model.cameFrom.has(id)) model.cameFrom.set(id, peer)
       if (type === 'hit' && (isOpen || previous !== undefined)) {
-        model.endings.set(id, `${isOpen ? '' : 'for this node '}with a hit at ${ms(event.time)}`)
+        model.endings.set(id, { event: number, isFound: true })
       }
       if (type === 'hit' && !model.open.delete(id) && model.cameFrom.has(id)) model.cameFrom.set(id, undefined)
     }
     for (const report of reportedBy(number)) {
       const { id, item } = (report.detail ?? {}) as Partial<MessageFields>
       if (report.event === 'not-found' && model.open.delete(id!)) {
-        model.endings.set(id!, `without a hit at ${ms(event.time)}`)
+        model.endings.set(id!, { event: number, isFound: false })
       }
-      if (report.event === 'copied') model.copy = item
+      if (report.event === 'copied') model.replica = { event: number, item }
     }
   }
   return deliveries

@@ -1,13 +1,12 @@
 import { groupBy, type Message } from '@peerlab/engine'
-import { stepsTo } from '@peerlab/engine/measures'
 import {
   each,
   fieldsOf,
-  ms,
   plural,
   received,
   reported,
   show,
+  violation,
   who,
   type Expectation,
   type SentPacket,
@@ -48,18 +47,38 @@ export const startsWalkers = rule('a search starts options.walkers walkers', ({ 
   return {
     sends: { message: first },
     packets: walkers,
-    should: `send ${plural(walkers, 'walker')} (options.walkers) of the form ${show(first)}`,
+    rule: 'search/start-walkers',
+    should: `send the search's first walk message ${plural(walkers, 'time')} (options.walkers)`,
+    note: `Each walker starts as ${show(first)}.`,
   }
 })
 
-export const forwardsWalker = rule('a node that doesn’t have the item forwards the walker', (delivery, options) => {
-  const { event, message } = delivery
-  const isAllowed = message.type === 'go-on' && message.steps < options.steps
-  if (!isAllowed && (message.type !== 'walk' || expectedAction(delivery, options) !== 'walks')) return undefined
-  const { id, item, steps } = message
-  const next = { type: 'walk', id, item, asker: isAllowed ? event.peer : message.asker, steps: steps + 1 }
-  return { sends: { message: next }, packets: 1, should: `send ${show(next)} to one neighbor` }
-})
+export const forwardsWalker = rule(
+  'a node that doesn’t have the item forwards the walker',
+  (delivery, options, { sentBy, reportedBy }) => {
+    const { event, message } = delivery
+    const isAllowed = message.type === 'go-on' && message.steps < options.steps
+    if (!isAllowed && (message.type !== 'walk' || expectedAction(delivery, options) !== 'walks')) return undefined
+    const { id, item, steps } = message
+    const next = { type: 'walk', id, item, asker: isAllowed ? event.peer : message.asker, steps: steps + 1 }
+    const [packet] = sentBy(event.number)
+    const progress = `The walker has taken ${plural(steps, 'step')}`
+    let note = `${progress}, and options.ttl is ${options.steps}.`
+    if (packet?.message.type === 'check')
+      note = isAllowed
+        ? 'The requester has just sent go-on.'
+        : `${progress}, and options.checkEvery is ${options.checkEvery}.`
+    if (packet?.message.type === 'hit') note = `Node ${event.node} shouldn't have ${show(item)}.`
+    const isSelfEvident = packet?.message.type === 'walk' || reportedBy(event.number).length > 0
+    return {
+      rule: 'search/forward-walker',
+      sends: { message: next },
+      packets: 1,
+      should: `forward the walker to one neighbor with steps: ${next.steps}`,
+      note: isSelfEvident ? undefined : note,
+    }
+  },
+)
 
 /** Applies to both the first hop and later hops. */
 export const choosesAtRandom: WalkProperty = {
@@ -67,19 +86,19 @@ export const choosesAtRandom: WalkProperty = {
   check({ run, sent, trace }) {
     const { topology } = run.session.simulation
     const walks = sent.filter(({ message }) => message.type === 'walk')
-    for (const { from, to, time, cause } of walks) {
+    for (const { from, to, cause } of walks) {
       const { kind, peer, subject } = trace.event(cause)
       const isNotNeighbor = !topology.neighbors(from).includes(to)
       const isBack =
         kind === 'message' && (subject as Message).type === 'walk' && to === peer && topology.degree(from) > 1
       if (!isNotNeighbor && !isBack) continue
-      return {
-        expected: `node ${from} to send the walker to one of host.neighbors other than the previous hop`,
-        happened: `at ${ms(time)} the walker went to ${who(to)}, ${isBack ? 'which had just sent it' : "which isn't a neighbor"}`,
+      return violation(isBack ? 'search/no-backtracking' : 'search/neighbors-only', {
+        should: `Node ${from} should send the walker to ${isBack ? 'one of its other neighbors' : 'one of host.neighbors'}`,
+        but: `it chose ${who(to)}, ${isBack ? 'which had just sent it' : "which isn't a neighbor"}`,
         at: cause,
         packet: { to, message: 'walk' },
         mark: isBack ? 'sent back' : 'not a neighbor',
-      }
+      })
     }
     // It's very unlikely that three nodes would each send eight walkers to the same neighbor by chance.
     const busySenders = [...groupBy(walks, ({ from }) => from).values()].filter(
@@ -87,15 +106,17 @@ export const choosesAtRandom: WalkProperty = {
     )
     const stuck = busySenders.filter((own) => own.every(({ to }) => to === own[0]!.to))
     if (stuck.length < 3) return undefined
-    return {
-      expected: 'a random neighbor for each walker, so that walkers take different paths',
-      happened:
-        `node ${stuck[0]![0]!.from} sent all ${stuck[0]!.length} of its walkers to node ${stuck[0]![0]!.to}, ` +
-        `and ${stuck.length - 1} other nodes also used only one neighbor`,
-      at: stuck[0]!.at(-1)!.cause,
+    const last = stuck[0]!.at(-1)!
+    return violation('search/random-hop', {
+      should: `Node ${last.from} should pick a random neighbor for each walker`,
+      but: `it sent all ${stuck[0]!.length} of its walkers to node ${last.to}`,
+      note: `${stuck.length - 1} other nodes also used only one neighbor.`,
+      at: last.cause,
+      related: stuck[0]!.slice(-3, -1).map(({ cause }) => cause),
+      neglected: { node: topology.neighbors(last.from).find((node) => node !== last.to)!, mark: 'never chosen' },
       packet: 'walk',
       mark: 'same neighbor',
-    }
+    })
   },
 }
 
@@ -108,41 +129,68 @@ export const startsApart: WalkProperty = {
     const starts = [...groupBy(walks.filter(isFirstStep), ({ cause }) => cause).values()]
     const followers = starts.flatMap(([first, ...others]) => others.map(({ to }) => to === first!.to))
     if (followers.length < 12 || followers.includes(false)) return undefined
-    return {
-      expected: 'a random first hop for each walker',
-      happened: `in each of ${starts.length} searches, all walkers went to the same neighbor`,
+    return violation('search/random-first-hop', {
+      should: 'Each walker should take its own random first hop',
+      but: `in each of ${starts.length} searches, all walkers went to the same neighbor`,
       cause: 'The code may choose a neighbor once per search instead of once per walker.',
       at: starts[0]![0]!.cause,
       packet: 'walk',
       mark: 'same neighbor',
-    }
+    })
   },
 }
 
 export const sendsHit = rule(
   'a node that has the item sends a hit and stops the walker',
-  ({ event, message: { type, id, item, asker }, hasItem }, { copying }) => {
+  ({ event, message: { type, id, item, asker, steps }, hasItem, replica }, { copying, steps: ttl }, { sentBy }) => {
     if (type !== 'walk' || !hasItem) return undefined
     const message = { type: 'hit', id, item, holders: [event.node] }
     const to = copying > 0 ? event.peer : asker
     const where = copying > 0 ? `node ${to}, the walker's previous hop` : `the requester, node ${to}`
-    return { sends: { to, message }, packets: 1, should: `send one hit to ${where}: ${show(message)}` }
+    const isCached = replica?.item === item
+    const source = isCached ? `reported caching ${show(item)}` : `has ${show(item)} in options.items`
+    const exception =
+      steps >= ttl && sentBy(event.number).length === 0 ? ", which counts even on a walker's last step" : ''
+    return {
+      rule: 'search/send-hit',
+      sends: { to, message },
+      packets: 1,
+      should: `send one hit to ${where}`,
+      note: `Node ${event.node} ${source}${exception}.`,
+      ...(isCached && { related: [replica.event], forgot: { item } }),
+    }
   },
 )
 
 export const reportsOnce = rule(
   'the first hit ends the search, and later hits are ignored',
   (delivery, _options, { sentBy }) => {
-    const { event, message, isOpen, previous, isOnPath } = delivery
+    const { event, message, isOpen, previous, isOnPath, firstSeen, ending } = delivery
     if (message.type !== 'hit') return undefined
-    if (isOpen) return { reports: { name: 'found', exactly: { id: message.id, holders: message.holders } }, packets: 0 }
+    if (isOpen) {
+      return {
+        rule: 'search/report-found',
+        reports: { name: 'found', exactly: { id: message.id, holders: message.holders } },
+        packets: 0,
+        should: `report its search ${show(message.id)} as 'found' and send nothing`,
+        note: "This is the search's first hit.",
+        related: [firstSeen],
+        forgot: { search: message.id },
+      }
+    }
     const reminder = isOnPath
-      ? "A node forwards only a search's first hit"
-      : 'A requester never forwards hits for its own search'
+      ? "A node forwards only a search's first hit."
+      : 'A node keeps no return path for a walker that names it as the asker, or that it answers.'
     return {
       neverReports: 'found',
       ...(previous === undefined && { packets: 0 }),
-      should: `ignore the hit${endingOf(delivery) || ', because it never started this search'}${sentBy(event.number).length > 0 ? `. ${reminder}` : ''}`,
+      rule: 'search/first-hit-only',
+      should: previous === undefined ? 'ignore the hit' : 'only forward the hit',
+      because:
+        describeEnding(delivery) ??
+        (previous === undefined ? 'it has no such search or return path' : 'it never started this search'),
+      note: previous === undefined && sentBy(event.number).length > 0 ? reminder : undefined,
+      related: [ending?.event],
     }
   },
 )
@@ -158,9 +206,10 @@ export const reportsOnlyAfterHit: WalkProperty = {
     })
     if (unsupported === undefined) return undefined
     const { kind, subject } = trace.event(unsupported.cause)
-    return {
-      expected: `node ${unsupported.node} to report found only when a hit arrives, with that hit's { id, holders }`,
-      happened: `at ${ms(unsupported.time)} it reported 'found' with ${show(unsupported.detail)} while handling the ${kind} ${show(subject)}`,
+    return violation('search/found-without-hit', {
+      should: `Node ${unsupported.node} should report 'found' only when that search's hit arrives`,
+      but: `it did so while handling a ${kind}`,
+      note: `The report was ${show(unsupported.detail)}, and the ${kind} was ${show(subject)}.`,
       // The scenario only sends search commands to nodes that don't have the item.
       cause:
         kind === 'command'
@@ -168,7 +217,7 @@ export const reportsOnlyAfterHit: WalkProperty = {
           : undefined,
       at: unsupported.cause,
       report: 'found',
-    }
+    })
   },
 }
 
@@ -181,7 +230,7 @@ export const endsAtTtl = rule('a walker takes at most options.ttl steps', (deliv
   const mayCheck = type === 'walk' && steps % options.checkEvery === 0
   if (!isOver || sentBy(delivery.event.number).every(({ message }) => mayCheck && message.type === 'check'))
     return undefined
-  return { packets: 0, because: `the walker has reached options.ttl (${options.steps} steps)` }
+  return { rule: 'search/ttl', packets: 0, because: `the walker has reached options.ttl (${options.steps} steps)` }
 })
 
 export const checksBack = rule(
@@ -193,68 +242,36 @@ export const checksBack = rule(
     return {
       sends: { to: asker, message },
       packets: 1,
-      should: `send ${show(message)} to the requester, node ${asker}, and nothing else (options.checkEvery is ${options.checkEvery})`,
+      rule: 'search/check-back',
+      should: `only check back with the requester, node ${asker}`,
+      note: `The walker is at step ${steps} and options.checkEvery is ${options.checkEvery}, so it has to wait for a go-on.`,
     }
   },
 )
 
 export const answersChecks = rule('the requester answers checks only while the search is active', (delivery) => {
-  const { event, message, isOpen } = delivery
+  const { event, message, isOpen, firstSeen, ending } = delivery
   if (message.type !== 'check') return undefined
-  if (isOpen) return { sends: { to: event.peer, message: { ...message, type: 'go-on' } }, packets: 1 }
-  return { packets: 0, should: `ignore the check${endingOf(delivery)}, so that the walker stops` }
-})
-
-/** @param timeoutMsOf Computes the search timeout from a run's parameters. */
-export function timesOut(timeoutMsOf: (options: Options & { readonly latency: number }) => number): WalkProperty {
-  return {
-    title: 'a search with no hit times out options.patience after its last check',
-    check({ run, deliveries, trace }) {
-      const timeoutMs = timeoutMsOf(run.parameters as never)
-      const deliveriesById = groupBy(deliveries, ({ message }) => message.id)
-      for (const { event, message } of deliveries.filter((delivery) => delivery.message.type === 'search')) {
-        const { id } = message
-        let last = event
-        let isFound = false
-        for (const received of deliveriesById.get(id)!) {
-          if (received.event.node !== event.node || isFound || received.event.time > last.time + timeoutMs) continue
-          if (received.message.type === 'check') last = received.event
-          isFound = received.message.type === 'hit'
-        }
-        const due = last.time + timeoutMs
-        const reports = trace.reports.filter(
-          (report) => report.event === 'not-found' && report.node === event.node && fieldsOf(report.detail).id === id,
-        )
-        const isRight = isFound ? reports.length === 0 : reports.length === 1 && Math.abs(reports[0]!.time - due) < 0.01
-        if (isRight) continue
-        const [first] = reports
-        const others = deliveries.filter((other) => other.message.type === 'search' && other.event.node === event.node)
-        return {
-          expected:
-            (isFound
-              ? `node ${event.node} not to report not-found for ${id}, because a hit arrived within `
-              : `node ${event.node} to call host.report('not-found', { id: '${id}' }) at ${ms(due)}, which is `) +
-            `options.patience (${ms(timeoutMs)}) after the search started or a walker last checked back`,
-          happened:
-            first === undefined
-              ? `it never reported 'not-found' for ${show(id)}`
-              : `it reported 'not-found' for ${show(id)} ${plural(reports.length, 'time')}, first at ${ms(first.time)}`,
-          cause: first === undefined && others.length > 1 ? 'Does each search have its own timer?' : undefined,
-          why: [...stepsTo(trace, last.number), ...(first === undefined ? [] : stepsTo(trace, first.cause).slice(-1))],
-          at: first?.cause ?? last.number,
-          report: first?.event,
-          mark: first ? undefined : 'no timeout follows',
-          related: [
-            last.number,
-            deliveriesById.get(id)!.find((other) => other.message.type === 'hit' && other.event.node === event.node)
-              ?.event.number,
-          ],
-        }
-      }
-      return undefined
-    },
+  if (isOpen) {
+    return {
+      rule: 'search/answer-check',
+      sends: { to: event.peer, message: { ...message, type: 'go-on' } },
+      packets: 1,
+      should: `send go-on to node ${event.peer}`,
+      because: `search ${message.id} is still active`,
+      related: [firstSeen],
+      forgot: { search: message.id },
+    }
   }
-}
+  return {
+    rule: 'search/stop-walkers',
+    packets: 0,
+    should: 'ignore the check',
+    because: describeEnding(delivery) ?? `search ${message.id} isn't active`,
+    note: 'A walker stops when its check gets no answer.',
+    related: [ending?.event],
+  }
+})
 
 export const findsAll: WalkProperty = {
   title: 'every search finds a node that has the item',
@@ -262,12 +279,14 @@ export const findsAll: WalkProperty = {
     const found = new Set(reported({ trace }, 'found').map(({ detail }) => detail.id))
     const lost = deliveries.find(({ message }) => message.type === 'search' && !found.has(message.id))
     if (lost === undefined) return undefined
-    const { node, time, number } = lost.event
-    return {
-      expected: `node ${node} to report found for search ${lost.message.id}`,
-      happened: `the search started at ${ms(time)}, and the run ended without a 'found' report for it`,
+    const { node, number } = lost.event
+    return violation('search/finds-item', {
+      should: `Node ${node} should find ${show(lost.message.item)} in search ${lost.message.id}`,
+      but: "the run ended without a 'found' report",
+      related: [number],
+      method: null,
       at: reported({ trace }, 'not-found').find(({ detail }) => detail.id === lost.message.id)?.event.number ?? number,
-    }
+    })
   },
 }
 
@@ -281,10 +300,12 @@ export function costsAtMost(limit: number): WalkProperty {
       if (cost(evidence) <= limit) return undefined
       const types = groupBy(evidence.sent, ({ message }) => message.type)
       const parts = [...types].map(([type, { length }]) => `${length} ${type}`).join(', ')
-      return {
-        expected: `at most ${limit} messages per search`,
-        happened: `the mean was ${cost(evidence).toFixed(1)} (totals: ${parts})`,
-      }
+      return violation('search/cost', {
+        should: `Nodes should send at most ${limit} messages per search`,
+        but: `the mean was ${cost(evidence).toFixed(1)}`,
+        note: `The totals were ${parts}.`,
+        cause: 'Do walkers stop once their search has ended?',
+      })
     },
     measure: (evidence) => ({ name: 'Messages per search', value: cost(evidence), limit: limit }),
   }
@@ -310,8 +331,7 @@ function isFirstStep({ message }: SentPacket): boolean {
   return (message as MessageFields).steps === 1
 }
 
-/** Returns a clause that explains when the search ended, or an empty string if it hasn't ended for this node. */
-export function endingOf({ message: { id, type }, ending }: Delivery): string {
-  if (ending === undefined) return ''
-  return `, because search ${id} ended ${ending}${type === 'hit' ? ' and later hits have no effect' : ''}`
+/** Says how the search ended for this node, if it has. */
+export function describeEnding({ message: { id }, ending }: Delivery): string | undefined {
+  return ending && `search ${id} already ${ending.isFound ? 'had a hit' : 'timed out'}`
 }

@@ -1,16 +1,19 @@
 /** Checks for path replication. */
-import { fieldsOf, show } from '@peerlab/engine/judging'
+import { fieldsOf, show, violation } from '@peerlab/engine/judging'
 import type { WalkProperty } from './evidence.ts'
-import { endingOf, rule, type Options } from './properties.ts'
+import { describeEnding, rule, type Options } from './properties.ts'
 
 export const routesHitBack = rule(
   'the first hit follows the first walker’s path in reverse',
-  ({ message, isOpen, previous }, { copying }) => {
+  ({ message, isOpen, previous, firstSeen }, { copying }) => {
     if (message.type !== 'hit' || isOpen || previous === undefined || copying === 0) return undefined
     return {
       sends: { to: previous, message },
       packets: 1,
-      should: `forward the hit once, unchanged, to node ${previous}, which sent it this search's first walker`,
+      rule: 'search/reverse-path',
+      should: `forward the hit to node ${previous}, which sent it this search's first walker`,
+      related: [firstSeen],
+      forgot: { search: message.id },
     }
   },
 )
@@ -24,27 +27,44 @@ export const cachesReplicas = rule(
     if (!isOnReturnPath || hasItem || copying === 0) {
       const reason =
         message.type !== 'hit'
-          ? ' until a hit arrives'
+          ? 'no hit has arrived'
           : hasItem
-            ? ', because it should already have the item'
-            : endingOf(delivery) || ", because it isn't on this search's return path"
-      return { neverReports: 'copied', should: `not cache a replica${reason}` }
+            ? 'it already has the item'
+            : copying === 0
+              ? 'options.copying is 0'
+              : (describeEnding(delivery) ?? "it isn't on this search's return path")
+      return {
+        rule: 'search/needless-replica',
+        neverReports: 'copied',
+        should: 'not cache a replica',
+        because: reason,
+        related: [hasItem ? delivery.replica?.event : delivery.ending?.event],
+      }
     }
     if (copying < 1 && copied.length === 0) return undefined
     if (copied.length === 1 && fieldsOf(copied[0]!.detail).item === message.item) return undefined
-    return { reports: { name: 'copied', exactly: { item: message.item } }, because: `options.copying is ${copying}` }
+    return {
+      rule: 'search/cache-replica',
+      reports: { name: 'copied', exactly: { item: message.item } },
+      because: `options.copying is ${copying}`,
+    }
   },
 )
 
 export const evictsOldReplica = rule(
   'a node stops answering for an item after evicting its replica',
-  ({ message, hasItem }) =>
+  ({ message, hasItem, replica }) =>
     message.type === 'walk' &&
     !hasItem && {
       neverSends: { message: 'hit' },
-      should:
-        `not send a hit, because ${show(message.item)} is neither in options.items nor in its latest 'copied' report. ` +
-        `The cache holds one replica, so a new one evicts the old one`,
+      rule: 'search/evict-replica',
+      should: `not answer for ${show(message.item)}`,
+      note:
+        replica === undefined
+          ? "The item isn't in its options.items, and it never reported 'copied'."
+          : `Its latest replica is ${show(replica.item)}. The cache holds one replica, so a new one evicts the old one.`,
+      related: [replica?.event],
+      about: { item: message.item },
     },
 )
 
@@ -62,17 +82,15 @@ export const cachesAtConfiguredRate: WalkProperty = {
     // Allow four standard deviations, which a correct solution exceeds about once in 16,000 runs.
     const tolerance = 4 * Math.sqrt(copying * (1 - copying) * eligibleHits.length)
     if (Math.abs(kept - copying * eligibleHits.length) <= tolerance) return undefined
-    return {
-      expected:
-        `about ${Math.round(copying * eligibleHits.length)} replicas from ${eligibleHits.length} hits ` +
-        `(options.copying is ${copying})`,
-      happened: `nodes reported 'copied' for ${kept} of them`,
+    return violation('search/replica-rate', {
+      should: `Nodes should cache about ${Math.round(copying * eligibleHits.length)} replicas from ${eligibleHits.length} hits (options.copying is ${copying})`,
+      but: `they cached ${kept}`,
       cause: 'Does the code call host.random.chance(options.copying) once per hit?',
       measured: {
         name: 'Replicas',
         value: kept,
         limit: copying * eligibleHits.length + Math.sign(kept - copying * eligibleHits.length) * tolerance,
       },
-    }
+    })
   },
 }

@@ -16,6 +16,6 @@ test('costsAtMost counts messages of every type and divides by the number of sea
   expect(costsAtMost(cost).measure(evidence).value).toBe(cost)
   expect(costsAtMost(cost).check(evidence)).toBeUndefined()
   expect(costsAtMost(1).check(evidence).happened).toBe(
-    `the mean was ${cost.toFixed(1)} (totals: ${countsByType(run.sent()).join(', ')})`,
+    `the mean was ${cost.toFixed(1)}. The totals were ${countsByType(run.sent()).join(', ')}.`,
   )
 })
