@@ -1,4 +1,4 @@
-import type { Message, TracedEvent } from '@peerlab/engine'
+import type { Message, Millis, TracedEvent } from '@peerlab/engine'
 import {
   bep44Records,
   ipnsRecords,
@@ -9,8 +9,25 @@ import {
   type RecordRules,
   type SignedRecord,
 } from '@peerlab/engine/protocols'
-import { ms, plural, type Evidence, type Property, type SentPacket } from '@peerlab/engine/judging'
+import { plural, type Evidence, type Property, type SentPacket } from '@peerlab/engine/judging'
 import { hasValidSignature } from './runs.ts'
+
+interface ObservedPut {
+  readonly event: TracedEvent
+  readonly record: SignedRecord
+}
+
+interface AcceptedPut extends ObservedPut {
+  readonly expiresAt: Millis
+  /** Whether the put repeated a version that was already stored. */
+  readonly isRenewal: boolean
+}
+
+interface Rejection {
+  readonly rule: string
+  /** Completes ", because …". */
+  readonly because: string
+}
 
 /** A request received by a node that runs the student's code, along with the state that the node should have had. */
 export interface ObservedRequest {
@@ -18,12 +35,14 @@ export interface ObservedRequest {
   readonly message: PutRecord | GetRecord
   /** The version that the node should have had in storage before this request. */
   readonly known: SignedRecord | undefined
-  /** Describes the expected state, for use in failure messages. */
-  readonly expectedState: string
+  /** The last valid put of this record, even if it has expired. */
+  readonly lastPut: AcceptedPut | undefined
+  /** The last put that the node received before this request, for any record. */
+  readonly previousPut: ObservedPut | undefined
   /**
    * For a put, the reasons to reject it, keyed by error code. An empty map means that the node must store the record.
    */
-  readonly reasons: ReadonlyMap<number, string>
+  readonly reasons: ReadonlyMap<number, Rejection>
   readonly answer: SentPacket | undefined
 }
 
@@ -34,8 +53,6 @@ export interface RecordEvidence extends Evidence {
 
 export type RecordProperty = Property<RecordEvidence>
 
-const minute = 60_000
-
 /** Replays the trace against a model of each storage node to determine the correct response to every request. */
 export function recordEvidence(evidence: Evidence): RecordEvidence {
   const { run, trace, sentBy } = evidence
@@ -44,10 +61,8 @@ export function recordEvidence(evidence: Evidence): RecordEvidence {
     readonly stores: readonly { readonly node: number; readonly lies: boolean }[]
   }
   const maliciousNodes = new Set(stores.filter(({ lies }) => lies).map(({ node }) => node))
-  const expectedStore = new Map<
-    string,
-    { readonly record: SignedRecord; readonly since: number; readonly until: number }
-  >()
+  const expectedStore = new Map<string, AcceptedPut>()
+  const previousPuts = new Map<number, ObservedPut>()
   const requests: ObservedRequest[] = []
   for (const event of trace.events()) {
     const { kind, node, time, number, peer } = event
@@ -57,26 +72,18 @@ export function recordEvidence(evidence: Evidence): RecordEvidence {
     if (kind !== 'message' || maliciousNodes.has(node) || !isRecordRequest(message)) continue
     const name = message.type === 'put' ? message.record : message
     const key = `${node}/${name.publicKey.join()}/${name.salt.join()}`
-    const last = expectedStore.get(key)
-    const known = last !== undefined && last.until > time ? last.record : undefined
-    const isOld = known !== undefined && time - last!.since > minute
-    const expiryNote = isOld
-      ? `: its last valid put arrived at ${ms(last!.since)}, and rules.lifetime is ${ms(rules.lifetime)}`
-      : ''
-    const reasons =
-      message.type === 'put' ? rejectionReasons(message, known, rules, expiryNote) : new Map<number, string>()
-    if (message.type === 'put' && reasons.size === 0) {
-      expectedStore.set(key, { record: message.record, since: time, until: time + rules.lifetime })
+    const lastPut = expectedStore.get(key)
+    const previousPut = previousPuts.get(node)
+    const known = lastPut !== undefined && lastPut.expiresAt > time ? lastPut.record : undefined
+    const reasons = message.type === 'put' ? rejectionReasons(message, known, rules) : new Map<number, Rejection>()
+    if (message.type === 'put') {
+      const { record } = message
+      const isRenewal = known?.sequence === record.sequence
+      previousPuts.set(node, { event, record })
+      if (reasons.size === 0) expectedStore.set(key, { event, record, isRenewal, expiresAt: time + rules.lifetime })
     }
-    const hasExpired = last !== undefined && known === undefined
-    const version = `version ${last?.record.sequence}`
-    const expectedState = hasExpired
-      ? `${version} should have expired at ${ms(last.until)}`
-      : last === undefined
-        ? 'no version should be stored yet'
-        : `it should have had ${version} in storage`
     const answer = sentBy(number).find((packet) => packet.to === peer && 'replyTo' in packet.message)
-    requests.push({ event, message, known, expectedState, reasons, answer })
+    requests.push({ event, message, known, lastPut, previousPut, reasons, answer })
   }
   return { ...evidence, requests, rules }
 }
@@ -85,24 +92,23 @@ function rejectionReasons(
   { record, cas }: PutRecord,
   known: SignedRecord | undefined,
   { maxValueBytes }: RecordRules,
-  expiryNote: string,
-): ReadonlyMap<number, string> {
+): ReadonlyMap<number, Rejection> {
   const { value, salt, sequence } = record
-  const reasons = new Map<number, string>()
+  const reasons = new Map<number, Rejection>()
   if (value.length > maxValueBytes) {
-    reasons.set(205, `its value is ${plural(value.length, 'byte')} long, but rules.maxValueBytes is ${maxValueBytes}`)
+    reasons.set(205, { rule: 'records/value-size', because: `its value is ${plural(value.length, 'byte')} long` })
   }
   if (salt.length > maxSaltBytes)
-    reasons.set(207, `its salt is ${plural(salt.length, 'byte')} long, and the limit is ${maxSaltBytes}`)
-  if (!hasValidSignature(record)) reasons.set(206, 'its signature is invalid')
+    reasons.set(207, { rule: 'records/salt-size', because: `its salt is ${plural(salt.length, 'byte')} long` })
+  if (!hasValidSignature(record)) reasons.set(206, { rule: 'records/signature', because: 'its signature is invalid' })
   if (known === undefined) return reasons
   const hasDifferentValue = known.value.join() !== value.join()
   if (cas !== undefined && cas !== known.sequence) {
-    reasons.set(301, `its cas is ${cas}, but the node should have version ${known.sequence}`)
+    reasons.set(301, { rule: 'records/cas', because: `its cas is ${cas}, not ${known.sequence}` })
   }
   if (sequence < known.sequence)
-    reasons.set(302, `the node should have version ${known.sequence}, which is newer${expiryNote}`)
+    reasons.set(302, { rule: 'records/older-version', because: `version ${known.sequence} is newer` })
   if (sequence === known.sequence && hasDifferentValue)
-    reasons.set(302, `the node should already have a different value for version ${sequence}`)
+    reasons.set(302, { rule: 'records/conflicting-value', because: 'that version already has a different value' })
   return reasons
 }

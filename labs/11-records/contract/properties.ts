@@ -1,43 +1,30 @@
 import { firstDifference, type Message, type Trace } from '@peerlab/engine'
 import { verifyRecord, type SignedRecord } from '@peerlab/engine/protocols'
-import { each, ms, sendsToKnown, show, type SentPacket, type Violation } from '@peerlab/engine/judging'
-import type { ObservedRequest, RecordProperty } from './evidence.ts'
-
-type Reply = Message & { readonly code?: number; readonly record?: SignedRecord | null }
+import { each, plural, sendsToKnown, show, violation, type SentPacket, type Violation } from '@peerlab/engine/judging'
+import type { ObservedRequest, RecordEvidence, RecordProperty } from './evidence.ts'
+import { minutes, wrongGetReply, wrongPutReply, type Reply } from './replies.ts'
 
 export const validatesPuts: RecordProperty = {
   title: 'a node stores the latest validly signed version and rejects everything else',
-  check: ({ requests }) =>
-    findWrongPutReply(requests, ({ type }, reasons) => type === (reasons.size === 0 ? 'stored' : 'refused')),
+  check: (evidence) =>
+    findWrongPutReply(evidence, ({ type }, reasons) => type === (reasons.size === 0 ? 'stored' : 'refused')),
 }
 
 /** Checked after `validatesPuts`, because a wrong error code can be a side effect of storing a bad version earlier. */
 export const returnsErrorCode: RecordProperty = {
   title: 'a node rejects a put with the correct error code',
-  check: ({ requests }) => findWrongPutReply(requests, ({ code }, reasons) => reasons.size === 0 || reasons.has(code!)),
+  check: (evidence) => findWrongPutReply(evidence, ({ code }, reasons) => reasons.size === 0 || reasons.has(code!)),
 }
 
 function findWrongPutReply(
-  requests: readonly ObservedRequest[],
+  { requests, rules }: RecordEvidence,
   isCorrect: (answer: Partial<Reply>, reasons: ObservedRequest['reasons']) => boolean,
 ): Violation | undefined {
-  for (const { event, message, known, expectedState, reasons, answer } of requests) {
+  for (const request of requests) {
+    const { message, reasons, answer } = request
     const { type, code } = (answer?.message ?? {}) as Partial<Reply>
     if (message.type !== 'put' || isCorrect({ type, code } as Partial<Reply>, reasons)) continue
-    const { sequence } = message.record
-    const [reason] = reasons
-    const why = known?.sequence === sequence ? "it's the same version again, with an identical value" : expectedState
-    const behavior = type === undefined ? "didn't respond" : `responded "${type}"`
-    return {
-      expected:
-        reason === undefined
-          ? `node ${event.node} to store version ${sequence} and respond "stored": ${why}`
-          : `node ${event.node} to reject version ${sequence} with code ${reason[0]}: ${reason[1]}`,
-      happened: `at ${ms(event.time)} it ${behavior}${code === undefined ? '' : ` with code ${code}`}`,
-      at: event.number,
-      packet: answer ?? { to: event.peer, message: reason === undefined ? 'stored' : 'refused' },
-      method: '#store',
-    }
+    return wrongPutReply(request, message, rules)
   }
   return undefined
 }
@@ -45,31 +32,27 @@ function findWrongPutReply(
 export const answersGets: RecordProperty = each(
   'a node responds to a get with the stored version, unmodified',
   ({ requests }) => requests,
-  ({ event, message, known, expectedState, answer }) => {
+  (request, { rules }) => {
+    const { message, known, answer } = request
     if (message.type !== 'get') return undefined
     const given = (answer?.message as Reply | undefined)?.record ?? undefined
     const difference = firstDifference(known, given, 'record')
     if (answer !== undefined && difference === undefined) return undefined
-    const change = known?.sequence === given?.sequence ? `, but modified (${difference})` : ''
-    const description = given === undefined ? 'responded without a record' : `sent version ${given.sequence}${change}`
-    return {
-      expected: `node ${event.node} to respond with ${known === undefined ? `null: ${expectedState}` : `version ${known.sequence}`}`,
-      happened: `at ${ms(event.time)} it ${answer === undefined ? "didn't respond" : description}`,
-      packet: answer ?? { to: event.peer, message: 'record' },
-      method: '#find',
-    }
+    return wrongGetReply(request, given, rules)
   },
 )
 
 /** The properties that every storage node must satisfy. */
 export const storageProperties: readonly RecordProperty[] = [validatesPuts, answersGets, returnsErrorCode, sendsToKnown]
 
+const maxSlots = 8
+
 /** Compares the result of each read with the responses that the reader received. */
 export const readsLatestVersion: RecordProperty = {
   title: 'a reader picks the latest version signed by the owner',
   check({ trace, reportedBy }) {
     const reads = new Map<number, { readonly publicKey: Uint8Array; readonly responses: SignedRecord[] }>()
-    for (const { kind, node, subject, number, time } of trace.events()) {
+    for (const { kind, node, subject, number } of trace.events()) {
       if (kind === 'command' && (subject as Message).type === 'read') {
         reads.set(node, { publicKey: (subject as { readonly publicKey: Uint8Array }).publicKey, responses: [] })
       }
@@ -86,26 +69,42 @@ export const readsLatestVersion: RecordProperty = {
       const newest = own.sort((a, b) => b.sequence - a.sequence).find(verifyRecord)?.sequence ?? null
       const { sequence = null } = (report.detail ?? {}) as { readonly sequence?: number | null }
       if (sequence === newest) continue
-      const responseList = read.responses
-        .map((each) => `${each.sequence}${describeFault(each, read.publicKey)}`)
-        .join(', ')
-      return {
-        expected: `node ${node} to pick ${newest === null ? 'nothing' : `version ${newest}`} from these responses: ${responseList}`,
-        happened: `at ${ms(time)} it reported 'read' with ${show(report.detail)}`,
+      const picked = read.responses.find((response) => response.sequence === sequence)
+      const flaw = picked && findFlaw(picked, read.publicKey)
+      const slots = read.responses.map((response) => ({
+        label: `version ${response.sequence}`,
+        detail: findFlaw(response, read.publicKey) ?? 'valid',
+        ...(response === picked && { emphasis: 'wrong' as const }),
+      }))
+      return violation('records/read-latest', {
+        should: `Node ${node} should pick ${newest === null ? 'nothing' : `version ${newest}`} from ${plural(read.responses.length, 'response')}`,
+        but: `it picked ${sequence === null ? 'nothing' : `version ${show(sequence)}`}${flaw === undefined ? '' : ` (${flaw})`}`,
+        figure: {
+          kind: 'slots',
+          name: 'Responses, in order of arrival',
+          rows: [
+            {
+              label: 'received',
+              slots: slots.slice(0, maxSlots),
+              omitted: Math.max(0, slots.length - maxSlots),
+              fault: newest === null ? 'none is valid' : `${newest} is the latest valid version`,
+            },
+          ],
+        },
         at: number,
         report: 'read',
         mark: 'wrong version',
         method: '#selectLatest',
-      }
+      })
     }
     return undefined
   },
 }
 
-function describeFault(record: SignedRecord, publicKey: Uint8Array): string {
-  if (record.publicKey.join() !== publicKey.join()) return ' (wrong public key)'
-  if (record.salt.length > 0) return ' (wrong salt)'
-  return verifyRecord(record) ? '' : ' (invalid signature)'
+function findFlaw(record: SignedRecord, publicKey: Uint8Array): string | undefined {
+  if (record.publicKey.join() !== publicKey.join()) return 'wrong key'
+  if (record.salt.length > 0) return 'wrong salt'
+  return verifyRecord(record) ? undefined : 'bad signature'
 }
 
 /** Only owners republish, so in a run without injected requests, every put comes from the owner. */
@@ -115,7 +114,11 @@ export const republishes: RecordProperty = {
     const puts = sent.filter(({ message }) => message.type === 'put')
     const [first] = puts
     if (first === undefined)
-      return { expected: 'the owner to send its record to each neighbor', happened: 'no node sent a put' }
+      return violation('records/announce', {
+        should: 'The owner should send its record to each neighbor',
+        but: 'no node sent a put',
+        method: '#announce',
+      })
     const owner = first.from
     const { now, topology } = run.session.simulation
     const restarts = [...trace.events()].filter(({ kind, node }) => kind === 'restart' && node === owner)
@@ -133,15 +136,24 @@ export const republishes: RecordProperty = {
       if (late < 0) continue
       const { time, cause } = own[late]!
       const restart = restartIn(late)
-      const restarted = restart === undefined ? '' : `; it was restarted at ${ms(restart.time)}`
-      return {
-        expected: `node ${owner} to republish its latest version to each neighbor every ${ms(rules.announceInterval)} (rules.announceInterval)`,
-        happened: `after ${ms(time)} it sent no put to node ${to} for ${ms(gaps[late]!)}${restarted}`,
-        at: cause,
-        packet: own[late],
-        mark: 'not repeated in time',
-        method: '#announce',
-      }
+      const since = restart?.time ?? time
+      const servedOthers = puts.some(
+        (put) => put.time >= since + rules.announceInterval && put.time < time + gaps[late]!,
+      )
+      return violation(restart === undefined ? 'records/republish' : 'records/republish-after-restart', {
+        should: `Node ${owner} should republish every ${minutes(rules.announceInterval)}${restart === undefined ? '' : ', even after a restart'}`,
+        but: `it sent no put to node ${to} for ${minutes(gaps[late]!)}`,
+        note: servedOthers ? 'It did republish to another neighbor in that time.' : undefined,
+        cause: servedOthers
+          ? undefined
+          : `Does ${restart ? 'a restart' : 'every announcement'} set a timer for rules.announceInterval?`,
+        at: restart?.number ?? cause,
+        related: [cause],
+        neglected: { node: to, mark: 'no put in time' },
+        mark: restart ? 'no republish follows' : `last put to node ${to}`,
+        // After a restart, the fault is usually a missing call to #announce.
+        method: restart === undefined && !servedOthers ? '#announce' : null,
+      })
     }
     return findModifiedVersion(puts, trace)
   },
@@ -162,13 +174,15 @@ export const limitsRepublishing: RecordProperty = {
     const { now } = run.session.simulation
     const maxPuts = signed + Math.ceil(now / rules.announceInterval)
     if (requests.size <= maxPuts) return undefined
-    return {
-      expected: `node ${first.from} to send each neighbor at most ${maxPuts} puts: one per version (${signed}), plus one every ${ms(rules.announceInterval)}`,
-      happened: `by ${ms(now)}, it had sent ${requests.size} to node ${first.to}`,
+    return violation('records/republish-rate', {
+      should: `Node ${first.from} should send each neighbor at most ${maxPuts} puts in this run`,
+      but: `it sent ${requests.size} to node ${first.to}`,
+      note: `That allows one per version (${signed}) and one per interval.`,
+      timer: true,
       cause: 'The code may run several timers at once, or one that is shorter than rules.announceInterval.',
       at: puts.at(-1)!.cause,
       measured: { name: 'Puts to one neighbor', value: requests.size, limit: maxPuts },
-    }
+    })
   },
 }
 
@@ -182,15 +196,13 @@ function findModifiedVersion(puts: readonly SentPacket[], trace: Trace): Violati
     if (newest === undefined || (isFromCommand && sequence > newest.sequence)) newest = record
     const difference = firstDifference(newest, record, 'record')
     if (difference === undefined) continue
-    return {
-      expected: `node ${from} to republish its latest version unchanged, with the same sequence number and signature`,
-      happened:
-        sequence === newest.sequence
-          ? `it sent a different version ${sequence} (${difference})`
-          : `it sent version ${sequence} after publishing version ${newest.sequence}`,
+    return violation('records/republish-unchanged', {
+      should: `Node ${from} should republish version ${newest.sequence} unchanged`,
+      but: sequence === newest.sequence ? `its copy differs (${difference})` : `it sent version ${sequence}`,
+      note: 'Only a publish command creates a new version, which needs a higher sequence number.',
       at: cause,
       packet: { message },
-    }
+    })
   }
   return undefined
 }
@@ -199,20 +211,25 @@ export const resumesAfterRestart: RecordProperty = {
   title: 'an owner keeps its key and continues its sequence numbers after a restart',
   check({ trace }) {
     const signed = trace.reports.filter(({ event }) => event === 'signed')
-    for (const [i, { detail, node, time, cause }] of signed.slice(1).entries()) {
+    for (const [i, { detail, node, cause }] of signed.slice(1).entries()) {
       const before = signed[i]!.detail as SignedRecord
       const { publicKey, sequence } = detail as SignedRecord
       const hasKey = publicKey.join() === before.publicKey.join()
       if (hasKey && sequence === before.sequence + 1) continue
-      return {
-        expected: `node ${node} to sign version ${before.sequence + 1} with its original key`,
-        happened: `at ${ms(time)} it signed version ${sequence}${hasKey ? '' : ' with a different public key'}`,
-        cause: 'Check how the code computes the next version, and what it saves in host.storage and restores.',
+      const restart = [...trace.events()].find(
+        (event) =>
+          event.kind === 'restart' && event.node === node && event.number > signed[i]!.cause && event.number <= cause,
+      )
+      return violation(hasKey ? 'records/next-sequence' : 'records/keep-key', {
+        should: `Node ${node} should sign version ${before.sequence + 1} ${hasKey ? 'next' : 'with its original key'}`,
+        but: `it signed version ${sequence}${hasKey ? '' : ' with a different public key'}`,
+        note: restart && 'It restarted in between.',
+        cause: `Does it keep its ${hasKey ? 'latest version' : 'key'} in host.storage, and ${hasKey ? 'count on from there' : 'reuse it'}?`,
+        related: [signed[i]!.cause, restart?.number],
+        method: restart === undefined ? '#publish' : null,
         at: cause,
         report: 'signed',
-        related: [signed[i]!.cause],
-        method: '#publish',
-      }
+      })
     }
     return undefined
   },

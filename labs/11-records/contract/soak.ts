@@ -65,7 +65,7 @@ function storageSoaks(seed: number) {
       (n) => inOrder(...requests(sequences[n]!, sequences[n + 1]!), { get: owner.signs(sequences[n]!) }),
       sequences.length - 1,
       10,
-      () => 'Sequence numbers can be as high as 2^53 - 1 (see Limits in the README)',
+      () => 'Sequence numbers can be as high as 2^53 - 1',
     )
   // This record has its own owner and isn't at the size limit, because salts and limits belong to later tasks.
   const long = (end: string) => new ExternalOwner(seed, 'long').signs(1, end.padStart(990, 'x'))
