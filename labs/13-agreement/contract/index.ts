@@ -2,10 +2,13 @@ import { text, whole, type ActionInput, type Data, type Recorded, type RunSpec }
 import { Pbft, quorumOf } from '@peerlab/engine/protocols'
 import {
   act,
+  captureMessages,
+  expectCall,
+  fieldsOf,
   inject,
   judgeCalls,
   labContract,
-  captureMessages,
+  plural,
   sendsToKnown,
   show,
   type Call,
@@ -65,16 +68,19 @@ function quorumCalls(draw: Draw): readonly Call[] {
   const large = draw.integer('replicas', { usual: 40, from: 20, to: 90 })
   return [4, 7, 1, 3, 5, 6, 9, 10, 12, large, large + 1, large + 2].map((replicas): Call => {
     const { faults, quorum } = quorumOf(replicas)
-    return {
+    return expectCall('pbft/quorum-size', {
       name: 'quorumOf',
       args: [replicas],
-      expected: `{ faults: ${faults}, quorum: ${quorum} }`,
-      problemIn(result) {
-        const given = (result ?? {}) as { readonly faults?: number; readonly quorum?: number }
-        if (given.faults === faults && given.quorum === quorum) return undefined
-        return `it returned ${show(result)}`
-      },
-    }
+      should: `With ${plural(replicas, 'replica')}, quorumOf() should return ${show({ faults, quorum })}`,
+      described: show({ faults, quorum }),
+      accepts: (result) => fieldsOf(result)['faults'] === faults && fieldsOf(result)['quorum'] === quorum,
+      explain: (result) => ({
+        note:
+          fieldsOf(result)['faults'] === faults
+            ? `Use the smallest size at which any two quorums share ${plural(faults + 1, 'replica')}, so that one of those is honest.`
+            : 'Tolerating f faults takes at least 3f + 1 replicas.',
+      }),
+    })
   })
 }
 

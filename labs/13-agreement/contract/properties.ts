@@ -1,5 +1,6 @@
-import { ms, received, type Property } from '@peerlab/engine/judging'
-import { suspectRestart, type PbftEvidence, type Rule } from './evidence.ts'
+import { plural, received, reported, show, violation, type Property } from '@peerlab/engine/judging'
+import type { PbftEvidence, Rule } from './evidence.ts'
+import { blameRestart } from './replica-monitor.ts'
 
 export type PbftProperty = Property<PbftEvidence>
 
@@ -22,13 +23,15 @@ export const logsAreConsistent: PbftProperty = {
       const position = log.findIndex((request, i) => request !== first[i])
       if (position < 0) continue
       const restart = [...trace.events()].find(({ kind }) => kind === 'restart')
-      return {
-        expected: `node ${node} to have "${first[position]}" at sequence ${position + 1}, because node ${longestLogNode} executed it there`,
-        happened: `it executed "${log[position]}"`,
-        cause: restart && suspectRestart(restart),
+      return violation('pbft/consistent-logs', {
+        should: `Node ${node} should execute "${first[position]}" at sequence ${position + 1}, as node ${longestLogNode} did`,
+        but: `it executed "${log[position]}"`,
+        nodes: [longestLogNode],
+        method: null,
+        ...(restart && blameRestart(restart, 'every request that it accepted or prepared')),
         at: trace.reports.filter((report) => report.event === 'executed' && report.node === node)[position]!.cause,
         report: 'executed',
-      }
+      })
     }
     return undefined
   },
@@ -51,13 +54,15 @@ export const survivesViewChange: PbftProperty = {
     if (behind === undefined || new Set(suspicions.map(({ node }) => node)).size < logs.size) return undefined
     const [node, log] = behind
     const restart = [...trace.events()].findLast(({ kind }) => kind === 'restart')
-    return {
-      expected: `node ${node} to execute "${longest[log.length]}" at sequence ${log.length + 1} in the next view, as node ${longestLogNode} already had`,
-      happened: `it still hadn't ${ms(run.session.simulation.now - suspicions.at(-1)!.time)} after all replicas had suspected the leader`,
-      cause: restart && suspectRestart(restart),
+    return violation('pbft/survive-view-change', {
+      should: `Node ${node} should execute "${longest[log.length]}" at sequence ${log.length + 1} in the next view`,
+      but: 'it never did',
+      note: `Node ${longestLogNode} had already executed it.`,
+      method: null,
+      ...(restart && blameRestart(restart, 'every request that it accepted or prepared')),
       at: suspicions.at(-1)!.cause,
       mark: 'view change starts',
-    }
+    })
   },
 }
 
@@ -74,13 +79,37 @@ export const allAgree: PbftProperty = {
       if (log.length === submitted.size && log.join() === first!.join()) continue
       const isLeaderUnsuspected =
         run.parameters['liars'] !== 0 && !trace.reports.some((each) => each.event === 'suspect')
-      const leader = isLeaderUnsuspected ? '; the leader (node 0) is silent, but no replica suspected it' : ''
-      return {
-        expected: `node ${node} to have all ${submitted.size} payments in its log by the end of the run, once each and in the same order as the other replicas`,
-        happened: `it executed ${log.length === 0 ? 'none' : log.map((each) => `"${each}"`).join(', ')}${leader}`,
-        at: received({ trace }, 'request', { node }).at(-1)?.event.number ?? trace.length,
-        ...(isLeaderUnsuspected && { mark: 'no suspicion follows', method: '#resetTimer' }),
+      const suspicions = reported({ trace }, 'suspect', { node })
+      const lastRequest = received({ trace }, 'request', { node }).at(-1)?.event.number ?? trace.length
+      if (isLeaderUnsuspected) {
+        return violation('pbft/replace-leader', {
+          should: 'The replicas should suspect the faulty leader, node 0',
+          but: `none did, and node ${node} executed ${log.length} of ${submitted.size} payments`,
+          cause: 'Does a timer run, and get to expire, while a request is pending?',
+          at: lastRequest,
+          mark: 'no suspicion follows',
+          timer: true,
+          method: '#resetTimer',
+        })
       }
+      const isComplete = log.length === submitted.size
+      return violation('pbft/execute-all', {
+        should: `Node ${node} should execute all ${submitted.size} payments, in the same order as the others`,
+        but: isComplete ? 'its log differs' : `it executed ${log.length}`,
+        ...(isComplete
+          ? { comparison: { name: 'Log', expected: show(first), actual: show(log) } }
+          : {
+              note: `It suspected a leader ${plural(suspicions.length, 'time')}.`,
+              cause:
+                suspicions.length > 0
+                  ? 'The next leader can be faulty too. Does the timer start again in each view?'
+                  : undefined,
+              timer: true,
+            }),
+        at: lastRequest,
+        related: [suspicions.at(-1)?.event.number],
+        method: null,
+      })
     }
     return undefined
   },

@@ -1,6 +1,6 @@
 /** Properties for the soak tests, in which only one replica is online. */
 import type { LogEntry, Message } from '@peerlab/engine'
-import { ms, plural } from '@peerlab/engine/judging'
+import { ms, plural, violation } from '@peerlab/engine/judging'
 import type { PbftProperty } from './properties.ts'
 
 type Entry = Message & LogEntry
@@ -14,13 +14,14 @@ export const suspectsInTime: PbftProperty = {
     for (const { kind, subject, time, node, number } of trace.events()) {
       // Allow for code that polls instead of setting a timer for the exact deadline.
       if (waitingSince !== undefined && kind === 'message' && time - waitingSince > 1.1 * timeout) {
-        return {
-          expected: `node ${node} to suspect the leader ${ms(timeout)} (options.timeout) after a request arrived at ${ms(waitingSince)}`,
-          happened: `at ${ms(time)} it had neither executed the request nor suspected the leader`,
+        return violation('pbft/suspect-in-time', {
+          should: `Node ${node} should suspect the leader once a request has waited ${ms(timeout)} (options.timeout)`,
+          but: `it still hadn't after ${ms(time - waitingSince)}`,
+          timer: true,
           at: number,
           mark: 'still waiting',
           method: '#resetTimer',
-        }
+        })
       }
       if (kind === 'message' && (subject as Message).type === 'request') waitingSince ??= time
       if (reportedBy(number).some(({ event }) => event === 'suspect' || event === 'executed')) waitingSince = undefined
@@ -48,13 +49,15 @@ export const reportsAllVotes: PbftProperty = {
         .map(({ message }) => message as Entry)
         .find(({ sequence, request }) => reported.get(sequence) !== request)
       if (missing === undefined) continue
-      return {
-        expected: `node ${change.from} to report that it had ${list} "${missing.request}" at sequence ${missing.sequence}`,
-        happened: `at ${ms(change.time)} its view-change message left that out, and its ${list} list covered ${plural(reported.size, 'sequence number')}`,
+      return violation('pbft/report-votes', {
+        should: `Node ${change.from}'s view-change should list "${missing.request}" as ${list} at sequence ${missing.sequence}`,
+        but: 'that entry is missing',
+        note: `Its ${list} list covers ${plural(reported.size, 'sequence number')}.`,
+        method: '#persist',
         at: change.cause,
         packet: change,
         mark: `omits sequence ${missing.sequence}`,
-      }
+      })
     }
     return undefined
   },
@@ -64,19 +67,18 @@ export const remembersLog: PbftProperty = {
   title: 'a replica answers a repeated request with its position in the log, even after a restart',
   check({ trace, sentBy, reportedBy }) {
     const positions = new Map<string, number>()
-    for (const { kind, subject, time, node, number } of trace.events()) {
+    for (const { kind, subject, node, number } of trace.events()) {
       const { type, request } = (kind === 'message' ? subject : {}) as Entry
       const position = type === 'request' ? positions.get(request) : undefined
       const reply = sentBy(number).find(({ message }) => message.type === 'executed')?.message as Entry | undefined
       if (position !== undefined && reply?.sequence !== position) {
-        return {
-          expected: `node ${node} to reply that it had executed "${request}" at sequence ${position}`,
-          happened:
-            `at ${ms(time)} it ` +
-            `${reply === undefined ? 'received that request again and sent no executed message' : `replied with sequence ${reply.sequence}`}`,
+        return violation('pbft/remember-log', {
+          should: `Node ${node} should answer the repeated request "${request}" with sequence ${position}`,
+          but: reply === undefined ? 'it sent no executed message' : `it replied with sequence ${reply.sequence}`,
+          method: '#persist',
           at: number,
           packet: 'executed',
-        }
+        })
       }
       for (const { event, detail } of reportedBy(number)) {
         const entry = detail as LogEntry

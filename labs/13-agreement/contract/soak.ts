@@ -64,7 +64,7 @@ function crowdedBallot(gapMs: number): Schedule {
     string,
     string,
   ]
-  const note = () => 'Does the code discard old votes, or compare only part of a request? See Limits in the README'
+  const note = () => 'Does the code discard old votes, or compare only part of a request?'
   const early = [vote(leader, 'pre-prepare', first, 1), vote(leader, 'commit', first, 1)]
   const late = [
     vote(leader, 'pre-prepare', second, 1),
@@ -166,7 +166,7 @@ export function soak(draw: Draw) {
       })
   }
 
-  const persisted = () => 'Does the code persist its whole log and all of its votes? See Limits in the README'
+  const persisted = () => 'Does the code persist its whole log and all of its votes?'
   const restarts = new Schedule().run(payment, 10, 10)
   for (const time of overflows) restarts.restartAt(time, [replica]).run(payment, 2, 10, persisted)
   const suspicions = [1, 2].map((from) => receive(from, { type: 'suspect', view: 0 }))
