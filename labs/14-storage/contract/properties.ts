@@ -1,5 +1,6 @@
-import { each, ms, names, plural, who } from '@peerlab/engine/judging'
+import { each, names, plural, violation, who, type ViolationFacts } from '@peerlab/engine/judging'
 import { keeper, type RollCallRound, type StorageProperty } from './evidence.ts'
+import { downloadSlots, pieceSlots, siteBars } from './figures.ts'
 
 /**
  * Finds a site that received a piece and now has at least two more pieces than another site that has a free disk.
@@ -36,12 +37,14 @@ export const storesAll: StorageProperty = {
   check({ rolls: [first], total, trace }) {
     const pieces = new Set(first?.stored.map(({ piece }) => piece))
     if (pieces.size === total) return undefined
-    return {
-      expected: `node ${keeper} to store ${total} pieces, since ${plural(first?.disks.size ?? 0, 'disk')} responded`,
-      happened: `it uploaded ${plural(pieces.size, 'distinct piece')}`,
+    return violation('storage/store-all', {
+      should: `The keeper should store ${total} pieces, since ${plural(first?.disks.size ?? 0, 'disk')} responded`,
+      but: `it uploaded ${plural(pieces.size, 'distinct piece')}`,
+      cause: 'Does #chooseDisks return as many disks as it was asked for?',
+      method: '#chooseDisks',
       at: first?.event.number ?? trace.length,
       measured: { name: 'Pieces stored', value: pieces.size, limit: total },
-    }
+    })
   },
 }
 
@@ -57,14 +60,14 @@ export const onePiecePerDisk: StorageProperty = {
           before === undefined
             ? `which had reported holding piece ${own}`
             : `to which it had just sent piece ${before.piece}`
-        return {
-          expected: `node ${keeper} to store piece ${piece} on an empty disk that responded to the roll call`,
-          happened: `at ${ms(event.time)} it sent that piece to ${who(disk)}, ${disks.has(disk) ? has : "which hadn't responded"}`,
+        return violation('storage/one-piece-per-disk', {
+          should: `The keeper should store piece ${piece} on an empty disk`,
+          but: `it chose ${who(disk)}, ${disks.has(disk) ? has : "which hadn't answered the roll call"}`,
+          packet: { to: disk, message: { type: 'store', piece } },
           at: event.number,
-          packet: { to: disk, message: 'store' },
           mark: 'wrong disk',
           method: '#chooseDisks',
-        }
+        })
       }
     }
     return undefined
@@ -78,18 +81,22 @@ export const fillsEvenly: StorageProperty = {
       const imbalance = findImbalance(roll)
       if (imbalance === undefined) continue
       const { full, free } = imbalance
-      return {
-        expected: roll.isFirst
-          ? 'the pieces to be spread evenly across the sites that have free disks'
-          : 'the pieces to be spread evenly across sites after a repair, including the existing pieces',
-        happened:
-          `site ${full.site} ended up with ${plural(full.pieces, 'piece')} and site ${free.site} with ${free.pieces}, ` +
-          `although site ${free.site} still had ${plural(free.freeDisks, 'free disk')}`,
+      return violation(roll.isFirst ? 'storage/spread-upload' : 'storage/spread-repair', {
+        should: `${roll.isFirst ? 'The upload' : 'A repair'} should spread the pieces evenly across sites`,
+        but: `site ${full.site} ended up with ${full.pieces} and site ${free.site} with ${free.pieces}`,
+        note: `Site ${free.site} still had ${plural(free.freeDisks, 'free disk')}.`,
+        cause: roll.isFirst ? undefined : "Does a site's count include both its existing pieces and the new ones?",
+        figure: siteBars(
+          roll,
+          new Map([
+            [full.site, 'too many'],
+            [free.site, 'had a free disk'],
+          ]),
+        ),
         at: roll.stored[0]!.event.number,
-        packet: 'store',
         mark: 'uneven placement',
         method: '#chooseDisks',
-      }
+      })
     }
     return undefined
   },
@@ -105,28 +112,45 @@ export const repairsInTime: StorageProperty = each(
     const missing = Array.from({ length: total }, (_, piece) => piece).filter((piece) => !left.has(piece))
     const skipped = missing.filter((piece) => !rebuilt.has(piece))
     if (skipped.length === 0) return undefined
-    return {
-      expected: `node ${keeper} to rebuild ${plural(missing.length, 'piece')}, because only ${left.size} distinct pieces remained and ${needed} are needed`,
-      happened: describeTransfers(roll) + (rebuilt.size === 0 ? '' : `, but not ${names(skipped, 'piece ')}`),
-      cause: guessFailedStep(roll, needed),
+    return violation(rebuilt.size === 0 ? 'storage/repair-in-time' : 'storage/repair-all', {
+      should: `The keeper should rebuild ${plural(missing.length, 'piece')} when only ${left.size} of ${total} remain (needed + 1)`,
+      but:
+        rebuilt.size === 0
+          ? describeTransfers(roll)
+          : `it skipped ${skipped.length > 2 ? `${skipped.length} of them` : names(skipped, 'piece ')}`,
+      note: describeCopies(roll),
+      figure: pieceSlots(roll, total, skipped),
+      ...guessFailedStep(roll, needed),
       mark: 'no full repair follows',
-      method: '#piecesToRebuild',
-    }
+    })
   },
 )
 
-function describeTransfers({ event, left, fetched, stored }: RollCallRound): string {
-  return `after the disks reported ${plural(left.size, 'distinct piece')} at ${ms(event.time)}, it downloaded ${fetched.length} and uploaded ${stored.length}`
+function describeTransfers({ fetched, stored }: RollCallRound): string {
+  return `it downloaded ${fetched.length} and uploaded ${stored.length}`
+}
+
+function describeCopies({ disks, left, fetched }: RollCallRound): string | undefined {
+  // Duplicates can only explain a repair that never started.
+  if (fetched.length > 0) return undefined
+  const { length } = [...disks.values()].flatMap(({ pieces }) => pieces)
+  return length > left.size
+    ? `The disks reported ${length} pieces, of which only ${left.size} are distinct.`
+    : undefined
 }
 
 /** Any of the student's three methods can stop a repair, and the transfers suggest which one did. */
-function guessFailedStep({ fetched, stored }: RollCallRound, needed: number): string {
+function guessFailedStep({ fetched, stored }: RollCallRound, needed: number): Pick<ViolationFacts, 'cause' | 'method'> {
   if (stored.length > 0)
-    return '#piecesToRebuild may have left out pieces, or #chooseDisks may have returned too few disks.'
-  if (fetched.length === 0) return '#piecesToRebuild may have returned an empty list.'
-  return fetched.length > needed
-    ? '#isValidPiece may have rejected intact pieces.'
-    : '#chooseDisks may have returned no disks.'
+    return {
+      cause: '#piecesToRebuild may have left out pieces, or #chooseDisks may have returned too few disks.',
+      method: null,
+    }
+  if (fetched.length === 0)
+    return { cause: '#piecesToRebuild may have returned an empty list.', method: '#piecesToRebuild' }
+  if (fetched.length > needed)
+    return { cause: '#isValidPiece may have rejected intact pieces.', method: '#isValidPiece' }
+  return { cause: '#chooseDisks may have returned no disks.', method: '#chooseDisks' }
 }
 
 export const rebuildsOnlyMissing: StorageProperty = {
@@ -137,16 +161,14 @@ export const rebuildsOnlyMissing: StorageProperty = {
         const duplicate = stored.slice(0, i).find((each) => each.piece === piece)
         if (duplicate === undefined && (isFirst || !left.has(piece))) continue
         const holder = duplicate?.disk ?? [...disks].find(([, { pieces }]) => pieces.includes(piece))![0]
-        return {
-          expected: `node ${keeper} to rebuild only pieces that no disk holds, once each`,
-          happened:
-            `at ${ms(event.time)} it sent piece ${piece} to ${who(disk)}, ` +
-            `but ${who(holder)} had already ${duplicate ? 'been sent' : 'reported holding'} it`,
+        return violation(duplicate ? 'storage/rebuild-once' : 'storage/rebuild-only-missing', {
+          should: `The keeper should rebuild ${duplicate ? 'each piece once' : 'only missing pieces'}`,
+          but: `it rebuilt piece ${piece}, which ${who(holder)} had already ${duplicate ? 'been sent' : 'reported holding'}`,
+          packet: { to: disk, message: { type: 'store', piece } },
           at: event.number,
-          packet: { to: disk, message: 'store' },
           mark: 'not missing',
           method: '#piecesToRebuild',
-        }
+        })
       }
     }
     return undefined
@@ -160,36 +182,49 @@ export const rebuildsFromFetchedPieces: StorageProperty = {
       const [first] = stored
       if (first === undefined) continue
       if (!isFirst && fetched.length < needed) {
-        return {
-          expected: `node ${keeper} to fetch ${needed} pieces before rebuilding any, because the keeper doesn't store the file itself`,
-          happened: `it fetched only ${fetched.length}`,
+        return violation('storage/fetch-first', {
+          should: `The keeper should fetch ${needed} pieces before rebuilding any`,
+          but: `it fetched only ${fetched.length}`,
+          note: "The keeper doesn't store the file itself.",
           at: first.event.number,
           packet: 'store',
           mark: 'too early',
-        }
+        })
       }
       const wrong = stored.find(({ piece, data }) => pieces[piece]?.join() !== data.join())
       if (wrong === undefined) continue
-      return {
-        expected: `rebuilt piece ${wrong.piece} to match the original`,
-        happened: `at ${ms(wrong.event.time)} node ${keeper} stored different bytes${describeCorruption(fetched, pieces)}`,
+      return violation('storage/verify-pieces', {
+        should: `Rebuilt piece ${wrong.piece} should match the original`,
+        but: 'the keeper stored different bytes',
+        packet: { to: wrong.disk, message: { type: 'store', piece: wrong.piece } },
+        ...describeCorruption(fetched, pieces),
         at: wrong.event.number,
-        packet: { to: wrong.disk, message: 'store' },
         mark: 'wrong bytes',
-        method: '#isValidPiece',
-      }
+      })
     }
     return undefined
   },
 }
 
 /** Describes the corrupt download that preceded a bad rebuild, if there was one. */
-function describeCorruption(fetched: RollCallRound['fetched'], pieces: readonly Uint8Array[]): string {
+function describeCorruption(fetched: RollCallRound['fetched'], pieces: readonly Uint8Array[]): Partial<ViolationFacts> {
   const bad = fetched.find(({ piece, data }) => pieces[piece]?.join() !== data.join())
-  if (bad === undefined) return ''
+  if (bad === undefined) return { method: null }
   const other = pieces.findIndex((piece) => piece.join() === bad.data.join())
-  const bytes = other < 0 ? 'corrupt data' : `the contents of piece ${other}`
-  return `, after node ${bad.disk} returned ${bytes} for piece ${bad.piece}`
+  const original = pieces[bad.piece] ?? new Uint8Array()
+  const offset = original.findIndex((byte, i) => byte !== bad.data[i])
+  const damage =
+    original.length === bad.data.length
+      ? `Its length is right (${original.length} bytes), and it first differs at offset ${offset}.`
+      : `It has ${plural(bad.data.length, 'byte')} instead of ${original.length}.`
+  return {
+    note:
+      other < 0
+        ? `Node ${bad.disk} returned corrupt data for piece ${bad.piece}. ${damage}`
+        : `Node ${bad.disk} returned the contents of piece ${other} for piece ${bad.piece}.`,
+    figure: downloadSlots(fetched, bad, other < 0 ? 'corrupt' : `really piece ${other}`),
+    method: '#isValidPiece',
+  }
 }
 
 export const survivesSiteLoss: StorageProperty = {
@@ -205,14 +240,15 @@ export const survivesSiteLoss: StorageProperty = {
         const others = [...disks.values()].filter(({ site }) => site !== burning)
         const surviving = new Set(others.flatMap(({ pieces }) => pieces)).size
         if (surviving >= needed) continue
-        return {
-          expected: `node ${keeper} to repair, because a fire at site ${burning} would leave ${plural(surviving, 'piece')} and ${needed} are needed`,
-          happened: describeTransfers(roll),
-          cause: guessFailedStep(roll, needed),
+        return violation('storage/survive-site-loss', {
+          should: `The keeper should repair, because a fire at site ${burning} would leave ${plural(surviving, 'piece')} and ${needed} are needed`,
+          but: describeTransfers(roll),
+          note: describeCopies(roll),
+          figure: siteBars(roll, new Map([[burning, `only ${surviving} elsewhere`]])),
+          ...guessFailedStep(roll, needed),
           at: event.number,
           mark: 'no repair follows',
-          method: '#piecesToRebuild',
-        }
+        })
       }
     }
     return undefined
@@ -230,13 +266,15 @@ export const limitsRepairTraffic: StorageProperty = {
       const [first] = stored
       const transfersPerPiece = (fetched.length + stored.length) / stored.length
       if (isFirst || first === undefined || transfersPerPiece <= maxTransfersPerPiece) continue
-      return {
-        expected: `node ${keeper} to transfer at most ${maxTransfersPerPiece} pieces for each one that it rebuilds`,
-        happened: `${describeTransfers(roll)}, which is ${Number(transfersPerPiece.toFixed(2))} transfers per uploaded piece`,
+      return violation('storage/repair-traffic', {
+        should: `The keeper should transfer at most ${maxTransfersPerPiece} pieces for each one that it rebuilds`,
+        but: describeTransfers(roll),
+        note: `The disks still had ${plural(roll.left.size, 'distinct piece')}.`,
+        method: '#piecesToRebuild',
         cause: 'The repair may have started while too few pieces were missing.',
         at: first.event.number,
         measured: { name: 'Transfers per rebuilt piece', value: transfersPerPiece, limit: maxTransfersPerPiece },
-      }
+      })
     }
     return undefined
   },

@@ -5,7 +5,7 @@
 import { ErasureCode, sha256, type Millis, type RunSpec } from '@peerlab/engine'
 import { idToHex } from '@peerlab/engine/protocols'
 import { keptFile } from '@peerlab/engine/scenarios'
-import { growthSoak, ms, Schedule, volumeSoak, type Draw, type RepeatStep } from '@peerlab/engine/judging'
+import { growthSoak, Schedule, violation, volumeSoak, type Draw, type RepeatStep } from '@peerlab/engine/judging'
 import { flipBitAt, keeper, run, swapWithNextPiece, type Damage, type StorageProperty } from './evidence.ts'
 import {
   fillsEvenly,
@@ -33,12 +33,15 @@ const pollsEveryDisk: StorageProperty = {
     for (const { kind, node, time, number } of trace.events()) {
       if (kind !== 'restart' || session.simulation.now < time + patience) continue
       if (sent.some((packet) => packet.from === keeper && packet.to === node && packet.time >= time)) continue
-      return {
-        expected: `node ${keeper} to include node ${node} in its roll calls, because a replaced disk can be used again`,
-        happened: `node ${node} restarted at ${ms(time)}, and the keeper never contacted it again`,
+      return violation('storage/poll-every-disk', {
+        should: `The keeper should poll node ${node} after that disk restarts`,
+        but: 'it never contacted the disk again',
+        note: 'A replaced disk can be used again.',
+        nodes: [keeper],
+        method: null,
         at: number,
         mark: 'never polled again',
-      }
+      })
     }
     return undefined
   },
