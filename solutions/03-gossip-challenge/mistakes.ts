@@ -13,13 +13,13 @@ export const mistakes: readonly Mistake[] = [
     name: 'never-repairs',
     changes: [['if (ids.length === 0) return', 'return']],
     task: 'bronze',
-    says: /it never did; \d+ of \d+ deliveries were missing/,
+    says: /never did\. \d+ of \d+ deliveries were missing/,
   },
   {
     name: 'only-pulls',
     changes: [[push, '']],
     task: 'bronze',
-    says: /it never did|were late/,
+    says: /never did|were late/,
   },
   {
     name: 'leaves-out-the-payload',

@@ -5,7 +5,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'the-mast-in-the-valley',
     changes: [['degree=8;style=push;fanout=6', 'topology=star;style=flood']],
     task: 'valley',
-    says: /Missed messages \(%\): 100;/,
+    says: /Missed messages \(%\): 100 \(limit/,
   },
   {
     name: 'too-few-neighbors-told',
@@ -17,13 +17,13 @@ export const mistakes: readonly Mistake[] = [
     name: 'empty-batteries',
     changes: [['degree=8;style=push;fanout=6', 'style=flood']],
     task: 'valley',
-    says: /expected +Packets per delivery: at most 6.5/,
+    says: /expected +Packets per delivery should be at most 6.5/,
   },
   {
     name: 'better-weather',
     changes: [['degree=8', 'loss=0.1']],
     task: 'valley',
-    says: /expected +loss=0.3, as in the brief.*\n.*the link sets loss=0.1/,
+    says: /should keep loss=0.3, as in the brief.*\n.*the link sets loss=0.1/,
   },
   {
     name: 'nobody-takes-over',
@@ -41,13 +41,13 @@ export const mistakes: readonly Mistake[] = [
     name: 'traders-tell-each-other',
     changes: [['topology=star;style=flood', 'topology=random-regular;degree=16;style=flood']],
     task: 'prices',
-    says: /Latency to the last trader \(ms\): \d+; Packets per delivery: 1\d/,
+    says: /Latency to the last trader \(ms\): \d+ \(limit \d+\); Packets per delivery: 1\d/,
   },
   {
     name: 'link-of-another-scenario',
     changes: [['peerlab:gossip?seed=1;topology=star;style=flood', 'peerlab:hello?seed=1']],
     task: 'prices',
-    says: /expected +a link to a run of the gossip scenario\n.*the link is for the hello scenario/,
+    says: /should return a link to a run of the gossip scenario\n.*the link is for the hello scenario/,
   },
   {
     name: 'no-link',

@@ -32,7 +32,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'keeps-asking-the-forger',
     changes: [['return this.#blame(from)', 'return']],
     task: 'bronze',
-    says: /never blamed it/,
+    says: /never reported that peer as 'blamed'/,
   },
   {
     name: 'asks-every-peer-for-the-same-blocks',

@@ -1,19 +1,24 @@
 import { Run, type RunSpec } from '@peerlab/engine'
 import {
-  describeCallError,
+  failedCall,
   plural,
+  toFinding,
+  violation,
   type Contract,
-  type Finding,
   type Outcome,
   type Subject,
+  type Violation,
 } from '@peerlab/engine/judging'
 import type { Scoring } from '@peerlab/engine/protocols'
 import type { ScoreOverview, ScoreSample } from '@peerlab/engine/scenarios'
 import { conditions, network, trialsByTask, type Trial } from './trials.ts'
 
-type Problem = Pick<Finding, 'property' | 'expected' | 'happened' | 'focus'>
+interface Problem {
+  readonly property: string
+  readonly found: Violation
+}
 
-const valid = { property: 'the parameters are valid', expected: 'topicScores() to return valid parameters' }
+const validParameters = 'the parameters are valid'
 
 export const contract: Contract = {
   lab: '08b-scoring',
@@ -28,9 +33,8 @@ function checkTask(code: Subject, trials: readonly Trial[], seeds: readonly numb
   const base = { scenario: 'gossipsub-score', seed: seeds[0]!, parameters: network }
   const reply = code.call('topicScores', [])
   if (!reply.ok) {
-    const isMissing = reply.error.name === 'MissingExport'
-    const happened = isMissing ? reply.error.message : describeCallError('topicScores', reply.error)
-    return failure(base, { ...valid, happened }, isMissing ? 'missing' : 'crashed')
+    const finding = failedCall('topicScores', reply.error, { property: validParameters, expected: 'valid parameters' })
+    return { finding: { ...finding, spec: base, isChoice: true } }
   }
   const topics = (reply.value ?? {}) as unknown as Scoring['topics']
   for (const trial of trials) {
@@ -41,7 +45,12 @@ function checkTask(code: Subject, trials: readonly Trial[], seeds: readonly numb
         run = new Run(spec)
       } catch (error) {
         if (!(error instanceof RangeError)) throw error
-        return failure(base, { ...valid, happened: error.message })
+        const found = violation('scoring/valid-parameters', {
+          should: 'topicScores() should return valid parameters',
+          but: 'they were rejected',
+          note: error.message,
+        })
+        return failure(base, { property: validParameters, found })
       }
       const problem = checkScoringIsOn(topics) ?? checkRun(run, trial)
       if (problem !== undefined) return failure(spec, problem)
@@ -50,18 +59,21 @@ function checkTask(code: Subject, trials: readonly Trial[], seeds: readonly numb
   return {}
 }
 
-function failure(spec: RunSpec, problem: Problem, kind: Finding['kind'] = 'failed'): Outcome {
-  return { finding: { ...problem, kind, spec, why: [], isChoice: true } }
+function failure(spec: RunSpec, { property, found }: Problem): Outcome {
+  return { finding: toFinding(found, { property, spec, isChoice: true }) }
 }
 
 function checkScoringIsOn({ v3 }: Scoring['topics']): Problem | undefined {
-  const rule = { property: 'scoring stays on', expected: 'v3 to penalize a peer that delivers nothing (P3)' }
-  if (v3 === undefined) return { ...rule, happened: "v3 isn't scored" }
+  const turnedOff = (but: string): Problem => ({
+    property: 'scoring stays on',
+    found: violation('scoring/stays-on', { should: 'Topic v3 should penalize a peer that delivers nothing (P3)', but }),
+  })
+  if (v3 === undefined) return turnedOff("v3 isn't scored")
   const factors = ['topicWeight', 'meshMessageDeliveriesWeight', 'meshMessageDeliveriesThreshold'] as const
   const zero = factors.find((name) => v3[name] === 0)
-  if (zero !== undefined) return { ...rule, happened: `its ${zero} is 0` }
+  if (zero !== undefined) return turnedOff(`its ${zero} is 0`)
   if (v3.meshMessageDeliveriesActivation <= 60_000) return undefined
-  return { ...rule, happened: 'its meshMessageDeliveriesActivation is over the limit of 60 s' }
+  return turnedOff('its meshMessageDeliveriesActivation is over the limit of 60 s')
 }
 
 function checkRun(run: Run, trial: Trial): Problem | undefined {
@@ -70,18 +82,24 @@ function checkRun(run: Run, trial: Trial): Problem | undefined {
   if (lowest !== null && lowest.terms.total < 0) {
     return {
       property: 'honest peers stay in the mesh',
-      expected: `no honest peer to score below 0 with ${conditions[trial]}`,
-      happened: describeScore(lowest, `honest node ${lowest.peer}`),
-      focus: { measured: { name: 'Points below 0', value: -lowest.terms.total, limit: 0 } },
+      found: violation('scoring/spare-honest-peers', {
+        should: `No honest peer should score below 0 with ${conditions[trial]}`,
+        but: `node ${lowest.peer} fell to ${lowest.terms.total.toFixed(2)}`,
+        note: describeScore(lowest, `honest node ${lowest.peer}`),
+        measured: { name: 'Points below 0', value: -lowest.terms.total, limit: 0 },
+      }),
     }
   }
   const meshes = run.world.measures()['outlierMeshes'] ?? 0
   if (attacker === null || meshes === 0) return undefined
   return {
     property: 'attackers are evicted',
-    expected: `every node to evict ${conditions[trial]} within 80 s`,
-    happened: `${plural(meshes, 'node')} kept it, and ${describeScore(attacker, 'it')}`,
-    focus: { measured: { name: 'Meshes that kept the attacker', value: meshes, limit: 0 } },
+    found: violation('scoring/evict-attackers', {
+      should: `Every node should evict ${conditions[trial]} within 80 s`,
+      but: `${plural(meshes, 'node')} kept it`,
+      note: describeScore(attacker, 'the attacker'),
+      measured: { name: 'Meshes that kept the attacker', value: meshes, limit: 0 },
+    }),
   }
 }
 
@@ -93,6 +111,6 @@ function describeScore({ time, node, terms }: ScoreSample, peer: string): string
     const where = points < 0 ? ` on ${counted.map(([topic]) => topic).join(', ')}` : ''
     return points === 0 ? [] : `${term.replace('p', 'P')} ${points.toFixed(2)}${where}`
   })
-  const score = `at ${Math.round(time / 1000)} s node ${node} gave ${peer} a score of ${terms.total.toFixed(2)}`
-  return parts.length === 0 ? score : `${score} (${parts.join('; ')})`
+  const score = `At ${Math.round(time / 1000)} s, node ${node} gave ${peer} a score of ${terms.total.toFixed(2)}`
+  return parts.length === 0 ? `${score}.` : `${score} (${parts.join('; ')}).`
 }

@@ -1,13 +1,17 @@
 import { findScenario, readLink, Run, toLink, type RunSpec } from '@peerlab/engine'
 import {
-  describeCallError,
+  failedCall,
   ms,
   show,
+  toFinding,
+  violation,
   type Finding,
   type Measurement,
   type Outcome,
+  type StateFigure,
   type Subject,
   type SubjectFactory,
+  type ViolationFacts,
 } from '@peerlab/engine/judging'
 import { Arrivals } from './arrivals.ts'
 import type { Bound, Brief } from './briefs.ts'
@@ -18,16 +22,23 @@ import type { Bound, Brief } from './briefs.ts'
  */
 const maxEvents = 150_000
 
+const allowedDesign = 'design() returns a link to a run that the brief allows'
+
 /** Thrown if a design is missing, is invalid, or can't be run to completion. */
 export class NoDesign extends Error {
-  readonly kind: Finding['kind']
-  readonly expected: string
+  readonly finding: Omit<Finding, 'spec'>
 
-  constructor(expected: string, happened: string, kind: Finding['kind'] = 'failed') {
-    super(happened)
-    this.expected = expected
-    this.kind = kind
+  constructor(message: string, finding: Omit<Finding, 'spec'>) {
+    super(message)
+    this.finding = finding
   }
+}
+
+function invalidDesign(rule: string, facts: ViolationFacts): NoDesign {
+  return new NoDesign(
+    `${facts.should}, but ${facts.but}. ${facts.note ?? ''}`.trim(),
+    toFinding(violation(rule, facts), { property: allowedDesign }),
+  )
 }
 
 /** Runs the student's design under the brief's conditions and compares the metrics with its limits. */
@@ -41,23 +52,7 @@ export async function gradeDesign(brief: Brief, seeds: readonly number[], subjec
     )
   } catch (error) {
     if (!(error instanceof NoDesign)) throw error
-    const { kind, expected, message: happened } = error
-    const property =
-      kind === 'missing'
-        ? 'the file has the exports that the task requires'
-        : 'design() returns a link to a run that the brief allows'
-    return {
-      finding: {
-        kind,
-        property,
-        expected,
-        happened,
-        why: [],
-        spec: specs[0]!,
-        isChoice: true,
-        call: `design('${brief.id}')`,
-      },
-    }
+    return { finding: { ...error.finding, spec: specs[0]!, isChoice: true, call: `design('${brief.id}')` } }
   }
 }
 
@@ -86,34 +81,44 @@ function chosenParameters(brief: Brief, code: Pick<Subject, 'call'>): { readonly
   const wanted = `a link to a run of the ${scenario} scenario`
   const reply = code.call('design', [id])
   if (!reply.ok) {
-    const isMissing = reply.error.name === 'MissingExport'
     throw new NoDesign(
-      wanted,
-      isMissing ? reply.error.message : describeCallError('design', reply.error),
-      isMissing ? 'missing' : 'crashed',
+      reply.error.message,
+      failedCall('design', reply.error, { property: allowedDesign, expected: wanted }),
     )
   }
-  if (typeof reply.value !== 'string') throw new NoDesign(wanted, `design() returned ${show(reply.value)}`)
-  if (reply.value.trim() === '') {
-    throw new NoDesign(`${wanted}, starting from ${startLink(brief)}`, `design() returned ${show(reply.value)}`)
+  const should = `design('${id}') should return ${wanted}`
+  if (typeof reply.value !== 'string' || reply.value.trim() === '') {
+    throw invalidDesign('design/no-link', {
+      should,
+      but: `it returned ${show(reply.value)}`,
+      note: `Start from ${startLink(brief)}`,
+    })
   }
-  const { spec } = parseDesignLink(reply.value, wanted)
-  if (spec.scenario !== scenario) throw new NoDesign(wanted, `the link is for the ${spec.scenario} scenario`)
+  const { spec } = parseDesignLink(reply.value, should)
+  if (spec.scenario !== scenario)
+    throw invalidDesign('design/scenario', { should, but: `the link is for the ${spec.scenario} scenario` })
   const chosen = Object.entries(spec.parameters ?? {})
   const changed = chosen.find(([name, value]) => !free.includes(name) && name in given && given[name] !== value)
   if (changed !== undefined) {
     const [name, value] = changed
-    const expected = `${name}=${String(given[name])}, as in the brief. You can only change ${free.join(', ')}`
-    throw new NoDesign(expected, `the link sets ${name}=${String(value)}`)
+    throw invalidDesign('design/fixed-parameter', {
+      should: `The design should keep ${name}=${String(given[name])}, as in the brief`,
+      but: `the link sets ${name}=${String(value)}`,
+      note: `You can only change ${free.join(', ')}.`,
+    })
   }
   return Object.fromEntries(chosen.filter(([name]) => free.includes(name)))
 }
 
-function parseDesignLink(link: string, wanted: string): ReturnType<typeof readLink> {
+function parseDesignLink(link: string, should: string): ReturnType<typeof readLink> {
   try {
     return readLink(link)
   } catch (error) {
-    throw new NoDesign(wanted, error instanceof Error ? error.message : String(error))
+    throw invalidDesign('design/invalid-link', {
+      should,
+      but: "its result isn't a valid link",
+      note: error instanceof Error ? error.message : String(error),
+    })
   }
 }
 
@@ -126,29 +131,30 @@ function checkLimits({ id, bounds }: Brief, specs: readonly RunSpec[]): Outcome 
   const exceeded = measured.filter(({ value, limit }) => value > limit)
   if (exceeded.length === 0) return { measured }
   const first = exceeded[0]!
-  const sentence = {
+  const values = measured.map(
+    ({ name, value, limit }) =>
+      `${name}: ${formatValue(value, limit)} (${value > limit ? `limit ${limit}` : 'within the limit'})`,
+  )
+  const found = violation('design/limits', {
     should: `${first.name} should be at most ${first.limit}`,
     but: `this design has ${formatValue(first.value, first.limit)}`,
-  }
-  return {
-    finding: {
-      kind: 'failed',
-      property: `the ${id} design stays within the limits of its brief`,
-      expected: exceeded.map(({ name, limit }) => `${name}: at most ${limit}`).join('; '),
-      happened:
-        measured
-          .map(
-            ({ name, value, limit }) =>
-              `${name}: ${formatValue(value, limit)}${value > limit ? '' : ' (within the limit)'}`,
-          )
-          .join('; ') +
-        (specs.length > 1 ? `. Each value is the mean of ${specs.length} runs with different seeds` : ''),
-      why: [],
-      spec: specs[0]!,
-      isChoice: true,
-      focus: { measured: first, sentence },
-    },
-  }
+    note: `${values.join('; ')}.${specs.length > 1 ? ` Each is the mean of ${specs.length} runs.` : ''}`,
+    figure: limitBars(measured),
+  })
+  const property = `the ${id} design stays within the limits of its brief`
+  return { finding: toFinding(found, { property, spec: specs[0]!, isChoice: true }) }
+}
+
+/** The metrics have different units, so each bar shows a share of its own limit. */
+function limitBars(measured: readonly Measurement[]): StateFigure {
+  const longestBar = 3
+  const rows = measured.map(({ name, value, limit }) => ({
+    label: name,
+    value: value > 0 ? Math.min(value / limit, longestBar) : 0,
+    valueLabel: Number.isFinite(value) ? formatValue(value, limit) : 'none',
+    ...(value > limit ? { fault: `over ${limit}` } : { choice: `within ${limit}` }),
+  }))
+  return { kind: 'ranking', name: 'Each metric, relative to its limit', rows }
 }
 
 function measure(spec: RunSpec, bounds: readonly Bound[]): readonly number[] {
@@ -158,13 +164,18 @@ function measure(spec: RunSpec, bounds: readonly Bound[]): readonly number[] {
     run = new Run(spec, { observe: () => [arrivals] })
   } catch (error) {
     if (!(error instanceof RangeError)) throw error
-    throw new NoDesign('a valid combination of parameters', error.message)
+    throw invalidDesign('design/valid-parameters', {
+      should: 'The design should use a valid combination of parameters',
+      but: 'the scenario rejected it',
+      note: error.message,
+    })
   }
   if (run.finish({ maxEvents }) === 'events') {
-    throw new NoDesign(
-      `a run that finishes within ${maxEvents} events`,
-      `the run didn't finish, and was stopped at ${ms(run.world.simulation.now)}, after ${run.world.simulation.packets.sent} packets`,
-    )
+    throw invalidDesign('design/too-many-events', {
+      should: `The design should need at most ${maxEvents} events`,
+      but: "the run didn't finish",
+      note: `It was stopped at ${ms(run.world.simulation.now)}, after ${run.world.simulation.packets.sent} packets.`,
+    })
   }
   return bounds.map((bound) => bound.measure(run, arrivals))
 }

@@ -1,5 +1,5 @@
-import { each, ms, numberParameter, plural, received, reported, sent, show } from '@peerlab/engine/judging'
-import type { Evidence, Property } from '@peerlab/engine/judging'
+import { each, ms, numberParameter, received, reported, sent, show, violation } from '@peerlab/engine/judging'
+import type { Evidence, Property, Violation } from '@peerlab/engine/judging'
 import { Blockchain, ChainRules, isBlock, rangeMessages, unpackRange, type Block } from '@peerlab/engine/protocols'
 import { chainSyncCast, type ChainSyncHistory } from '@peerlab/engine/scenarios'
 
@@ -21,31 +21,49 @@ export const importsValidBlocks: Property<SyncEvidence> = {
   check(evidence) {
     const { rules } = evidence
     const chain = new Blockchain(rules)
-    const firstArrivals = new Map<string, { readonly from: number; readonly time: number }>()
-    for (const { message, from, time } of received(evidence, 'sync/range', { node: 0 }).reverse())
+    const firstArrivals = new Map<string, { readonly from: number; readonly time: number; readonly event: number }>()
+    for (const { message, from, time, event } of received(evidence, 'sync/range', { node: 0 }).reverse())
       if (rangeMessages.only('sync/range')(message))
-        for (const { signature } of unpackRange(message, rules)) firstArrivals.set(signature, { from, time })
+        for (const { signature } of unpackRange(message, rules))
+          firstArrivals.set(signature, { from, time, event: event.number })
 
-    function findProblem(block: Block, time: number): string | undefined {
+    function checkImport(block: Block, time: number, at: number): Violation | undefined {
       const arrival = firstArrivals.get(block.signature)
-      if (arrival === undefined || arrival.time > time) return 'which no peer had sent it'
-      if (rules.validate(block) !== 'accept') return `which came from node ${arrival.from} and has an invalid signature`
-      return chain.add(block) === 'orphan' ? `which came from node ${arrival.from}, without its parent` : undefined
+      const facts = { at, report: 'imported' }
+      if (arrival === undefined || arrival.time > time)
+        return violation('sync-challenge/import-downloaded', {
+          ...facts,
+          should: 'Node 0 should import only blocks that it downloaded',
+          but: `no peer had sent it block ${block.height}`,
+        })
+      const origin = { ...facts, nodes: [arrival.from], related: [arrival.event] }
+      if (rules.validate(block) !== 'accept')
+        return violation('sync-challenge/import-valid', {
+          ...origin,
+          should: 'Node 0 should import only valid blocks',
+          but: `block ${block.height} from node ${arrival.from} has an invalid signature`,
+          method: null,
+        })
+      if (chain.add(block) !== 'orphan') return undefined
+      return violation('sync-challenge/parents-first', {
+        ...origin,
+        should: 'Node 0 should import blocks in chain order',
+        but: `it imported block ${block.height} from node ${arrival.from} without its parent`,
+      })
     }
 
     for (const { detail, time, event } of reported(evidence, 'imported')) {
-      const expected = "host.report('imported', { blocks }) with an array of valid blocks, each after its parent"
       const { blocks } = detail
       if (!Array.isArray(blocks) || !blocks.every(isBlock))
-        return { expected, happened: `at ${ms(time)} blocks was ${show(blocks)}`, at: event.number }
+        return violation('sync-challenge/import-format', {
+          should: "Node 0 should report 'imported' with an array of blocks",
+          but: `blocks was ${show(blocks)}`,
+          at: event.number,
+          report: 'imported',
+        })
       for (const block of blocks) {
-        const problem = findProblem(block, time)
-        if (problem !== undefined)
-          return {
-            expected,
-            happened: `at ${ms(time)} node 0 imported block ${block.height}, ${problem}`,
-            at: event.number,
-          }
+        const found = checkImport(block, time, event.number)
+        if (found !== undefined) return found
       }
     }
     return undefined
@@ -64,18 +82,19 @@ export const staysInWindow: Property<SyncEvidence> = {
         for (const block of imports.shift()!.detail['blocks'] as Block[]) height = Math.max(height, block.height)
       const request = { at: event.number, packet: { message } }
       if (!rangeMessages.only('sync/get-range')(message))
-        return {
+        return violation('sync-challenge/request-format', {
+          should: 'A request should have a start of at least 1 and a count from 1 to 64',
+          but: `node 0 sent ${show(message)}`,
           ...request,
-          expected: 'a start of at least 1, and a count from 1 to 64',
-          happened: `at ${ms(time)} node 0 sent ${show(message)}`,
-        }
+        })
       const last = message.start + message.count - 1
       if (last > height + window)
-        return {
+        return violation('sync-challenge/window', {
+          should: `Node 0 should request at most ${window} blocks ahead`,
+          but: `it had imported up to height ${height}, and requested block ${last}`,
+          mark: 'outside the window',
           ...request,
-          expected: `no request to reach more than ${window} blocks above the highest imported block`,
-          happened: `at ${ms(time)} node 0 had imported up to height ${height}, and requested block ${last}`,
-        }
+        })
     }
     return undefined
   },
@@ -84,19 +103,23 @@ export const staysInWindow: Property<SyncEvidence> = {
 export const sparesHonestPeers = each(
   'the node never blames an honest peer',
   (evidence: SyncEvidence) => reported(evidence, 'blamed'),
-  ({ detail, time }, { peers, nodeOf }) => {
+  ({ detail }, { peers, nodeOf }) => {
     const { peer: address } = detail
     const peer = peers.find(({ node }) => typeof address === 'number' && node === nodeOf?.(address))
     if (peer === undefined)
-      return {
-        expected: "host.report('blamed', { peer }) with a neighbor's address",
-        happened: `at ${ms(time)} peer was ${show(address)}`,
-      }
+      return violation('sync-challenge/blame-format', {
+        should: "Node 0 should report 'blamed' with a neighbor's address",
+        but: `peer was ${show(address)}`,
+        report: 'blamed',
+      })
     if (peer.role !== 'honest' && peer.role !== 'fork') return undefined
-    return {
-      expected: 'no blame for being slow, busy, or on another branch',
-      happened: `at ${ms(time)} node 0 blamed node ${peer.node}, which serves valid blocks of ${peer.role === 'fork' ? 'a shorter fork' : 'the best chain'}`,
-    }
+    return violation('sync-challenge/spare-honest', {
+      should: 'Node 0 should blame only dishonest peers',
+      but: `it blamed node ${peer.node}, which serves valid blocks of ${peer.role === 'fork' ? 'a shorter fork' : 'the best chain'}`,
+      note: 'An honest peer can be slow, busy, or on another branch.',
+      report: 'blamed',
+      nodes: [peer.node],
+    })
   },
 )
 
@@ -106,10 +129,11 @@ export const blamesForgers: Property<SyncEvidence> = {
     for (const { node, requests, blamedAt } of peers) {
       const { length } = requests.filter(({ reply }) => reply?.kind === 'forged')
       if (length <= maxUnblamedForgeries || blamedAt !== undefined) continue
-      return {
-        expected: `host.report('blamed', { peer }) for a peer that sends more than ${maxUnblamedForgeries} forged ranges`,
-        happened: `node ${node} sent ${length}, and node 0 never blamed it`,
-      }
+      return violation('sync-challenge/blame-forgers', {
+        should: `Node 0 should blame node ${node} for sending ${length} forged ranges`,
+        but: "it never reported that peer as 'blamed'",
+        measured: { name: 'Forged ranges without blame', value: length, limit: maxUnblamedForgeries },
+      })
     }
     return undefined
   },
@@ -120,10 +144,12 @@ export const reachesHead: Property<SyncEvidence> = {
   check(evidence) {
     const [, height] = evidence.progress.at(-1)!
     if (height === evidence.blocks) return undefined
-    return {
-      expected: `all ${evidence.blocks} blocks within ${ms(numberParameter(evidence, 'duration'))}`,
-      happened: `node 0 imported ${plural(height, 'block')} of the best chain, and ${describeRequests(evidence, height + 1)}`,
-    }
+    return violation('sync-challenge/reach-head', {
+      should: `Node 0 should import the best chain's ${evidence.blocks} blocks within ${ms(numberParameter(evidence, 'duration'))}`,
+      but: `it imported ${height}`,
+      note: `It ${describeRequests(evidence, height + 1)}.`,
+      measured: { name: 'Blocks imported', value: height, limit: evidence.blocks },
+    })
   },
 }
 
