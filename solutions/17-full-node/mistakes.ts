@@ -10,13 +10,13 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'join',
-    says: /from node \d+ \(foreigner\), and sent it no peers\/bye/,
+    says: /from node \d+ \(foreigner\)\n.*sent no peers\/bye/,
   },
   {
     name: 'answers-only-peers',
     changes: [['return this.#sendStatus(from)', 'return this.#peers.has(from) ? this.#sendStatus(from) : undefined']],
     task: 'join',
-    says: /received sync\/get-status from node 2 \(probe\), and sent it no sync\/status/,
+    says: /answer sync\/get-status from node 2 \(probe\) within 1 s\n.*sent no sync\/status/,
   },
   {
     name: 'relays-before-validating',
@@ -28,7 +28,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'trusts-the-id',
     changes: [['if (this.#rules.idOf(payload) !== id) return this.#ban(from)', '']],
     task: 'relay',
-    says: /but its payload's ID is/,
+    says: /under its payload's ID[^]*a different id/,
   },
   {
     name: 'marks-forgeries-as-seen',
@@ -105,7 +105,7 @@ export const mistakes: readonly Mistake[] = [
       ['else if (!this.#takeQuota(payload)) return', 'else if (!this.#takeQuota(payload)) return this.#ban(from)'],
     ],
     task: 'flood',
-    says: /\((relay|validator)\), and sent it no sync\/status/,
+    says: /\((relay|validator)\) within 1 s\n.*sent no sync\/status/,
   },
   {
     name: 'sends-its-post-once',
@@ -117,7 +117,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'keeps-every-budget',
     changes: [['deleteIf(this.#budgets, (budget) => budget.isFull(now))', '']],
     task: 'mainnet',
-    says: /still had \d+ of them, including \d+ in #budgets/,
+    says: /still had \d+ .*There are \d+ in #budgets/,
   },
   {
     name: 'drops-the-timers-of-its-parts',
@@ -129,7 +129,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'expires-peers-at-once',
     changes: [['now - seenAt >= peeringTtlMs', 'now - seenAt >= 10']],
     task: 'mainnet',
-    says: /its honest peers included node \d+.*never sent them the post/,
+    says: /Its honest peers included node \d+.*never sent them the post/,
   },
   {
     name: 'checks-the-genesis-only-in-hellos',
@@ -202,7 +202,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'bans-for-clock-skew',
     changes: [["validity === 'reject'", "validity !== 'accept'"]],
     task: 'relay',
-    says: /sent it no sync\/status[^]*is honest, but some of its rumors are early/,
+    says: /sent no sync\/status[^]*is honest, but some of its rumors are early/,
   },
   {
     name: 'drops-orphans',
@@ -346,7 +346,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'rebroadcasts-once',
     changes: [['slot < this.#rules.slot - 1)', 'slot === this.#rules.slot - 2)']],
     task: 'mainnet',
-    says: /no block included it, and node 0 last sent it at/,
+    says: /keep sending its post.*\n.*stopped at/,
   },
   {
     name: 'rebroadcasts-expired-posts',
@@ -366,7 +366,7 @@ export const mistakes: readonly Mistake[] = [
       ["case 'sync/hello':", "case 'sync/hello':\nif (!this.#peers.has(from) && this.#peers.size >= maxPeers) return"],
     ],
     task: 'mainnet',
-    says: /received sync\/hello from node \d+ \(\w+\), and sent it no sync\/status/,
+    says: /answer sync\/hello from node \d+ \(\w+\) within 1 s\n.*sent no sync\/status/,
   },
   {
     name: 'never-evicts-an-address',

@@ -1,6 +1,6 @@
 /** Properties of the node's chain. The probe downloads and validates it, so announcing a height isn't enough. */
 import type { Millis } from '@peerlab/engine'
-import { names, plural, reported, show, type Property, type Received } from '@peerlab/engine/judging'
+import { names, plural, reported, show, violation, type Property, type Received } from '@peerlab/engine/judging'
 import { isBlock, rangeMessages, slotMs, type ChainStatus } from '@peerlab/engine/protocols'
 import { ofType, seconds, type NodeEvidence } from './evidence.ts'
 import { itemsIn } from './relay.ts'
@@ -46,15 +46,16 @@ export const replacesDeadAddresses: Property<NodeEvidence> = {
     const probes = ofType(outbound, 'sync/hello', 'sync/get-status').filter(({ time }) => time >= healsAt)
     const wasted = probes.filter(({ to }) => to < 0)
     if (wasted.length === 0 || probes.some(({ to }) => to === validator)) return lag
-    return {
-      expected: lag.expected,
-      happened:
-        `it fell behind. After the partition ended at ${seconds(healsAt)}, ` +
-        `it sent ${plural(wasted.length, 'status request')} to dead addresses, and none to ${name(validator)}, which has that chain`,
+    return violation('full-node/evict-dead-addresses', {
+      should: 'Node 0 should find the best chain after the partition',
+      but: `it sent ${plural(wasted.length, 'status request')} to dead addresses, and none to ${name(validator)}`,
+      nodes: [validator],
+      neglected: { node: validator, mark: 'never asked' },
+      method: null,
       cause:
         'The built-in table keeps an address in its slot until it fails. Do you call table.failed(address) when a request gets no answer?',
       at: wasted.at(-1)!.event.number,
-    }
+    })
   },
 }
 
@@ -70,12 +71,14 @@ export const announcesOwnChain: Property<NodeEvidence> = {
     for (const { message, time, event } of ofType(outbound, 'sync/hello', 'sync/status')) {
       while ((arrivals[0]?.time ?? Infinity) <= time) highest = Math.max(highest, ...heightsIn(arrivals.shift()!))
       if (Number(message['height']) <= highest) continue
-      return {
-        expected: "the height of node 0's own chain",
-        happened: `at ${seconds(time)} it announced height ${show(message['height'])}, but had received no block above ${highest}`,
+      return violation('full-node/announce-own-height', {
+        should: "Node 0 should announce its own chain's height",
+        but: `it announced height ${show(message['height'])} with no block above ${highest}`,
+        mark: 'wrong height',
+        method: null,
         packet: { message },
         at: event.number,
-      }
+      })
     }
     return undefined
   },
@@ -97,12 +100,15 @@ export const resumes: Property<NodeEvidence> = {
     const replies = ofType(evidence.inbound, 'sync/blocks', 'sync/range').filter(({ time }) => time > restartAt)
     const repeated = new Set(replies.flatMap(heightsIn).filter((each) => each <= height))
     if (repeated.size <= maxRepeatedBlocks) return undefined
-    return {
-      expected: `node 0 to download at most ${maxRepeatedBlocks} of the ${height} blocks that it served before the crash`,
-      happened: `after restarting at ${seconds(restartAt)}, it downloaded ${repeated.size} blocks again`,
+    return violation('full-node/persist-chain', {
+      should: `Node 0 should keep its ${height} blocks across a restart`,
+      but: `it downloaded ${repeated.size} blocks again`,
+      measured: { name: 'Blocks downloaded again', value: repeated.size, limit: maxRepeatedBlocks },
+      note: `Up to ${maxRepeatedBlocks} are allowed.`,
+      method: null,
       cause: 'Only host.storage survives a crash. Do you save your blocks there, and add them back in order of height?',
       at: replies[0]!.event.number,
-    }
+    })
   },
 }
 
@@ -113,10 +119,12 @@ export const reunites: Property<NodeEvidence> = {
     const synced = syncedNodes(evidence)
     const stranded = [...roles.keys()].filter((node) => isHonest(node) && !synced.includes(node))
     if (stranded.length === 0) return undefined
-    return {
-      expected: `every honest node to be within ${maxLag} blocks of the best chain at ${seconds(script.endsAt)}`,
-      happened: `${names(stranded)} last announced a chain that lacks more than that`,
-    }
+    return violation('full-node/reunite', {
+      should: `Every honest node should be within ${maxLag} blocks of the best chain at ${seconds(script.endsAt)}`,
+      but: `${names(stranded)} lagged further`,
+      measured: { name: 'Nodes left behind', value: stranded.length, limit: 0 },
+      method: null,
+    })
   },
 }
 
@@ -165,17 +173,21 @@ function findLag(evidence: NodeEvidence, deadline: Millis): ReturnType<Property[
     .filter(({ from, time }) => isHonest(from) && time <= deadline && time > deadline - 10_000)
     .sort((a, b) => Number(b.message['height']) - Number(a.message['height']))
   const facts = [
-    `between the start and ${seconds(deadline)}, the probe got a chain of ${plural(served.height, 'block')} from node 0.`,
-    `It ${served.height + lag > chain.height ? 'is on a fork, and ' : ''}lacks ${lag} of the best chain's ${chain.height}.`,
+    `The probe got a chain of ${plural(served.height, 'block')} from it.`,
     status === undefined ? 'Node 0 sent no status.' : `Node 0 last announced height ${show(status.message['height'])}.`,
     highest === undefined
       ? 'In the last 10 s, it received no handshake from an honest node.'
-      : `In the last 10 s, the greatest height that an honest node told it was ${show(highest.message['height'])}, from ${name(highest.from)}.`,
+      : `The best recent honest claim was ${show(highest.message['height'])}, from ${name(highest.from)}.`,
   ]
-  return {
-    expected: `node 0 to serve all but ${maxLag} blocks of the best chain by ${seconds(deadline)}`,
-    happened: facts.join(' '),
-    cause: explainIsolation(evidence, deadline),
+  const cause = explainIsolation(evidence, deadline)
+  return violation('full-node/keep-up', {
+    should: `Node 0 should be at most ${maxLag} blocks behind at ${seconds(deadline)}`,
+    but: `it ${served.height + lag > chain.height ? 'is on a fork, and ' : ''}lacks ${lag} of the best chain's ${chain.height}`,
+    note: cause === undefined ? facts.join(' ') : facts.at(-1),
+    nodes: highest && [highest.from],
+    measured: { name: 'Blocks behind', value: lag, limit: maxLag },
+    method: null,
+    cause,
     ...(status !== undefined && { at: (highest ?? status).event.number }),
-  }
+  })
 }

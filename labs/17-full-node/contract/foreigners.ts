@@ -1,5 +1,5 @@
 /** Properties of how the node treats nodes on another chain. */
-import { each, type Property, type Received } from '@peerlab/engine/judging'
+import { each, violation, type Property, type Received } from '@peerlab/engine/judging'
 import { ofType, seconds, type NodeEvidence } from './evidence.ts'
 
 const closeTimeoutMs = 5000
@@ -14,12 +14,16 @@ export const shunsForeigners: Property<NodeEvidence> = {
     )
     if (rumor === undefined) return undefined
     const { to, time, message, event } = rumor
-    return {
-      expected: 'rumors to go only to nodes whose last handshake had the same genesis',
-      happened: `at ${seconds(time)} node 0 sent one to ${name(to)}`,
+    return violation('full-node/shun-foreigners', {
+      should: 'Node 0 should send rumors only to nodes with the same genesis',
+      but: `it sent one to ${name(to)}`,
+      nodes: [to],
+      related: [announcements.findLast((handshake) => handshake.from === to && handshake.time < time)?.event.number],
+      mark: 'on another chain',
+      method: null,
       packet: { to, message },
       at: event.number,
-    }
+    })
   },
 }
 
@@ -32,29 +36,37 @@ export const dropsForeigners = each(
     const sent = outbound.filter(({ to }) => to === from)
     const exchanged = [...sent, ...inbound.filter((packet) => packet.from === from)].sort((a, b) => a.time - b.time)
     const deadline = time + closeTimeoutMs
-    const expected = `node 0 to close both ends of the connection within ${seconds(closeTimeoutMs)}`
-    const announced = `at ${seconds(time)} node 0 received a different genesis from ${name(from)}`
+    const should = `Node 0 should disconnect within ${seconds(closeTimeoutMs)} of a different genesis from ${name(from)}`
 
     const [, restartAt = Infinity] = script.downtime ?? []
     const acceptedAt = ofType(sent, 'peers/welcome').findLast((welcome) => welcome.time < time)?.time
     if (acceptedAt !== undefined && (time < restartAt || acceptedAt >= restartAt)) {
       const isClosed = ofType(exchanged, 'peers/bye').some((bye) => bye.time >= acceptedAt && bye.time <= deadline)
       if (!isClosed)
-        return {
-          expected,
-          happened: `${announced}, and sent it no peers/bye in that time`,
+        return violation('full-node/drop-foreigners', {
+          should,
+          but: 'it sent no peers/bye',
+          nodes: [from],
           packet: { to: from, message: 'peers/bye' },
-        }
+        })
     }
 
     const reopenedAt = ofType(exchanged, 'peers/welcome').find((welcome) => welcome.time >= time)?.time ?? Infinity
     const keepalive = ofType(sent, 'peers/ping', 'peers/pong').find((packet) => packet.time > deadline)
     if (keepalive === undefined || keepalive.time >= reopenedAt) return undefined
-    return {
-      expected,
-      happened: `${announced}, but at ${seconds(keepalive.time)} it still sent ${keepalive.message.type} on that connection`,
-      cause: "Sending peers/bye closes only the other end. Does your own discovery get a { type: 'bye' } too?",
-    }
+    const hasSentBye = ofType(sent, 'peers/bye').some((bye) => bye.time >= time && bye.time <= keepalive.time)
+    return violation(hasSentBye ? 'full-node/close-own-end' : 'full-node/foreigner-kept-alive', {
+      should,
+      but: `it still sent ${keepalive.message.type} on that connection`,
+      nodes: [from],
+      packet: { to: from, message: keepalive.message, cause: keepalive.event.number },
+      mark: 'still connected',
+      method: null,
+      note: hasSentBye ? undefined : 'It had sent no peers/bye either.',
+      cause: hasSentBye
+        ? "Sending peers/bye closes only the other end. Does your own discovery get a { type: 'bye' } too?"
+        : undefined,
+    })
   },
 )
 

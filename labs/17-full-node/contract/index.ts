@@ -123,12 +123,12 @@ async function checkStage(spec: RunSpec, properties: Properties, createSubject: 
   return { finding: { ...finding, cause: [attribution, finding.cause ?? []].flat().join(' ') } }
 }
 
-/** Says what the last scripted peer that the failure names was doing. */
+/** Says what the failure's main peer was doing, if it's a scripted one. */
 function withAuditNote(finding: Finding, spec: RunSpec): Finding {
   const { audit } = fullNodeStages[spec.parameters!['stage'] as FullNodeStage]
   if (audit === undefined) return finding
-  const named = [...finding.happened.matchAll(/node (\d+) \(/g)].at(-1)?.[1]
-  const node = finding.property === findsPeers.title ? firstScriptedNode : Number(named)
+  const node = finding.property === findsPeers.title ? firstScriptedNode : finding.focus?.nodes?.[0]
+  if (node === undefined) return finding
   const peer = audit.peers[node - firstScriptedNode]
   if (peer === undefined) return finding
   return { ...finding, cause: [`In this audit, node ${node} ${peer.summary}.`, finding.cause ?? []].flat().join(' ') }

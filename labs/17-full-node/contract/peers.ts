@@ -1,5 +1,5 @@
 /** Properties of handshakes and connections. */
-import { each, plural, show, type Property, type Sent, type Violation } from '@peerlab/engine/judging'
+import { each, show, violation, type Property, type Sent, type ViolationFacts } from '@peerlab/engine/judging'
 import { peeringTtlMs, syncMessages } from '@peerlab/engine/protocols'
 import { busiestWindow, ofType, seconds, type NodeEvidence } from './evidence.ts'
 
@@ -10,17 +10,16 @@ const maxProbes = 60
 export const speaksSync = each(
   'sync messages follow the wire protocol',
   ({ outbound }: NodeEvidence) => ofType(outbound, ...Object.keys(syncMessages.kinds)),
-  ({ message, time }, { rules }) => {
-    const happened = `at ${seconds(time)} node 0 sent ${message.type}`
+  ({ message }, { rules }) => {
     for (const [field, shape] of Object.entries(syncMessages.kinds[message.type as 'sync/status'])) {
       const value = message[field]
       if (shape(value) && (field !== 'genesis' || value === rules.genesisId)) continue
       const items = field === 'blocks' ? ' of blocks' : field === 'locator' ? ' of IDs' : ''
-      return {
-        expected: `${field} to be ${field === 'genesis' ? "the genesis block's ID" : shape.description}${items}`,
-        happened: `${happened}, whose ${field} is ${show(value)}`,
+      return violation('full-node/wire-format', {
+        should: `The ${field} in ${message.type} should be ${field === 'genesis' ? "the genesis block's ID" : shape.description}${items}`,
+        but: `node 0 sent ${show(value)}`,
         packet: { message },
-      }
+      })
     }
     return undefined
   },
@@ -39,11 +38,13 @@ export const answersHandshakes = each(
         time >= request.time &&
         time <= request.time + replyTimeoutMs &&
         message.type === 'sync/status',
-    ) && {
-      expected: `a sync/status in reply, within ${seconds(replyTimeoutMs)}`,
-      happened: `at ${seconds(request.time)} node 0 received ${request.message.type} from ${name(request.from)}, and sent it no sync/status in that time`,
+    ) &&
+    violation('full-node/answer-handshake', {
+      should: `Node 0 should answer ${request.message.type} from ${name(request.from)} within ${seconds(replyTimeoutMs)}`,
+      but: 'it sent no sync/status',
+      nodes: [request.from],
       packet: { to: request.from, message: 'sync/status' },
-    },
+    }),
 )
 
 export const findsPeers: Property<NodeEvidence> = {
@@ -51,41 +52,38 @@ export const findsPeers: Property<NodeEvidence> = {
   check(evidence) {
     const { run, outbound, script } = evidence
     if (ofType(outbound, 'sync/hello').length === 0)
-      return {
-        expected: 'node 0 to start peerings of its own',
-        ...withDiscovery('it never sent a sync/hello', evidence),
-      }
+      return violation('full-node/start-peerings', {
+        should: 'Node 0 should start peerings of its own',
+        but: 'it never sent a sync/hello',
+        ...describeDiscovery(evidence),
+      })
     const peers = run.world.measures()['peers']!
     if (peers >= minPeers) return undefined
-    return {
-      expected: `at least ${minPeers} peers at ${seconds(script.endsAt)}`,
-      ...withDiscovery(
-        `in the last ${seconds(peeringTtlMs)}, node 0 completed a handshake with ${plural(peers, 'honest node')}`,
-        evidence,
-      ),
-    }
+    return violation('full-node/enough-peers', {
+      should: `Node 0 should have at least ${minPeers} honest peers at ${seconds(script.endsAt)}`,
+      but: `it completed a handshake with ${peers} in the last ${seconds(peeringTtlMs)}`,
+      ...describeDiscovery(evidence),
+    })
   },
 }
 
-/** A handshake needs an address from discovery, so this adds how far discovery got. */
-function withDiscovery(
-  problem: string,
-  { inbound, outbound, trace, sentBy }: NodeEvidence,
-): Omit<Violation, 'expected'> {
+/** A handshake needs an address from discovery, so this says how far discovery got. */
+function describeDiscovery({ inbound, outbound, trace, sentBy }: NodeEvidence): Partial<ViolationFacts> {
   const dials = ofType(outbound, 'peers/hello')
   const welcomes = ofType(inbound, 'peers/welcome')
   if (dials.length > 0) {
-    const happened = `${problem}. It sent ${dials.length} peers/hello and received ${welcomes.length} peers/welcome`
-    return { happened, at: (welcomes.at(-1) ?? dials.at(-1)!).event.number }
+    const note = `It sent ${dials.length} peers/hello and received ${welcomes.length} peers/welcome.`
+    return { note, method: null, at: (welcomes.at(-1) ?? dials.at(-1)!).event.number }
   }
-  const happened = `${problem}, and it never sent a peers/hello, so discovery didn't dial any node`
+  const note = "It never sent a peers/hello, so discovery didn't dial any node."
   const timer = [...trace.events()].findLast(
     ({ kind, node, subject }) => kind === 'timer' && node === 0 && String(subject).startsWith('peers/'),
   )
-  if (timer === undefined) return { happened, cause: "None of discovery's timers fired. Does onStart start the parts?" }
+  if (timer === undefined)
+    return { note, method: 'onStart', cause: "None of discovery's timers fired. Does onStart start the parts?" }
   const isIgnored = sentBy(timer.number).length === 0
   return {
-    happened,
+    note,
     cause: isIgnored
       ? `The timer ${show(timer.subject)} last fired at ${seconds(timer.time)}. Does onTimer pass it to the parts?`
       : undefined,
@@ -115,11 +113,16 @@ export const pushesOnlyToPeers = each(
     if (last !== undefined && time - last.time < 2 * peeringTtlMs) return undefined
     const reason =
       last === undefined ? 'which had sent no handshake' : `whose last handshake arrived at ${seconds(last.time)}`
-    return {
-      expected: `a peering to start with a handshake, and to end ${seconds(peeringTtlMs)} after the last one`,
-      happened: `at ${seconds(time)} node 0 forwarded a rumor to ${name(to)}, ${reason}`,
+    return violation(last === undefined ? 'full-node/rumor-to-stranger' : 'full-node/expire-peers', {
+      should: 'Node 0 should forward rumors only to current peers',
+      but: `at ${seconds(time)} it chose ${name(to)}, ${reason}`,
+      note: `A peering ends ${seconds(peeringTtlMs)} after the last handshake.`,
+      nodes: [to],
+      related: [last?.event.number],
+      mark: 'not a peer',
+      method: null,
       packet: { to, message },
-    }
+    })
   },
 )
 
@@ -127,14 +130,18 @@ export const pushesOnlyToPeers = each(
 export const greetsItsPeers = each(
   'a peering starts with a sync/hello',
   ({ outbound }: NodeEvidence) => pushedRumors(outbound),
-  ({ to, time, message }, { inbound, outbound, name }) =>
+  ({ to, message }, { inbound, outbound, name }) =>
     !inbound.some((packet) => packet.from === to && packet.message.type === 'sync/hello') &&
-    !outbound.some((packet) => packet.to === to && packet.message.type === 'sync/hello') && {
-      expected: 'node 0 to forward rumors only to its peers',
-      happened: `at ${seconds(time)} it forwarded one to ${name(to)}, but neither node ever sent the other a sync/hello`,
+    !outbound.some((packet) => packet.to === to && packet.message.type === 'sync/hello') &&
+    violation('full-node/hello-first', {
+      should: `Node 0 should forward rumors to ${name(to)} only after a handshake`,
+      but: 'neither node ever sent the other a sync/hello',
+      nodes: [to],
+      mark: 'not a peer',
+      method: null,
       cause: 'Does every sync/status make its sender a peer, even if you never sent that node a sync/hello?',
       packet: { to, message },
-    },
+    }),
 )
 
 /** Leaves out the replies to `gossip/want`, whose ttl is 1. */
@@ -152,11 +159,12 @@ export const probesSparingly: Property<NodeEvidence> = {
     )
     const { total, last } = busiestWindow(probes, () => 1)
     if (last === undefined || total <= maxProbes) return undefined
-    return {
-      expected: `at most ${maxProbes} unanswered sync/hello and sync/get-status messages in 10 s`,
-      happened: `node 0 sent ${total} in the 10 s before ${seconds(last.time)}`,
+    return violation('full-node/no-scanning', {
+      should: `Node 0 should send at most ${maxProbes} unanswered status requests in 10 s`,
+      but: `it sent ${total}`,
+      note: `That counts sync/hello and sync/get-status in the 10 s before ${seconds(last.time)}.`,
       measured: { name: 'Unanswered requests in 10 s', value: total, limit: maxProbes },
       at: last.event.number,
-    }
+    })
   },
 }

@@ -6,9 +6,11 @@ import {
   fieldsOf,
   names,
   show,
+  violation,
   type Property,
   type Received,
   type Sent,
+  type ViolationFacts,
 } from '@peerlab/engine/judging'
 import { isBlock, isPost, peeringTtlMs, postTtlSlots, wireSize, type Block, type Post } from '@peerlab/engine/protocols'
 import { busiestWindow, ofType, seconds, type NodeEvidence } from './evidence.ts'
@@ -20,8 +22,10 @@ const maxUploadBytes = 150_000
 
 type FlawFinder = (item: unknown, packet: Sent, evidence: NodeEvidence) => Flaw | undefined
 
-interface Flaw {
-  readonly expected: string
+interface Flaw extends Pick<ViolationFacts, 'comparison'> {
+  readonly rule: string
+  /** Completes "Node 0 should …". */
+  readonly should: string
   readonly found: string
 }
 
@@ -40,17 +44,21 @@ function sendsNoFlaws(findFlaw: FlawFinder): Property<NodeEvidence> {
     for (const item of itemsIn(packet)) {
       const flaw = findFlaw(item, packet, evidence)
       if (flaw === undefined) continue
-      const source = ofType(inbound, 'gossip/rumor', 'sync/blocks').find(
+      const sources = ofType(inbound, 'gossip/rumor', 'sync/blocks').filter(
         (other) => other.time <= time && itemsIn(other).some((copy) => JSON.stringify(copy) === JSON.stringify(item)),
       )
-      const origin =
-        source &&
-        `. It first received that at ${seconds(source.time)}, in ${source.message.type} from ${name(source.from)}`
-      return {
-        expected: flaw.expected,
-        happened: `at ${seconds(time)} node 0 sent ${message.type} to ${name(to)} with ${flaw.found}${origin ?? ''}`,
+      const source = sources.find((other) => 'id' in message && other.message['id'] === message['id']) ?? sources[0]
+      return violation(flaw.rule, {
+        should: `Node 0 should ${flaw.should}`,
+        but: `its ${message.type} had ${flaw.found}`,
+        note: source && `It received that in ${source.message.type} from ${name(source.from)}.`,
+        comparison: flaw.comparison,
+        nodes: [source?.from ?? to],
+        related: [source?.event.number],
+        // The fault is a missing check, which is rarely at the line that sends.
+        method: null,
         packet: { to, message },
-      }
+      })
     }
     return undefined
   })
@@ -65,13 +73,23 @@ function firstCopies({ outbound, slotAt }: NodeEvidence): Sent[] {
 
 function findForgery(item: unknown, { message }: Sent, { rules }: NodeEvidence): Flaw | undefined {
   if (!isBlock(item) && !isPost(item))
-    return { expected: 'a block or post with exactly the specified fields', found: show(item) }
+    return {
+      rule: 'full-node/item-format',
+      should: 'send only blocks and posts with exactly the specified fields',
+      found: show(item),
+    }
   if (rules.validate(item) === 'reject')
-    return { expected: 'valid signatures', found: `${describe(item)}, which has an invalid signature` }
+    return {
+      rule: 'full-node/verify-signatures',
+      should: 'send only what it has validated',
+      found: `${describe(item)}, which has an invalid signature`,
+    }
   if (message.type === 'gossip/rumor' && message['id'] !== rules.idOf(item))
     return {
-      expected: "a rumor's id to be its payload's ID",
-      found: `the id ${show(message['id'])}, but its payload's ID is ${show(rules.idOf(item))}`,
+      rule: 'full-node/rumor-id',
+      should: "send each rumor under its payload's ID",
+      found: 'a different id',
+      comparison: { name: 'id', expected: show(rules.idOf(item)), actual: show(message['id']) },
     }
   return undefined
 }
@@ -82,7 +100,8 @@ function findWrongSlot(item: Block | Post, { message, time }: Sent, { slotAt }: 
   const isExpired = 'text' in item && age > postTtlSlots + 2 && message['ttl'] !== 1
   if (age >= -1 && !isExpired) return undefined
   return {
-    expected: "node 0 to drop whatever rules.validate says to 'ignore'",
+    rule: 'full-node/drop-untimely',
+    should: "drop whatever rules.validate says to 'ignore'",
     found: `${describe(item)}, which was ${Math.abs(age)} slots ${isExpired ? 'old' : 'early'}`,
   }
 }
@@ -95,37 +114,43 @@ export const relays = each('valid blocks and posts cross the node', rumorsToRela
   )
   if (isRelayed) return undefined
   const first = ofType(inbound, 'gossip/rumor').find(({ message }) => message['id'] === id)!
-  const received = `at ${seconds(rumor.time)} node 0 received ${describe(payload as Block | Post)} from ${name(rumor.from)}`
-  return {
-    expected: `a gossip/rumor or gossip/have with its ID within ${seconds(relayTimeoutMs)}`,
-    happened: `${received}, and neither forwarded nor announced it in that time`,
+  return violation('full-node/relay', {
+    should: `Node 0 should relay ${describe(payload as Block | Post)} from ${name(rumor.from)} within ${seconds(relayTimeoutMs)}`,
+    but: 'it neither forwarded nor announced it',
+    nodes: [rumor.from],
+    related: [first.event.number],
     packet: 'gossip/rumor',
     cause: isHonest(first.from)
       ? undefined
       : `At ${seconds(first.time)}, ${name(first.from)} had already sent a rumor with that ID. Do you mark IDs as seen, or charge a quota, before validating?`,
-  }
+  })
 })
 
 export const publishes = each(
   "the node's own posts reach the chain",
   (evidence: NodeEvidence) => commanded(evidence, 'post', { node: 0 }),
   ({ command, time }, evidence) => {
-    const { chainAt, script, outbound, name } = evidence
+    const { chainAt, script, outbound } = evidence
     const isThisPost = (item: unknown): boolean => fieldsOf(item)['text'] === command['text']
     if (chainAt(script.endsAt).best.some(({ posts }) => posts.some(isThisPost))) return undefined
     const rumors = ofType(outbound, 'gossip/rumor').filter(({ message }) => isThisPost(message['payload']))
-    const receivers = [...new Set(rumors.map(({ to }) => name(to)))].join(', ') || 'no node'
+    const receivers = [...new Set(rumors.map(({ to }) => to))]
     const [, jamEndsAt = 0] = script.jam ?? []
     const isLostInJam = rumors.length > 0 && rumors.every((rumor) => rumor.time < jamEndsAt)
     const lastPush = rumors.findLast(({ event }) => evidence.trace.event(event.number).kind !== 'message')
     const checkedAt = isLostInJam ? script.endsAt : (rumors.at(-1)?.time ?? time)
     const skipped = honestPeersAt(checkedAt, evidence).filter((peer) => rumors.every(({ to }) => to !== peer))
-    const omission = `. At ${seconds(checkedAt)} its honest peers included ${names(skipped)}, and it never sent them the post`
+    const omission =
+      skipped.length > 0 ? ` Its honest peers included ${names(skipped)}, and it never sent them the post.` : ''
     const guess =
       skipped.length > 0 ? `Do you gossip with every peer for ${seconds(peeringTtlMs)} after a handshake?` : undefined
-    return {
-      expected: `the post from ${seconds(time)} to be on the best chain by ${seconds(script.endsAt)}`,
-      happened: `it isn't, and node 0 sent it as a gossip/rumor to ${receivers}${skipped.length > 0 ? omission : ''}`,
+    return violation('full-node/publish', {
+      should: `Node 0's post from ${seconds(time)} should be on the best chain by ${seconds(script.endsAt)}`,
+      but: 'no block there includes it',
+      note: `Node 0 sent it to ${names(receivers) || 'no node'}.${omission}`,
+      nodes: receivers.slice(-1),
+      neglected: skipped[0] === undefined ? undefined : { node: skipped[0], mark: 'never sent the post' },
+      method: null,
       cause: isLostInJam
         ? `Node 0 could reach only attackers until ${seconds(jamEndsAt)}, and didn't send the post again after that.`
         : guess,
@@ -133,7 +158,7 @@ export const publishes = each(
         lastPush !== undefined && honestPeersAt(lastPush.time, evidence).includes(skipped[0]!)
           ? { to: skipped[0], message: 'gossip/rumor', cause: lastPush.event.number }
           : undefined,
-    }
+    })
   },
 )
 
@@ -143,30 +168,36 @@ export const rebroadcasts = each(
   ({ command, time }, { outbound }) => {
     const last = outbound.findLast(({ message }) => fieldsOf(message['payload'])['text'] === command['text'])
     if (last !== undefined && last.time >= time + minRebroadcastMs) return undefined
-    return {
-      expected: `node 0 to keep sending the post from ${seconds(time)} for at least ${seconds(minRebroadcastMs)}`,
-      happened: `no block included it, and node 0 ${last === undefined ? 'never sent it' : `last sent it at ${seconds(last.time)}`}`,
-    }
+    return violation('full-node/rebroadcast', {
+      should: `Node 0 should keep sending its post from ${seconds(time)} for at least ${seconds(minRebroadcastMs)}`,
+      but: last === undefined ? 'it never sent it' : `it stopped at ${seconds(last.time)}`,
+      note: 'No block had included the post.',
+      method: null,
+    })
   },
 )
 
 export const enforcesQuota: Property<NodeEvidence> = {
   title: 'the node relays one post per account and slot',
   check({ outbound }) {
-    const texts = new Map<string, string>()
-    for (const { message, time, event } of ofType(outbound, 'gossip/rumor')) {
+    const firstPosts = new Map<string, { readonly text: string; readonly event: number }>()
+    for (const { message, event } of ofType(outbound, 'gossip/rumor')) {
       const post = message['payload']
       if (!isPost(post)) continue
       const quota = `account ${post.account} in slot ${post.slot}`
-      const first = texts.get(quota) ?? post.text
-      texts.set(quota, first)
-      if (first === post.text) continue
-      return {
-        expected: `at most one post from ${quota}`,
-        happened: `by ${seconds(time)} node 0 had relayed both ${show(first)} and ${show(post.text)}`,
+      const first = firstPosts.get(quota) ?? { text: post.text, event: event.number }
+      firstPosts.set(quota, first)
+      if (first.text === post.text) continue
+      return violation('full-node/post-quota', {
+        should: `Node 0 should relay at most one post from ${quota}`,
+        but: 'it relayed a second',
+        note: `It relayed both ${show(first.text)} and ${show(post.text)}.`,
+        related: [first.event],
+        mark: 'over the quota',
+        method: null,
         packet: { message },
         at: event.number,
-      }
+      })
     }
     return undefined
   },
@@ -180,13 +211,15 @@ export const limitsUpload: Property<NodeEvidence> = {
       const { total, last } = busiestWindow(packets, ({ message }) => wireSize(message))
       if (last === undefined || total <= maxUploadBytes) continue
       const inWindow = packets.filter(({ time }) => time > last.time - 10_000 && time <= last.time)
-      return {
-        expected: `at most ${maxUploadBytes / 1000} kB to one address in 10 s`,
-        happened: `node 0 sent ${Math.ceil(total / 1000)} kB to ${name(node)} in the 10 s before ${seconds(last.time)}`,
+      return violation('full-node/upload-limit', {
+        should: `Node 0 should send one address at most ${maxUploadBytes / 1000} kB in 10 s`,
+        but: `it sent ${Math.ceil(total / 1000)} kB to ${name(node)}`,
+        nodes: [node],
+        method: null,
         cause: `The largest share was ${heaviestType(inWindow)} messages. Does your limit count their bytes, and keep each address's bucket between sends?`,
         measured: { name: 'kB to one address in 10 s', value: total / 1000, limit: maxUploadBytes / 1000 },
         at: last.event.number,
-      }
+      })
     }
     return undefined
   },

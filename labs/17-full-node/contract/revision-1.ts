@@ -2,10 +2,10 @@
  * The checks for a class that was given revision 1. It has no audits or soak test, and its `eclipse` has weaker
  * attackers and allows a minute to recover. Grades depend on these rules, so don't make them stricter.
  */
-import type { Draw, Property } from '@peerlab/engine/judging'
+import { violation, type Draw, type Property } from '@peerlab/engine/judging'
 import type { FullNodeStage } from '@peerlab/engine/scenarios'
 import { catchesUp, keepsUp, resumes, reunites } from './chain.ts'
-import { seconds, stageRun, type Case, type NodeEvidence, type Properties } from './evidence.ts'
+import { stageRun, type Case, type NodeEvidence, type Properties } from './evidence.ts'
 import { shunsForeigners } from './foreigners.ts'
 import { answersHandshakes, findsPeers, probesSparingly, speaksSync } from './peers.ts'
 import { enforcesQuota, limitsUpload, publishes, relays, sendsOnlyAuthentic } from './relay.ts'
@@ -36,18 +36,20 @@ const stopsAnsweringForeigners: Property<NodeEvidence> = {
   title: 'the node disconnects from nodes on another chain',
   check({ outbound, roles, name }) {
     const pongs = new Map<number, number>()
-    for (const { to, time, message, event } of outbound.filter((packet) => roles[packet.to] === 'foreigner')) {
+    for (const { to, message, event } of outbound.filter((packet) => roles[packet.to] === 'foreigner')) {
       if (message.type === 'peers/bye') pongs.delete(to)
       if (message.type !== 'peers/pong') continue
       const count = (pongs.get(to) ?? 0) + 1
       pongs.set(to, count)
       if (count <= maxPongsToForeigner) continue
-      return {
-        expected: 'node 0 to close the connection within 5 s of receiving a different genesis',
-        happened: `by ${seconds(time)} it had answered ${count} pings in a row from ${name(to)}, with no peers/bye in between`,
+      return violation('full-node/stop-answering-foreigners', {
+        should: `Node 0 should disconnect within 5 s of a different genesis from ${name(to)}`,
+        but: `it answered ${count} pings in a row`,
+        note: 'It sent no peers/bye in between.',
+        method: null,
         packet: { to, message: 'peers/bye' },
         at: event.number,
-      }
+      })
     }
     return undefined
   },

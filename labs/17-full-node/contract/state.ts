@@ -1,5 +1,11 @@
 /** The only properties that look inside the node, because packets can't show a leak. */
-import type { NodeState, Property, StateCollection, StateValue } from '@peerlab/engine/judging'
+import {
+  violation,
+  type NodeState,
+  type Property,
+  type StateCollection,
+  type StateValue,
+} from '@peerlab/engine/judging'
 import { fullNodeCrowd } from '@peerlab/engine/scenarios'
 import { seconds, type NodeEvidence } from './evidence.ts'
 
@@ -8,7 +14,7 @@ const maxGrowth = { entries: 40, bytes: 4000 }
 
 export const staysBounded: Property<NodeEvidence> = {
   title: "apart from the chain, the node's state doesn't grow",
-  check({ sizes: [before, after] = [], inspect, script }) {
+  check({ sizes: [before, after] = [], inspect }) {
     if (before === undefined || after === undefined) return undefined
     const unit = (['entries', 'bytes'] as const).find((each) => after[each] - before[each] > maxGrowth[each])
     if (unit === undefined) return undefined
@@ -17,14 +23,13 @@ export const staysBounded: Property<NodeEvidence> = {
       .sort((a, b) => b.size - a.size)
       .slice(0, 3)
       .map(({ name, size }) => `${name} (${size})`)
-    return {
-      expected: `a second round of the same traffic to leave at most ${maxGrowth[unit]} more ${unit} in fields and storage`,
-      happened:
-        `node 0 had ${before[unit]} ${unit} after the first round and ${after[unit]} at ${seconds(script.endsAt)}, ` +
-        `although the chain didn't grow. The most entries are in ${largest.join(', ')}`,
+    return violation('full-node/bounded-state', {
+      should: `Repeating the same traffic should add at most ${maxGrowth[unit]} ${unit} to node 0's state`,
+      but: `it grew from ${before[unit]} to ${after[unit]}`,
+      note: `The chain didn't grow. The most entries are in ${largest.join(', ')}.`,
       cause: 'Does everything that you keep about a post, an orphan, an ID, or a stranger expire within two minutes?',
       measured: { name: `Growth in ${unit}`, value: after[unit] - before[unit], limit: maxGrowth[unit] },
-    }
+    })
   },
 }
 
@@ -39,11 +44,13 @@ export const forgetsCrowd: Property<NodeEvidence> = {
     const { size } = new Set(holders.flatMap(({ addresses }) => addresses))
     if (size <= maxRemembered) return undefined
     const places = holders.slice(0, 3).map(({ name, addresses }) => `${addresses.length} in ${textsIn(name).join()}`)
-    return {
-      expected: `node 0 to remember at most ${maxRemembered} of the ${fullNodeCrowd.length} addresses that appeared at ${seconds(script.crowdAt!)}`,
-      happened: `at ${seconds(script.endsAt)} it still had ${size} of them, including ${places.join(', ')}`,
+    return violation('full-node/forget-crowd', {
+      should: `Node 0 should remember at most ${maxRemembered} of the ${fullNodeCrowd.length} addresses that appeared at ${seconds(script.crowdAt!)}`,
+      but: `it still had ${size} at ${seconds(script.endsAt)}`,
+      note: `There are ${places.join(', ')}.`,
+      measured: { name: 'Addresses remembered', value: size, limit: maxRemembered },
       cause: 'Does each collection of addresses have a maximum size, or a timer that deletes its expired entries?',
-    }
+    })
   },
 }
 
