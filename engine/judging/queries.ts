@@ -124,7 +124,7 @@ export function neverReported<E extends Evidence>(
         expected: `node ${report.node} not to report '${name}'`,
         happened: `at ${ms(report.time)} node ${report.node} reported '${name}'${detail}`,
         at: report.event.number,
-        report: name,
+        report: detail === '' ? name : { event: name, detail: report.detail as Data },
       }
     },
   }

@@ -91,7 +91,7 @@ function checkRejection({ subject }: TracedEvent, output: Output): Deviation | u
 function checkReports({ reports: wanted, neverReports }: Reaction, { reports }: Output): Deviation | undefined {
   const forbidden = reports.find(({ event }) => event === neverReports)
   if (forbidden !== undefined)
-    return { should: `not report '${neverReports}'`, did: describeReport(forbidden), report: neverReports }
+    return { should: `not report '${neverReports}'`, did: describeReport(forbidden), report: forbidden }
   if (wanted === undefined) return undefined
   const { name, fields, exactly } = wanted
   const named = reports.filter(({ event }) => event === name)

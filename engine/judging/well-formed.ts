@@ -102,7 +102,7 @@ export function wellFormed({
         return {
           ...violationAt(evidence, cause, `reported '${name}' with ${show(detail)}`, mismatch),
           rule: 'output/report-shape',
-          report: name,
+          report: { event: name, detail },
         }
     }
     return undefined

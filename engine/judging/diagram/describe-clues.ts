@@ -5,7 +5,7 @@ import type { Clues } from '../history/investigate.ts'
 import type { HandlerCall } from '../history/node-history.ts'
 import type { StateValue } from '../subject/node-state.ts'
 import { handlerNames } from '../subject/subject.ts'
-import { timerLabel, truncate } from './labels.ts'
+import { formatClock, timerLabel, truncate } from './labels.ts'
 
 type Change = NonNullable<Clues['change']>
 
@@ -26,14 +26,14 @@ export function labelChange({ kind, item, field, call }: Change): string {
 }
 
 function describeCall({ input }: HandlerCall): string {
-  return `At ${ms(input.now)}, \`${handlerNames[input.kind]}\``
+  return `At ${formatClock(input.now)}, \`${handlerNames[input.kind]}\``
 }
 
 function describeChange({ kind, item, field, call, keptIn, before, after }: Change): string {
   if (kind === 'updated') return `${describeCall(call)} updated ${item} in \`${field}\`${describeUpdate(before, after)}`
   if (kind === 'added')
     return `${describeCall(call)} added ${item} to \`${field}\`${keptIn === field ? ', and it was still there' : ''}`
-  const actor = call.input.kind === 'start' ? `At ${ms(call.input.now)}, the restart` : describeCall(call)
+  const actor = call.input.kind === 'start' ? `At ${formatClock(call.input.now)}, the restart` : describeCall(call)
   return `${actor} removed ${item} from \`${field}\`${keptIn === undefined ? '' : `, but \`${keptIn}\` still had it`}`
 }
 

@@ -44,8 +44,11 @@ export interface ResponsibleCode {
   readonly line: number
   /** What the line did, such as `Sent rumor m0 to node 1`. */
   readonly note: string
-  /** `entry` means that the run only shows which method was called, and `exception` that the line threw. */
-  readonly kind?: 'entry' | 'exception'
+  /**
+   * `entry` means that the run only shows which method was called, `decision` that the check named the method, and
+   * `exception` that the line threw or never finished.
+   */
+  readonly kind?: 'entry' | 'decision' | 'exception'
 }
 
 /** A message sequence diagram. At most one of its events, messages, and timers has a `fault`. */

@@ -1,3 +1,4 @@
+import { firstDifference } from '../../core/data.ts'
 import type { TracedEvent, TracedReport } from '../../core/trace.ts'
 import type { Finding } from '../contract.ts'
 import type { Evidence, SentPacket } from '../evidence.ts'
@@ -23,7 +24,8 @@ export type Fault = { readonly event: TracedEvent; readonly mark: string } & (
  */
 export function findFault(finding: Finding, evidence: Evidence, nearest: number | undefined): Fault | undefined {
   const { trace, failure } = evidence
-  const { packet, report: name, mark } = finding.focus ?? {}
+  const { packet, report: wanted, mark } = finding.focus ?? {}
+  const name = typeof wanted === 'object' ? wanted.event : wanted
   const pattern = typeof packet === 'string' ? { message: packet } : packet
   const isCrash = finding.kind === 'crashed' && failure !== undefined
   const named = isCrash ? failure.event : (pattern?.cause ?? finding.event)
@@ -41,7 +43,13 @@ export function findFault(finding: Finding, evidence: Evidence, nearest: number 
         [each.message, unwrap(each.message)].some((message) => matchesPacket({ ...each, message }, pattern)),
       )
   if (sent !== undefined) return { kind: 'packet', event, packet: sent, mark: mark ?? 'wrong message' }
-  const report = evidence.reportedBy(number).findLast((each) => each.event === name)
+  const report = evidence
+    .reportedBy(number)
+    .findLast(
+      (each) =>
+        each.event === name &&
+        (typeof wanted !== 'object' || firstDifference(wanted.detail, each.detail) === undefined),
+    )
   if (report !== undefined) return { kind: 'report', event, report, mark: mark ?? 'wrong report' }
   if (pattern !== undefined) return { kind: 'missing-packet', event, packet: pattern, mark: 'never sent' }
   if (name !== undefined) return { kind: 'missing-report', event, name, mark: `no '${name}' report` }

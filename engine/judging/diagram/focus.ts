@@ -1,5 +1,6 @@
 import type { Message } from '../../core/data.ts'
 import type { Millis } from '../../core/time.ts'
+import type { TracedReport } from '../../core/trace.ts'
 import type { CallsFigure, FailureDiagram, MeasurementFigure, StateFigure } from './failure-diagram.ts'
 
 /** Selects packets. An element of `evidence.sent` or of `sent(evidence)` selects itself. */
@@ -21,8 +22,8 @@ export type Item = { readonly [noun: string]: string | number }
 export interface Pointers {
   /** A packet or a message type. It's marked as wrong if the handler sent it, and as missing if it didn't. */
   readonly packet?: PacketPattern | string | undefined
-  /** A report's name, which is marked in the same way. */
-  readonly report?: string | undefined
+  /** A report or its name, which is marked in the same way. A name selects the handler's last report with it. */
+  readonly report?: Pick<TracedReport, 'event' | 'detail'> | string | undefined
   /** Replaces the default words on a wrong packet, a wrong report, or the event, as in `sent back`. */
   readonly mark?: string | undefined
   /** The timing is wrong. Draws the timer that fired at `at`, or those still pending, and marks the `setTimer` call. */

@@ -1,5 +1,7 @@
 /** Short labels for messages, reports, and long values. */
 import type { Message } from '../../core/data.ts'
+import type { Millis } from '../../core/time.ts'
+import { ms } from '../format.ts'
 import { fieldsOf } from '../queries.ts'
 import { formatValue } from '../subject/show.ts'
 
@@ -35,6 +37,12 @@ export function summaryOf(name: string, fields: unknown): string {
 /** A request's timer is named after its random ID, whose first digits are enough to tell timers apart. */
 export function timerLabel(name: unknown): string {
   return `timer "${truncate(String(name).replace(/^(request\/\d{4})\d+/, '$1…'), 40)}"`
+}
+
+/** Formats a time in the unit that a diagram's axis uses for it. */
+export function formatClock(time: Millis): string {
+  if (time < 100_000) return ms(time)
+  return time < 10_000_000 ? `${Number((time / 1000).toFixed(1))} s` : `${Number((time / 3_600_000).toFixed(1))} h`
 }
 
 /** Drops a string's quotes, unless it would then look like another type. */

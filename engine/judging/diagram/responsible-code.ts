@@ -7,7 +7,7 @@ import type { Clues } from '../history/investigate.ts'
 import { handlerNames, type Effect } from '../subject/subject.ts'
 import type { ResponsibleCode } from './failure-diagram.ts'
 import type { Fault } from './find-fault.ts'
-import { labelOf, summaryOf, timerLabel } from './labels.ts'
+import { formatClock, labelOf, summaryOf, timerLabel } from './labels.ts'
 import type { Focus } from './focus.ts'
 import {
   callSite,
@@ -37,15 +37,20 @@ export function earlierCode(
     call: { input },
   } = change
   const handler = findDefinition(sources, handlerNames[input.kind], replay.class)
-  if (input.kind === 'start') return withNote(handler, `Restarted at ${ms(input.now)} without ${item} in ${field}`)
+  if (input.kind === 'start')
+    return withNote(handler, `Restarted at ${formatClock(input.now)} without ${item} in ${field}`)
   const method = handler && input.kind === 'message' ? followDispatch(sources, handler, input.message.type) : handler
-  return withNote(method && findRemoval(sources, method, field), `Removed ${item} from ${field} at ${ms(input.now)}`)
+  return withNote(
+    method && findRemoval(sources, method, field),
+    `Removed ${item} from ${field} at ${formatClock(input.now)}`,
+  )
 }
 
 /** @param name A method, with or without its class: `#pick` or `TokenBucket.take`. */
 export function decidingCode(name: string, sources: SourceFiles, className?: string): ResponsibleCode | undefined {
   const [method = '', owner = className] = name.split('.').reverse()
-  return withNote(findDefinition(sources, method, owner), `The failing check tests what ${method}() decides`)
+  const position = findDefinition(sources, method, owner)
+  return position && { ...position, note: `The failing check tests what ${method}() decides`, kind: 'decision' }
 }
 
 /** Returns the call that produced a wrong output, or else the handler that should have reacted differently. */
@@ -76,7 +81,8 @@ export function responsibleCode(
   const rejection = fault.kind === 'event' ? undefined : reports.find((each) => each.event === 'malformed')
   const report = fault.kind === 'report' ? fault.report : rejection
   if (report !== undefined) {
-    const effect = handler.effects.findLast((each) => each.do === 'report' && each.event === report.event)
+    const index = reports.filter((each) => each.event === report.event).indexOf(report)
+    const effect = handler.effects.filter((each) => each.do === 'report' && each.event === report.event)[index]
     return withNote(callOf(effect), `Reported ${summaryOf(report.event, report.detail)} at ${who(event.node)}`)
   }
   const handled = `Handled ${describeInput(event)} at ${who(event.node)}`

@@ -67,13 +67,12 @@ export async function findChange(query: ChangeQuery): Promise<StateChange | unde
     return undefined
   }
 
-  const change = isForgotten
-    ? ((await findLast(calls.slice(Math.max(0, storedAt)), isLoss)) ??
-      (await findLast(
-        calls.slice(Math.max(0, storedAt - 1)),
-        ({ kind, field }) => kind !== 'removed' && isFollowed(field),
-      )))
+  const found = isForgotten
+    ? await findLast(calls.slice(Math.max(0, storedAt)), isLoss)
     : await findLast(calls, () => true)
+  // A node that never lost the item must have ignored it, which is worth knowing too.
+  const kept = stored.find(({ field }) => final.get(field)?.count)
+  const change = found ?? (kept && { ...kept, call: calls[storedAt]! })
   if (change === undefined) return undefined
   const keeper = [...final].find(([field, { isDirect }]) => isDirect && isFollowed(field))?.[0]
   return { ...change, keptIn: final.get(change.field)?.count ? change.field : keeper }

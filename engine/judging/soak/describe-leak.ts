@@ -34,7 +34,7 @@ export function describeLeak<E extends Evidence>(
   const gain = `${sizes.at(-1)! - sizes[0]!} ${resource} over ${operations.at(-1)! - operations[0]!} ${unit}`
   const history = totals.map((total, i) => `${total} after ${operations[i]}`).join(', ')
   const rows = sizes.map((value, i) => ({
-    label: `after ${operations[i]}`,
+    label: `${operations[i]} ${unit}`,
     value,
     ...(i === sizes.length - 1 && { fault: 'still growing' }),
   }))
@@ -54,7 +54,7 @@ export function describeLeak<E extends Evidence>(
     measured: { name: `Number of ${resourceNames[resource]}`, value: totals.at(-1)!, limit },
     figure: {
       kind: 'ranking',
-      name: `${capitalize(resource)} in ${field?.name ?? 'the node'}, by ${unit} so far`,
+      name: `${capitalize(resource)} in ${field?.name ?? 'the node'}`,
       rows,
     },
   }

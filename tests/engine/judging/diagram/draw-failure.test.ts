@@ -67,6 +67,12 @@ test('marks the wrong one of three similar sends, and its line', async () => {
   expect(code).toEqual({ file: 'lab.ts', line: 6, note: 'Sent welcome to node 3' })
 })
 
+test('marks the wrong one of two reports with the same name', async () => {
+  const body = [1, 2].map((id) => `this.host.report('piece', { id: ${id} })`)
+  const { code } = await draw(body, { ...prose, report: { event: 'piece', detail: { id: 1 } } })
+  expect(code).toMatchObject({ line: 5, note: 'Reported piece 1 at node 1' })
+})
+
 test('draws a message that was never sent, and marks the handler', async () => {
   const { figure, code, sentence } = await draw([], { sends: { to: 5, message: 'welcome' } })
   expect(sentence).toEqual({ should: 'Node 1 should send welcome to node 5', but: 'it sent nothing' })
