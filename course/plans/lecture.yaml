@@ -164,8 +164,8 @@ agenda:
         notes: |
           - **SAY** To catch up, nodes ask their peers for what they missed. Each row is a peer, and each column is a piece of the data, such as a block.
           - **CLICK** Next plays the side that's cut off. Everyone has the same gaps, so asking doesn't help.
-          - **ASK** If one peer gets a full copy, does it have to upload to all the others?
-          - **CLICK** Next gives just one peer a full copy, as if it had reached the other side. It needn't serve everyone, because the others pass the green pieces on, until all 24 have everything.
+          - **ASK** Would a peer with a full copy have to serve everyone?
+          - **CLICK** Next gives just one peer a full copy, as if it had reached the other side. The others pass the green pieces on, until all 24 have everything.
           - **SAY** One full copy is enough, and even scattered pieces would do. You check each piece against its hash, so you needn't trust the sender. But a hash can't tell you whether a newer block exists. For that, you need at least one honest peer.
   - module: 05-eclipse
     title: Keep honest peers

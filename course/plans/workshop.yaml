@@ -30,7 +30,7 @@ agenda:
     notes: |
       - **SAY** Make the first failing task pass, and then the next. If you're stuck, `npx peerlab lab hint 03-gossip` gives one hint at a time.
       - **SEE** Walk around after five minutes. Common mistakes are echoing a rumor to its sender, delivering it twice, and an off-by-one TTL.
-      - **CLICK** The buttons in the presenter view add or remove five minutes. Near the end, ask a volunteer in the browser lab to press “Send to presenter”.
+      - **CLICK** The buttons in the presenter view add or remove five minutes. If you started with `--share`, ask a volunteer in the browser lab to press “Send to presenter”.
   - module: 03-gossip
     title: Run your code
     only:
@@ -38,6 +38,6 @@ agenda:
         minutes: 4
         notes: |
           - **SAY** This is the network from slide #fanout, but now every peer runs the lab's code.
-          - **CLICK** If a volunteer sent code, select it in the presenter view. Otherwise, the slide runs your own lab file, and nothing spreads unless you've solved it.
+          - **CLICK** If a volunteer sent code, press C and select it under “More”. Otherwise, the slide runs your own lab file, and nothing spreads unless you've solved it.
           - **CLICK** Next plays that code, and Next again plays the finished protocol beside it.
           - **SAY** Now check your guesses. Among 1,000 peers, a fanout of 1 misses nearly everyone, 2 misses about 20%, and 3 about 6%. That's why real networks add repair.

@@ -44,7 +44,9 @@ const labelX = computed(() => Math.max(130, Math.min(lost.value[0]! * cellWidth.
     <path class="attack" :d="paths.lost" />
     <g v-if="fullCopy">
       <rect class="fill-d" v-bind="fullCopy" :width="width - margin" />
-      <text class="fill-d bold-text halo-text" :x="(width - margin) / 2" :y="fullCopy.y - 8">full copy</text>
+      <text class="fill-d bold-text halo-text" :x="(width - margin) / 2" :y="Math.max(margin, fullCopy.y - 8)"
+        >full copy</text
+      >
     </g>
     <text v-if="lost.length > 0" class="fill-b bold-text" :x="labelX" :y="height - margin - 6">
       no peer has {{ lost.length === 1 ? 'this piece' : `these ${lost.length}` }}

@@ -90,7 +90,11 @@ describe.each([
     const terms = coreModules.flatMap(({ glossary }) => glossary.map(({ term }) => term))
     const undefinedTerms = terms.filter((term) => {
       const mention = new RegExp(`(?:^|-)${slugOf(term)}s?(?:-|$)`)
-      const firstUse = texts.findIndex((text) => mention.test(text))
+      // An acronym such as TURN is a different word in lowercase.
+      const isAcronym = term === term.toUpperCase()
+      const firstUse = story.findIndex(
+        (slide, i) => mention.test(texts[i]!) && (!isAcronym || allText(slide).includes(term)),
+      )
       return firstUse >= 0 && !definitions.slice(0, firstUse + 1).some((text) => mention.test(text))
     })
     expect(undefinedTerms).toEqual([])
