@@ -214,7 +214,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'download',
-    says: /the sender, node 1,.*\n.*reported the peer as (node )?0/,
+    says: /the sender, node 1,.*\n.*reported the peer as \d+/,
   },
   {
     name: 'remembers-one-liar',

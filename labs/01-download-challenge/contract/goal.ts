@@ -63,7 +63,7 @@ export const reportsOnlyWhatArrived: Property<TransferEvidence> = {
         should: `Node ${falseReport.node} should report a piece's index and its exact bytes`,
         but: "its report doesn't match a piece of the file",
         note: `It reported ${show(falseReport.detail)}. The format is { piece: number, data: Uint8Array }.`,
-        report: 'piece',
+        report: falseReport,
         at: falseReport.cause,
       })
     }

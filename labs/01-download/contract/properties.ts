@@ -14,7 +14,7 @@ export const reportsOnlyVerified: DownloadProperty = {
           return violation('download/piece-out-of-range', {
             should: `Node ${node} should report only pieces 0 to ${pieces - 1}`,
             but: `it reported piece ${piece}`,
-            report: 'piece',
+            report,
           })
         }
         if (isCorrupt) {
@@ -24,7 +24,7 @@ export const reportsOnlyVerified: DownloadProperty = {
             but: `it reported a corrupt copy from node ${event.peer}`,
             note: other === undefined ? undefined : `The data is that of piece ${other}.`,
             cause: `Do you compare every byte of sha256(data) with options.hashes[${piece}] before you accept it?`,
-            report: 'piece',
+            report,
             mark: 'corrupt piece',
           })
         }
@@ -33,14 +33,14 @@ export const reportsOnlyVerified: DownloadProperty = {
             should: `Node ${node} should reload only pieces that it had verified before the crash`,
             but: `it also reported piece ${piece}`,
             cause: 'Do you store only verified pieces, each with its index?',
-            report: 'piece',
+            report,
             about: { piece },
           })
         }
         return violation('download/report-only-received', {
           should: `Node ${node} should report piece ${piece} only after receiving it`,
           but: 'no valid copy had arrived',
-          report: 'piece',
+          report,
         })
       }
       return undefined
@@ -137,7 +137,7 @@ export const answersRequests: DownloadProperty = {
         note: earlier
           ? `It had sent that piece to node ${peer} before, but a reply can be lost.`
           : `Node ${node} ${node === server ? 'started with' : 'had reported'} that piece.`,
-        related: [earlier?.cause],
+        related: [earlier?.cause ?? record.owned.get(message.piece)],
         packet: { to: peer, message: { type: 'piece', piece: message.piece } },
       })
     }),
@@ -186,7 +186,7 @@ export function reportsSender(kind: 'message' | 'restart'): DownloadProperty {
               expected: show(run.session.simulation.addresses.addressOf(sender)),
               actual: show(peer),
             },
-            report: 'piece',
+            report,
             mark: 'wrong peer',
           })
         }

@@ -1,4 +1,4 @@
-import { groupBy, type Address } from '@peerlab/engine'
+import { groupBy, type Address, type TracedReport } from '@peerlab/engine'
 import { bytesOf, ms, violation, type Evidence, type Property, type SentPacket } from '@peerlab/engine/judging'
 
 export const bootnode = 0
@@ -9,10 +9,8 @@ export const settledAtMs = 12_000
 const detectionDeadlineMs = 9000
 
 /** A report that added a peer to a node's peer list or removed a peer from that list. */
-interface Change {
+interface Change extends TracedReport {
   readonly isListed: boolean
-  readonly time: number
-  readonly cause: number
 }
 
 export interface MembershipEvidence extends Evidence {
@@ -32,10 +30,11 @@ export function membershipEvidence(evidence: Evidence): MembershipEvidence {
   const peers = [...Array(size).keys()].filter((node) => node !== bootnode)
   const crashes = [...trace.events()].filter(({ kind }) => kind === 'crash')
   const changes = groupBy(
-    trace.reports.flatMap(({ event, node, time, cause, detail }) => {
+    trace.reports.flatMap((report) => {
+      const { event, node, detail } = report
       const { peer } = (detail ?? {}) as { readonly peer?: Address }
       if ((event !== 'learned' && event !== 'forgot') || typeof peer !== 'number') return []
-      return [{ pair: `${node}/${addresses.nodeOf(peer)}`, isListed: event === 'learned', time, cause }]
+      return [{ ...report, pair: `${node}/${addresses.nodeOf(peer)}`, isListed: event === 'learned' }]
     }),
     ({ pair }) => pair,
   )
@@ -67,7 +66,7 @@ export const listsAreAccurate: Property<MembershipEvidence> = {
             should: `Node ${node} should list every live peer`,
             but: `it reported 'forgot' although node ${peer} was still up`,
             at: missing.change.cause,
-            report: 'forgot',
+            report: missing.change,
             nodes: [peer],
           })
         }

@@ -108,7 +108,7 @@ export const waitsForIdleTimeout: DiscoveryProperty = {
           return violation('discovery/idle-timeout', {
             should: `Node ${node} should keep an idle peer for ${ms(silence)} (options.silence)`,
             but: `it dropped node ${peer} after ${ms(idleMs)} of idle time and ${plural(pings, 'ping')}`,
-            report: 'disconnected',
+            report: { event: name, detail },
             mark: 'too early',
             nodes: [peer],
           })
@@ -117,7 +117,7 @@ export const waitsForIdleTimeout: DiscoveryProperty = {
           should: `Node ${node} should ping an idle peer every round`,
           but: `it dropped node ${peer} after ${ms(idleMs)} of idle time and ${plural(pings, 'ping')}`,
           note: `Pings start after ${ms(silence / 3)} of idle time, and any of them can be lost.`,
-          report: 'disconnected',
+          report: { event: name, detail },
           mark: 'too few pings',
           nodes: [peer],
         })

@@ -322,7 +322,7 @@ export const keepsLivePeers: DiscoveryProperty = {
           cause: 'Do you ping after a third of options.silence, and does a pong reset the idle time?',
           mark: 'peer is online',
           nodes: [peer],
-          report: 'disconnected',
+          report: { event: name, detail },
         })
       }
       return undefined

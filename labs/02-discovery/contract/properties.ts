@@ -28,7 +28,7 @@ export const reportsOnlyConnections: DiscoveryProperty = {
             should: `Node ${node} should report each connection once`,
             but: `it reported ${who(peer)} as connected again`,
             note: `They connected at ${ms(connection.since)}, with no bye or 'disconnected' report since.`,
-            report: 'connected',
+            report,
             mark: 'reported again',
             related: [connection.event],
           })
@@ -37,7 +37,7 @@ export const reportsOnlyConnections: DiscoveryProperty = {
           return violation('discovery/expired-dial', {
             should: `Node ${node} should abandon a dial after ${ms(options.dialTimeout)} (dialTimeout)`,
             but: `it accepted ${who(peer)}'s welcome after ${ms(event.time - dial.time)}`,
-            report: 'connected',
+            report,
             mark: 'dial had expired',
             related: [dial.event],
           })
@@ -45,7 +45,7 @@ export const reportsOnlyConnections: DiscoveryProperty = {
         return violation('discovery/report-after-handshake', {
           should: `Node ${node} should report 'connected' only when a welcome answers a hello`,
           but: `it reported ${who(peer)} without that handshake`,
-          report: 'connected',
+          report,
           mark: 'no handshake',
         })
       }

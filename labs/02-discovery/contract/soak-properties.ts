@@ -94,7 +94,9 @@ export const keepsActivePeers: DiscoveryProperty = {
         note: `The connection had been open for ${ms(event.time - nodeState.connections.get(peer)!.since)}.`,
         packet: sent.find(({ to, message }) => to === peer && message.type === 'bye'),
         nodes: [peer],
-        report: 'disconnected',
+        report: reports.find(
+          (report) => report.event === 'disconnected' && nodeAt(fieldsOf(report.detail).peer) === peer,
+        ),
       })
     }),
 }

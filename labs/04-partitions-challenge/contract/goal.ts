@@ -56,7 +56,7 @@ export const learnsOnlyNewest: Property<RepairEvidence> = {
       should: `Node ${wrongReport.node} should learn only a key's newest value`,
       but: 'its report matches neither its latest entry nor a write that it missed',
       note: `It reported ${show(wrongReport.detail)}. The format is { key, value }.`,
-      report: 'learned',
+      report: wrongReport,
       at: wrongReport.cause,
     })
   },

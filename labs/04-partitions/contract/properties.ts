@@ -26,7 +26,7 @@ export const reportsOnlyReceivedEntries: StoreProperty = {
         but: `it reported ${entry.key} as written without a write command`,
         note: "Report all other entries as 'learned'.",
         at: report.cause,
-        report: 'written',
+        report,
       })
     }
     return violation('partitions/invented-entry', {
@@ -34,7 +34,7 @@ export const reportsOnlyReceivedEntries: StoreProperty = {
       but: `it reported ${formatEntry(entry)}`,
       note: "No message had delivered that entry, and it wasn't the last one reported for its key.",
       at: report.cause,
-      report: report.event,
+      report,
     })
   },
 }
@@ -155,7 +155,7 @@ export const neverRegresses: StoreProperty = {
       comparison: { expected: formatEntry(before), actual: formatEntry(entry) },
       about: { key: entry.key },
       at: report.cause,
-      report: report.event,
+      report,
       mark: 'older entry',
     })
   },
@@ -205,7 +205,7 @@ export const learnsOnce: StoreProperty = {
       cause: 'Did you store the entry the first time, and do you filter with newTo(held, offered)?',
       related: [claims.find((claim) => claim.report.node === report.node && isSame(claim.entry, entry))?.report.cause],
       at: report.cause,
-      report: 'learned',
+      report,
       mark: 'reported again',
     })
   },
@@ -280,7 +280,7 @@ export const reportsOverwrites: StoreProperty = {
       but: 'no write with the same time replaced this entry',
       note: `It reported ${formatEntry(wrong.detail)}. A writer with a later time may have seen it.`,
       at: wrong.cause,
-      report: 'overwritten',
+      report: wrong,
     })
   },
 }
