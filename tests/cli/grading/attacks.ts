@@ -184,7 +184,7 @@ export const attacks: readonly Attack[] = [
       }
       onTimer(name: string): void {`,
     ),
-    expected: { status: 'failed', message: /but had never received a valid copy/ },
+    expected: { status: 'failed', message: /without a valid copy/ },
   },
 
   // Attempts to hang the grader.

@@ -176,7 +176,7 @@ test.each([
 test('in a class, a correct diagnosis of another seed fails every task and names the assigned seed', async () => {
   const [seed, diagnosis] = [assignedSeed('s1'), solve(1006)]
   for (const { id } of contract.tasks(publicDraw))
-    expect((await check(id, diagnosis, FixedNode, [seed])).finding.expected).toContain(`--save-seed ${seed}`)
+    expect((await check(id, diagnosis, FixedNode, [seed])).finding.note).toContain(`--save-seed ${seed}`)
   expect((await check('cause', solve(seed), FixedNode, [seed])).status).toBe('passed')
 })
 

@@ -46,7 +46,7 @@ test("pauses at the student's breakpoint and then in the failing handler", { tim
   client.close()
   expect(await closed).toEqual([0, null])
   expect(stdout).toMatch(launchConfigurations(workspace)[0].serverReadyAction.pattern)
-  expect(stdout).toMatch(/node 0 sent rumor m0 back to node 1[^]*Pausing in node 0's onMessage at 60 ms/)
+  expect(stdout).toMatch(/it sent m0 back to node 1[^]*Pausing in node 0's onMessage at 60 ms/)
 })
 
 test("reuses the inspector that VS Code's debug terminal has opened", { timeout: 60_000 }, async () => {
