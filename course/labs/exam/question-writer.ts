@@ -69,7 +69,7 @@ export class QuestionWriter {
     const question: ExamQuestion = {
       ...describeRun(run),
       kind: 'next-action',
-      prompt: `What does the node do in ${steps}?`,
+      prompt: topic.actionPrompt ?? `What does the node do in ${steps}?`,
       options: runs.map(ending),
       answer: optionLetters[runs.indexOf(run)]!,
     }

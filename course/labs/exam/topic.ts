@@ -55,6 +55,8 @@ export interface Topic {
   readonly describeResult?: (value: Data) => Observation
   /** How many final steps a `next-action` question asks about. Omit it if that kind doesn't suit the topic. */
   readonly askedSteps?: number | undefined
+  /** Default: "What does the node do in step 5?" */
+  readonly actionPrompt?: string
   readonly countPrompt?: string
   readonly why: Pick<WhyQuestion, 'prompt' | 'reason' | 'consequence'>
 }

@@ -45,7 +45,7 @@ code { font: 7.5pt/1.25 'Atkinson Hyperlegible Mono', Consolas, 'Liberation Mono
 .options th { white-space: nowrap; }
 .options th:first-child { width: 14pt; }
 .options tr + tr { border-top: 0.5pt solid #ccc; }
-.beside .options { border: 0.5pt solid #777; }
+.beside .options { margin-right: 1pt; border: 0.5pt solid #777; }
 .beside .options th:first-child { padding-left: 5pt; }
 .options p { margin: 0; }
 .listings { break-before: page; }

@@ -43,9 +43,10 @@ const observed = {
     if (event !== 'answer') return undefined
     const tried = occupants(tables['tried'])
     const heard = occupants(tables['heard'])
-    return { text: `holds tried ${sortedList(tried)}, heard ${sortedList(heard)}`, count: tried.length + heard.length }
+    return { text: `tried ${sortedList(tried)}, heard ${sortedList(heard)}`, count: tried.length + heard.length }
   },
   askedSteps: 1,
+  actionPrompt: 'What do the tables hold at the end?',
   countPrompt: 'How many slots are occupied at the end, in both tables together?',
 }
 

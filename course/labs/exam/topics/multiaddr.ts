@@ -80,7 +80,7 @@ const encoding: Topic = {
 const varints: Topic = {
   id: 'varints',
   draw(random, shared) {
-    const value = random.pick(shared.sample([3, 17, 34, 44, 77], 2)) + 128 * (1 + random.integer(4))
+    const value = random.pick(shared.sample([3, 17, 34, 44, 77], 2)) + 128 * (2 + random.integer(4))
     const steps = [call(`encodeVarint(${value})`, 'encodeVarint', [value])]
     return { given: 'The node encodes a protocol code to send it to a peer.', options: null, steps }
   },
