@@ -40,6 +40,7 @@ test.each([
   writeFiles(dir, {
     'built/index.html': '<head></head>',
     'built/glossary.html': '',
+    'built/start.html': '<head></head>',
     'built/systems.html': '',
     'built/notes.json': '["The secret"]',
     'plan.yaml': 'title: Talk\nagenda:\n- slides: a.md',

@@ -32,7 +32,7 @@ const nextTask = computed(() => tasks.value.find(({ isPassed }) => !isPassed))
           <svg v-if="stop.isDone" viewBox="0 0 16 16" role="img" :aria-label="strings.list.done">
             <path d="m2 9 4 4 8-10" />
           </svg>
-          <template v-else>{{ label.number }}</template>
+          <span v-else-if="label.number">{{ label.number }}</span>
         </span>
         <b>{{ label.name }}</b>
       </span>

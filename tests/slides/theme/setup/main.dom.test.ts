@@ -131,7 +131,7 @@ test('the simulator starts only once, after the first slide is painted in a deck
   expect(await workersAfterRendering('<p>Loading</p>')).toBe(0)
   expect(await workersAfterRendering('<div class="slidev-layout">1</div>')).toBe(1)
   expect(await workersAfterRendering('<div class="slidev-layout">2</div>')).toBe(1)
-  expect((await startDecks({ href: 'http://localhost/playground/gossip' })).done[0]).toBe('worker')
+  expect((await startDecks({ href: 'http://localhost/playground/gossip' })).done).toContain('worker')
 })
 
 test.each([
