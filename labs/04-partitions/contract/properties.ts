@@ -86,8 +86,9 @@ function checkWrite({ event, key, value, known }: Write, evidence: StoreEvidence
     })
   }
   const previous = evidence.claims.find((claim) => claim.report.node === event.node && isSame(claim.entry, known))
+  const reason = known === undefined ? 'as its first entry for that key' : 'one more than the entry it replaces'
   return violation('partitions/lamport-time', {
-    should: `Node ${event.node} should write ${key} with time ${expectedEntry.time}, ${known === undefined ? 'as its first entry for that key' : 'one more than the entry it replaces'}`,
+    should: `Node ${event.node} should write ${key} with time ${expectedEntry.time}, ${reason}`,
     but: `it used time ${entry.time}`,
     note: known && `Its previous report was ${formatEntry(known)}.`,
     cause: diagnoseTime(entry, expectedEntry, evidence),

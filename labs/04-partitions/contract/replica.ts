@@ -254,8 +254,9 @@ export const splitsLargeRanges: ReplicaProperty = {
       const reply = message === undefined ? 'nothing' : `'${message.type}' with ${contents}`
       const actual = more.length > 0 ? `${more.length + 1} messages` : reply
       const expected = count > rangeSize ? "'compare' with 16 digests" : `'range' with ${count} entries`
+      const goal = count > rangeSize ? 'split the range' : 'send them all'
       return violation('partitions/range-size', {
-        should: `With ${plural(count, 'entry', 'entries')} and a rangeSize of ${rangeSize}, the replica should ${count > rangeSize ? 'split the range' : 'send them all'}`,
+        should: `With ${plural(count, 'entry', 'entries')} and a rangeSize of ${rangeSize}, the replica should ${goal}`,
         but: `it sent ${actual}`,
         comparison: { expected, actual },
         method: '#compare',

@@ -186,10 +186,12 @@ export const deliversPayloads: PunchProperty = {
         heard === undefined
           ? "it didn't report 'heard'"
           : `it reported ${show(delivery.payload)} with way: ${show(delivery.way)}`
+      const staleConnection =
+        !isDirect && directs.length > 0 ? ' Its direct connection belongs to an earlier circuit.' : ''
       return violation('nat/deliver-payload', {
         should: `${nodeLabel(other(node))} should hear ${show(payload)} ${isDirect ? 'directly' : 'through the relay'}`,
         but: result,
-        note: `${nodeLabel(node)} sent ${sent}${drop === undefined ? '' : `, and the packet was dropped (${drop.reason})`}.${!isDirect && directs.length > 0 ? ' Its direct connection belongs to an earlier circuit.' : ''}`,
+        note: `${nodeLabel(node)} sent ${sent}${drop === undefined ? '' : `, and the packet was dropped (${drop.reason})`}.${staleConnection}`,
         packet: packet ?? { to: isDirect ? other(node) : relay, message: 'talk' },
         cause: payload ? undefined : `Do you treat ${show(payload)} as a missing payload? Only undefined is missing.`,
         at: number,

@@ -137,8 +137,11 @@ export const answersConnect: PunchProperty = {
       const malformed = findMalformedMessage(evidence, number)
       if (malformed !== undefined) return malformed
       if (answer === undefined || wrong === undefined) {
+        const exchange = isListener
+          ? 'the reply to its punch-connect with punch-sync'
+          : 'punch-connect with its own punch-connect'
         return violation('nat/answer-connect', {
-          should: `${nodeLabel(node)} should answer ${isListener ? 'the reply to its punch-connect with punch-sync' : 'punch-connect with its own punch-connect'}`,
+          should: `${nodeLabel(node)} should answer ${exchange}`,
           but: 'it sent none over the circuit',
           at: number,
           packet: { to: relay, message: type },
@@ -221,7 +224,8 @@ export const probesSimultaneously: PunchProperty = {
         but: `it ${did}`,
         note:
           node === listener
-            ? `Its latest punch-connect left at ${ms(connect.time)}, and the reply arrived at ${ms(answer.event.time)}, so the delay should be ${ms(roundTrip / 2)}.`
+            ? `Its latest punch-connect left at ${ms(connect.time)}, and the reply arrived at ${ms(answer.event.time)}, ` +
+              `so the delay should be ${ms(roundTrip / 2)}.`
             : undefined,
         at: first?.cause ?? at,
         mark: first && (late < 0 ? 'too early' : 'too late'),

@@ -111,8 +111,12 @@ export const reportsAllFields: PunchProperty = {
           typeof actual[field] !== fieldTypes[field] || (field === 'peer' && actual[field] !== nameOf(other(node))),
       )
       if (wrong === undefined) continue
+      const wanted =
+        wrong === 'peer'
+          ? `peer: "${nameOf(other(node))}" (this.#circuit.peer)`
+          : `a ${fieldTypes[wrong]} as its ${wrong}`
       return violation('nat/report-fields', {
-        should: `${nodeLabel(node)} should report '${event}' with ${wrong === 'peer' ? `peer: "${nameOf(other(node))}" (this.#circuit.peer)` : `a ${fieldTypes[wrong]} as its ${wrong}`}`,
+        should: `${nodeLabel(node)} should report '${event}' with ${wanted}`,
         but: `${wrong} is ${show(actual[wrong])}`,
         note: `It reported ${show(detail)}.`,
         at: cause,
