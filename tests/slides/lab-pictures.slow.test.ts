@@ -35,6 +35,7 @@ async function draw(id: string, task: string, directory: string, overrides = {})
     // Gossip's view draws duplicates in orange, because they're waste even when the code is correct.
     faults: orange.filter((text) => !text.endsWith('duplicates')),
     stoppedBy: data.stoppedBy,
+    firstNode: run.recording.inspectionAt(0, run.time),
   }
 }
 
@@ -53,7 +54,7 @@ describe.each(labs)('$id', (lab) => {
     expect(starter.stoppedBy).toBeUndefined()
     expect(solution.stoppedBy).toBeUndefined()
     expect(starter.caption + solution.caption).not.toMatch(/NaN|undefined|Infinity|–|\]\(/)
-    expect(solution).not.toEqual(starter)
+    expect([solution.caption, solution.numbers]).not.toEqual([starter.caption, starter.numbers])
     expect(solution.faults).toEqual([])
     if (!showsNoFault.includes(`${lab.id}/${task}`)) expect(starter.faults).not.toEqual([])
   })
@@ -89,4 +90,20 @@ test.each([
 test('04-partitions/laws shows a conflict that fails when merge treats a tombstone as an empty string', async () => {
   const merge = ([mine], [theirs]) => [(theirs.value ?? '') > (mine.value ?? '') ? theirs : mine]
   expect((await draw('04-partitions', 'laws', 'solutions', { merge })).caption).toContain('3 of 4 conflicts')
+})
+
+test("08-dos/answer doesn't queue the requests that the starter ignores", async () => {
+  expect((await draw('08-dos', 'answer', 'labs')).firstNode.queue).toEqual([])
+})
+
+test('08-dos/bucket marks each request that a server without a limit should have rejected', async () => {
+  const { GuardedServer: Solution } = await load('solutions/08-dos/dos.ts')
+  class GuardedServer extends Solution {
+    constructor(host, options) {
+      super(host, { ...options, burst: 100 })
+    }
+  }
+  const { faults } = await draw('08-dos', 'bucket', 'solutions', { GuardedServer })
+  expect(faults).toContain('serves 48 of 48 requests')
+  expect(faults.filter((row) => row === 'at 1 s')).toHaveLength(12 - 8)
 })

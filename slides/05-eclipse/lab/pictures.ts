@@ -24,6 +24,9 @@ function unmoved(run: PictureRun): number {
   return tried(run).filter(({ bucket, endpoint }) => before.has(`${bucket} ${endpoint}`)).length
 }
 
+const describeOutcome = (run: PictureRun): string =>
+  captured(run) < peers(run).length ? '[still has an honest peer](a)' : '[has no honest peer](b)'
+
 const honestColumn: PictureColumn = { value: 'honest', label: 'honest in tried' }
 const hostileColumn: PictureColumn = { value: 'hostile', label: 'attacker’s in tried', tone: 'd' }
 const unmovedColumn: PictureColumn = { value: 'unmoved', label: 'in the same slot', tone: 'c' }
@@ -51,12 +54,10 @@ export const pictures: LabPictures = {
     goals: {
       honest: atLeast(1),
       repeats: exactly(0),
-      // One honest connection is enough to prevent an eclipse.
-      captured: atMost((run) => peers(run).length - 1),
     },
     caption: (run) =>
-      `After the attack and a restart, the attacker holds [{captured} of ${peers(run).length} outbound connections](captured).`,
-    columns: [hostileColumn, { value: 'captured', label: 'connections captured', max: 8 }],
+      `After a restart, the attacker holds {captured} of ${peers(run).length} outbound connections, so the node ${describeOutcome(run)}.`,
+    columns: [hostileColumn, { value: 'captured', label: 'connections captured', tone: 'd', max: 8 }],
     tasks: {
       place: {
         parameters: { ...beforeRestart, size: 37, round: 30_000 },
