@@ -85,7 +85,7 @@ function previousRequest({ arrivals }: DosEvidence, { peer, event }: RequestArri
 }
 
 /** After a rejection, the last change to a peer's state shows the server's own score. Otherwise, it's about the queue. */
-export function scoreChange(evidence: DosEvidence, arrival: RequestArrival): ViolationFacts['about'] {
+function scoreChange(evidence: DosEvidence, arrival: RequestArrival): ViolationFacts['about'] {
   const previous = previousRequest(evidence, arrival)
   if (previous?.outcome !== 'refused') return undefined
   const wasServedSince = evidence.responses.some(

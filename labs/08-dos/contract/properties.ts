@@ -1,6 +1,6 @@
 import { isRequestPart, isServiceRequest, type Message } from '@peerlab/engine'
 import { fieldsOf, ms, plural, show, violation, type Property } from '@peerlab/engine/judging'
-import { scoreChange, wronglyAdmitted, wronglyRejected } from './admission.ts'
+import { wronglyAdmitted, wronglyRejected } from './admission.ts'
 import {
   peerName,
   requestKey,
@@ -211,7 +211,6 @@ export const rejectsGraylistedPeers: DosProperty = {
         ? 'The graylist worked earlier. Does a graylisted request also cost a point, and does the score decay only once per second?'
         : 'Does each rejection cost a point, and do you check the score before you admit a request?',
       method: null,
-      about: scoreChange(evidence, arrival),
       figure: scoreFigure(evidence, arrival),
       at: arrival.event.number,
       report: 'refused',
