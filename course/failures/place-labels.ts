@@ -33,8 +33,6 @@ export const textChar = { width: 7.9, height: 18 }
 export const headlineChar = { width: 10.6, height: 23 }
 
 const maxLines = 2
-/** In square pixels of overlap. Crossing a lifeline is better than cutting a label short. */
-const ellipsisCost = 500
 
 /** Each pair is a direction from the anchor, in x and y. */
 const beside = [
@@ -63,9 +61,7 @@ export function placeLabels(requests: readonly LabelRequest[], frame: Box, obsta
     obstacles.reduce((sum, other) => sum + 2 * overlap(label, other), 0)
   for (const request of requests.toSorted((a, b) => Number(!a.headline) - Number(!b.headline))) {
     const options = candidatesFor(request)
-    const costs = options.map(
-      (label, rank) => cost(label) + rank + (label.lines.at(-1)?.endsWith('…') ? ellipsisCost : 0),
-    )
+    const costs = options.map((label, rank) => cost(label) + rank)
     placed.push(options[costs.indexOf(Math.min(...costs))]!)
   }
   return placed

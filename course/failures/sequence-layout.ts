@@ -48,7 +48,6 @@ const tightRowHeight = 30
 const maxRowHeight = 150
 const skipHeight = 16
 const maxTextLength = 48
-const minTextLength = 26
 
 /** @param line the line of code that's responsible */
 export function layOutSequence(
@@ -155,7 +154,7 @@ function eventLabel({ label, change, fault, kind, x, y }: PlacedRow): LabelReque
   return [
     {
       headline: fault,
-      texts: [full, change ?? shorten(label, minTextLength)],
+      texts: change === undefined ? [full] : [full, change],
       tone,
       anchors: [{ x, y }],
       isBeside: true,
@@ -179,5 +178,5 @@ function messageLabel(figure: SequenceFigure, arrow: Arrow, line: number | undef
   }
 }
 
-const shorten = (text: string, length = maxTextLength): string =>
-  text.length > length ? `${text.slice(0, length).replace(/,? \S*$/, '')}…` : text
+const shorten = (text: string): string =>
+  text.length > maxTextLength ? `${text.slice(0, maxTextLength).replace(/,? \S*$/, '')}…` : text

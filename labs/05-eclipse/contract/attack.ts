@@ -178,7 +178,9 @@ export function keepsTheAttackerOut(percent: number, attacker: string): AttackPr
       return violation('eclipse/survive-attack', {
         should: `The attacker should win at most ${Math.floor((percent * all) / 100)} of ${all} restarts`,
         but: `it captured every outbound connection in ${lost}`,
-        note: `After 20 minutes, it owns ${shares.join('%, ')}% of \`tried\` in ${runs.length === 1 ? 'this network' : `these ${runs.length} networks`}. Your countermeasures: ${runs[0]!.countermeasures.join(', ') || 'none'}.`,
+        note:
+          `After 20 minutes, it owns ${shares.join('%, ')}% of \`tried\` in ${runs.length === 1 ? 'this network' : `these ${runs.length} networks`}. ` +
+          `Your countermeasures: ${runs[0]!.countermeasures.join(', ') || 'none'}.`,
         measured: { name: 'Restarts lost (%)', value: share, limit: percent },
       })
     },

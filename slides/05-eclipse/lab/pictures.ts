@@ -93,7 +93,8 @@ export const pictures: LabPictures = {
         parameters: { size: 37, strike: 0, start: 300_000, duration: 290_000 },
         actions: crash(0, range(10, 2)),
         caption: (run) =>
-          `Ten of the 11 seed addresses are dead. After dialing, the node keeps [${plural(heard(run), 'address', 'addresses')}](heard) in heard, its new table.`,
+          `Ten of the 11 seed addresses are dead. ` +
+          `After dialing, the node keeps [${plural(heard(run), 'address', 'addresses')}](heard) in heard, its new table.`,
         columns: [honestColumn, { value: 'heard', label: 'in heard' }],
       },
       test: {

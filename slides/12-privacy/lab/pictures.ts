@@ -111,7 +111,8 @@ export const pictures: LabPictures = {
       },
       size: {
         caption: (run) =>
-          `${outOf(fullSize(run), run.packets('cell').length, 'cells')} are ${cellBytes} bytes long, and the site gets [${plural(atSite(run), 'request')}](atSite).`,
+          `${outOf(fullSize(run), run.packets('cell').length, 'cells')} are ${cellBytes} bytes long, ` +
+          `and the site gets [${plural(atSite(run), 'request')}](atSite).`,
         columns: [atSiteColumn, { value: 'fullSize', label: 'full-size cells' }],
       },
       replay: {
@@ -142,7 +143,8 @@ export const pictures: LabPictures = {
         })),
         actions: [...crash(restartMs, clients), ...restart(restartMs + 1, clients)],
         caption: (run) =>
-          `Three clients choose [${plural(guards(run), 'entry relay')}](guards) in all. After a restart, ${outOf(keptGuards(run), clients.length)} keep theirs.`,
+          `Three clients choose [${plural(guards(run), 'entry relay')}](guards) in all. ` +
+          `After a restart, ${outOf(keptGuards(run), clients.length)} keep theirs.`,
         columns: [
           { value: 'guards', label: 'different guards', max: 3 },
           { value: 'keptGuards', label: 'guards kept', max: 3 },
