@@ -167,8 +167,8 @@ function discoveryHint(task: number, hint: number, source: string): string {
 
 test.each([
   ['another name', 'readonly #connections', true],
-  ['only a pasted call', 'this.#connect(from, true)', true],
-  ['the method', '#connect(peer) {}', false],
+  ['only a pasted call', 'readonly #connections; this.#connect(from, true)', true],
+  ['the method', 'readonly #connections; #connect(peer) {}', false],
 ])('a hint says whether a method that it calls is missing from a file with %s', (_title, source, isMissing) => {
   const screen = discoveryHint(2, 2, source)
   expect(screen.includes('Your code has no #connect, so use your own equivalent.')).toBe(isMissing)
