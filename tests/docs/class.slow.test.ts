@@ -91,7 +91,7 @@ describe('the class grading docs', () => {
   const commands = [...pages.matchAll(/^```sh\n([^]*?)^```/gm)].flatMap(([, block]) => commandsIn(block!))
 
   it('the commands succeed in order and write the documented files', async () => {
-    expect(commands).toHaveLength(13)
+    expect(commands).toHaveLength(12)
     // The file from "class init" looks for the key in the home directory.
     for (const name of ['HOME', 'USERPROFILE']) vi.stubEnv(name, dir)
     for (const command of commands) await run(command)

@@ -41,8 +41,9 @@ export function carryOverNotes(
     labSubmissions.flatMap(({ lab, missing }) => (missing === undefined && !terms.labs.includes(lab) ? lab : [])),
   )
   if (otherLabs.size > 0) {
+    const place = terms.classFile === undefined ? '--labs' : 'an assignment'
     notes.push(
-      `Work and grades for ${[...otherLabs].join(', ')} are still stored, but they only count if you include them in ${terms.classFile === undefined ? '--labs' : 'an assignment'}.`,
+      `Work and grades for ${[...otherLabs].join(', ')} are still stored, but they only count if you include them in ${place}.`,
     )
   }
   if (renamed.length > 0) {
