@@ -2,7 +2,7 @@ import type { CliError } from '../shared/failure.ts'
 import { formatNames } from '../shared/format-names.ts'
 import type { ClassOverview } from './class-overview.ts'
 import type { ReadDownload } from './read-download.ts'
-import { displayName } from './roster/student.ts'
+import { deadlineOf, displayName } from './roster/student.ts'
 import { runSanityChecks } from './sanity-checks.ts'
 import { summarizeSubmissions } from './submission-summary.ts'
 import { findUngraded } from './submissions/other-work.ts'
@@ -48,7 +48,7 @@ export function checkDownload(
 
 function describeStaleExtensions({ roster, due }: AssignmentTerms): string[] {
   const stale = (roster ?? []).filter(
-    ({ extension }) => extension && 'until' in extension && extension.until < (due ?? 0),
+    ({ extension }) => extension && 'until' in extension && extension.until !== deadlineOf({ extension }, due),
   )
   if (stale.length === 0) return []
   return [`Ignoring extensions that end before the deadline: ${formatNames(stale.map(displayName))}.`]

@@ -110,12 +110,12 @@ function assignmentLines(assignment: Assignment, zone: string): string[] {
 
 function labFields({ labs, terms }: LabAssignment, zone: string): object {
   const students = terms.roster ?? []
-  // Moodle's worksheet can give every student a deadline although the class has none.
-  const ownDeadlines = students.flatMap((student) => deadlineOf(student, null) ?? [])
-  const due = terms.due ?? (ownDeadlines.length === 0 ? null : Math.min(...ownDeadlines))
+  // A roster's own due dates can come before the class's, but the file only has extensions, so we start at the earliest.
+  const deadlines = [{}, ...students].flatMap((student) => deadlineOf(student, terms.due) ?? [])
+  const due = deadlines.length === 0 ? null : Math.min(...deadlines)
   const extensions = students
-    .filter((student) => deadlineOf(student, due) !== due)
-    .map((student) => [student.id, formatDeadline(deadlineOf(student, due)!, zone)])
+    .filter((student) => deadlineOf(student, terms.due ?? due) !== due)
+    .map((student) => [student.id, formatDeadline(deadlineOf(student, terms.due ?? due)!, zone)])
   const groups = [...Map.groupBy(students, ({ group }) => group)]
     .filter(([group]) => group !== '')
     .map(([group, members]) => [group, members.map(({ id }) => id)])

@@ -182,7 +182,8 @@ export class RosterTimes {
       ? this.#timestamp(platformText, row, id, 'deadline')
       : parseTimestamp(platformText, this.#options)
     const isPersonal = until !== undefined && (granted !== undefined || !isSameMinute(until, this.#due))
-    if (isBlank(text)) return isPersonal ? { until } : undefined
+    const isEarly = isPersonal && granted === undefined && until < (this.#due ?? 0)
+    if (isBlank(text)) return isPersonal ? { until, ...(isEarly && { isEarly }) } : undefined
 
     const days = daysIn(text)
     const extension = days === undefined ? { until: this.#parseExtensionDate(text, row) } : { by: days * dayMs }

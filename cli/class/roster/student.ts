@@ -11,8 +11,11 @@ export interface Student {
   readonly also?: readonly string[]
   /** The platform's numeric user ID, which appears in the names of downloaded files. */
   readonly number?: string
-  /** A personal deadline, either `by` ms after the class's deadline or at the timestamp `until`. */
-  readonly extension?: { readonly by: number } | { readonly until: number }
+  /**
+   * A personal deadline, either `by` ms after the class's deadline or at the timestamp `until`. `isEarly` marks a date
+   * from the roster's `due` column, which applies even though it's before the class's.
+   */
+  readonly extension?: { readonly by: number } | { readonly until: number; readonly isEarly?: true }
   /** The time of the student's newest submission according to the platform, in ms since 1970. */
   readonly handedIn?: number
   /** The state of the student's submission, according to Moodle's worksheet. */
@@ -39,6 +42,6 @@ export function studentsOf(terms: {
 /** Returns the student's deadline in ms since 1970, or null if there's none. An extension never shortens it. */
 export function deadlineOf({ extension }: Pick<Student, 'extension'>, due: number | null): number | null {
   if (extension === undefined) return due
-  if ('until' in extension) return Math.max(extension.until, due ?? extension.until)
-  return due === null ? null : due + extension.by
+  if ('by' in extension) return due === null ? null : due + extension.by
+  return due === null || extension.isEarly ? extension.until : Math.max(extension.until, due)
 }

@@ -52,7 +52,7 @@ describe('class grade', () => {
   it('produces the same output files no matter how often it is interrupted', async () => {
     await grade('whole')
     const expected = filesOf(at('whole'))
-    expect(Object.keys(expected)).toHaveLength(3 + 2 * names.length)
+    expect(Object.keys(expected)).toHaveLength(3 + 3 * names.length)
     await fc.assert(
       fc.asyncProperty(
         fc.array(fc.nat({ max: 8 }), { maxLength: 4 }),
@@ -80,7 +80,8 @@ describe('class grade', () => {
     writeFiles(at('submissions'), { 'bob/03-gossip/gossip.ts': 'deliver once', 'eve/notes.md': 'no code' })
     expect((await grade('out')).grader.graded).toEqual(['bob'])
     writeFileSync(at('key'), '0123456789abcdef0123456789abcdef')
-    expect((await grade('out', { key: at('key') })).grader.graded).toHaveLength(2 * names.length)
+    // Bob's earlier version is regraded too.
+    expect((await grade('out', { key: at('key') })).grader.graded).toHaveLength(2 * names.length + 1)
     expect((await grade('out', { key: at('key') })).grader.graded).toEqual([])
   })
 

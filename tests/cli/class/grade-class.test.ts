@@ -161,10 +161,14 @@ describe('class grade', () => {
       const request = writeClass(folder, { 'a/gossip.ts': 'deliver' }, `id,extension\nb,\na,${extensions}`)
       return planGrading(withOverrides(request, { late: '1%/day', dryRun: true, out: undefined, ...changes }))
     }
-    expect(await plan('2026-11-30', { jobs: '7' })).toMatchObject({ due: null, jobs: 7, dryRun: true })
+    expect(await plan('2026-11-30', { jobs: '7' })).toMatchObject({
+      term: { terms: { due: null } },
+      jobs: 7,
+      dryRun: true,
+    })
     await expect(plan('3', {})).rejects.toThrow('--late requires --due')
     const due = { due: '04/12/2026 10:00', dateOrder: 'month_first', timeZone: 'Asia/Tokyo' }
-    expect((await plan('3', due)).due).toBe(Date.UTC(2026, 3, 12, 1))
+    expect((await plan('3', due)).term.terms.due).toBe(Date.UTC(2026, 3, 12, 1))
     expect(parseLabList(' gossip , hello').map(({ id }) => id)).toEqual(['00-hello', '03-gossip'])
   })
 })
@@ -282,6 +286,7 @@ describe('class merge', () => {
         revisions: { '16g-on-call': 1, '17-full-node': 1 },
         shard: '1/1',
         submissions: ['stranger'],
+        returns: [],
       }),
     )
     state.close()
