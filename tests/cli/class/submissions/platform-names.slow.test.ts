@@ -69,7 +69,7 @@ const downloads: { readonly [platform: string]: { readonly roster: string; reado
     files: {
       'gradebook_P2P_Lab3_annash_attempt_2026-11-30-17-58-12.txt': 'Name: Ann Ash (annash)',
       'gradebook_P2P_Lab3_annash_attempt_2026-11-30-17-58-12_gossip.ts': ann,
-      'gradebook_P2P_Lab3_bobbirch_attempt_2026-11-29-10-00-00_gossip.ts': bob.replace('deliver', 'silence'),
+      'gradebook_P2P_Lab3_bobbirch_attempt_2026-11-29-10-00-00_gossip.ts': 'silence',
       'gradebook_P2P_Lab3_bobbirch_attempt_2026-11-30-18-01-12_gossip.ts': bob,
     },
   },
