@@ -48,7 +48,9 @@ function judgeLastTx(run: Run, given: Data | undefined): Outcome {
     ...violation('incident/measurement', {
       should: `lastTx should be the highest transaction number that the affected node had verified at ${pagedAt} s`,
       but: given === undefined ? 'diagnosis() has no such field' : `${describe(given)} doesn't match seed ${seed}`,
-      note: `${given === undefined ? 'Add lastTx and delayMs to it. ' : ''}To find it, ${question.evidence} The other answers are checked once this one is right.`,
+      note:
+        (given === undefined ? 'Add lastTx and delayMs to it. ' : '') +
+        `To find it, ${question.evidence} The other answers are checked once this one is right.`,
     }),
   })
 }

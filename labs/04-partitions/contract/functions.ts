@@ -100,7 +100,7 @@ function describeMerge(result: unknown, expected: Store): string {
   if (!Array.isArray(result)) return "it didn't return an array"
   if (result.length !== expected.length)
     return `it returned ${plural(result.length, 'entry', 'entries')} instead of ${expected.length}`
-  const extra: unknown = result.find((each) => !hasEntry(expected, each))
+  const extra: unknown = result.find((each: StoreEntry) => !hasEntry(expected, each))
   return extra === undefined ? 'it left out an entry' : `it kept ${formatEntry(extra)}`
 }
 

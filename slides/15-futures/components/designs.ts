@@ -27,7 +27,7 @@ export function designFrom(brief: Brief, reply: CallReply): Design {
     return { spec: designedRun(brief, seedOf(brief), { call: () => reply }) }
   } catch (error) {
     if (!(error instanceof NoDesign)) throw error
-    return { spec, problem: `Invalid design for ${brief.id}: ${error.message}. Expected ${error.expected}.` }
+    return { spec, problem: `Invalid design for ${brief.id}: ${error.message}` }
   }
 }
 
