@@ -40,12 +40,9 @@ test("the slide shows the same simulation run that the lab's check reports as fa
 
 test.each([
   ['', /^$/],
-  [
-    'a server',
-    /^Invalid design for valley: "a server" is not a link to a run.*Expected a link to a run of the gossip scenario\.$/,
-  ],
+  ['a server', /^Invalid design for valley: .*a link to a run of the gossip scenario.*"a server" is not a link/],
   ['peerlab:hello?seed=1', /the link is for the hello scenario/],
-  ['peerlab:gossip?seed=1;loss=0', /the link sets loss=0\. Expected loss=0\.3/],
+  ['peerlab:gossip?seed=1;loss=0', /keep loss=0\.3, .* the link sets loss=0\. /],
 ])(
   'the slide falls back to the design brief\'s default run, with an explanation, when the student\'s design is "%s"',
   (link, expectedProblem) => {
