@@ -3,7 +3,7 @@
 import type { SequenceFigure } from '@peerlab/engine/judging'
 import { computed, useTemplateRef, watchPostEffect, type Ref } from 'vue'
 import { narrowWidth } from '../../../course/failures/failure-html.ts'
-import { axisWidth, layOutSequence } from '../../../course/failures/sequence-layout.ts'
+import { axisWidth, headHeight, layOutSequence } from '../../../course/failures/sequence-layout.ts'
 import { headingSvg, sequenceSvg } from '../../../course/failures/sequence-svg.ts'
 import { formatTime } from '../../../course/failures/strings.ts'
 import { useSize } from '../../../ui/page/use-size.ts'
@@ -27,8 +27,8 @@ function selectNearest({ clientY }: MouseEvent): void {
   handle.value!.focus({ preventScroll: true })
 }
 
-// If the diagram is taller than its frame, keep the selected row and its outgoing messages in view.
-watchPostEffect(() => frame.value?.scrollTo(0, current.value.y + 90 - size.value.height))
+// If the diagram is taller than its frame, keep the selected row and what follows it in view.
+watchPostEffect(() => frame.value?.scrollTo(0, current.value.y - 2 * headHeight))
 </script>
 
 <template>

@@ -115,7 +115,7 @@ function drawEvent(figure: SequenceFigure, event: SequenceRow, index: number, ou
   const arrows = sent.map((message, i) => {
     const from = lifelineColumn(figure, message.from)
     const to = lifelineColumn(figure, message.to)
-    const fate = isReceiverDown(figure, message) ? ` ${strings.receiverDown}` : ''
+    const fate = message.fault === undefined && isReceiverDown(figure, message) ? ` ${strings.receiverDown}` : ''
     return row(Math.min(from, to), arrow(message, to - from) + fate, message.fault, isSilent && i === 0 ? time : '')
   })
   return [...(skipped > 0 ? [gap] : []), ...(isSilent ? [] : [own]), ...arrows]
