@@ -123,12 +123,11 @@ test('a failed check’s replay link opens the debugger on the student’s code 
   const { code, stdout } = await student.peerlab('lab', 'check', deck)
   expect({ code, stdout }).toEqual({ code: 1, stdout: expect.stringMatching(mistake.says) as unknown })
   const [, link] = /replay .*"(peerlab:[^"]+)"/.exec(stdout)!
-  const [, failureTime] = /happened +at ([\d.]+) ms/.exec(stdout)!
+  const [, failureTime, node] = /([\d.]+) ms +node (\d+) .*\n *seed /.exec(stdout)!
   await page.goto(`${student.url}playground#${link}`)
   const labDebugger = page.locator('.lab-debugger')
   const debuggerTime = async () => Number.parseFloat(await labDebugger.locator('.clock').innerText())
   await eventually(debuggerTime).toBeCloseTo(Number(failureTime), 0)
-  const [, node] = /happened +at [\d.]+ ms node (\d+)/.exec(stdout)!
   await eventually(() => labDebugger.locator('select').inputValue()).toBe(node)
   await eventually(() => labDebugger.locator('.detail').innerText()).toContain('#roundsLeft')
   // Slides blur a control after a click, but the debugger needs the focus for its arrow keys.
