@@ -19,7 +19,7 @@ async function run(...args) {
   return context.captured.out
 }
 
-test.each(['03-gossip', '06a-multiaddr', '07-nat'])(
+test.each(['03-gossip', '06a-multiaddr', '12-onion'])(
   '%s: the solution earns 100 points, and the starter 0',
   async (lab) => {
     const { work, solution } = foldersOf(lab)

@@ -1,4 +1,4 @@
-/** Tests how we filter TypeScript's output, using a fake compiler. lab.test.ts runs the real one. */
+/** Tests how we filter TypeScript's output, using a fake compiler. lab.slow.test.ts runs the real one. */
 import childProcess from 'node:child_process'
 import os from 'node:os'
 import { expect, test, vi } from 'vitest'

@@ -1,4 +1,4 @@
-/** Tests `peerlab lab check` and `lab watch` with a fake grader and compiler. lab.test.ts uses the real ones. */
+/** Tests `peerlab lab check` and `lab watch` with a fake grader and compiler. lab.slow.test.ts uses the real ones. */
 import childProcess from 'node:child_process'
 import { EventEmitter } from 'node:events'
 import { writeFileSync } from 'node:fs'

@@ -155,7 +155,7 @@ test.each([
   const { page } = await open('CourseOverview', { context })
   expect(textsOf(page, 'tbody tr')).toEqual(['3 Gossip How fast? gossip ready', `mesh ${mark}`, '2 Own Why?'])
   expect(textsOf(page, '.is-left-out')).toEqual(['Why?'])
-  expect(page.getComponent({ name: 'SlideLink' }).props('to')).toBe(1)
+  expect(page.getComponent({ name: 'SlideLink' }).props('to')).toBe('/1')
 })
 
 test.each([
