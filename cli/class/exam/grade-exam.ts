@@ -17,7 +17,7 @@ export interface ExamScore {
 export interface ExamResults {
   /** Keyed by student ID. */
   readonly scores: Map<string, ExamScore>
-  /** The IDs of the students who have no row, or only an empty one. */
+  /** The IDs of the students who have a sheet but no row, or only an empty one. */
   readonly absent: string[]
   /** Rows that the instructor has to correct. A student who has a problem has no score. */
   readonly problems: { readonly student?: string; readonly message: string }[]
@@ -40,7 +40,7 @@ export function gradeExam(exam: ExamLocation, students: readonly Student[], file
   for (const { id } of students) {
     const [row, ...repeats] = matched.filter(({ owners }) => owners.includes(id))
     if (row === undefined) {
-      results.absent.push(id)
+      if (sheets.has(id)) results.absent.push(id)
       continue
     }
     const place = `${file}, line ${row.line}`
@@ -52,6 +52,10 @@ export function gradeExam(exam: ExamLocation, students: readonly Student[], file
     } else {
       results.problems.push({ student: id, message: `${place}: ${problem}` })
     }
+  }
+  const withoutSheet = students.map(({ id }) => id).filter((id) => !sheets.has(id))
+  if (withoutSheet.length > 0) {
+    results.notes.push(`${exam.name}: There's no sheet, and so no grade, for ${formatNames(withoutSheet)}.`)
   }
   const withoutWhy = [...results.scores].filter(([, { why }]) => why === undefined).map(([id]) => id)
   if (withoutWhy.length > 0 && withoutWhy.length < results.scores.size) {

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import type { Context } from '../../shared/context.ts'
 import { exitCodes } from '../../shared/failure.ts'
+import { printableSheets } from '../exam/exam-files.ts'
 import { examPaths } from '../exam/exam-paths.ts'
 import { gradeExam, type ExamResults } from '../exam/grade-exam.ts'
 import type { Candidate } from '../exam/make-sheet.ts'
@@ -13,7 +14,7 @@ import { labAssignments, type Assignment, type Score, type ScoredAssignment, typ
 
 /**
  * Makes the missing sheets for each exam whose labs have been graded, and stores the scores of each exam that has
- * answers. Returns lines for the instructor, and sets the exit code to 1 if they have to correct an answers file.
+ * answers. Returns lines for the instructor, and sets the exit code to 1 if they have to correct an exam or its answers.
  */
 export async function holdExams(
   context: Context,
@@ -36,6 +37,13 @@ export async function holdExams(
     }
     await prepareExam(context, { out, name, candidates: findCandidates(exam, term, state), key, jobs, signal, answers })
     if (signal.aborted) return notes
+    if (printableSheets({ out, name }, studentsOf(term.terms)).length === 0) {
+      notes.push(
+        `${name}: Couldn't make any sheets for ${exam.labs.join(', ')}, so the exam wasn't graded. Labs 01 to 08 work best on paper.`,
+      )
+      process.exitCode ??= exitCodes.checksFailed
+      continue
+    }
     const results = answers === undefined ? undefined : gradeExam({ out, name }, studentsOf(term.terms), answers)
     if (results === undefined || results.scores.size + results.problems.length === 0) {
       notes.push(`${name}: To print the sheets, open ${join(out, examPaths(name).sheets)}`)

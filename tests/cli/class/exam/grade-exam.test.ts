@@ -109,3 +109,9 @@ test('names and code stay text on the pages', () => {
     expect(files.get(`exams/midterm/${page}.html`)).not.toContain('<script')
   }
 })
+
+test("a student who has no sheet is named, and doesn't count as absent", () => {
+  const { absent, notes } = grade(`id,${columns}\n002,A,3,B,C,0,D`, [ann, bob, studentWithId('eve')])
+  expect(absent).toEqual(['001'])
+  expect(notes).toEqual(["midterm: There's no sheet, and so no grade, for eve."])
+})

@@ -26,3 +26,20 @@ assignments:
   expect((await runs.gradeFile()).output).toContain('class set bob midterm POINTS')
   expect(runs.byId('grade')).toEqual({ ann: '65', bob: '3.75' })
 })
+
+it('says so if an exam has no questions that work on paper, and leaves it out of the grade', async () => {
+  const runs = new ClassRuns('id\nann\nbob\n')
+  writeFiles(runs.path('week'), { 'ann/gossip.ts': gossipWith('deliver'), 'bob/gossip.ts': gossipWith('spread') })
+  const classFile = `roster: roster.csv
+assignments:
+  week: { labs: [03-gossip, 08b-scoring], submissions: week, weight: 1 }`
+  await runs.gradeFile(classFile)
+  const before = runs.byId('grade')
+
+  writeFiles(runs.path(''), { 'final.csv': 'id,q1,q2,q3,q4,q5,q6\nann,A,1,B,C,2,D' })
+  const { output, exitCode } = await runs.gradeFile(`${classFile}
+  final: { exam: [08b-scoring], answers: final.csv, weight: 3 }`)
+  expect(output).toContain("final: Couldn't make any sheets for 08b-scoring")
+  expect(exitCode).toBe(1)
+  expect(runs.byId('grade')).toEqual(before)
+})
