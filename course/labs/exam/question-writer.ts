@@ -20,9 +20,11 @@ export interface WrittenQuestion {
   readonly coverage: readonly number[]
 }
 
-const maxDraws = 24
+const maxDraws = 40
 const maxMutants = 40
-const minOutcomes = 4
+const minOptions = 4
+/** A count is drawn evenly from at least this many values, so it's no easier to guess than a letter. */
+const minCounts = 5
 /** A question about a removed line needs this many options that could have been its answer. */
 const minDistinctMutants = 3
 /** A trace that depends on a coin flip survives 12 more seeds once in 4,096 times. */
@@ -61,16 +63,21 @@ export class QuestionWriter {
     const { askedSteps } = topic
     if (askedSteps === undefined) return undefined
     const ending = ({ trace }: Run) => trace.slice(-askedSteps).map(({ actions }) => actions)
-    const runs = await this.#distinctRuns(topic, (each) => JSON.stringify(ending(each)))
-    const run = runs.length < minOutcomes ? undefined : await this.#pickAnswer(runs)
+    const runs = await this.#distinctRuns(topic, (each) => JSON.stringify(ending(each)), optionLetters.length)
+    const run = runs.length < minOptions ? undefined : await this.#pickAnswer(runs)
     if (run === undefined) return undefined
-    const last = run.trace.length
-    const steps = askedSteps === 1 ? `step ${last}` : `steps ${last - askedSteps + 1}–${last}`
+    const endings = runs.map(ending)
+    const varies = (_: unknown, i: number): boolean => new Set(endings.map((each) => JSON.stringify(each[i]))).size > 1
+    const steps = run.trace
+      .map((_, i) => i + 1)
+      .slice(-askedSteps)
+      .filter(varies)
     const question: ExamQuestion = {
       ...describeRun(run),
       kind: 'next-action',
-      prompt: topic.actionPrompt ?? `What does the node do in ${steps}?`,
-      options: runs.map(ending),
+      prompt: topic.actionPrompt ?? `What does the node do in ${nameSteps(steps)}?`,
+      steps,
+      options: endings.map((each) => each.filter(varies)),
       answer: optionLetters[runs.indexOf(run)]!,
     }
     return { question, run, coverage: runs.flatMap(({ coverage }) => coverage) }
@@ -79,14 +86,16 @@ export class QuestionWriter {
   async #count(topic: Topic): Promise<WrittenQuestion | undefined> {
     const prompt = topic.countPrompt
     if (prompt === undefined) return undefined
-    const runs = await this.#distinctRuns(topic, ({ count }) => String(count))
-    const run = runs.length < minOutcomes ? undefined : await this.#pickAnswer(runs)
+    // Stopping at the first few values would favor the common ones in the middle of the range.
+    const runs = await this.#distinctRuns(topic, ({ count }) => String(count), Infinity)
+    const run = runs.length < minCounts ? undefined : await this.#pickAnswer(runs)
     if (run === undefined) return undefined
     const question: ExamQuestion = { ...describeRun(run), kind: 'count', prompt, answer: String(run.count) }
     return { question, run, coverage: runs.flatMap(({ coverage }) => coverage) }
   }
 
   async #removedLine(topic: Topic): Promise<WrittenQuestion | undefined> {
+    if (topic.withoutDiagram === true) return undefined
     const { subject } = this.#code
     const intact = await runScript(subject, this.#draw(topic, this.#random.integer(2 ** 32)))
     if (intact === undefined || isSilent(intact)) return undefined
@@ -109,7 +118,8 @@ export class QuestionWriter {
     const question: ExamQuestion = {
       ...describeRun(run),
       kind: 'removed-line',
-      prompt: 'One of these five statements was removed, and the diagram shows the result. Which one?',
+      prompt:
+        'One of these five statements was replaced with an empty block, {}. The diagram shows the result. Which one was it?',
       options: runs.map(({ removed }) => removed!),
       intactTrace: intact.trace,
       answer: optionLetters[runs.indexOf(run)]!,
@@ -137,11 +147,11 @@ export class QuestionWriter {
     }
   }
 
-  /** Draws situations until there's a run for each option, and returns them in random order. */
-  async #distinctRuns(topic: Topic, outcome: (run: Run) => string): Promise<Run[]> {
+  /** Draws situations and returns up to `limit` runs with different outcomes, in random order. */
+  async #distinctRuns(topic: Topic, outcome: (run: Run) => string, limit: number): Promise<Run[]> {
     const sharedSeed = this.#random.integer(2 ** 32)
     const runs = new Map<string, Run>()
-    for (let draws = 0; draws < maxDraws && runs.size < optionLetters.length; draws++) {
+    for (let draws = 0; draws < maxDraws && runs.size < limit; draws++) {
       const run = await runScript(this.#code.subject, this.#draw(topic, sharedSeed))
       if (run !== undefined) runs.set(outcome(run), run)
     }
@@ -162,6 +172,10 @@ export class QuestionWriter {
 
 function describeRun({ script, trace }: Run): Pick<ExamQuestion, 'topic' | 'given' | 'scope' | 'trace'> {
   return { topic: script.topic.id, given: script.situation.given, scope: script.topic.scope, trace }
+}
+
+function nameSteps(steps: readonly number[]): string {
+  return `${steps.length === 1 ? 'step' : 'steps'} ${new Intl.ListFormat('en').format(steps.map(String))}`
 }
 
 function isSilent({ trace }: Run): boolean {

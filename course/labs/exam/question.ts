@@ -43,7 +43,9 @@ interface QuestionBase {
 
 export interface NextActionQuestion extends QuestionBase {
   readonly kind: 'next-action'
-  /** Each option lists the actions for the last few steps of the trace. */
+  /** The steps that the question asks about, counting from 1. */
+  readonly steps: readonly number[]
+  /** Each option lists the actions for each of those steps. */
   readonly options: readonly (readonly (readonly Action[])[])[]
 }
 

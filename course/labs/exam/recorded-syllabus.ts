@@ -18,7 +18,7 @@ interface Recording {
 }
 
 const maxRecordedEvents = 600
-const maxTopics = 3
+const maxTopics = 6
 const maxLength = { event: 110, given: 500 }
 /** Later events tend to depend on a history that wouldn't fit on the page. */
 const eventsPerNode = 10

@@ -42,6 +42,7 @@ export interface Observation extends Action {
 
 /** A family of situations that exercise one rule of a protocol. */
 export interface Topic {
+  /** Variants of one scenario share an ID, which limits how often a sheet uses them. */
   readonly id: string
   /**
    * The wrong options of a question are the outcomes of other draws. `shared` yields the same values in all of them, so
@@ -53,11 +54,13 @@ export interface Topic {
   readonly describeSend?: (sent: SentMessage, now: Millis) => Observation | undefined
   readonly describeReport?: (event: string, detail: Fields, now: Millis) => Observation | undefined
   readonly describeResult?: (value: Data) => Observation
-  /** How many final steps a `next-action` question asks about. Omit it if that kind doesn't suit the topic. */
+  /** How many final steps a `next-action` question can ask about. Omit it if that kind doesn't suit the topic. */
   readonly askedSteps?: number | undefined
   /** Default: "What does the node do in step 5?" */
   readonly actionPrompt?: string
   readonly countPrompt?: string
+  /** Rules out `removed-line` questions, for a topic whose diagram would answer another topic's questions. */
+  readonly withoutDiagram?: boolean
   readonly why: Pick<WhyQuestion, 'prompt' | 'reason' | 'consequence'>
 }
 

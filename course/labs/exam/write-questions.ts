@@ -1,5 +1,6 @@
 import { deriveStream } from '@peerlab/engine'
 import type { Contract, SubjectFactory } from '@peerlab/engine/judging'
+import { isTopicAvailable, overlaps } from './overlap.ts'
 import { QuestionWriter, type WrittenQuestion } from './question-writer.ts'
 import type { ExamQuestion, Statement, WhyQuestion } from './question.ts'
 import { recordSyllabus } from './recorded-syllabus.ts'
@@ -25,7 +26,8 @@ export interface LabQuestions {
   readonly coverage: readonly number[]
 }
 
-const attemptsPerTopic = 3
+const questionKinds = ['next-action', 'count', 'removed-line'] as const
+const attemptsPerPairing = 3
 
 /** Writes questions about one lab's code, which must include the probe. Throws `SubjectGone` if the sandbox is lost. */
 export async function writeQuestions(
@@ -37,12 +39,18 @@ export async function writeQuestions(
   const random = deriveStream(seed, 'exam')
   const writer = new QuestionWriter({ subject, class: syllabus.class, statements }, random)
   const written: WrittenQuestion[] = []
-  const uses = ({ id }: Topic): number => written.filter(({ question }) => question.topic === id).length
+  const pairings = syllabus.topics.flatMap((topic) => questionKinds.map((kind) => ({ kind, topic })))
+  const viable = new Set(random.shuffle(pairings))
   for (const kind of kinds) {
-    const topics = random.shuffle(syllabus.topics).sort((a, b) => uses(a) - uses(b))
-    const next = await firstNewQuestion(writer, attempts(kind, topics), written)
-    if (next === undefined) break
-    written.push(next)
+    const earlier = written.map(({ question }) => question)
+    for (const pairing of rank([...viable], kind, earlier)) {
+      const next = await writeNewQuestion(writer, pairing, earlier)
+      if (next !== undefined) {
+        written.push(next)
+        break
+      }
+      viable.delete(pairing)
+    }
   }
   const why = withWhy ? await writeWhy(writer, written) : undefined
   return {
@@ -53,27 +61,37 @@ export async function writeQuestions(
   }
 }
 
-interface Attempt {
+interface Pairing {
   readonly kind: ExamQuestion['kind']
   readonly topic: Topic
 }
 
-function* attempts(preferred: ExamQuestion['kind'], topics: readonly Topic[]): Generator<Attempt> {
-  for (const kind of new Set([preferred, 'next-action', 'count', 'removed-line'] as const)) {
-    for (let round = 0; round < attemptsPerTopic; round++) yield* topics.map((topic) => ({ kind, topic }))
+/** Orders the available pairings. A new topic matters more than the preferred kind. */
+function rank(
+  pairings: readonly Pairing[],
+  preferred: ExamQuestion['kind'],
+  earlier: readonly ExamQuestion[],
+): Pairing[] {
+  const tier = ({ kind, topic }: Pairing): number => {
+    // An extra diagram uses up a topic that could serve two questions.
+    if (kind === 'removed-line' && kind !== preferred) return 3
+    const previous = earlier.find((question) => question.topic === topic.id)
+    if (previous === undefined) return 0
+    return previous.kind === kind ? 2 : 1
   }
+  return pairings
+    .filter(({ kind, topic }) => isTopicAvailable({ kind, topic: topic.id }, earlier))
+    .sort((a, b) => tier(a) - tier(b) || Number(b.kind === preferred) - Number(a.kind === preferred))
 }
 
-/** Two questions about the same events would give each other away. */
-async function firstNewQuestion(
+async function writeNewQuestion(
   writer: QuestionWriter,
-  candidates: Iterable<Attempt>,
-  earlier: readonly WrittenQuestion[],
+  { kind, topic }: Pairing,
+  earlier: readonly ExamQuestion[],
 ): Promise<WrittenQuestion | undefined> {
-  const events = ({ run }: WrittenQuestion): string => run.trace.map(({ from, event }) => [from, event]).join()
-  for (const { kind, topic } of candidates) {
+  for (let attempt = 0; attempt < attemptsPerPairing; attempt++) {
     const written = await writer.write(kind, topic)
-    if (written !== undefined && !earlier.map(events).includes(events(written))) return written
+    if (written !== undefined && !earlier.some((question) => overlaps(question, written.question))) return written
   }
   return undefined
 }

@@ -27,10 +27,15 @@ export function renderSheet(title: string, sheet: Sheet): Markup {
     <div class="boxes">${boxes}</div>
     <p class="note">
       Each question follows one node from 0 ms. Its <code>onStart</code> has just run, and isn't part of any step. Its
-      peers send only what the diagram shows. The clock moves only in steps where time passes, and every timer that's
-      due by the end of such a step fires. Order within a step doesn't matter. "→ P, Q" means two messages, one to each
-      peer, and "×2" means twice. No answer depends on chance, and <code>random.sample</code> returns all the items if
-      there are too few. A removed statement does nothing, and the code around it stays.
+      peers send only what the diagram shows. A message that the node sends to itself counts as sent, but never arrives.
+      A restart creates a new instance, cancels the timers, keeps <code>host.storage</code>, and runs
+      <code>onStart</code>. Order within a step doesn't matter. "→ P, Q" means two messages, one to each peer, and "×2"
+      means twice.
+    </p>
+    <p class="note">
+      The clock moves only in steps where time passes. Every timer that's due by the end of such a step fires, with
+      <code>host.now</code> at the time when it was due. No answer depends on chance, so take a random delay to be the
+      middle of its range. <code>random.sample</code> returns all the items if there are too few.
     </p>
     ${parts.map(renderQuestions)} ${parts.flatMap((part) => renderWhy(part) ?? [])}
     <div class="listings">${parts.map(renderListing)}</div>`
@@ -78,10 +83,12 @@ function renderBody(question: ExamQuestion): Markup {
   return html`<div class="beside">${eventDiagram(question.trace)}${options}</div>`
 }
 
-function actionOptions({ options, trace }: NextActionQuestion): Markup {
-  const headers = trace.map((_, i) => html`<th>Step ${i + 1}</th>`).slice(-options[0]!.length)
-  const rows = options.map((steps, i) => {
-    const cells = steps.map((actions) => html`<td>${describeActions(actions).map((text) => html`<p>${text}</p>`)}</td>`)
+function actionOptions({ options, steps }: NextActionQuestion): Markup {
+  const headers = steps.map((step) => html`<th>Step ${step}</th>`)
+  const rows = options.map((option, i) => {
+    const cells = option.map(
+      (actions) => html`<td>${describeActions(actions).map((text) => html`<p>${text}</p>`)}</td>`,
+    )
     return html`<tr>
       <th>${optionLetters[i]}</th>
       ${cells}

@@ -1,4 +1,4 @@
-import { listOptions, ownAddress, peerName, peers, receive, repeat, wait } from '../steps.ts'
+import { listOptions, ownAddress, peerName, peers, receive, repeat, sortedList, wait } from '../steps.ts'
 import type { Fields, Observation, SentMessage, Situation, Step, Syllabus, Topic } from '../topic.ts'
 
 const { P, Q, R, S, T } = peers
@@ -6,6 +6,11 @@ const defaults = { period: 1000, maxKnown: 20, maxPerSource: 5, maxShared: 8, di
 
 function withoutBootnodes(options: Fields, steps: readonly Step[]): Situation {
   return { given: `The node has no bootnodes. ${listOptions(options)}.`, options: { ...defaults, ...options }, steps }
+}
+
+function withBootnodes(neighbors: readonly number[], options: Fields, steps: readonly Step[]): Situation {
+  const given = `Bootnodes: ${neighbors.map(peerName).join(', ')}. ${listOptions(options)}.`
+  return { given, options: { ...defaults, ...options }, neighbors, steps }
 }
 
 function signal(from: number, type: string): Step {
@@ -47,12 +52,7 @@ const addresses: Topic = {
       const names = list.map((peer) => (peer === ownAddress ? "the node's own address" : peerName(peer)))
       return receive(P, `peers [${names.join(', ')}]`, { type: 'peers', peers: list })
     })
-    return {
-      given: `The node's only bootnode is P. ${listOptions(options)}.`,
-      options: { ...defaults, ...options },
-      neighbors: [P],
-      steps: [wait(1000), signal(P, 'welcome'), wait(1000), ...lists, wait(1000)],
-    }
+    return withBootnodes([P], options, [wait(1000), signal(P, 'welcome'), wait(1000), ...lists, wait(1000)])
   },
   scope: 'hello and get-peers messages',
   describeSend: describeTypes(['hello', 'get-peers'], 'hello'),
@@ -85,8 +85,69 @@ const liveness: Topic = {
   },
 }
 
+const redialing: Topic = {
+  id: 'redialing',
+  draw(random) {
+    const bootnodes = [P, Q, R, S, T].slice(random.integer(4))
+    const options = { target: 1 + random.integer(5), limit: 9, dialTimeout: random.pick([500, 1500]) }
+    return withBootnodes(bootnodes, options, [wait(1000 * (2 + random.integer(3)))])
+  },
+  scope: 'hello messages',
+  describeSend: ({ message: { type } }) => (type === 'hello' ? { text: type, to: 'a peer', count: 1 } : undefined),
+  countPrompt: 'How many hello messages does the node send if no peer responds?',
+  why: {
+    prompt: 'Why does a dial need a timeout?',
+    reason: 'A pending dial holds an outbound slot, and a dead address never responds.',
+    consequence: 'Otherwise, a few dead addresses hold every slot, and the node never joins the network.',
+  },
+}
+
+const handshakes: Topic = {
+  id: 'handshakes',
+  draw(random, shared) {
+    const cast = [P, Q, R, S]
+    const welcomes = random.sample(cast, 3).map((peer) => signal(peer, 'welcome'))
+    const requests = shared.sample(cast, 3).map((peer) => signal(peer, 'get-peers'))
+    return withBootnodes(random.sample(cast, 2 + random.integer(2)), { target: 4, limit: 8 }, [
+      wait(1000),
+      ...welcomes,
+      ...requests,
+    ])
+  },
+  scope: 'peers and bye messages',
+  describeSend: describeTypes(['peers', 'bye']),
+  askedSteps: 3,
+  why: {
+    prompt: 'Why should a node accept a welcome only from a peer that it has dialed?',
+    reason: 'Outbound connections are safer only because the node chose those peers itself.',
+    consequence: 'Otherwise, an attacker takes every outbound slot by sending welcomes.',
+  },
+}
+
+const sharing: Topic = {
+  id: 'sharing',
+  draw(random, shared) {
+    const visitors = shared.sample([P, Q, R, S], 3)
+    const visits = visitors.flatMap((peer, i) => [
+      signal(peer, 'hello'),
+      signal(peer, i === 2 ? 'get-peers' : random.pick(['ping', 'ping', 'bye'])),
+    ])
+    return withoutBootnodes({ target: 1, limit: 3 + random.integer(2) }, visits)
+  },
+  scope: 'messages that list addresses',
+  describeSend({ message: { type, peers: listed } }) {
+    return Array.isArray(listed) ? { text: `${type} ${sortedList(listed.map(peerName))}`, to: 'a peer' } : undefined
+  },
+  askedSteps: 2,
+  why: {
+    prompt: 'Which addresses should a node share with its peers, and why?',
+    reason: 'It should share only those that it has verified, because anyone can invent an address.',
+    consequence: "Otherwise, honest nodes spread an attacker's fake addresses through the network.",
+  },
+}
+
 export const discovery: Syllabus = {
   class: 'Discovery',
   notes: `host.neighbors lists the bootnodes. Unless a question says otherwise, ${listOptions(defaults)}.`,
-  topics: [slots, addresses, liveness],
+  topics: [slots, addresses, liveness, redialing, handshakes, sharing],
 }

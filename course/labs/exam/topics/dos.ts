@@ -98,11 +98,21 @@ const slowRequests: Topic = {
   },
 }
 
+const sustainedLoad: Topic = {
+  ...buckets,
+  id: 'sustained-load',
+  draw(random) {
+    const rounds = repeat(3, () => [wait(random.pick([250, 500, 750])), burst(R, random)])
+    return situation({ burst: 2 + random.integer(3), rate: random.pick([2, 4]) }, [burst(R, random), ...rounds.flat()])
+  },
+  askedSteps: 3,
+}
+
 export const dos: Syllabus = {
   class: 'GuardedServer',
   notes:
     '"Refuses P" means that the node reports "refused" for P. In ServiceLine, serve responds 1 ms later, hold ' +
     'reserves a slot and returns true, and giveUp abandons a request unless it has been served. ' +
     `Unless a question says otherwise, ${listOptions(defaults)}.`,
-  topics: [buckets, graylist, newcomers, slowRequests],
+  topics: [buckets, graylist, newcomers, slowRequests, sustainedLoad],
 }

@@ -6,12 +6,12 @@ const { P, Q, R } = peers
 const neighbors = [P, Q, R]
 const pieces = [0, 1, 2, 3]
 
-function situation(steps: readonly Step[]): Situation {
+function situation(steps: readonly Step[], swarm: readonly number[] = neighbors): Situation {
   const hashes = pieces.map((piece) => sha256(Uint8Array.of(piece)))
   return {
-    given: 'The node has neighbors P, Q, and R, and none of the pieces 0 to 3. period = 1000, timeout = 1000.',
+    given: `Neighbors: ${swarm.map(peerName).join(', ')}. The node has none of the pieces 0 to 3. period = 1000, timeout = 1000.`,
     options: { hashes, pieces: [], timeout: 1000, period: 1000 },
-    neighbors,
+    neighbors: swarm,
     steps,
   }
 }
@@ -93,8 +93,41 @@ const timeouts: Topic = {
   },
 }
 
+const progress: Topic = {
+  ...requests,
+  id: 'progress',
+  draw(random) {
+    const swarm = Object.values(peers).slice(0, 2 + random.integer(4))
+    const exchanges = repeat(3, () => {
+      const peer = random.pick(swarm)
+      const piece = random.pick(pieces)
+      return [have(peer, piece), upload(peer, piece, random)]
+    })
+    return situation(exchanges.flat(), swarm)
+  },
+  askedSteps: undefined,
+}
+
+const corruption: Topic = {
+  ...timeouts,
+  id: 'corruption',
+  draw(random, shared) {
+    const [contested, other] = shared.sample(pieces, 2) as [number, number]
+    const [first, second] = random.sample(neighbors, 2) as [number, number]
+    const downloads = [first, second].map((peer) => upload(peer, contested, random))
+    return situation([
+      have(first, contested),
+      have(second, contested),
+      ...downloads,
+      have(random.pick(neighbors), random.pick([contested, other])),
+    ])
+  },
+  askedSteps: 3,
+  why: serving.why,
+}
+
 export const download: Syllabus = {
   class: 'Download',
   notes: "An intact piece matches its hash, and a corrupt one doesn't.",
-  topics: [requests, serving, timeouts],
+  topics: [requests, serving, timeouts, progress, corruption],
 }

@@ -108,10 +108,37 @@ const persistence: Topic = {
   },
 }
 
+const promotion: Topic = {
+  ...observed,
+  id: 'promotion',
+  draw(random) {
+    const names = ['P1', 'Q1', 'Q2']
+    const advertisements = random.shuffle(names).map((name) => hear(name, random.pick(['R1', 'S1', 'T1'])))
+    const dials = random.sample(names, 2).map((name) => dial('answered', name))
+    return situation([...advertisements, ...dials, hear(random.pick(names), 'P2')])
+  },
+  why: {
+    prompt: 'Why does a node keep the addresses that have answered in a separate table?',
+    reason: 'Advertising an address is free, but answering a dial takes a real host at that address.',
+    consequence: 'With one table, a flood of invented addresses pushes out the peers that are known to work.',
+  },
+}
+
+const diversity: Topic = {
+  ...flooding,
+  id: 'diversity',
+  draw(random) {
+    const pool = [...addresses.keys()]
+    const names = random.sample(pool, 4 + random.integer(7))
+    return situation(names.map((name, i) => (i % 2 === 0 ? dial('answered', name) : hear(name, random.pick(pool)))))
+  },
+  askedSteps: undefined,
+}
+
 export const eclipse: Syllabus = {
   class: 'PeerTable',
   notes:
     'Addresses with the same letter, such as P1 and P2, are in the same netgroup. answerQuestion calls the method ' +
     'that a step names. Assume that different inputs to keyedHash never end up in the same one of the 4096 slots.',
-  topics: [flooding, eviction, persistence],
+  topics: [flooding, eviction, persistence, promotion, diversity],
 }

@@ -1,4 +1,4 @@
-import { command, listOptions, peerName, peers, plain, receive, repeat, sortedList, wait } from '../steps.ts'
+import { command, listOptions, peerName, peers, plain, receive, repeat, restart, sortedList, wait } from '../steps.ts'
 import type { Fields, Observation, SentMessage, Situation, Step, Syllabus, Topic } from '../topic.ts'
 
 const { P, Q, R, S } = peers
@@ -57,6 +57,7 @@ const forwarding: Topic = {
 
 const fanout: Topic = {
   id: 'fanout',
+  withoutDiagram: true,
   draw(random) {
     const neighbors = [P, Q, R, S]
     const rumors = repeat(5, () => rumor(random.pick(neighbors), random.pick(ids), 1 + random.integer(3)))
@@ -117,8 +118,34 @@ const rounds: Topic = {
   },
 }
 
+const publishing: Topic = {
+  ...fanout,
+  id: 'publishing',
+  draw(random) {
+    const neighbors = Object.values(peers).slice(0, 3 + random.integer(3))
+    return situation(
+      neighbors,
+      { fanout: 2 + random.integer(5) },
+      repeat(4, () => publish(random.pick(ids))),
+    )
+  },
+}
+
+const deliveries: Topic = {
+  id: 'deliveries',
+  draw(random, shared) {
+    const arrive = (id: string): Step => rumor(random.pick([P, Q]), id, random.integer(2))
+    const history = random.shuffle([publish(random.pick(ids)), arrive(random.pick(ids)), restart])
+    return situation([P, Q], {}, [...history, ...shared.sample(ids, 3).map(arrive)])
+  },
+  scope: 'deliveries',
+  describeReport,
+  askedSteps: 3,
+  why: forwarding.why,
+}
+
 export const gossip: Syllabus = {
   class: 'Gossip',
   notes: 'Every rumor has a valid payload. "Delivers x" means that the node reports x as delivered.',
-  topics: [forwarding, fanout, repair, rounds],
+  topics: [forwarding, fanout, repair, rounds, publishing, deliveries],
 }

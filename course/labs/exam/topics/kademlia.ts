@@ -120,7 +120,6 @@ const lookup: Topic = {
 
 const lookupCost: Topic = {
   ...lookup,
-  id: 'lookup-cost',
   draw(random) {
     const target = random.pick(farPeers)
     const contacts = random.sample(nearPeers, 1 + random.integer(3))
@@ -134,6 +133,35 @@ const lookupCost: Topic = {
   countPrompt: 'How many find-node messages does the node send in these steps?',
 }
 
+const buckets: Topic = {
+  id: 'buckets',
+  draw(random) {
+    const contacts = random.sample([...farPeers, ...nearPeers], 1 + random.integer(3))
+    const askers = random.sample([...farPeers, ...nearPeers, 2, 3], 3 + random.integer(2))
+    const steps = askers.map((peer) => findNode(peer, drawTarget(random)))
+    return situation(contacts, { k: 2 + random.integer(4), alpha: 1 }, steps)
+  },
+  scope: 'the sizes of nodes messages',
+  describeSend({ to, message }) {
+    if (message.type !== 'nodes') return undefined
+    const { length } = message['contacts'] as readonly Fields[]
+    return { text: `nodes, length ${length}`, to: bits(to), count: length }
+  },
+  countPrompt: "How many contacts do the node's replies list in total, including repeats?",
+  why: routing.why,
+}
+
+const deadContacts: Topic = {
+  ...lookup,
+  id: 'dead-contacts',
+  draw(random, shared) {
+    const contacts = [...shared.sample(farPeers, 2), ...shared.sample(nearPeers, 2)]
+    const target = drawTarget(random)
+    const start = command(`command: lookup ${bits(target)}`, { type: 'lookup', target: toId(target) })
+    return situation(contacts, { k: 3, alpha: 1 + shared.integer(2) }, [start, wait(1200)])
+  },
+}
+
 export const kademlia: Syllabus = {
   class: 'Kademlia',
   notes:
@@ -141,5 +169,5 @@ export const kademlia: Syllabus = {
     "and calls back with the reply, or with undefined after 1000 ms. A nodes or pong message answers the node's " +
     'pending request to that peer. If there is none, Requests.onMessage drops it.',
   helpers: ['sameId', 'sameContact', 'toHex'],
-  topics: [routing, eviction, lookup, lookupCost],
+  topics: [routing, eviction, lookup, lookupCost, buckets, deadContacts],
 }

@@ -163,11 +163,35 @@ const ranking: Topic = {
   },
 }
 
+const varintSizes: Topic = {
+  id: 'varint-sizes',
+  draw(random) {
+    const values = random.sample([0, 127, 128, 255, 256, 16_383, 16_384, 65_535, 70_000], 3 + random.integer(3))
+    const steps = values.map((value) => call(`encodeVarint(${value})`, 'encodeVarint', [value]))
+    return { given: 'The node encodes several lengths. 128 × 128 = 16384.', options: null, steps }
+  },
+  ...results,
+  countPrompt: 'How many bytes do these calls return in total?',
+  why: varints.why,
+}
+
+const ports: Topic = {
+  id: 'ports',
+  draw(random) {
+    const port = 256 * random.integer(4) + 1 + random.integer(3)
+    const steps = [callWithAddress('encodeMultiaddr', ['dns4/a', `${random.pick(['tcp', 'udp'])}/${port}`])]
+    return { given: 'The node encodes the address that it listens on.', options: null, steps }
+  },
+  ...results,
+  askedSteps: 1,
+  why: encoding.why,
+}
+
 export const multiaddr: Syllabus = {
   class: 'DialPlanner',
   notes:
     'An address in a call stands for its list of components. toBytes returns 4 bytes for an IPv4 address, 2 for a ' +
     'port (high byte first), and the ASCII code of each character for a name ("a" is 97).',
   helpers: ['ip4ToBytes', 'portToBytes', 'nameToBytes'],
-  topics: [planning, encoding, varints, decoding, advertising, ranking],
+  topics: [planning, encoding, varints, decoding, advertising, ranking, varintSizes, ports],
 }

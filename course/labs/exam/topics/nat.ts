@@ -1,10 +1,10 @@
 import type { Message } from '@peerlab/engine'
-import { command, listOptions, ownAddress, peerName, peers, wait } from '../steps.ts'
-import type { Fields, Observation, SentMessage, Step, Syllabus, Topic } from '../topic.ts'
+import { command, listOptions, ownAddress, peerName, peers, repeat, wait } from '../steps.ts'
+import type { Fields, Observation, SentMessage, Situation, Step, Syllabus, Topic } from '../topic.ts'
 
 type Compose = (sent: readonly SentMessage[]) => Message & Fields
 
-const { P, Q } = peers
+const { P, Q, R } = peers
 const relay = 8
 const circuit = { circuit: 1, limit: { duration: 120_000, bytes: 100_000 } }
 const peerToken = 77
@@ -49,6 +49,24 @@ function sentConnects(sent: readonly SentMessage[]): Fields[] {
 
 function connect(nonce: Fields[string]): Message & Fields {
   return { type: 'punch-connect', attempt: 1, nonce, token: peerToken, addresses: [P] }
+}
+
+function offer(nonce: number, addresses: readonly number[]): Step {
+  const event = `punch-connect, nonce ${nonce}, addresses [${addresses.map(peerName).join(', ')}]`
+  return overCircuit(event, () => ({ ...connect(nonce), addresses }))
+}
+
+function sync(nonce: number): Step {
+  return overCircuit(`punch-sync, nonce ${nonce}`, () => ({ type: 'punch-sync', nonce }))
+}
+
+function asDialer(steps: readonly Step[]): Situation {
+  return {
+    given: 'The node is the dialer, and its outbound circuit has just opened.',
+    options,
+    prelude: [reservation, command('connect', { type: 'connect', peer: 'peer' }), grant(circuit)],
+    steps,
+  }
 }
 
 function direct(from: number, type: string, token: 'right' | 'wrong'): Step {
@@ -110,18 +128,13 @@ const probing: Topic = {
     const packets = ['probe', 'probe-reply'].map((type) =>
       direct(random.pick([P, Q]), type, random.pick(['right', 'right', 'wrong'] as const)),
     )
-    return {
-      given: 'The node is the dialer, and its outbound circuit has just opened.',
-      options,
-      prelude: [reservation, command('connect', { type: 'connect', peer: 'peer' }), grant(circuit)],
-      steps: [
-        overCircuit('punch-connect, nonce 7, addresses [P]', () => connect(7)),
-        overCircuit(`punch-sync, nonce ${nonce}`, () => ({ type: 'punch-sync', nonce })),
-        ...packets,
-        wait(250),
-        command('command: say "hi"', { type: 'say', peer: 'peer', payload: 'hi' }),
-      ],
-    }
+    return asDialer([
+      offer(7, [P]),
+      sync(nonce),
+      ...packets,
+      wait(250),
+      command('command: say "hi"', { type: 'say', peer: 'peer', payload: 'hi' }),
+    ])
   },
   scope,
   describeSend,
@@ -159,11 +172,50 @@ const retries: Topic = {
   },
 }
 
+const candidates: Topic = {
+  ...probing,
+  id: 'candidates',
+  draw(random) {
+    const addresses = random.sample([P, Q, R], 1 + random.integer(3))
+    return asDialer([offer(5, addresses), wait(120), sync(5), wait(150 + 100 * random.integer(5))])
+  },
+  askedSteps: undefined,
+  why: timing.why,
+}
+
+const nonces: Topic = {
+  id: 'nonces',
+  draw(random) {
+    const offers = random.shuffle([P, Q, R]).map((address, i) => offer(i + 1, [address]))
+    return asDialer([...offers, ...random.sample([1, 2, 3], 2).map(sync)])
+  },
+  scope,
+  describeSend,
+  askedSteps: 2,
+  why: {
+    prompt: 'Why does a punch-sync carry a nonce?',
+    reason: 'Messages from an earlier try can arrive late, and the nonce ties each one to its round trip.',
+    consequence: 'Otherwise, a stale message starts the probes at the wrong time.',
+  },
+}
+
+const tokens: Topic = {
+  id: 'tokens',
+  draw(random, shared) {
+    const probes = repeat(3, () => direct(shared.pick([P, Q, R]), 'probe', random.pick(['right', 'wrong'] as const)))
+    return asDialer([offer(4, [random.pick([P, Q, R])]), ...probes])
+  },
+  scope,
+  describeSend,
+  askedSteps: 3,
+  why: probing.why,
+}
+
 export const nat: Syllabus = {
   class: 'HolePunch',
   notes:
     'The node has a reservation. RelayClient calls onCircuit when a circuit opens, and onData for each message from ' +
-    'the relay. P and Q are addresses. The right token is the one that the node sent in its punch-connect (if it sent none, no token is right). ' +
+    'the relay. P, Q, and R are addresses. The right token is the one that the node sent in its punch-connect (if it sent none, no token is right). ' +
     `Every message is well-formed. Unless a question says otherwise, ${listOptions(defaults)}.`,
-  topics: [timing, probing, retries],
+  topics: [timing, probing, retries, candidates, nonces, tokens],
 }

@@ -105,11 +105,52 @@ const reconciliation: Topic = {
   },
 }
 
+const clocks: Topic = {
+  id: 'clocks',
+  draw(random) {
+    const remote = ['x', 'y'].map((key) =>
+      offer(P, 'entries', [{ key, value: 'red', time: 1 + random.integer(7), writer: 2 }]),
+    )
+    const local = ['x', 'z'].map((key) => put(key, random.pick(values)))
+    return situation([...random.shuffle([...remote, ...local]), offer(Q, 'range', [])])
+  },
+  scope: 'the keys and times in entries messages',
+  describeSend({ to, message }) {
+    if (message.type !== 'entries') return undefined
+    const times = (message['entries'] as readonly Fields[]).map(({ key, time }) => `${plain(key)} t${plain(time)}`)
+    return { text: `entries ${sortedList(times)}`, to: peerName(to) }
+  },
+  askedSteps: 1,
+  why: {
+    prompt: 'Why does the time of a write depend on the entries that the node has received?',
+    reason: 'A write has to beat the value that it replaces, whichever replica wrote that value.',
+    consequence: 'Otherwise, a new write loses to an older one from a replica whose clock is ahead.',
+  },
+}
+
+const catchingUp: Topic = {
+  ...observed,
+  id: 'catching-up',
+  draw(random) {
+    const batches = random.sample(otherWriters, 2 + random.integer(3)).map((writer, i) => {
+      const entries = ['x', 'y', 'z'].map((key) => ({
+        key,
+        value: values[i]!,
+        time: 1 + i + random.integer(4),
+        writer,
+      }))
+      return offer(random.pick([P, Q]), 'entries', entries)
+    })
+    return situation(batches)
+  },
+  why: conflicts.why,
+}
+
 export const partitions: Syllabus = {
   class: 'AntiEntropy',
   notes:
     '"x=red t2 w4" is an entry with key x, value red, time 2, and writer 4. Every message is well-formed, and every ' +
     'range has the empty prefix, so isInRange is true for all entries.',
   helpers: ['hash', 'keyHash', 'isInRange', 'isWellFormed', 'isRangeDigest', 'isStoreEntry'],
-  topics: [conflicts, deletions, reconciliation],
+  topics: [conflicts, deletions, reconciliation, clocks, catchingUp],
 }

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
 import { renderSheet } from '../../../../cli/class/exam/pages/sheet-page.ts'
+import { answerKey } from '../../../../cli/class/exam/sheet.ts'
+import { isTopicAvailable, overlaps } from '../../../../course/labs/exam/overlap.ts'
 import { optionLetters, type ExamQuestion } from '../../../../course/labs/exam/question.ts'
 import { syllabuses } from '../../../../course/labs/exam/syllabuses.ts'
 import { codeFromHints, sampleSheet } from '../../../../tools/bench/exam/sample-sheets.ts'
@@ -7,8 +9,11 @@ import { codeFromHints, sampleSheet } from '../../../../tools/bench/exam/sample-
 /** Each statement delivers its own name, so a trace shows which one is missing. */
 const labeledGossip = `export class Gossip {
   constructor(host) { this.host = host }
+  total = 0
   onCommand() {}
-  onMessage(from, { id, ttl = 0 }) {
+  onMessage(from, { id, ids, ttl = 0 }) {
+    const total = (this.total += ttl)
+    const reply = ids && this.host.send(from, { type: 'want', ids: [total] })
     const deliver = (name) => this.host.report('delivered', { id: name })
     ${['one', 'two', 'three', 'four', 'five'].map((name) => `deliver('${name}')`).join('\n')}
     const sent = Array.from({ length: ttl }, () => this.host.send(from, { type: 'rumor', id, ttl }))
@@ -29,6 +34,11 @@ test.each([...syllabuses.keys()])(
       expect(isProvided).toBe(code === undefined)
       expect(questions).toHaveLength(6)
       expect(why).toBeDefined()
+      for (const [i, question] of questions.entries()) {
+        const earlier = questions.slice(0, i)
+        expect(isTopicAvailable(question, earlier)).toBe(true)
+        expect(earlier.filter((other) => overlaps(question, other))).toEqual([])
+      }
       const marked = questions.flatMap((question) => (question.kind === 'removed-line' ? question.options : []))
       expect(listing[0]!.lines.map(({ number }) => number)).toEqual(
         expect.arrayContaining(marked.map(({ line }) => line)),
@@ -39,7 +49,7 @@ test.each([...syllabuses.keys()])(
 
 test('the key names the only statement whose effect is missing from the diagram', async () => {
   const questions = (await gossipQuestions(labeledGossip)).filter((question) => question.kind === 'removed-line')
-  expect(questions).toHaveLength(2)
+  expect(questions).not.toEqual([])
   for (const { options, trace, answer } of questions) {
     const names = options.map(({ code }) => code.split("'")[1]!)
     expect(optionLetters.filter((_, i) => !JSON.stringify(trace).includes(`delivers ${names[i]}`))).toEqual([answer])
@@ -48,19 +58,40 @@ test('the key names the only statement whose effect is missing from the diagram'
 
 test("a count follows the student's code, even where it breaks the protocol", async () => {
   const questions = (await gossipQuestions(labeledGossip)).filter(({ kind }) => kind === 'count')
-  expect(questions).toHaveLength(2)
+  expect(questions).not.toEqual([])
   for (const { trace, answer } of questions) {
     const ttls = trace.map(({ event }) => Number(/ttl (\d)/.exec(event)?.[1] ?? 0))
     expect(Number(answer)).toBe(ttls.reduce((sum, ttl) => sum + ttl))
   }
 })
 
-test('exactly one option matches the end of the run', async () => {
+test('exactly one option matches the steps in question', async () => {
   const questions = (await gossipQuestions(labeledGossip)).filter((question) => question.kind === 'next-action')
-  expect(questions).toHaveLength(2)
-  for (const { options, trace, answer } of questions) {
-    const ending = JSON.stringify(trace.slice(-options[0]!.length).map(({ actions }) => actions))
+  expect(questions).not.toEqual([])
+  for (const { options, steps, trace, answer } of questions) {
+    const ending = JSON.stringify(steps.map((step) => trace[step - 1]!.actions))
     expect(optionLetters.filter((_, i) => JSON.stringify(options[i]) === ending)).toEqual([answer])
+  }
+})
+
+test("a question doesn't ask about a step that's the same in every option", async () => {
+  const { parts } = await sampleSheet('ann', { '06b-kademlia': codeFromHints('06b-kademlia') })
+  const columns = parts[0]!.questions
+    .filter((question) => question.kind === 'next-action')
+    .flatMap(({ steps, options }) => steps.map((_, i) => new Set(options.map((option) => JSON.stringify(option[i])))))
+  expect(columns).not.toEqual([])
+  expect(columns.filter(({ size }) => size === 1)).toEqual([])
+})
+
+test('students with consecutive IDs get evenly spread answers', async () => {
+  const answers: string[] = []
+  for (let id = 1000; id < 1030; id++)
+    answers.push(...answerKey(await sampleSheet(`s${id}`, { '03-gossip': undefined })))
+  for (const pattern of [/[A-E]/, /\d/]) {
+    const group = answers.filter((answer) => pattern.test(answer))
+    const counts = [...Map.groupBy(group, (answer) => answer).values()].map(({ length }) => length)
+    expect(counts.length).toBeGreaterThanOrEqual(5)
+    expect(Math.max(...counts) / group.length).toBeLessThan(0.3)
   }
 })
 
