@@ -41,6 +41,8 @@ const kindCycle: readonly ExamQuestion['kind'][] = ['next-action', 'count', 'rem
 /** A student couldn't read more listings than this in 15 minutes. */
 const maxLabs = 3
 const maxListing = { lines: 330, lineLength: 300 }
+/** With an unlucky seed, the first questions overlap with all of the remaining ones. */
+const maxReferenceAttempts = 3
 
 /** The same arguments give the same sheet. It has no parts if none of the labs lends itself to questions on paper. */
 export async function makeSheet(candidate: Candidate, options: SheetOptions): Promise<Sheet> {
@@ -105,11 +107,14 @@ async function makePart(
   const submitted = work.find((each) => each.lab === lab && each.files.length > 0)
   const own = submitted && (await askAbout(submitted.files, request, options))
   if (own !== undefined) return { ...own, isProvided: false }
-  const provided = await askAbout(referenceFiles(lab), request, options)
-  // A syllabus always fits its reference solution, so this is a problem with the machine and mustn't be frozen.
-  if (provided === undefined && syllabuses.has(lab))
-    throw new Error(`couldn't run the solution in ${foldersOf(lab).solution}`)
-  return provided && { ...provided, isProvided: true }
+  const attempts = syllabuses.has(lab) ? maxReferenceAttempts : 1
+  for (let attempt = 0; attempt < attempts; attempt++) {
+    const provided = await askAbout(referenceFiles(lab), { ...request, seed: request.seed + attempt }, options)
+    if (provided !== undefined) return { ...provided, isProvided: true }
+  }
+  // A syllabus fits its reference solution, so this is a problem with the machine and mustn't be frozen.
+  if (syllabuses.has(lab)) throw new Error(`couldn't run the solution in ${foldersOf(lab).solution}`)
+  return undefined
 }
 
 async function askAbout(
