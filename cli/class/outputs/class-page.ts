@@ -7,7 +7,7 @@ import type { FailureGroup, ItemStatistics, SubmissionReports } from './item-ana
 import type { StudentGrade } from '../grades/student-grade.ts'
 import type { ClassGrades } from '../grades/compute-grades.ts'
 import { similaritySection } from './similarity-section.ts'
-import { pageStyle } from '../../shared/page-style.ts'
+import { classPageStyle } from './class-page-style.ts'
 import type { ClassTerms } from '../grades/class-terms.ts'
 import type { LabSimilarity } from '../similarity/lab-similarity.ts'
 import { examsSection } from '../exam/exam-links.ts'
@@ -57,11 +57,11 @@ export function renderClassPage(data: PageData): string {
   const content = html`<h1>Class summary</h1>
     <p class="soft">${terms.labs.join(', ')}</p>
     <nav>${shownSections.map(([id, name]) => html`<a href="#${id}">${name}</a>`)}</nav>
-    ${reviewSection(data.grades)}${keyStatistics(data)} ${list('Submissions', terms.account ?? [])}
-    ${assignmentsSection(data.term, data.preparedExams)} ${scores(data)}
-    ${studentsSection(data.grades.all, data.term, data.similarities)} ${tasks(data.items)} ${failures(data.failures)}
+    ${reviewSection(data.grades)}${keyStatistics(data)} ${assignmentsSection(data.term, data.preparedExams)}
+    ${scores(data)} ${studentsSection(data.grades.all, data.term, data.similarities)}
+    ${list('Submissions', terms.account ?? [])} ${tasks(data.items)} ${failures(data.failures)}
     ${similaritySection(data.similarities)} ${medals}${examsSection(examined)} ${environmentSection(data)}`
-  return htmlPage(`Class summary: ${terms.labs.join(', ')}`, pageStyle, content)
+  return htmlPage(`Class summary: ${terms.labs.join(', ')}`, classPageStyle, content)
 }
 
 function keyStatistics(data: PageData): Markup {

@@ -19,7 +19,7 @@ export function histogram(shares: readonly number[]): Markup {
   const plotHeight = height - top - bottom
   const ariaLabel = counts.map((count, i) => `${i * 10} to ${(i + 1) * 10}%: ${count}`).join(', ')
   return html`<figure>
-    <svg viewBox="0 0 ${width} ${height}" role="img" aria-label="${ariaLabel}">
+    <svg class="histogram" viewBox="0 0 ${width} ${height}" role="img" aria-label="${ariaLabel}">
       <line class="axis" x1="${left}" x2="${width - left}" y1="${height - bottom}" y2="${height - bottom}" />
       ${counts.map((count, i) => bar(left + i * step, step, (count / maxCount) * plotHeight, count, i))}
       <text class="soft" x="${width - left}" y="${height - 8}" text-anchor="end">100%</text>

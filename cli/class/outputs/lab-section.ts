@@ -9,7 +9,7 @@ import { maxMessageLength } from './student-report.ts'
 
 export function labSection({ lab, points, max, byHand, isGraded }: LabGrade, report: LabReport | null): Markup {
   const heading = html`<h3 class="row">
-    <span>${report === null ? lab : `${lab}: ${report.title}`}</span>
+    <span>${report?.title ?? lab}</span>
     <span>${points === null ? 'no grade yet' : `${points} of ${max}`}</span>
   </h3>`
   if (points === null) return heading
@@ -19,11 +19,11 @@ export function labSection({ lab, points, max, byHand, isGraded }: LabGrade, rep
   return html`${heading}${byHand && html`<p>Your instructor set this grade: ${byHand.why}</p>`}${report && results(report)}`
 }
 
-function results({ tasks, measured, output, challenge, terms }: LabReport): Markup {
+function results({ lab, tasks, measured, output, challenge, terms }: LabReport): Markup {
   const measurements = measured.map(
     ({ name, value, limit }) => html`<p class="soft">${name}: ${Number(value.toFixed(2))} (limit: ${limit})</p>`,
   )
-  return html`<p class="soft">Graded on the ${terms.seeds} tests.</p>
+  return html`<p class="soft">Lab ${lab}, graded on the ${terms.seeds} tests.</p>
     ${tasks.map((task) => taskRow(task, tasks))} ${measurements}
     ${output === '' ? null : collapsed('Output from your code', preformatted(output))}
     ${challenge && challengeSection(challenge)}`

@@ -35,7 +35,7 @@ export function assignmentsSection(term: TermResults, preparedExams: readonly st
   return html`<h2 id="assignments">Assignments</h2>
     <p class="soft">The averages include late penalties, and count a missing lab as 0.</p>
     <div class="panel wide" tabindex="0">
-      <table>
+      <table class="grades">
         <tr>
           <th>assignment</th>
           <th>due (${timeZone})</th>
@@ -79,7 +79,7 @@ export function studentsSection(
       reference solution or in one of the engine’s protocols. Keep in mind that students can read the engine’s source.
     </p>
     <div class="panel wide" tabindex="0">
-      <table>
+      <table class="grades">
         <tr>
           <th>student</th>
           ${numberHeaders(headers)}

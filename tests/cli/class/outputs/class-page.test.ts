@@ -41,6 +41,11 @@ it('renders and links every section for an empty class, without empty lists or N
   expect(text.split('<body>')[1]).not.toMatch(/<ul>|class="warn"|more not shown|NaN/)
 })
 
+it('shows the notes on the downloads after the grades, because they grow every week', () => {
+  const terms = { ...termsOf(), account: ['week-1: Found work'] }
+  expect(sectionOf(page({ terms }), 'students')).toContain('week-1: Found work')
+})
+
 it.each([
   [[90, 10, 20], '20%'],
   [[90, 10, 40, 20], '30%'],
