@@ -1,5 +1,5 @@
 import type { ClassTerms } from './class-terms.ts'
-import { formatNumber } from '../../shared/format.ts'
+import { formatCount, formatNumber } from '../../shared/format.ts'
 import { dayMs, latePenalty, type LateRule } from '../roster/timestamps.ts'
 import { deadlineOf, type Student } from '../roster/student.ts'
 import type { SubmissionTime } from '../submissions/lab-submission.ts'
@@ -64,9 +64,10 @@ export function describeLatePenalty(
 
 /** Formats a duration, rounding up to match the way that late penalties are calculated. */
 export function formatDuration(durationMs: number): string {
-  const hours = Math.ceil(durationMs / 3_600_000)
-  const [count, unit] = hours < 48 ? [hours, 'hour'] : [Math.ceil(durationMs / dayMs), 'day']
-  return `${count} ${unit}${count === 1 ? '' : 's'}`
+  const minutes = Math.ceil(durationMs / 60_000)
+  if (minutes < 60) return formatCount(minutes, 'minutes')
+  const hours = Math.ceil(minutes / 60)
+  return hours < 48 ? formatCount(hours, 'hours') : formatCount(Math.ceil(durationMs / dayMs), 'days')
 }
 
 export function formatPercent(fraction: number): string {

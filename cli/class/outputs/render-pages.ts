@@ -56,7 +56,7 @@ export function renderReports(
   for (const grade of grades.all) {
     const name = studentFileName(grade.student.id)
     files.set(`reports/${name}.html`, studentPage(grade, term))
-    files.set(`reports/${name}.md`, studentReport(grade))
+    files.set(`reports/${name}.md`, studentReport(grade, term.timeZone))
     files.set(`reports/${name}.json`, studentJson(grade))
   }
   const addUploads = (
@@ -67,7 +67,7 @@ export function renderReports(
     const prefix = assignment === undefined ? '' : `${assignment}/`
     const render = (grade: StudentGrade): Record<string, string> => ({
       html: studentPage(grade, term, assignment),
-      md: studentReport(grade),
+      md: studentReport(grade, term.timeZone),
     })
     const manifests = own.labs.map((lab) => findManifest(lab))
     files.set(`${prefix}reports.zip`, packReports(all, render, own))

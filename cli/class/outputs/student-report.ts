@@ -4,6 +4,7 @@ import { toPublishedReport, type LabReport, type TaskReport } from '../../gradin
 import { formatDuration } from '../grades/lateness.ts'
 import type { LabGrade, StudentGrade } from '../grades/student-grade.ts'
 import { displayName } from '../roster/student.ts'
+import { describeTime } from '../term/format-time.ts'
 import { describeMedal } from '../../../course/labs/challenges.ts'
 
 /**
@@ -15,12 +16,12 @@ export const maxMessageLength = 10_000
 const maxNameLength = 300
 
 /** Renders a student's report as Markdown. All text that the student controls is escaped. */
-export function studentReport(grade: StudentGrade): string {
+export function studentReport(grade: StudentGrade, timeZone = 'UTC'): string {
   const { student, labs, parts, score, max } = grade
   const lines = [
     `# ${escapeMarkdown(displayName(student))}: ${score === null ? 'no grade yet' : `${score} of ${max} points`}`,
     '',
-    ...submissionDetails(grade).flatMap((line) => [`- ${line}`]),
+    ...submissionDetails(grade, timeZone).flatMap((line) => [`- ${line}`]),
     ...parts.flatMap((part, i) => labLines(part, labs[i] ?? null)),
     ...isolationLines(labs.flatMap((lab) => lab?.isolation ?? [])),
   ]
@@ -53,13 +54,16 @@ export function studentJson({ student, labs, ...grade }: StudentGrade): string {
   return `${JSON.stringify(all, sanitize, 2)}\n`
 }
 
-function submissionDetails({ student, submission, handedIn, late, penalty, remarks }: StudentGrade): string[] {
+function submissionDetails(
+  { student, submission, handedIn, late, penalty, remarks }: StudentGrade,
+  timeZone: string,
+): string[] {
   return [
     ...(submission === null || submission === student.id ? [] : [`Submitted as ${escapeMarkdown(submission)}`]),
     ...(student.group === ''
       ? []
       : [`Group ${escapeMarkdown(student.group)} (one submission counts for every member)`]),
-    ...(handedIn === null ? [] : [`Submitted at ${new Date(handedIn).toISOString()}`]),
+    ...(handedIn === null ? [] : [`Submitted at ${describeTime(handedIn, timeZone)}`]),
     ...(late === 0 || penalty > 0 ? [] : [`Up to ${formatDuration(late)} late, with no penalty`]),
     ...remarks.map(escapeMarkdown),
   ]

@@ -262,7 +262,8 @@ it('the gradebook and report show the score, the maximum, and the points before 
 
 it('formatDuration() rounds up, formatPercent() keeps one decimal, and binScores() puts a boundary score in the higher bin', () => {
   const hour = 3_600_000
-  const late = [1, hour, hour + 1, 47 * hour, 47 * hour + 1, 48 * hour, 48 * hour + 1]
+  const late = [hour - 1, hour, hour + 1, 47 * hour, 47 * hour + 1, 48 * hour, 48 * hour + 1]
+  expect([1, 60_001, hour - 60_000].map(formatDuration)).toEqual(['1 minute', '2 minutes', '59 minutes'])
   expect(late.map(formatDuration)).toEqual(['1 hour', '1 hour', '2 hours', '47 hours', '2 days', '2 days', '3 days'])
   expect([0.125, 1 / 3].map(formatPercent)).toEqual(['12.5%', '33.3%'])
   const bins = binScores([0, 0.0999, 0.1, 0.3, 0.1 + 0.2, 0.9, 1, 1.2, -0.1])

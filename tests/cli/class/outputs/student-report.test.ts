@@ -52,12 +52,12 @@ it("a report shows the submission details, each task's result, and the grading e
       { lab: 'two', points: 2, score: 2, max: 30, isGraded: true, byHand },
     ],
   })
-  expect(studentReport(grade)).toBe(`# Ann Ash \\(ann\\): 12 of 60 points
+  expect(studentReport(grade, 'Europe/Berlin')).toBe(`# Ann Ash \\(ann\\): 12 of 60 points
 
 - Submitted as week 2
 - Group red (one submission counts for every member)
-- Submitted at 2026-11-30T00:00:00.000Z
-- Up to 1 hour late, with no penalty
+- Submitted at 2026-11-30 01:00 Europe/Berlin
+- Up to 1 minute late, with no penalty
 - an example remark
 
 ## one: Gossip
