@@ -16,6 +16,7 @@ import { requireStudents } from './find-students.ts'
 import { importGrades } from './import-grades.ts'
 import type { ClassFile, Entry, ExamEntry, ImportedEntry, LabsEntry } from './read-class-file.ts'
 import { ClassRosters } from './read-rosters.ts'
+import { findUnlistedFiles } from './unlisted-files.ts'
 import { locateError, withLine, type FileReference } from './values.ts'
 
 /** Declares a class from its class file, and reads every download and every file of grades that exists so far. */
@@ -133,8 +134,10 @@ class DeclarationReader {
     return { ...assignment, scores: storedScores }
   }
 
-  #noteMissing({ name }: Entry, { source }: FileReference): void {
-    this.#remarks.push(`${name}: Waiting for ${source.text()}, which doesn't exist yet.`)
+  #noteMissing({ name }: Entry, reference: FileReference): void {
+    const unlisted = findUnlistedFiles(this.#file, reference)
+    const hint = unlisted.length === 0 ? '' : ` Its directory has ${formatNames(unlisted)}, which no assignment lists.`
+    this.#remarks.push(`${name}: Waiting for ${reference.source.text()}, which doesn't exist yet.${hint}`)
   }
 }
 

@@ -149,5 +149,11 @@ export type Entries = readonly (readonly [key: string, value: YamlValue])[]
 
 /** Treats a missing or empty value as an empty mapping. */
 export function readEntries(value: YamlValue | undefined, example: string): Entries {
-  return value === undefined || value.isEmpty ? [] : value.entries(`Write it like this: ${example}`)
+  if (value === undefined || value.isEmpty) return []
+  const entries = value.entries(`Write it like this: ${example}`)
+  for (const [key, entry] of entries) {
+    if (entry.isEmpty && /:\S/.test(key))
+      throw entry.error(`${quote(key)} needs a space after the colon.`, `Write ${quote(key.replace(':', ': '))}.`)
+  }
+  return entries
 }

@@ -18,6 +18,8 @@ export function readCsvText({ file, noun, hint }: CsvSource, fallbackEncoding?: 
   try {
     bytes = readFileSync(file)
   } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT')
+      throw new UsageError(`Couldn't find the ${noun} ${file}.`, `Save it there, or correct the path. ${hint}`, error)
     const reason = error instanceof Error ? error.message : String(error)
     throw new UsageError(`Couldn't read the ${noun} ${file}: ${reason}`, hint, error)
   }

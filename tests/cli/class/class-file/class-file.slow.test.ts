@@ -3,10 +3,11 @@ import { describe, expect, it } from 'vitest'
 import { initClass } from '../../../../cli/class/class-file/init-class.ts'
 import { readClassFile } from '../../../../cli/class/class-file/read-class-file.ts'
 import { mergeClasses } from '../../../../cli/class/merge-classes.ts'
+import { regradeClass } from '../../../../cli/class/regrade-class.ts'
 import { withdraw } from '../../../../cli/class/withdraw.ts'
 import { classHistoryFile } from '../../../../cli/labs/workspace/update-workspace.ts'
 import { ClassRuns } from '../../support/class-runs.ts'
-import { writeFiles } from '../../support/class.ts'
+import { keywordGrader, writeFiles } from '../../support/class.ts'
 import { gossipWith, writeClass, type Files } from '../../support/graded-class.ts'
 
 const file = `roster: roster.csv
@@ -103,6 +104,44 @@ describe('grading with a class file', () => {
     expect((await runs.gradeFile(file.replace('talk:', 'demo:'))).output).toContain("don't count: bob (10)")
   })
 
+  it('names the unlisted files that a missing file may have been saved as', async () => {
+    const { output } = await createClass().gradeFile(file.replace('talks.csv', 'talk.csv'), { dryRun: true })
+    expect(output).toContain(
+      "talk.csv, which doesn't exist yet. Its directory has talks.csv, which no assignment lists.",
+    )
+  })
+
+  it('asks about an earlier attempt in the same upload, and grades it once the roster selects it', async () => {
+    const runs = createClass()
+    rmSync(runs.path('3/submissions/ann'), { recursive: true })
+    writeClass(runs.path('3'), {
+      'ann/Attempt 1/gossip.ts': dated(gossipWith('deliver', 'spread'), '08T12:00'),
+      'ann/Attempt 2/gossip.ts': dated(gossipWith('deliver'), '09T12:00'),
+    })
+    expect(await runs.gradeFile(file)).toEqual({
+      exitCode: 1,
+      output: expect.stringContaining('Attempt 1/gossip.ts may hold work'),
+    })
+    writeFiles(runs.path(''), { '3.csv': 'id,submission\nann,ann/Attempt 1/gossip.ts' })
+    expect(await runs.gradeFile(file.replace('3/submissions', '$&, roster: 3.csv'))).toMatchObject({ exitCode: 0 })
+    expect(runs.byId('grade')).toEqual(grades)
+  })
+
+  it('keeps a regraded task in the weighted grade, with its late penalty', async () => {
+    const runs = createClass()
+    await runs.gradeFile(file)
+    const grader = keywordGrader()
+    const files = [{ path: 'gossip.ts', text: gossipWith('once') }]
+    await runs.run((context) =>
+      regradeClass(context, { folder: runs.path('class.yaml'), lab: '03-gossip', task: 'once' }, () => ({
+        grade: (request) => grader.grade({ ...request, labSubmission: { ...request.labSubmission, files } }),
+        close: () => grader.close(),
+      })),
+    )
+    await runs.gradeFile()
+    expect(runs.byId('grade')).toEqual({ ann: '56.5', bob: '16.2' })
+  })
+
   it('gives the same grades in shards', async () => {
     const runs = createClass()
     const folders = [runs.path('a'), runs.path('b')]
@@ -145,6 +184,7 @@ describe('grading with a class file', () => {
     ['week-3', '../up', 5, 'name of a directory'],
     ['04-partitions', '03-gossip', 6, '"week-3" already grades'],
     ['bob:', 'bbo:', 6, 'Did you mean "bob"?'],
+    ['bob: 2', 'bob:2', 6, 'needs a space after the colon'],
     ['2 days', '2026-11-11', 6, 'ends before'],
     [', weight: 50', '', 7, 'has no "weight"'],
     ['outOf: 20', 'outOf: 0', 7, 'Invalid maximum'],

@@ -156,7 +156,7 @@ it('rejects a roster file that is missing, oversized, or a workbook, and reports
     writeFileSync(file, text, encoding)
     return readRoster(file, options).remarks.join('|')
   }
-  expect(() => readRoster(file)).toThrow(/Couldn't read the roster .*: ENOENT/)
+  expect(() => readRoster(file)).toThrow(`Couldn't find the roster ${file}.`)
   for (const start of ['PK\x03\x04', '\xd0\xcf\x11\xe0'])
     expect(() => remarksOn(`${start}more`)).toThrow('is a spreadsheet workbook')
   truncateSync(file, 20 * 1024 ** 2 + 1)
