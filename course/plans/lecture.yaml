@@ -11,7 +11,7 @@ course-slides:
   - slide: agenda
     minutes: 0.5
     notes: |
-      - **SAY** This is one story in eight parts. We'll follow one computer from its first start until it receives a block safely. Each time we solve a problem, the solution will hand us the next one.
+      - **SAY** This is one story in eight parts. First, we'll ask why a blockchain has no server. Then we'll follow one computer through seven jobs, until it receives a block safely. Each solution will hand us the next problem.
   - slide: end
     minutes: 2
     notes: |
@@ -26,7 +26,7 @@ agenda:
         optional: false
         notes: |
           - **SAY** On the left is your **node**: one running copy of a blockchain's software, started a second ago. On the right, another node, the **producer**, has just made a block.
-          - **SAY** We want that block in the dashed box. The trip normally takes seconds, but we'll slow it down, and fill in these seven jobs along the way.
+          - **SAY** We want that block in the dashed box. The trip normally takes seconds, but we'll slow it down, and fill in these seven jobs. The first is to find **peers**, other nodes to connect to.
           - **ASK** A web developer would download it from a server and go home. Why don't we? Take two answers.
       - slide: peer-roles
         minutes: 1
@@ -41,7 +41,7 @@ agenda:
           - **SAY** Each dot is a user who searches for files. The server keeps the **index**, the list of who has what. We'll switch off the busiest machine.
           - **CLICK** Next stops the server. 0% of searches succeed, although every user and file is still online. That's a **single point of failure**.
           - **CLICK** Next runs without an index, so users ask their peers, who ask theirs. The busiest node fails, and 100% of searches still succeed.
-          - **SAY** That's the gain: there's no machine to break, and no owner who can lock you out. There's a second gain, too: each new user brings bandwidth, as long as it's willing to upload. The music service Napster kept its index like the left side. In 2001, a court order against one company was enough to end it.
+          - **SAY** That's the gain: there's no machine to break, and no owner who can lock you out. There's a second gain, too: each user who uploads adds **bandwidth**, the capacity to move data. The music service Napster kept its index like the left side. In 2001, a court order against one company was enough to end it.
       - slide: client-diversity
         minutes: 1
         optional: false
@@ -58,12 +58,12 @@ agenda:
           - **CLICK** Next plays a network where most peers are nearby. Europe has the message after 20 ms on average.
           - **CLICK** Next picks peers at random. Follow the numbers: overseas and back, for an average of 535 ms.
           - **CLICK** Next reveals the finding.
-          - **SAY** We can't just drop the random links, because they hold the continents together. So a message usually takes longer than it would on a direct path.
+          - **SAY** We can't just drop the random **links**, or connections, because they hold the continents together. So a message usually takes longer than it would on a direct path.
       - slide: no-moderator
         minutes: 1
         optional: false
         notes: |
-          - **SAY** Passing data from peer to peer is slower, and it also has no moderator. Each orange diamond is a copy of a malicious file. A server's owner deletes it once. A peer can delete only its own copy.
+          - **SAY** Passing data from peer to peer costs time. Another cost is that there's no moderator. Each orange diamond is a copy of a malicious file. A server's owner deletes it once. A peer can delete only its own copy.
           - **SAY** The same goes for scams and illegal trade: whatever hinders a censor also hinders the police. A 2018 study found over 1,600 files in Bitcoin's blockchain, a few of them clearly objectionable, and no one can take them out.
           - **SAY** And since no one filters for you, your node has to **validate** every block, which means checking its signatures and rules itself.
       - slide: weakest-node
@@ -88,7 +88,7 @@ agenda:
       - slide: discovery-loop
         minutes: 1
         notes: |
-          - **SAY** With a loop called **peer discovery**. Start at the top: connect to a node, and ask which nodes it knows. That's **peer exchange**. Save its answer in your **address book**, choose a few entries, and connect to those. The gray words name the messages.
+          - **SAY** With a loop called **peer discovery**. Start at the top: connect to a node, and ask which nodes it knows. That's **peer exchange**. Save its answer in your **address book**, choose a few entries, and connect to those. Hello and get-peers are message names.
           - **SAY** You choose at random, so that everyone doesn't pile onto the same nodes, and an attacker can't predict your choice. You stop at a handful, because every connection costs memory and bandwidth. When a peer leaves, you go around again.
           - **SAY** Notice that these addresses are **unverified**: you took a stranger's word for them. That will come back to hurt us.
       - slide: one-bootnode
@@ -151,7 +151,7 @@ agenda:
         minutes: 2
         optional: true
         notes: |
-          - **SAY** First, it builds its own history. Each square is a block, and the producers are **miners**, as in Bitcoin. Our block comes from the near side, which has more of them, and we're on the far side.
+          - **SAY** It builds its own history. Each square is a block, and the producers are **miners**, as in Bitcoin. Our block comes from the near side, which has more of them, and we're on the far side.
           - **CLICK** Next cuts the cable. The chain splits into two branches, which is a **fork**. The same coin pays Ana on one, and Ben on the other.
           - **CLICK** Next lets both grow.
           - **ASK** Ana and Ben can each show you a block. Who has been paid?
@@ -186,7 +186,7 @@ agenda:
       - slide: predict-restart
         minutes: 1.5
         notes: |
-          - **SAY** Say you run that Bitcoin node on a public server. It has eight honest peers, and strangers dial it too. You restart it for an upgrade. How many of its old peers does it get back?
+          - **SAY** Say you run that 2015 node on a public server. It has eight honest peers, and strangers dial it too. You restart it for an upgrade. How many of its old peers does it get back?
           - **CLICK** Allow a minute for phones or hands. Next shows any phone votes, and then moves on.
       - slide: restart
         minutes: 1.5
@@ -196,7 +196,7 @@ agenda:
           - **ASK** You're on call, and the dashboard shows eight peers. Is this node healthy?
           - **CLICK** Next shows who owns the addresses. Orange is the attacker. Pause.
           - **CLICK** Next reveals the finding.
-          - **SAY** The answer is none. The node saved its tables, but not who its peers were. It drew eight addresses from scratch, and by then most of them were the attacker's. Our model is small, but Heilman and his colleagues showed this attack on real Bitcoin nodes. How did it get in?
+          - **SAY** The answer is none. The node saved its tables, but not who its peers were. It drew eight addresses from scratch, and by then most of them were the attacker's. Our model is small, but the researcher Ethan Heilman and his colleagues showed this attack on real Bitcoin nodes. How did it get in?
       - slide: table-poisoning
         minutes: 1
         notes: |
@@ -238,7 +238,7 @@ agenda:
         minutes: 1
         notes: |
           - **SAY** Everyone keeps a slice. The design that libp2p uses is called **Kademlia**.
-          - **SAY** Here, a **key** is what you look up: the hash of Carol's peer ID, written in bits. Each peer knows the keys that are **closest** to its own ID, meaning that they start with the same bits. It has nothing to do with geography.
+          - **SAY** Here, a **key** isn't for signing. It's what you look up: the hash of Carol's peer ID, written in bits. Each peer knows the keys that are **closest** to its own ID, meaning that they start with the same bits. It has nothing to do with geography.
           - **SEE** Carol's key starts with one-one, so the peer on the right has her address. If you don't know that peer, you ask your way toward it. Several peers know each key, in case one leaves. And if you look up random keys, you meet new peers, so a DHT does discovery too.
       - slide: lookup
         minutes: 2
@@ -253,7 +253,7 @@ agenda:
       - slide: multiaddr-dials
         minutes: 1.5
         notes: |
-          - **SAY** So addresses come from strangers, which brings us back to our question: is that really Bob? Every connection opens with a **handshake**, in which each side signs with the private key behind its peer ID.
+          - **SAY** We've found Carol, but her address came from a stranger, as Bob's once did. That brings us back to our question: is that really Bob? Every connection opens with a **handshake**, in which each side signs with the private key behind its peer ID.
           - **CLICK** Next dials Bob, and the IDs match.
           - **CLICK** Next puts an attacker, Eve, at his IP address. She can't sign as Bob, so you hang up.
           - **ASK** What if we leave the peer ID out?
@@ -264,16 +264,16 @@ agenda:
         minutes: 1.5
         optional: true
         notes: |
-          - **SAY** That's why libp2p's address book, the **peer store**, is organized by peer ID. Addresses change, but the ID stays. Each entry holds what identify told you: where that peer listens, and which protocols it speaks.
+          - **SAY** That's why libp2p's address book, the **peer store**, is organized by peer ID. Addresses change, but the ID stays. Each entry holds what identify told you: that peer's addresses, and which protocols it speaks.
           - **SAY** Discovery fills it from the left. This example is **Substrate**, the toolkit behind Polkadot. You know bootnodes and the DHT. **Reserved peers** are ones that the operator lists by hand, **mDNS** asks who's on your local network, and **authority discovery** looks up the **validators**, which produce the blocks, in the DHT.
           - **SAY** Several sources are safer than one, because an attacker has to poison them all. You dial a peer ID, the store supplies the address, and you open the streams on the right: **notifications** to hear about blocks, **request-response** to fetch them, and ping.
       - slide: transports
         minutes: 1.5
         notes: |
-          - **SAY** We know it's Bob. What carries the bytes to him? The transport has to cope with an internet that loses and reorders packets. Read each column from the bottom.
+          - **SAY** We know it's Bob. What carries the bytes to him? The transport has to cope with an internet that loses and reorders packets. Read each column from the bottom: each **layer** builds on the one below.
           - **SAY** TCP resends lost packets, and delivers everything in order. But it gives you a single pipe, which anyone along the way can read. So libp2p adds **Noise**, which does the handshake and encrypts, and **yamux**, which labels each chunk of data with its stream. Sharing a connection that way is **stream multiplexing**.
           - **SAY** UDP just sends packets, with no promises, so libp2p can't use it alone.
-          - **SAY** QUIC builds all three missing parts on top of UDP, and connects faster. It needs one round trip before your first byte, while TCP and its layers need at least three. Between continents, that saves almost half a second. Some networks block UDP, so offer both QUIC and TCP.
+          - **SAY** QUIC builds resending, encryption, and streams on top of UDP, and connects faster. It needs one round trip before your first byte, while TCP and its layers need at least three. Between continents, that saves almost half a second. Some networks block UDP, so offer both QUIC and TCP.
       - slide: predict-loss
         minutes: 1.5
         optional: true
@@ -298,7 +298,7 @@ agenda:
         optional: false
         notes: |
           - **SAY** The locks show that our connections are now verified and encrypted. But we dialed every one of them. While Bob validates the block, a newcomer finds our address and dials us, and nothing happens.
-          - **SAY** Unlike that Bitcoin server, this node runs at home, behind a **router**, the box that connects you to the internet. All of your devices share its one public IP address, through network address translation, or **NAT**.
+          - **SAY** Unlike that Bitcoin server, this node runs at home, behind a **router**, the box that connects you to the internet. Only the router has a **public** IP address, one that the internet can reach. Your devices share it through network address translation, or **NAT**.
           - **SAY** You could live with that. But if no one accepted connections, there'd be no one to dial. Why is the packet dropped?
       - slide: mappings
         minutes: 1.5
@@ -313,12 +313,12 @@ agenda:
         minutes: 1.5
         optional: true
         notes: |
-          - **SAY** Each NAT is **strict**: it admits only peers that its **host**, the computer behind it, has contacted. Both sides dial at once. What happens?
+          - **SAY** Each NAT is **strict**: it admits only peers that its **host**, the computer behind it, has contacted. Alice dials another home node, also called Bob, just as he dials her. What happens?
           - **CLICK** Allow a minute for phones or hands. Next shows any phone votes, and then moves on.
       - slide: hole-punch
         minutes: 1.5
         notes: |
-          - **SAY** Alice and Bob are both **NATed**, or behind a NAT, like you and the newcomer. Both can dial out to a relay, so they use it to swap public addresses and agree on when to dial.
+          - **SAY** Alice stands for you, and this Bob is the newcomer, not our anchor. Both are **NATed**, or behind a NAT. Both can dial out to a relay, so they use it to swap public addresses and agree on when to dial.
           - **CLICK** Next sends Bob's packet, which is dropped.
           - **ASK** Was that packet wasted? Look at his own wall.
           - **CLICK** Next sends Alice's. To Bob's NAT it looks like a reply, so this dial gets through.
