@@ -11,7 +11,7 @@ course-slides:
   - slide: agenda
     minutes: 0.5
     notes: |
-      - **SAY** This is one story in eight parts. First, we'll ask why a blockchain has no server. Then we'll follow one computer through seven jobs, until it receives a block safely. Each solution will hand us the next problem.
+      - **SAY** This is one story in eight parts. First, we'll ask why a blockchain has no server. Then we'll follow one computer through seven jobs, from finding **peers**, other computers to talk to, until it receives a block safely. Each solution will hand us the next problem.
   - slide: end
     minutes: 2
     notes: |
@@ -38,7 +38,7 @@ agenda:
         minutes: 1.5
         optional: false
         notes: |
-          - **SAY** Each dot is a user who searches for files. The server keeps the **index**, the list of who has what. We'll switch off the busiest machine.
+          - **SAY** File sharing tried both first. Each dot is a user who searches for files. The server keeps the **index**, the list of who has what. We'll switch off the busiest machine.
           - **CLICK** Next stops the server. 0% of searches succeed, although every user and file is still online. That's a **single point of failure**.
           - **CLICK** Next runs without an index, so users ask their peers, who ask theirs. The busiest node fails, and 100% of searches still succeed.
           - **SAY** That's the gain: there's no machine to break, and no owner who can lock you out. There's a second gain, too: each user who uploads adds **bandwidth**, the capacity to move data. The music service Napster kept its index like the left side. In 2001, a court order against one company was enough to end it.
@@ -53,12 +53,12 @@ agenda:
         minutes: 1.5
         optional: true
         notes: |
-          - **SAY** One cost is **latency**, the time that a message takes to arrive. It travels from peer to peer, and each step is a **hop**.
+          - **SAY** One cost is **latency**, the time that a message takes to arrive. It travels over **links**, the connections between peers, and each step is a **hop**.
           - **ASK** You and I are both in Europe, 11 milliseconds apart. How long will my message take to reach you?
           - **CLICK** Next plays a network where most peers are nearby. Europe has the message after 20 ms on average.
           - **CLICK** Next picks peers at random. Follow the numbers: overseas and back, for an average of 535 ms.
           - **CLICK** Next reveals the finding.
-          - **SAY** We can't just drop the random **links**, or connections, because they hold the continents together. So a message usually takes longer than it would on a direct path.
+          - **SAY** We can't just drop the random links, because they hold the continents together. So a message usually takes longer than it would on a direct path.
       - slide: no-moderator
         minutes: 1
         optional: false
@@ -163,7 +163,7 @@ agenda:
         optional: false
         notes: |
           - **SAY** To catch up, nodes ask their peers for what they missed. Each row is a peer, and each column is a piece of the data, such as a block.
-          - **CLICK** Next plays the side that's cut off. Everyone has the same gaps, so asking doesn't help.
+          - **CLICK** Next plays our side before the repair. Everyone has the same gaps, so asking doesn't help.
           - **ASK** Would a peer with a full copy have to serve everyone?
           - **CLICK** Next gives just one peer a full copy, as if it had reached the other side. The others pass the green pieces on, until all 24 have everything.
           - **SAY** One full copy is enough, and even scattered pieces would do. You check each piece against its hash, so you needn't trust the sender. But a hash can't tell you whether a newer block exists. For that, you need at least one honest peer.
@@ -181,7 +181,7 @@ agenda:
         minutes: 1.5
         notes: |
           - **SAY** Here's how Bitcoin did it in 2015. Its address book is called **addrman**, for address manager, and has two tables.
-          - **SAY** An address that a peer has only told you about goes in the **new table**. After one successful connection, it moves to the **tried table**. That table is divided into **buckets** of limited size, so a new entry can **evict** an old one, or push it out.
+          - **SAY** Peers gossip addresses as well as blocks. One that you've only been told about goes in the **new table**. After one successful connection, it moves to the **tried table**. That table is divided into **buckets** of limited size, so a new entry can **evict** an old one, or push it out.
           - **SAY** A connection that you dial is an **outbound connection**, and one that you accept is **inbound**. Anyone can dial you, so you rely on the outbound ones. The node has eight **slots** for them, and fills each with a random address from the tables. The idea is that anyone can make up an address, but no one can make up a successful connection. It sounds safe, so let's test it.
       - slide: predict-restart
         minutes: 1.5
@@ -201,14 +201,14 @@ agenda:
         minutes: 1
         notes: |
           - **SAY** By **table poisoning**. The **threat model**, or what we assume the attacker can do, is modest: it just has many IP addresses.
-          - **SAY** Remember that we took a stranger's word for addresses? First, it fills the new table with dead ones. Second, it keeps dialing you, because in 2015 an inbound connection counted as tried. Third, it waits for a restart.
+          - **SAY** This is a sketch, so its counts differ from our run's. First, the attacker fills the new table with dead addresses, so dials from it fail. Second, it keeps dialing you, because in 2015 an inbound connection counted as tried. Third, it waits for a restart.
           - **ASK** It never broke any cryptography. Which step would you block, and how?
       - slide: ten-countermeasures
         minutes: 1.5
         notes: |
           - **SAY** Defend each step. First, ignore **floods** of addresses, meaning long lists that you didn't ask for.
           - **SAY** Second, use **test-before-evict**: dial an old entry before you replace it, and keep it if it answers. **Feeler connections** are short test dials that find more working addresses.
-          - **SAY** Third, save two of your peers, and redial them after a restart. Those are **anchor connections**, or anchors. Each extra slot is one more random draw that the attacker has to win. Bitcoin also spreads its peers over different IP address ranges, which cost an attacker money, whereas keys are free.
+          - **SAY** Third, save two of your peers, and redial them after a restart. Those are **anchor connections**, or anchors. Add slots, too: each is one more random draw that the attacker has to win. Bitcoin also spreads its peers over different **IP address ranges**, groups of addresses that start alike. Getting into many ranges costs an attacker money.
           - **SEE** The attacker still gets some slots. But it needs all of them, and you need only one.
           - **SAY** Bitcoin has since adopted these tests and anchors, and an inbound connection no longer counts as tried. If your node guards money, also give it a fixed connection to a node that you trust.
   - module: 06-libp2p
@@ -218,7 +218,7 @@ agenda:
         minutes: 1
         optional: false
         notes: |
-          - **SAY** Back at our own node, the attacker got one connection, but our anchors, Bob and Carol, held. Bob now has the block.
+          - **SAY** Our own node restarts too. The attacker got one connection, but our anchors, Bob and Carol, held. Bob now has the block.
           - **SAY** But all we did was redial an IP address, and those change hands. Is that really Bob? And how do we talk to him? So far, a connection has just been a line in a drawing, and now we have to build one.
           - **SAY** Every network has these problems, so Ethereum, Polkadot, and the file-sharing network **IPFS** use one library for them, **libp2p**. It's a set of specifications, with versions in Go, Rust, and JavaScript that can talk to each other. It starts with a better address.
       - slide: multiaddr
@@ -226,7 +226,17 @@ agenda:
         notes: |
           - **SAY** This is a **multiaddr**. Read the first from left to right: `/ip4` gives the IP address, `/tcp` the port, and `/p2p` who must answer.
           - **SAY** That last part is the **peer ID**, which comes from Bob's public key, much like a wallet address. The middle part names a **protocol**, a set of rules for talking. **TCP**, **UDP**, and **QUIC** are the protocols that carry the bytes, a job called **transport**. We'll compare them shortly.
-          - **SAY** The second address has `/dns4`, for a domain name. Because each part names itself, a node can list several addresses, and you pick one that you support. In the last, `/p2p-circuit` means going through a **relay**, a node that forwards traffic for a peer that you can't dial directly. Now let's dial Bob. What do we say?
+          - **SAY** The second address has `/dns4`, for a domain name. Because each part names itself, a node can list several addresses, and you pick one that you support. In the last, `/p2p-circuit` means going through a **relay**, a node that forwards traffic for a peer that you can't dial directly. Now let's dial Bob.
+      - slide: multiaddr-dials
+        minutes: 1.5
+        notes: |
+          - **SAY** Is that really Bob? Every connection opens with a **handshake**, in which each side signs with the private key behind its peer ID. They also agree on a secret, which encrypts everything that follows.
+          - **CLICK** Next dials Bob, and the IDs match.
+          - **CLICK** Next puts an attacker, Eve, at his IP address. She can't sign as Bob, so you hang up.
+          - **ASK** What if we leave the peer ID out?
+          - **CLICK** Next tries it. You now have an encrypted connection to the attacker.
+          - **CLICK** Next reveals the finding.
+          - **SAY** A peer ID proves that it's the same Bob as before. It doesn't prove that he's honest, since anyone can make a key. Now that we've reached him, what do we say?
       - slide: protocol-ids
         minutes: 1.5
         notes: |
@@ -246,31 +256,21 @@ agenda:
         notes: |
           - **SAY** Let's watch that. This tree sorts the peers by ID: go left for a zero, and right for a one. The green squares are your **contacts**, the peers whose addresses you have. Everyone knows most of the peers close to them, and only a few far away.
           - **ASK** Which contact would you try first?
-          - **CLICK** Next asks your closest contact. It replies with peers that are closer to the key.
+          - **CLICK** Next asks the contact that's closest to Carol's key. It replies with peers that are closer to the key.
           - **CLICK** Next asks the best of those. Watch the blue range shrink, as more leading bits match.
           - **CLICK** Next finishes after 3 hops, which here means three requests, because no peer is closer.
           - **SAY** You sent every request yourself, which makes it an **iterative lookup**. Each reply typically rules out half of the remaining peers or more, so even a huge network takes only a few steps.
-      - slide: multiaddr-dials
-        minutes: 1.5
-        notes: |
-          - **SAY** We've found Carol, but her address came from a stranger, as Bob's once did. That brings us back to our question: is that really Bob? Every connection opens with a **handshake**, in which each side signs with the private key behind its peer ID.
-          - **CLICK** Next dials Bob, and the IDs match.
-          - **CLICK** Next puts an attacker, Eve, at his IP address. She can't sign as Bob, so you hang up.
-          - **ASK** What if we leave the peer ID out?
-          - **CLICK** Next tries it. You now have an encrypted connection to the attacker.
-          - **CLICK** Next reveals the finding.
-          - **SAY** A peer ID proves that it's the same Bob as before. It doesn't prove that he's honest, since anyone can make a key.
       - slide: peer-store
         minutes: 1.5
         optional: true
         notes: |
-          - **SAY** That's why libp2p's address book, the **peer store**, is organized by peer ID. Addresses change, but the ID stays. Each entry holds what identify told you: that peer's addresses, and which protocols it speaks.
+          - **SAY** We've found Carol. Her new address goes in libp2p's address book, the **peer store**, which is organized by peer ID. Addresses change, but the ID stays. Each entry holds what identify told you: that peer's addresses, and which protocols it speaks.
           - **SAY** Discovery fills it from the left. This example is **Substrate**, the toolkit behind Polkadot. You know bootnodes and the DHT. **Reserved peers** are ones that the operator lists by hand, **mDNS** asks who's on your local network, and **authority discovery** looks up the **validators**, which produce the blocks, in the DHT.
           - **SAY** Several sources are safer than one, because an attacker has to poison them all. You dial a peer ID, the store supplies the address, and you open the streams on the right: **notifications** to hear about blocks, **request-response** to fetch them, and ping.
       - slide: transports
         minutes: 1.5
         notes: |
-          - **SAY** We know it's Bob. What carries the bytes to him? The transport has to cope with an internet that loses and reorders packets. Read each column from the bottom: each **layer** builds on the one below.
+          - **SAY** Back to Bob, who has our block. What carries the bytes to him? The transport has to cope with an internet that loses and reorders packets. Read each column from the bottom: each **layer** builds on the one below.
           - **SAY** TCP resends lost packets, and delivers everything in order. But it gives you a single pipe, which anyone along the way can read. So libp2p adds **Noise**, which does the handshake and encrypts, and **yamux**, which labels each chunk of data with its stream. Sharing a connection that way is **stream multiplexing**.
           - **SAY** UDP just sends packets, with no promises, so libp2p can't use it alone.
           - **SAY** QUIC builds resending, encryption, and streams on top of UDP, and connects faster. It needs one round trip before your first byte, while TCP and its layers need at least three. Between continents, that saves almost half a second. Some networks block UDP, so offer both QUIC and TCP.
@@ -304,7 +304,7 @@ agenda:
         minutes: 1.5
         notes: |
           - **SAY** Alice runs a node at home, like you. The wall is her NAT, and time runs downward.
-          - **CLICK** Next sends a packet to a relay. Her NAT picks a public port, and notes that replies to it are for Alice. That note is a **NAT mapping**, drawn as a hole.
+          - **CLICK** Next sends a packet to a relay, a public node that forwards traffic for others. Her NAT picks a public port, and notes that replies to it are for Alice. That note is a **NAT mapping**, drawn as a hole.
           - **CLICK** Next lets the reply in through it.
           - **CLICK** Next has a stranger try. No mapping matches that sender, so the NAT drops the packet.
           - **SAY** This is easy to miss, because your node still has peers and blocks. If all of its connections are outbound, suspect the NAT.
@@ -313,15 +313,15 @@ agenda:
         minutes: 1.5
         optional: true
         notes: |
-          - **SAY** Each NAT is **strict**: it admits only peers that its **host**, the computer behind it, has contacted. Alice dials another home node, also called Bob, just as he dials her. What happens?
+          - **SAY** Each NAT is **strict**: it admits only peers that its **host**, the computer behind it, has contacted. Alice and the newcomer, labeled Bob here, dial each other at once. What happens?
           - **CLICK** Allow a minute for phones or hands. Next shows any phone votes, and then moves on.
       - slide: hole-punch
         minutes: 1.5
         notes: |
-          - **SAY** Alice stands for you, and this Bob is the newcomer, not our anchor. Both are **NATed**, or behind a NAT. Both can dial out to a relay, so they use it to swap public addresses and agree on when to dial.
-          - **CLICK** Next sends Bob's packet, which is dropped.
+          - **SAY** You're Alice, and this Bob is the newcomer, not our anchor. Both are **NATed**, or behind a NAT. Both can dial out to a relay, so they use it to swap public addresses and agree on when to dial.
+          - **CLICK** Next sends the newcomer's packet, which is dropped.
           - **ASK** Was that packet wasted? Look at his own wall.
-          - **CLICK** Next sends Alice's. To Bob's NAT it looks like a reply, so this dial gets through.
+          - **CLICK** Next sends yours. To his NAT it looks like a reply, so this dial gets through.
           - **CLICK** Next sends his response, and they're connected.
           - **CLICK** Next reveals the finding.
           - **SAY** That's **hole punching**, the best-known kind of **NAT traversal**. Neither side can open the other's NAT, so each opens its own. In a large study on IPFS, it worked about 70% of the time. The other pairs still need a relay.
@@ -333,7 +333,7 @@ agenda:
         optional: false
         notes: |
           - **SAY** The newcomer is in, and your node now serves anyone, including the attacker. It couldn't take all of your connections, so it goes after your time, with a **flood** of requests. That's **denial of service**.
-          - **SAY** A whole network is hard to overload, but one node isn't. Each request is valid, and cheaper to send than to answer. Bob is finally sending the block, and you're too busy to read it.
+          - **SAY** A whole network is hard to overload, but one node isn't. Each request is valid, and cheaper to send than to answer. Our anchor, Bob, is finally sending the block, and you're too busy to read it.
           - **ASK** You can't tell an attacker from a busy honest peer. What would you do?
       - slide: per-peer-limit
         minutes: 2
@@ -352,7 +352,7 @@ agenda:
           - **ASK** Pick a row. What would have gone wrong without it?
           - **SAY** Let's retrace the trip. A bootnode gave us peers. Gossip moved the block, and one full copy brought it across a partition. Anchors kept an honest peer, and libp2p proved that it was Bob. Hole punching let others in, and per-peer limits kept them from overwhelming us.
           - **SAY** The attacker is still connected. We never removed it, and in an open network we can't. We only made sure that no single stranger decides what we see.
-          - **SAY** Now your node validates the block and forwards it. For that newcomer, you're Bob.
+          - **SAY** Now your node validates the block and forwards it. For that newcomer, you're the one honest peer.
       - slide: read-next
         minutes: 1
         optional: false
