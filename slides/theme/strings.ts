@@ -32,7 +32,7 @@ export const strings = {
   agenda: {
     lab: (lab: string) => `Lab ${lab}`,
     pause: 'Break',
-    subtitle: 'A Peerlab workshop on peer-to-peer networks',
+    subtitle: 'From Peerlab, a course on peer-to-peer networks',
     logo: "The organizer's logo",
     continued: 'continued',
     length: (minutes: number) => `${duration(minutes)} in total. Times count from the start.`,

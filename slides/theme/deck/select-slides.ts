@@ -7,6 +7,7 @@ import { replaceSlideReferences } from '../../../course/decks/slide-references.t
 import { hasModule } from '../../../course/decks/workshops.ts'
 import { isolatedModule } from '../../../ui/room/linked-module.ts'
 import { fitNotes, omitQuestionNotes } from './fit-notes.ts'
+import { keepTitle } from './keep-title.ts'
 import { outlineOf } from './outline.ts'
 import type { CourseSlide } from './plan.ts'
 import { routeBySlideId, slideAddress } from './slide-addresses.ts'
@@ -51,7 +52,7 @@ export function selectSlides(router: Router): void {
     info.noteHTML = info.fitNotes(info.noteHTML ?? '')
   }
   routeBySlideId(router, shownSlides, course)
-  if (workshop !== undefined) keepTitle(workshop.title)
+  if (workshop !== undefined) keepTitle(router, workshop.title)
 }
 
 function notesOf({ id, source, own, changes, notesHtml }: ShownSlide, html: string): string {
@@ -77,16 +78,4 @@ function notesOf({ id, source, own, changes, notesHtml }: ShownSlide, html: stri
   return replaceSlideReferences(own.notesHtml, (target) =>
     String(Number.isNaN(Number(target)) ? (numberOf(target) ?? `“${target}” (skipped)`) : target),
   )
-}
-
-/** Slidev sets the page title from the build whenever the view changes. */
-function keepTitle(title: string): void {
-  let applied: string | undefined
-  const apply = (): void => {
-    if (document.title === applied) return
-    document.title = document.title.replace(/Peerlab.*/, () => title)
-    applied = document.title
-  }
-  apply()
-  new MutationObserver(apply).observe(document.head, { childList: true, characterData: true, subtree: true })
 }
