@@ -85,7 +85,7 @@ async function makeParts(
   const parts: SheetPart[] = []
   for (const [position, lab] of labs.entries()) {
     const kinds = Array.from({ length: share }, (_, i) => kindCycle[(position * share + i) % kindCycle.length]!)
-    const request = { lab, kinds, seed: random.integer(2 ** 32), withWhy: lab === whyLab }
+    const request = { lab, kinds, seed: random.integer(2 ** 32), withWhy: lab === whyLab, allowsRepeats: false }
     const part = await makePart(candidate, request, options)
     if (part === undefined) {
       const rest = await makeParts({ ...candidate, labs: candidate.labs.filter((each) => each !== lab) }, seed, options)
@@ -105,7 +105,8 @@ async function makePart(
   // A lab that exports only a configuration has no node to trace.
   if (!findManifest(lab).exports.some((name) => /^[A-Z]/.test(name))) return undefined
   const submitted = work.find((each) => each.lab === lab && each.files.length > 0)
-  const own = submitted && (await askAbout(submitted.files, request, options))
+  // A repeated topic is fairer than a listing that the student has never seen.
+  const own = submitted && (await askAbout(submitted.files, { ...request, allowsRepeats: true }, options))
   if (own !== undefined) return { ...own, isProvided: false }
   const attempts = syllabuses.has(lab) ? maxReferenceAttempts : 1
   for (let attempt = 0; attempt < attempts; attempt++) {

@@ -5,16 +5,42 @@ type Subject = Pick<ExamQuestion, 'kind' | 'topic'>
 
 const maxQuestionsPerTopic = 2
 
-/** A `removed-line` diagram shows what the node does, so it needs a topic to itself. */
+export interface OverlapPolicy {
+  readonly allowsTopic: (next: Subject, earlier: readonly Subject[]) => boolean
+  readonly conflicts: (a: ExamQuestion, b: ExamQuestion) => boolean
+}
+
+export const strictPolicy: OverlapPolicy = { allowsTopic: isTopicAvailable, conflicts: overlaps }
+
+/** For code that handles too few topics to fill a sheet, strictest first. */
+export const fallbackPolicies: readonly OverlapPolicy[] = [
+  { allowsTopic: keepsDiagramsApart, conflicts: overlaps },
+  { allowsTopic: keepsDiagramsApart, conflicts: duplicatesOrReveals },
+  { allowsTopic: () => true, conflicts: duplicatesOrReveals },
+]
+
 export function isTopicAvailable(next: Subject, earlier: readonly Subject[]): boolean {
-  const sharing = [next, ...earlier.filter(({ topic }) => topic === next.topic)]
-  return sharing.length <= (sharing.some(({ kind }) => kind === 'removed-line') ? 1 : maxQuestionsPerTopic)
+  const uses = earlier.filter(({ topic }) => topic === next.topic).length
+  return uses < maxQuestionsPerTopic && keepsDiagramsApart(next, earlier)
+}
+
+/** A `removed-line` diagram shows what the node does, so it needs a topic to itself. */
+function keepsDiagramsApart(next: Subject, earlier: readonly Subject[]): boolean {
+  return !earlier.some(({ kind, topic }) => topic === next.topic && [kind, next.kind].includes('removed-line'))
 }
 
 /** Whether two questions have mostly the same events, or one's diagram shows a step that the other asks about. */
 export function overlaps(a: ExamQuestion, b: ExamQuestion): boolean {
   const repeated = a.trace.filter(({ event, from }, i) => event === b.trace[i]?.event && from === b.trace[i].from)
   return repeated.length > Math.min(a.trace.length, b.trace.length) / 2 || reveals(a, b) || reveals(b, a)
+}
+
+function duplicatesOrReveals(a: ExamQuestion, b: ExamQuestion): boolean {
+  return situationKey(a) === situationKey(b) || reveals(a, b) || reveals(b, a)
+}
+
+function situationKey({ given, trace }: ExamQuestion): string {
+  return JSON.stringify([given, trace.map(({ from, event }) => [from, event])])
 }
 
 /** Checks the wrong options too. Otherwise, a student could rule out any option that appears in a diagram. */

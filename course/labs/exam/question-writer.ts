@@ -119,7 +119,7 @@ export class QuestionWriter {
       ...describeRun(run),
       kind: 'removed-line',
       prompt:
-        'One of these five statements was replaced with an empty block, {}. The diagram shows the result. Which one was it?',
+        'For this question only, one statement was replaced with an empty block, {}. Which one explains the diagram?',
       options: runs.map(({ removed }) => removed!),
       intactTrace: intact.trace,
       answer: optionLetters[runs.indexOf(run)]!,

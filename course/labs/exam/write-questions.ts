@@ -1,6 +1,6 @@
 import { deriveStream } from '@peerlab/engine'
 import type { Contract, SubjectFactory } from '@peerlab/engine/judging'
-import { isTopicAvailable, overlaps } from './overlap.ts'
+import { fallbackPolicies, strictPolicy, type OverlapPolicy } from './overlap.ts'
 import { QuestionWriter, type WrittenQuestion } from './question-writer.ts'
 import type { ExamQuestion, Statement, WhyQuestion } from './question.ts'
 import { recordSyllabus } from './recorded-syllabus.ts'
@@ -13,6 +13,8 @@ export interface QuestionRequest {
   /** The preferred kind of each question. If the code doesn't allow for one, another kind takes its place. */
   readonly kinds: readonly ExamQuestion['kind'][]
   readonly withWhy: boolean
+  /** Whether to keep reusing topics when there would otherwise be too few questions. */
+  readonly allowsRepeats: boolean
   /** The statements that the probe can remove. */
   readonly statements: readonly Statement[]
 }
@@ -33,23 +35,21 @@ const attemptsPerPairing = 3
 export async function writeQuestions(
   contract: Contract,
   subject: SubjectFactory,
-  { seed, kinds, withWhy, statements }: QuestionRequest,
+  { seed, kinds, withWhy, allowsRepeats, statements }: QuestionRequest,
 ): Promise<LabQuestions> {
   const syllabus = syllabuses.get(contract.lab) ?? (await recordSyllabus(contract, subject))
   const random = deriveStream(seed, 'exam')
   const writer = new QuestionWriter({ subject, class: syllabus.class, statements }, random)
   const written: WrittenQuestion[] = []
   const pairings = syllabus.topics.flatMap((topic) => questionKinds.map((kind) => ({ kind, topic })))
-  const viable = new Set(random.shuffle(pairings))
-  for (const kind of kinds) {
-    const earlier = written.map(({ question }) => question)
-    for (const pairing of rank([...viable], kind, earlier)) {
-      const next = await writeNewQuestion(writer, pairing, earlier)
-      if (next !== undefined) {
-        written.push(next)
-        break
-      }
-      viable.delete(pairing)
+  const policies = allowsRepeats ? [strictPolicy, ...fallbackPolicies] : [strictPolicy]
+  for (const policy of policies) {
+    if (written.length === kinds.length) break
+    const viable = new Set(random.shuffle(pairings))
+    for (const kind of kinds.slice(written.length)) {
+      const earlier = written.map(({ question }) => question)
+      const next = await writeNextQuestion(writer, viable, { preferred: kind, earlier, policy })
+      if (next !== undefined) written.push(next)
     }
   }
   const why = withWhy ? await writeWhy(writer, written) : undefined
@@ -66,32 +66,39 @@ interface Pairing {
   readonly topic: Topic
 }
 
-/** Orders the available pairings. A new topic matters more than the preferred kind. */
-function rank(
-  pairings: readonly Pairing[],
-  preferred: ExamQuestion['kind'],
-  earlier: readonly ExamQuestion[],
-): Pairing[] {
+/** The place on the sheet that the next question has to fit. */
+interface Slot {
+  readonly preferred: ExamQuestion['kind']
+  readonly earlier: readonly ExamQuestion[]
+  readonly policy: OverlapPolicy
+}
+
+/** Orders the available pairings. A less used topic matters more than the preferred kind. */
+function rank(pairings: readonly Pairing[], { preferred, earlier, policy }: Slot): Pairing[] {
   const tier = ({ kind, topic }: Pairing): number => {
     // An extra diagram uses up a topic that could serve two questions.
-    if (kind === 'removed-line' && kind !== preferred) return 3
-    const previous = earlier.find((question) => question.topic === topic.id)
-    if (previous === undefined) return 0
-    return previous.kind === kind ? 2 : 1
+    if (kind === 'removed-line' && kind !== preferred) return Number.MAX_SAFE_INTEGER
+    const sameTopic = earlier.filter((question) => question.topic === topic.id)
+    return sameTopic.length + sameTopic.filter((question) => question.kind === kind).length
   }
   return pairings
-    .filter(({ kind, topic }) => isTopicAvailable({ kind, topic: topic.id }, earlier))
+    .filter(({ kind, topic }) => policy.allowsTopic({ kind, topic: topic.id }, earlier))
     .sort((a, b) => tier(a) - tier(b) || Number(b.kind === preferred) - Number(a.kind === preferred))
 }
 
-async function writeNewQuestion(
+/** Removes the pairings that yield nothing from `viable`, so that later questions skip them. */
+async function writeNextQuestion(
   writer: QuestionWriter,
-  { kind, topic }: Pairing,
-  earlier: readonly ExamQuestion[],
+  viable: Set<Pairing>,
+  slot: Slot,
 ): Promise<WrittenQuestion | undefined> {
-  for (let attempt = 0; attempt < attemptsPerPairing; attempt++) {
-    const written = await writer.write(kind, topic)
-    if (written !== undefined && !earlier.some((question) => overlaps(question, written.question))) return written
+  const { earlier, policy } = slot
+  for (const pairing of rank([...viable], slot)) {
+    for (let attempt = 0; attempt < attemptsPerPairing; attempt++) {
+      const next = await writer.write(pairing.kind, pairing.topic)
+      if (next !== undefined && !earlier.some((question) => policy.conflicts(question, next.question))) return next
+    }
+    viable.delete(pairing)
   }
   return undefined
 }

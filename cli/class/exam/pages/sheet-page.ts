@@ -26,11 +26,11 @@ export function renderSheet(title: string, sheet: Sheet): Markup {
     </p>
     <div class="boxes">${boxes}</div>
     <p class="note">
-      Each question follows one node from 0 ms. Its <code>onStart</code> has just run, and isn't part of any step. Its
-      peers send only what the diagram shows. A message that the node sends to itself counts as sent, but never arrives.
-      A restart creates a new instance, cancels the timers, keeps <code>host.storage</code>, and runs
-      <code>onStart</code>. Order within a step doesn't matter. "→ P, Q" means two messages, one to each peer, and "×2"
-      means twice.
+      Each question follows a new node from 0 ms. Its <code>onStart</code> has just run: its timers are set, but don't
+      count what it sent. Its peers send only what the diagram shows. A message that the node sends to itself counts as
+      sent, but never arrives. A restart creates a new instance, cancels the timers, keeps <code>host.storage</code>,
+      and runs <code>onStart</code>. A step's actions are listed in no particular order. "→ P, Q" means two messages,
+      one to each peer, and "×2" means twice.
     </p>
     <p class="note">
       The clock moves only in steps where time passes. Every timer that's due by the end of such a step fires, with
@@ -73,7 +73,7 @@ function renderQuestions({ lab, notes, questions, first }: NumberedPart): Markup
 
 function describeScope({ kind, scope }: ExamQuestion): string {
   if (kind === 'count') return ''
-  return kind === 'next-action' ? `The options list only ${scope}.` : `The right side shows only ${scope}.`
+  return kind === 'next-action' ? `Consider only ${scope}.` : `The right side shows only ${scope}.`
 }
 
 function renderBody(question: ExamQuestion): Markup {
@@ -133,7 +133,7 @@ function renderListing({ lab, isProvided, listing, questions, first }: NumberedP
       </div>`
     })
     return html`<h2>${isProvided ? 'Provided code' : 'Your code'}: ${lab}/${path}</h2>
-      <p class="note">Comments, types, and functions that these questions don't need are left out.</p>
+      <p class="note">This listing omits comments, types, and any functions that the questions don't need.</p>
       ${rows}`
   })
   return html`${files}`

@@ -94,7 +94,7 @@ const redialing: Topic = {
   },
   scope: 'hello messages',
   describeSend: ({ message: { type } }) => (type === 'hello' ? { text: type, to: 'a peer', count: 1 } : undefined),
-  countPrompt: 'How many hello messages does the node send if no peer responds?',
+  countPrompt: 'How many hello messages does the node send in this time, if no peer responds?',
   why: {
     prompt: 'Why does a dial need a timeout?',
     reason: 'A pending dial holds an outbound slot, and a dead address never responds.',
@@ -114,7 +114,7 @@ const handshakes: Topic = {
       ...requests,
     ])
   },
-  scope: 'peers and bye messages',
+  scope: 'messages of type peers or bye',
   describeSend: describeTypes(['peers', 'bye']),
   askedSteps: 3,
   why: {
@@ -135,8 +135,8 @@ const sharing: Topic = {
     return withoutBootnodes({ target: 1, limit: 3 + random.integer(2) }, visits)
   },
   scope: 'messages that list addresses',
-  describeSend({ message: { type, peers: listed } }) {
-    return Array.isArray(listed) ? { text: `${type} ${sortedList(listed.map(peerName))}`, to: 'a peer' } : undefined
+  describeSend({ to, message: { type, peers: listed } }) {
+    return Array.isArray(listed) ? { text: `${type} ${sortedList(listed.map(peerName))}`, to: peerName(to) } : undefined
   },
   askedSteps: 2,
   why: {

@@ -20,7 +20,7 @@ function toContact(peer: number): Fields {
 
 function situation(contacts: readonly number[], options: Fields, steps: readonly Step[]): Situation {
   return {
-    given: `The node's ID is 0000, and options.contacts lists ${contacts.map(bits).join(', ')}, in that order. ${listOptions(options)}.`,
+    given: `The node's ID is 0000, and options.contacts is [${contacts.map(bits).join(', ')}]. ${listOptions(options)}.`,
     options: { ...options, id: toId(0), contacts: contacts.map(toContact), timeout: 1000, attempts: 1 },
     address: 16,
     steps,

@@ -95,6 +95,18 @@ test('students with consecutive IDs get evenly spread answers', async () => {
   }
 })
 
+test('code that handles few topics gets six different questions of its own', async () => {
+  const questions = await gossipQuestions(`export class Gossip {
+    constructor(host) { this.host = host }
+    onCommand() {}
+    onMessage(from, { id, ttl }) {
+      for (let i = 2; i < ttl; i++) this.host.send(from, { type: 'rumor', id, ttl })
+    }
+  }`)
+  expect(new Set(questions.map(({ given, trace }) => JSON.stringify([given, trace]))).size).toBe(6)
+  expect(questions.every((question, i) => isTopicAvailable(question, questions.slice(0, i)))).toBe(false)
+})
+
 test('code whose behavior is always random gets the provided listing', async () => {
   const code = labeledGossip.replace('length: ttl', 'length: this.host.random.integer(4)')
   expect((await sampleSheet('ann', { '03-gossip': code })).parts).toMatchObject([{ isProvided: true }])
