@@ -22,6 +22,9 @@ export interface DrawingOptions {
 
 const wideWidth = 560
 export const narrowWidth = 340
+const wideRowHeight = 44
+/** Labels wrap in a narrow sequence diagram, so its rows need more room. */
+const narrowRowHeight = 84
 /** A longer headline gets smaller type, to leave room for the figure. */
 const maxLargeHeadlineLength = 125
 
@@ -63,7 +66,8 @@ function drawFigure(figure: Figure, options: DrawingOptions): Markup {
   switch (figure.kind) {
     case 'sequence':
       return fitWidth(options, (width) => {
-        const height = 120 + 44 * sequenceRows(figure).length
+        const rowHeight = width < wideWidth ? narrowRowHeight : wideRowHeight
+        const height = 120 + rowHeight * sequenceRows(figure).length
         const layout = layOutSequence(figure, width, height, options.line)
         return html`${headingSvg(figure, layout)}${sequenceSvg(figure, layout)}`
       })
