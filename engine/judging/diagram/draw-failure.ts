@@ -42,13 +42,16 @@ export function drawFailure(finding: Finding, context: FailureContext): FailureD
     earlier: earlier && { text: earlier },
     code: chooseMark(finding, context, drawn.code),
   }
-  const allText = JSON.stringify(diagram)
+  // Name both compared values, so that two tokens are shortened alike.
+  const compared =
+    comparison && [comparison.expected, comparison.actual].map((value) => `${comparison.name ?? ''} ${value}`)
+  const allText = JSON.stringify([diagram, compared])
   const tidy = (text: string): string => {
     const named = nameNodes(nameAddressFields(text, nodeOf), nodeOf)
     // The student's strings can contain control characters, which a terminal would obey.
     return truncate(shortenNonces(shortenIds(named, allText), allText), 1000).replace(/\p{Cc}/gu, ' ')
   }
-  return JSON.parse(allText, (key, value: unknown) => {
+  return JSON.parse(JSON.stringify(diagram), (key, value: unknown) => {
     if (typeof value !== 'string' || key === 'file' || key === 'bits') return value
     return key === 'headline' ? value.split('\n', maxHeadlineLines).map(tidy).join('\n') : tidy(value)
   }) as FailureDiagram

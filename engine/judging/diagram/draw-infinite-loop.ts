@@ -5,7 +5,7 @@ import type { Position } from './search-source.ts'
 export function drawInfiniteLoop({ file, line }: Position): FailureDiagram {
   return {
     sentence: { should: 'Your code should return', but: `it was still running at ${file}:${line} when it was stopped` },
-    note: 'Is it an infinite loop? While a handler runs, no message arrives, no timer fires, and host.now stands still.',
+    note: 'Is it an infinite loop? Each pass has to change what the condition tests, because nothing else runs and no time passes until your code returns.',
     setting: '',
     code: { file, line, note: 'Still running here', kind: 'exception' },
   }

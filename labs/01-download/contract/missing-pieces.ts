@@ -1,5 +1,5 @@
 import { groupBy } from '@peerlab/engine'
-import { ms, plural, violation, who, type Violation } from '@peerlab/engine/judging'
+import { ms, plural, violation, who, type Violation, type ViolationFacts } from '@peerlab/engine/judging'
 import { server, type SentRequest, type DownloadEvidence } from './evidence.ts'
 
 interface MissingPiece {
@@ -49,6 +49,30 @@ function holders({ run, records }: DownloadEvidence, node: number, piece: number
   return neighbors.filter((peer) => records.get(peer)?.owned.has(piece) === true)
 }
 
+/** Points to the first reply since the offer after which the node left that neighbor idle for a long time. */
+function describeIdleNeighbor(
+  { trace, timeout }: DownloadEvidence,
+  requests: readonly SentRequest[],
+  offer: { readonly peer: number; readonly event: number },
+): Partial<ViolationFacts> | undefined {
+  const toPeer = requests.filter(({ peer }) => peer === offer.peer)
+  for (const [i, { piece, answer }] of toPeer.entries()) {
+    const next = toPeer[i + 1]
+    if (answer === undefined || answer < offer.event || next === undefined) continue
+    const idleMs = next.time - trace.event(answer).time
+    if (idleMs < timeout / 2) continue
+    return {
+      note: `After piece ${piece} arrived, it left node ${offer.peer} idle for ${ms(idleMs)}.`,
+      cause: "Does a reply clear that neighbor's pending request, and start the next one?",
+      at: next.event,
+      packet: { to: offer.peer, message: 'request' },
+      related: [answer],
+      mark: `${ms(idleMs)} later`,
+    }
+  }
+  return undefined
+}
+
 function whyMissing(evidence: DownloadEvidence, { node, piece }: MissingPiece): Violation {
   const record = evidence.records.get(node)!
   const arrival = record.received.get(piece)
@@ -74,6 +98,7 @@ function whyMissing(evidence: DownloadEvidence, { node, piece }: MissingPiece): 
       at: offer.event,
       mark: `piece ${piece} announced`,
       method: null,
+      ...describeIdleNeighbor(evidence, record.requests, offer),
     })
   }
   const [holder] = holders(evidence, node, piece)

@@ -247,6 +247,10 @@ export const avoidsDuplicateRequests: DownloadProperty = {
           should: `Node ${node} should wait ${ms(timeout)} (options.timeout) for piece ${request.piece}`,
           but: `it requested that piece again ${since === 0 ? 'immediately' : `after ${ms(since)}`}`,
           note: `Its request to node ${open.peer} at ${ms(open.time)} had no reply yet.`,
+          cause:
+            since === 0
+              ? undefined
+              : `Does it stay pending until ${ms(open.time + timeout)}, its send time plus the timeout?`,
           nodes: [open.peer],
           related: [open.event],
           forgot: { piece: request.piece },

@@ -244,7 +244,9 @@ export const joinsThroughBootnode: DiscoveryProperty = {
         should: `Node ${node} should keep dialing bootnodes until it's connected`,
         but: `it dialed ${plural(dials.length, 'time')}, most recently at ${ms(last.time)}, and has no connection`,
         note: `The run ended at ${ms(end)}, and a bootnode had been online${bootnodeRestart === undefined ? '' : ` since ${ms(bootnodeRestart.time)}`}.`,
+        cause: 'Do you remove a dial that times out, and then try again?',
         ...lastDial,
+        method: null,
         neglected,
       })
     }

@@ -88,12 +88,12 @@ export const announcesForRepairRounds: RumorProperty = {
       return violation('gossip/repair-rounds', {
         should: `Node ${from} should announce each ID for ${repairRounds} rounds (options.repairRounds)`,
         but: `it announced rumor ${id} for ${plural(rounds, 'round')}`,
-        note: `They ran from ${ms(time)} to ${ms(last.time)}, and should be ${period} ms apart.`,
+        note: `The rounds ran from ${ms(time)} to ${ms(last.time)}, and should be ${period} ms apart.`,
+        cause: "Does the ID's stored count go down by 1 in each round, and do you stop at 0?",
         at: last.cause,
         packet: 'have',
         mark: `round ${rounds}`,
         related: [cause],
-        about: { rumor: id },
       })
     }
     if (unannounced === undefined) return undefined
@@ -205,13 +205,20 @@ export const requestsMissingRumors: RumorProperty = {
       const ids = idsOf(message)
       const known = ids.find((id) => receiptsAt(from, id).some(({ event }) => event.number <= cause))
       if (ids.length > 0 && known === undefined) continue
+      const trigger = trace.event(cause)
+      const offered = trigger.kind === 'message' ? idsOf(trigger.subject as typeof message) : []
+      const wantsAll = ids.length > 1 && ids.join() === offered.join()
       return violation('gossip/want-only-missing', {
         should: `Node ${from} should request only missing rumors`,
         but: `it sent node ${to} a want ${known === undefined ? 'with no IDs' : `for rumor ${known}, which it had already received`}`,
         at: cause,
         packet: { to, message },
         mark: 'not needed',
-        forgot: known === undefined ? undefined : { rumor: known },
+        cause: wantsAll
+          ? 'The want repeats every ID in the have. Do you send only the IDs that you have never received?'
+          : undefined,
+        related: known === undefined ? [] : [receiptsAt(from, known)[0]!.event.number],
+        forgot: known === undefined || wantsAll ? undefined : { rumor: known },
       })
     }
     const wanted = new Set(wants.flatMap(({ from, message }) => idsOf(message).map((id) => `${from}/${id}`)))

@@ -100,7 +100,8 @@ function checkWrite({ event, key, value, known }: Write, evidence: StoreEvidence
 
 /** Suggests the likely cause of an incorrect Lamport timestamp. */
 function diagnoseTime(entry: StoreEntry, expectedEntry: StoreEntry, { claims }: StoreEvidence): string {
-  if (entry.time === expectedEntry.time - 1) return "Do you add 1 to the stored entry's time?"
+  if (entry.time === expectedEntry.time - 1)
+    return "Do you add 1 to the stored entry's time? Note that `a ?? 0 + 1` means `a ?? 1`."
   if (entry.time < expectedEntry.time) return "Do you find that entry, even if it's a tombstone, and add 1 to its time?"
   const other = claims.find((claim) => claim.entry.key === entry.key && claim.entry.time === entry.time - 1)
   return other === undefined || other.report.node === entry.writer

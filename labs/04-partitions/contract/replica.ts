@@ -15,6 +15,7 @@ import {
   type SubjectFactory,
   type SubjectFailure,
   type Violation,
+  type StateFigure,
 } from '@peerlab/engine/judging'
 import { type StoreEntry } from '@peerlab/engine/protocols'
 import { entriesIn, formatEntry, isSame } from './evidence.ts'
@@ -208,22 +209,51 @@ export function keepsEntriesForever({ restarts }: { readonly restarts: boolean }
           (entry) => !held.some((each) => isSame(each, entry)),
         )
         if (lost === undefined) continue
+        const figure = drawEntries([...own, ...learned].includes(lost) ? entriesBy(lost.writer) : [lost], held)
+        if (round === 0 && !restarts && held.length === 0) {
+          return violation('partitions/answer-empty-range', {
+            should: 'The replica should answer an empty range with all of its entries',
+            but: 'it sent no entry',
+            cause: 'Do you send the entries that you have and the neighbor lacks, rather than the reverse?',
+            figure,
+            comparison: { expected: formatEntry(lost), actual: formatEntries(held) },
+            method: null,
+          })
+        }
         const found = formatEntries(held.filter((each) => fieldsOf(each).key === lost.key))
         const did = restarts ? 'reloaded' : 'sent'
         return violation('partitions/keep-entries', {
           should: `The replica should keep ${lost.key} = ${show(lost.value)} forever`,
           but: `after about ${writes} hours it ${did} ${found} for that key`,
           note: `The key "busy" was written ${writes} times in that period.`,
+          figure,
           comparison: { expected: formatEntry(lost), actual: found },
           method: null,
           cause:
             round === 0
-              ? 'Do you treat null or an empty string as a missing value?'
+              ? explainEarlyLoss(lost, held)
               : 'Do entries expire after some time, or after a number of writes, rounds, or restarts?',
         })
       }
       return undefined
     },
+  }
+}
+
+function explainEarlyLoss(lost: StoreEntry, held: readonly unknown[]): string | undefined {
+  return !lost.value && held.length > 0 ? 'Do you treat null or an empty string as a missing value?' : undefined
+}
+
+function drawEntries(expected: readonly StoreEntry[], held: readonly unknown[]): StateFigure {
+  const slots = expected.map((entry) => ({
+    label: entry.key,
+    detail: show(entry.value),
+    ...(!held.some((each) => isSame(each, entry)) && { emphasis: 'missing' as const }),
+  }))
+  return {
+    kind: 'slots',
+    name: 'Some of the entries that it was given',
+    rows: [{ label: 'entries', slots, fault: 'missing' }],
   }
 }
 

@@ -129,6 +129,7 @@ export function stillInHeard(address: Address, before: Slots, after: Slots): Vio
       held.length === 1
         ? `the address is still in slot ${show(left[0])}`
         : `the address is still in ${left.length} of its ${held.length} slots`,
+    cause: left.length === held.length ? '`heard` maps slots to addresses. Do you delete by slot?' : undefined,
     method: 'failed',
     figure: mapFigure('heard', [
       { label: 'before', slots: shown.map((slot) => drawSlot(slot, before.get(slot), 'subject')) },

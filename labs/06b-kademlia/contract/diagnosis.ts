@@ -93,6 +93,7 @@ export function describeMissing(evidence: KademliaEvidence, lookup: Lookup, miss
         ...unqueried,
         note: `Node ${referrer.to} had returned its address. The lookup sent ${plural(asks.length, 'request')}.`,
         related: [referrer.answer],
+        method: 'onCommand',
       }
     if (initialContacts(node).some(({ address }) => address === missing))
       return { ...unqueried, note: `Node ${missing} is in options.contacts.` }
@@ -106,6 +107,7 @@ export function describeMissing(evidence: KademliaEvidence, lookup: Lookup, miss
       ...response,
       but: 'the result omits that node, although it responded',
       cause: explainMixedUpContact(evidence, lookup, missing),
+      method: 'onCommand',
     }
   return {
     ...response,

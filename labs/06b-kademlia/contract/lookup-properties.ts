@@ -37,7 +37,7 @@ export const completesLookups: KademliaProperty = {
         cause: explainStall(evidence, open),
         nodes: silent && [silent.to],
         related: [silent ? sendEventOf(evidence.sent, node, silent) : asks.at(-1)?.answer],
-        method: asks.length === 0 ? 'onCommand' : null,
+        method: 'onCommand',
         at: event,
         mark: 'never finishes',
       })
@@ -148,6 +148,8 @@ export const keepsAlphaInFlight: KademliaProperty = {
           at: sendEventOf(sent, node, waiting.at(-1)!),
           packet: 'find-node',
           mark: `${waiting.length} in flight`,
+          cause: 'Do you count each request as soon as you send it, and stop when the count reaches alpha?',
+          method: 'onCommand',
         })
       }
       const first = sentBy(event).filter(({ message }) => message.type === 'find-node').length
@@ -159,6 +161,7 @@ export const keepsAlphaInFlight: KademliaProperty = {
         at: event,
         packet: 'find-node',
         mark: `${first} instead of ${wanted}`,
+        method: 'onCommand',
       })
     }
     return undefined
@@ -181,6 +184,7 @@ export const queriesEachContactOnce: KademliaProperty = {
         at: sendEventOf(sent, node, again),
         packet: { to: again.to, message: 'find-node' },
         mark: 'queried again',
+        method: 'onCommand',
       })
     }
     return undefined

@@ -39,6 +39,10 @@ export function wrongPutReply(request: ObservedRequest, put: PutRecord, rules: R
   return violation(isRepeat ? 'records/accept-repeat' : 'records/accept-valid', {
     ...facts,
     should: `Node ${event.node} should ${isRepeat ? 'accept an identical repeat of' : 'store'} version ${sequence}`,
+    ...(isRepeat &&
+      code === 302 && {
+        cause: 'Do you allow an equal version, and compare the values byte by byte rather than with ===?',
+      }),
     ...(describeLimit(code, put, rules) ?? describeFalseAlarm(code, put, known) ?? describeHistory(request, rules)),
   })
 }
