@@ -8,5 +8,6 @@ export const strings = {
   handle: 'Selected event',
   at: (time: string): string => ` at ${time}`,
   everything: 'All fields, callbacks, timers, and console output',
+  diverged: "The replay differs from the check's run here, so this event's state isn't available.",
   notYourCode: 'Your code didn’t run at this event.',
 }

@@ -24,10 +24,12 @@ export function useEventDetail({ link, code }: Failure, selected: () => DiagramE
     runWith(code)
     const { steps } = await client.debug({ ask: 'steps', ...query })
     const index = steps.findLastIndex(({ event }) => event === row.event)
-    const answer = index < 0 ? undefined : await client.debug({ ask: 'detail', ...query, index })
+    // A spec can't express a check's own constructor options, so the same number may be a different event here.
+    const hasDiverged = index >= 0 && Math.abs(steps[index]!.time - row.time) >= 1
+    const answer = index < 0 || hasDiverged ? undefined : await client.debug({ ask: 'detail', ...query, index })
     if (row !== requested) return
     shown.value = answer && { step: steps[index]!, detail: answer.detail }
-    notice.value = strings.notYourCode
+    notice.value = hasDiverged ? strings.diverged : strings.notYourCode
   }
 
   watch(
