@@ -20,6 +20,7 @@ const explanation = computed(() => {
   const { diagram } = failure
   return diagram && explanationHtml({ ...diagram, note: describeCommands(diagram.note ?? '') })
 })
+const code = computed(() => failure.diagram?.code)
 const figure = computed(() => failure.diagram?.figure)
 const figureKey = ref(0)
 watch(figure, () => figureKey.value++)
@@ -37,6 +38,7 @@ watch(figure, () => figureKey.value++)
       </p>
       <div v-if="explanation" v-html="explanation.text"></div>
       <p v-else class="message">{{ failure.message }}</p>
+      <p v-if="code?.kind === 'exception'" class="soft">{{ strings.stoppedAt(code.file, code.line) }}</p>
     </div>
     <SequenceDebugger
       v-if="figure?.kind === 'sequence'"
