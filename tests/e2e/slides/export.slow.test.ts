@@ -16,7 +16,8 @@ import { countPdfPages } from '../support/pdf.ts'
 
 const deck = join(projectRoot, 'slides', '03-gossip', 'slides.md')
 /** This range is enough to cover every kind of slide: demos in each arrangement, predictions, and figures. */
-const [first, last] = [6, 14]
+const first = 7
+const last = 15
 
 /** Parses the exported slides from the deck's source. */
 async function slidesOfDeck(): Promise<Awaited<ReturnType<typeof parse>>['slides']> {
