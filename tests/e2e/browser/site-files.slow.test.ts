@@ -32,7 +32,8 @@ test('index.html preloads the first slide and its fonts', () => {
   const preloaded = [...page.matchAll(/<link rel="(?:module)?preload"[^>]* href="\.\/([^"]+)"/g)].map(
     ([, name]) => name!,
   )
-  const slide = filesContaining('Learn how peer-to-peer networks work').filter((name) => name.endsWith('.js'))
+  // The start page has the same sentence, but only a slide's chunk is named after its Markdown.
+  const slide = filesContaining('Learn how peer-to-peer networks work').filter((name) => /\bmd-.*\.js$/.test(name))
   expect(slide).toHaveLength(1)
   expect(preloaded).toContain(slide[0]!.replaceAll('\\', '/'))
   expect(preloaded.filter((name) => name.endsWith('.woff2'))).toHaveLength(2)
