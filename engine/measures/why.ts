@@ -33,7 +33,12 @@ export function stepsTo(trace: Trace, event: number): Step[] {
     : trace
         .chain(event)
         .filter(({ kind }) => kind !== 'control')
-        .map(stepOf)
+        .map(toStep)
+}
+
+/** Describes one event without its causes. Returns undefined if the trace doesn't have it. */
+export function stepAt(trace: Trace, event: number): Step | undefined {
+  return event === 0 || !trace.has(event) ? undefined : toStep(trace.event(event))
 }
 
 /**
@@ -48,7 +53,7 @@ export function stepsAround(trace: Trace, time: Millis, count = 6): Step[] {
   const events = [...trace.events()].filter(({ kind }) => kind !== 'control')
   // Format only the steps near `time`, because a run can have a million events.
   const steps = [
-    ...near(events).map((event) => ({ cause: event.number, ...stepOf(event) })),
+    ...near(events).map((event) => ({ cause: event.number, ...toStep(event) })),
     ...near(trace.drops).map((drop) => ({ cause: drop.cause, ...dropStep(drop) })),
     ...near(trace.reports).map((report) => ({ cause: report.cause, ...reportStep(report) })),
   ].sort((a, b) => a.time - b.time || a.cause - b.cause)
@@ -130,7 +135,7 @@ function explainNeverSent(
     const recipients = recipientsOf(trace, peer, id)
     const text =
       recipients.length === 0 ? "didn't forward it" : `forwarded it to ${formatList(recipients)}, but not to ${node}`
-    return [stepOf(receipts.get(peer)!), { time: receipts.get(peer)!.time, node: peer, text }]
+    return [toStep(receipts.get(peer)!), { time: receipts.get(peer)!.time, node: peer, text }]
   })
   const neighborsText =
     informed.length === 1 ? `its neighbor ${informed[0]} has it but` : `${informed.length} of its neighbors have it but`
@@ -166,7 +171,7 @@ function isPublish({ kind, subject }: TracedEvent, id: string): boolean {
   )
 }
 
-function stepOf({ time, node, kind, peer, subject }: TracedEvent): Step {
+function toStep({ time, node, kind, peer, subject }: TracedEvent): Step {
   switch (kind) {
     case 'message':
       return { time, node, text: `got ${inWords(subject as Message)} from node ${peer}` }

@@ -1,5 +1,5 @@
 import type { Trace } from '../../core/trace.ts'
-import { stepsTo, type Step } from '../../measures/why.ts'
+import { stepAt, type Step } from '../../measures/why.ts'
 import { formatCall } from '../calls.ts'
 import type { Finding } from '../contract.ts'
 import type { SubjectOperation } from './subject-recorder.ts'
@@ -55,7 +55,7 @@ export function locateHandler(
   const handlerOf = (step: Step): number =>
     findLast(
       (node, time, index) =>
-        node === step.node && time === step.time && stepsTo(trace, events[index]!).at(-1)?.text === step.text,
+        node === step.node && time === step.time && stepAt(trace, events[index]!)?.text === step.text,
     )
   // The causal chain can end on a node that doesn't run the student's code, or with a step that isn't an event.
   for (const step of why.toReversed()) {
