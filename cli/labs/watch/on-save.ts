@@ -6,13 +6,15 @@ import { codeFile } from '../../../compiler/labs/source-rules.ts'
 
 export const pollIntervalMs = 50
 
-/**
- * Calls `onChange` when the code in a directory changes. Editors save in several steps, so we wait until the contents
- * are stable. Returns a function that stops watching.
- */
+/** Calls `onChange` when the code in a directory changes. Returns a function that stops watching. */
 export function onSave(dir: string, onChange: () => void): () => void {
+  return onFilesChanged(() => listCodeFiles(dir), onChange)
+}
+
+/** Editors save in several steps, so this waits until the contents are stable. Returns a function that stops watching. */
+export function onFilesChanged(listFiles: () => readonly string[], onChange: () => void): () => void {
   const files = new FileChangeDetector()
-  const snapshot = (): string => files.fingerprint(listCodeFiles(dir))
+  const snapshot = (): string => files.fingerprint(listFiles())
   let lastNotified = snapshot()
   let previous = lastNotified
   const timer = setInterval(() => {

@@ -4,7 +4,7 @@ import type { Manifest } from '../../grading/lab/manifest.ts'
 import type { Output } from '../../shared/output.ts'
 import { goalOf } from '../next-step.ts'
 import { comparedMetrics } from './finished.ts'
-import type { KeyAction } from './keys.ts'
+import type { KeyLabel } from './keys.ts'
 import { clip, headerLine, statusLines } from './task-screen.ts'
 import { heightOf, spaced, truncate, wrap } from './terminal-text.ts'
 import type { WatchView } from './watch-view.ts'
@@ -12,7 +12,7 @@ import type { WatchView } from './watch-view.ts'
 export interface NextSteps {
   readonly next: Manifest | undefined
   /** What else there is to do in this lab. */
-  readonly extras: readonly KeyAction[]
+  readonly extras: readonly KeyLabel[]
   /** The last lines of the screen. */
   readonly keys: readonly string[]
 }

@@ -4,7 +4,10 @@ import { onSignal } from '../../shared/batch/stop-signals.ts'
 import type { Context } from '../../shared/context.ts'
 import { controlC, onKeys } from './keys.ts'
 
-const [enterAlternateScreen, leaveAlternateScreen] = ['\u001b[?1049h', '\u001b[?1049l']
+const enterAlternateScreen = '\u001b[?1049h'
+const leaveAlternateScreen = '\u001b[?1049l'
+const enableBracketedPaste = '\u001b[?2004h'
+const disableBracketedPaste = '\u001b[?2004l'
 const clearScreen = '\u001b[H\u001b[J'
 
 export interface TerminalListeners {
@@ -30,7 +33,7 @@ export class WatchTerminal {
     this.#stopKeys = onKeys(process.stdin, onKey)
     onSignal('SIGINT', () => this.#stopKeys && onKey(controlC)) // A launcher may forward the signal a second time.
     if (!this.#context.out.isLive) return
-    this.#context.out.write(enterAlternateScreen)
+    this.#context.out.write(enterAlternateScreen + enableBracketedPaste)
     process.stdout.on('resize', onRedraw)
     process.on('exit', this.close)
   }
@@ -41,7 +44,7 @@ export class WatchTerminal {
     this.#stopKeys = undefined
     process.stdout.off('resize', this.#listeners.onRedraw)
     process.off('exit', this.close)
-    if (this.#context.out.isLive) this.#context.out.write(leaveAlternateScreen)
+    if (this.#context.out.isLive) this.#context.out.write(disableBracketedPaste + leaveAlternateScreen)
   }
 
   draw(lines: readonly string[]): void {
@@ -50,6 +53,15 @@ export class WatchTerminal {
     // A final newline would scroll a full screen.
     if (out.isLive) out.write(clearScreen + lines.join('\n'))
     else out.line(lines.join('\n'))
+  }
+
+  /** Does what Ctrl+Z does outside raw mode, and returns when the shell resumes the job. Windows has no job control. */
+  suspend(): void {
+    if (process.platform === 'win32') return
+    this.close()
+    // PID 0 is our process group. The shell is waiting for npx or the launcher, so they have to stop too.
+    process.kill(0, 'SIGTSTP')
+    this.open()
   }
 
   /** Hands the terminal to another Peerlab command. It gets its own process, so that Ctrl+C ends only that command. */

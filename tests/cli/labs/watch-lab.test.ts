@@ -220,6 +220,34 @@ describe('lab watch', () => {
     await quit()
   })
 
+  test.each([
+    ['bracketed', ['\u001b[200~h\u001b[201~']],
+    ['bracketed and split across reads', ['\u001b[200~np', 'h', 'q\r\u001b[2', '01~']],
+    ['not bracketed', ['npx peerlab lab hint 03-gossip\r']],
+  ])('ignores a paste that is %s, and accepts the next key', async (_, reads) => {
+    fakeGrader(() => failing(4))
+    const { after, screenAfter, quit } = watching({ isTTY: true })
+    await after()
+    for (const text of reads) expect(await after(text)).toEqual([])
+    expect(await screenAfter('h')).toContain('Hint 1')
+    await quit()
+  })
+
+  test.skipIf(process.platform === 'win32')('Ctrl+Z restores the terminal, stops the job, and redraws', async () => {
+    fakeGrader(() => failing(4))
+    const { screenAfter, quit, context } = watching({ isTTY: true })
+    const first = await screenAfter()
+    let outputWhenStopped = ''
+    const kill = vi.spyOn(process, 'kill').mockImplementation(() => {
+      outputWhenStopped = context.captured.out
+      return true
+    })
+    expect(await screenAfter('\u001a')).toBe(first)
+    expect(kill.mock.calls).toEqual([[0, 'SIGTSTP']])
+    expect(outputWhenStopped).toBe('\u001b[?2004l\u001b[?1049l')
+    await quit()
+  })
+
   test('counts type errors and console output, and m shows them', async () => {
     fakeGrader(() => ({ ...failing(0), output: 'one\ntwo\n' }))
     compilerOutput = typeError
@@ -313,7 +341,7 @@ describe('lab watch', () => {
     expect(await after()).toEqual([])
   })
 
-  test.each(['q', '3', '\u0003', 'SIGINT'])('quits on %j without calling process.exit', async (key) => {
+  test.each(['q', '3', '\u0003', '\u0004', 'SIGINT'])('quits on %j without calling process.exit', async (key) => {
     fakeGrader()
     const exit = vi.spyOn(process, 'exit').mockReturnValue(undefined as never)
     const { after, ended } = watching()

@@ -1,0 +1,105 @@
+/** Declares the keys of each screen, and the event that each key sends. */
+import { existsSync } from 'node:fs'
+import { challengeFor } from '../../grading/challenge.ts'
+import { foldersOf } from '../../grading/lab/lab-folders.ts'
+import type { Manifest, ManifestTask } from '../../grading/lab/manifest.ts'
+import { goalOf, passesCore } from '../next-step.ts'
+import { controlZ, type KeyLabel } from './keys.ts'
+import type { ShownPage, WatchEvent } from './watch-event.ts'
+import { isFinished, type WatchView } from './watch-view.ts'
+
+export interface KeyBinding extends KeyLabel {
+  readonly event: WatchEvent
+}
+
+/** Everything that determines one screen and its keys. */
+export interface Frame {
+  readonly view: WatchView
+  readonly nextLab: Manifest | undefined
+  /** The number of the current task's hints that the student has seen, here or in the browser. */
+  readonly hintsSeen: number
+  /** The number of the hint on the screen. It's undefined until the student asks for one in this task. */
+  readonly shownHint: number | undefined
+  readonly page: ShownPage | undefined
+  /** False for a pipe or a screen reader, where output accumulates. */
+  readonly isLive: boolean
+}
+
+const quitKey: KeyBinding = { key: 'q', label: 'quit', event: { type: 'quit' } }
+
+export function eventForKey(key: string, frame: Frame): WatchEvent | undefined {
+  if (key === controlZ) return { type: 'suspend' }
+  const bindings = [...pageKeys(frame.page), ...mainKeys(frame), ...resultKeys(frame.view)]
+  return bindings.find((binding) => binding.key === key)?.event
+}
+
+export function mainKeys(frame: Frame): KeyBinding[] {
+  const { manifest, passed, current, failure } = frame.view
+  const task = manifest.tasks[current]
+  const keys: KeyBinding[] = []
+  if (task !== undefined && task.hints.length > 0) keys.push(hintKey(task, frame))
+  if (frame.nextLab !== undefined && passesCore(manifest, passed))
+    keys.push({ key: 'n', label: 'next lab', event: { type: 'switch-lab', lab: frame.nextLab } })
+  keys.push({ key: 'o', label: 'open in browser', shortLabel: 'browser', event: { type: 'open-browser' } })
+  if (task !== undefined)
+    keys.push({ key: 'd', label: 'debug', event: labCommand('debug', `${manifest.id}/${failure?.task ?? task.id}`) })
+  keys.push({ key: 'm', label: 'more', event: showPage('more') })
+  keys.push({ key: 'r', label: 'check again', shortLabel: 'check', event: { type: 'check' } })
+  return [...keys, quitKey]
+}
+
+/** What else there is to do in a finished lab. */
+export function resultKeys(view: WatchView): KeyBinding[] {
+  if (!isFinished(view)) return []
+  const { manifest, reference } = view
+  const { id } = manifest
+  const keys: KeyBinding[] = []
+  if (reference?.postmortem || manifest.assignsSeed) {
+    const event = reference?.postmortem ? showPage('postmortem') : labCommand('postmortem', id)
+    keys.push({ key: 'p', label: 'Read what really happened', event })
+  } else if (manifest.graded) {
+    keys.push({ key: 'a', label: 'Answer questions about your run', event: labCommand('questions', id) })
+  }
+  const challenge = challengeFor(id)
+  if (challenge !== undefined) {
+    const label = `Try the challenge: ${goalOf(challenge)}`
+    keys.push({ key: 'c', label, event: { type: 'switch-lab', lab: challenge } })
+  }
+  // A class's repository has no solutions.
+  if (existsSync(foldersOf(id).solution))
+    keys.push({ key: 's', label: 'Compare your code with the solution', event: showPage('solution') })
+  if (reference?.hasFuzzer)
+    keys.push({ key: 'f', label: 'Fuzz your code with unexpected messages', event: labCommand('break', id) })
+  return keys
+}
+
+export function pageKeys(page: ShownPage | undefined): KeyBinding[] {
+  if (page === undefined) return []
+  return [
+    { key: 'm', label: 'next page', shortLabel: 'next', event: showPage(page.topic, page.index + 1) },
+    { key: 'b', label: 'previous page', shortLabel: 'back', event: showPage(page.topic, page.index - 1) },
+    { key: 'x', label: 'close', event: { type: 'close-pages' } },
+    quitKey,
+  ]
+}
+
+function hintKey({ id, hints }: ManifestTask, frame: Frame): KeyBinding {
+  const number = nextHintNumber(hints.length, frame)
+  const label = number === 0 ? 'task text' : `hint ${number} of ${hints.length}`
+  const event: WatchEvent = { type: 'show-hint', hint: { task: id, number } }
+  return { key: 'h', label: frame.isLive ? label : 'next hint', event }
+}
+
+/** Starts at the first hint that the student hasn't seen, and returns to the task's text after the last one. */
+function nextHintNumber(hintCount: number, { shownHint, hintsSeen }: Frame): number {
+  if (shownHint === undefined) return hintsSeen < hintCount ? hintsSeen + 1 : 1
+  return shownHint < hintCount ? shownHint + 1 : 0
+}
+
+function showPage(topic: ShownPage['topic'], index = 0): WatchEvent {
+  return { type: 'show-page', page: { topic, index } }
+}
+
+function labCommand(name: string, target: string): WatchEvent {
+  return { type: 'run-command', args: ['lab', name, target] }
+}
