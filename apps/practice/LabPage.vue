@@ -64,9 +64,18 @@ const { failure, isOutdated } = checks
 
 const isSmall = useSmallScreen()
 const shows = (pane: keyof typeof strings.tabs): boolean => !isSmall.value || tab.value === strings.tabs[pane]
-const hasTyped = ref(false)
-watch(step, () => (hasTyped.value = false))
 watch(failure, () => failure.value?.diagram && (tab.value = strings.tabs.picture))
+
+/** Whether the task and the picture share a column. */
+const isStacked = computed(() => !isSmall.value && !hasDashboard)
+const isTaskCollapsed = ref(false)
+const column = useTemplateRef('column')
+// A task always opens with its text in view, even if it has failed before.
+watch([step, () => failure.value?.diagram], ([current, diagram], [previous]) => {
+  if (current === previous && diagram === undefined) return
+  isTaskCollapsed.value = current === previous
+  column.value?.scrollTo(0, 0)
+})
 
 /** The chapter loads on first use, and then keeps the reader's place. */
 const hasOpenedChapter = ref(false)
@@ -136,15 +145,15 @@ const checkBar = computed(() => ({
   onProceed: proceed,
 }))
 
-/** The left pane's share of the page, in percent. */
-const initialShare = hasDashboard ? 48 : 53
+/** The left pane's share of the page, in percent. It fits 80 columns of code in a window that's 1280 pixels wide. */
+const initialShare = hasDashboard ? 48 : 60
 const share = ref(initialShare)
 </script>
 
 <template>
   <div
     class="lab-page"
-    :class="{ 'has-code-drawer': hasCodeDrawer, 'is-code-closed': isCodeClosed }"
+    :class="{ 'is-stacked': isStacked, 'has-code-drawer': hasCodeDrawer, 'is-code-closed': isCodeClosed }"
     :data-side-pane="hasCodeDrawer ? sidePane : undefined"
   >
     <LabHeader v-bind="{ lab, drawer, drawers }" :passed="work.passed">
@@ -165,22 +174,8 @@ const share = ref(initialShare)
     />
     <main :style="{ '--left': `${share}%` }">
       <ResultsStep v-if="isResults" class="whole" v-bind="{ lab, labWork, checks, picture, drawer }" />
-      <div v-show="!isResults && (shows('task') || shows('code'))" class="left">
+      <div v-show="step === intro || (task && shows('code'))" class="left">
         <LabIntro v-if="step === intro" :lab="lab" :next="nextTask(lab, work.passed)" />
-        <TaskText
-          v-if="task"
-          v-show="shows('task')"
-          :key="task.id"
-          :lab="lab"
-          :index="step"
-          :source="source"
-          :hint-count="work.hints[task.id] ?? 0"
-          :has-typed="hasTyped && !isSmall && !hasDashboard"
-          @hint="change({ hints: { ...work.hints, [task.id]: (work.hints[task.id] ?? 0) + 1 } })"
-          @api="drawer.open('api', $event)"
-          @details="drawer.toggle('details')"
-        />
-        <LabReadme v-if="hasCodeDrawer && sidePane === 'task'" :lab="lab.id" :html="lab.text.tasks[step]!.details" />
         <div v-if="task && desk?.isInstrumented && sidePane === 'code' && shows('code')" class="graph-help soft">
           <span>{{ incidentStrings.graphHelp }}</span>
           <pre>{{ incidentStrings.graphExamples }}</pre>
@@ -192,7 +187,6 @@ const share = ref(initialShare)
           v-bind="{ lab, labWork, highlights }"
           :task="task?.id"
           :is-checking="checks.isRunning.value"
-          @edit="hasTyped = true"
         >
           <EditorStatus v-if="isSmall || hasCodeDrawer" class="editor-status" v-bind="status" />
           <CheckBar v-else v-bind="checkBar"><EditorStatus v-bind="status" /></CheckBar>
@@ -206,26 +200,47 @@ const share = ref(initialShare)
         :initial="initialShare"
         :aria-label="strings.editor.resize"
       />
-      <OutputPane
-        v-if="!isResults || hasDashboard"
-        v-show="!isResults && shows('picture')"
-        v-slot="{ isHidden }"
-        class="right"
-        :class="{ 'is-covered': drawer.name.value }"
-        :failure="wrongAnswer ? undefined : failure"
-        v-bind="{ picture, isOutdated, drawer }"
-      >
-        <IncidentDesk
-          v-if="hasDashboard"
-          v-show="!isHidden"
-          ref="desk"
-          v-bind="{ lab, labWork, step }"
-          :is-hidden="isHidden || isResults || !shows('picture')"
-          @restart="go(0)"
-          @open-task="openPane('task')"
-          @open-code="openPane('code', $event)"
-        />
-      </OutputPane>
+      <div v-show="!isResults" ref="column" class="task-column">
+        <div
+          v-if="task"
+          v-show="shows('task')"
+          class="task-pane"
+          :class="{ 'is-covered': isStacked && drawer.name.value }"
+        >
+          <TaskText
+            :key="task.id"
+            v-model:is-collapsed="isTaskCollapsed"
+            :lab="lab"
+            :index="step"
+            :source="source"
+            :hint-count="work.hints[task.id] ?? 0"
+            :can-collapse="isStacked"
+            @hint="change({ hints: { ...work.hints, [task.id]: (work.hints[task.id] ?? 0) + 1 } })"
+            @api="drawer.open('api', $event)"
+            @details="drawer.toggle('details')"
+          />
+          <LabReadme v-if="hasCodeDrawer && sidePane === 'task'" :lab="lab.id" :html="lab.text.tasks[step]!.details" />
+        </div>
+        <OutputPane
+          v-if="!isResults || hasDashboard"
+          v-show="!isResults && shows('picture')"
+          v-slot="{ isHidden }"
+          :class="{ 'is-covered': drawer.name.value }"
+          :failure="wrongAnswer ? undefined : failure"
+          v-bind="{ picture, isOutdated, drawer }"
+        >
+          <IncidentDesk
+            v-if="hasDashboard"
+            v-show="!isHidden"
+            ref="desk"
+            v-bind="{ lab, labWork, step }"
+            :is-hidden="isHidden || isResults || !shows('picture')"
+            @restart="go(0)"
+            @open-task="openPane('task')"
+            @open-code="openPane('code', $event)"
+          />
+        </OutputPane>
+      </div>
       <LabDrawer class="right" :class="{ 'is-covered': isDrawerParked }" v-bind="{ drawer, source }">
         <ApiReference v-if="drawer.name.value === 'api'" :member="drawer.member.value" />
         <LabReadme v-if="task && drawer.name.value === 'details'" :lab="lab.id" :html="lab.text.tasks[step]!.details" />

@@ -23,7 +23,6 @@ const { lab, labWork, task } = defineProps<{
   highlights: readonly LineHighlight[]
   isChecking: boolean
 }>()
-const emit = defineEmits<{ edit: [] }>()
 
 const { work, isSaved, notice, isStarter, compiled, change, replace, undo, deleteVersion } = labWork
 const file = ref(lab.files[0]!)
@@ -47,7 +46,6 @@ function load(files: Files): void {
 
 function onChange(text: string): void {
   change({ files: { ...work.value.files, [file.value]: text } })
-  emit('edit')
 }
 
 async function inFile(name: string, action: () => void): Promise<void> {

@@ -14,9 +14,9 @@ import type { Span } from './language/service.ts'
 const editorTheme = EditorView.theme({
   '&': { height: '100%', backgroundColor: 'var(--panel)', color: 'var(--ink)', fontSize: '15px' },
   '&.cm-focused': { outline: 'none' },
-  '.cm-scroller': { fontFamily: 'var(--font-mono)', lineHeight: 'clamp(23px, 2.8vh, 25px)' },
+  '.cm-scroller': { fontFamily: 'var(--font-mono)', lineHeight: 'clamp(23px, 2.8vh, 25px)', scrollbarWidth: 'thin' },
   '.cm-content': { padding: '0', caretColor: 'var(--ink)' },
-  '.cm-lineNumbers .cm-gutterElement': { minWidth: '50px', paddingRight: '10px', fontSize: '14px' },
+  '.cm-lineNumbers .cm-gutterElement': { minWidth: '38px', paddingRight: '4px', fontSize: '14px' },
   '.cm-gutter.cm-foldGutter': { display: 'none !important' },
   '.cm-cursor': { borderLeft: '2px solid var(--ink)' },
   '.cm-gutters': { backgroundColor: 'var(--panel)', border: 'none', color: 'var(--soft)' },
@@ -43,7 +43,10 @@ const editorTheme = EditorView.theme({
     textDecoration: 'underline wavy var(--tone-b)',
     textUnderlineOffset: '4px',
   },
-  '@media (max-height: 800px)': { '.cm-scroller': { fontSize: '14px', lineHeight: '20px' } },
+  // The font is wide, so a laptop needs tighter spacing to fit 80 columns beside the picture.
+  '@media (max-height: 800px), (max-width: 1439px)': {
+    '.cm-scroller': { fontSize: '14px', lineHeight: '20px', letterSpacing: '-0.6px' },
+  },
   // A phone is too narrow for wrapped code, so it scrolls sideways instead.
   '@media (max-width: 600px)': {
     '.cm-content.cm-lineWrapping': { flexShrink: '0', fontSize: '14px', whiteSpace: 'pre' },

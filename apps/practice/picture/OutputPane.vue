@@ -70,11 +70,14 @@ async function toggle(): Promise<void> {
 .output-pane {
   position: relative;
   display: flex;
-  overflow: auto;
   flex-direction: column;
 }
-.output-pane > :not(.picture-pane, .incident-panel) {
+.output-pane > .toggle {
   flex: none;
+}
+.output-pane > :is(.picture-pane, .failure-pane) {
+  height: auto;
+  flex: 1 0 auto;
 }
 .toggle {
   font-size: 14px;

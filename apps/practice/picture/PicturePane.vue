@@ -104,23 +104,44 @@ function debug(node?: number): void {
   min-height: 2.6em;
   flex: none;
   margin: 4px 0 0;
-  font-size: 22px;
+  font-size: clamp(16px, 2.2vh, 22px);
   line-height: 1.3;
   overflow-wrap: anywhere;
 }
 .numbers {
   display: grid;
-  min-height: 122px;
+  min-height: 8.1em;
   flex: none;
   align-items: end;
 }
 .picture-view {
-  min-height: 300px;
+  min-height: 260px;
   flex: 1;
 }
 .is-dimmed :is(.picture-view, .numbers) {
   opacity: 0.3;
   transition: opacity 0.2s 0.4s; /* A short pause in the middle of a line shouldn't make it flicker. */
+}
+@media (max-height: 950px) {
+  .picture-pane {
+    font-size: 14px;
+  }
+  .tools {
+    column-gap: 12px;
+  }
+  .live-caption {
+    margin: 0;
+  }
+  .numbers {
+    min-height: 5em;
+    line-height: 1.1;
+  }
+  .numbers :deep(:is(th, td)) {
+    padding: 2px 8px;
+  }
+  .numbers :deep(b) {
+    font-size: 17px;
+  }
 }
 @media (max-width: 600px) {
   .subject {

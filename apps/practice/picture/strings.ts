@@ -1,5 +1,5 @@
 export const strings = {
-  running: (nodes: number): string => `Your code, in a network of ${nodes.toLocaleString('en')} nodes`,
+  running: (nodes: number): string => `Your code, ${nodes.toLocaleString('en')} nodes`,
   yourCode: 'Your code',
   builtIn: 'The built-in protocol',
   drawing: 'Running…',

@@ -1,29 +1,26 @@
 <!-- A task's instructions, and its hints one at a time. -->
 <script setup lang="ts">
-import { computed, ref, useTemplateRef, watch, type Ref } from 'vue'
+import { computed, ref, useTemplateRef, watch } from 'vue'
 import { hasCodeBlock } from '../../../course/labs/code-spans.ts'
 import { copyingAdvice, describeMissingCode, hintDependencies } from '../../../course/labs/hint-dependencies.ts'
 import { describeCommands } from '../../../ui/labs/code/commands.ts'
 import type { Lab } from '../../../ui/labs/code/labs.ts'
-import { useSize } from '../../../ui/page/use-size.ts'
+import LabIcon from '../../../ui/labs/LabIcon.vue'
 import CodeText from '../CodeText.vue'
 import LabReadme from '../LabReadme.vue'
 import { strings } from '../strings.ts'
-import { useSmallScreen } from '../use-small-screen.ts'
 
-const { lab, index, source, hintCount, hasTyped } = defineProps<{
+const { lab, index, source, hintCount } = defineProps<{
   lab: Lab
   index: number
   /** The student's code, to compare the hints with. */
   source?: string
   /** How many of the task's hints the student has revealed. */
   hintCount: number
-  hasTyped: boolean
+  canCollapse?: boolean
 }>()
 const emit = defineEmits<{ hint: []; api: [member: string]; details: [] }>()
-
-/** The height in pixels of the page's header and an editor with 11 lines. */
-const reservedHeight = 412
+const isCollapsed = defineModel<boolean>('isCollapsed')
 
 const task = lab.tasks[index]!
 const text = lab.text.tasks[index]!
@@ -60,28 +57,29 @@ const missingCode = computed(() => {
 })
 const showsEarlierHints = ref(false)
 watch(shownHint, () => (showsEarlierHints.value = false))
-
-const isSmall = useSmallScreen()
-const size = useSize(useTemplateRef('root') as Ref<HTMLElement | undefined>)
-/** It's undefined while the text fits. After it has collapsed once, only the student changes it. */
-const isCollapsed = ref<boolean>()
-watch([() => hasTyped, size], () => {
-  const needsRoom = hasTyped || (shownHint.value > 0 && !isSmall.value)
-  if (needsRoom && size.value.height > innerHeight - reservedHeight) isCollapsed.value ??= true
-})
 </script>
 
 <template>
-  <div ref="root" class="task-text">
+  <div class="task-text" :class="{ 'is-collapsed': canCollapse && isCollapsed }">
     <p class="position soft">
       <span>{{ strings.steps.position(index, lab.tasks.length) }}</span>
       <span v-if="lab.graded">{{ ` · ${strings.score(task.points)}` }}</span>
     </p>
     <div class="title">
-      <h2 :style="{ '--length': task.title.length }">{{ task.title }}</h2>
+      <h2>{{ task.title }}</h2>
+      <button
+        v-if="canCollapse"
+        type="button"
+        class="quiet"
+        :aria-expanded="!isCollapsed"
+        @click="isCollapsed = !isCollapsed"
+      >
+        <span>{{ isCollapsed ? strings.steps.expand : strings.steps.collapse }}</span>
+        <LabIcon :name="isCollapsed ? 'down' : 'up'" />
+      </button>
     </div>
-    <LabReadme :class="{ 'is-collapsed': isCollapsed }" :lab="lab.id" :html="text.text" />
-    <div v-if="hasLimits && !isCollapsed" class="requirement soft">
+    <LabReadme :lab="lab.id" :html="text.text" />
+    <div v-if="hasLimits" class="requirement soft">
       <span>{{ strings.steps.toPass }}</span> <LabReadme :lab="lab.id" :html="text.requirement" />
     </div>
     <div class="help" :class="{ 'has-hint': shownHint > 0 }">
@@ -112,15 +110,6 @@ watch([() => hasTyped, size], () => {
       <button v-if="text.details" type="button" class="button" @click="emit('details')">
         {{ strings.drawers.details }}
       </button>
-      <button
-        v-if="isCollapsed !== undefined"
-        type="button"
-        class="text-link"
-        :aria-expanded="!isCollapsed"
-        @click="isCollapsed = !isCollapsed"
-      >
-        {{ isCollapsed ? strings.steps.expand : strings.steps.collapse }}
-      </button>
       <button v-if="dependencies[0]" type="button" class="text-link" @click="showsEarlierHints = !showsEarlierHints">
         {{
           showsEarlierHints
@@ -149,27 +138,30 @@ h2 {
   font-size: 15px;
 }
 .title {
-  margin: 4px 0 8px;
-  container-type: inline-size;
+  display: flex;
+  align-items: baseline;
+  justify-content: space-between;
+  margin-bottom: 4px;
+  gap: 12px;
 }
-/* A long title gets smaller type, so that it fits on one line. */
+.title button {
+  color: var(--tone-a);
+  font-size: 14px;
+}
 h2 {
-  font-size: clamp(19px, min(3.8vh, 188cqw / var(--length)), 31px);
+  font-size: clamp(20px, 2.7vh, 28px);
 }
 .readme :deep(p) {
   margin: 0 0 4px;
 }
-.is-collapsed {
-  --visible: 8.7em;
-  overflow: hidden;
-  max-height: var(--visible);
-  mask-image: linear-gradient(#000 calc(var(--visible) - 1.2em), #0004 var(--visible));
-}
-.is-collapsed:has(~ .has-hint) {
-  --visible: 2.9em;
-}
-.is-collapsed:has(~ .has-hint .is-block) {
+.is-collapsed > :not(.title) {
   display: none;
+}
+.is-collapsed h2 {
+  overflow: hidden;
+  font-size: 17px;
+  text-overflow: ellipsis;
+  white-space: nowrap;
 }
 .requirement :deep(:is(div, p)) {
   display: inline;
@@ -182,7 +174,7 @@ h2 {
   gap: 4px 14px;
 }
 .help {
-  margin-top: 10px;
+  margin-block: 8px;
 }
 .uses {
   flex: 1 1 200px;
@@ -220,12 +212,11 @@ h2 {
 }
 @media (max-height: 800px) and (min-width: 901px) {
   .task-text {
-    font-size: 16px;
+    font-size: 15px;
+    line-height: 1.35;
   }
-  /* When the text has to scroll, the hint and its buttons stay in view. */
-  .is-collapsed ~ .has-hint {
-    position: sticky;
-    bottom: 0;
+  .button {
+    padding-block: 2px;
   }
   .position {
     display: none;

@@ -40,6 +40,22 @@ test('stays on a task that passes until the student moves on', async () => {
   expect(page.get('.task-text').text()).toContain('How to receive')
 })
 
+test('each failure collapses the task, until the student reopens it or moves to another task', async () => {
+  const { page, graders } = await open('receive')
+  const isCollapsed = (): boolean => page.get('.task-text').classes('is-collapsed')
+  await proceed(page)
+  await finishCheck(graders[0], { send: 'failed', receive: 'failed' })
+  expect(isCollapsed()).toBe(true)
+  await click(page, strings.steps.expand)
+  await typeCode(page, '// edited')
+  expect(isCollapsed()).toBe(false)
+  await proceed(page)
+  await finishCheck(graders[1], { send: 'failed', receive: 'failed' })
+  expect(isCollapsed()).toBe(true)
+  await page.setProps({ linked: 'send' })
+  expect(isCollapsed()).toBe(false)
+})
+
 test('names an earlier task that an edit broke, and removes its points', async () => {
   const { page, graders } = await open('receive')
   await proceed(page)
@@ -156,10 +172,10 @@ test('a small screen shows the task or the code, and a wide one shows both', asy
   await settle()
   expect(isHidden('.editor-panel')).toBe(true)
   await click(page, strings.tabs.code)
-  expect(isHidden('.task-text')).toBe(true)
+  expect(isHidden('.task-pane')).toBe(true)
   resizeWindow(1280)
   await settle()
-  expect(isHidden('.task-text')).toBe(false)
+  expect(isHidden('.task-pane')).toBe(false)
   expect(isHidden('.editor-panel')).toBe(false)
 })
 

@@ -8,7 +8,7 @@ import LabStepper from '../../../../apps/practice/steps/LabStepper.vue'
 import TaskText from '../../../../apps/practice/steps/TaskText.vue'
 import { strings } from '../../../../apps/practice/strings.ts'
 import VersionList from '../../../../apps/practice/VersionList.vue'
-import { attributesOf, click, mockSize, settle, textOf, textsOf } from '../../../ui/support/page.ts'
+import { attributesOf, click, textOf, textsOf } from '../../../ui/support/page.ts'
 import { readmeActionsKey } from '../../../../apps/practice/readme-actions.ts'
 
 const global = { provide: { [readmeActionsKey]: { run: vi.fn(), check: vi.fn(), open: vi.fn() } } }
@@ -48,7 +48,7 @@ test('the intro opens two sections, and leads to the next task', () => {
 })
 
 test('a task counts a hint only the first time, and links to the API while the hints are hidden', async () => {
-  const task = mount(TaskText, { global, props: { lab, index: 1, hintCount: 1, hasTyped: false } })
+  const task = mount(TaskText, { global, props: { lab, index: 1, hintCount: 1 } })
   expect(textsOf(task, '.position, .hint code, .uses')).toEqual(['Task 2 of 3 · 7 points', 'send'])
   for (const label of ['hint 2', strings.steps.hideHints, 'host.send', 'hint 1']) await click(task, label)
   expect(task.emitted('hint')).toHaveLength(1)
@@ -61,7 +61,7 @@ test("a hint that uses an earlier task's code offers the hints that declare it, 
     ['this.#accept()', 'return'],
   ].map((blocks) => blocks.map((code) => `Add this:\n\`\`\`\n${code}\n\`\`\``))
   const hinted = { ...lab, tasks: hints.map((each, i) => ({ ...tasks[i], hints: each })) }
-  const task = mount(TaskText, { global, props: { lab: hinted, index: 1, hintCount: 1, hasTyped: false } })
+  const task = mount(TaskText, { global, props: { lab: hinted, index: 1, hintCount: 1 } })
   await click(task, 'Needs #accept from task 1')
   expect(textsOf(task, '.hint code')).toEqual(['#seen = []', '#accept() { this.#seen }'])
   await click(task, 'Back to hint 1')
@@ -78,23 +78,11 @@ test("a hint says what the student's code lacks, until they declare it", async (
   }))
   const task = mount(TaskText, {
     global,
-    props: { lab: { ...lab, tasks: hinted }, index: 1, hintCount: 1, hasTyped: false, source: 'this.#accept()' },
+    props: { lab: { ...lab, tasks: hinted }, index: 1, hintCount: 1, source: 'this.#accept()' },
   })
   expect(task.text()).toContain('Your code has no #accept')
   await task.setProps({ source: '#accept() {}' })
   expect(task.text()).not.toContain('Your code has no')
-})
-
-test('a tall task collapses when the student starts typing, but never again once they expand it', async () => {
-  mockSize(400, innerHeight)
-  const task = mount(TaskText, { global, props: { lab, index: 0, hintCount: 0, hasTyped: false } })
-  await settle()
-  expect(task.text()).toContain('Within 5 s')
-  await task.setProps({ hasTyped: true })
-  expect(task.text()).not.toContain('Within 5 s')
-  await click(task, strings.steps.expand)
-  for (const hasTyped of [false, true]) await task.setProps({ hasTyped })
-  expect(task.text()).toContain('Within 5 s')
 })
 
 test.each([
