@@ -62,12 +62,9 @@ export const strings = {
     uses: 'Uses',
     expand: 'Task and hints',
     collapse: 'Hide',
-    hint: (number: number) => `Hint ${number}. `,
-    showHint: (number: number, count: number) => `Show hint ${number} of ${count}`,
     previousHint: 'Previous hint',
     needs: (name: string, task: number) => `Needs ${name} from task ${task + 1}`,
     earlierHint: (task: number) => `From task ${task + 1}. `,
-    backToHint: (number: number) => `Back to hint ${number}`,
     hideHints: 'Hide hints',
   },
   results: {

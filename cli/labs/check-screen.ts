@@ -11,6 +11,8 @@ import { fileToEdit, isComplete, describeProgress, labsInWorkspace } from './nex
 import type { LabProgress } from './progress.ts'
 import { statusSymbol } from './show-task.ts'
 import { finishedLines } from './watch/finished.ts'
+import { readHints } from './read-lab-text.ts'
+import { hintName } from '../../course/labs/text/hint.ts'
 
 type TaskResult = Pick<TaskReport, 'id' | 'title' | 'status' | 'message' | 'details'>
 
@@ -107,7 +109,7 @@ function taskLine(
 }
 
 function failureLines({ manifest, language = 'ts', hints }: Screen, task: TaskResult, out: Output): string[] {
-  const all = manifest.tasks.find(({ id }) => id === task.id)?.hints ?? []
+  const all = hints > 0 ? readHints(manifest, task.id, language) : []
   return [
     `${out.bold('Fix next:')} ${task.title} (${task.status})`,
     '',
@@ -115,11 +117,11 @@ function failureLines({ manifest, language = 'ts', hints }: Screen, task: TaskRe
     '',
     ...all
       .slice(0, hints)
-      .flatMap((hint, i) => `hint ${i + 1} of ${all.length}  ${plainText(hint)}`.split('\n'))
+      .flatMap((hint, i) => `${hintName(all, i)}  ${plainText(hint.text)}`.split('\n'))
       .map((line) => `  ${line}`),
     ...(task.status === 'timed-out' ? [`  debug     npx peerlab lab debug ${manifest.id}/${task.id}`] : []),
     `  edit      ${fileToEdit(manifest, language)}`,
-    `  hint      npx peerlab lab hint ${manifest.id}`,
+    `  ${all[hints]?.isAnswer ? 'answer' : 'hint  '}    npx peerlab lab hint ${manifest.id}`,
     `  read      ${readmeToRead(manifest, language)}`,
   ]
 }

@@ -11,7 +11,6 @@ import { copyParts } from './copy-parts.ts'
 import { seedNotice } from './dashboard/student-seed.ts'
 import { compileWork } from './languages/compile-work.ts'
 import { languageNotice } from './languages/lab-language.ts'
-import { withHintsIn } from './languages/translate.ts'
 import { useLanguage } from './languages/use-language.ts'
 import { fileToEdit } from './next-step.ts'
 import { ProgressFile } from './progress.ts'
@@ -65,7 +64,7 @@ export class LabChecker {
     saveStarters(manifest)
     const language = useLanguage(out, manifest, lang)
     const notices = [...languageNotice(manifest), ...copyParts(manifest, new ProgressFile())]
-    return new LabChecker(out, withHintsIn(manifest, language), language, notices)
+    return new LabChecker(out, manifest, language, notices)
   }
 
   private constructor(out: Output, manifest: Manifest, language: Language, notices: readonly string[]) {

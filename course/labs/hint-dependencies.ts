@@ -1,5 +1,7 @@
 /** A student who passes a task without its hints never sees the code in them, which later hints may rely on. */
 import { splitCode } from './code-spans.ts'
+import { targetsLine } from './text/code-edit.ts'
+import type { Hint } from './text/hint.ts'
 
 export interface HintDependency {
   /** A private member, such as `#connect`, or a function. */
@@ -19,8 +21,8 @@ const declaredName = /(?<=^(?:readonly )?)#\w+|(?<=^function )\w+/gm
 
 /** Finds the declarations in earlier tasks' hints that the given hints use, directly or through each other. */
 export function hintDependencies(
-  hints: readonly string[],
-  earlierTasks: readonly { readonly hints: readonly string[] }[],
+  hints: readonly Hint[],
+  earlierTasks: readonly { readonly hints: readonly Hint[] }[],
 ): HintDependency[] {
   const declarations = earlierTasks.flatMap((earlier, task) =>
     codeBlocks(earlier.hints).flatMap((code) => (code.match(declaredName) ?? []).map((name) => ({ name, task, code }))),
@@ -28,7 +30,9 @@ export function hintDependencies(
   const found = new Set<HintDependency>()
   const ownNames = new Set(codeBlocks(hints).flatMap((code) => code.match(declaredName) ?? []))
   // Inline code counts, because it says where a block goes. The loop also visits the snippets that it adds.
-  const snippets = new Set(hints.flatMap(splitCode).flatMap(({ kind, text }) => (kind === 'prose' ? [] : text)))
+  const snippets = new Set(
+    hints.flatMap(({ text }) => splitCode(text)).flatMap(({ kind, text }) => (kind === 'prose' ? [] : text)),
+  )
   for (const snippet of snippets) {
     for (const [word] of snippet.matchAll(/#?\w+/g)) {
       const declaration = declarations.findLast(({ name }) => name === word)
@@ -42,15 +46,14 @@ export function hintDependencies(
 
 /** Tells the student which of a hint's names and lines their code lacks, if any. */
 export function describeMissingCode(
-  hint: string,
-  previousHints: readonly string[],
-  earlierTasks: readonly { readonly hints: readonly string[] }[],
+  hint: Hint,
+  earlierTasks: readonly { readonly hints: readonly Hint[] }[],
   source: string,
 ): string | undefined {
   const missing = hintDependencies([hint], earlierTasks)
     .map(({ name }) => name)
-    .filter((name) => hint.match(/#?\w+/g)?.includes(name) && lacksDeclaration(source, name))
-  if (namesMissingLine(hint, previousHints, source)) missing.unshift('such line')
+    .filter((name) => hint.text.match(/#?\w+/g)?.includes(name) && lacksDeclaration(source, name))
+  if (namesMissingLine(hint, source)) missing.unshift('such line')
   return missing.length > 0
     ? `Your code has no ${alternatives.format(missing)}, so use your own equivalent.`
     : undefined
@@ -62,15 +65,16 @@ export function lacksDeclaration(source: string, name: string): boolean {
   return !new RegExp(declaration).test(source)
 }
 
-/** Whether a hint places its code by a line that's neither in the source nor in the task's previous hints. */
-function namesMissingLine(hint: string, previousHints: readonly string[], source: string): boolean {
-  return [...hint.matchAll(/the line containing `([^`]+)`:\n```\n(.*)/g)].some(([, line, firstNewLine]) => {
+/** Whether a hint places its code by a line that's neither in the source nor in the hint's own earlier code. */
+function namesMissingLine({ edits }: Hint, source: string): boolean {
+  return edits.some((edit, index) => {
     // Following the hint may have replaced the line.
-    const isFollowed = source.includes(firstNewLine!)
-    return !isFollowed && ![source, ...codeBlocks(previousHints)].some((code) => code.includes(line!))
+    const isFollowed = source.includes(edit.code.split('\n')[0]!)
+    const available = [source, ...edits.slice(0, index).map(({ code }) => code)]
+    return targetsLine(edit) && !isFollowed && !available.some((code) => code.includes(edit.target))
   })
 }
 
-function codeBlocks(hints: readonly string[]): string[] {
-  return hints.flatMap(splitCode).flatMap(({ kind, text }) => (kind === 'block' ? text : []))
+function codeBlocks(hints: readonly Hint[]): string[] {
+  return hints.flatMap(({ text }) => splitCode(text)).flatMap(({ kind, text }) => (kind === 'block' ? text : []))
 }

@@ -1,12 +1,24 @@
-/**
- * Splits a lab's README into what a student reads at each step, so that every sentence is written once. A task's text
- * is the list item that starts with its ID in bold:
- *
- *     - **`ttl`: limit the hops.** Subtract one from the TTL before you forward a rumor.
- *
- * Everything that this module returns is Markdown.
- */
-import type { ManifestTask } from './manifest.ts'
+/** Arranges a lab's README and tasks.md into what a student reads at each step. All but the hints is Markdown. */
+import type { Manifest } from './manifest.ts'
+import { selectText, type Environment } from './text/environment.ts'
+import type { Hint } from './text/hint.ts'
+import { LabTextError, within } from './text/lab-text-error.ts'
+import { parseLegacyLab } from './text/legacy-format.ts'
+import { parseReadme, type ReadmeSection, type SectionRole } from './text/readme.ts'
+import { headingAnchor, linkedAnchors } from './text/sections.ts'
+import { parseTasks, type TaskSource } from './text/task-file.ts'
+
+/** The contents of README.md and tasks.md, with LF line endings. */
+export interface LabDocuments {
+  readonly readme: string
+  readonly tasks?: string | undefined
+}
+
+export interface LabSource {
+  readonly sections: readonly ReadmeSection[]
+  /** One for each of the manifest's tasks, in the same order. */
+  readonly tasks: readonly TaskSource[]
+}
 
 export interface LabText {
   /** What to read before the first task: the motivation, the predictions, and the rules for the whole lab. */
@@ -19,59 +31,64 @@ export interface LabText {
 
 export interface TaskText {
   readonly id: string
-  /** What to do. If the README has no item for the task, this is its row in the table, or else its title. */
+  /** What to do. If the author wrote nothing, this is the task's requirement, or else its title. */
   readonly text: string
-  /** What the checks measure, from the task's row in the table. It's empty if there's none, or if it's the text. */
+  /** What the checks measure. It's empty if the author doesn't say, or if it's the text. */
   readonly requirement: string
-  /** The sections that the text links to, or the lab's instructions if the task has no item. It may be empty. */
+  /** The sections that the text links to, or the lab's instructions if the task has no text. It may be empty. */
   readonly details: string
   /** The host's members that the text or the hints mention, such as `host.send`. */
   readonly uses: readonly string[]
+  readonly hints: readonly Hint[]
 }
 
-interface Section {
-  /** Empty for the text under the title. */
-  readonly heading: string
-  readonly body: string
+type Lab = Pick<Manifest, 'id' | 'tasks'>
+
+/** Throws a {@link LabTextError} if a document is invalid or doesn't match the manifest. */
+export function parseLab({ readme, tasks }: LabDocuments, lab: Lab, environment: Environment): LabSource {
+  const readmePath = `labs/${lab.id}/README.md`
+  if (tasks === undefined) return within(readmePath, () => parseLegacyLab(selectText(readme, environment), lab.tasks))
+  return {
+    sections: within(readmePath, () => parseReadme(selectText(readme, environment))),
+    tasks: within(`labs/${lab.id}/tasks.md`, () => parseEveryTask(selectText(tasks, environment), lab)),
+  }
 }
 
-const outroHeading = /^(?:See it run|Questions|Optional|Further reading|Read what|Run it for real|Join the|Compare)/i
-const motivationHeading = /^(?:Why|Predict first|)$/i
-const sectionLink = /\[([^\]]+)\]\(#([\w-]+)\)/g
-const taskItem = /^[-*] \*\*`([^`\n]+)`(?:[.:][^*]*\*\*|\*\*[.:])\s*(.*(?:\n+ {2}.*|\n(?![-*#|] |```).+)*)\n?/gm
-const taskTable = /^\| *task *\| *points *\|.*\n(?:\|.*\n?)+/im
-const taskRow = /^\| *`([^`]+)` *\| *(?:[\d.]+|–) *\|(.*)\| *$/gm
-
-/** Accepts any README, including an empty one. */
-export function labText(readme: string, manifest: { readonly tasks: readonly ManifestTask[] }): LabText {
-  const items = new Map<string, string>()
-  const source = readme.replace(/^\uFEFF/, '').replaceAll(/\r\n?/g, '\n')
-  const rows = new Map(Array.from(source.matchAll(taskRow), ([, id, cell]) => [id!, asSentence(cell!)]))
-  const rest = source.replace(taskTable, '').replaceAll(taskItem, (item, id: string, text: string) => {
-    if (items.has(id) || !manifest.tasks.some((task) => task.id === id)) return item
-    items.set(id, text.replaceAll(/^ {2}/gm, '').trim())
-    return ''
+function parseEveryTask(source: string, lab: Lab): TaskSource[] {
+  const ids = lab.tasks.map(({ id }) => id)
+  const tasks = parseTasks(source, ids)
+  return ids.map((id) => {
+    const task = tasks.find((each) => each.id === id)
+    if (task === undefined)
+      throw new LabTextError(`task "${id}" is missing. Add a section that starts with: ## \`${id}\``)
+    return task
   })
-  const sections = sectionsOf(rest)
-  const outro = sections.filter(({ heading }) => outroHeading.test(heading))
-  // "Start" explains how to get to the tasks. Without task items, it may hold the only instructions.
-  const intro = sections.filter((section) => !outro.includes(section) && (section.heading !== 'Start' || !items.size))
-  const instructions = intro.filter(({ heading }) => !motivationHeading.test(heading))
+}
 
-  const tasks = manifest.tasks.map(({ id, title, hints }): TaskText => {
-    const [item, row] = [items.get(id), rows.get(id) ?? '']
-    if (!item) return { id, text: row || asSentence(title), requirement: '', details: join(instructions), uses: [] }
-    const anchors = Array.from(item.matchAll(sectionLink), ([, , anchor]) => anchor)
+/** Throws the same errors as {@link parseLab}. */
+export function labText(documents: LabDocuments, lab: Lab, environment: Environment): LabText {
+  const { sections, tasks } = parseLab(documents, lab, environment)
+  const withRole = (...roles: SectionRole[]): string => join(sections.filter(({ role }) => roles.includes(role)))
+  const taskTexts = tasks.map(({ id, text, requirement, hints }, index): TaskText => {
+    if (text === '') {
+      const fallback = asSentence(requirement || lab.tasks[index]!.title)
+      return { id, text: fallback, requirement: '', details: withRole('instructions'), uses: [], hints }
+    }
+    const anchors = linkedAnchors(text)
     return {
       id,
-      text: item.replaceAll(sectionLink, '$1'),
-      requirement: row,
-      details: join(sections.filter(({ heading }) => anchors.includes(anchorOf(heading)))),
-      uses: hostMembersIn([item, ...hints].join('\n')),
+      text: text.replaceAll(sectionLink, '$1'),
+      requirement: asSentence(requirement),
+      details: join(sections.filter(({ heading }) => anchors.includes(headingAnchor(heading)))),
+      uses: hostMembersIn([text, ...hints.map((hint) => hint.text)].join('\n')),
+      hints,
     }
   })
-  return { intro: join(intro), tasks, outro: join(outro) }
+  return { intro: withRole('motivation', 'instructions'), tasks: taskTexts, outro: withRole('results') }
 }
+
+/** Links to `#check` and `#tab-…` are the browser's controls; see `LabReadme.vue`. */
+const sectionLink = /\[([^\]]+)\]\(#(?!check\)|tab-)[^\s)]+\)/g
 
 /** Leaves out `host.random` if there's also a `host.random.sample`. */
 function hostMembersIn(text: string): string[] {
@@ -79,33 +96,10 @@ function hostMembersIn(text: string): string[] {
   return members.filter((member) => !members.some((other) => other.startsWith(`${member}.`)))
 }
 
-/** Splits at the second-level headings, and leaves out the title and any empty sections. */
-function sectionsOf(markdown: string): Section[] {
-  const sections = [{ heading: '', body: '' }]
-  let isInCode = false
-  for (const line of markdown.replace(/^\s*# .*/, '').split('\n')) {
-    if (/^\s*(?:```|~~~)/.test(line)) isInCode = !isInCode
-    if (!isInCode && line.startsWith('## ')) sections.push({ heading: line.slice(3).trim(), body: '' })
-    else sections.at(-1)!.body += `${line}\n`
-  }
-  return sections.map(({ heading, body }) => ({ heading, body: body.trim() })).filter(({ body }) => body !== '')
-}
-
-function join(sections: readonly Section[]): string {
+function join(sections: readonly ReadmeSection[]): string {
   return sections.map(({ heading, body }) => (heading === '' ? body : `## ${heading}\n\n${body}`)).join('\n\n')
 }
 
-/** The anchor that GitHub gives a heading. */
-function anchorOf(heading: string): string {
-  return heading
-    .toLowerCase()
-    .replaceAll(/[^\w -]/g, '')
-    .replaceAll(' ', '-')
-}
-
 function asSentence(phrase: string): string {
-  return phrase
-    .trim()
-    .replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase())
-    .replace(/[^.?!]$/, '$&.')
+  return phrase.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase()).replace(/[^.?!]$/, '$&.')
 }

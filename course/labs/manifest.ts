@@ -51,8 +51,8 @@ export interface ManifestTask {
    * opens at the first one that the student's code has.
    */
   readonly opens?: readonly string[]
-  /** Ordered from a gentle nudge to an almost complete solution. */
-  readonly hints: readonly string[]
+  /** Only for a lab without a tasks.md. Ordered from a gentle nudge to an almost complete solution. */
+  readonly hints?: readonly string[]
 }
 
 /** Challenges and ungraded optional labs are never suggested as the next lab, and don't count toward the course. */

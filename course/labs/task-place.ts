@@ -51,13 +51,23 @@ export function taskPlace(
 
 const isTodo = (line: string): boolean => /(?:\/\/|\/?\*)\s*TODO\b/.test(line)
 
-/** @param name A function, class, constant, or method, which may be qualified, as in `Gossip.onMessage`. */
-function findDeclaration(lines: readonly string[], name: string): LineRange | undefined {
+/** @param name A function, class, type, constant, method, or private field, which may be qualified, as in `Gossip.onMessage`. */
+export function findDeclaration(lines: readonly string[], name: string): LineRange | undefined {
   const [member = '', owner] = name.split('.').reverse()
   const start = owner === undefined ? 0 : (findDeclaration(lines, owner)?.from ?? 0)
+  // A class `Lookup` and a method `lookup` differ only in case, so an exact match comes first.
+  return (
+    findName(lines, start, (found) => found === member) ??
+    findName(lines, start, (found) => normalize(found) === normalize(member))
+  )
+}
+
+function findName(lines: readonly string[], start: number, matches: (name: string) => boolean): LineRange | undefined {
   for (let index = start; index < lines.length; index++) {
+    const [, field] = fieldStart.exec(lines[index]!) ?? []
+    if (field !== undefined && matches(field)) return { from: index + 1, to: lastLineOf(lines, index) }
     const [, keyword, found] = declarationStart.exec(lines[index]!) ?? []
-    if (found === undefined || normalize(found) !== normalize(member)) continue
+    if (found === undefined || !matches(found)) continue
     // Local variables, calls, and the signatures in an interface look much like declarations.
     if (keyword === 'const' && indentOf(lines[index]!) > 0) continue
     const range = { from: index + 1, to: lastLineOf(lines, index) }
@@ -67,8 +77,9 @@ function findDeclaration(lines: readonly string[], name: string): LineRange | un
   return undefined
 }
 
+const fieldStart = /^\s*(?:readonly )?(#\w+)\s*[?:=]/
 const declarationStart =
-  /^\s*(?:(?:export|pub|public|private|static|override|get) )*(?:(function|class|const|struct|type|fn|func(?: \(.*?\))?) |(?=#?\w+ ?[(<]))(#?\w+)/
+  /^\s*(?:(?:export|pub|public|private|static|override|get) )*(?:(function\*?|class|interface|const|struct|type|fn|func(?: \(.*?\))?) |(?=#?\w+ ?[(<]))(#?\w+)/
 
 /** `onMessage` is `on_message` in Rust and `OnMessage` in Go. */
 const normalize = (name: string): string => name.replaceAll('_', '').toLowerCase()
@@ -82,7 +93,7 @@ function lastLineOf(lines: readonly string[], start: number): number {
   for (let index = start + 1; index < lines.length; index++) {
     const line = lines[index]!
     if (/^\s*(?:\/\/|$)/.test(line)) continue
-    if (indentOf(line) < indent || (indentOf(line) === indent && !/^\s*[)\]{}]/.test(line))) break
+    if (indentOf(line) < indent || (indentOf(line) === indent && !/^\s*[)\]{}>]/.test(line))) break
     last = index
   }
   return last + 1

@@ -9,6 +9,7 @@ import LabIcon from '../../../ui/labs/LabIcon.vue'
 import CodeText from '../CodeText.vue'
 import LabReadme from '../LabReadme.vue'
 import { strings } from '../strings.ts'
+import { hintHeading, hintName } from '../../../course/labs/text/hint.ts'
 
 const { lab, index, source, hintCount } = defineProps<{
   lab: Lab
@@ -28,9 +29,9 @@ const text = lab.text.tasks[index]!
 const hasLimits = /\d/.test(text.requirement) || Boolean(text.requirement && text.details)
 
 /** Counts from 1. No hint shows at 0. */
-const shownHint = ref(Math.min(hintCount, task.hints.length))
+const shownHint = ref(Math.min(hintCount, text.hints.length))
 function showNextHint(): void {
-  shownHint.value = (shownHint.value + 1) % (task.hints.length + 1)
+  shownHint.value = (shownHint.value + 1) % (text.hints.length + 1)
   if (shownHint.value > hintCount) emit('hint')
 }
 const nextButton = useTemplateRef('next')
@@ -38,22 +39,21 @@ function showPreviousHint(): void {
   shownHint.value--
   if (shownHint.value === 1) nextButton.value?.focus() // The pressed button is about to disappear.
 }
-const hint = computed(() => describeCommands(task.hints[shownHint.value - 1] ?? ''))
+const hint = computed(() => text.hints[shownHint.value - 1])
 
-const dependencies = computed(() => hintDependencies([hint.value], lab.tasks.slice(0, index)))
+const earlierTasks = lab.text.tasks.slice(0, index)
+const dependencies = computed(() => (hint.value ? hintDependencies([hint.value], earlierTasks) : []))
 /** The earlier tasks' hints that declare what this one uses. A student who didn't need them has never seen them. */
 const earlierHints = computed(() =>
-  lab.tasks
-    .slice(0, index)
-    .flatMap(({ hints }, i) =>
-      hints
-        .filter((each) => dependencies.value.some((needed) => needed.task === i && each.includes(needed.code)))
-        .map((each) => ({ label: strings.steps.earlierHint(i), text: describeCommands(each) })),
-    ),
+  earlierTasks.flatMap(({ hints }, i) =>
+    hints
+      .filter((each) => dependencies.value.some((needed) => needed.task === i && each.text.includes(needed.code)))
+      .map((each) => ({ label: strings.steps.earlierHint(i), text: describeCommands(each.text) })),
+  ),
 )
 const missingCode = computed(() => {
-  if (source === undefined || index === 0 || !hasCodeBlock(hint.value)) return undefined
-  return describeMissingCode(hint.value, task.hints.slice(0, shownHint.value - 1), lab.tasks.slice(0, index), source)
+  if (source === undefined || index === 0 || !hint.value || !hasCodeBlock(hint.value.text)) return undefined
+  return describeMissingCode(hint.value, earlierTasks, source)
 })
 const showsEarlierHints = ref(false)
 watch(shownHint, () => (showsEarlierHints.value = false))
@@ -91,18 +91,14 @@ watch(shownHint, () => (showsEarlierHints.value = false))
             <CodeText :text="earlier.text" />
           </span>
         </span>
-        <template v-else-if="shownHint > 0">
-          <b>{{ strings.steps.hint(shownHint) }}</b>
-          <CodeText :text="hint" />
+        <template v-else-if="hint">
+          <b>{{ `${hintHeading(hint, shownHint - 1)}. ` }}</b>
+          <CodeText :text="describeCommands(hint.text)" />
           <b v-if="missingCode" class="missing-code">{{ missingCode }}</b>
         </template>
       </p>
-      <button v-if="task.hints.length > 0" ref="next" type="button" class="button" @click="showNextHint">
-        {{
-          shownHint < task.hints.length
-            ? strings.steps.showHint(shownHint + 1, task.hints.length)
-            : strings.steps.hideHints
-        }}
+      <button v-if="text.hints.length > 0" ref="next" type="button" class="button" @click="showNextHint">
+        {{ shownHint < text.hints.length ? `Show ${hintName(text.hints, shownHint)}` : strings.steps.hideHints }}
       </button>
       <button v-if="shownHint > 1" type="button" class="text-link" @click="showPreviousHint">
         {{ strings.steps.previousHint }}
@@ -113,7 +109,7 @@ watch(shownHint, () => (showsEarlierHints.value = false))
       <button v-if="dependencies[0]" type="button" class="text-link" @click="showsEarlierHints = !showsEarlierHints">
         {{
           showsEarlierHints
-            ? strings.steps.backToHint(shownHint)
+            ? `Back to ${hintName(text.hints, shownHint - 1)}`
             : strings.steps.needs(dependencies[0].name, dependencies[0].task)
         }}
       </button>

@@ -1,6 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { followHint } from '../../../course/labs/follow-hint.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
 import { starterText } from '../../grading/lab/starter.ts'
@@ -17,6 +16,7 @@ import {
   type Program,
   type SimilarPair,
 } from './similarity.ts'
+import { readLabText } from '../../labs/read-lab-text.ts'
 
 /** How similar one lab's submissions are to each other and to the reference code. */
 export interface LabSimilarity {
@@ -36,7 +36,11 @@ export function labSimilarity(manifest: Manifest, labSubmissions: readonly LabSu
   }))
   const typeScript = referenceSources(manifest)
   const compiled = compiledReferenceSources(manifest)
-  const starter = [...typeScript.starter, ...compiled.starter, ...hintedVersions(manifest, typeScript.starter[0]!)]
+  const starter = [
+    ...typeScript.starter,
+    ...compiled.starter,
+    ...readLabText(manifest).tasks.flatMap(({ hints }) => hints.map(({ text }) => text)),
+  ]
   const published = [...typeScript.solution, ...compiled.solution, ...typeScript.engine]
   const publishedHashes = allGramHashes(published)
   const referenceSimilarity = programs.flatMap((program) => {
@@ -51,12 +55,6 @@ export function labSimilarity(manifest: Manifest, labSubmissions: readonly LabSu
       seeds: reportSeeds(programs, manifest.files[0]!, typeScript.solution),
     }),
   }
-}
-
-/** The starter after each task's hints. Students who paste the same hints haven't copied from each other. */
-function hintedVersions({ tasks }: Manifest, starter: string): string[] {
-  let source = starter
-  return tasks.map(({ hints }) => (source = hints.reduce(followHint, source)))
 }
 
 let engineSources: string[] | undefined

@@ -5,7 +5,7 @@ import { formatExplanation, toExplanation, publicDraw, type Mistake } from '@pee
 import { challengeIdOf, isChallengeId, medals } from '../../../course/labs/challenges.ts'
 import { readText } from '../../../shared/read-text.ts'
 import { Grader } from '../../grading/grader.ts'
-import { contractOf, mistakesOf, stepsOf } from '../../grading/lab/contract-of.ts'
+import { contractOf, mistakesOf } from '../../grading/lab/contract-of.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import { findManifest, readManifests, starterNames, type Manifest } from '../../grading/lab/manifest.ts'
 import { blobId, saveStarters, starterText } from '../../grading/lab/starter.ts'
@@ -14,7 +14,7 @@ import { projectRoot } from '../../shared/project.ts'
 import { derivedFrom, withOrigins, type DerivedFiles } from '../starter/derived-file.ts'
 import { findStaleStarter, generatedStarters, starterFiles } from '../starter/marked-solution.ts'
 import { patchedSolution } from '../starter/solution-text.ts'
-import { checkSteps, checkTaskTexts } from './check-steps.ts'
+import { checkSteps, checkTaskTexts, solutionVersions } from './check-steps.ts'
 import {
   findInSandbox,
   findTimeout,
@@ -24,6 +24,9 @@ import {
   commandLabels,
 } from './grade-derived.ts'
 import { messageWithout } from '../../grading/failure-details.ts'
+import { checkAnswers } from './answer-versions.ts'
+import { updatedReadme } from './generated-readme.ts'
+import { readLabText } from '../read-lab-text.ts'
 
 export interface CourseCheckResult {
   readonly lab: string
@@ -77,9 +80,13 @@ async function* checkLab(manifest: Manifest, grader: Grader): AsyncGenerator<Cou
     yield { lab, check: 'every task has a short text and a place in the code', ...advice(checkTaskTexts(manifest)) }
   yield { lab, check: 'the starter earns almost no points', problem: await checkStarter(manifest, grader) }
   yield { lab, check: 'the reference solution earns full points', problem: await checkSolution(manifest, grader) }
-  const steps = await stepsOf(lab)
-  if (steps.length > 0)
-    yield { lab, check: 'the tasks can be done one at a time', problem: await checkSteps(manifest, steps, grader) }
+  const stepsCheck = 'the tasks can be done one at a time'
+  const versions = await solutionVersions(manifest).catch((error: Error) => error)
+  if (versions instanceof Error) yield { lab, check: stepsCheck, problem: versions.message }
+  else if (versions.length > 0) {
+    yield { lab, check: 'the answers lead to the reference solution', ...advice(checkAnswers(manifest)) }
+    yield { lab, check: stepsCheck, problem: await checkSteps(manifest, versions, grader) }
+  }
   const { findStarterProblem } = await contractOf(lab)
   if (findStarterProblem !== undefined) {
     const starter = manifest.files.map((file) => [file, starterText(manifest, file)] as const)
@@ -156,16 +163,20 @@ async function checkTasks({ id, tasks }: Manifest): Promise<string | undefined> 
     : `the manifest lists ${manifestTasks}, but the checks define ${checkedTasks}`
 }
 
-function checkHints({ tasks }: Manifest): string | undefined {
-  const invalid = tasks.find(({ hints }) => hints.length < 2 || hints.some((hint) => hint.length < 20))
+function checkHints(manifest: Manifest): string | undefined {
+  const { tasks } = readLabText(manifest)
+  const invalid = tasks.find(({ hints }) => hints.length < 2 || hints.some((hint) => hint.text.length < 20))
   return invalid === undefined
     ? undefined
     : `task ${invalid.id} needs at least two hints of 20 or more characters each (found ${invalid.hints.length})`
 }
 
-function checkReadme({ id, tasks, graded }: Manifest): string | undefined {
+function checkReadme(manifest: Manifest): string | undefined {
+  const { id, tasks, graded } = manifest
   const path = join(foldersOf(id).source, 'README.md')
   if (!existsSync(path)) return 'README.md is missing'
+  if (updatedReadme(manifest) !== undefined)
+    return `README.md is out of date. To update it, run: npx peerlab module starter ${id}`
   const text = readFileSync(path, 'utf8').replaceAll(/ *\| */g, ' | ') // Formatters pad the cells.
   const rows = tasks.map((task) => `| \`${task.id}\` | ${graded ? task.points : '–'} |`)
   const missing = rows.find((row) => !text.includes(row))

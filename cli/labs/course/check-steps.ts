@@ -1,5 +1,5 @@
 /** Checks that a student can do a lab's tasks one at a time. */
-import { formatExplanation, toExplanation, type SolutionStep } from '@peerlab/engine/judging'
+import { formatExplanation, toExplanation } from '@peerlab/engine/judging'
 import { taskPlace } from '../../../course/labs/task-place.ts'
 import type { Grader } from '../../grading/grader.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
@@ -8,10 +8,11 @@ import { readLabText } from '../read-lab-text.ts'
 import type { DerivedFiles } from '../starter/derived-file.ts'
 import { solutionFile } from '../starter/solution-text.ts'
 import { commandLabels, findTimeout, gradeDerived } from './grade-derived.ts'
-import { solutionVersions } from './solution-versions.ts'
+import { undoSteps } from './legacy-steps.ts'
+import { answerVersions } from './answer-versions.ts'
+import { stepsOf } from '../../grading/lab/contract-of.ts'
 
 const wordLimit = 100
-const noNewCode = /\bno\s+new\s+code\b/i
 
 /** Returns what's wrong with a task's text or with the place where it opens, if anything. */
 export function checkTaskTexts(manifest: Manifest): string | undefined {
@@ -24,30 +25,24 @@ export function checkTaskTexts(manifest: Manifest): string | undefined {
   return lost && `task ${lost.id} opens ${JSON.stringify(lost.opens)}, which the starter doesn't declare`
 }
 
+/** The solution after each task, or an empty list if the lab doesn't say. Throws if a step is out of date. */
+export async function solutionVersions(manifest: Manifest): Promise<DerivedFiles[]> {
+  const steps = await stepsOf(manifest.id)
+  if (steps.length === 0) return answerVersions(manifest)
+  return undoSteps(manifest, new Map(manifest.files.map((file) => [file, solutionFile(manifest.id, file)])), steps)
+}
+
 /** Each task's version of the solution must pass the tasks so far, and fail the next one that needs new code. */
 export async function checkSteps(
   manifest: Manifest,
-  steps: readonly SolutionStep[],
+  versions: readonly DerivedFiles[],
   grader: Grader,
 ): Promise<string | undefined> {
-  const solution = new Map(manifest.files.map((file) => [file, solutionFile(manifest.id, file)]))
-  let versions: readonly DerivedFiles[]
-  try {
-    versions = solutionVersions(manifest, solution, steps)
-  } catch (error) {
-    return (error as Error).message
-  }
-  const { tasks } = readLabText(manifest)
+  const { tasks } = manifest
   const problems: string[] = []
   for (const [index, version] of versions.entries()) {
-    const next = tasks[index + 1]
-    const isUnchanged = version === versions[index + 1]
-    if (next !== undefined && isUnchanged !== noNewCode.test(next.text))
-      problems.push(
-        `task ${next.id} needs either a step in steps.ts or the words "no new code" in its text, but not both`,
-      )
-    // A shared version is graded at its last task, and the complete solution has a check of its own.
-    if (isUnchanged || version === solution) continue
+    // A shared version is graded at its last task.
+    if (version === versions[index + 1]) continue
     const problem = await checkVersion(manifest, version, index, grader)
     if (problem !== undefined) problems.push(`the solution up to task ${tasks[index]!.id} ${problem}`)
   }

@@ -12,6 +12,9 @@ import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import { starterNames, type Manifest } from '../../grading/lab/manifest.ts'
 import { blobId, saveStarter } from '../../grading/lab/starter.ts'
 import { isInstalled, projectRoot } from '../../shared/project.ts'
+import { updatedReadme } from './generated-readme.ts'
+
+type Log = Pick<Context['out'], 'line'>
 
 const starterField = /"starter": \{[^}]*\}/
 
@@ -19,7 +22,7 @@ const starterField = /"starter": \{[^}]*\}/
  * Implements `peerlab module starter`, which generates the starter from a marked solution, and records the blob ID of
  * each starter in the manifest, leaving the rest of it untouched. `lab reset` uses these IDs to restore the files.
  */
-export function writeStarters({ out }: Context, labName: string): void {
+export function writeStarters({ out }: { readonly out: Log }, labName: string): void {
   const manifest = requireLab(labName)
   const { id, starter } = manifest
   const { work: dir, source } = foldersOf(id)
@@ -35,6 +38,7 @@ export function writeStarters({ out }: Context, labName: string): void {
   if (!starterField.test(text))
     throw new ExecutionError(`${path} has no "starter" field.`, 'Add "starter": {} and try again.')
   generateFiles(out, manifest)
+  writeReadme(out, manifest)
   const files = starterNames(manifest).filter((file) => manifest.files.includes(file) || existsSync(join(dir, file)))
   const missing = files.find((file) => !existsSync(join(dir, file)))
   if (missing !== undefined) {
@@ -58,8 +62,15 @@ export function writeStarters({ out }: Context, labName: string): void {
   out.line(`Updated labs/${id}/manifest.json. Commit it together with the starter files.`)
 }
 
+function writeReadme(out: Log, manifest: Manifest): void {
+  const readme = updatedReadme(manifest)
+  if (readme === undefined) return
+  writeAtomically(join(foldersOf(manifest.id).work, 'README.md'), readme)
+  out.line(`Updated the tasks in labs/${manifest.id}/README.md.`)
+}
+
 /** Backs up a file that the author has edited, because it may be their own attempt at the lab. */
-function generateFiles(out: Context['out'], manifest: Manifest): void {
+function generateFiles(out: Log, manifest: Manifest): void {
   const { id, starter } = manifest
   for (const [file, text] of generateOrFail(manifest)) {
     const path = join(foldersOf(id).work, file)

@@ -3,7 +3,7 @@
  * sdk/starters/text.yaml and in each lab's text.yaml:
  *
  * - `phrases` replaces text wherever it appears. In `ts`, a space matches any whitespace, and ` … ` matches any text.
- * - `hints` replaces whole hints, by task and number, as in `deliver/2`. A hint with a block of TypeScript is left out
+ * - `hints` replaces whole hints, as in `deliver/2` or `deliver/answer`. A hint with a block of TypeScript is left out
  *   unless it has a replacement.
  *
  * Each entry has a `rust` and a `go` version, or one for `both`. Any other camelCase name is converted to the language's
@@ -14,12 +14,15 @@ import { readLink, toLink } from '@peerlab/engine'
 import { formatExplanation, type FailureDiagram } from '@peerlab/engine/judging'
 import { parse } from 'yaml'
 import { hasCodeBlock } from '../../../course/labs/code-spans.ts'
+import type { LabText } from '../../../course/labs/lab-text.ts'
 import { readText } from '../../../shared/read-text.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
 import { sdkDir, workFileOf, type CompiledLanguage, type Language } from '../../grading/languages/language.ts'
 import { printable } from '../../grading/printable.ts'
 import type { TaskVerdict } from '../../grading/report.ts'
+import { selectText } from '../../../course/labs/text/environment.ts'
+import { readLabDocuments } from '../../../course/labs/text/lab-documents.ts'
 
 type Versions = { readonly [language in CompiledLanguage | 'both']?: string }
 
@@ -38,27 +41,38 @@ export function readTranslations(lab = ''): Translations {
 }
 
 export function translateReadme(manifest: Manifest, language: CompiledLanguage): string {
-  const { id, files } = manifest
-  const file = { ts: `labs/${id}/${files[0]}`, both: `labs/${id}/${workFileOf(manifest, language)}` }
-  const original = readText(join(foldersOf(id).source, 'README.md'))
-  const text = replacePhrases(original, [file, ...phrasesOf(id)], language, identifier)
-  return `${text.trimEnd()}\n\n#${readText(join(sdkDir, language, 'README.md'))}`
+  const { readme } = readLabDocuments(foldersOf(manifest.id).source)
+  const translate = proseTranslator(manifest, language)
+  return withSdkGuide(translate(selectText(readme, 'terminal')), language)
 }
 
-/** Returns the manifest with its hints in this language. */
-export function withHintsIn(manifest: Manifest, language: Language): Manifest {
-  if (language === 'ts') return manifest
+export function translateLabText(text: LabText, manifest: Manifest, language: CompiledLanguage): LabText {
+  const translate = proseTranslator(manifest, language)
   const { hints: replacements = {} } = readTranslations(manifest.id)
-  const phrases = phrasesOf(manifest.id)
-  const tasks = manifest.tasks.map((task) => ({
+  const tasks = text.tasks.map((task) => ({
     ...task,
-    hints: task.hints.flatMap((hint, i) => {
-      const versions = replacements[`${task.id}/${i + 1}`]
+    text: translate(task.text),
+    requirement: translate(task.requirement),
+    details: translate(task.details),
+    hints: task.hints.flatMap((hint, index) => {
+      const versions = replacements[`${task.id}/${hint.isAnswer ? 'answer' : index + 1}`]
       const replacement = versions?.[language] ?? versions?.both
-      return replacement ?? (hasCodeBlock(hint) ? [] : replacePhrases(hint, phrases, language, identifier))
+      if (replacement === undefined && hasCodeBlock(hint.text)) return []
+      return { ...hint, text: replacement ?? translate(hint.text), edits: [] }
     }),
   }))
-  return { ...manifest, tasks }
+  return { ...text, intro: withSdkGuide(translate(text.intro), language), tasks, outro: translate(text.outro) }
+}
+
+function proseTranslator(manifest: Manifest, language: CompiledLanguage): (text: string) => string {
+  const { id, files } = manifest
+  const file = { ts: `labs/${id}/${files[0]}`, both: `labs/${id}/${workFileOf(manifest, language)}` }
+  const phrases = [file, ...phrasesOf(id)]
+  return (text) => replacePhrases(text, phrases, language, identifier)
+}
+
+function withSdkGuide(text: string, language: CompiledLanguage): string {
+  return `${text.trimEnd()}\n\n#${readText(join(sdkDir, language, 'README.md'))}`
 }
 
 /**

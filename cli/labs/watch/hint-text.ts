@@ -10,17 +10,17 @@ import { printable } from '../../grading/printable.ts'
 import type { Output } from '../../shared/output.ts'
 import { codeText, wrap } from './terminal-text.ts'
 import type { WatchView } from './watch-view.ts'
+import { hintHeading, type Hint } from '../../../course/labs/text/hint.ts'
 
 /** @param number The hint's number, starting at 1. */
 export function hintLines(view: WatchView, number: number, out: Output): string[] {
-  const { manifest, current, source } = view
-  const { hints } = manifest.tasks[current]!
+  const { text, current, source } = view
+  const { hints } = text.tasks[current]!
   const hint = hints[number - 1]!
-  const lines = wrap(`Hint ${number}: ${codeText(hint, out)}`, out.columns)
-  if (current === 0 || !hasCodeBlock(hint)) return lines
-  const earlierTasks = manifest.tasks.slice(0, current)
-  const missing =
-    source === undefined ? undefined : describeMissingCode(hint, hints.slice(0, number - 1), earlierTasks, source)
+  const lines = wrap(`${hintHeading(hint, number - 1)}: ${codeText(hint.text, out)}`, out.columns)
+  if (current === 0 || !hasCodeBlock(hint.text)) return lines
+  const earlierTasks = text.tasks.slice(0, current)
+  const missing = source === undefined ? undefined : describeMissingCode(hint, earlierTasks, source)
   const notes = [
     ...(missing ? [missing] : []),
     ...(hintDependencies([hint], earlierTasks).length > 0
@@ -31,8 +31,8 @@ export function hintLines(view: WatchView, number: number, out: Output): string[
 }
 
 /** The code from earlier tasks' hints that the given hints use, starting with what the student doesn't have. */
-export function earlierCodeBlocks(view: WatchView, hints: readonly string[], out: Output): string[][] {
-  const dependencies = hintDependencies(hints, view.manifest.tasks.slice(0, view.current)).toSorted(
+export function earlierCodeBlocks(view: WatchView, hints: readonly Hint[], out: Output): string[][] {
+  const dependencies = hintDependencies(hints, view.text.tasks.slice(0, view.current)).toSorted(
     (a, b) => a.task - b.task,
   )
   const missing = dependencies.filter(({ name }) => view.source !== undefined && lacksDeclaration(view.source, name))

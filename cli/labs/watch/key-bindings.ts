@@ -2,11 +2,13 @@
 import { existsSync } from 'node:fs'
 import { challengeFor } from '../../grading/challenge.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
-import type { Manifest, ManifestTask } from '../../grading/lab/manifest.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
 import { goalOf, passesCore } from '../next-step.ts'
 import { controlZ, type KeyLabel } from './keys.ts'
 import type { ShownPage, WatchEvent } from './watch-event.ts'
 import { isFinished, type WatchView } from './watch-view.ts'
+import type { TaskText } from '../../../course/labs/lab-text.ts'
+import { hintName } from '../../../course/labs/text/hint.ts'
 
 export interface KeyBinding extends KeyLabel {
   readonly event: WatchEvent
@@ -37,7 +39,8 @@ export function mainKeys(frame: Frame): KeyBinding[] {
   const { manifest, passed, current, failure } = frame.view
   const task = manifest.tasks[current]
   const keys: KeyBinding[] = []
-  if (task !== undefined && task.hints.length > 0) keys.push(hintKey(task, frame))
+  const text = frame.view.text.tasks[frame.view.current]
+  if (text !== undefined && text.hints.length > 0) keys.push(hintKey(text, frame))
   if (frame.nextLab !== undefined && passesCore(manifest, passed))
     keys.push({ key: 'n', label: 'next lab', event: { type: 'switch-lab', lab: frame.nextLab } })
   keys.push({ key: 'o', label: 'open in browser', shortLabel: 'browser', event: { type: 'open-browser' } })
@@ -83,11 +86,11 @@ export function pageKeys(page: ShownPage | undefined): KeyBinding[] {
   ]
 }
 
-function hintKey({ id, hints }: ManifestTask, frame: Frame): KeyBinding {
+function hintKey({ id, hints }: TaskText, frame: Frame): KeyBinding {
   const number = nextHintNumber(hints.length, frame)
-  const label = number === 0 ? 'task text' : `hint ${number} of ${hints.length}`
+  const label = number === 0 ? 'task text' : hintName(hints, number - 1)
   const event: WatchEvent = { type: 'show-hint', hint: { task: id, number } }
-  return { key: 'h', label: frame.isLive ? label : 'next hint', event }
+  return { key: 'h', label: frame.isLive || hints[number - 1]?.isAnswer ? label : 'next hint', event }
 }
 
 /** Starts at the first hint that the student hasn't seen, and returns to the task's text after the last one. */

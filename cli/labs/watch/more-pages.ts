@@ -7,6 +7,7 @@ import { earlierCodeBlocks } from './hint-text.ts'
 import { metricLines } from './results-screen.ts'
 import { codeText, heightOf, markdownLines, wrap } from './terminal-text.ts'
 import type { WatchView } from './watch-view.ts'
+import { hintHeading } from '../../../course/labs/text/hint.ts'
 
 /** @param hints The number of hints that the student has seen for the current task. */
 export function moreBlocks(view: WatchView, hints: number, out: Output): string[][] {
@@ -21,7 +22,7 @@ export function moreBlocks(view: WatchView, hints: number, out: Output): string[
     return wrap(title + (manifest.graded ? out.dim(`  ${points} ${tier} points`) : ''), out.columns, `${mark} `)
   })
   const requirement = taskText?.requirement ? `\n\nTo pass: ${taskText.requirement}` : ''
-  const seenHints = (task?.hints ?? []).slice(0, hints)
+  const seenHints = (taskText?.hints ?? []).slice(0, hints)
   return [
     section(
       `${language === 'ts' ? 'Type errors' : 'Compiler warnings'} (these don't affect your grade)`,
@@ -32,7 +33,7 @@ export function moreBlocks(view: WatchView, hints: number, out: Output): string[
     ...prose(taskText?.details),
     ...failureBlocks(view, out),
     task ? section(task.title, markdownLines(taskText!.text + requirement, out)) : metricLines(view, out),
-    ...seenHints.map((hint, i) => wrap(`Hint ${i + 1}: ${codeText(hint, out)}`, out.columns)),
+    ...seenHints.map((hint, i) => wrap(`${hintHeading(hint, i)}: ${codeText(hint.text, out)}`, out.columns)),
     section('Tasks', taskList),
     ...prose(task ? text.intro : text.outro),
   ]

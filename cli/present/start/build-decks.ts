@@ -36,7 +36,7 @@ export interface BuildOptions {
 }
 
 /** Students' files in `labs/` aren't build inputs, because the server reads them on demand. */
-const labSources = ['manifest.json', 'README.md', 'contract']
+const labSources = ['manifest.json', 'README.md', 'tasks.md', 'contract']
 const labs = readdirSync(join(projectRoot, 'labs')).flatMap((lab) => labSources.map((name) => `labs/${lab}/${name}`))
 const commonSources = ['shared', 'stage/protocol', 'package-lock.json']
 const shared = [

@@ -3,10 +3,9 @@ import type { Sheet } from '../../../cli/class/exam/sheet.ts'
 import { studentWithId } from '../../../cli/class/roster/student.ts'
 import { contractOf } from '../../../cli/grading/lab/contract-of.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
-import { starterText } from '../../../cli/grading/lab/starter.ts'
 import { withLoadedCode } from '../../../cli/labs/course/grade-derived.ts'
 import { writeQuestions } from '../../../course/labs/exam/write-questions.ts'
-import { followHint } from '../../../course/labs/follow-hint.ts'
+import { answerVersions } from '../../../cli/labs/course/answer-versions.ts'
 
 /** Skips the sandbox and loads the code only once, so it's only for our own code, which has no module state. */
 const localExaminer: SheetOptions['examiner'] = {
@@ -19,11 +18,11 @@ const localExaminer: SheetOptions['examiner'] = {
   },
 }
 
-/** The starter with the core tasks' hints pasted in, which is shorter than the reference and designed differently. */
+/** The starter with the core tasks' answers pasted in, which is shorter than the reference. */
 export function codeFromHints(lab: string): string {
   const manifest = findManifest(lab)
-  const hints = manifest.tasks.filter(({ tier }) => tier === 'core').flatMap((task) => task.hints)
-  return hints.reduce((source, hint) => followHint(source, hint), starterText(manifest, manifest.files[0]!))
+  const lastCore = manifest.tasks.findLastIndex(({ tier }) => tier === 'core')
+  return answerVersions(manifest)[lastCore]!.get(manifest.files[0]!)!.text
 }
 
 /** @param code the main file of each lab, or undefined for the provided listing */

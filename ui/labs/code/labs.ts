@@ -27,6 +27,13 @@ function emptyText({ tasks }: Manifest): LabText {
   return {
     intro: '',
     outro: '',
-    tasks: tasks.map(({ id }) => ({ id, text: '', requirement: '', details: '', uses: [] })),
+    tasks: tasks.map(({ id, hints = [] }) => ({
+      id,
+      text: '',
+      requirement: '',
+      details: '',
+      uses: [],
+      hints: hints.map((text) => ({ text, isAnswer: false, edits: [] })),
+    })),
   }
 }

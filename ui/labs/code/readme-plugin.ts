@@ -5,22 +5,22 @@ import { resolveAttachment } from '../../../course/labs/attachments.ts'
 import { labText, type LabText } from '../../../course/labs/lab-text.ts'
 import type { Manifest } from '../../../course/labs/manifest.ts'
 import { readText } from '../../../shared/read-text.ts'
-import { toBrowserWording } from './browser-wording.ts'
 import { parseCommand, type CommandAction } from './commands.ts'
+import { readLabDocuments } from '../../../course/labs/text/lab-documents.ts'
 
 const markdown = new MarkdownIt({ html: false })
 const { escapeHtml } = markdown.utils
-type Token = ReturnType<typeof markdown.parse>[number]
 
 /** Splits each lab's README into its steps, and renders them to HTML at build time. */
 export function readmePlugin() {
   return {
     name: 'peerlab:readme',
-    transform(text: string, id: string) {
+    transform(_readme: string, id: string) {
       if (!id.endsWith('README.md')) return undefined
       const labDir = dirname(id)
       const render = (part: string): string => renderReadme(part, labDir)
-      const { intro, tasks, outro } = labText(text, JSON.parse(readText(join(labDir, 'manifest.json'))) as Manifest)
+      const manifest = JSON.parse(readText(join(labDir, 'manifest.json'))) as Manifest
+      const { intro, tasks, outro } = labText(readLabDocuments(labDir), manifest, 'browser')
       const html: LabText = {
         intro: render(intro),
         tasks: tasks.map((task) => ({
@@ -41,18 +41,12 @@ export function renderReadme(text: string, labDir: string): string {
   return markdown.render(text, { labDir })
 }
 
-markdown.core.ruler.after('block', 'browser', (state) => {
-  const sections: Token[][] = [[]]
-  for (const token of state.tokens) {
-    if (token.type === 'heading_open') sections.push([])
-    sections.at(-1)!.push(token)
-  }
-  const tokens = sections.filter((section) => !needsTerminal(section)).flat()
-  for (const token of tokens) if (token.type === 'inline') token.content = toBrowserWording(token.content)
-  state.tokens = withoutEmpty(withoutEmpty(tokens, ['paragraph_open', 'inline', 'paragraph_close']), [
-    'list_item_open',
-    'list_item_close',
-  ])
+// A list item is empty if all of its text is for the terminal.
+markdown.core.ruler.after('block', 'empty-items', (state) => {
+  const { tokens } = state
+  const startsEmptyItem = (index: number): boolean =>
+    tokens[index]?.type === 'list_item_open' && tokens[index + 1]?.type === 'list_item_close'
+  state.tokens = tokens.filter((_, index) => !startsEmptyItem(index) && !startsEmptyItem(index - 1))
 })
 
 // Attachments become data URLs, so that they work offline and at any base path.
@@ -73,35 +67,18 @@ markdown.core.ruler.push('attachments', ({ tokens, env }) => {
 
 const { fence, code_inline: inlineCode } = markdown.renderer.rules
 markdown.renderer.rules.fence = (tokens, index, ...rest) => {
-  const commands = commandsIn(tokens[index]!)
-  if (commands.length === 0) return fence!(tokens, index, ...rest)
-  return commands.map((action) => (action === undefined ? '' : renderControl(action))).join('')
+  const lines = tokens[index]!.content.split('\n').filter((line) => line.trim() !== '')
+  if (!lines.some(parseCommand)) return fence!(tokens, index, ...rest)
+  return lines.map(renderCommandLine).join('')
 }
 markdown.renderer.rules.code_inline = (tokens, index, ...rest) => {
   const action = parseCommand(tokens[index]!.content)
   return action === undefined ? inlineCode!(tokens, index, ...rest) : renderControl(action)
 }
 
-/** Parses the commands in a code block. Returns undefined for each command that has no browser equivalent. */
-function commandsIn({ type, content }: Token): (CommandAction | undefined)[] {
-  return type === 'fence' ? (content.match(/^npx peerlab .*/gm) ?? []).map(parseCommand) : []
-}
-
-/** A section needs a terminal if it has blocks of commands and the browser can't run any of them. */
-function needsTerminal(section: readonly Token[]): boolean {
-  const commands = section.flatMap(commandsIn)
-  return commands.length > 0 && commands.every((action) => action === undefined)
-}
-
-/** Removes each sequence of Markdown tokens that has the given types and contains no text. */
-function withoutEmpty(tokens: readonly Token[], types: readonly string[]): Token[] {
-  const kept: Token[] = []
-  for (const token of tokens) {
-    kept.push(token)
-    const run = kept.slice(-types.length)
-    if (types.every((type, index) => run[index]?.type === type && run[index].content === '')) kept.length -= run.length
-  }
-  return kept
+function renderCommandLine(line: string): string {
+  const action = parseCommand(line)
+  return action === undefined ? `<pre><code>${escapeHtml(line)}</code></pre>` : renderControl(action)
 }
 
 const links = {

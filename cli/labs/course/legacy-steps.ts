@@ -1,3 +1,4 @@
+/** Reads an author's steps.ts, which describes the same versions as `answerVersions`, but backward from the solution. */
 import type { SolutionStep } from '@peerlab/engine/judging'
 import type { Manifest } from '../../grading/lab/manifest.ts'
 import { applyPatch, type DerivedFiles } from '../starter/derived-file.ts'
@@ -6,7 +7,7 @@ import { applyPatch, type DerivedFiles } from '../starter/derived-file.ts'
  * Returns, for each task, the solution that does only what the tasks up to it ask. A task without a step shares the
  * previous task's version. Throws if a step is out of date.
  */
-export function solutionVersions(
+export function undoSteps(
   { id: lab, tasks }: Pick<Manifest, 'id' | 'tasks'>,
   solution: DerivedFiles,
   steps: readonly SolutionStep[],
