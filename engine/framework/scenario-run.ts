@@ -26,6 +26,8 @@ export interface RunSpec {
   readonly actions?: readonly Recorded<ActionInput>[]
   /** The lab whose code replaces the scenario's built-in protocol. */
   readonly lab?: string | undefined
+  /** Overrides for the options that the lab's constructor receives. A link doesn't include them. */
+  readonly labOptions?: { readonly [name: string]: Data } | undefined
 }
 
 /** A run spec that takes a scenario object instead of a registered ID: `new Run({ scenario: ring, seed: 7 })`. */
@@ -56,12 +58,14 @@ export class ScenarioRun {
   readonly session: Session<World, ActionInput>
   /** The spec's actions before and after expansion, if they include a `repeat`. */
   readonly #script: { readonly [form in 'compact' | 'expanded']: readonly Recorded<ActionInput>[] } | undefined
+  readonly #labOptions: RunSpec['labOptions']
   readonly #isOver = (): boolean => this.world.isOver()
 
   constructor(spec: RunOfScenario, { substitute, observe = () => [], foldPayloads = false, adapt }: RunOptions = {}) {
     this.scenario = spec.scenario
     this.seed = checkSeed(spec.seed)
     this.lab = spec.lab
+    this.#labOptions = spec.labOptions
     this.parameters = checkParameters(this.scenario.id, this.scenario.parameters, {
       ...(substitute === undefined ? {} : this.scenario.substituteParameters),
       ...spec.parameters,
@@ -82,7 +86,14 @@ export class ScenarioRun {
         const { parameters, seed, scenario } = this
         return checkWorld(
           scenario,
-          scenario.create({ parameters, seed, substitute, observers: observe(), foldPayloads, adapt }),
+          scenario.create({
+            parameters,
+            seed,
+            substitute: substitute && withOptions(substitute, spec.labOptions),
+            observers: observe(),
+            foldPayloads,
+            adapt,
+          }),
         )
       },
       apply: (world, { action, with: values }) => world.perform(action, values),
@@ -153,6 +164,7 @@ export class ScenarioRun {
       parameters: Object.fromEntries(changed),
       actions: this.session.recorded === this.#script?.expanded ? this.#script.compact : this.session.recorded,
       ...(lab === undefined ? {} : { lab }),
+      ...(this.#labOptions && { labOptions: this.#labOptions }),
     }
   }
 
@@ -182,4 +194,9 @@ export class ScenarioRun {
     }
     return { action, with: checked }
   }
+}
+
+function withOptions(substitute: SubstituteProtocol, overrides: RunSpec['labOptions']): SubstituteProtocol {
+  if (overrides === undefined) return substitute
+  return (host, setup) => substitute(host, { ...setup, options: { ...(setup.options as object), ...overrides } })
 }

@@ -24,7 +24,7 @@ export function useEventDetail({ link, code }: Failure, selected: () => DiagramE
     runWith(code)
     const { steps } = await client.debug({ ask: 'steps', ...query })
     const index = steps.findLastIndex(({ event }) => event === row.event)
-    // A spec can't express a check's own constructor options, so the same number may be a different event here.
+    // A check can wrap the code in ways that a spec can't express, so the same number may be a different event here.
     const hasDiverged = index >= 0 && Math.abs(steps[index]!.time - row.time) >= 1
     const answer = index < 0 || hasDiverged ? undefined : await client.debug({ ask: 'detail', ...query, index })
     if (row !== requested) return
