@@ -37,7 +37,7 @@ interface Output {
   readonly reports: readonly TracedReport[]
 }
 
-interface Deviation extends Pick<Pointers, 'packet' | 'report' | 'mark' | 'comparison'> {
+interface Deviation extends Pick<Pointers, 'packet' | 'report' | 'mark' | 'comparison' | 'blamesCaller'> {
   readonly should: string
   readonly did: string
 }
@@ -63,6 +63,7 @@ export function checkEvent(evidence: Evidence, at: number, expectation: Expectat
   const found = {
     rule: expectation.rejects && 'input/reject-malformed',
     comparison,
+    blamesCaller: deviation.blamesCaller,
     ...facts,
     expected: `node ${event.node} ${goal.startsWith('not ') ? `not to ${goal.slice(4)}` : `to ${goal}`}`,
     happened: `at ${ms(event.time)} node ${event.node} ${input} and ${did}`,
@@ -116,11 +117,16 @@ function checkReports({ reports: wanted, neverReports }: Reaction, { reports }: 
 function checkPackets({ sends, packets, neverSends }: Reaction, { sent, reports }: Output): Deviation | undefined {
   const forbidden = neverSends && sent.find((packet) => matchesPacket(packet, neverSends))
   if (forbidden !== undefined)
-    return { should: `not send ${describePattern(neverSends!)}`, did: describeSend(forbidden), packet: forbidden }
+    return {
+      should: `not send ${describePattern(neverSends!)}`,
+      did: describeSend(forbidden),
+      packet: forbidden,
+      blamesCaller: true,
+    }
   if (sends === undefined) {
     if (packets === undefined || sent.length === packets) return undefined
     const should = `send ${packets === 0 ? 'nothing' : plural(packets, 'packet')}`
-    return { should, did: describeSends(sent), packet: sent[packets] }
+    return { should, did: describeSends(sent), packet: sent[packets], blamesCaller: true }
   }
   const others = sent.filter((packet) => !matchesPacket(packet, sends))
   const count = sent.length - others.length
@@ -138,7 +144,8 @@ function checkPackets({ sends, packets, neverSends }: Reaction, { sent, reports 
     return { should, did, packet: similar, mark: `wrong ${field}`, comparison }
   }
   if (similar !== undefined) return { should, did: describeSend(similar), packet: similar, mark: 'wrong receiver' }
-  if (packets !== undefined && others.length > 0) return { should, did: describeSends(sent), packet: others[0] }
+  if (packets !== undefined && others.length > 0)
+    return { should, did: describeSends(sent), packet: others[0], blamesCaller: true }
   const rejection = reports.find(({ event }) => event === 'malformed')
   return { should, did: rejection === undefined ? describeSends(sent) : describeReport(rejection), packet: sends }
 }

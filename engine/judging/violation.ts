@@ -71,8 +71,8 @@ export function toFinding<Context extends Partial<Finding>>(
 /** A violation may have other fields, and those might not survive being sent to another thread. */
 function pickPointers(pointers: Pointers): Pointers {
   const { sentence, packet, report, timer, due, mark, method, nodes, neglected, related } = pointers
-  const { about, forgot, comparison, measured, figure } = pointers
-  const inSequence = { packet, report, timer, due, mark, nodes, neglected, related }
+  const { blamesCaller, about, forgot, comparison, measured, figure } = pointers
+  const inSequence = { blamesCaller, packet, report, timer, due, mark, nodes, neglected, related }
   return withoutUndefined({ sentence, method, about, forgot, comparison, measured, figure, ...inSequence })
 }
 

@@ -3,7 +3,7 @@
 import type { RunLink } from '@peerlab/engine'
 import { formatExcerpt } from '@peerlab/engine/judging'
 import { computed, ref, watch } from 'vue'
-import { explanationHtml } from '../../../course/failures/failure-html.ts'
+import { explanationHtml, handlerStateHtml } from '../../../course/failures/failure-html.ts'
 import { failureStyles } from '../../../course/failures/styles.ts'
 import { describeCommands } from '../../../ui/labs/code/commands.ts'
 import LabIcon from '../../../ui/labs/LabIcon.vue'
@@ -38,7 +38,10 @@ watch(figure, () => figureKey.value++)
       </p>
       <div v-if="explanation" v-html="explanation.text"></div>
       <p v-else class="message">{{ failure.message }}</p>
-      <p v-if="code?.kind === 'exception'" class="soft">{{ strings.stoppedAt(code.file, code.line) }}</p>
+      <p v-if="code" class="soft">
+        <code>{{ code.method ?? code.file }}</code>
+        <span>{{ strings.marked(code.line, code.note) }}</span>
+      </p>
     </div>
     <SequenceDebugger
       v-if="figure?.kind === 'sequence'"
@@ -53,6 +56,7 @@ watch(figure, () => figureKey.value++)
     </SequenceDebugger>
     <template v-else>
       <StillFigure v-if="figure" class="drawing" :figure="figure" />
+      <div v-if="failure.diagram?.state" v-html="handlerStateHtml(failure.diagram.state).text"></div>
       <pre v-if="failure.logs">{{ formatExcerpt(failure.logs).join('\n') }}</pre>
       <button v-if="failure.link" type="button" class="quiet replay" @click="emit('debug', failure.link)">
         <LabIcon name="play" /><span>{{ strings.replay }}</span>

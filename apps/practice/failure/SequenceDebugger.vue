@@ -3,7 +3,7 @@
 import type { RunLink } from '@peerlab/engine'
 import { ms, type SequenceFigure } from '@peerlab/engine/judging'
 import { computed, inject, ref, watch } from 'vue'
-import { sendingLine } from '../../../course/failures/failure-html.ts'
+import { handlerStateHtml, sendingLine } from '../../../course/failures/failure-html.ts'
 import ChangedValues from '../../../ui/debugger/ChangedValues.vue'
 import { sourceViewerKey } from '../../../ui/debugger/source-viewer.ts'
 import StepView from '../../../ui/debugger/StepView.vue'
@@ -26,12 +26,15 @@ const marked =
   timers?.find(({ fault }) => fault)?.setAt ??
   events.findIndex(({ fault }) => fault)
 const lastRow = marked < 0 ? events.length - 1 : marked
+const stateRow = events.findIndex(({ event }) => event !== undefined && event === failure.diagram?.state?.event)
 /** No code runs at a deadline, so we open at the event before it. */
-const faultRow = events[lastRow]!.kind === 'deadline' ? Math.max(0, lastRow - 1) : lastRow
+const symptomRow = events[lastRow]!.kind === 'deadline' ? Math.max(0, lastRow - 1) : lastRow
+const faultRow = stateRow < 0 ? symptomRow : stateRow
 const index = ref(faultRow)
 const row = computed(() => events[index.value]!)
 const { shown, notice } = useEventDetail(failure, () => row.value)
 const isExpanded = ref(false)
+const faultState = failure.diagram?.state && handlerStateHtml(failure.diagram.state)
 
 function move(step: number): void {
   if (events[index.value + step] !== undefined) index.value += step
@@ -74,11 +77,12 @@ watch(shown, (current, _, onCleanup) => {
       <div
         v-if="hasState"
         class="state debugger-panel"
-        :class="{ 'is-expanded': isExpanded }"
+        :class="{ 'is-tall': faultState, 'is-expanded': isExpanded }"
         tabindex="0"
         @keydown.up.down.stop
       >
-        <p v-if="!shown" class="soft">{{ notice }}</p>
+        <div v-if="faultState && index === faultRow && !isExpanded" v-html="faultState.text"></div>
+        <p v-else-if="!shown" class="soft">{{ notice }}</p>
         <StepView v-else-if="isExpanded" v-bind="shown" @go="debugAt($event.node, $event.time, $event.event)" />
         <ChangedValues v-else :detail="shown.detail" />
       </div>
@@ -147,6 +151,10 @@ watch(shown, (current, _, onCleanup) => {
   overflow: hidden;
   text-overflow: ellipsis;
   white-space: nowrap;
+}
+.is-tall {
+  height: 132px;
+  padding-top: 2px;
 }
 .is-expanded {
   height: 32vh;

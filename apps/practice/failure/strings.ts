@@ -9,6 +9,6 @@ export const strings = {
   at: (time: string): string => ` at ${time}`,
   everything: 'All fields, callbacks, timers, and console output',
   diverged: "The replay differs from the check's run here, so this event's state isn't available.",
-  stoppedAt: (file: string, line: number): string => `Your code stopped at ${file}:${line}.`,
+  marked: (line: number, note: string): string => `, line ${line}: ${note}.`,
   notYourCode: 'Your code didn’t run at this event.',
 }

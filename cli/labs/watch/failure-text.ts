@@ -1,5 +1,5 @@
 /** The parts of a failure: its sentence, its figure, and the line of code that's responsible. */
-import type { FailureDiagram, MeasurementFigure, StateFigure } from '@peerlab/engine/judging'
+import type { FailureDiagram, HandlerState, MeasurementFigure, StateFigure } from '@peerlab/engine/judging'
 import { plainCode, plainText } from '../../../course/labs/code-spans.ts'
 import { messageWithout } from '../../grading/failure-details.ts'
 import { printable } from '../../grading/printable.ts'
@@ -13,6 +13,7 @@ import type { CodePlace, Failure } from './watch-view.ts'
 
 /** The call at fault is often at the end of its line, so we wrap a line of ordinary length instead of cutting it. */
 const maxCodeColumns = 120
+const maxNameColumns = 22
 
 export function sentenceLines(failure: Failure, out: Output): string[] {
   const { diagram } = failure
@@ -52,6 +53,21 @@ export function figureLines(diagram: FailureDiagram | undefined, out: Output, ma
   return lines.length <= maxLines ? lines : []
 }
 
+/** Returns the rows that fit, in order of relevance. */
+export function handlerStateLines(state: HandlerState | undefined, out: Output, maxLines = Infinity): string[] {
+  if (state === undefined) return []
+  const width = Math.min(maxNameColumns, Math.max(...state.rows.map(({ name }) => name.length)))
+  const lines = [out.dim(truncate(`  ${plainText(state.title, (code) => code)}`, out.columns))]
+  for (const { name, value, change, remark = '' } of state.rows) {
+    const label = `  ${truncate(name, width).padEnd(width)}  `
+    const fit = (text: string): string => truncate(text, maxCodeColumns)
+    const outcome = change === undefined ? remark && out.dim(`(${remark})`) : out.bold(`⇒ ${fit(change)}`)
+    const row = wrap(`${fit(value)} ${outcome}`.trim(), out.columns, label)
+    if (lines.length + row.length <= maxLines) lines.push(...row)
+  }
+  return lines.length > 1 ? lines : []
+}
+
 function chartLines(figure: StateFigure | MeasurementFigure, out: Output, maxLines: number): string[] {
   switch (figure.kind) {
     case 'measurement':
@@ -69,7 +85,7 @@ function chartLines(figure: StateFigure | MeasurementFigure, out: Output, maxLin
 
 /** The file and line, the code on that line, and what it did. The context is the line before it. */
 export function codeLines(place: CodePlace, out: Output, hasContext = false): string[] {
-  const { path, line, source = [], note, kind, taskLine } = place
+  const { path, line, source = [], note, method, kind, taskLine } = place
   if (note === undefined) return wrap(`Edit ${path}:${line}`, out.columns)
   // Quoting the handler would draw the eye away from the line to edit.
   if (taskLine !== undefined && kind === 'entry')
@@ -83,7 +99,9 @@ export function codeLines(place: CodePlace, out: Output, hasContext = false): st
     ...wrap(placeHeading(place), out.columns),
     ...(hasContext && before?.trim() ? [out.dim(row(String(line - 1), before))] : []),
     ...(code === undefined ? [] : wrap(truncate(code.trim(), maxCodeColumns), out.columns, `> ${line}  `)),
-    out.orange(row('', note)),
+    out.orange(
+      row('', method === undefined || kind === 'entry' || kind === 'decision' ? note : `${note}, in ${method}`),
+    ),
   ]
 }
 

@@ -2,7 +2,7 @@
 import { formatExplanation } from '@peerlab/engine/judging'
 import { printable } from '../../grading/printable.ts'
 import type { Output } from '../../shared/output.ts'
-import { codeLines, explanationLines, figureLines, sentenceLines } from './failure-text.ts'
+import { codeLines, explanationLines, figureLines, handlerStateLines, sentenceLines } from './failure-text.ts'
 import { earlierCodeBlocks } from './hint-text.ts'
 import { metricLines } from './results-screen.ts'
 import { codeText, heightOf, markdownLines, wrap } from './terminal-text.ts'
@@ -72,6 +72,7 @@ function failureBlocks({ manifest, current, failure, place }: WatchView, out: Ou
   return [
     [...sentenceLines(failure, out), ...explanationLines(diagram, out)],
     figureLines(diagram, out),
+    handlerStateLines(diagram?.state, out),
     place ? codeLines(place, out, true) : [],
     facts.flatMap((fact) => wrap(printable(fact), out.columns)),
   ]

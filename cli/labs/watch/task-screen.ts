@@ -2,7 +2,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import type { Output } from '../../shared/output.ts'
 import { passesCore } from '../next-step.ts'
-import { codeLines, explanationLines, figureLines, sentenceLines } from './failure-text.ts'
+import { codeLines, explanationLines, figureLines, handlerStateLines, sentenceLines } from './failure-text.ts'
 import { hintLines } from './hint-text.ts'
 import { heightOf, markdownLines, spaced, truncate, wrap } from './terminal-text.ts'
 import type { WatchView } from './watch-view.ts'
@@ -13,6 +13,10 @@ type Choice = readonly [minFigureLines: number, layout: Layout]
 
 /** A diagram needs about this many lines to show a cause and its effect, so we give up blank lines before these. */
 const usefulFigureLines = 5
+
+/** The node's state only gets the room that's left after this many lines of the figure, and up to its own limit. */
+const reservedFigureLines = 7
+const maxStateLines = 7
 
 /**
  * @param keys The last lines of the screen.
@@ -32,7 +36,14 @@ export function taskScreen(view: WatchView, keys: readonly string[], hint: numbe
   const sentence = failure ? sentenceLines(failure, out) : [out.dim('Checking …')]
   const [code, codeInContext] = place ? [codeLines(place, out), codeLines(place, out, true)] : [[], []]
   const footer = [...statusLines(view, out), ...keys]
-  const figure = (maxLines?: number): string[] => figureLines(failure?.diagram, out, maxLines)
+  // Until the student has tried the task, its text matters more than the starter's state.
+  const state = view.isAttempted && hint === 0 ? failure?.diagram?.state : undefined
+  const figure = (maxLines = Infinity): string[] => {
+    const reserved =
+      figureLines(failure?.diagram, out, reservedFigureLines).length || figureLines(failure?.diagram, out).length
+    const values = handlerStateLines(state, out, Math.min(maxStateLines, maxLines - reserved))
+    return [...figureLines(failure?.diagram, out, maxLines - values.length), ...values]
+  }
   const freeRows = (lines: readonly string[]): number => out.rows - heightOf(lines, out.columns)
 
   // A text that refers to details, such as a design brief, depends on its limits.

@@ -4,7 +4,7 @@ import type { Output } from '../../shared/output.ts'
 import { drawScreen, screenOf } from '../check-screen.ts'
 import type { LabChecker } from '../lab-checker.ts'
 import { besideSolution } from '../show-solution.ts'
-import { codeLines, figureLines } from './failure-text.ts'
+import { codeLines, figureLines, handlerStateLines } from './failure-text.ts'
 import { postmortemLines } from './finished.ts'
 import { mainKeys, pageKeys, resultKeys, type Frame } from './key-bindings.ts'
 import { keyLines } from './keys.ts'
@@ -37,6 +37,7 @@ export function plainScreen(frame: Frame, checker: LabChecker, { out, plain }: C
     diagram?.earlier ? wrap(codeText(diagram.earlier.text, out), out.columns) : [],
     // The report already quotes a call or a measurement.
     kind === 'calls' || kind === 'measurement' ? [] : figureLines(diagram, out),
+    handlerStateLines(diagram?.state, out),
     view.place ? codeLines(view.place, out) : [],
     markdownLines(view.text.tasks[view.current]?.text ?? '', out),
     isFinished(view) && keys.length > 0 ? nextLabLines(nextLab, out) : [],

@@ -53,6 +53,7 @@ export interface CodePlace {
   /** The lines of the file. */
   readonly source?: readonly string[] | undefined
   readonly note?: string | undefined
+  readonly method?: string | undefined
   readonly kind?: ResponsibleCode['kind']
   /** Where the student works on the task, if the responsible line is elsewhere, as in a provided handler. */
   readonly taskLine?: number

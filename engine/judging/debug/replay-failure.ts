@@ -50,13 +50,13 @@ export function replayFailure(finding: Finding, recorder: SubjectRecorder, optio
     const reply = subject.deliver(node, isMarked ? { ...event, withStacks: true } : event)
     const effects = reply.ok ? reply.effects : []
     if (isMarked) handlers.set(marked, { kind: event.kind, effects })
-    if (finding.focus?.timer) timers.onHandled(trace.length, node, event, effects)
+    if (withHandlers) timers.onHandled(trace.length, node, event, effects)
     return reply
   }
   const { create, remove, call, onNodeStart } = subject
   const className = setups[0]!.class
   const createNode = substituteWith({ create, remove, call, onNodeStart: onNodeStart!, deliver }, { class: className })
-  // A check that overrides the constructor's options describes them in `call`, because a spec can't express them.
+  // An author's check may override options by wrapping the subject, and then describes them in `call`.
   const overrides = finding.call === undefined ? [] : setups
   const record = recordRun(finding.spec, (host, setup) =>
     createNode(host, { ...setup, options: (overrides.find(({ node }) => node === setup.node) ?? setup).options }),

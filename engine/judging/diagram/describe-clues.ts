@@ -1,11 +1,10 @@
 /** Puts an earlier change of state, or a timer, into words. */
 import { ms } from '../format.ts'
-import { isCollection } from '../history/find-item.ts'
 import type { Clues } from '../history/investigate.ts'
 import type { HandlerCall } from '../history/node-history.ts'
-import type { StateValue } from '../subject/node-state.ts'
 import { handlerNames } from '../subject/subject.ts'
-import { formatClock, timerLabel, truncate } from './labels.ts'
+import { formatState, listChanges } from './format-state.ts'
+import { formatClock, timerLabel } from './labels.ts'
 
 type Change = NonNullable<Clues['change']>
 
@@ -30,25 +29,17 @@ function describeCall({ input }: HandlerCall): string {
 }
 
 function describeChange({ kind, item, field, call, keptIn, before, after }: Change): string {
-  if (kind === 'updated') return `${describeCall(call)} updated ${item} in \`${field}\`${describeUpdate(before, after)}`
+  if (kind === 'updated')
+    return `${describeCall(call)} updated ${item} in \`${field}\`${inParentheses(listChanges(before ?? null, after ?? null)[0])}`
   if (kind === 'added')
     return `${describeCall(call)} added ${item} to \`${field}\`${keptIn === field ? ', and it was still there' : ''}`
   const actor = call.input.kind === 'start' ? `At ${formatClock(call.input.now)}, the restart` : describeCall(call)
-  return `${actor} removed ${item} from \`${field}\`${keptIn === undefined ? '' : `, but \`${keptIn}\` still had it`}`
+  const entry = inParentheses(before === undefined ? undefined : `it held ${formatState(before)}`)
+  return `${actor} removed ${item} from \`${field}\`${entry}${keptIn === undefined ? '' : `, but \`${keptIn}\` still had it`}`
 }
 
-/** Names the first number, string, or flag that differs, as in ` (deadline 500 → 900)`. */
-function describeUpdate(before: StateValue | undefined, after: StateValue | undefined, name = ''): string {
-  if (!isCollection(before) || !isCollection(after)) return ` (${name}${formatState(before)} → ${formatState(after)})`
-  if (after.kind !== 'object') return before.size === after.size ? '' : ` (${name}size ${before.size} → ${after.size})`
-  const old = new Map(before.entries)
-  const [key, value] =
-    after.entries.find(([key, value]) => JSON.stringify(old.get(key)) !== JSON.stringify(value)) ?? []
-  return typeof key === 'string' ? describeUpdate(old.get(key), value, `${key} `) : ''
-}
+const maxDetailLength = 80
 
-function formatState(value: StateValue | undefined): string {
-  if (typeof value === 'number') return String(Number(value.toFixed(2)))
-  if (isCollection(value)) return '{…}'
-  return truncate(typeof value === 'object' && value !== null ? value.text : String(JSON.stringify(value)), 24)
+function inParentheses(detail: string | undefined): string {
+  return detail === undefined || detail.length > maxDetailLength ? '' : ` (${detail})`
 }

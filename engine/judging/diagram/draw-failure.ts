@@ -7,11 +7,12 @@ import { nameAddressFields } from '../name-addresses.ts'
 import { handlerNames, type SubjectFailure } from '../subject/subject.ts'
 import type { Clues } from '../history/investigate.ts'
 import { describeClues } from './describe-clues.ts'
+import { drawState } from './draw-state.ts'
 import type { FailureDiagram, ResponsibleCode } from './failure-diagram.ts'
 import { findFault } from './find-fault.ts'
 import { shortenIds, shortenNonces, truncate } from './labels.ts'
 import { decidingCode, earlierCode, markEntry, responsibleCode, withNote } from './responsible-code.ts'
-import { contains, findDefinition, findField, topFrame, type SourceFiles } from './search-source.ts'
+import { contains, findDefinition, findEnclosing, findField, topFrame, type SourceFiles } from './search-source.ts'
 import { writeHeadline } from './headline.ts'
 import { drawSequence, drawSteps } from './sequence.ts'
 
@@ -31,16 +32,21 @@ export interface FailureContext {
 const maxHeadlineLines = 20
 
 export function drawFailure(finding: Finding, context: FailureContext): FailureDiagram {
-  const { replay, clues = {}, nodeOf = () => -1 } = context
+  const { sources, replay, clues = {}, nodeOf = () => -1 } = context
   const drawn = drawMeasurement(finding, replay) ?? drawRun(finding, context) ?? drawDirectCheck(finding, context)
-  const { figure = drawn.figure, comparison } = finding.focus ?? {}
+  const { focus = {} } = finding
+  const { figure = drawn.figure, comparison } = focus
   const earlier = describeClues(clues)
+  const code = chooseMark(finding, context, drawn.code)
+  const marked = code && findEnclosing(sources, code)
   const diagram = {
     ...drawn,
     figure,
     comparison: figure?.kind === 'calls' ? undefined : comparison,
     earlier: earlier && { text: earlier },
-    code: chooseMark(finding, context, drawn.code),
+    state:
+      replay && clues.handler && drawState(clues.handler, { focus, sources, className: replay.class, marked, nodeOf }),
+    code: code && { ...code, method: marked?.method },
   }
   // Name both compared values, so that two tokens are shortened alike.
   const compared =

@@ -14,6 +14,8 @@ export interface FailureDiagram {
   readonly figure?: Figure
   readonly comparison?: Comparison
   readonly earlier?: EarlierChange
+  /** Omitted if the failure isn't about one handler call, or if the node's state is unreadable. */
+  readonly state?: HandlerState
   /** Omitted if no single place in the code is responsible. */
   readonly code?: ResponsibleCode
 }
@@ -37,11 +39,33 @@ export interface EarlierChange {
   readonly text: string
 }
 
+/** What the handler at fault saw, and what it changed. */
+export interface HandlerState {
+  /** The call's position in the trace. */
+  readonly event: number
+  readonly title: string
+  /** One to six rows, most relevant first. */
+  readonly rows: readonly StateRow[]
+}
+
+export interface StateRow {
+  /** A field such as `#pending`, the handler's input, or `timers`. */
+  readonly name: string
+  /** The value before the call. For `onStart`, fields have the value that it left. */
+  readonly value: string
+  /** What the call did to it, such as `added "m0"`. */
+  readonly change?: string
+  /** Takes the place of `change`, as in `unchanged since 300 ms`. */
+  readonly remark?: string
+}
+
 export interface ResponsibleCode {
   /** The file's name without its directory, such as `gossip.ts`. */
   readonly file: string
   /** Starts at 1. */
   readonly line: number
+  /** The method or function that contains the line. */
+  readonly method?: string
   /** What the line did, such as `Sent rumor m0 to node 1`. */
   readonly note: string
   /**

@@ -35,6 +35,8 @@ export interface Pointers {
    * out. Use null to mark no line.
    */
   readonly method?: string | null | undefined
+  /** If a helper with several callers sent the packet or made the report, marks the call to that helper instead. */
+  readonly blamesCaller?: boolean | undefined
   /** Other nodes to draw, most important first. The marked event's node and the packet's receiver are always drawn. */
   readonly nodes?: readonly number[] | undefined
   /** A node that was left out, and a few words for it, such as `never dialed`. */

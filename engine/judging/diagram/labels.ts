@@ -34,9 +34,13 @@ export function summaryOf(name: string, fields: unknown): string {
   return detail === undefined || label !== name ? label : `${label} (${detail})`
 }
 
-/** A request's timer is named after its random ID, whose first digits are enough to tell timers apart. */
 export function timerLabel(name: unknown): string {
-  return `timer "${truncate(String(name).replace(/^(request\/\d{4})\d+/, '$1…'), 40)}"`
+  return `timer ${quoteTimer(name)}`
+}
+
+/** A request's timer is named after its random ID, whose first digits are enough to tell timers apart. */
+export function quoteTimer(name: unknown): string {
+  return `"${truncate(String(name).replace(/^(request\/\d{4})\d+/, '$1…'), 40)}"`
 }
 
 /** Formats a time in the unit that a diagram's axis uses for it. */

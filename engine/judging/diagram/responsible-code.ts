@@ -11,7 +11,9 @@ import { formatClock, labelOf, summaryOf, timerLabel } from './labels.ts'
 import type { Focus } from './focus.ts'
 import {
   callSite,
+  decisionSite,
   findDefinition,
+  findHandler,
   findRemoval,
   followDispatch,
   topFrame,
@@ -36,10 +38,9 @@ export function earlierCode(
     field,
     call: { input },
   } = change
-  const handler = findDefinition(sources, handlerNames[input.kind], replay.class)
+  const method = findHandler(sources, input, replay.class)
   if (input.kind === 'start')
-    return withNote(handler, `Restarted at ${formatClock(input.now)} without ${item} in ${field}`)
-  const method = handler && input.kind === 'message' ? followDispatch(sources, handler, input.message.type) : handler
+    return withNote(method, `Restarted at ${formatClock(input.now)} without ${item} in ${field}`)
   return withNote(
     method && findRemoval(sources, method, field),
     `Removed ${item} from ${field} at ${formatClock(input.now)}`,
@@ -55,7 +56,7 @@ export function decidingCode(name: string, sources: SourceFiles, className?: str
 
 /** Returns the call that produced a wrong output, or else the handler that should have reacted differently. */
 export function responsibleCode(
-  { due, timer }: Focus,
+  { due, timer, blamesCaller }: Focus,
   fault: Fault,
   replay: Replay,
   sources: SourceFiles,
@@ -69,7 +70,8 @@ export function responsibleCode(
   const isDispatched =
     entry !== undefined && event.kind === 'message' && reports.every((each) => each.event !== 'malformed')
   const definition = isDispatched ? followDispatch(sources, entry, (event.subject as Message).type) : entry
-  const callOf = (effect: Effect | undefined): Position | undefined => callSite(effect?.stack, sources) ?? definition
+  const findSite = blamesCaller ? decisionSite : callSite
+  const callOf = (effect: Effect | undefined): Position | undefined => findSite(effect?.stack, sources) ?? definition
 
   if (fault.kind === 'packet') {
     const { message, to } = fault.packet

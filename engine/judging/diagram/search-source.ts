@@ -1,4 +1,5 @@
 /** Finds places in the student's source text. It works line by line, because the text can be in three languages. */
+import { handlerNames, type NodeEvent } from '../subject/subject.ts'
 import type { ResponsibleCode } from './failure-diagram.ts'
 
 /** The student's files by name, with the main file first. Compiled code will do if it keeps the line numbers. */
@@ -19,6 +20,14 @@ export function callSite(stack: string | undefined, sources: SourceFiles): Posit
   const [, argument] = /^(?!.*\b(?:for|forEach)\b).*, (\w+)\);?\s*$/.exec(call.slice(0, 300)) ?? []
   const isParameter = new RegExp(`^\\s*#?(?!on[A-Z])\\w+\\(.*\\b${argument}\\b.*\\{\\s*$`).test(header.slice(0, 300))
   return argument !== undefined && isParameter && end.trim() === '}' ? outer : inner
+}
+
+/** Like {@link topFrame}, but skips methods with several callers, because it's the caller that decided to act. */
+export function decisionSite(stack: string | undefined, sources: SourceFiles): Position | undefined {
+  return framesOf(stack, sources).find((frame) => {
+    const method = findEnclosing(sources, frame)?.method
+    return readLines(sources, frame.file).filter(({ text }) => text.includes(`this.${method}(`)).length < 2
+  })
 }
 
 function framesOf(stack: string | undefined, sources: SourceFiles): Position[] {
@@ -81,6 +90,17 @@ export function followDispatch(sources: SourceFiles, handler: Position, type: st
 export function findRemoval(sources: SourceFiles, method: Position, field: string): Position {
   const name = toPattern(field)
   const pattern = new RegExp(`[\\s.]${name}(?:\\.(?:delete|clear|shift|pop|splice)\\(| = )|delete \\S*${name}\\[`)
+  const removals = readWithCallees(sources, method).filter(({ text }) => pattern.test(text))
+  return removals.length === 1 ? removals[0]!.position : method
+}
+
+/** Returns the text of a method and of the methods that it calls. */
+export function readReachableCode(sources: SourceFiles, method: Position | undefined): string {
+  const lines = method === undefined ? [] : readWithCallees(sources, method)
+  return lines.map(({ text }) => text).join('\n')
+}
+
+function readWithCallees(sources: SourceFiles, method: Position): SourceLine[] {
   const lines = readBody(sources, method)
   const visited = new Set<string>()
   // The loop also visits the lines that it appends.
@@ -91,8 +111,25 @@ export function findRemoval(sources: SourceFiles, method: Position, field: strin
       if (definition !== undefined) lines.push(...readBody(sources, definition))
     }
   }
-  const removals = lines.filter(({ text }) => pattern.test(text))
-  return removals.length === 1 ? removals[0]!.position : method
+  return lines
+}
+
+/** Returns the most specific method that's known to handle an input. */
+export function findHandler(sources: SourceFiles, input: NodeEvent, className: string): Position | undefined {
+  const handler = findDefinition(sources, handlerNames[input.kind], className)
+  return handler && input.kind === 'message' ? followDispatch(sources, handler, input.message.type) : handler
+}
+
+const functionHeader = /\b(?:function|fn|func(?: \(.*?\))?) (\w+)/
+const methodHeader = /^\s+(?:(?:public|private|static|override) )*(#?\w+)\((?:.*\{)?\s*$/
+
+/** Returns the outermost method or function around a position, with its name. */
+export function findEnclosing(sources: SourceFiles, inner: Position): Position | undefined {
+  for (const { text, position } of readLines(sources, inner.file).slice(0, inner.line)) {
+    const [, method] = functionHeader.exec(text) ?? methodHeader.exec(text) ?? []
+    if (method !== undefined && contains(sources, position, inner)) return { ...position, method }
+  }
+  return undefined
 }
 
 /** Whether a position is inside a method. */

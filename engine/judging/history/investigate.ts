@@ -5,13 +5,25 @@ import type { Finding } from '../contract.ts'
 import type { Replay } from '../debug/replay-failure.ts'
 import { findFault } from '../diagram/find-fault.ts'
 import type { Focus } from '../diagram/focus.ts'
-import type { Subject } from '../subject/subject.ts'
-import { findChange, type StateChange } from './find-change.ts'
+import type { NodeEvent, Subject } from '../subject/subject.ts'
+import { findChange, type ChangeQuery, type StateChange } from './find-change.ts'
 import { findItem } from './find-item.ts'
 import { NodeHistory, type HandlerCall } from './node-history.ts'
+import { readFields, type FieldHistory } from './read-fields.ts'
 import type { TimerRecord } from './timer-log.ts'
 
+/** The handler call at fault: the one that set a wrong timer or lost an item, or else the one at the marked event. */
+export interface HandlerClues {
+  readonly node: number
+  readonly event: number
+  readonly input: NodeEvent
+  readonly fields: readonly FieldHistory[]
+  /** Every timer that the node set in the run. */
+  readonly timers: readonly TimerRecord[]
+}
+
 export interface Clues {
+  readonly handler?: HandlerClues | undefined
   /** `item` is a name such as `piece 14`. */
   readonly change?: (StateChange & { readonly item: string }) | undefined
   /** The timer whose delay decided when the node acted, and the call that set it. */
@@ -20,7 +32,7 @@ export interface Clues {
   readonly pendingTimers?: readonly TimerRecord[]
 }
 
-/** Follows a finding's `about`, `forgot`, and `timer`. Each of them repeats one node's events a few times. */
+/** Reads the marked node's state, and follows `about`, `forgot`, and `timer`. Each repeats that node's events. */
 export async function investigate(
   finding: Finding,
   replay: Replay,
@@ -34,15 +46,29 @@ export async function investigate(
   const timing = focus.timer ? await findTimers(focus, fault.event, replay, history) : {}
   const item = focus.forgot ?? focus.about ?? {}
   const name = Object.entries(item)[0]?.join(' ')
-  if (name === undefined) return timing
-  const change = await findChange({
+  const query: ChangeQuery = {
     history,
     search: (state) => findItem(state, item, nodeOf),
     until: fault.event.number,
     isForgotten: focus.forgot !== undefined,
     since: (focus.forgot && focus.related?.[0]) ?? 0,
-  })
-  return { ...timing, change: change && { ...change, item: name } }
+  }
+  const change = name === undefined ? undefined : await findChange(query)
+  const isLoss = query.isForgotten && change?.kind === 'removed' && change.keptIn === undefined
+  const earlierCall = timing.timer?.call ?? (isLoss ? change.call : undefined)
+  const call = earlierCall ?? history.calls.find(({ event }) => event === fault.event.number)
+  const handler = call && (await readHandler(call, fault.event.node, replay, history))
+  return { ...timing, handler, change: change && { ...change, item: name! } }
+}
+
+async function readHandler(
+  call: HandlerCall,
+  node: number,
+  { timers }: Replay,
+  history: NodeHistory,
+): Promise<HandlerClues> {
+  const fields = await readFields(history, call)
+  return { ...call, node, fields, timers: timers.filter((timer) => timer.node === node) }
 }
 
 async function findTimers(

@@ -19,6 +19,10 @@ export function costsAtMost(maxPackets: number): DiscoveryProperty {
         should: `Each outbound connection should cost at most ${maxPackets} packets`,
         but: `it cost ${value.toFixed(2)} on average`,
         note: `${connections} connections took ${total} packets (${parts}).`,
+        cause:
+          (counts.get('get-peers')?.length ?? 0) > total / 3
+            ? 'Do nodes keep asking for addresses once they have enough connections?'
+            : undefined,
       })
     },
     measure: (evidence) => ({ name: 'Packets per connection', value: costOf(evidence).value, limit: maxPackets }),

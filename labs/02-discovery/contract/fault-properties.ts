@@ -383,6 +383,10 @@ export const rejoinsAfterRestart: DiscoveryProperty = {
         related: [number],
         method: storage.keys().length === 0 ? null : 'onStart',
         at: calls.at(-1)?.cause ?? number,
+        cause:
+          storage.keys().length === 0
+            ? 'Do you write verified addresses to host.storage?'
+            : 'Does onStart load what you saved, from the same key?',
       })
     }
     return undefined

@@ -327,6 +327,10 @@ export function costsAtMost(maxPackets: number): RumorProperty {
         should: `A delivery should cost at most ${maxPackets} packets`,
         but: `it cost ${cost.toFixed(2)}`,
         note: `${spread.deliveries} deliveries took ${sent.length} packets (${parts}).`,
+        cause:
+          (counts.get('have') ?? 0) > sent.length / 2
+            ? 'Does each round send a single have, with all of the IDs, to one neighbor?'
+            : undefined,
       })
     },
     measure: ({ spread, sent }) => ({

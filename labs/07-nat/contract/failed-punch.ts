@@ -49,6 +49,9 @@ export function describeFailedPunch(evidence: PunchEvidence, node: number, nats:
       mark: 'last message',
       neglected: { node: peer, mark: 'never probed' },
       method: null,
+      cause:
+        describeRelayDrop(evidence) &&
+        'Does a timer retransmit a lost punch-connect, and another one start the next attempt?',
     })
   if (own.every(({ message }) => !tokensOf(peer).has(message.token))) {
     const { token } = own[0]!.message
@@ -76,6 +79,7 @@ export function describeFailedPunch(evidence: PunchEvidence, node: number, nats:
     at: marked.cause,
     packet: marked,
     mark: 'no valid reply',
+    method: null,
   })
 }
 

@@ -20,6 +20,7 @@ export const retriesFailedAttempts: PunchProperty = {
       at: last?.cause ?? 0,
       packet: last,
       mark: 'last attempt',
+      method: null,
     })
   },
 }
@@ -39,6 +40,8 @@ export const fallsBack: PunchProperty = {
           report: 'relayed',
           due: circuit && circuit.time + attempts * attemptDuration,
           method: null,
+          timer: true,
+          cause: 'Do both peers set a timer for the fallback when the circuit opens, and report when it fires?',
         })
       }
       if (last !== undefined && report.time < last.time + attemptDuration / 5) {
@@ -70,6 +73,7 @@ export const fallsBack: PunchProperty = {
         at: late.cause,
         packet: late,
         mark: 'still sending',
+        method: null,
       })
     }
     return undefined
@@ -100,6 +104,7 @@ export const stopsPunchingWhenConnected: PunchProperty = {
           at: wrong.cause > cause ? wrong.cause : cause,
           packet: relayed === undefined ? connect : undefined,
           report: 'relayed',
+          method: null,
         })
       }
     }
@@ -131,6 +136,7 @@ export const retransmitsConnect: PunchProperty = {
           at: next.cause,
           packet: next,
           mark: 'sent again',
+          method: null,
         })
       }
       if (answer === undefined && due < end && (next === undefined || next.time > due)) {
@@ -141,6 +147,7 @@ export const retransmitsConnect: PunchProperty = {
           at: cause,
           packet: 'punch-connect',
           mark: 'not retransmitted in time',
+          method: null,
         })
       }
       if (!isRetransmission || next.message.nonce !== message.nonce) continue
@@ -242,6 +249,7 @@ export const ignoresInjectedPackets: PunchProperty = {
         at: event.number,
         packet: sentBy(event.number)[0],
         report: 'malformed',
+        blamesCaller: true,
       })
     }
     const stray = probes.find(({ from, to }) => to !== other(from))
@@ -275,6 +283,7 @@ export const keepsMappingAlive: PunchProperty = {
         method: null,
         at: direct.cause,
         measured: { name: 'Time without a packet (ms)', value: times[silence + 1]! - times[silence]!, limit: lifetime },
+        cause: 'Once connected, does every probe set the timer for the next one, with options.keepAlive?',
       })
     }
     return undefined
@@ -303,6 +312,7 @@ export const closesCircuit: PunchProperty = {
       method: null,
       at: trace.reports.findLast(({ event }) => event === 'direct')!.cause,
       mark: 'circuit stays open',
+      cause: 'Does connecting set a timer for options.grace, whose handler closes the circuit?',
     })
   },
 }

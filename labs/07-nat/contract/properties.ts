@@ -30,6 +30,7 @@ export const reportsDirectAfterReply: PunchProperty = {
         at: cause,
         report: 'direct',
         mark: 'too early',
+        method: null,
       })
     }
     return undefined
@@ -49,6 +50,7 @@ export const reportsOnce: PunchProperty = {
         at: second.cause,
         report: 'direct',
         mark: 'reported again',
+        method: null,
       })
     }
     return undefined
@@ -155,6 +157,7 @@ export const answersConnect: PunchProperty = {
         at: number,
         packet: answer,
         mark: `wrong ${wrong}`,
+        blamesCaller: true,
       })
     }
     return undefined
@@ -233,6 +236,7 @@ export const probesSimultaneously: PunchProperty = {
         due: first === undefined && node === listener ? time : undefined,
         packet: first ?? { to: other(node), message: 'probe' },
         related: [at],
+        blamesCaller: true,
       })
     }
     return undefined
@@ -298,6 +302,7 @@ export const probesEachAddress: PunchProperty = {
         at: event.number,
         packet: 'probe',
         mark: `${probes} instead of ${advertised}`,
+        method: null,
       })
     }
     return undefined

@@ -28,6 +28,7 @@ export const usesFreshSecrets: PunchProperty = {
           at: changed.cause,
           packet: changed,
           mark: 'different token',
+          method: null,
         })
       }
       const attempts = node === bob ? new Map(connects.map((each) => [each.message.attempt, each])) : new Map()
@@ -47,6 +48,7 @@ export const usesFreshSecrets: PunchProperty = {
           at: last.cause,
           packet: last,
           mark: `guessable ${name}`,
+          method: null,
         })
       }
     }
@@ -77,6 +79,7 @@ export function limitsProbeTargets(maxAddresses: number): PunchProperty {
             at: event.number,
             packet: 'probe',
             mark: 'too early',
+            blamesCaller: true,
           })
         }
         return violation('nat/max-addresses', {
@@ -86,6 +89,7 @@ export function limitsProbeTargets(maxAddresses: number): PunchProperty {
           mark: `${probes} probes`,
           at: event.number,
           packet: 'probe',
+          method: null,
         })
       }
       return undefined

@@ -267,6 +267,7 @@ export const limitsNewPeers: DosProperty = {
       figure: newcomersFigure(evidence, admitted[i]!),
       at: event.number,
       report: 'refused',
+      cause: 'Does every unknown address take a token from one shared bucket before it gets its own?',
     })
   },
 }

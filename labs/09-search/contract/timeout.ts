@@ -94,6 +94,7 @@ function wrongTimeout({ id, timeoutMs, last, hit, overlapping, timerOnTime, repo
       report: 'not-found',
       mark: 'already found',
       related: [hit.number],
+      method: null,
     })
   }
   if (second !== undefined) {

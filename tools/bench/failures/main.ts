@@ -37,12 +37,14 @@ async function showMistake({ id: lab, files }: Manifest, mistake: Mistake): Prom
     printProblem('the task passes')
     return 'nowhere'
   }
-  const { sentence, earlier, note, code, setting: _, ...drawn } = finding.diagram
+  const { sentence, earlier, note, state, code, setting: _, ...drawn } = finding.diagram
   const headline = `${sentence.should}, but ${sentence.but}.`
   const place = code ? locateMark(code.line, sources[code.file]!, solutionText(lab, code.file)) : 'nowhere'
   console.log(`  ${headline}`)
   if (earlier !== undefined) console.log(`  earlier: ${earlier.text}`)
   if (note !== undefined) console.log(`  note: ${note}`)
+  for (const { name, value, change, remark = '' } of state?.rows ?? [])
+    console.log(`  state: ${name} ${value}  ${change ?? remark}`)
   if (code !== undefined) console.log(`  mark: line ${code.line} (${place}): ${code.note}`)
   if (flags.figures) console.log(`  ${JSON.stringify(drawn)}`)
   if (headline.split(' ').length > maxHeadlineWords) console.log(`  LONG: over ${maxHeadlineWords} words`)
