@@ -1,6 +1,7 @@
 import type { ArenaRunner } from './labs/session-arena.ts'
 import type { BundleFile, BundleSubmission, CompileSubmission } from '../compiler/labs/lab-code.ts'
 import type { LoadNetwork } from './session/session-network.ts'
+import type { LabWorkspace } from './protocol/lab-workspace.ts'
 import type { PresentationPage } from './protocol/presentation.ts'
 import type { MakeRecording } from './http/recorded.ts'
 import type { SharingOptions } from './http/sharing.ts'
@@ -36,6 +37,8 @@ export interface StageOptions {
   readonly network?: LoadNetwork
   /** The directory that contains the labs and the progress file. */
   readonly workspace: string
+  /** Lets the local user's practice page edit the labs. If it's omitted, their code stays in the browser. */
+  readonly labWorkspace?: LabWorkspace | undefined
   readonly port: number
   /** The ID of the module or workshop to present (default: the whole course). */
   readonly shows?: string | undefined

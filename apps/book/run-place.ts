@@ -2,7 +2,7 @@
 import { labEntry } from '../../stage/protocol/messages.ts'
 import type { LabCode } from '../../ui/labs/code/messages.ts'
 import { workStore } from '../../ui/labs/code/work-store.ts'
-import { workStorageKey, withStarter } from '../../ui/labs/code/work.ts'
+import { withStarter } from '../../ui/labs/code/work.ts'
 import { requireLoaded } from '../../ui/player/require-loaded.ts'
 import type { SandboxedWorker } from '../../ui/sandbox/sandboxed-worker.ts'
 import { Sandboxes } from '../../ui/sandbox/sandboxes.ts'
@@ -31,7 +31,7 @@ function watchLab(lab: string): void {
   let version = 0
   room.say(labEntry(lab), version)
   addEventListener('storage', ({ key }) => {
-    if (key === workStorageKey(lab)) room.say(labEntry(lab), ++version)
+    if (key === workStore.storageKey(lab)) room.say(labEntry(lab), ++version)
   })
 }
 

@@ -39,6 +39,7 @@ import { useDrawer, type DrawerName } from './use-drawer.ts'
 import { useLabNavigation } from './use-lab-navigation.ts'
 import { useSmallScreen } from './use-small-screen.ts'
 import { useWork } from './use-work.ts'
+import SyncNotice from './workspace/SyncNotice.vue'
 
 const { lab, linked, chapterUrl } = defineProps<{
   lab: Lab
@@ -165,6 +166,7 @@ const share = ref(initialShare)
         @go="go"
       />
     </LabHeader>
+    <SyncNotice :lab="lab.id" :lab-work="labWork" />
     <LabTabs
       v-if="isSmall && task"
       :model-value="tab"

@@ -122,7 +122,7 @@ export const strings = {
     export: 'Export',
     delete: 'Delete',
     confirmDelete: (version: string) => `Permanently delete this version?\n${version}`,
-    conflict: 'This file was also edited in another tab. That tab’s code is under “History”.',
+    conflict: 'This file was also edited in another tab or editor. That code is under “History”.',
     unreadable: [
       'Your saved work for this lab is damaged or comes from a newer version of Peerlab, so the editor opened the starter.',
       'After you edit the file, you can export your previously saved work from “History”.',

@@ -8,6 +8,7 @@ import { siteAddress } from './run-place.ts'
 import { workStore } from '../../ui/labs/code/work-store.ts'
 import { strings } from './strings.ts'
 import { haveSameText, replaceFiles, withStarter, type Work } from '../../ui/labs/code/work.ts'
+import { syncStatus } from './workspace/connect.ts'
 
 /** Tracks the student's saved work in every lab, and loads or downloads it as an archive. */
 export function useLabList() {
@@ -17,6 +18,7 @@ export function useLabList() {
 
   const refresh = (): void => void (workByLab.value = readAllWork())
   addEventListener('storage', refresh)
+  onScopeDispose(workStore.onWrite(refresh))
   onScopeDispose(() => removeEventListener('storage', refresh))
 
   const terminalProgress = ref<Awaited<ReturnType<typeof fetchTerminalProgress>>>({})
@@ -46,7 +48,8 @@ export function useLabList() {
       const summary = [module, strings.list.minutes(lab.minutes), ...(graded ? [] : [strings.list.notGraded])].join(
         ', ',
       )
-      const best = bestProgress(progress, terminalProgress.value[lab.id])
+      const isLinked = syncStatus(lab.id)?.kind === 'linked'
+      const best = isLinked ? progress : bestProgress(progress, terminalProgress.value[lab.id])
       // The terminal reports only how many tasks pass, and it leads students through them in order.
       const passed = (best === progress ? done : tasks.slice(0, best.passed)).map(({ id }) => id)
       const work = workByLab.value[lab.id]
@@ -70,7 +73,6 @@ export function useLabList() {
       if (updated.before === work.files) labsByResult.replaced.push(id)
     }
     isSaved.value = workStore.unsavedLabs.length === 0
-    refresh()
     statusText.value = (['loaded', 'replaced', 'skipped'] as const)
       .flatMap((kind) => (labsByResult[kind].length === 0 ? [] : strings.list[kind](labsByResult[kind])))
       .join(' ')

@@ -52,5 +52,15 @@ export function useLabNavigation(
     location.hash = linkTo(lab, next)
   }
 
+  /** Moves on with `lab watch` while the student edits in another editor, unless they've gone to another step here. */
+  watch(work, (now, before) => {
+    if (now.synced === undefined || now.isSavedFromBrowser) return
+    const previous = nextTask(lab, before.passed)
+    const next = nextTask(lab, now.passed)
+    // A check on this page changes `passed` before it's synced, and leaves the next step to the student.
+    const isFromWorkspace = next === nextTask(lab, now.synced.passed)
+    if (isFromWorkspace && step.value === previous && next > previous) go(next)
+  })
+
   return { step, tab, open, go }
 }

@@ -7,10 +7,10 @@ import type { LabCode } from '../../ui/labs/code/messages.ts'
 import { workStore } from '../../ui/labs/code/work-store.ts'
 import { strings } from './strings.ts'
 import {
+  changedFiles,
   editFiles,
   haveSameText,
   mergeCounts,
-  workStorageKey,
   replaceFiles,
   withStarter,
   type Version,
@@ -22,10 +22,11 @@ const debounceMs = 180
 
 export type LabWork = ReturnType<typeof useWork>
 
-type Change = Partial<Pick<Work, 'files' | 'passed' | 'hints'>>
+type Change = Partial<Pick<Work, 'files' | 'passed' | 'hints' | 'guesses'>>
 
 /**
- * A student's work in one lab. It's saved after every change and stays in sync with this browser's other tabs.
+ * A student's work in one lab. It's saved after every change, and follows what other tabs and the workspace's sync
+ * write to the store.
  *
  * @param course the labs that this lab's `parts` can come from
  */
@@ -47,6 +48,7 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
   const code = shallowRef<LabCode>()
   /** Covers every file, so that an edit to any of them makes earlier results outdated. */
   const source = computed(() => lab.files.map((name) => work.value.files[name]).join('\n'))
+  let requestedSource = source.value
   let compiling = compile()
   let timer: ReturnType<typeof setTimeout> | undefined
 
@@ -66,25 +68,42 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
   const readLatest = (): Work => withStarter(workStore.read(lab.id) ?? saved, lab.starter)
 
   function refresh(): void {
-    work.value = saved = readLatest()
+    saved = readLatest()
+    work.value = saved
+    // Compiling the same code again would cancel a check that's waiting for it.
+    if (source.value === requestedSource) return
+    requestedSource = source.value
     compiling = compile()
   }
 
-  /** Applies the pending changes and then `update` to the latest stored work, which another tab may have changed. */
+  /** Applies the pending changes and then `update` to the latest stored work, which may have changed elsewhere. */
   function save(update = (latest: Work): Work => latest): void {
     clearTimeout(timer)
     timer = undefined
-    let latest = readLatest()
-    const { files, passed = latest.passed, hints = {} } = pending
-    if (files !== undefined) {
-      const isConflict = !haveSameText(latest.files, saved.files) && !haveSameText(latest.files, files)
-      if (isConflict && !latest.isUntouched) notice.value = strings.versions.conflict
-      latest = (isConflict ? replaceFiles : editFiles)(latest, files, lab.starter)
-    }
+    const latest = applyEdits(readLatest(), changedFiles(saved.files, pending.files ?? {}))
+    const passed = pending.passed ?? latest.passed
+    const hints = mergeCounts(latest.hints, pending.hints ?? {})
+    const guesses = pending.guesses ? { ...latest.guesses, ...pending.guesses } : latest.guesses
     pending = {}
-    isSaved.value = workStore.write(lab.id, update({ ...latest, passed, hints: mergeCounts(latest.hints, hints) }))
-    refresh()
+    isSaved.value = workStore.write(lab.id, update({ ...latest, passed, hints, guesses }))
   }
+
+  function applyEdits(latest: Work, edits: Files): Work {
+    const files = { ...latest.files, ...edits }
+    const editedElsewhere = changedFiles(saved.files, latest.files)
+    const isConflict = Object.keys(changedFiles(latest.files, edits)).some((name) => name in editedElsewhere)
+    if (!isConflict) return editFiles(latest, files, lab.starter)
+    if (!latest.isUntouched) notice.value = strings.versions.conflict
+    return replaceFiles(latest, files, lab.starter)
+  }
+
+  function onStoreChange(): void {
+    if (timer === undefined) refresh()
+    else save()
+  }
+  const stopListening = workStore.onWrite((id) => {
+    if (id === lab.id) onStoreChange()
+  })
 
   /** Saves pending changes without waiting for the debounce delay. */
   function flush(): void {
@@ -126,9 +145,7 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
   notice.value ||= parts.notices.join(' ')
 
   const onStorage = ({ key }: StorageEvent): void => {
-    if (key !== workStorageKey(lab.id)) return
-    if (timer === undefined) refresh()
-    else save()
+    if (key === workStore.storageKey(lab.id)) onStoreChange()
   }
   /** Asks for confirmation if closing the page would lose unsaved work. */
   const onBeforeUnload = (event: BeforeUnloadEvent): void => {
@@ -140,6 +157,7 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
   addEventListener('beforeunload', onBeforeUnload)
   onScopeDispose(() => {
     flush()
+    stopListening()
     compiler.dispose()
     removeEventListener('storage', onStorage)
     removeEventListener('pagehide', flush)
@@ -159,6 +177,7 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
     replace,
     undo,
     deleteVersion,
+    dismissSyncNotice: (): void => save((latest) => ({ ...latest, syncNotice: undefined })),
     flush,
     /** Compiles the current code. Resolves to undefined if it has errors or is superseded by a newer edit. */
     async codeNow(): Promise<LabCode | undefined> {

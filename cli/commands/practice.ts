@@ -6,7 +6,8 @@ export function practiceCommand(context: Context): Command {
   return new Command('practice')
     .summary('Work on the labs in your browser')
     .description(`Open the practice site, where you edit a lab in your browser and watch the simulation next to your
-      code. If "npx peerlab start" is already running on the port, Peerlab reuses that server.`)
+      code. It edits your files in labs/, and shares your progress with "npx peerlab lab watch". If
+      "npx peerlab start" is already serving this workspace on the port, Peerlab reuses that server.`)
     .argument('[lab]', 'The lab to open, such as 03-gossip (default: the list of labs)')
     .option('--port <number>', portHelp)
     .option('--no-open', noOpenHelp)

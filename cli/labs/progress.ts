@@ -16,6 +16,8 @@ export interface LabProgress {
   readonly isFromBrowser?: boolean
   /** The number of hints revealed for each task. */
   readonly hints: { readonly [task: string]: number }
+  /** The student's guess for each prediction. */
+  readonly guesses?: { readonly [prediction: string]: number } | undefined
   /** When the student last worked on the lab, as an ISO 8601 timestamp in UTC. */
   readonly usedAt?: string
   /** The smallest failure that the fuzzer has found. */

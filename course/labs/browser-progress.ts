@@ -1,6 +1,6 @@
 /**
- * Stores the tasks that pass on the practice site. The browser has its own copy of the code, so its results are kept
- * apart from those of the files in `labs/`.
+ * Stores the tasks that pass on the practice site in labs that it doesn't sync, such as one that the student does in
+ * Rust. The browser then has its own copy of the code, so its results are kept apart from those of the files in `labs/`.
  */
 import { join } from 'node:path'
 import * as v from 'valibot'

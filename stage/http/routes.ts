@@ -19,6 +19,7 @@ import { audienceOrigin } from './sharing.ts'
 import { lazyApps, type App, type Site } from './site.ts'
 import type { StageOptions } from '../stage-options.ts'
 import { serveLabCode } from '../labs/workspace.ts'
+import { isLocalUser, workspaceRoutes } from './workspace-routes.ts'
 
 /** The parts of the running server that handlers use. */
 export interface Stage {
@@ -84,6 +85,7 @@ export const routes: readonly StageRoute[] = [
   ),
 
   // Labs
+  ...workspaceRoutes,
   get(paths.labQrCodePath('*'), 'anyone', sendLabQrCode),
   get(`/${paths.progressPath}`, 'anyone', sendLabProgress),
   post(`/${paths.progressPath}`, 'same-origin', "Cross-origin requests aren't allowed.", receiveLabProgress),
@@ -167,8 +169,7 @@ function sendLabProgress(exchange: Exchange, { options }: Stage): void {
 }
 
 async function receiveLabProgress(exchange: Exchange, { options }: Stage): Promise<void> {
-  if (!isFromThisComputer(exchange, options))
-    throw new RejectedRequestError('Only this computer can save lab progress.')
+  if (!isLocalUser(exchange)) throw new RejectedRequestError('Only this computer can save lab progress.')
   const schema = v.object({ lab: v.string(), passed: v.array(v.string()) })
   const { lab, passed } = parseJsonBody(schema, await readBody(exchange.request, 10_000))
   saveBrowserProgress(options.workspace, lab, passed)
@@ -178,7 +179,9 @@ async function receiveLabProgress(exchange: Exchange, { options }: Stage): Promi
 /** Falls back to the built site, which has the starter code. */
 async function sendLabCode(exchange: Exchange, { options, labs, site }: Stage): Promise<void> {
   const { request, response, isPresenter } = exchange
-  const isGranted = (lab: string): boolean => labs.grantsCode(lab, isPresenter)
+  // Without an audience, any other client is a website that has pointed its domain at this machine.
+  const isExpected = isPresenter || options.shared !== undefined
+  const isGranted = (lab: string): boolean => isExpected && labs.grantsCode(lab, isPresenter)
   const isSent = await serveLabCode(options, request, response, (lab) => labs.shown(lab), isGranted)
   if (!isSent) await site.sendFile('decks', exchange)
 }

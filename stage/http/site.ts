@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import sirv from 'sirv'
 import { html } from '../../shared/html.ts'
+import { workspaceIdName } from '../protocol/lab-workspace.ts'
 import { scenarioPath, scenarioTag, stageTag } from '../protocol/messages.ts'
 import { isLocalRequest } from './loopback-address.ts'
 import { setParticipantCookie } from '../audience/phones.ts'
@@ -52,6 +53,14 @@ export class Site {
       tags.push(metaTag('name', slidesVersionName, presentation.version), presentation.head(isPresenter))
     const page = built.replace('<head>', () => ['<head>', ...tags].join('\n'))
     response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' }).end(page)
+  }
+
+  /** Sends the practice page that edits a workspace. Other sites can't frame it, since a click there can change files. */
+  async sendWorkspacePage({ response }: Exchange, workspaceId: string): Promise<void> {
+    const built = readFileSync(join(await this.#directoryOf('practice'), 'index.html'), 'utf8')
+    const page = built.replace('<head>', () => `<head>${metaTag('name', workspaceIdName, workspaceId)}`)
+    const headers = { 'cache-control': 'no-store', 'content-security-policy': "frame-ancestors 'self'" }
+    response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', ...headers }).end(page)
   }
 
   /** Sends an image from the presenter's plan. */

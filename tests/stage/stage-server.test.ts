@@ -122,7 +122,7 @@ test('serves the workspace’s lab progress to a local browser', async () => {
 })
 
 test('a pass in a local browser shows in the terminal, but doesn’t vouch for the lab’s files', async () => {
-  const room = await openRoom({ labs: ['03-gossip'] })
+  const room = await openRoom({ labs: ['03-gossip'], shared: undefined })
   try {
     await sendBrowserProgress(`${room.url}/`, '03-gossip', ['push'])
     const progress = new ProgressFile(progressFileIn(room.folder))

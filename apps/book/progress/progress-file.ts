@@ -1,6 +1,6 @@
 /** Exports and imports the progress file, which holds a reader's progress in the book and their work in the labs. */
 import { workStore } from '../../../ui/labs/code/work-store.ts'
-import { haveSameText, workStorageKey, mergeWork, parseWork } from '../../../ui/labs/code/work.ts'
+import { haveSameText, mergeWork, parseWork } from '../../../ui/labs/code/work.ts'
 import { progress, readProgress, saveProgress } from './progress.ts'
 import { strings } from '../strings.ts'
 
@@ -55,7 +55,13 @@ function importLab(lab: string, text: unknown): string | undefined {
   if (imported === undefined) return strings.record.labSkipped(lab)
   const local = workStore.read(lab)
   const merged = local === undefined ? imported : mergeWork(local, imported)
-  workStore.write(lab, merged)
+  // The file's sync state is about the browser that exported it.
+  workStore.write(lab, {
+    ...merged,
+    synced: local?.synced,
+    syncNotice: local?.syncNotice,
+    importedEditAt: local?.importedEditAt,
+  })
   if (imported.isUntouched) return undefined
   if (local === undefined || local.isUntouched) return strings.record.labLoaded(lab)
   if (haveSameText(local.files, imported.files)) return undefined
@@ -63,7 +69,7 @@ function importLab(lab: string, text: unknown): string | undefined {
 }
 
 function storedLabs(): readonly string[] {
-  const prefix = workStorageKey('')
+  const prefix = workStore.storageKey('')
   try {
     return Object.keys(localStorage).flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : []))
   } catch {

@@ -7,6 +7,7 @@ import { siteAddress } from '../run-place.ts'
 import type { Step } from '../steps/steps.ts'
 import { strings } from '../strings.ts'
 import type { LabWork } from '../use-work.ts'
+import { syncStatus } from '../workspace/connect.ts'
 import { useChecks } from './use-checks.ts'
 
 export type TaskCheck = ReturnType<typeof useTaskCheck>
@@ -77,7 +78,10 @@ export function useTaskCheck(lab: Lab, step: Readonly<Ref<Step>>, labWork: LabWo
 
   watch(isRunning, () => {
     const site = siteAddress()
-    if (!isRunning.value && site !== undefined) void sendBrowserProgress(site, lab.id, work.value.passed)
+    // A lab that's synced with the workspace shares its results along with its code.
+    const isStandalone = syncStatus(lab.id)?.kind === 'absent' || syncStatus(lab.id)?.kind === 'other-language'
+    if (!isRunning.value && site !== undefined && isStandalone)
+      void sendBrowserProgress(site, lab.id, work.value.passed)
   })
 
   return {

@@ -12,6 +12,7 @@ import { languageExtensions } from './language/extensions.ts'
 import type { Cursor } from './language/service.ts'
 import type { Fold } from './plan-folds.ts'
 import { sectionFolds, setFolds } from './section-folds.ts'
+import { smallestChange } from './smallest-change.ts'
 import { strings } from '../strings.ts'
 
 const props = defineProps<{
@@ -106,12 +107,12 @@ onBeforeUnmount(() => {
   view = undefined
 })
 
-/** Applies external changes (a reset, a loaded file, or another tab's edit) as a transaction that can be undone. */
+/** Applies external changes (a reset, a loaded file, or an edit elsewhere) as a transaction that can be undone. */
 watch(
   () => props.text,
   (text) => {
     if (view === undefined || view.state.doc.toString() === text) return
-    view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text } })
+    view.dispatch({ changes: smallestChange(view.state.doc.toString(), text) })
   },
 )
 watch(

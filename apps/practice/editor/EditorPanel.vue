@@ -1,6 +1,6 @@
 <!-- The editor with its file tabs and its tools. It opens at the current task's code. -->
 <script setup lang="ts">
-import { nextTick, ref, useTemplateRef, watch } from 'vue'
+import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { taskPlace } from '../../../course/labs/task-place.ts'
 import type { SourceLine } from '../../../recording/debugger/tracer.ts'
 import type { Files, Lab } from '../../../ui/labs/code/labs.ts'
@@ -12,6 +12,8 @@ import RoomButton from '../RoomButton.vue'
 import { strings } from '../strings.ts'
 import type { LabWork } from '../use-work.ts'
 import VersionList from '../VersionList.vue'
+import { syncStatus } from '../workspace/connect.ts'
+import { strings as workspaceStrings } from '../workspace/strings.ts'
 import CodeEditor from './CodeEditor.vue'
 import type { LineHighlight } from './event-highlights.ts'
 import { planFolds } from './plan-folds.ts'
@@ -28,6 +30,12 @@ const { work, isSaved, notice, isStarter, compiled, change, replace, undo, delet
 const file = ref(lab.files[0]!)
 const editor = useTemplateRef('editor')
 const loadError = ref('')
+const savedText = computed(() => {
+  const status = syncStatus(lab.id)
+  if (status?.kind === 'linked') return workspaceStrings.savedOnDisk
+  if (!isSaved.value) return undefined
+  return status === undefined ? strings.files.saved : workspaceStrings.savedInBrowser
+})
 
 async function openTask(): Promise<void> {
   if (task === undefined) return
@@ -113,7 +121,7 @@ defineExpose({
       <span>{{ `${notice} ` }}</span>
       <button type="button" class="text-link" @click="notice = ''">{{ strings.files.dismiss }}</button>
     </p>
-    <p v-if="!isSaved" class="trouble" role="alert">{{ strings.files.notSaved }}</p>
+    <p v-if="!savedText" class="trouble" role="alert">{{ strings.files.notSaved }}</p>
     <p v-if="loadError" class="trouble" role="alert">{{ loadError }}</p>
     <CodeEditor
       ref="editor"
@@ -127,7 +135,7 @@ defineExpose({
     />
     <slot
       :status="{
-        isSaved,
+        savedText,
         compiles: compiled.faults.length === 0,
         typeErrorCount: editor?.typeErrors?.length,
         onCompileError: goToCompileError,

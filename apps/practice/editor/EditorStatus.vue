@@ -4,7 +4,8 @@ import { strings } from '../strings.ts'
 import { languageClient } from './language/client.ts'
 
 defineProps<{
-  isSaved: boolean
+  /** Says where the code is saved. Undefined if it isn't. */
+  savedText: string | undefined
   compiles: boolean
   /** Undefined until the first type check finishes. */
   typeErrorCount: number | undefined
@@ -14,7 +15,7 @@ defineEmits<{ compileError: []; typeError: [] }>()
 
 <template>
   <p class="soft">
-    <span v-if="isSaved">{{ `${strings.files.saved} · ` }}</span>
+    <span v-if="savedText">{{ `${savedText} · ` }}</span>
     <span class="types">
       <button v-if="!compiles" type="button" class="text-link" @click="$emit('compileError')">
         {{ strings.checks.doesNotCompile }}

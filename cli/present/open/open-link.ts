@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { isLink, readLink, scenarios, toLink } from '@peerlab/engine'
 import { bundleScenario } from '../../../compiler/scenarios/bundle-scenario.ts'
+import { DiskWorkspace } from '../../labs/workspace/disk-workspace.ts'
 import type { Context } from '../../shared/context.ts'
 import { courseContents, isAdded } from '../../shared/course-contents.ts'
 import { UsageError } from '../../shared/failure.ts'
@@ -56,9 +57,19 @@ export async function openLink(
   const scenario = userScenario && (async () => (await bundleScenario(userScenario.displayPath, 'browser')).code)
   const usesLab = !isScenarioFile && readLink(link).spec.lab !== undefined
   const added = userScenario !== undefined && needsOwnBuild(userScenario.id, usesLab) ? [userScenario.id] : []
+  // A scenario file runs in the page without a sandbox, so its server mustn't offer the student's files.
+  const labWorkspace = scenario === undefined ? new DiskWorkspace() : undefined
   await withStageServer(
     context,
-    { port, entry: resolveDeck(undefined).path, offeredPlans: offerLecture(), scenario, added, buildMessage },
+    {
+      port,
+      entry: resolveDeck(undefined).path,
+      offeredPlans: offerLecture(),
+      scenario,
+      added,
+      buildMessage,
+      labWorkspace,
+    },
     async (server, stopped) => {
       show(server, ' (press Ctrl+C to stop)')
       await stopped

@@ -1,4 +1,6 @@
+import { getOrCreatePresenterToken } from '../../../stage/http/presenter-token.ts'
 import { requireLab } from '../../labs/resolve-lab.ts'
+import { DiskWorkspace } from '../../labs/workspace/disk-workspace.ts'
 import type { Context } from '../../shared/context.ts'
 import { courseContents, isAdded } from '../../shared/course-contents.ts'
 import { openInBrowser } from '../../shared/browser/open-browser.ts'
@@ -7,6 +9,7 @@ import { hasBuildTools, installHint, requireBuildTools } from '../course-tree/bu
 import { choosePort, probePreferredPort } from '../start/choose-port.ts'
 import { resolveDeck } from '../start/decks.ts'
 import { offerLecture } from '../start/offer-lecture.ts'
+import { servedWorkspace } from '../start/running-server.ts'
 import { withStageServer } from '../start/serve-stage.ts'
 
 export interface PracticeRequest {
@@ -16,27 +19,32 @@ export interface PracticeRequest {
   readonly open: boolean
 }
 
-/** `peerlab practice`: opens the practice site, reusing a running server if there is one. */
+/** `peerlab practice`: opens the practice site, reusing a running server if it serves this workspace. */
 export async function openPractice(
   context: Context,
   { lab: name, port: requestedPort, open }: PracticeRequest,
 ): Promise<void> {
   const lab = name === undefined ? undefined : requireLab(name).id
   const added = buildableAddedLabs(context, lab)
-  const show = (server: string, suffix = ''): void => {
-    const url = `${server}practice/${lab === undefined ? '' : `#${lab}`}`
+  const show = (page: string, suffix = ''): void => {
+    const url = `${page}${lab === undefined ? '' : `#${lab}`}`
     context.out.line(`The practice site is at ${url}${suffix}`)
     if (open) openInBrowser(context, url)
   }
   const preferred = await probePreferredPort(requestedPort)
-  if (preferred.deck !== undefined) return show(preferred.url)
+  const labWorkspace = new DiskWorkspace()
+  const served = preferred.deck === undefined ? undefined : await servedWorkspace(preferred.url)
+  if (served?.id === labWorkspace.id) {
+    const query = served.isShared ? `?key=${getOrCreatePresenterToken(workspaceRoot)}` : ''
+    return show(`${preferred.url}practice/${query}`)
+  }
   const command = lab === undefined ? 'practice' : `practice ${lab}`
   const port = await choosePort(context, preferred, { isExplicit: requestedPort !== undefined, command })
   await withStageServer(
     context,
-    { port, entry: resolveDeck(undefined).path, offeredPlans: offerLecture(), added, opens: 'practice' },
+    { port, entry: resolveDeck(undefined).path, offeredPlans: offerLecture(), added, opens: 'practice', labWorkspace },
     async (server, stopped) => {
-      show(server, ' (press Ctrl+C to stop)')
+      show(`${server}practice/`, ' (press Ctrl+C to stop)')
       await stopped
     },
   )

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { lecturePlan } from '../../../course/decks/deck-link.ts'
 import type { Presented } from '../../../stage/stage-options.ts'
 import { warnAboutShownSolutions } from '../../class/handout/shown-solutions.ts'
+import { DiskWorkspace } from '../../labs/workspace/disk-workspace.ts'
 import type { Context } from '../../shared/context.ts'
 import { isAdded } from '../../shared/course-contents.ts'
 import { UsageError } from '../../shared/failure.ts'
@@ -21,6 +22,7 @@ import { brandingOf, resolvePresentation, type Presentation } from '../plan/pres
 import { warnAboutPlan } from '../plan/show-plan.ts'
 import { writeReport } from '../room/report-room.ts'
 import { markPresented, openSession, sessionsDir, wasPresentedLast } from '../room/saved-room.ts'
+import { servedWorkspace } from './running-server.ts'
 import { serveDeck } from './serve-deck.ts'
 import { withStageServer } from './serve-stage.ts'
 import { parsePublicUrl, parseSiteUrl, startSharing, printSharingUrls } from './share.ts'
@@ -65,7 +67,11 @@ export async function presentSlides(context: Context, request: PresentRequest): 
   // We can't reuse a running server with these options, because it may serve other or outdated slides, or only listen on localhost.
   const canReuseServer =
     workshop === undefined && request.share !== true && !edit && request.newSession !== true && added.length === 0
-  if (canReuseServer && preferred.deck === realpathSync(deck.path)) return show(preferred.url, 'already running')
+  const labWorkspace = new DiskWorkspace()
+  if (canReuseServer && preferred.deck === realpathSync(deck.path)) {
+    const served = await servedWorkspace(preferred.url)
+    if (served === undefined || served.id === labWorkspace.id) return show(preferred.url, 'already running')
+  }
   const command = commandLineOf(request, deck.id)
   const port = await choosePort(context, preferred, { isExplicit: requestedPort !== undefined, command })
   const onReady = (url: string): void => show(url, 'press Ctrl+C to stop')
@@ -105,7 +111,7 @@ export async function presentSlides(context: Context, request: PresentRequest): 
   const needsOtherBuilds = added.length > 0 || !existsSync(decksFolder())
   await withStageServer(
     context,
-    { ...withStore(presentation), ...offer, port, entry: deck.path, shared, added },
+    { ...withStore(presentation), ...offer, port, entry: deck.path, shared, added, labWorkspace },
     async (url, stopped) => {
       show(shared === undefined ? url : `${url}?key=${shared.key}`, 'press Ctrl+C to stop')
       if (shared !== undefined) printSharingUrls(context, port, shared)

@@ -1,6 +1,8 @@
 import { realpathSync } from 'node:fs'
 import { isAbsolute, relative } from 'node:path'
 import { Parser } from 'htmlparser2'
+import * as v from 'valibot'
+import { workspacePaths, type WorkspaceIdentity } from '../../../stage/protocol/lab-workspace.ts'
 import { probeHeader } from '../../../stage/protocol/presentation.ts'
 import { projectRoot } from '../../shared/project.ts'
 import { fetchLocalPage } from './fetch-local-page.ts'
@@ -27,6 +29,15 @@ export async function servedDeck(url: string, root = projectRoot): Promise<strin
 /** Whether this installation is serving any of its decks at the URL. */
 export async function servesPeerlab(url: string, root = projectRoot): Promise<boolean> {
   return (await servedDeck(url, root)) !== undefined
+}
+
+const identitySchema = v.pipe(v.string(), v.parseJson(), v.object({ id: v.string(), isShared: v.boolean() }))
+
+/** Returns the workspace whose labs a server's practice site edits, if there is one. */
+export async function servedWorkspace(url: string): Promise<WorkspaceIdentity | undefined> {
+  const page = await fetchLocalPage(new URL(workspacePaths.identity, url).href, requestTimeoutMs)
+  const identity = v.safeParse(identitySchema, page?.text)
+  return identity.success ? identity.output : undefined
 }
 
 /** Extracts the path of the Markdown entry file from a Slidev page. */

@@ -16,7 +16,16 @@ import { surviveErrors } from './survive-errors.ts'
 
 export type ServeOptions = Pick<
   StageOptions,
-  'port' | 'shows' | 'page' | 'entry' | 'shared' | 'store' | 'scenario' | 'offeredPlans' | 'resumedPlan'
+  | 'port'
+  | 'shows'
+  | 'page'
+  | 'entry'
+  | 'shared'
+  | 'store'
+  | 'scenario'
+  | 'offeredPlans'
+  | 'resumedPlan'
+  | 'labWorkspace'
 > & {
   /** The IDs of the authors' modules and labs that the slides must have. With none, the built-in decks are served. */
   readonly added?: readonly string[] | undefined

@@ -80,7 +80,7 @@ export function studentPackage(text: string): string {
   const { devDependencies, ...all } = JSON.parse(text) as { readonly devDependencies: object }
   const scripts = {
     start: 'peerlab start',
-    practice: 'vite apps/practice --open',
+    practice: 'peerlab practice',
     test: 'peerlab grade',
     'test:labs': 'node tests/labs/run.js',
   }

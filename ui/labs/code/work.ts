@@ -1,3 +1,4 @@
+import type { SharedWork } from '../../../stage/protocol/lab-workspace.ts'
 import type { Files } from './labs.ts'
 
 /** A student's work in one lab. Every field is part of the stored format. */
@@ -7,6 +8,8 @@ export interface Work {
   readonly passed: readonly string[]
   /** How many hints were shown, by task. */
   readonly hints: { readonly [task: string]: number }
+  /** The student's guess for each prediction. */
+  readonly guesses?: { readonly [prediction: string]: number } | undefined
   /** When `files` last changed, in ms since the epoch. Work from older releases has no timestamp. */
   readonly editedAt?: number | undefined
   /** True while `files` is an unmodified copy of the starter code, in which case newer starter code may replace it. */
@@ -15,20 +18,30 @@ export interface Work {
   readonly before?: Files | undefined
   /** Every earlier version of the files, most recent first. Only the student can delete entries from this list. */
   readonly versions?: readonly Version[] | undefined
+  /** What the workspace had at the last sync, which tells us which side has changed since. */
+  readonly synced?: SharedWork | undefined
+  /** True if the latest change to the workspace's files came from this browser. */
+  readonly isSavedFromBrowser?: boolean | undefined
+  /** What a sync did to the code. It stays until the student dismisses it. */
+  readonly syncNotice?: 'conflict' | 'imported' | undefined
+  /** For work without a workspace, its `editedAt` (or 0) when a workspace imported it. */
+  readonly importedEditAt?: number | undefined
 }
 
 export type Version = Pick<Work, 'files' | 'editedAt'>
 
-/** The key of a lab's work in `localStorage`. */
-export function workStorageKey(lab: string): string {
-  return `peerlab.practice.${lab}`
+/** The key of a lab's work in `localStorage`. Workspaces that take turns on a port share an origin, but not their keys. */
+export function workStorageKey(lab: string, workspace?: string): string {
+  return workspace === undefined ? `peerlab.practice.${lab}` : `peerlab.workspace.${workspace}.${lab}`
 }
 
 /** Fills in any files that the stored work lacks from the lab's current starter code. */
 export function withStarter(work: Work | undefined, starter: Files): Work {
   if (work === undefined) return { files: starter, passed: [], hints: {}, isUntouched: true }
-  const files = work.isUntouched ? starter : { ...starter, ...work.files }
-  return { ...work, files, ...(haveSameText(files, starter) && { isUntouched: true }) }
+  const { isUntouched, ...rest } = work
+  // In a workspace, newer starter code has to come from the disk, or it would look like an edit.
+  const files = isUntouched && work.synced === undefined ? starter : { ...starter, ...work.files }
+  return { ...rest, files, ...(haveSameText(files, starter) && { isUntouched: true }) }
 }
 
 /** Records what the student typed. */
@@ -76,8 +89,16 @@ export function addVersions(work: Work, added: readonly Version[]): Work {
 
 /** Ignores line endings, because the editor normalizes them. */
 export function haveSameText(a: Files, b: Files): boolean {
-  const normalize = (text: string | undefined): string | undefined => text?.replaceAll(/\r\n?/g, '\n')
   return Object.keys({ ...a, ...b }).every((name) => normalize(a[name]) === normalize(b[name]))
+}
+
+/** Returns the files of `after` whose text isn't the same in `before`. */
+export function changedFiles(before: Files, after: Files): Files {
+  return Object.fromEntries(Object.entries(after).filter(([name, text]) => normalize(text) !== normalize(before[name])))
+}
+
+function normalize(text: string | undefined): string | undefined {
+  return text?.replaceAll(/\r\n?/g, '\n')
 }
 
 type Counts = { readonly [name: string]: number }

@@ -1,0 +1,96 @@
+/** Three-way merges of a lab's work. Files merge whole, so the student never gets code that nobody wrote. */
+import type { SharedWork } from '../../../stage/protocol/lab-workspace.ts'
+import type { Files } from '../../../ui/labs/code/labs.ts'
+import {
+  addVersions,
+  changedFiles,
+  editFiles,
+  haveSameText,
+  withStarter,
+  type Work,
+} from '../../../ui/labs/code/work.ts'
+
+type Numbers = SharedWork['hints']
+
+interface Merge {
+  readonly merged: SharedWork
+  readonly hasConflict: boolean
+}
+
+/** Applies what has changed on disk since the last sync. In a conflict, the browser's code goes to the history. */
+export function mergeFromDisk(work: Work, onDisk: SharedWork, starter: Files): Work {
+  const base = work.synced ?? withStarter(undefined, starter)
+  // A missing file isn't an edit, since some editors remove a file while they save it.
+  const synced = { ...onDisk, files: { ...starter, ...base.files, ...onDisk.files } }
+  if (isSameWork(base, synced)) return work
+  const { merged, hasConflict } = merge(base, work, synced)
+  const result: Work = { ...editFiles(work, merged.files, starter), ...merged, synced }
+  if (haveSameText(work.files, merged.files)) return result
+  // An editor with an outdated buffer can also overwrite what the student typed here.
+  const isWorthKeeping = (hasConflict || work.isSavedFromBrowser) && !work.isUntouched
+  return {
+    ...addVersions(result, isWorthKeeping ? [work] : []),
+    isSavedFromBrowser: false,
+    syncNotice: hasConflict ? 'conflict' : work.syncNotice,
+  }
+}
+
+/** Adds work that the browser stored without a workspace. It only ever replaces starter code. */
+export function mergeStandalone(work: Work, standalone: Work, starter: Files): Work {
+  const { merged, hasConflict } = merge(withStarter(undefined, starter), standalone, work)
+  const result = addToHistory({ ...editFiles(work, merged.files, starter), ...merged }, standalone)
+  if (hasConflict) return { ...result, syncNotice: 'conflict' }
+  return haveSameText(work.files, merged.files) ? result : { ...result, syncNotice: 'imported' }
+}
+
+/** Keeps every version of the code in `other`. */
+export function addToHistory(work: Work, other: Work): Work {
+  const current = other.isUntouched ? [] : [other]
+  const replaced = other.before ? [{ files: other.before }] : []
+  return addVersions(work, [...current, ...replaced, ...(other.versions ?? [])])
+}
+
+export function isSameWork(a: SharedWork, b: SharedWork): boolean {
+  return (
+    haveSameText(a.files, b.files) &&
+    a.passed.toSorted().join() === b.passed.toSorted().join() &&
+    haveSameNumbers(a.hints, b.hints) &&
+    haveSameNumbers(a.guesses, b.guesses)
+  )
+}
+
+/** If both sides changed a file, theirs wins. */
+function merge(base: SharedWork, ours: SharedWork, theirs: SharedWork): Merge {
+  const ourChanges = changedFiles(base.files, ours.files)
+  const theirChanges = changedFiles(base.files, theirs.files)
+  const overwritten = Object.keys(changedFiles(ours.files, theirChanges))
+  const merged = {
+    files: { ...ours.files, ...theirChanges },
+    // Our results say nothing about code that we haven't seen.
+    passed: overwritten.length > 0 ? theirs.passed : mergeSets(base.passed, ours.passed, theirs.passed),
+    hints: mergeNumbers(Math.max, base.hints, ours.hints, theirs.hints),
+    guesses: mergeNumbers((ourGuess) => ourGuess, base.guesses, ours.guesses, theirs.guesses),
+  }
+  return { merged, hasConflict: overwritten.some((name) => name in ourChanges) }
+}
+
+function mergeSets(base: readonly string[], ours: readonly string[], theirs: readonly string[]): string[] {
+  const isRemoved = (item: string): boolean => base.includes(item) && !(ours.includes(item) && theirs.includes(item))
+  return [...new Set([...ours, ...theirs])].filter((item) => !isRemoved(item))
+}
+
+function mergeNumbers(
+  resolve: (ours: number, theirs: number) => number,
+  base: Numbers = {},
+  ours: Numbers = {},
+  theirs: Numbers = {},
+): Numbers {
+  const merged = { ...theirs }
+  for (const [key, value] of Object.entries(ours))
+    if (value !== base[key]) merged[key] = resolve(value, theirs[key] ?? value)
+  return merged
+}
+
+function haveSameNumbers(a: Numbers = {}, b: Numbers = {}): boolean {
+  return Object.keys({ ...a, ...b }).every((key) => a[key] === b[key])
+}

@@ -1,0 +1,58 @@
+/** How the practice site reads and writes the labs of the workspace that serves it. */
+
+export const workspacePaths = {
+  identity: '/lab-workspace',
+  read: '/lab-workspace/read',
+  write: '/lab-workspace/write',
+} as const
+
+/** Names the meta tag that gives a page its workspace's ID, and the header in which the page sends the ID back. */
+export const workspaceIdName = 'peerlab-workspace'
+
+/** The HTTP status for a page whose port now serves another workspace. */
+export const otherWorkspaceStatus = 412
+
+export interface WorkspaceIdentity {
+  readonly id: string
+  /** If true, a page needs the presenter token. */
+  readonly isShared: boolean
+}
+
+/** The part of a student's work that the browser and the terminal share. */
+export interface SharedWork {
+  /** The text of each file, with LF line endings. */
+  readonly files: { readonly [name: string]: string }
+  readonly passed: readonly string[]
+  readonly hints: { readonly [task: string]: number }
+  readonly guesses?: { readonly [prediction: string]: number } | undefined
+}
+
+export type LabSnapshot =
+  /** `work` leaves out any file that's missing. */
+  | { readonly kind: 'linked'; readonly revision: string; readonly work: SharedWork }
+  | { readonly kind: 'other-language'; readonly language: string }
+  | { readonly kind: 'absent' }
+  | { readonly kind: 'failed'; readonly reason: string }
+
+export interface LabWrite {
+  readonly lab: string
+  /** The revision of the snapshot that the change is based on. */
+  readonly revision: string
+  /** Has only the files that changed. */
+  readonly work: SharedWork
+  /** Set when the files are replaced rather than edited, as in a reset. */
+  readonly needsBackup: boolean
+}
+
+export type WriteResult =
+  | { readonly kind: 'written' }
+  /** The lab has changed since the snapshot, so nothing was written. */
+  | { readonly kind: 'outdated' }
+  | { readonly kind: 'failed'; readonly reason: string }
+
+export interface LabWorkspace {
+  readonly id: string
+  /** Returns a snapshot of each lab, in the same order. */
+  read(labs: readonly string[]): Promise<readonly LabSnapshot[]>
+  write(change: LabWrite): Promise<WriteResult>
+}
