@@ -1,4 +1,4 @@
-import { formatExplanation, type Explanation } from '@peerlab/engine/judging'
+import { formatExplanation, type Explanation, type Finding } from '@peerlab/engine/judging'
 import { printable } from './printable.ts'
 
 /** The facts behind a failed check's `message`. Any text may quote student code. */
@@ -7,6 +7,7 @@ export interface FailureDetails {
   readonly rule?: string | undefined
   /** The type of the exception that the code threw, such as `ReferenceError`. */
   readonly errorName?: string | undefined
+  readonly thrown?: Finding['thrown']
   readonly explanation: Explanation
 }
 

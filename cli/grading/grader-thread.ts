@@ -59,6 +59,8 @@ export interface LoadRequest {
   readonly key: Uint8Array | undefined
   readonly assignedSeeds?: readonly number[] | undefined
   readonly revision?: number | undefined
+  /** Lowers the limit on steps per call, for a script. */
+  readonly stepLimit?: number
   readonly sourceMap: SourceMapPayload | undefined
   readonly connection: Connection
 }
@@ -78,6 +80,8 @@ export type GraderResponse =
       readonly place: string | undefined
       readonly isInfiniteLoop?: boolean
       readonly position?: EndlessLoop['position']
+      /** The function call that was running, unless it belongs to a hidden test. */
+      readonly call?: string | undefined
       readonly run?: FailingRun
     }
 
@@ -147,6 +151,7 @@ async function handleRequest(request: GraderRequest): Promise<void> {
       place: error.place,
       isInfiniteLoop: error instanceof EndlessLoop,
       position: error instanceof EndlessLoop ? error.position : undefined,
+      call: recorder === publicTest?.recorder ? recorder?.latestCall : undefined,
       ...(run && { run }),
     })
   }
@@ -181,6 +186,7 @@ async function load({
   key,
   assignedSeeds,
   revision,
+  stepLimit,
   sourceMap,
   connection,
 }: LoadRequest): Promise<GraderResponse> {
@@ -221,6 +227,7 @@ async function load({
   }
   const subject = (options: SubjectOptions = {}): RemoteSubject =>
     new RemoteSubject({ ...options, callSandbox, sourceMap, onPrint, onSteps, onOverwrite })
+  if (stepLimit !== undefined) subject().limitSteps(stepLimit)
   const reply = subject().load()
   if (!reply.ok) {
     const { name, message } = reply.error
@@ -365,7 +372,7 @@ function toFailedVerdict(
 ): TaskVerdict {
   const explanation = toExplanation(finding, { lab, isHidden, task })
   const message = formatExplanation(explanation)
-  const details = { rule: finding.rule, errorName: finding.errorName, explanation }
+  const details = { rule: finding.rule, errorName: finding.errorName, thrown: finding.thrown, explanation }
   if (isHidden) return { task, status, message, details, isHidden }
   const { spec, diagram } = finding
   return {

@@ -18,7 +18,7 @@ import { TaskRunner, type RequestResult, type TimeBudget } from './task-runner.t
 import { cpuLimitPerCallMs } from './time-limits.ts'
 import { cachedReferenceResult } from './reference-cache.ts'
 import { classifySandboxFailure } from './sandbox-failure.ts'
-import { addSemicolonHint } from './missing-semicolon.ts'
+import { findSemicolonHint } from './missing-semicolon.ts'
 import { graderPrograms, type GraderPrograms } from './programs/programs.ts'
 import { makeReport, type LabReport, type TaskVerdict } from './report.ts'
 import type { SandboxOptions } from './sandbox/sandbox.ts'
@@ -189,11 +189,26 @@ export class Grader {
       if (result.response.kind === 'verdict') return withHints(result.response.verdict, job.folder)
       const failure = await this.#diagnoseFailure(runner, context, result, task)
       if (failure === undefined) continue
+      const isSlowLoop = diagrams && result.timeout === 'sandbox' && !('module' in context.script)
+      const loss = isSlowLoop ? await this.#findSlowLoop(runner, context, task) : result.response
       job.recordSandboxLoss(task)
-      const position = diagrams && result.response.kind === 'lost' && result.response.position
-      return { task, ...failure, ...(position && { diagram: drawInfiniteLoop(position) }) }
+      const diagram = diagrams && loss.kind === 'lost' && loss.position && drawInfiniteLoop(loss.position, loss.call)
+      return { task, ...failure, ...(diagram && { diagram }) }
     }
     return undefined
+  }
+
+  /**
+   * A loop with slow iterations runs out of time before it runs out of steps, and a killed sandbox leaves no stack
+   * trace. So we repeat the task with fewer steps, only to learn the line.
+   */
+  async #findSlowLoop(runner: TaskRunner, context: GradingContext, task: string): Promise<RequestResult['response']> {
+    const { job, programs, script } = context
+    const options = { ...this.#loadOptions(job), stepLimit: slowLoopSteps }
+    let result = await runner.loadSubmission(programs, script, options, timeBudgetFor(job))
+    if (result.response.kind === 'loaded') result = await runner.send({ kind: 'judge', task }, timeBudgetFor(job))
+    await runner.disposeSandbox()
+    return result.response
   }
 
   /** Generates quiz questions about a run of the code. There are no questions if the code can't complete the run. */
@@ -304,6 +319,9 @@ interface GradingContext {
   readonly script: LabProgram
 }
 
+/** More steps than any call to a reference solution takes. */
+const slowLoopSteps = 1_000_000
+
 /** A known-good script for testing whether the sandbox works. */
 const emptyLab: LabScript = { code: 'var lab = {}', map: { version: 3, sources: [], names: [], mappings: '' } as never }
 
@@ -323,10 +341,17 @@ function timeBudgetFor({ startedAt, sandboxCallCount, submission }: GradingJob<T
 }
 
 function withHints(verdict: TaskVerdict, folder: string): TaskVerdict {
-  const { details } = verdict
+  const { details, diagram } = verdict
   if (details?.explanation.happened === undefined) return verdict
-  const explanation = { ...details.explanation, happened: addSemicolonHint(details.explanation.happened, folder) }
-  return { ...verdict, message: formatExplanation(explanation), details: { ...details, explanation } }
+  const hint = findSemicolonHint(details, folder)
+  if (hint === undefined) return verdict
+  const explanation = { ...details.explanation, happened: `${details.explanation.happened.replace(/\.$/, '')}. ${hint}` }
+  return {
+    ...verdict,
+    message: formatExplanation(explanation),
+    details: { ...details, explanation },
+    ...(diagram && { diagram: { ...diagram, note: `${hint}.` } }),
+  }
 }
 
 /** Derives the seed from the code, so that only identical submissions get identical questions. */

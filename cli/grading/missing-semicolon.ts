@@ -1,28 +1,21 @@
 import { join } from 'node:path'
 import { readLabFile } from '../../compiler/labs/lab-file.ts'
+import type { FailureDetails } from './failure-details.ts'
 
-/**
- * Matches the errors that a missing semicolon typically causes, such as `rumors is not a function, at gossip.ts:78`.
- */
-const errorPattern =
-  /TypeError: [^\n]*(?: is not a function| properties of (?:undefined|null) \([^\n]*\)|create property [^\n]*), at ([\w.-]+):(\d+)/
+/** Matches V8's messages for the errors that a missing semicolon typically causes. */
+const errorPattern = / is not a function| properties of (?:undefined|null) |create property /
 
 const maxFileBytes = 1 << 20
 
-/** Appends a hint about a missing semicolon if the code threw at a line that starts with ( or [. */
-export function addSemicolonHint(message: string, dir: string): string {
-  const [error, file, errorLine] = errorPattern.exec(message) ?? []
-  if (error === undefined || message.includes('add a semicolon')) return message
-  const lines = readLines(dir, file!)
+/** Returns a hint about a missing semicolon if the code threw at a line that starts with ( or [. */
+export function findSemicolonHint({ errorName, thrown }: FailureDetails, dir: string): string | undefined {
+  if (errorName !== 'TypeError' || thrown === undefined || !errorPattern.test(thrown.message)) return undefined
+  const lines = readLines(dir, thrown.file)
   // V8 reports either the line where the expression starts or the line that continues it.
-  const line = [Number(errorLine), Number(errorLine) + 1].find((each) => continuesStatement(lines, each - 1))
-  if (line === undefined) return message
+  const line = [thrown.line, thrown.line + 1].find((each) => continuesStatement(lines, each - 1))
+  if (line === undefined) return undefined
   const bracket = lines[line - 1]!.trim()[0]!
-  return message.replace(
-    error,
-    () =>
-      `${error}. Line ${line} starts with ${bracket} and continues the previous statement, so add a semicolon before the ${bracket}`,
-  )
+  return `Line ${line} starts with ${bracket} and continues the previous statement, so add a semicolon before the ${bracket}`
 }
 
 function readLines(dir: string, file: string): readonly string[] {

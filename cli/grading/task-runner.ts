@@ -65,7 +65,7 @@ export class TaskRunner {
   async loadSubmission(
     programs: GraderPrograms,
     program: LabProgram,
-    request: Pick<LoadRequest, 'lab' | 'key' | 'assignedSeeds' | 'revision'>,
+    request: Pick<LoadRequest, 'lab' | 'key' | 'assignedSeeds' | 'revision' | 'stepLimit'>,
     budget: TimeBudget,
     onPrint?: (text: string) => void,
   ): Promise<RequestResult> {

@@ -28,9 +28,25 @@ export const maxDepth = 32
 /** The maximum size of plain data, where each value, byte, and string character counts as 1. */
 export const maxDataSize = 1 << 20
 
+/** The part of a value that isn't valid {@link Data}. */
+export interface InvalidData {
+  /** The root's name and the way to the part, such as `message.peers[3].id`. */
+  readonly path: string
+  /** Continues the path, as in `is a Map`. */
+  readonly problem: string
+  /** Set if the part is `undefined`. It's the root's field that holds it, or '' for the root, but nothing deeper. */
+  readonly undefinedField?: string | undefined
+}
+
 /** Thrown when a value isn't valid {@link Data}. The message includes the path, such as `message.peers[3].id`. */
 export class NotPlainData extends TypeError {
   override readonly name = 'NotPlainData'
+  readonly invalid: InvalidData | undefined
+
+  constructor(message?: string, options?: ErrorOptions & { readonly invalid?: InvalidData }) {
+    super(message, options)
+    this.invalid = options?.invalid
+  }
 }
 
 /**
@@ -106,9 +122,13 @@ interface CopyContext {
   remainingSize: number
 }
 
-function reject({ name, keys }: CopyContext, problem: string): never {
-  const path = keys.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key}`)).join('')
-  throw new NotPlainData(`${name}${path} ${problem}`)
+const undefinedProblem = 'is undefined'
+
+function reject({ name, keys }: CopyContext, problem: string, advice?: string): never {
+  const path = name + keys.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key}`)).join('')
+  const undefinedField = problem === undefinedProblem && keys.length <= 1 ? keys.join('') : undefined
+  const message = advice === undefined ? `${path} ${problem}` : `${path} ${problem}; ${advice}`
+  throw new NotPlainData(message, { invalid: { path, problem, undefinedField } })
 }
 
 function copy(value: unknown, context: CopyContext): Data {
@@ -120,7 +140,7 @@ function copy(value: unknown, context: CopyContext): Data {
       consumeSize(context, value.length)
       return value
     case 'number':
-      return Number.isFinite(value) ? value : reject(context, `is ${value}; numbers must be finite`)
+      return Number.isFinite(value) ? value : reject(context, `is ${value}`, 'numbers must be finite')
     case 'object':
       if (value === null) return null
       if (context.keys.length >= maxDepth)
@@ -128,9 +148,9 @@ function copy(value: unknown, context: CopyContext): Data {
       if (Array.isArray(value)) return copyArray(value, context)
       return isBytes(value) ? copyBytes(value, context) : copyObject(value, context)
     case 'undefined':
-      return reject(context, 'is undefined; omit the field or use null')
+      return reject(context, undefinedProblem, 'omit the field or use null')
     default:
-      return reject(context, `is ${describe(value)}; only plain data can be sent`)
+      return reject(context, `is ${describe(value)}`, 'only plain data can be sent')
   }
 }
 
@@ -150,10 +170,10 @@ function copyObject(value: object, context: CopyContext): Data {
   const prototype: unknown = Object.getPrototypeOf(value)
   // Don't compare with Object.prototype, because a plain object from another realm has a different one.
   if (prototype !== null && Object.getPrototypeOf(prototype) !== null)
-    reject(context, `is ${describeClass(value)}; send a plain object or an array instead`)
+    reject(context, `is ${describeClass(value)}`, 'send a plain object or an array instead')
   const result: Record<string, Data> = {}
   // Reflect.ownKeys returns both symbols and strings in one call, but it's five times slower.
-  if (Object.getOwnPropertySymbols(value).length > 0) reject(context, 'has a symbol key; keys must be strings')
+  if (Object.getOwnPropertySymbols(value).length > 0) reject(context, 'has a symbol key', 'keys must be strings')
   const keys = Object.getOwnPropertyNames(value)
   for (let i = 0; i < keys.length; i++) {
     const key = keys[i]!
@@ -167,8 +187,8 @@ function copyObject(value: object, context: CopyContext): Data {
 function copyField(value: object, key: string | number, context: CopyContext): Data {
   context.keys.push(key)
   const property = Object.getOwnPropertyDescriptor(value, key)
-  if (property === undefined) reject(context, "is missing; arrays can't have holes")
-  if (!('value' in property)) reject(context, 'is a getter; only plain values can be sent')
+  if (property === undefined) reject(context, 'is missing', "arrays can't have holes")
+  if (!('value' in property)) reject(context, 'is a getter', 'only plain values can be sent')
   const copied = copy(property.value, context)
   context.keys.pop()
   return copied

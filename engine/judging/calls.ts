@@ -5,7 +5,7 @@ import { idToHex } from '../protocols/contact.ts'
 import type { RunSpec } from '../scenarios/run.ts'
 import type { Finding, Outcome, SubjectFactory } from './contract.ts'
 import type { BitRows, DiagramCall } from './diagram/failure-diagram.ts'
-import { capitalize } from './format.ts'
+import { asSentence, capitalize } from './format.ts'
 import { show } from './subject/show.ts'
 import { likelyCause } from './likely-cause.ts'
 import { fieldsOf } from './queries.ts'
@@ -108,11 +108,12 @@ export function failedCall(
 ): Omit<Finding, 'spec'> {
   if (error.name === 'MissingExport') return missingExport(error)
   const kind = error.name === 'NotPlainData' ? 'failed' : 'crashed'
-  const cause = likelyCause(error.message)
+  const cause = error.invalid?.undefinedField === '' ? 'Is a return statement missing?' : likelyCause(error)
   const happened = describeCallError(name, error)
+  const { but, note } = describeThrow(error)
   const sentence =
     kind === 'crashed'
-      ? { should: `${name}() should return a result`, but: `it threw ${error.name}: ${error.message}` }
+      ? { should: `${name}() should return a result`, but }
       : { should: `${name}() should return plain data`, but: happened }
   const rule = kind === 'crashed' ? 'code/function-throws' : 'output/plain-data'
   return toFinding(
@@ -122,6 +123,7 @@ export function failedCall(
       expected,
       happened,
       cause,
+      note: kind === 'crashed' ? note : undefined,
       comparison: kind === 'crashed' ? { expected, actual: `threw ${error.name}` } : undefined,
     },
     { kind, property, errorName: error.name },
@@ -143,14 +145,19 @@ export function missingExport({ message }: SubjectFailure): Omit<Finding, 'spec'
 }
 
 /** Describes a call that threw or that returned something other than plain data, such as undefined. */
-export function describeCallError(
-  call: string,
-  { name, message }: { readonly name: string; readonly message: string },
-): string {
+export function describeCallError(call: string, { name, message, invalid }: SubjectFailure): string {
   if (name !== 'NotPlainData') return `${call} threw ${name}: ${message}`
-  // The advice after the semicolon only applies to messages, so we drop it.
-  const [problem] = message.split(';')
-  return problem === `the result of ${call} is undefined` ? `${call} returned undefined` : problem!
+  if (invalid === undefined) return message
+  // The advice in the error's message is about sending, so we leave it out.
+  return invalid.undefinedField === '' ? `${call} returned undefined` : `${invalid.path} ${invalid.problem}`
+}
+
+const maxQuotedErrorLength = 64
+
+/** Ends a headline about an exception. A long message goes in the note. */
+export function describeThrow({ name, message }: SubjectFailure): { readonly but: string; readonly note?: string } {
+  if (message.length <= maxQuotedErrorLength) return { but: `it threw ${name}: ${message}` }
+  return { but: `it threw ${name}`, note: asSentence(`The error was: ${message}`) }
 }
 
 /** Labels byte arguments, because bare hex such as 8001 looks like a number. */

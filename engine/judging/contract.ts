@@ -83,6 +83,8 @@ export interface Finding {
   readonly rule?: string | undefined
   /** The type of the exception that the code threw, such as `TypeError`. */
   readonly errorName?: string
+  /** The message of a handler's exception, and where it was thrown. */
+  readonly thrown?: { readonly message: string; readonly file: string; readonly line: number }
   /** The title of the violated property. */
   readonly property: string
   readonly expected: string

@@ -4,7 +4,7 @@ import { mean } from '../core/statistics.ts'
 import type { Trace, TracedEvent } from '../core/trace.ts'
 import { stepsTo, type Step } from '../measures/why.ts'
 import type { RunSpec } from '../scenarios/run.ts'
-import { missingExport } from './calls.ts'
+import { describeThrow, missingExport } from './calls.ts'
 import type { Finding, Measurement, Outcome, SubjectFactory } from './contract.ts'
 import { labelOf, timerLabel } from './diagram/labels.ts'
 import { defaultLimits, gather, type Evidence, type RunLimits } from './evidence.ts'
@@ -200,17 +200,20 @@ function crashFinding(evidence: Evidence, { error, event, node }: NonNullable<Ev
   if (error.name === 'MissingExport') return { ...missingExport(error), spec }
   const handled = event <= trace.length ? trace.event(event) : undefined
   const during = handled === undefined ? 'an event' : describeEvent(handled) + injectionNote(trace, event)
-  const cause = likelyCause(error.message, handled?.kind === 'message' ? (handled.subject as Message) : undefined)
-  const but = `it threw ${error.name}: ${error.message}`
+  const cause = likelyCause(error, handled?.kind === 'message' ? (handled.subject as Message) : undefined)
+  const { but, note = [] } = describeThrow(error)
+  const notes = [note, handled?.kind === 'message' ? `The message was ${show(handled.subject)}.` : []].flat()
+  const position = locateThrow(error.stack)
   return {
     kind: 'crashed',
     errorName: error.name,
+    ...(position && { thrown: { ...position, message: error.message } }),
     rule: 'code/handler-throws',
     property: 'handlers never throw, regardless of their input',
     focus: { sentence: { should: `Node ${node} should handle ${handled ? nameEvent(handled) : 'every event'}`, but } },
-    ...(handled?.kind === 'message' && { note: `The message was ${show(handled.subject)}.` }),
+    ...(notes.length > 0 && { note: notes.join(' ') }),
     expected: `node ${node} to handle ${during}`,
-    happened: but + formatLocation(error.stack),
+    happened: `it threw ${error.name}: ${error.message}${position ? `, at ${position.file}:${position.line}` : ''}`,
     ...(cause !== undefined && { cause }),
     why: [...lastMessageBeforeTimer(trace, event, node), ...relevantStepsTo(evidence, event)],
     spec,
@@ -244,11 +247,11 @@ function injectionNote(trace: Trace, event: number): string {
   return cause > 0 && trace.event(cause).subject === 'inject' ? ' (injected by the test)' : ''
 }
 
-/** Formats the first stack frame outside the engine and its libraries, as in `, at gossip.ts:31`. */
-function formatLocation(stack: string | undefined): string {
+/** Returns the first stack frame outside the engine and its libraries. */
+function locateThrow(stack: string | undefined): { readonly file: string; readonly line: number } | undefined {
   const frames = (stack ?? '')
     .split('\n')
     .filter((line) => /^\s+at /.test(line) && !/[\\/](?:engine|node_modules)[\\/]/.test(line))
   const location = /([\w.-]+\.(?:[cm]?ts|rs|go))[^\s():]*:(\d+):\d+/.exec(frames[0] ?? '')
-  return location === null ? '' : `, at ${location[1]}:${location[2]}`
+  return location === null ? undefined : { file: location[1]!, line: Number(location[2]) }
 }

@@ -3,7 +3,6 @@ import { zeroAddressSeed } from '../core/address.ts'
 import type { NodeLookup } from '../core/substitute.ts'
 import type { Finding } from './contract.ts'
 import type { Evidence } from './evidence.ts'
-import { show } from './subject/show.ts'
 import { addNote } from './violation.ts'
 
 /** Turns `asker: 3` into `asker: node 3`, because the student's code never saw the number 3. */
@@ -22,7 +21,7 @@ export function nameAddresses(finding: Finding, evidence: Evidence): Finding {
   if (nodeOf === undefined) return finding
   const name = (text: string): string => nameAddressFields(text, nodeOf)
   const isRejected = reportedBy(finding.event ?? -1).some(({ event }) => event === 'malformed')
-  const [, node] = (isRejected && /[ []node (\d+)/.exec(name(show(trace.event(finding.event!).subject)))) || []
+  const [node] = isRejected ? listNodes(trace.event(finding.event!).subject, nodeOf) : []
   const address = nodeOf.translation?.addresses[Number(node)]
   const fact =
     spec.seed === zeroAddressSeed && nodeOf(0) >= 0
@@ -35,4 +34,14 @@ export function nameAddresses(finding: Finding, evidence: Evidence): Finding {
     why: finding.why.map((step) => ({ ...step, text: name(step.text) })),
   }
   return addNote(named, fact || undefined)
+}
+
+/** Returns the nodes in a traced message's address fields, at any depth. */
+function listNodes(value: unknown, nodeOf: NodeLookup): number[] {
+  if (typeof value !== 'object' || value === null) return []
+  const { fields = [], addresses = [] } = nodeOf.translation ?? {}
+  const isNode = (each: unknown): each is number => typeof each === 'number' && each in addresses
+  return Object.entries(value).flatMap(([name, field]: [string, unknown]) =>
+    fields.includes(name) ? [field].flat().filter(isNode) : listNodes(field, nodeOf),
+  )
 }

@@ -1,3 +1,4 @@
+import { formatCall } from './calls.ts'
 import type { Finding, SubjectFactory, SubjectOptions } from './contract.ts'
 import { SubjectGone } from './subject/subject-protocol.ts'
 import type { Subject } from './subject/subject.ts'
@@ -154,6 +155,12 @@ export class TaskRecorder {
       why: why.map((step) => ({ ...step, text: name(step.text) })),
       ...(lines.length > 0 && { logs: excerptAround(marked, end) }),
     }
+  }
+
+  /** The most recent operation as source code, if it was a function call. */
+  get latestCall(): string | undefined {
+    const operation = this.#latest?.recorder.operations.at(-1)
+    return operation?.kind === 'call' ? formatCall(operation.name, operation.args) : undefined
   }
 
   /** Returns the run behind a finding, or undefined if the task never loaded the code. */

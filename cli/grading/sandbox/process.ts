@@ -37,6 +37,7 @@ const okResponse = '{"ok":true,"effects":[]}'
 
 let realms = new Map<number, RealmHandler>()
 let salt = 0
+let stepLimit = Infinity
 let useSharedRealm = false
 
 let wasmRuntime: WasmRuntime | undefined
@@ -54,6 +55,10 @@ function handleRequest(line: string): string {
   const text = line.slice(nodeEnd + 1)
   if (runtime === 'module')
     return (wasmRuntime ??= new WasmRuntime(readFileSync(join(dir, 'lab.wasm')))).handle(operation, text)
+  if (operation === 'limit') {
+    stepLimit = Number(text)
+    return okResponse
+  }
   if (operation === 'begin') {
     realms = new Map()
     salt = node
@@ -90,7 +95,8 @@ function createRealm(): {
     // never run.
     microtaskMode: 'afterEvaluate',
   })
-  const handle = (realmScript.runInContext(context) as (base64: HostBase64) => RealmHandler)(hostBase64)
+  const begin = realmScript.runInContext(context) as (base64: HostBase64, stepLimit: number) => RealmHandler
+  const handle = begin(hostBase64, stepLimit)
   let response: string
   try {
     lab.runInContext(context)

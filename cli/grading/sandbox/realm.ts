@@ -17,7 +17,7 @@ import { deserialize, serialize } from './serialize.ts'
 /**
  * The limit on loop iterations and function calls per handler. The reference solutions need less than 1% of this limit.
  */
-const maxSteps = 100_000_000
+let maxSteps = 100_000_000
 
 /** Thrown when the code exceeds the step limit. */
 class EndlessLoop extends Error {
@@ -32,8 +32,9 @@ let stepLimitError: EndlessLoop | undefined
 
 let hostCodec: HostBase64
 
-/** Called once, before the student's code loads. */
-export function begin(codec: HostBase64): typeof handle {
+/** Called once, before the student's code loads. `stepLimit` can only lower the limit. */
+export function begin(codec: HostBase64, stepLimit = Infinity): typeof handle {
+  maxSteps = Math.min(maxSteps, stepLimit)
   hostCodec = codec
   return handle
 }

@@ -80,6 +80,11 @@ export class RemoteSubject implements Subject {
     this.#options = options
   }
 
+  /** Lowers the limit on steps per call, for all later runs in this sandbox. */
+  limitSteps(steps: number): void {
+    this.#request('limit', functionRealm, String(steps), () => emptyReply)
+  }
+
   /** Loads the code once to check that it doesn't throw. */
   load(): CallReply {
     this.#begin(0)
@@ -197,10 +202,11 @@ export class RemoteSubject implements Subject {
   }
 
   #parseFailure(error: unknown): SubjectFailure {
-    const { name, message, stack } = error as Partial<Record<string, unknown>>
+    const { name, message, stack, invalid } = error as Partial<Record<string, unknown>>
     return {
       name: toSingleLine(name, 100),
       message: toSingleLine(message, 2000),
+      ...(invalid !== undefined && { invalid: parseInvalidData(invalid) }),
       ...(typeof stack === 'string' ? { stack: this.#mapStack(stack.slice(0, 8000)) } : {}),
     }
   }
@@ -228,6 +234,15 @@ function parseReply({ effects, changed }: Readonly<Record<string, unknown>>, len
     effects.forEach((effect, i) => copyData(effect as Data, `effect ${i}`))
   const reply = { ok: true, effects: effects as readonly Effect[] } as const
   return typeof changed === 'string' ? { ...reply, changed: toSingleLine(changed, 500) } : reply
+}
+
+function parseInvalidData(invalid: unknown): SubjectFailure['invalid'] {
+  const { path, problem, undefinedField } = Object(invalid) as Partial<Record<string, unknown>>
+  return {
+    path: toSingleLine(path, 1000),
+    problem: toSingleLine(problem, 1000),
+    ...(typeof undefinedField === 'string' && { undefinedField: toSingleLine(undefinedField, 100) }),
+  }
 }
 
 /** Parsed JSON is plain data unless it contains an infinite number, a `__proto__` key, or too much nesting. */

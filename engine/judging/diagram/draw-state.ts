@@ -32,7 +32,7 @@ const weights = {
   isUsedAtMark: 2,
   hasChanged: 2,
   isRelevant: 2,
-  input: 3,
+  input: 4.5,
   timers: 2.5,
   timersAtFault: 9,
 }
@@ -143,7 +143,7 @@ function drawTimers({ event, input, timers }: HandlerClues): StateRow | undefine
   return {
     name: 'timers',
     value: join(dueTimes) || 'none',
-    ...(change === '' ? { remark: 'none set or canceled' } : { change }),
+    ...(change === '' ? { remark: pending.length === 0 ? 'none set' : 'none set or canceled' } : { change }),
   }
 }
 

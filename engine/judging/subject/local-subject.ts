@@ -1,5 +1,5 @@
 import type { Address } from '../../core/address.ts'
-import { copyData, type Command, type Data, type Message } from '../../core/data.ts'
+import { copyData, NotPlainData, type Command, type Data, type Message } from '../../core/data.ts'
 import type { Host, Protocol } from '../../core/host.ts'
 import { findMutation } from './find-mutation.ts'
 import { measureState, snapshotState, type InspectedNode } from './inspect-state.ts'
@@ -184,6 +184,7 @@ function toFailure(error: unknown): SubjectFailure {
   return {
     name: String(name),
     message: String(message),
+    ...(error instanceof NotPlainData && { invalid: error.invalid }),
     ...(stack === undefined ? {} : { stack: String(stack) }),
   }
 }

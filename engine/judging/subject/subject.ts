@@ -1,4 +1,4 @@
-import type { Command, Data, Message } from '../../core/data.ts'
+import type { Command, Data, InvalidData, Message } from '../../core/data.ts'
 import type { NodeLookup } from '../../core/substitute.ts'
 import type { Millis } from '../../core/time.ts'
 import type { NodeState, StateSize } from './node-state.ts'
@@ -75,6 +75,8 @@ export type Effect = {
 export interface SubjectFailure {
   readonly name: string
   readonly message: string
+  /** Set if the code sent, stored, or returned something other than plain data. */
+  readonly invalid?: InvalidData | undefined
   /** The stack trace, if one is available. */
   readonly stack?: string
 }

@@ -1,5 +1,5 @@
 import type { Address } from '../../core/address.ts'
-import { copyData, type Data, type Message } from '../../core/data.ts'
+import { copyData, type Data, type Message, type NotPlainData } from '../../core/data.ts'
 import type { Millis } from '../../core/time.ts'
 import { describe } from '../../core/validation.ts'
 import { measureState, snapshotState, type InspectedNode } from '../subject/inspect-state.ts'
@@ -81,7 +81,8 @@ export class WasmSubject implements Subject {
       const value = exchange.result === undefined ? undefined : decodeValue(exchange.result)
       return { ok: true, value: copyData(value as Data, `the result of ${name}`) }
     } catch (problem) {
-      return { ok: false, error: { name: (problem as Error).name, message: (problem as Error).message } }
+      const error = problem as NotPlainData
+      return { ok: false, error: { name: error.name, message: error.message, invalid: error.invalid } }
     }
   }
 

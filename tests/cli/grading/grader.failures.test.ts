@@ -220,13 +220,14 @@ test('the grader adds a hint only if a semicolon is missing', () =>
     expect(statusesOf(await grade(machine, { folder: dir }))).toBe('missing missing')
     expect(machine.started).toEqual([])
     const message = 'TypeError: b is not a function, at gossip.ts:1'
-    const details = { explanation: { happened: message } }
+    const thrown = { message: 'b is not a function', file: 'gossip.ts', line: 1 }
+    const details = { errorName: 'TypeError', thrown, explanation: { happened: message } }
     const throws = { kind: 'verdict', verdict: { task: 'deliver', status: 'crashed', message, details } } as const
     machine.plan = { deliver: [throws, throws] }
     writeFiles(dir, { 'gossip.ts': 'a = b\n(c).d()' })
     expect((await grade(machine, { folder: dir })).tasks[0]!.message).toContain('add a semicolon')
     writeFiles(dir, { 'gossip.ts': 'b()' })
-    expect((await grade(machine, { folder: dir })).tasks[0]!.message).toBe(`happened  ${message}`)
+    expect((await grade(machine, { folder: dir })).tasks[0]!.message).toBe(message)
   }))
 
 describe('parallel task runners', () => {

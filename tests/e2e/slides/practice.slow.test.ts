@@ -82,7 +82,7 @@ test("a lab opens from the list, with the cursor in the first task's method and 
 test('a failed check draws the failure, and its replay opens the debugger at the same time', async () => {
   await press(strings.check)
   const failedAt = Number.parseFloat(await page.locator('.sequence-diagram [role=slider]').innerText())
-  await page.locator('.event-card .changed-values').waitFor()
+  await page.locator('.event-card .ff-state').waitFor()
   expect(await page.locator('.cm-event-error').innerText()).toContain('onMessage')
   expect(await accessibilityViolations(page)).toEqual([])
   await press('Replay this run')

@@ -36,8 +36,8 @@ test('judgeCalls reports the first call that fails, and nothing if every call pa
 })
 
 test("when a function returns invalid data, the error message doesn't include advice about network messages", () => {
-  const error = (message: string) => ({ name: 'NotPlainData', message })
-  expect(describeCallError('f', error('the result of f is a Map; use an object'))).toBe('the result of f is a Map')
+  const reply = new LocalSubject({ f: () => new Map() }).call('f', [])
+  expect(!reply.ok && describeCallError('f', reply.error)).toBe('the result of f is a Map')
 })
 
 test.each<[Data | undefined, string]>([

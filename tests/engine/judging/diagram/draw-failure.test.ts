@@ -64,7 +64,7 @@ test('marks the wrong one of three similar sends, and its line', async () => {
     neverSends: { message: { type: 'welcome', n: 2 } },
   })
   expect(figure.messages.filter(({ fault }) => fault)).toMatchObject([{ from: 1, to: 3, detail: 'n 2' }])
-  expect(code).toEqual({ file: 'lab.ts', line: 6, note: 'Sent welcome to node 3' })
+  expect(code).toEqual({ file: 'lab.ts', line: 6, method: 'onMessage', note: 'Sent welcome to node 3' })
 })
 
 test('marks the wrong one of two reports with the same name', async () => {
@@ -161,6 +161,30 @@ describe('the earlier change of state', () => {
     expect(earlier?.text).toMatch(/^At [45]\d\d(\.\d)? ms, `onMessage` removed hello h0 from `seen`\.$/)
     expect(figure.events[0]).toMatchObject({ label: 'gets hello h2 from node 3', change: 'removes hello h0 from seen' })
     expect(code?.line).toBe(6)
+  })
+
+  test('shows the state at the removal, rather than at the symptom', async () => {
+    const { state } = await draw(forgetful, forgot, hellos(6))
+    expect(state?.rows[0]).toEqual({ name: 'seen', value: '{"h0", "h1"}', change: 'added "h2", removed "h0"' })
+  })
+
+  test('tells a stale field from one that was never written', async () => {
+    const { state } = await draw(["if (id === 'h1' && !this.seen.has(id)) this.all.push(7)"], prose, hellos(4))
+    expect(state?.rows).toMatchObject([
+      { name: 'message', value: '{ type: "hello", id: "h3" }' },
+      { name: 'all', value: '[7]', remark: expect.stringMatching(/^unchanged since [23]\d\d\b/) },
+      { name: 'seen', value: '{}', remark: 'unchanged since startup' },
+    ])
+  })
+
+  test("keeps the input's entry when it shortens a collection", async () => {
+    const { state } = await draw(['for (let i = 50; i > 0; i--) this.seen.add(`h${i}`)'], prose, hellos(3))
+    expect(state?.rows[0]?.value).toMatch(/^\{"h50", .*"h2", … 4\d more\}$/)
+  })
+
+  test('lists the timers that the handler set and canceled', async () => {
+    const { state } = await draw(["this.host.cancelTimer('h0')", 'this.host.setTimer(id, 900)'], prose, hellos(2))
+    expect(state?.rows.find(({ name }) => name === 'timers')?.change).toBe('set "h1" for 900 ms, canceled "h0"')
   })
 
   test('finds the exact event when the state is too large to compare after each one', async () => {
