@@ -345,7 +345,10 @@ function withHints(verdict: TaskVerdict, folder: string): TaskVerdict {
   if (details?.explanation.happened === undefined) return verdict
   const hint = findSemicolonHint(details, folder)
   if (hint === undefined) return verdict
-  const explanation = { ...details.explanation, happened: `${details.explanation.happened.replace(/\.$/, '')}. ${hint}` }
+  const explanation = {
+    ...details.explanation,
+    happened: `${details.explanation.happened.replace(/\.$/, '')}. ${hint}`,
+  }
   return {
     ...verdict,
     message: formatExplanation(explanation),

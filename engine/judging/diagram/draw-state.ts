@@ -32,6 +32,7 @@ const weights = {
   isUsedAtMark: 2,
   hasChanged: 2,
   isRelevant: 2,
+  unwritten: 6.5,
   input: 4.5,
   timers: 2.5,
   timersAtFault: 9,
@@ -51,11 +52,13 @@ export function drawState(clues: HandlerClues, context: StateContext): HandlerSt
     weights.hasChanged * Number(!isSameState(before, after)) +
     weights.isRelevant * Number(relevance(before) > 0)
   const isAboutTime = focus.timer === true || focus.due !== undefined
+  const shown = fields.filter((field) => isOwnState(field, sources) && rate(field) > 0)
+  const unwritten = shown.filter((field) => isUnwritten(field) && rate(field) >= weights.isUsed)
   const candidates = [
-    ...fields
-      .filter((field) => isOwnState(field, sources))
-      .map((field) => ({ row: drawField(field, relevance), rating: rate(field) }))
-      .filter(({ rating }) => rating > 0),
+    ...shown
+      .filter((field) => !isUnwritten(field))
+      .map((field) => ({ row: drawField(field, relevance), rating: rate(field) })),
+    { row: drawUnwritten(unwritten), rating: weights.unwritten },
     { row: drawInput(input), rating: weights.input },
     { row: drawTimers(clues), rating: isAboutTime ? weights.timersAtFault : weights.timers },
   ]
@@ -116,6 +119,16 @@ function drawField({ name, before, after, lastChange }: FieldHistory, relevance:
   if (lastChange === undefined) return { name, value }
   const { kind, now } = lastChange.input
   return { name, value, remark: `unchanged since ${kind === 'start' ? 'startup' : formatClock(now)}` }
+}
+
+function isUnwritten({ before, after, lastChange }: FieldHistory): boolean {
+  return lastChange?.input.kind === 'start' && isSameState(before, after) && !(isCollection(after) && after.size > 0)
+}
+
+/** A forgotten assignment leaves a field as it started. Such fields share a row, so that busier ones can't hide them. */
+function drawUnwritten(fields: readonly FieldHistory[]): StateRow | undefined {
+  const value = fields.map(({ name, after }) => `${name} = ${formatState(after)}`).join(', ')
+  return fields.length === 0 ? undefined : { name: 'unchanged', value, remark: 'since startup' }
 }
 
 function drawInput(input: NodeEvent): StateRow | undefined {

@@ -49,7 +49,7 @@ export interface HandlerState {
 }
 
 export interface StateRow {
-  /** A field such as `#pending`, the handler's input, or `timers`. */
+  /** A field such as `#pending`, the handler's input, `timers`, or `unchanged` for several fields. */
   readonly name: string
   /** The value before the call. For `onStart`, fields have the value that it left. */
   readonly value: string

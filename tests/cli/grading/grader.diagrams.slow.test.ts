@@ -26,7 +26,18 @@ test("a diagram names the send's line in a helper file, and leaves the report as
 
   const [drawn, plain] = [await grade(true), await grade(false)]
 
-  expect(verdicts[0]!.diagram?.code).toEqual({ file: 'reply.ts', line: 3, note: 'Sent hi to node 0' })
+  expect(verdicts[0]!.diagram?.code).toEqual({ file: 'reply.ts', line: 3, method: 'reply', note: 'Sent hi to node 0' })
   expect(verdicts[1]!.diagram).toBeUndefined()
   expect({ ...drawn.tasks[0], seconds: 0, diagram: undefined }).toEqual({ ...plain.tasks[0], seconds: 0 })
 }, 60_000)
+
+test('a loop that runs out of time before it runs out of steps still gets its line', async () => {
+  const code = 'export class Hello {\n  onStart() {\n    for (let i = 0; ; i++) this.text = JSON.stringify([i])\n  }\n}'
+  writeFileSync(join(folder, 'hello.ts'), code)
+  const options = { folder, diagrams: true, timeout: 1500, stopOnSandboxLoss: true }
+
+  const { tasks } = await grader.grade(findManifest('00-hello'), options)
+
+  expect(tasks[0]!.message).toContain('timed out twice')
+  expect(tasks[0]!.diagram?.code).toMatchObject({ file: 'hello.ts', line: 3 })
+}, 120_000)
