@@ -11,6 +11,8 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { graderPrograms } from '../../../cli/grading/programs/programs.ts'
 import type * as Check from '../../../cli/labs/check-lab.ts'
 import type * as Watch from '../../../cli/labs/watch-lab.ts'
+import { readLabText } from '../../../cli/labs/read-lab-text.ts'
+import { hintName } from '../../../course/labs/text/hint.ts'
 import { gossip } from '../support/class.ts'
 import { fakeGrader, type FakeResult } from '../support/fake-grader.ts'
 import { replace, restoreAfterEach } from '../support/fakes.ts'
@@ -294,7 +296,7 @@ describe('lab watch', () => {
       async run(model, press) {
         const screen = (await steps[step]!(model, press)).at(-1)
         const number = nextHint(model)
-const hintKey = `h ${number === 0 ? 'task text' : hintName(tasks[model.task]!.hints, number - 1)}`
+        const hintKey = `h ${number === 0 ? 'task text' : hintName(tasks[model.task]!.hints, number - 1)}`
         expect(screen).toContain(`Task ${model.task + 1} of`)
         expect(screen).toContain(model.isPaging ? 'Page 1 of' : hintKey)
         expect(progress.of(gossip.id).hints[ids[model.task]!] ?? 0).toBe(model.hintsSeen)
