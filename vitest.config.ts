@@ -19,6 +19,7 @@ const isolatedTests = 'tests/**/*.isolated.test.ts'
 const studentTests = 'tests/labs/*.test.ts'
 
 const isolation = ['tests/support/isolate-user-state.ts', 'tests/support/reset-environment.ts']
+const nodeSetup = [...isolation, 'tests/support/load-esbuild.ts']
 
 const project = (name: string, include: string[], testTimeout = 120_000, overrides: InlineConfig = {}) => ({
   test: {
@@ -26,7 +27,7 @@ const project = (name: string, include: string[], testTimeout = 120_000, overrid
     include,
     testTimeout,
     hookTimeout: testTimeout,
-    setupFiles: [...isolation, 'tests/support/load-esbuild.ts'],
+    setupFiles: [...nodeSetup, 'tests/support/reset-scenarios.ts'],
     // Test files share a process, because no module holds state and reloading the engine takes about a second.
     isolate: false,
     // Use Node's native TypeScript support. Vite's transform routes every import through an object, which makes
@@ -41,7 +42,7 @@ const project = (name: string, include: string[], testTimeout = 120_000, overrid
   },
 })
 
-const ownProcess = { isolate: true, experimental: { viteModuleRunner: false } }
+const ownProcess = { isolate: true, setupFiles: nodeSetup, experimental: { viteModuleRunner: false } }
 
 /** The browser is found, and the site is built, only if a test asks for them. */
 const withBrowser = {

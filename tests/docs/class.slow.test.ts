@@ -83,7 +83,10 @@ function toArgs(command: string, shard: number): string[] {
 }
 
 async function run(command: string, shard = 1): Promise<void> {
-  const { code, stderr } = await call(toArgs(command, shard), { cwd: dir })
+  const args = toArgs(command, shard)
+  // Each shard would derive the same exam questions again, which is most of the time that it takes.
+  if (args.includes('--shard')) args.push('--no-oral-exams')
+  const { code, stderr } = await call(args, { cwd: dir })
   expect({ command, shard, code, stderr: code === 0 ? '' : stderr }).toEqual({ command, shard, code: 0, stderr: '' })
 }
 
