@@ -4,30 +4,30 @@ import {
   type Address,
   type AskedTable,
   type Countermeasure,
-  type Data,
   type Host,
   type TableOptions,
   type TableQuestion,
 } from '@peerlab/engine/lab'
 
-// ── Given ───────────────────────────────────────────────────────────────────────────────────────────────────────────
+// ── Given ────────────────────────────────────────────────────────────────────
 
-/** Returns the netgroup, the first 16 bits of the IPv4 address. Addresses in many netgroups are expensive to get. */
+/**
+ * Returns the netgroup, the first 16 bits of the IPv4 address. Addresses in
+ * many netgroups are expensive to get.
+ */
 export function groupOf(address: Address): number {
   return Math.floor(address / 2 ** 32)
 }
 
-// ── Yours: storing addresses and selecting peers ────────────────────────────────────────────────────────────────────
+// ── Yours: storing addresses and selecting peers ─────────────────────────────
 
-/**
- * This table works, but it evicts the oldest entry first, so any peer that reconnects often enough can take it over.
- */
+/** Stores the addresses that a node knows, and chooses which ones it dials. */
 export class PeerTable implements AskedTable {
-  /** Addresses that the node has connected to, keyed by slot (0 to options.tried - 1). */
+  /** Addresses that the node has connected to, by slot. */
   readonly tried = new Map<number, Address>()
-  /** Unverified addresses that peers have advertised, keyed by slot (0 to options.heard - 1). */
+  /** Unverified addresses that peers have advertised, by slot. */
   readonly heard = new Map<number, Address>()
-  // TODO (stretch): Choose three extra defenses for the node. Each one has a cost.
+  // TODO (stretch): Choose three extra defenses. Each one has a cost.
   readonly countermeasures: readonly Countermeasure[] = []
   readonly #host: Host
   readonly #options: TableOptions
@@ -40,46 +40,49 @@ export class PeerTable implements AskedTable {
 
   /** Called when the node starts or restarts. */
   onStart(): void {
-    // TODO: Restore what save() wrote. On the first start, generate a secret key and keep it from then on.
-    const addresses = (this.#host.storage.get('tried') ?? []) as readonly Address[]
-    for (const address of addresses) this.answered(address)
+    // TODO: This restores only part of the table.
+    const saved = this.#host.storage.get('tried') as Address[] | undefined
+    for (const address of saved ?? []) this.answered(address)
   }
 
-  /** Given: dispatches each of the node's requests to one of the methods below. */
+  /** Given: dispatches the node's requests to the methods below. */
   onCommand(question: TableQuestion): void {
     answerQuestion(this, question, this.#host)
   }
 
-  /** Called periodically and before shutdown. Save everything that must survive a restart. */
+  /** Called periodically and before shutdown. */
   save(): void {
     this.#host.storage.set('tried', [...this.tried.values()])
   }
 
-  /** Called when the peer `source` advertises an address. Advertising is free, so the address may be bogus. */
+  /** Called when `source` advertises an address, which may be bogus. */
   hear(address: Address, source: Address): void {
-    // TODO: Which slot should this address get? What if that slot is occupied?
-    this.heard.set(this.#count.heard++ % this.#options.heard, address)
+    // TODO: A peer that advertises enough addresses evicts all the others.
+    this.heard.set(this.#count.heard % this.#options.heard, address)
+    this.#count.heard++
   }
 
-  /** Called when an inbound or outbound connection with this address succeeds. */
+  /** Called when an inbound or outbound connection succeeds. */
   answered(address: Address): void {
-    // TODO: Give each address one slot, and each netgroup only a few.
-    this.tried.set(this.#count.tried++ % this.#options.tried, address)
+    // TODO: A peer that reconnects often enough takes every slot.
+    this.tried.set(this.#count.tried % this.#options.tried, address)
+    this.#count.tried++
   }
 
   /** Called when a dial to this address fails. */
   failed(address: Address): void {
-    // TODO
+    // TODO: Dead addresses stay forever.
   }
 
   /** Returns the next address to dial, or undefined if the table is empty. */
   choose(): Address | undefined {
-    // TODO: This dials only tried addresses if there are any. How does an honest newcomer get a chance?
-    const addresses = [...(this.tried.size > 0 ? this.tried : this.heard).values()]
-    return addresses.length === 0 ? undefined : this.#host.random.pick(addresses)
+    // TODO: An honest newcomer never gets a chance.
+    const map = this.tried.size > 0 ? this.tried : this.heard
+    if (map.size === 0) return undefined
+    return this.#host.random.pick([...map.values()])
   }
 
-  /** Returns an address to dial as a liveness test, or undefined if none needs testing. */
+  /** Returns an address that needs a liveness test, if there is one. */
   test(): Address | undefined {
     // TODO (stretch)
     return undefined

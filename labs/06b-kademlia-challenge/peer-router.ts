@@ -1,4 +1,10 @@
-import type { Address, Command, Host, Message, Protocol } from '@peerlab/engine/lab'
+import type {
+  Address,
+  Command,
+  Host,
+  Message,
+  Protocol,
+} from '@peerlab/engine/lab'
 
 /** A node ID as 8 big-endian bytes. */
 export type Id = Uint8Array
@@ -17,7 +23,10 @@ export interface StartLookup extends Command {
 export interface RouterOptions {
   /** This node's ID. */
   readonly id: Id
-  /** The initial routing table, with up to 3 contacts per k-bucket. Some of them may be offline. */
+  /**
+   * The initial routing table, with up to 3 contacts per k-bucket. Some of them
+   * may be offline.
+   */
   readonly contacts: readonly Contact[]
 }
 
@@ -26,7 +35,10 @@ export function toHex(id: Id): string {
   return Array.from(id, (byte) => byte.toString(16).padStart(2, '0')).join('')
 }
 
-/** Returns a negative number if `a` is closer to the target than `b`, a positive number if it's farther, or 0. */
+/**
+ * Returns a negative number if `a` is closer to the target than `b`, a positive
+ * number if it's farther, or 0.
+ */
 export function compareDistance(target: Id, a: Id, b: Id): number {
   for (let i = 0; i < target.length; i++) {
     const difference = (a[i]! ^ target[i]!) - (b[i]! ^ target[i]!)
@@ -35,7 +47,10 @@ export function compareDistance(target: Id, a: Id, b: Id): number {
   return 0
 }
 
-/** An example message. Change it, and add as many types to `RouterMessage` as you need. */
+/**
+ * An example message. Change it, and add as many types to `RouterMessage` as
+ * you need.
+ */
 interface Find extends Message {
   readonly type: 'find'
   readonly target: Id
@@ -57,8 +72,9 @@ export class PeerRouter implements Protocol<RouterMessage, StartLookup> {
   }
 
   onMessage(from: Address, message: RouterMessage): void {
-    // TODO: Handle your messages. Once the target has responded, the requester calls
-    // this.#host.report('lookup', { target: toHex(target), closest: [address] }).
+    // TODO: Handle your messages. Once the target has responded, the requester
+    // calls this.#host.report('lookup', { target: toHex(target), closest:
+    // [address] }).
   }
 
   onTimer(name: string): void {

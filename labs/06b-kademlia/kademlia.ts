@@ -11,12 +11,18 @@ import {
   type RequestMessage,
 } from '@peerlab/engine/lab'
 
-// ── Provided: messages and options ─────────────────────────────────────────────────────────────────────────────────
+// ── Provided: messages and options ───────────────────────────────────────────
 
-/** A node ID or key as big-endian bytes. All IDs in a network have the same length. */
+/**
+ * A node ID or key as big-endian bytes. All IDs in a network have the same
+ * length.
+ */
 export type Id = Uint8Array
 
-/** A node's ID and address. The same ID at a different address is a different contact. */
+/**
+ * A node's ID and address. The same ID at a different address is a different
+ * contact.
+ */
 export interface Contact {
   readonly id: Id
   readonly address: Address
@@ -49,7 +55,10 @@ export interface Pong extends ReplyMessage {
   readonly sender: Id
 }
 
-/** The responder's k closest contacts to the target, excluding the requester. A message may carry up to 100. */
+/**
+ * The responder's k closest contacts to the target, excluding the requester. A
+ * message may carry up to 100.
+ */
 export interface Nodes extends ReplyMessage {
   readonly type: 'nodes'
   readonly sender: Id
@@ -64,11 +73,17 @@ export type Question = Omit<Ping, 'requestId'> | Omit<FindNode, 'requestId'>
 export interface KademliaOptions {
   /** This node's ID. */
   readonly id: Id
-  /** The size of a k-bucket, of your responses, and of a lookup's result. Peers may respond with up to 100 contacts. */
+  /**
+   * The size of a k-bucket, of your responses, and of a lookup's result. Peers
+   * may respond with up to 100 contacts.
+   */
   readonly k: number
   /** The maximum number of concurrent requests per lookup. */
   readonly alpha: number
-  /** The initial contacts, least recently seen first. There are at most k per bucket. */
+  /**
+   * The initial contacts, least recently seen first. There are at most k per
+   * bucket.
+   */
   readonly contacts: readonly Contact[]
   /** The timeout for each attempt, used by `Requests`. */
   readonly timeout: Millis
@@ -89,32 +104,45 @@ export function toHex(id: Id): string {
   return Array.from(id, (byte) => byte.toString(16).padStart(2, '0')).join('')
 }
 
-// ── Your code: XOR distance and the Kademlia node ──────────────────────────────────────────────────────────────────
+// ── Your code: XOR distance and the Kademlia node ────────────────────────────
 
-/** Returns the XOR distance between two IDs, computed byte by byte. */
+/** Returns the XOR distance between two IDs. */
 export function xorDistance(a: Id, b: Id): Uint8Array {
   return new Uint8Array() // TODO
 }
 
-/** Returns a negative number if `a` is closer to the target than `b`, a positive number if it's farther, or 0. */
+/**
+ * Returns a negative number if `a` is closer to the target than `b`, a positive
+ * number if it's farther, or 0.
+ */
 export function compareDistance(target: Id, a: Id, b: Id): number {
   return 0 // TODO
 }
 
-/** Returns the number of leading bits that two IDs share, which is the k-bucket index. */
+/**
+ * Returns the number of leading bits that two IDs share, which is the k-bucket
+ * index.
+ */
 export function commonPrefixLength(a: Id, b: Id): number {
   return 0 // TODO
 }
 
 /** Returns up to `count` contacts, closest to the target first. */
-export function closestContacts(contacts: readonly Contact[], target: Id, count: number): Contact[] {
+export function closestContacts(
+  contacts: readonly Contact[],
+  target: Id,
+  count: number,
+): Contact[] {
   return [] // TODO
 }
 
 export class Kademlia implements Protocol<KademliaMessage, StartLookup> {
   readonly #host: Host<KademliaMessage>
   readonly #options: KademliaOptions
-  /** Sends requests with retries, and calls you back with the reply or with undefined after a timeout. */
+  /**
+   * Sends requests with retries, and calls you back with the reply or with
+   * undefined after a timeout.
+   */
   readonly #requests: Requests
 
   constructor(host: Host<KademliaMessage>, options: KademliaOptions) {
@@ -124,17 +152,17 @@ export class Kademlia implements Protocol<KademliaMessage, StartLookup> {
   }
 
   onStart(): void {
-    // TODO: Add options.contacts to your k-buckets.
+    // TODO: The node starts out knowing options.contacts.
   }
 
   onCommand({ target }: StartLookup): void {
-    // TODO: Query the closest known contacts, then any closer ones they return, until the k closest have responded.
-    // Then report the result: this.#host.report('lookup', { target: toHex(target), closest: [their addresses] })
+    // TODO: Find the k nodes closest to the target, and report them.
   }
 
   onMessage(from: Address, message: KademliaMessage): void {
-    if (this.#requests.onMessage(from, message)) return // This was a reply, and its callback has been called.
-    // TODO: Respond with this.#requests.reply(from, message, { type, sender, … }), and update the routing table.
+    // A reply goes to the callback of its request.
+    if (this.#requests.onMessage(from, message)) return
+    // TODO: Handle ping and find-node.
   }
 
   onTimer(name: string): void {

@@ -12,14 +12,20 @@ import {
   type RelayClientOptions,
 } from '@peerlab/engine/lab'
 
-// ── Provided: messages and options ──────────────────────────────────────────────────────────────────────────────────
+// ── Provided: messages and options ───────────────────────────────────────────
 
-/** DCUtR's CONNECT message and its reply, which advertise the sender's public addresses. Sent over the circuit. */
+/**
+ * DCUtR's CONNECT message and its reply, which advertise the sender's public
+ * addresses. Sent over the circuit.
+ */
 export interface PunchConnect extends Message {
   readonly type: 'punch-connect'
   /** The attempt number, starting at 1. */
   readonly attempt: number
-  /** The listener generates a new nonce for each CONNECT. The reply and SYNC echo it. */
+  /**
+   * The listener generates a new nonce for each CONNECT. The reply and SYNC
+   * echo it.
+   */
   readonly nonce: number
   /** The token that direct packets to the sender must carry. */
   readonly token: number
@@ -27,20 +33,29 @@ export interface PunchConnect extends Message {
   readonly addresses: readonly Address[]
 }
 
-/** DCUtR's SYNC message, which tells the dialer to start probing. Sent over the circuit. */
+/**
+ * DCUtR's SYNC message, which tells the dialer to start probing. Sent over the
+ * circuit.
+ */
 export interface PunchSync extends Message {
   readonly type: 'punch-sync'
   readonly nonce: number
 }
 
-/** Sent directly. Sending a probe opens the sender's NAT, and its arrival shows that the receiver's NAT is open. */
+/**
+ * Sent directly. Sending a probe opens the sender's NAT, and its arrival shows
+ * that the receiver's NAT is open.
+ */
 export interface Probe extends Message {
   readonly type: 'probe' | 'probe-reply'
   /** The receiver's token. */
   readonly token: number
 }
 
-/** Application data. It carries the receiver's token when sent directly, but not when sent over the circuit. */
+/**
+ * Application data. It carries the receiver's token when sent directly, but not
+ * when sent over the circuit.
+ */
 export interface Talk extends Message {
   readonly type: 'talk'
   readonly token?: number
@@ -82,16 +97,25 @@ function randomToken(random: Random): number {
   return random.next() * 2 ** 53
 }
 
-// ── Your code: the hole-punching protocol ───────────────────────────────────────────────────────────────────────────
+// ── Your code: the hole-punching protocol ────────────────────────────────────
 
-export class HolePunch implements Protocol<PunchMessage, ConnectPeer | SayToPeer> {
+export class HolePunch implements Protocol<
+  PunchMessage,
+  ConnectPeer | SayToPeer
+> {
   readonly #host: Host<PunchMessage>
   readonly #options: HolePunchOptions
-  /** Provided. Maintains this peer's reservation at the relay, and opens and accepts circuits. */
+  /**
+   * Provided. Maintains this peer's reservation at the relay, and opens and
+   * accepts circuits.
+   */
   readonly #relay: RelayClient
   /** The relayed connection to the other peer, once it's open. */
   #circuit: Circuit | undefined
-  /** A direct packet carries its receiver's token. Until you set these, no token equals them. */
+  /**
+   * A direct packet carries its receiver's token. Until you set these, no token
+   * equals them.
+   */
   #ownToken = NaN
   #peerToken = NaN
   /** The other peer's address, once you're connected directly. */
@@ -102,7 +126,8 @@ export class HolePunch implements Protocol<PunchMessage, ConnectPeer | SayToPeer
     this.#options = options
     this.#relay = new RelayClient(host, options, {
       onCircuit: (circuit) => this.#onCircuit(circuit),
-      onData: (_circuit, message) => this.#onCircuitMessage(message as PunchMessage),
+      onData: (_circuit, message) =>
+        this.#onCircuitMessage(message as PunchMessage),
       onClosed: ({ peer }) => host.report('circuit-closed', { peer }),
     })
   }
@@ -113,28 +138,41 @@ export class HolePunch implements Protocol<PunchMessage, ConnectPeer | SayToPeer
 
   onCommand(command: ConnectPeer | SayToPeer): void {
     const { type, peer } = command
-    if (type === 'say') this.#sendPayload(command.payload)
-    else this.#relay.connect(peer, (reason) => this.#host.report('unreachable', { peer, reason }))
+    if (type === 'say') {
+      this.#sendPayload(command.payload)
+    } else {
+      this.#relay.connect(peer, (reason) =>
+        this.#host.report('unreachable', { peer, reason }),
+      )
+    }
   }
 
-  /** Handles direct packets. The first line passes the relay's own messages to the relay client. */
+  /**
+   * Handles direct packets. The first line passes the relay's own messages to
+   * the relay client.
+   */
   onMessage(from: Address, message: PunchMessage): void {
     if (this.#relay.onMessage(from, message)) return
-    if (message.type === 'talk' && message.token === this.#ownToken) this.#deliver(message, 'direct')
-    // TODO: Handle probe and probe-reply, if they carry your token.
+    if (message.type === 'talk' && message.token === this.#ownToken) {
+      this.#deliver(message, 'direct')
+    }
+    // TODO: Handle probe and probe-reply.
   }
 
   onTimer(name: string): void {
     if (this.#relay.onTimer(name)) return
-    // TODO: Send the next probe, start the next attempt, or fall back to the relay.
+    // TODO: Handle your own timers.
   }
 
-  /** Called when a circuit opens. `circuit.direction` is 'inbound' for the listener and 'outbound' for the dialer. */
+  /**
+   * Called when a circuit opens. `circuit.direction` is 'inbound' for the
+   * listener and 'outbound' for the dialer.
+   */
   #onCircuit(circuit: Circuit): void {
     this.#circuit = circuit
     this.#direct = undefined
     this.#host.report('circuit', { peer: circuit.peer })
-    // TODO: Generate a token. If this peer is the listener, send punch-connect.
+    // TODO: The other peer doesn't know how to reach you directly.
   }
 
   /** Handles a message that the other peer sent over the circuit. */
@@ -143,10 +181,20 @@ export class HolePunch implements Protocol<PunchMessage, ConnectPeer | SayToPeer
     // TODO: Handle punch-connect and punch-sync.
   }
 
-  /** Provided. Sends application data directly if it can, and otherwise over the circuit. */
+  /**
+   * Provided. Sends application data directly if it can, and otherwise over the
+   * circuit.
+   */
   #sendPayload(payload: Data): void {
-    if (this.#direct === undefined) this.#sendOverCircuit({ type: 'talk', payload })
-    else this.#host.send(this.#direct, { type: 'talk', token: this.#peerToken, payload })
+    if (this.#direct === undefined) {
+      this.#sendOverCircuit({ type: 'talk', payload })
+    } else {
+      this.#host.send(this.#direct, {
+        type: 'talk',
+        token: this.#peerToken,
+        payload,
+      })
+    }
   }
 
   #deliver({ type, payload }: Talk, way: 'direct' | 'relay'): void {

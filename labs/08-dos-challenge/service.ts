@@ -1,5 +1,12 @@
 import { keyedHash } from '@peerlab/engine/lab'
-import type { Address, Command, Host, Message, Millis, Protocol } from '@peerlab/engine/lab'
+import type {
+  Address,
+  Command,
+  Host,
+  Message,
+  Millis,
+  Protocol,
+} from '@peerlab/engine/lab'
 
 export interface ServiceOptions {
   readonly isServer: boolean
@@ -20,7 +27,10 @@ interface Result extends Command {
   readonly value: string
 }
 
-/** An example message. Change it, and add as many types to `ServiceMessage` as you need. */
+/**
+ * An example message. Change it, and add as many types to `ServiceMessage` as
+ * you need.
+ */
 interface Get extends Message {
   readonly type: 'get'
   readonly key: string
@@ -40,7 +50,8 @@ export class KeyService implements Protocol<ServiceMessage, Request | Result> {
 
   onCommand(command: Request | Result): void {
     if (command.type === 'request') {
-      // TODO: Ask the server, this.#host.neighbors[0], for the value of command.key.
+      // TODO: Ask the server, this.#host.neighbors[0], for the value of
+      // command.key.
     } else {
       // TODO: Send command.value to the client that asked for it.
     }
@@ -48,9 +59,11 @@ export class KeyService implements Protocol<ServiceMessage, Request | Result> {
 
   onMessage(from: Address, message: ServiceMessage): void {
     if (this.#options.isServer) {
-      // TODO: Decide whether and when to look up the key with this.#host.report('query', { key }).
+      // TODO: Decide whether and when to look up the key with
+      // this.#host.report('query', { key }).
     } else {
-      // TODO: When a value arrives, call this.#host.report('answer', { key, value }).
+      // TODO: When a value arrives, call this.#host.report('answer', { key,
+      // value }).
     }
   }
 

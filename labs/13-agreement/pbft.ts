@@ -1,7 +1,6 @@
 import {
   ViewChanges,
   type Address,
-  type Data,
   type Host,
   type LogEntry,
   type Message,
@@ -11,7 +10,7 @@ import {
   type ReplicaGroup,
 } from '@peerlab/engine/lab'
 
-// ── Provided: message types ──────────────────────────────────────────────────────────────────────────────────────────
+// ── Provided: message types ──────────────────────────────────────────────────
 
 /** A client's request to append an entry to the log. */
 export interface ClientRequest extends Message {
@@ -46,21 +45,30 @@ export interface Fetch extends Message {
   readonly after: number
 }
 
-/** `replicas` lists every replica's address, including this one's, in the order that they take turns as leader. */
+/**
+ * `replicas` lists every replica's address, including this one's, in the order
+ * that they take turns as leader.
+ */
 export interface PbftOptions extends ReplicaGroup {
-  /** How long a request may stay pending before this replica suspects the leader. */
+  /**
+   * How long a request may stay pending before this replica suspects the
+   * leader.
+   */
   readonly timeout: Millis
 }
 
-// ── Your code: quorum sizes ──────────────────────────────────────────────────────────────────────────────────────────
+// ── Your code: quorum sizes ──────────────────────────────────────────────────
 
-/** Returns the number of Byzantine replicas that the group tolerates, and its quorum size. */
+/**
+ * Returns the number of Byzantine replicas that the group tolerates, and its
+ * quorum size.
+ */
 export function quorumOf(replicas: number): QuorumSize {
   // TODO: With these values, a single silent replica blocks every decision.
   return { faults: 0, quorum: replicas }
 }
 
-// ── Provided: replica state and message handling ─────────────────────────────────────────────────────────────────────
+// ── Provided: replica state and message handling ─────────────────────────────
 
 export class Pbft implements Protocol<Message> {
   readonly #host: Host
@@ -71,7 +79,10 @@ export class Pbft implements Protocol<Message> {
   readonly #pending = new Map<string, Address>()
   /** For each ballot, the request that each replica voted for. */
   readonly #votes = new Map<string, Map<Address, string>>()
-  /** For each sequence number, the request that each replica claims to have executed. */
+  /**
+   * For each sequence number, the request that each replica claims to have
+   * executed.
+   */
   readonly #decisionReports = new Map<number, Map<Address, string>>()
   #log: string[] = []
   #accepted: LogEntry[] = []
@@ -114,25 +125,35 @@ export class Pbft implements Protocol<Message> {
     this.#advance()
   }
 
-  /** A request timed out, either because the leader is faulty or because a replica was down and missed messages. */
+  /**
+   * A request timed out, either because the leader is faulty or because a
+   * replica was down and missed messages.
+   */
   onTimer(): void {
     this.#resetTimer()
-    const [accepted, prepared] = [this.#accepted.at(-1), this.#prepared.at(-1)]
-    if (this.#isCurrent(accepted)) this.#vote(this.#isLeader ? 'pre-prepare' : 'prepare', accepted.request)
+    const accepted = this.#accepted.at(-1)
+    const prepared = this.#prepared.at(-1)
+    if (this.#isCurrent(accepted)) {
+      this.#vote(this.#isLeader ? 'pre-prepare' : 'prepare', accepted.request)
+    }
     if (this.#isCurrent(prepared)) this.#vote('commit', prepared.request)
     this.#broadcast({ type: 'fetch', after: this.#sequence - 1 } as Fetch)
     this.#views.suspectLeader()
   }
 
-  // ── Your code: voting rules ────────────────────────────────────────────────────────────────────────────────────────
+  // ── Your code: voting rules ────────────────────────────────────────────────
 
   /** Records a vote from any replica, including this one. */
   #recordVote(from: Address, { type, view, sequence, request }: Vote): void {
-    // TODO: Store the vote in this.#votes under keyOf({ type, view, sequence }). How many votes does each replica get,
-    // and what else does a proposal count as?
+    // TODO: Store the vote in this.#votes under keyOf({ type, view, sequence
+    // }). How many votes does each replica get, and what else does a proposal
+    // count as?
   }
 
-  /** Returns the current leader's proposal for this sequence number, or undefined if there isn't one yet. */
+  /**
+   * Returns the current leader's proposal for this sequence number, or
+   * undefined if there isn't one yet.
+   */
   #proposalFor(view: number, sequence: number): string | undefined {
     // TODO: Any replica can send a pre-prepare, but only the leader's counts.
     return undefined
@@ -140,7 +161,8 @@ export class Pbft implements Protocol<Message> {
 
   /** Whether a quorum of replicas has voted for the request in this ballot. */
   #hasQuorum(ballot: Ballot, request: string): boolean {
-    // TODO: Count the matching votes and compare the result with this.#size.quorum.
+    // TODO: Count the matching votes and compare the result with
+    // this.#size.quorum.
     return false
   }
 
@@ -149,33 +171,53 @@ export class Pbft implements Protocol<Message> {
     // TODO (stretch task "catch-up"): Store the claim in this.#decisionReports.
   }
 
-  /** Returns the request that enough replicas report at this sequence number, or undefined if there isn't one yet. */
+  /**
+   * Returns the request that enough replicas report at this sequence number, or
+   * undefined if there isn't one yet.
+   */
   #decisionFor(sequence: number): string | undefined {
-    // TODO (stretch task "catch-up"): How many matching reports guarantee that one of them is honest?
+    // TODO (stretch task "catch-up"): How many matching reports guarantee that
+    // one of them is honest?
     return undefined
   }
 
-  /** Saves the state that must survive a crash. Called before each vote and after each decision. */
+  /**
+   * Saves the state that must survive a crash. Called before each vote and
+   * after each decision.
+   */
   #persist(): void {
     // TODO (stretch task "restart"): Only this.#host.storage survives a crash.
   }
 
-  /** Called when a request arrives while none is pending, when one is executed, and when the timer fires. */
+  /**
+   * Called when a request arrives while none is pending, when one is executed,
+   * and when the timer fires.
+   */
   #resetTimer(): void {
-    // TODO (stretch task "leader"): onTimer suspects the leader. When should the timer fire?
+    // TODO (stretch task "leader"): onTimer suspects the leader. When should
+    // the timer fire?
   }
 
-  // ── Provided: the protocol steps that call your rules ──────────────────────────────────────────────────────────────
+  // ── Provided: the protocol steps that call your rules ──────────────────────
 
   #onRequest(client: Address, request: string): void {
     const sequence = this.#log.indexOf(request) + 1
-    if (sequence > 0) return this.#host.send(client, { type: 'executed', sequence, request } as Executed)
+    if (sequence > 0) {
+      return this.#host.send(client, {
+        type: 'executed',
+        sequence,
+        request,
+      } as Executed)
+    }
     const isFirst = this.#pending.size === 0
     this.#pending.set(request, client)
     if (isFirst) this.#resetTimer()
   }
 
-  /** Makes as much progress as the recorded votes allow, since they can arrive in any order. */
+  /**
+   * Makes as much progress as the recorded votes allow, since they can arrive
+   * in any order.
+   */
   #advance(): void {
     for (;;) {
       const decided = this.#decisionFor(this.#sequence)
@@ -184,16 +226,21 @@ export class Pbft implements Protocol<Message> {
         continue
       }
       if (!this.#views.isActive) return
-      const [view, sequence] = [this.#views.view, this.#sequence]
+      const view = this.#views.view
+      const sequence = this.#sequence
       if (!this.#isCurrent(this.#accepted.at(-1))) {
         const [oldest] = this.#pending.keys()
-        const proposal = this.#isLeader ? oldest : this.#proposalFor(view, sequence)
+        const proposal = this.#isLeader
+          ? oldest
+          : this.#proposalFor(view, sequence)
         if (proposal === undefined || !this.#pending.has(proposal)) return
         this.#accept(proposal)
       }
       const { request } = this.#accepted.at(-1)!
       if (!this.#isCurrent(this.#prepared.at(-1))) {
-        if (!this.#hasQuorum({ type: 'prepare', view, sequence }, request)) return
+        if (!this.#hasQuorum({ type: 'prepare', view, sequence }, request)) {
+          return
+        }
         this.#prepared.push({ view, sequence, request })
         this.#vote('commit', request)
       }
@@ -203,12 +250,21 @@ export class Pbft implements Protocol<Message> {
   }
 
   #accept(request: string): void {
-    this.#accepted.push({ view: this.#views.view, sequence: this.#sequence, request })
+    this.#accepted.push({
+      view: this.#views.view,
+      sequence: this.#sequence,
+      request,
+    })
     this.#vote(this.#isLeader ? 'pre-prepare' : 'prepare', request)
   }
 
   #vote(type: Vote['type'], request: string): void {
-    const vote: Vote = { type, view: this.#views.view, sequence: this.#sequence, request }
+    const vote: Vote = {
+      type,
+      view: this.#views.view,
+      sequence: this.#sequence,
+      request,
+    }
     this.#persist()
     this.#recordVote(this.#host.address, vote)
     this.#broadcast(vote)
@@ -216,27 +272,43 @@ export class Pbft implements Protocol<Message> {
 
   #execute(request: string): void {
     const sequence = this.#sequence++
-    if (sequence <= this.#log.length) return // Already executed in an earlier view.
+    // Already executed in an earlier view.
+    if (sequence <= this.#log.length) return
     this.#log.push(request)
     this.#persist()
     this.#host.report('executed', { sequence, request })
     const client = this.#pending.get(request)
-    if (client !== undefined) this.#host.send(client, { type: 'executed', sequence, request } as Executed)
+    if (client !== undefined) {
+      this.#host.send(client, {
+        type: 'executed',
+        sequence,
+        request,
+      } as Executed)
+    }
     this.#pending.delete(request)
     this.#resetTimer()
   }
 
-  /** Catches up on any decided requests that we missed, then votes on the last one again. */
+  /**
+   * Catches up on any decided requests that we missed, then votes on the last
+   * one again.
+   */
   #beginView(log: readonly string[]): void {
     this.#sequence = this.#log.length + 1
-    for (const request of log.slice(this.#log.length, -1)) this.#execute(request)
+    for (const request of log.slice(this.#log.length, -1)) {
+      this.#execute(request)
+    }
     this.#sequence = Math.max(log.length, 1)
     if (log.length > 0) this.#accept(log.at(-1)!)
   }
 
   #sendLog(peer: Address, after: number): void {
     for (const [i, request] of this.#log.slice(after).entries()) {
-      this.#host.send(peer, { type: 'executed', sequence: after + i + 1, request } as Executed)
+      this.#host.send(peer, {
+        type: 'executed',
+        sequence: after + i + 1,
+        request,
+      } as Executed)
     }
   }
 
@@ -249,7 +321,9 @@ export class Pbft implements Protocol<Message> {
   }
 
   #broadcast(message: Message): void {
-    for (const peer of this.#options.replicas) if (peer !== this.#host.address) this.#host.send(peer, message)
+    for (const peer of this.#options.replicas) {
+      if (peer !== this.#host.address) this.#host.send(peer, message)
+    }
   }
 }
 
@@ -259,7 +333,10 @@ function keyOf({ type, view, sequence }: Ballot): string {
 }
 
 function isRequest(message: Message): message is ClientRequest {
-  return message.type === 'request' && isText((message as Partial<ClientRequest>).request)
+  return (
+    message.type === 'request' &&
+    isText((message as Partial<ClientRequest>).request)
+  )
 }
 
 function isVote(message: Message): message is Vote {
@@ -275,7 +352,9 @@ function isVote(message: Message): message is Vote {
 
 function isExecuted(message: Message): message is Executed {
   const { type, sequence, request } = message as Partial<Executed>
-  return type === 'executed' && isCount(sequence) && sequence > 0 && isText(request)
+  return (
+    type === 'executed' && isCount(sequence) && sequence > 0 && isText(request)
+  )
 }
 
 function isFetch(message: Message): message is Fetch {

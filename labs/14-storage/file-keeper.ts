@@ -16,14 +16,19 @@ export interface KeepFile extends Command {
   readonly data: Uint8Array
 }
 
-/** A disk's reply to a roll call or an upload. It lists the pieces that the disk holds. */
+/**
+ * A disk's reply to a roll call or an upload. It lists the pieces that the disk
+ * holds.
+ */
 export interface Here extends Message {
   readonly type: 'here'
   readonly pieces: readonly number[]
   readonly site: number
 }
 
-/** A disk's reply to a fetch. `data` is null if the disk doesn't hold the piece. */
+/**
+ * A disk's reply to a fetch. `data` is null if the disk doesn't hold the piece.
+ */
 export interface PieceData extends Message {
   readonly type: 'piece'
   readonly data: Uint8Array | null
@@ -64,26 +69,30 @@ export class FileKeeper implements Protocol<Message, KeepFile> {
     this.#requests = new Requests(host, { timeout: options.timeout })
   }
 
-  // ── Your code: placement, repair policy, and verification ──────────────────────────────────────────────────────────
+  // ── Your code: placement, repair policy, and verification ──────────────────
 
   /** Chooses a disk for each of the next `count` pieces. */
-  #chooseDisks(count: number, disks: readonly PresentDisk[]): readonly Address[] {
-    // TODO: `disks` lists every disk that responded. Return the `peer` of each one that you choose.
-    void [count, disks]
+  #chooseDisks(
+    count: number,
+    disks: readonly PresentDisk[],
+  ): readonly Address[] {
+    // TODO: `disks` lists every disk that responded. Return the `peer` of each
+    // one that you choose.
     return []
   }
 
-  /** Returns the indexes of the pieces to rebuild now, or an empty list to wait for the next roll call. */
+  /**
+   * Returns the indexes of the pieces to rebuild now, or an empty list to wait
+   * for the next roll call.
+   */
   #piecesToRebuild(disks: readonly PresentDisk[]): readonly number[] {
     // TODO: Work out which pieces remain and whether it's safe to wait.
-    void disks
     return []
   }
 
   /** Whether `data` matches the piece that we originally uploaded. */
   #isValidPiece(piece: number, data: Uint8Array): boolean {
     // TODO (stretch task "wrong"): A disk can return arbitrary bytes.
-    void [piece, data]
     return true
   }
 
@@ -93,25 +102,39 @@ export class FileKeeper implements Protocol<Message, KeepFile> {
     this.#pollDisks((disks) => this.#store([...pieces.entries()], disks))
   }
 
-  // ── Provided: polling disks and transferring pieces ────────────────────────────────────────────────────────────────
+  // ── Provided: polling disks and transferring pieces ────────────────────────
 
   onMessage(from: Address, message: Message): void {
-    if (!this.#requests.onMessage(from, message)) this.#host.report('malformed', { type: String(message.type) })
+    if (!this.#requests.onMessage(from, message)) {
+      this.#host.report('malformed', { type: String(message.type) })
+    }
   }
 
   onTimer(name: string): void {
-    if (!this.#requests.onTimer(name)) this.#pollDisks((disks) => this.#check(disks))
+    if (!this.#requests.onTimer(name)) {
+      this.#pollDisks((disks) => this.#check(disks))
+    }
   }
 
-  /** Polls all disks and calls `onDone` once every request has completed or timed out. */
+  /**
+   * Polls all disks and calls `onDone` once every request has completed or
+   * timed out.
+   */
   #pollDisks(onDone: (disks: readonly PresentDisk[]) => void): void {
     const disks: PresentDisk[] = []
     let pending = this.#host.neighbors.length
     for (const peer of Array.from(this.#host.neighbors)) {
-      this.#requests.ask(peer, { type: 'roll-call', file: this.#fileHash }, isHere, (reply) => {
-        if (reply !== undefined) disks.push({ peer, site: reply.site, pieces: reply.pieces })
-        if (--pending === 0) onDone(disks)
-      })
+      this.#requests.ask(
+        peer,
+        { type: 'roll-call', file: this.#fileHash },
+        isHere,
+        (reply) => {
+          if (reply !== undefined) {
+            disks.push({ peer, site: reply.site, pieces: reply.pieces })
+          }
+          if (--pending === 0) onDone(disks)
+        },
+      )
     }
   }
 
@@ -120,7 +143,10 @@ export class FileKeeper implements Protocol<Message, KeepFile> {
     if (missing.length === 0) return this.#scheduleCheck()
     this.#fetch(disks, (pieces) => {
       if (pieces.size < this.#options.needed) return this.#scheduleCheck()
-      this.#host.report('repair', { fetched: pieces.size, made: missing.length })
+      this.#host.report('repair', {
+        fetched: pieces.size,
+        made: missing.length,
+      })
       this.#store(
         missing.map((piece) => [piece, this.#code.rebuild(piece, pieces)]),
         disks,
@@ -129,20 +155,35 @@ export class FileKeeper implements Protocol<Message, KeepFile> {
   }
 
   /** Downloads `needed` distinct valid pieces, or as many as are available. */
-  #fetch(disks: readonly PresentDisk[], onDone: (pieces: ReadonlyMap<number, Uint8Array>) => void): void {
-    const holders = new Map(disks.flatMap(({ peer, pieces }) => pieces.map((piece) => [piece, peer])))
+  #fetch(
+    disks: readonly PresentDisk[],
+    onDone: (pieces: ReadonlyMap<number, Uint8Array>) => void,
+  ): void {
+    const holders = new Map(
+      disks.flatMap(({ peer, pieces }) => pieces.map((piece) => [piece, peer])),
+    )
     const offers = this.#host.random.shuffle([...holders])
     const fetched = new Map<number, Uint8Array>()
     let pending = 0
     const fetchMore = (): void => {
-      while (fetched.size + pending < this.#options.needed && offers.length > 0) {
+      while (
+        fetched.size + pending < this.#options.needed &&
+        offers.length > 0
+      ) {
         const [piece, peer] = offers.pop()!
         pending++
-        this.#requests.ask(peer, { type: 'fetch', file: this.#fileHash, piece }, isPieceData, (reply) => {
-          pending--
-          if (reply?.data && this.#isValidPiece(piece, reply.data)) fetched.set(piece, reply.data)
-          fetchMore()
-        })
+        this.#requests.ask(
+          peer,
+          { type: 'fetch', file: this.#fileHash, piece },
+          isPieceData,
+          (reply) => {
+            pending--
+            if (reply?.data && this.#isValidPiece(piece, reply.data)) {
+              fetched.set(piece, reply.data)
+            }
+            fetchMore()
+          },
+        )
       }
       if (pending === 0) onDone(fetched)
     }
@@ -150,15 +191,26 @@ export class FileKeeper implements Protocol<Message, KeepFile> {
   }
 
   /** Uploads one piece to each disk that `#chooseDisks` returns. */
-  #store(pieces: readonly (readonly [piece: number, data: Uint8Array])[], disks: readonly PresentDisk[]): void {
-    const chosen = this.#chooseDisks(pieces.length, disks).slice(0, pieces.length)
+  #store(
+    pieces: readonly (readonly [piece: number, data: Uint8Array])[],
+    disks: readonly PresentDisk[],
+  ): void {
+    const chosen = this.#chooseDisks(pieces.length, disks).slice(
+      0,
+      pieces.length,
+    )
     let pending = chosen.length
     if (pending === 0) return this.#scheduleCheck()
     for (const [i, peer] of chosen.entries()) {
       const [piece, data] = pieces[i]!
-      this.#requests.ask(peer, { type: 'store', file: this.#fileHash, piece, data }, isHere, () => {
-        if (--pending === 0) this.#scheduleCheck()
-      })
+      this.#requests.ask(
+        peer,
+        { type: 'store', file: this.#fileHash, piece, data },
+        isHere,
+        () => {
+          if (--pending === 0) this.#scheduleCheck()
+        },
+      )
     }
   }
 
@@ -168,13 +220,21 @@ export class FileKeeper implements Protocol<Message, KeepFile> {
 }
 
 function hashOf(data: Uint8Array): string {
-  return Array.from(sha256(data), (byte) => byte.toString(16).padStart(2, '0')).join('')
+  return Array.from(sha256(data), (byte) =>
+    byte.toString(16).padStart(2, '0'),
+  ).join('')
 }
 
 function isHere(message: Message): message is Here {
   const { type, pieces, site } = message as Partial<Here>
-  const isPiece = (value: unknown): boolean => Number.isInteger(value) && Number(value) >= 0 && Number(value) < 256
-  return type === 'here' && Number.isSafeInteger(site) && Array.isArray(pieces) && pieces.every(isPiece)
+  const isPiece = (value: unknown): boolean =>
+    Number.isInteger(value) && Number(value) >= 0 && Number(value) < 256
+  return (
+    type === 'here' &&
+    Number.isSafeInteger(site) &&
+    Array.isArray(pieces) &&
+    pieces.every(isPiece)
+  )
 }
 
 function isPieceData(message: Message): message is PieceData {

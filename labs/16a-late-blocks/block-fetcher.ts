@@ -1,15 +1,19 @@
 import type { Address, Host, Protocol } from '@peerlab/engine/lab'
 
-// ── Step 1: your diagnosis ───────────────────────────────────────────────────────────────────────────────────────────
+// ── Step 1: your diagnosis ───────────────────────────────────────────────────
 
-/** Your answers describe the original run, so they stay correct after you fix the node. */
+/**
+ * Your answers describe the original run, so they stay correct after you fix
+ * the node.
+ */
 export function diagnosis() {
   return {
     // The seed at the top of your dashboard.
     seed: 0,
     // Which of your nodes is affected?
     node: '',
-    // What is the height of the first block that was imported more than 5 s after it was mined?
+    // What is the height of the first block that was imported more than 5 s
+    // after it was mined?
     firstLateBlock: 0,
     // Why are the blocks late? README.md lists the options.
     cause: '',
@@ -18,7 +22,7 @@ export function diagnosis() {
   }
 }
 
-// ── Step 2: the node, as it runs in production ───────────────────────────────────────────────────────────────────────
+// ── Step 2: the node, as it runs in production ───────────────────────────────
 
 export interface FetcherOptions {
   /** The peers that this node dialed. Its other peers dialed it. */
@@ -36,7 +40,10 @@ type FetcherMessage =
   | { readonly type: 'imported'; readonly height: number }
 
 interface Download {
-  /** The peers that have announced the block and that we haven't asked for it, oldest first. */
+  /**
+   * The peers that have announced the block and that we haven't asked for it,
+   * oldest first.
+   */
   readonly candidates: Address[]
   readonly asked: Address[]
 }
@@ -56,8 +63,13 @@ export class BlockFetcher implements Protocol<FetcherMessage> {
   }
 
   onStart(): void {
-    for (const peer of Array.from(this.#host.neighbors))
-      this.#log('info', `connected (${this.#outbound.has(peer) ? 'outbound' : 'inbound'})`, peer)
+    for (const peer of Array.from(this.#host.neighbors)) {
+      this.#log(
+        'info',
+        `connected (${this.#outbound.has(peer) ? 'outbound' : 'inbound'})`,
+        peer,
+      )
+    }
   }
 
   onMessage(from: Address, message: FetcherMessage): void {
@@ -73,9 +85,14 @@ export class BlockFetcher implements Protocol<FetcherMessage> {
 
   #onAnnounce(from: Address, height: number): void {
     if (this.#received.has(height)) return
-    const download = this.#downloads.get(height) ?? { candidates: [], asked: [] }
+    const download = this.#downloads.get(height) ?? {
+      candidates: [],
+      asked: [],
+    }
     this.#downloads.set(height, download)
-    if (download.candidates.includes(from) || download.asked.includes(from)) return
+    if (download.candidates.includes(from) || download.asked.includes(from)) {
+      return
+    }
     download.candidates.push(from)
     if (download.asked.length === 0) this.#request(height, download, from)
   }

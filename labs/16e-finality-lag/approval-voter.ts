@@ -1,8 +1,11 @@
 import type { Address, Host, Protocol } from '@peerlab/engine/lab'
 
-// ── Step 1: your diagnosis ───────────────────────────────────────────────────────────────────────────────────────────
+// ── Step 1: your diagnosis ───────────────────────────────────────────────────
 
-/** Your answers describe the original run, so they stay correct after you fix the node. */
+/**
+ * Your answers describe the original run, so they stay correct after you fix
+ * the node.
+ */
 export function diagnosis() {
   return {
     // The seed at the top of your dashboard.
@@ -18,20 +21,31 @@ export function diagnosis() {
   }
 }
 
-// ── Step 2: the node, as it runs in production ───────────────────────────────────────────────────────────────────────
+// ── Step 2: the node, as it runs in production ───────────────────────────────
 
 type VoterMessage =
-  /** Arrives once the machine has checked the block. Heights count up from 1. */
+  /**
+   * Arrives once the machine has checked the block. Heights count up from 1.
+   */
   | { readonly type: 'block'; readonly height: number }
-  /** Approves a block, and tells the recipient the sender's highest finalized block. */
-  | { readonly type: 'vote'; readonly height: number; readonly finalized: number }
+  /**
+   * Approves a block, and tells the recipient the sender's highest finalized
+   * block.
+   */
+  | {
+      readonly type: 'vote'
+      readonly height: number
+      readonly finalized: number
+    }
 
 const quorum = 3
 const tickMs = 2000
 /** In blocks. */
 const lagThreshold = 4
 
-/** Votes for each block, and finalizes blocks in order as they reach a quorum. */
+/**
+ * Votes for each block, and finalizes blocks in order as they reach a quorum.
+ */
 export class ApprovalVoter implements Protocol<VoterMessage> {
   readonly #host: Host<VoterMessage>
   /** The voters for each block that isn't finalized yet. */
@@ -41,7 +55,10 @@ export class ApprovalVoter implements Protocol<VoterMessage> {
   #head = 0
   #finalized = 0
 
-  constructor(host: Host<VoterMessage>, options: { readonly validators: readonly Address[] }) {
+  constructor(
+    host: Host<VoterMessage>,
+    options: { readonly validators: readonly Address[] },
+  ) {
     this.#host = host
     this.#peers = new Map(options.validators.map((peer) => [peer, 0]))
   }
@@ -54,7 +71,9 @@ export class ApprovalVoter implements Protocol<VoterMessage> {
     if (message.type === 'block') {
       this.#head = Math.max(this.#head, message.height)
       this.#count(this.#host.address, message.height)
-      for (const peer of this.#peers.keys()) this.#sendVote(peer, message.height)
+      for (const peer of this.#peers.keys()) {
+        this.#sendVote(peer, message.height)
+      }
     } else if (this.#peers.has(from)) {
       this.#peers.set(from, Math.max(this.#peers.get(from)!, message.finalized))
       this.#count(from, message.height)
@@ -65,8 +84,14 @@ export class ApprovalVoter implements Protocol<VoterMessage> {
     this.#host.setTimer('tick', tickMs)
     for (const [peer, finalized] of this.#peers) {
       if (this.#head - finalized < lagThreshold) continue
-      this.#host.report('log', { level: 'warn', text: `peer is ${this.#head - finalized} blocks behind`, peer })
-      for (let height = finalized + 1; height <= this.#head; height++) this.#sendVote(peer, height)
+      this.#host.report('log', {
+        level: 'warn',
+        text: `peer is ${this.#head - finalized} blocks behind`,
+        peer,
+      })
+      for (let height = finalized + 1; height <= this.#head; height++) {
+        this.#sendVote(peer, height)
+      }
     }
   }
 
@@ -76,7 +101,12 @@ export class ApprovalVoter implements Protocol<VoterMessage> {
 
   #count(voter: Address, height: number): void {
     if (height <= this.#finalized) return
-    this.#voters.set(height, (this.#voters.get(height) ?? new Set<Address>()).add(voter))
-    while ((this.#voters.get(this.#finalized + 1)?.size ?? 0) >= quorum) this.#voters.delete(++this.#finalized)
+    this.#voters.set(
+      height,
+      (this.#voters.get(height) ?? new Set<Address>()).add(voter),
+    )
+    while ((this.#voters.get(this.#finalized + 1)?.size ?? 0) >= quorum) {
+      this.#voters.delete(++this.#finalized)
+    }
   }
 }

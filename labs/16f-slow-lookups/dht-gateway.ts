@@ -1,8 +1,11 @@
 import type { Address, Host, Protocol } from '@peerlab/engine/lab'
 
-// ── Step 1: your diagnosis ───────────────────────────────────────────────────────────────────────────────────────────
+// ── Step 1: your diagnosis ───────────────────────────────────────────────────
 
-/** Your answers describe the original run, so they stay correct after you fix the node. */
+/**
+ * Your answers describe the original run, so they stay correct after you fix
+ * the node.
+ */
 export function diagnosis() {
   return {
     // The seed at the top of your dashboard.
@@ -16,15 +19,23 @@ export function diagnosis() {
   }
 }
 
-// ── Step 2: the node, as it runs in production ───────────────────────────────────────────────────────────────────────
+// ── Step 2: the node, as it runs in production ───────────────────────────────
 
 type GatewayMessage =
   // Between a user and the gateway:
   | { readonly type: 'get'; readonly key: number }
-  | { readonly type: 'result'; readonly key: number; readonly provider: string | null }
+  | {
+      readonly type: 'result'
+      readonly key: number
+      readonly provider: string | null
+    }
   // Between the gateway and a server:
   | { readonly type: 'find'; readonly key: number }
-  | { readonly type: 'found'; readonly key: number; readonly provider: string | null }
+  | {
+      readonly type: 'found'
+      readonly key: number
+      readonly provider: string | null
+    }
   | { readonly type: 'ping' }
   | { readonly type: 'pong' }
 
@@ -37,7 +48,10 @@ interface Lookup {
 const queryTimeoutMs = 1000
 const refreshIntervalMs = 10_000
 
-/** Finds the provider of a key for a user, by querying the servers closest to that key one at a time. */
+/**
+ * Finds the provider of a key for a user, by querying the servers closest to
+ * that key one at a time.
+ */
 export class DhtGateway implements Protocol<GatewayMessage> {
   readonly #host: Host<GatewayMessage>
   /** Every server, in the order of the ring. */
@@ -48,7 +62,10 @@ export class DhtGateway implements Protocol<GatewayMessage> {
   #passed = new Set<Address>()
   readonly #lookups = new Map<number, Lookup>()
 
-  constructor(host: Host<GatewayMessage>, options: { readonly servers: readonly Address[] }) {
+  constructor(
+    host: Host<GatewayMessage>,
+    options: { readonly servers: readonly Address[] },
+  ) {
     this.#host = host
     this.#servers = options.servers
     this.#table = new Set(options.servers)
@@ -63,7 +80,9 @@ export class DhtGateway implements Protocol<GatewayMessage> {
       this.#lookups.set(message.key, { user: from, asked: [] })
       this.#queryNext(message.key)
     }
-    if (message.type === 'found') this.#onFound(from, message.key, message.provider)
+    if (message.type === 'found') {
+      this.#onFound(from, message.key, message.provider)
+    }
     if (message.type === 'pong') this.#passed.add(from)
   }
 
@@ -75,22 +94,30 @@ export class DhtGateway implements Protocol<GatewayMessage> {
 
   #startRefresh(): void {
     this.#passed = new Set()
-    for (const server of this.#servers) this.#host.send(server, { type: 'ping' })
+    for (const server of this.#servers) {
+      this.#host.send(server, { type: 'ping' })
+    }
     this.#host.setTimer('finish-refresh', queryTimeoutMs)
     this.#host.setTimer('start-refresh', refreshIntervalMs)
   }
 
   #finishRefresh(): void {
     this.#table = new Set(this.#passed)
-    const text = `refreshed the routing table: ${this.#table.size} of ${this.#servers.length} servers`
+    const kept = `${this.#table.size} of ${this.#servers.length} servers`
+    const text = `refreshed the routing table: ${kept}`
     this.#host.report('log', { level: 'info', text })
   }
 
   #queryNext(key: number): void {
     const { asked } = this.#lookups.get(key)!
     const start = key % this.#servers.length
-    const closestFirst = [...this.#servers.slice(start), ...this.#servers.slice(0, start)]
-    const server = closestFirst.find((each) => this.#table.has(each) && !asked.includes(each))
+    const closestFirst = [
+      ...this.#servers.slice(start),
+      ...this.#servers.slice(0, start),
+    ]
+    const server = closestFirst.find(
+      (each) => this.#table.has(each) && !asked.includes(each),
+    )
     if (server === undefined) return this.#finish(key, null)
     asked.push(server)
     this.#host.send(server, { type: 'find', key })
@@ -106,12 +133,20 @@ export class DhtGateway implements Protocol<GatewayMessage> {
 
   #onTimeout(key: number): void {
     const server = this.#lookups.get(key)!.asked.at(-1)!
-    this.#host.report('log', { level: 'debug', text: 'query timed out', peer: server })
+    this.#host.report('log', {
+      level: 'debug',
+      text: 'query timed out',
+      peer: server,
+    })
     this.#queryNext(key)
   }
 
   #finish(key: number, provider: string | null): void {
-    this.#host.send(this.#lookups.get(key)!.user, { type: 'result', key, provider })
+    this.#host.send(this.#lookups.get(key)!.user, {
+      type: 'result',
+      key,
+      provider,
+    })
     this.#host.cancelTimer(`query ${key}`)
     this.#lookups.delete(key)
   }

@@ -2,13 +2,19 @@ import type { Address, Millis } from '@peerlab/engine/lab'
 import type { Block, EdgeHost } from './types.ts'
 
 interface Download {
-  /** The peers that have announced the block and that we haven't asked yet, earliest first. */
+  /**
+   * The peers that have announced the block and that we haven't asked yet,
+   * earliest first.
+   */
   readonly candidates: Address[]
   /** When we sent each request that's still open. */
   readonly requestedAt: Map<Address, Millis>
 }
 
-/** Downloads each block from the peer that had it first, and falls back to the others. */
+/**
+ * Downloads each block from the peer that had it first, and falls back to the
+ * others.
+ */
 export class Fetcher {
   readonly #host: EdgeHost
   readonly #timeoutMs: Millis
@@ -20,9 +26,14 @@ export class Fetcher {
   }
 
   onAnnounce(peer: Address, height: number): void {
-    const download: Download = this.#downloads.get(height) ?? { candidates: [], requestedAt: new Map() }
+    const download: Download = this.#downloads.get(height) ?? {
+      candidates: [],
+      requestedAt: new Map(),
+    }
     this.#downloads.set(height, download)
-    if (download.requestedAt.has(peer) || download.candidates.includes(peer)) return
+    if (download.requestedAt.has(peer) || download.candidates.includes(peer)) {
+      return
+    }
     download.candidates.push(peer)
     if (download.requestedAt.size === 0) this.#requestNext(height, download)
   }

@@ -1,13 +1,17 @@
 import type { Address, Millis } from '@peerlab/engine/lab'
 import type { Block, EdgeHost } from './types.ts'
 
-/** Pushes verified blocks to every client. Each write holds a copy of its block in memory, so a window limits them. */
+/**
+ * Pushes verified blocks to every client. Each write holds a copy of its block
+ * in memory, so a window limits them.
+ */
 export class Publisher {
   readonly #host: EdgeHost
   readonly #clients: readonly Address[]
   readonly #window: number
   readonly #waiting: { readonly client: Address; readonly block: Block }[] = []
-  readonly #writes: { readonly client: Address; readonly startedAt: Millis }[] = []
+  readonly #writes: { readonly client: Address; readonly startedAt: Millis }[] =
+    []
 
   constructor(host: EdgeHost, clients: readonly Address[], window: number) {
     this.#host = host
@@ -20,7 +24,10 @@ export class Publisher {
     this.#flush()
   }
 
-  /** The machine has finished writing the oldest message for this peer or client. */
+  /**
+   * The machine has finished writing the oldest message for this peer or
+   * client.
+   */
   onSent(recipient: Address): void {
     const write = this.#writes.find(({ client }) => client === recipient)
     if (write === undefined) return

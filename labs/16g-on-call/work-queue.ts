@@ -1,7 +1,10 @@
 import type { Millis } from '@peerlab/engine/lab'
 import type { EdgeHost, Job } from './types.ts'
 
-/** Gives the machine one job at a time, so that incoming messages never wait behind more than one. */
+/**
+ * Gives the machine one job at a time, so that incoming messages never wait
+ * behind more than one.
+ */
 export class WorkQueue {
   readonly #host: EdgeHost
   readonly #maxLookups: number
@@ -15,7 +18,9 @@ export class WorkQueue {
 
   /** Under load, we drop queries but never blocks. */
   add(job: Job): void {
-    const lookups = this.#waiting.flatMap((each) => (each.job.type === 'lookup' ? [each.job] : []))
+    const lookups = this.#waiting.flatMap((each) =>
+      each.job.type === 'lookup' ? [each.job] : [],
+    )
     if (job.type === 'lookup' && lookups.length >= this.#maxLookups) return
     this.#waiting.push({ job, queuedAt: this.#host.now })
     if (!this.#isBusy) this.#startNext()

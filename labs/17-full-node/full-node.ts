@@ -1,4 +1,11 @@
-import { Multiplexer, type Address, type Host, type Message, type Millis, type Protocol } from '@peerlab/engine/lab'
+import {
+  Multiplexer,
+  type Address,
+  type Host,
+  type Message,
+  type Millis,
+  type Protocol,
+} from '@peerlab/engine/lab'
 import {
   Blockchain,
   ChainRules,
@@ -24,7 +31,10 @@ import { Discovery } from './from-lab02.ts'
 import { Gossip } from './from-lab03.ts'
 import { PeerTable } from './from-lab05.ts'
 
-/** Keep this export. It lets a failed check tell you whether it also fails with the built-in parts. */
+/**
+ * Keep this export. It lets a failed check tell you whether it also fails with
+ * the built-in parts.
+ */
 export const { partsFor, ownParts } = plugIn({ Discovery, Gossip, PeerTable })
 
 export class FullNode implements Protocol<ChainMessage, PostCommand> {
@@ -44,12 +54,20 @@ export class FullNode implements Protocol<ChainMessage, PostCommand> {
     this.#chain = new Blockchain(this.#rules)
     this.#mux = new Multiplexer(host)
     const parts = partsFor(options)
-    this.#discovery = this.#mux.mount('peers', (scoped) => new parts.Discovery(scoped, partOptions.discovery), {
-      onReport: (event, detail) => {
-        if (event === 'connected') this.#connections.add((detail as { peer: Address }).peer)
-        if (event === 'disconnected') this.#connections.delete((detail as { peer: Address }).peer)
+    this.#discovery = this.#mux.mount(
+      'peers',
+      (scoped) => new parts.Discovery(scoped, partOptions.discovery),
+      {
+        onReport: (event, detail) => {
+          if (event === 'connected') {
+            this.#connections.add((detail as { peer: Address }).peer)
+          }
+          if (event === 'disconnected') {
+            this.#connections.delete((detail as { peer: Address }).peer)
+          }
+        },
       },
-    })
+    )
     // TODO (relay): Mount parts.Gossip as 'gossip'.
     // TODO (heal): Mount parts.PeerTable as 'table'.
   }

@@ -1,7 +1,7 @@
 import type { Mistake } from '@peerlab/engine/judging'
 
 const enqueueNewcomer = 'else this.#waiting.set(slot, address)'
-const chosen = "['testBeforeEvict', 'feelers', 'anchors']"
+const chosen = "[\n    'testBeforeEvict',\n    'feelers',\n    'anchors',\n  ]"
 
 export const mistakes: readonly Mistake[] = [
   {
@@ -12,17 +12,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'counts-places-from-one',
-    changes: [
-      ['this.#options.triedPerGroup) % this.#options.tried', 'this.#options.triedPerGroup) % this.#options.tried + 1'],
-    ],
+    changes: [['% tried\n', '% tried + 1\n']],
     task: 'place',
     says: /used slot 56/,
   },
   {
     name: 'counts-addresses-not-groups',
-    changes: [
-      ['this.#slotHash(address, groupOf(address), this.#options.triedPerGroup)', 'keyedHash(this.#key, address)'],
-    ],
+    changes: [['this.#slotHash(address, groupOf(address), triedPerGroup)', 'keyedHash(this.#key, address)']],
     task: 'groups',
     says: /at most 3 slots of `tried`\n.*they got \d+/,
   },
@@ -66,12 +62,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'drops-a-friend-at-once',
-    changes: [
-      [
-        'if (this.tried.get(slot) === address && next !== undefined) this.#promote(slot, next)',
-        'if (this.tried.get(slot) === address) this.tried.delete(slot)\n    if (next !== undefined) this.#promote(slot, next)',
-      ],
-    ],
+    changes: [['const next =', 'this.tried.delete(slot)\n    const next =']],
     task: 'dead',
     says: /gone after 1 failed dial/,
   },
@@ -90,10 +81,7 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'the-naive-table',
     changes: [
-      [
-        'return this.#slotHash(address, groupOf(address), this.#options.triedPerGroup) % this.#options.tried',
-        'return 0',
-      ],
+      ['return this.#slotHash(address, groupOf(address), triedPerGroup) % tried', 'return 0'],
       [
         'if (incumbent === address)',
         'this.tried.set(this.#key++ % this.#options.tried, address)\n    if (slot === 0) return\n    if (incumbent === address)',
@@ -117,9 +105,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'never-gives-way',
-    changes: [
-      ['&& next !== undefined) this.#promote(slot, next)', '&& next !== undefined) this.#waiting.delete(slot)'],
-    ],
+    changes: [['this.#promote(slot, next)', 'this.#waiting.delete(slot)']],
     task: 'test',
     says: /the dead address kept its slot/,
   },
@@ -138,7 +124,7 @@ export const mistakes: readonly Mistake[] = [
         '    this.tried.set(slot, address)',
       ],
       ['if (!isTried && !this.heard.has(slot))', 'if (!this.heard.has(slot) || isTried === undefined)'],
-      ['[...new Set((first.size > 0 ? first : second).values())]', '[...(first.size > 0 ? first : second).values()]'],
+      ['[...new Set(map.values())]', '[...map.values()]'],
     ],
     task: 'botnet',
     says: /Can a new address evict an occupant that is still reachable/,
@@ -192,9 +178,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'prefers-whom-many-praise',
-    changes: [
-      ['[...new Set((first.size > 0 ? first : second).values())]', '[...(first.size > 0 ? first : second).values()]'],
-    ],
+    changes: [['[...new Set(map.values())]', '[...map.values()]']],
     task: 'choose',
     says: /occupies \d+ slots[^]*count only once/,
   },
@@ -223,7 +207,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'knows-how-many-places-there-are',
-    changes: [['% this.#options.tried\n', '% 64\n']],
+    changes: [['% tried\n', '% 64\n']],
     task: 'place',
     says: /`tried` should be numbered 0 to 55/,
   },
@@ -247,7 +231,7 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'drops-a-friend-after-three-calls',
     changes: [
-      ['  /** The secret that', '  readonly #failures = new Map<Address, number>()\n  /** The secret that'],
+      ['  /** Determines', '  readonly #failures = new Map<Address, number>()\n  /** Determines'],
       [
         '    const next = this.#waiting.get(slot)\n',
         '    const next = this.#waiting.get(slot)\n    this.#failures.set(address, (this.#failures.get(address) ?? 0) + 1)\n' +
@@ -259,7 +243,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'gives-up-without-hearsay',
-    changes: [['first.size > 0 ? first : second', 'this.tried.size > 0 ? first : this.heard']],
+    changes: [['if (this.heard.size === 0) map = this.tried', '']],
     task: 'choose',
     says: /use `tried` when the other map is empty/,
   },
@@ -273,7 +257,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'evicts-whoever-shares-a-place-with-the-dead',
-    changes: [['this.tried.get(slot) === address && next', 'next']],
+    changes: [['if (this.tried.get(slot) !== address) return', '']],
     task: 'test',
     says: /a failed dial to another address evicted/,
   },

@@ -11,12 +11,7 @@ export const opponents: readonly Opponent[] = [
   {
     name: 'open-table',
     idea: 'has no limit per netgroup',
-    changes: [
-      [
-        'return keyedHash(this.#key, group, keyedHash(this.#key, address) % perGroup)',
-        'return keyedHash(this.#key, address, 0 * group * perGroup)',
-      ],
-    ],
+    changes: [['keyedHash(this.#key, group, choice)', 'keyedHash(this.#key, address, 0)']],
   },
   {
     name: 'botnet',

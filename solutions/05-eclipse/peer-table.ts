@@ -9,32 +9,41 @@ import {
   type TableQuestion,
 } from '@peerlab/engine/lab'
 
-/** Returns the netgroup, the first 16 bits of the IPv4 address. Addresses in many netgroups are expensive to get. */
+// ── Given ────────────────────────────────────────────────────────────────────
+
+/**
+ * Returns the netgroup, the first 16 bits of the IPv4 address. Addresses in
+ * many netgroups are expensive to get.
+ */
 export function groupOf(address: Address): number {
   return Math.floor(address / 2 ** 32)
 }
 
+// ── Yours: storing addresses and selecting peers ─────────────────────────────
+
 /** The table's format in storage. */
-interface Saved {
-  readonly key: number
-  readonly tried: readonly (readonly [slot: number, address: Address])[]
-  readonly heard: readonly (readonly [slot: number, address: Address])[]
+type Saved = {
+  key: number
+  tried: [slot: number, address: Address][]
+  heard: [slot: number, address: Address][]
 }
 
+/** Stores the addresses that a node knows, and chooses which ones it dials. */
 export class PeerTable implements AskedTable {
-  /** Addresses that the node has connected to, keyed by slot. */
+  /** Addresses that the node has connected to, by slot. */
   readonly tried = new Map<number, Address>()
-  /** Unverified addresses that peers have advertised, keyed by slot. */
+  /** Unverified addresses that peers have advertised, by slot. */
   readonly heard = new Map<number, Address>()
-  /**
-   * These cost two extra connections and occasional dials. Twelve connections would use too many slots on other nodes.
-   */
-  readonly countermeasures: readonly Countermeasure[] = ['testBeforeEvict', 'feelers', 'anchors']
+  readonly countermeasures: readonly Countermeasure[] = [
+    'testBeforeEvict',
+    'feelers',
+    'anchors',
+  ]
   readonly #host: Host
   readonly #options: TableOptions
-  /** Reachable addresses that are waiting for an occupied slot in `tried`, keyed by slot. */
+  /** The address that's waiting for each contested slot in `tried`. */
   readonly #waiting = new Map<number, Address>()
-  /** The secret that determines each address's slot. */
+  /** Determines each address's slot. */
   #key = 0
 
   constructor(host: Host, options: TableOptions) {
@@ -42,30 +51,39 @@ export class PeerTable implements AskedTable {
     this.#options = options
   }
 
+  /** Called when the node starts or restarts. */
   onStart(): void {
     const saved = this.#host.storage.get('table') as Saved | undefined
     this.#key = saved?.key ?? this.#host.random.integer(2 ** 32)
-    for (const [slot, address] of saved?.tried ?? []) this.tried.set(slot, address)
-    for (const [slot, address] of saved?.heard ?? []) this.heard.set(slot, address)
+    if (saved === undefined) return
+    for (const [slot, address] of saved.tried) this.tried.set(slot, address)
+    for (const [slot, address] of saved.heard) this.heard.set(slot, address)
   }
 
+  /** Given: dispatches the node's requests to the methods below. */
   onCommand(question: TableQuestion): void {
     answerQuestion(this, question, this.#host)
   }
 
+  /** Called periodically and before shutdown. */
   save(): void {
-    const saved = { key: this.#key, tried: [...this.tried], heard: [...this.heard] }
+    const saved: Saved = {
+      key: this.#key,
+      tried: [...this.tried],
+      heard: [...this.heard],
+    }
     this.#host.storage.set('table', saved)
   }
 
+  /** Called when `source` advertises an address, which may be bogus. */
   hear(address: Address, source: Address): void {
-    const { heard, heardPerGroup } = this.#options
-    const slot = this.#slotHash(address, groupOf(source), heardPerGroup) % heard
+    const slot = this.#heardSlot(address, source)
     const isTried = this.tried.get(this.#triedSlot(address)) === address
-    // Keep the occupant until a dial to it fails, because advertising addresses costs an attacker nothing.
+    // Keep the occupant, because advertising costs an attacker nothing.
     if (!isTried && !this.heard.has(slot)) this.heard.set(slot, address)
   }
 
+  /** Called when an inbound or outbound connection succeeds. */
   answered(address: Address): void {
     const slot = this.#triedSlot(address)
     const incumbent = this.tried.get(slot)
@@ -74,24 +92,46 @@ export class PeerTable implements AskedTable {
     else this.#waiting.set(slot, address)
   }
 
+  /** Called when a dial to this address fails. */
   failed(address: Address): void {
     this.#removeFromHeard(address)
     const slot = this.#triedSlot(address)
+    if (this.tried.get(slot) !== address) return
     const next = this.#waiting.get(slot)
-    if (this.tried.get(slot) === address && next !== undefined) this.#promote(slot, next)
+    if (next !== undefined) this.#promote(slot, next)
   }
 
+  /** Returns the next address to dial, or undefined if the table is empty. */
   choose(): Address | undefined {
     const { random } = this.#host
-    const [first, second] = random.chance(0.5) ? [this.tried, this.heard] : [this.heard, this.tried]
-    // Deduplicate so that an address isn't more likely to be chosen just because many peers advertised it.
-    const addresses = [...new Set((first.size > 0 ? first : second).values())]
+    let map = random.chance(0.5) ? this.tried : this.heard
+    if (this.tried.size === 0) map = this.heard
+    if (this.heard.size === 0) map = this.tried
+    const addresses = [...new Set(map.values())]
     return addresses.length === 0 ? undefined : random.pick(addresses)
   }
 
+  /** Returns an address that needs a liveness test, if there is one. */
   test(): Address | undefined {
     if (this.#waiting.size === 0) return undefined
-    return this.tried.get(this.#host.random.pick([...this.#waiting.keys()]))
+    const slot = this.#host.random.pick([...this.#waiting.keys()])
+    return this.tried.get(slot)
+  }
+
+  #triedSlot(address: Address): number {
+    const { tried, triedPerGroup } = this.#options
+    return this.#slotHash(address, groupOf(address), triedPerGroup) % tried
+  }
+
+  #heardSlot(address: Address, source: Address): number {
+    const { heard, heardPerGroup } = this.#options
+    return this.#slotHash(address, groupOf(source), heardPerGroup) % heard
+  }
+
+  /** Maps an address to one of a netgroup's `perGroup` hash values. */
+  #slotHash(address: Address, group: number, perGroup: number): number {
+    const choice = keyedHash(this.#key, address) % perGroup
+    return keyedHash(this.#key, group, choice)
   }
 
   #promote(slot: number, address: Address): void {
@@ -102,15 +142,8 @@ export class PeerTable implements AskedTable {
 
   /** An address can occupy several slots if several peers advertised it. */
   #removeFromHeard(address: Address): void {
-    for (const [slot, other] of this.heard) if (other === address) this.heard.delete(slot)
-  }
-
-  #triedSlot(address: Address): number {
-    return this.#slotHash(address, groupOf(address), this.#options.triedPerGroup) % this.#options.tried
-  }
-
-  /** Deterministically maps an address to one of its netgroup's `perGroup` hash values. */
-  #slotHash(address: Address, group: number, perGroup: number): number {
-    return keyedHash(this.#key, group, keyedHash(this.#key, address) % perGroup)
+    for (const [slot, other] of this.heard) {
+      if (other === address) this.heard.delete(slot)
+    }
   }
 }

@@ -36,7 +36,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'forgets-the-length',
-    changes: [["    if (entry.size === 'prefixed') bytes.push(...encodeVarint(valueBytes.length))\n", '']],
+    changes: [["    if (entry.size === 'prefixed') bytes.push(...encodeVarint(data.length))\n", '']],
     task: 'encode',
     says: /a length prefix if required/,
   },
@@ -66,18 +66,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'finds-the-first-such-word',
-    changes: [
-      [
-        'if (entry.toBytes(value) === undefined) return { at,',
-        'if (entry.toBytes(value) === undefined) return { at: text.indexOf(value),',
-      ],
-    ],
+    changes: [['{ at, reason: `invalid', '{ at: text.indexOf(value), reason: `invalid']],
     task: 'bad-text',
     says: /not a valid value for tcp.*\n.*it pointed at character 5\b/,
   },
   {
     name: 'takes-any-value',
-    changes: [['    if (entry.toBytes(value) === undefined) return', '    if (value === undefined) return']],
+    changes: [['entry.toBytes(value) === undefined', 'false']],
     task: 'bad-text',
     says: /not a valid value for ip4.*\n.*it accepted the address/,
   },
@@ -89,13 +84,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'takes-long-forms-of-numbers',
-    changes: [["    if (byte === 0 && i > 0) return { at, reason: 'the varint is not minimally encoded' }\n", '']],
+    changes: [['byte === 0 && i > 0', 'false']],
     task: 'bad-bytes',
     says: /not minimally encoded.*\n.*it accepted the address/,
   },
   {
     name: 'takes-what-is-cut-off',
-    changes: [['    if (at > bytes.length) return', '    if (at > bytes.length + 99) return']],
+    changes: [['at > bytes.length', 'false']],
     task: 'bad-bytes',
     says: /the ip4 value is truncated/,
   },
@@ -133,7 +128,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'relays-first',
-    changes: [["(plan.target === '' ? 0 : 2)", "(plan.target === '' ? 2 : 0)"]],
+    changes: [['? 0 : 2', '? 2 : 0']],
     task: 'rank',
     says: /direct before relayed[^]*it ranked \S+ at \S+ through a relay above/,
   },
@@ -145,7 +140,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'dials-anything',
-    changes: [["host === undefined || !['ip4', 'ip6', 'dns', 'dns4'].includes(host.protocol)", 'host === undefined']],
+    changes: [[' || !hostKinds.includes(host.protocol)', '']],
     task: 'dial',
     says: /explain why \/p2p\//,
   },
@@ -181,18 +176,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'writes-a-length-as-one-byte',
-    changes: [['bytes.push(...encodeVarint(valueBytes.length))', 'bytes.push(valueBytes.length)']],
+    changes: [['bytes.push(...encodeVarint(data.length))', 'bytes.push(data.length)']],
     task: 'encode',
     says: /the dns component is wrong at offset 2/,
   },
   {
     name: 'reads-a-length-as-one-byte',
-    changes: [
-      [
-        "entry.size === 'prefixed' ? decodeVarint(bytes, code.end)",
-        "entry.size === 'prefixed' ? { value: bytes[code.end]!, end: code.end + 1 }",
-      ],
-    ],
+    changes: [['decodeVarint(bytes, code.end)', '{ value: bytes[code.end]!, end: code.end + 1 }']],
     task: 'decode',
     says: /invalid dns value/,
   },

@@ -1,6 +1,11 @@
 import {
+  bytesOf,
   isRequest,
+  listOf,
+  record,
   Requests,
+  sizedMessages,
+  whole,
   type Address,
   type Command,
   type Host,
@@ -11,10 +16,18 @@ import {
   type RequestMessage,
 } from '@peerlab/engine/lab'
 
-/** A node ID or key as big-endian bytes. All IDs in a network have the same length. */
+// ── Provided: messages and options ───────────────────────────────────────────
+
+/**
+ * A node ID or key as big-endian bytes. All IDs in a network have the same
+ * length.
+ */
 export type Id = Uint8Array
 
-/** A node's ID and address. The same ID at a different address is a different contact. */
+/**
+ * A node's ID and address. The same ID at a different address is a different
+ * contact.
+ */
 export interface Contact {
   readonly id: Id
   readonly address: Address
@@ -47,7 +60,10 @@ export interface Pong extends ReplyMessage {
   readonly sender: Id
 }
 
-/** The responder's k closest contacts to the target, excluding the requester. A message may carry up to 100. */
+/**
+ * The responder's k closest contacts to the target, excluding the requester. A
+ * message may carry up to 100.
+ */
 export interface Nodes extends ReplyMessage {
   readonly type: 'nodes'
   readonly sender: Id
@@ -62,11 +78,17 @@ export type Question = Omit<Ping, 'requestId'> | Omit<FindNode, 'requestId'>
 export interface KademliaOptions {
   /** This node's ID. */
   readonly id: Id
-  /** The size of a k-bucket, of your responses, and of a lookup's result. Peers may respond with up to 100 contacts. */
+  /**
+   * The size of a k-bucket, of your responses, and of a lookup's result. Peers
+   * may respond with up to 100 contacts.
+   */
   readonly k: number
   /** The maximum number of concurrent requests per lookup. */
   readonly alpha: number
-  /** The initial contacts, least recently seen first. There are at most k per bucket. */
+  /**
+   * The initial contacts, least recently seen first. There are at most k per
+   * bucket.
+   */
   readonly contacts: readonly Contact[]
   /** The timeout for each attempt, used by `Requests`. */
   readonly timeout: Millis
@@ -87,12 +109,17 @@ export function toHex(id: Id): string {
   return Array.from(id, (byte) => byte.toString(16).padStart(2, '0')).join('')
 }
 
-/** Returns the XOR distance between two IDs, computed byte by byte. */
+// ── Your code: XOR distance and the Kademlia node ────────────────────────────
+
+/** Returns the XOR distance between two IDs. */
 export function xorDistance(a: Id, b: Id): Uint8Array {
   return a.map((byte, i) => byte ^ b[i]!)
 }
 
-/** Returns a negative number if `a` is closer to the target than `b`, a positive number if it's farther, or 0. */
+/**
+ * Returns a negative number if `a` is closer to the target than `b`, a positive
+ * number if it's farther, or 0.
+ */
 export function compareDistance(target: Id, a: Id, b: Id): number {
   for (let i = 0; i < target.length; i++) {
     const difference = (a[i]! ^ target[i]!) - (b[i]! ^ target[i]!)
@@ -101,27 +128,60 @@ export function compareDistance(target: Id, a: Id, b: Id): number {
   return 0
 }
 
-/** Returns the number of leading bits that two IDs share, which is the k-bucket index. */
+/**
+ * Returns the number of leading bits that two IDs share, which is the k-bucket
+ * index.
+ */
 export function commonPrefixLength(a: Id, b: Id): number {
   const byte = a.findIndex((each, i) => each !== b[i])
-  return byte < 0 ? 8 * a.length : 8 * byte + Math.clz32(a[byte]! ^ b[byte]!) - 24
+  if (byte < 0) return 8 * a.length
+  return 8 * byte + Math.clz32(a[byte]! ^ b[byte]!) - 24
 }
 
 /** Returns up to `count` contacts, closest to the target first. */
-export function closestContacts(contacts: readonly Contact[], target: Id, count: number): Contact[] {
-  return contacts.toSorted((a, b) => compareDistance(target, a.id, b.id)).slice(0, count)
+export function closestContacts(
+  contacts: readonly Contact[],
+  target: Id,
+  count: number,
+): Contact[] {
+  return contacts
+    .toSorted((a, b) => compareDistance(target, a.id, b.id))
+    .slice(0, count)
 }
+
+/** The valid messages in a network whose IDs have the given length. */
+const schemas = sizedMessages((idBytes) => {
+  const id = bytesOf(idBytes)
+  const contact = record({ id, address: whole(0, 2 ** 48 - 1) })
+  return {
+    ping: { sender: id },
+    pong: { sender: id },
+    'find-node': { sender: id, target: id },
+    nodes: { sender: id, contacts: listOf(contact, 0, 100) },
+  }
+})
 
 /** A contact and its state within one lookup. */
 interface Candidate extends Contact {
   state: 'new' | 'pending' | 'answered' | 'failed'
 }
 
+interface Lookup {
+  readonly target: Id
+  /** Closest to the target first. */
+  readonly candidates: Candidate[]
+  isOver: boolean
+}
+
 export class Kademlia implements Protocol<KademliaMessage, StartLookup> {
   readonly #host: Host<KademliaMessage>
   readonly #options: KademliaOptions
+  /**
+   * Sends requests with retries, and calls you back with the reply or with
+   * undefined after a timeout.
+   */
   readonly #requests: Requests
-  /** The k-buckets, keyed by common prefix length with our own ID. Each lists its least recently seen contact first. */
+  /** The k-buckets by prefix length, least recently seen contact first. */
   readonly #buckets = new Map<number, Contact[]>()
   /** Addresses with an outstanding liveness check. */
   readonly #pendingPings = new Set<Address>()
@@ -137,51 +197,19 @@ export class Kademlia implements Protocol<KademliaMessage, StartLookup> {
   }
 
   onCommand({ target }: StartLookup): void {
-    const { k, alpha } = this.#options
-    let candidates: Candidate[] = []
-    let isOver = false
-    const add = (contacts: readonly Contact[]): void => {
-      const isNew = (contact: Contact): boolean => !candidates.some((each) => sameContact(each, contact))
-      // Add contacts one at a time, because a response may contain duplicates.
-      for (const contact of contacts) {
-        if (!this.#isSelf(contact) && isNew(contact)) candidates.push({ ...contact, state: 'new' })
-      }
-      candidates = closestContacts(candidates, target, Infinity) as Candidate[]
-    }
-    const advance = (): void => {
-      const closest = candidates.filter(({ state }) => state !== 'failed').slice(0, k)
-      let inFlight = candidates.filter(({ state }) => state === 'pending').length
-      for (const candidate of closest) {
-        if (inFlight >= alpha) break
-        if (candidate.state !== 'new') continue
-        candidate.state = 'pending'
-        inFlight++
-        this.#ask(candidate, { type: 'find-node', sender: this.#options.id, target }, this.#isNodes, (nodes) => {
-          candidate.state = nodes === undefined ? 'failed' : 'answered'
-          if (nodes !== undefined) add(nodes.contacts)
-          advance()
-        })
-      }
-      if (isOver || !closest.every(({ state }) => state === 'answered')) return
-      isOver = true
-      this.#host.report('lookup', { target: toHex(target), closest: closest.map(({ address }) => address) })
-    }
-    add(this.#closest(target, k))
-    advance()
+    const lookup: Lookup = { target, candidates: [], isOver: false }
+    const known = closestContacts(this.#contacts(), target, this.#options.k)
+    this.#addCandidates(lookup, known)
+    this.#advance(lookup)
   }
 
   onMessage(from: Address, message: KademliaMessage): void {
     if (this.#requests.onMessage(from, message)) return
-    const { id: sender, k } = this.#options
-    if (!isRequest(message) || !this.#isId(message.sender)) {
-      this.#host.report('malformed', { type: String(message.type) })
-    } else if (message.type === 'ping') {
-      this.#requests.reply(from, message, { type: 'pong', sender })
-    } else if (message.type === 'find-node' && this.#isId(message.target)) {
-      const requester = { id: message.sender, address: from }
-      const others = this.#closest(message.target, k + 1).filter((contact) => !sameContact(contact, requester))
-      this.#requests.reply(from, message, { type: 'nodes', sender, contacts: others.slice(0, k) })
-      this.#seen(requester)
+    const isValid = isRequest(message) && this.#isWellFormed(message)
+    if (isValid && message.type === 'ping') {
+      this.#onPing(from, message)
+    } else if (isValid && message.type === 'find-node') {
+      this.#onFindNode(from, message)
     } else {
       this.#host.report('malformed', { type: String(message.type) })
     }
@@ -191,31 +219,105 @@ export class Kademlia implements Protocol<KademliaMessage, StartLookup> {
     this.#requests.onTimer(name)
   }
 
-  /** Records that a contact is alive, and adds it to the routing table if there's room. */
-  #seen(contact: Contact): void {
-    if (this.#isSelf(contact)) return
-    const bucket = this.#bucketOf(contact)
-    const at = bucket.findIndex(({ id }) => sameId(id, contact.id))
-    const [oldest] = bucket
-    if (at >= 0) {
-      if (bucket[at]!.address === contact.address) bucket.push(...bucket.splice(at, 1))
-    } else if (oldest === undefined || bucket.length < this.#options.k) {
-      bucket.push(contact)
-    } else if (!this.#pendingPings.has(oldest.address)) {
-      this.#pendingPings.add(oldest.address)
-      this.#ask(oldest, { type: 'ping', sender: this.#options.id }, this.#isPong, (pong) => {
-        this.#pendingPings.delete(oldest.address)
-        if (pong === undefined) this.#seen(contact)
-      })
-    }
+  #onPing(from: Address, message: Ping): void {
+    const sender = this.#options.id
+    this.#requests.reply(from, message, { type: 'pong', sender })
   }
 
-  /** Sends a request, and evicts the contact if it times out or responds with the wrong ID. */
-  #ask<R extends Pong | Nodes>(
+  #onFindNode(from: Address, message: FindNode): void {
+    const { id: sender, k } = this.#options
+    const requester = { id: message.sender, address: from }
+    const known = this.#contacts()
+    const others = known.filter((contact) => !sameContact(contact, requester))
+    const contacts = closestContacts(others, message.target, k)
+    this.#requests.reply(from, message, { type: 'nodes', sender, contacts })
+    this.#seen(requester)
+  }
+
+  #contacts(): readonly Contact[] {
+    return [...this.#buckets.values()].flat()
+  }
+
+  #bucketFor({ id }: Contact): Contact[] {
+    const prefix = commonPrefixLength(this.#options.id, id)
+    if (!this.#buckets.has(prefix)) this.#buckets.set(prefix, [])
+    return this.#buckets.get(prefix)!
+  }
+
+  /** Records that a contact is alive, and adds it if there's room. */
+  #seen(contact: Contact): void {
+    if (this.#isSelf(contact)) return
+    const bucket = this.#bucketFor(contact)
+    const known = bucket.find(({ id }) => sameId(id, contact.id))
+    // Anyone can claim an ID, so keep the address that we already have.
+    if (known && known.address !== contact.address) return
+    if (known) bucket.splice(bucket.indexOf(known), 1)
+    if (bucket.length < this.#options.k) bucket.push(contact)
+    else this.#replaceIfDead(bucket[0]!, contact)
+  }
+
+  #replaceIfDead(oldest: Contact, newcomer: Contact): void {
+    if (this.#pendingPings.has(oldest.address)) return
+    this.#pendingPings.add(oldest.address)
+    const ping: Question = { type: 'ping', sender: this.#options.id }
+    this.#ask(oldest, ping, this.#isPong, (pong) => {
+      this.#pendingPings.delete(oldest.address)
+      if (pong === undefined) this.#seen(newcomer)
+    })
+  }
+
+  #forget(contact: Contact): void {
+    const bucket = this.#bucketFor(contact)
+    const at = bucket.findIndex((each) => sameContact(each, contact))
+    if (at >= 0) bucket.splice(at, 1)
+  }
+
+  #addCandidates(lookup: Lookup, contacts: readonly Contact[]): void {
+    const { target, candidates } = lookup
+    for (const contact of contacts) {
+      if (this.#isSelf(contact)) continue
+      if (candidates.some((each) => sameContact(each, contact))) continue
+      candidates.push({ ...contact, state: 'new' })
+    }
+    candidates.sort((a, b) => compareDistance(target, a.id, b.id))
+  }
+
+  /** Queries the k closest candidates, until they've all answered. */
+  #advance(lookup: Lookup): void {
+    const { target, candidates } = lookup
+    const live = candidates.filter(({ state }) => state !== 'failed')
+    const best = live.slice(0, this.#options.k)
+    for (const candidate of best) {
+      const pending = candidates.filter(({ state }) => state === 'pending')
+      if (pending.length >= this.#options.alpha) break
+      if (candidate.state === 'new') this.#query(lookup, candidate)
+    }
+    if (lookup.isOver || best.some(({ state }) => state !== 'answered')) return
+    lookup.isOver = true
+    const closest = best.map(({ address }) => address)
+    this.#host.report('lookup', { target: toHex(target), closest })
+  }
+
+  #query(lookup: Lookup, candidate: Candidate): void {
+    const question: Question = {
+      type: 'find-node',
+      sender: this.#options.id,
+      target: lookup.target,
+    }
+    candidate.state = 'pending'
+    this.#ask(candidate, question, this.#isNodes, (nodes) => {
+      candidate.state = nodes === undefined ? 'failed' : 'answered'
+      if (nodes !== undefined) this.#addCandidates(lookup, nodes.contacts)
+      this.#advance(lookup)
+    })
+  }
+
+  /** Sends a request, and updates the routing table with the outcome. */
+  #ask<Reply extends Pong | Nodes>(
     contact: Contact,
     question: Question,
-    isReply: (message: Message) => message is R,
-    onDone: (reply: R | undefined) => void,
+    isReply: (message: Message) => message is Reply,
+    onDone: (reply: Reply | undefined) => void,
   ): void {
     this.#requests.ask(contact.address, question, isReply, (reply) => {
       const isAlive = reply !== undefined && sameId(reply.sender, contact.id)
@@ -225,41 +327,19 @@ export class Kademlia implements Protocol<KademliaMessage, StartLookup> {
     })
   }
 
-  #forget(contact: Contact): void {
-    const bucket = this.#bucketOf(contact)
-    const at = bucket.findIndex((each) => sameContact(each, contact))
-    if (at >= 0) bucket.splice(at, 1)
-  }
-
-  #bucketOf({ id }: Contact): Contact[] {
-    const prefix = commonPrefixLength(this.#options.id, id)
-    if (!this.#buckets.has(prefix)) this.#buckets.set(prefix, [])
-    return this.#buckets.get(prefix)!
-  }
-
-  #closest(target: Id, count: number): Contact[] {
-    return closestContacts([...this.#buckets.values()].flat(), target, count)
-  }
-
   #isSelf({ id, address }: Contact): boolean {
     return address === this.#host.address || sameId(id, this.#options.id)
   }
 
-  #isId(value: unknown): value is Id {
-    return value instanceof Uint8Array && value.length === this.#options.id.length
-  }
-
-  readonly #isPong = (message: Message): message is Pong => {
-    return message.type === 'pong' && this.#isId((message as Pong).sender)
+  #isWellFormed(message: Message): boolean {
+    return schemas(this.#options.id.length).has(message)
   }
 
   readonly #isNodes = (message: Message): message is Nodes => {
-    const { type, sender, contacts } = message as Partial<Nodes>
-    if (type !== 'nodes' || !this.#isId(sender) || !Array.isArray(contacts) || contacts.length > 100) return false
-    return contacts.every((contact: Partial<Contact> | null) => {
-      const address: unknown = contact?.address
-      const isAddress = Number.isInteger(address) && (address as number) >= 0 && (address as number) < 2 ** 48
-      return this.#isId(contact?.id) && isAddress
-    })
+    return message.type === 'nodes' && this.#isWellFormed(message)
+  }
+
+  readonly #isPong = (message: Message): message is Pong => {
+    return message.type === 'pong' && this.#isWellFormed(message)
   }
 }

@@ -1,13 +1,7 @@
 import type { Mistake } from '@peerlab/engine/judging'
 
-const seenRequester = '      this.#seen(requester)\n'
-const evictionCheck = `    } else if (!this.#pendingPings.has(oldest.address)) {
-      this.#pendingPings.add(oldest.address)
-      this.#ask(oldest, { type: 'ping', sender: this.#options.id }, this.#isPong, (pong) => {
-        this.#pendingPings.delete(oldest.address)
-        if (pong === undefined) this.#seen(contact)
-      })
-    }`
+const seenRequester = 'this.#seen(requester)'
+const evictionCheck = 'else this.#replaceIfDead(bucket[0]!, contact)'
 
 export const mistakes: readonly Mistake[] = [
   {
@@ -30,9 +24,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'farthest-first',
-    changes: [
-      ['compareDistance(target, a.id, b.id)).slice(0, count)', 'compareDistance(target, b.id, a.id)).slice(0, count)'],
-    ],
+    changes: [['.toSorted((a, b)', '.toSorted((b, a)']],
     task: 'closest',
     says: /it put the farthest first/,
   },
@@ -67,15 +59,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'asks-only-whom-it-knew-before',
-    changes: [['if (nodes !== undefined) add(nodes.contacts)\n', '']],
+    changes: [['if (nodes !== undefined) this.#addCandidates(lookup, nodes.contacts)', '']],
     task: 'lookup',
     says: /the lookup never queried it.*Node \d+ had returned its address/,
   },
   {
     name: 'reports-contacts-for-addresses',
-    changes: [
-      ['closest: closest.map(({ address }) => address) })', 'closest: closest.map(({ address }) => ({ address })) })'],
-    ],
+    changes: [['({ address }) => address', '({ address }) => ({ address })']],
     task: 'lookup',
     says: /closest\[0\] is \{ address: node \d+ \}/,
   },
@@ -87,7 +77,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'reports-whom-it-only-heard-of',
-    changes: [['!closest.every(({ state }) => state ===', '!closest.slice(0, 1).every(({ state }) => state ===']],
+    changes: [['best.some(', 'best.slice(0, 1).some(']],
     task: 'lookup',
     says: /included node \d+, which (it never queried|hadn't responded)/,
   },
@@ -95,8 +85,8 @@ export const mistakes: readonly Mistake[] = [
     name: 'guesses-addresses',
     changes: [
       [
-        '    add(this.#closest(target, k))\n',
-        '    add(this.#closest(target, k))\n    add([{ id: target, address: (k + 9) as Address }, { id: target, address: (k + 10) as Address }])\n',
+        'this.#addCandidates(lookup, known)',
+        'const guesses = [9, 10].map((n) => ({ id: target, address: (this.#options.k + n) as Address }))\n    this.#addCandidates(lookup, [...known, ...guesses])',
       ],
     ],
     task: 'lookup',
@@ -104,13 +94,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'asks-all-at-once',
-    changes: [['        if (inFlight >= alpha) break\n', '']],
+    changes: [['>= this.#options.alpha', '>= Infinity']],
     task: 'alpha',
     says: /at most alpha = \d requests in flight per lookup/,
   },
   {
     name: 'asks-one-after-the-other',
-    changes: [['        if (inFlight >= alpha) break\n', '        if (inFlight >= Math.min(alpha, 1)) break\n']],
+    changes: [['>= this.#options.alpha', '>= 1']],
     task: 'alpha',
     says: /start a lookup with 2 concurrent requests.*\n.*it sent 1/,
   },
@@ -122,7 +112,9 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'gives-up-when-one-is-silent',
-    changes: [['          advance()\n', '          if (nodes !== undefined) advance()\n']],
+    changes: [
+      ['this.#addCandidates(lookup, nodes.contacts)', 'this.#addCandidates(lookup, nodes.contacts)\n      else return'],
+    ],
     task: 'dead',
     says: /never reported a result[^]*continue after a timeout/,
   },
@@ -136,8 +128,8 @@ export const mistakes: readonly Mistake[] = [
     name: 'believes-hearsay',
     changes: [
       [
-        'if (nodes !== undefined) add(nodes.contacts)\n',
-        'for (const contact of nodes?.contacts ?? []) this.#seen(contact)\n          if (nodes !== undefined) add(nodes.contacts)\n',
+        'if (nodes !== undefined)',
+        'for (const contact of nodes?.contacts ?? []) this.#seen(contact)\n      if (nodes !== undefined)',
       ],
     ],
     task: 'dead',
@@ -145,7 +137,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'trusts-what-is-malformed',
-    changes: [['return this.#isId(contact?.id) && isAddress', 'return isAddress || true']],
+    changes: [['listOf(contact,', 'listOf((item): item is Contact => true,']],
     task: 'bad-input',
     says: /node 0 to handle a message of type "nodes"[^]*it threw/,
   },
@@ -157,25 +149,25 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'asks-itself',
-    changes: [['!this.#isSelf(contact) && isNew(contact)', 'isNew(contact)']],
+    changes: [['if (this.#isSelf(contact)) continue', '']],
     task: 'bad-input',
     says: /sent find-node to itself/,
   },
   {
     name: 'evicts-without-asking',
-    changes: [[evictionCheck, '    } else {\n      bucket.shift()\n      bucket.push(contact)\n    }']],
+    changes: [[evictionCheck, 'else {\n      bucket.shift()\n      bucket.push(contact)\n    }']],
     task: 'eviction',
     says: /in a full bucket\n.*it sent no ping/,
   },
   {
     name: 'doubts-the-newest',
-    changes: [['const [oldest] = bucket\n', 'const oldest = bucket.at(-1)\n']],
+    changes: [['bucket[0]!', 'bucket.at(-1)!']],
     task: 'eviction',
     says: /the least recently seen contact.*\n.*it pinged node \d+/,
   },
   {
     name: 'evicts-who-answered',
-    changes: [['if (pong === undefined) this.#seen(contact)', 'this.#forget(oldest)\n        this.#seen(contact)']],
+    changes: [['if (pong === undefined) this.#seen(newcomer)', 'this.#forget(oldest)\n      this.#seen(newcomer)']],
     task: 'eviction',
     says: /node \d+ doesn't belong in the routing table/,
   },
@@ -184,7 +176,8 @@ export const mistakes: readonly Mistake[] = [
     changes: [
       [
         evictionCheck,
-        `    } else {
+        `else {
+      const oldest = bucket[0]!
       this.#requests.ask(oldest.address, { type: 'ping', sender: this.#options.id }, this.#isPong, (pong) => {
         if (pong === undefined) bucket.shift()
         this.#seen(pong === undefined ? contact : oldest)
@@ -198,8 +191,8 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'asks-everybody-it-hears-of',
     changes: [
-      ["'failed').slice(0, k)", "'failed')"],
-      ['closest: closest.map(', 'closest: closest.slice(0, k).map('],
+      ['live.slice(0, this.#options.k)', 'live'],
+      ['best.map(', 'best.slice(0, this.#options.k).map('],
     ],
     task: 'cost',
     says: /at most 8 \+ 3 · 5 = 23 requests[^]*queried \d+ nodes/,
@@ -239,7 +232,12 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'refuses-answers-longer-than-its-own',
-    changes: [['contacts.length > 100', 'contacts.length > this.#options.k']],
+    changes: [
+      [
+        "message.type === 'nodes' && this.#isWellFormed(message)",
+        "message.type === 'nodes' && this.#isWellFormed(message) && (message as Nodes).contacts.length <= this.#options.k",
+      ],
+    ],
     task: 'bad-input',
     says: /response, with \d+ contacts, was reported as malformed/,
   },
@@ -263,60 +261,48 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'one-list-for-all-lookups',
     changes: [
-      ['    let candidates: Candidate[] = []\n', '    this.#candidates = []\n'],
       ['  /** Addresses with an outstanding', '  #candidates: Candidate[] = []\n  /** Addresses with an outstanding'],
-      ['!candidates.some(', '!this.#candidates.some('],
-      ['candidates.push({', 'this.#candidates.push({'],
-      ['candidates = closestContacts(candidates,', 'this.#candidates = closestContacts(this.#candidates,'],
-      ['closest = candidates.filter', 'closest = this.#candidates.filter'],
-      ['inFlight = candidates.filter', 'inFlight = this.#candidates.filter'],
+      [
+        'const lookup: Lookup = { target, candidates: [],',
+        'this.#candidates.length = 0\n    const lookup: Lookup = { target, candidates: this.#candidates,',
+      ],
     ],
     task: 'lookup',
     says: /never reported a result[^]*Does each lookup have its own state/,
   },
   {
     name: 'waits-until-there-are-k',
-    changes: [['if (isOver || !closest', 'if (isOver || closest.length < k || !closest']],
+    changes: [['lookup.isOver ||', 'lookup.isOver || best.length < this.#options.k ||']],
     task: 'lookup',
     says: /never reported a result[^]*finish with fewer than k/,
   },
   {
     name: 'does-not-look-itself-up',
-    changes: [
-      [
-        '    const { k, alpha } = this.#options\n',
-        '    const { id, k, alpha } = this.#options\n    if (sameId(target, id)) return\n',
-      ],
-    ],
+    changes: [['const lookup: Lookup', 'if (sameId(target, this.#options.id)) return\n    const lookup: Lookup']],
     task: 'lookup',
     says: /after 0 requests[^]*the node's own ID/,
   },
   {
     name: 'takes-any-target',
-    changes: [["message.type === 'find-node' && this.#isId(message.target)", "message.type === 'find-node'"]],
+    changes: [[', target: id', '']],
     task: 'bad-input',
     says: /it sent 1 packet.*target: Uint8Array\(7\)/,
   },
   {
     name: 'one-ping-for-all-buckets',
-    changes: [['!this.#pendingPings.has(oldest.address)', 'this.#pendingPings.size === 0']],
+    changes: [['this.#pendingPings.has(oldest.address)', 'this.#pendingPings.size > 0']],
     task: 'eviction',
     says: /in a full bucket\n.*it sent no ping/,
   },
   {
     name: 'pings-each-contact-once',
-    changes: [['        this.#pendingPings.delete(oldest.address)\n', '']],
+    changes: [['this.#pendingPings.delete(oldest.address)', '']],
     task: 'eviction',
     says: /in a full bucket\n.*it sent no ping[^]*It last pinged node/,
   },
   {
     name: 'questions-are-no-sign-of-life',
-    changes: [
-      [
-        seenRequester,
-        '      if (!this.#bucketOf(requester).some((contact) => sameContact(contact, requester))) this.#seen(requester)\n',
-      ],
-    ],
+    changes: [[seenRequester, 'if (others.length === known.length) this.#seen(requester)']],
     task: 'eviction',
     says: /the least recently seen contact.*\n.*it pinged node \d+/,
   },
@@ -324,8 +310,11 @@ export const mistakes: readonly Mistake[] = [
     name: 'never-retries-a-failed-contact',
     changes: [
       ['  readonly #requests: Requests\n', '  readonly #requests: Requests\n  readonly #failed = new Set<Address>()\n'],
-      ['&& isNew', '&& !this.#failed.has(contact.address) && isNew'],
-      ['add(nodes.contacts)', 'add(nodes.contacts)\n          else this.#failed.add(candidate.address)'],
+      ['this.#isSelf(contact)) continue', 'this.#isSelf(contact) || this.#failed.has(contact.address)) continue'],
+      [
+        'this.#addCandidates(lookup, nodes.contacts)',
+        'this.#addCandidates(lookup, nodes.contacts)\n      else this.#failed.add(candidate.address)',
+      ],
     ],
     task: 'dead',
     says: /the lookup never queried it[^]*Does a timeout affect/,
@@ -337,7 +326,7 @@ export const mistakes: readonly Mistake[] = [
         '  readonly #requests: Requests\n',
         '  readonly #requests: Requests\n  readonly #finished = new Map<string, Candidate[]>()\n',
       ],
-      ['      isOver = true\n', '      isOver = true\n      this.#finished.set(toHex(target), candidates)\n'],
+      ['    lookup.isOver = true\n', '    lookup.isOver = true\n      this.#finished.set(toHex(target), candidates)\n'],
     ],
     task: 'cost',
     says: /kept growing: .* lookups/,
@@ -356,13 +345,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'reports-again-after-a-timeout',
-    changes: [['      isOver = true\n', '']],
+    changes: [['    lookup.isOver = true\n', '']],
     task: 'dead',
     says: /finish a lookup a second time/,
   },
   {
     name: 'accepts-negative-addresses',
-    changes: [[' && (address as number) >= 0', '']],
+    changes: [['whole(0,', 'whole(-Infinity,']],
     task: 'bad-input',
     says: /whose response was malformed.*message.contacts\[0\].address is -1/,
   },
@@ -391,7 +380,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'skips-address-zero',
-    changes: [['!this.#isSelf(contact) && isNew', 'contact.address && !this.#isSelf(contact) && isNew']],
+    changes: [['this.#isSelf(contact)) continue', '!contact.address || this.#isSelf(contact)) continue']],
     task: 'bad-input',
     says: /node 0 has the address 0/,
   },

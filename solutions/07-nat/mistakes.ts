@@ -50,12 +50,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'takes-a-probe-for-a-way',
-    changes: [
-      [
-        "else if (message.type === 'probe') this.#replyToProbe(from)\n",
-        "else if (message.type === 'probe') this.#onDirect(from)\n",
-      ],
-    ],
+    changes: [['this.#onProbe(from)', 'this.#onProbeReply(from)']],
     task: 'punch',
     says: /Do you count a probe as a reply/,
   },
@@ -78,13 +73,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'reports-each-answer',
-    changes: [['else if (this.#direct === undefined) this.#onDirect(from)', 'else this.#onDirect(from)']],
+    changes: [['if (this.#direct !== undefined) return', '']],
     task: 'punch',
     says: /only for the first probe-reply\n.*it reported again/,
   },
   {
     name: 'knocks-only-where-it-was-told',
-    changes: [['    if (this.#candidates.size < this.#options.maxAddresses) this.#candidates.add(from)\n', '']],
+    changes: [['if (hasRoom) this.#candidates.add(from)', '']],
     task: 'matrix',
     says: /of which 0 reached Bob[^]*Do you also probe the source address/,
   },
@@ -102,18 +97,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'is-silent-without-a-direct-way',
-    changes: [
-      [
-        "if (this.#direct === undefined) this.#sendOverCircuit({ type: 'talk', payload })\n    else ",
-        'if (this.#direct !== undefined) ',
-      ],
-    ],
+    changes: [["this.#sendOverCircuit({ type: 'talk', payload })", '']],
     task: 'fallback',
     says: /through the relay\n.*Bob \(node 2\) sent nothing/,
   },
   {
     name: 'tries-once',
-    changes: [["if (this.#attempt < attempts) this.#host.setTimer('attempt', attemptDuration)", '']],
+    changes: [["this.#host.setTimer('attempt', attemptDuration)", '']],
     task: 'loss',
     says: /the relay dropped a punch-sync for Alice \(node 1\), and neither peer used the circuit/,
   },
@@ -125,13 +115,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'answers-strangers',
-    changes: [["else if (message.token !== this.#ownToken) this.#host.report('stray-probe', { from })\n    ", '']],
+    changes: [['message.token !== this.#ownToken', 'false']],
     task: 'strangers',
     says: /no such reply had arrived.*\{ type: "probe-reply", token: 7 \}/,
   },
   {
     name: 'can-be-aimed-at-victims',
-    changes: [[' && addresses.length <= maxAddresses', '']],
+    changes: [['0, this.#options.maxAddresses', '0, Infinity']],
     task: 'strangers',
     says: /it sent 1 packet.*addresses: \[0, 1, 2, 3\]/,
   },
@@ -144,7 +134,7 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'punches-for-ever',
     changes: [
-      [': keepAlive\n', ': maxDelay\n'],
+      ["'probe', keepAlive", "'probe', this.#options.probeInterval[1]"],
       ["    this.#host.setTimer('probe', this.#options.keepAlive)\n", ''],
     ],
     task: 'cost',
@@ -158,7 +148,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'obeys-any-sync',
-    changes: [['if (nonce === this.#nonce) this.#probe()', 'this.#probe()']],
+    changes: [['if (message.nonce === this.#nonce) this.#probe()', 'this.#probe()']],
     task: 'strangers',
     says: /it probed after punch-sync with nonce 7099/,
   },
@@ -189,7 +179,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'says-nothing-of-what-was-malformed',
-    changes: [["this.#host.report('malformed', { type })", "this.#host.report('malformed', { type: typeof type })"]],
+    changes: [['{ type: message.type }', '{ type: typeof message.type }']],
     task: 'strangers',
     says: /reported 'malformed' with \{ type: "string" \}/,
   },
@@ -201,9 +191,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'does-not-say-to-whom-the-way-leads',
-    changes: [
-      ['{ peer: this.#circuit!.peer, address, attempt: this.#attempt }', '{ address, attempt: this.#attempt }'],
-    ],
+    changes: [['{ peer, address,', '{ address,']],
     task: 'punch',
     says: /peer is undefined/,
   },
@@ -225,7 +213,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'counts-attempts-from-zero',
     changes: [
       ['    this.#attempt++\n    if (this.#attempt < attempts)', '    if (this.#attempt++ < attempts)'],
-      ['const [attempt, nonce, token] = [this.#attempt,', 'const [attempt, nonce, token] = [this.#attempt - 1,'],
+      ['attempt: this.#attempt,', 'attempt: this.#attempt - 1,'],
     ],
     task: 'endpoint',
     says: /its first punch-connect had attempt 0/,
@@ -249,9 +237,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'knows-the-pauses-by-heart',
-    changes: [
-      ['const [minDelay, maxDelay] = probeInterval', 'const [minDelay, maxDelay] = [10, 0 * probeInterval[0] + 200]'],
-    ],
+    changes: [['this.#options.probeInterval', '[10, 200]']],
     task: 'punch',
     says: /a random 30 to 60 ms \(probeInterval\)/,
   },
@@ -263,13 +249,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'tries-on-when-there-is-a-way',
-    changes: [["['answer', 'attempt', 'over']", "['answer', 'over']"]],
+    changes: [["this.#host.cancelTimer('attempt')", '']],
     task: 'fallback',
     says: /once it's connected directly\n.*sent punch-connect again/,
   },
   {
     name: 'gives-up-what-it-has',
-    changes: [["['answer', 'attempt', 'over']", "['answer', 'attempt']"]],
+    changes: [["this.#host.cancelTimer('over')", '']],
     task: 'fallback',
     says: /once it's connected directly\n.*reported 'relayed'/,
   },
@@ -320,7 +306,7 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'remembers-old-nonces',
     changes: [
-      ['if (nonce === this.#nonce) this.#probe()', 'if (this.#nonces.has(nonce)) this.#probe()'],
+      ['if (message.nonce === this.#nonce) this.#probe()', 'if (this.#nonces.has(message.nonce)) this.#probe()'],
       ['  #ownToken = NaN\n', '  #ownToken = NaN\n  readonly #nonces = new Set<number>()\n'],
       ['      this.#nonce = nonce\n', '      this.#nonce = nonce\n      this.#nonces.add(nonce)\n'],
     ],
@@ -330,7 +316,7 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'knows-the-pause-of-keep-alive-by-heart',
     changes: [
-      [': keepAlive\n', ': Math.max(keepAlive, 15_000)\n'],
+      ["'probe', keepAlive", "'probe', 15_000"],
       ["setTimer('probe', this.#options.keepAlive)", "setTimer('probe', 15_000)"],
     ],
     task: 'keep-alive',
@@ -359,7 +345,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'drops-falsy-payloads',
-    changes: [['message.payload === undefined', '!message.payload']],
+    changes: [['payload === undefined', '!payload']],
     task: 'fallback',
     says: /didn't report 'heard'[^]*Only undefined is missing/,
   },
@@ -367,8 +353,8 @@ export const mistakes: readonly Mistake[] = [
     name: 'stops-keep-alives-after-four-hours',
     changes: [
       [
-        "this.#host.setTimer('probe', pause)",
-        "if (this.#host.now < 4 * 3_600_000) this.#host.setTimer('probe', pause)",
+        "this.#host.setTimer('probe', keepAlive)",
+        "if (this.#host.now < 4 * 3_600_000) this.#host.setTimer('probe', keepAlive)",
       ],
     ],
     task: 'keep-alive',
@@ -376,7 +362,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'rejects-address-zero',
-    changes: [['(address) => isIntegerUpTo(', '(address) => address && isIntegerUpTo(']],
+    changes: [['whole(0,', 'whole(1,']],
     task: 'strangers',
     says: /sent 0 probes.*listed \[0, 21\]/,
   },

@@ -1,5 +1,8 @@
 import {
+  listOf,
+  record,
   RelayClient,
+  whole,
   type Address,
   type Circuit,
   type Command,
@@ -12,12 +15,20 @@ import {
   type RelayClientOptions,
 } from '@peerlab/engine/lab'
 
-/** DCUtR's CONNECT message and its reply, which advertise the sender's public addresses. Sent over the circuit. */
+// ── Provided: messages and options ───────────────────────────────────────────
+
+/**
+ * DCUtR's CONNECT message and its reply, which advertise the sender's public
+ * addresses. Sent over the circuit.
+ */
 export interface PunchConnect extends Message {
   readonly type: 'punch-connect'
   /** The attempt number, starting at 1. */
   readonly attempt: number
-  /** The listener generates a new nonce for each CONNECT. The reply and SYNC echo it. */
+  /**
+   * The listener generates a new nonce for each CONNECT. The reply and SYNC
+   * echo it.
+   */
   readonly nonce: number
   /** The token that direct packets to the sender must carry. */
   readonly token: number
@@ -25,20 +36,29 @@ export interface PunchConnect extends Message {
   readonly addresses: readonly Address[]
 }
 
-/** DCUtR's SYNC message, which tells the dialer to start probing. Sent over the circuit. */
+/**
+ * DCUtR's SYNC message, which tells the dialer to start probing. Sent over the
+ * circuit.
+ */
 export interface PunchSync extends Message {
   readonly type: 'punch-sync'
   readonly nonce: number
 }
 
-/** Sent directly. Sending a probe opens the sender's NAT, and its arrival shows that the receiver's NAT is open. */
+/**
+ * Sent directly. Sending a probe opens the sender's NAT, and its arrival shows
+ * that the receiver's NAT is open.
+ */
 export interface Probe extends Message {
   readonly type: 'probe' | 'probe-reply'
   /** The receiver's token. */
   readonly token: number
 }
 
-/** Application data. It carries the receiver's token when sent directly, but not when sent over the circuit. */
+/**
+ * Application data. It carries the receiver's token when sent directly, but not
+ * when sent over the circuit.
+ */
 export interface Talk extends Message {
   readonly type: 'talk'
   readonly token?: number
@@ -80,29 +100,44 @@ function randomToken(random: Random): number {
   return random.next() * 2 ** 53
 }
 
-export class HolePunch implements Protocol<PunchMessage, ConnectPeer | SayToPeer> {
+// ── Your code: the hole-punching protocol ────────────────────────────────────
+
+export class HolePunch implements Protocol<
+  PunchMessage,
+  ConnectPeer | SayToPeer
+> {
   readonly #host: Host<PunchMessage>
   readonly #options: HolePunchOptions
+  /**
+   * Provided. Maintains this peer's reservation at the relay, and opens and
+   * accepts circuits.
+   */
   readonly #relay: RelayClient
+  /** The relayed connection to the other peer, once it's open. */
   #circuit: Circuit | undefined
-  /** The current attempt and its nonce. Nonces and tokens start as NaN, which never equals a received value. */
+  /**
+   * A direct packet carries its receiver's token. Until you set these, no token
+   * equals them.
+   */
+  #ownToken = NaN
+  #peerToken = NaN
+  /** The other peer's address, once you're connected directly. */
+  #direct: Address | undefined
+  /** The attempt and nonce of the latest CONNECT. */
   #attempt = 0
   #nonce = NaN
   /** When the listener sent its latest CONNECT. */
   #sentAt: Millis = 0
-  #ownToken = NaN
-  #peerToken = NaN
   /** The addresses at which the other peer might be reachable. */
   #candidates = new Set<Address>()
-  /** The address that replied to our probe, once we're connected directly. */
-  #direct: Address | undefined
 
   constructor(host: Host<PunchMessage>, options: HolePunchOptions) {
     this.#host = host
     this.#options = options
     this.#relay = new RelayClient(host, options, {
       onCircuit: (circuit) => this.#onCircuit(circuit),
-      onData: (_circuit, message) => this.#onCircuitMessage(message as PunchMessage),
+      onData: (_circuit, message) =>
+        this.#onCircuitMessage(message as PunchMessage),
       onClosed: ({ peer }) => host.report('circuit-closed', { peer }),
     })
   }
@@ -113,71 +148,111 @@ export class HolePunch implements Protocol<PunchMessage, ConnectPeer | SayToPeer
 
   onCommand(command: ConnectPeer | SayToPeer): void {
     const { type, peer } = command
-    if (type === 'say') this.#sendPayload(command.payload)
-    else this.#relay.connect(peer, (reason) => this.#host.report('unreachable', { peer, reason }))
+    if (type === 'say') {
+      this.#sendPayload(command.payload)
+    } else {
+      this.#relay.connect(peer, (reason) =>
+        this.#host.report('unreachable', { peer, reason }),
+      )
+    }
   }
 
+  /**
+   * Handles direct packets. The first line passes the relay's own messages to
+   * the relay client.
+   */
   onMessage(from: Address, message: PunchMessage): void {
     if (this.#relay.onMessage(from, message)) return
-    if (message.type !== 'probe' && message.type !== 'probe-reply' && message.type !== 'talk')
-      this.#reportMalformed(message)
-    // Only the other peer received our token, so don't reply to a packet that lacks it.
-    else if (message.token !== this.#ownToken) this.#host.report('stray-probe', { from })
-    else if (message.type === 'talk') this.#deliver(message, 'direct')
-    else if (message.type === 'probe') this.#replyToProbe(from)
-    else if (this.#direct === undefined) this.#onDirect(from)
+    const { type } = message
+    if (type !== 'probe' && type !== 'probe-reply' && type !== 'talk') {
+      this.#host.report('malformed', { type })
+    } else if (message.token !== this.#ownToken) {
+      // Only the other peer received our token.
+      this.#host.report('stray-probe', { from })
+    } else if (type === 'talk') {
+      this.#deliver(message, 'direct')
+    } else if (type === 'probe') {
+      this.#onProbe(from)
+    } else {
+      this.#onProbeReply(from)
+    }
   }
 
   onTimer(name: string): void {
     if (this.#relay.onTimer(name)) return
+    if (name === 'probe') this.#probe()
     if (name === 'attempt') this.#startAttempt()
-    else if (name === 'answer') this.#sendConnectWithRetry()
-    else if (name === 'probe') this.#probe()
-    else if (name === 'over') this.#fallBack()
-    else if (name === 'grace') this.#relay.close(this.#circuit!)
+    if (name === 'over') this.#fallBack()
+    if (name === 'answer') this.#startExchange()
+    if (name === 'grace') this.#relay.close(this.#circuit!)
   }
 
+  /**
+   * Called when a circuit opens. `circuit.direction` is 'inbound' for the
+   * listener and 'outbound' for the dialer.
+   */
   #onCircuit(circuit: Circuit): void {
-    const { attempts, attemptDuration } = this.#options
     this.#circuit = circuit
+    this.#direct = undefined
     this.#host.report('circuit', { peer: circuit.peer })
     this.#ownToken = randomToken(this.#host.random)
     this.#attempt = 0
-    this.#direct = undefined
+    const { attempts, attemptDuration } = this.#options
     this.#host.setTimer('over', attempts * attemptDuration)
-    this.#host.cancelTimer('grace') // The previous circuit's timer would close this one.
-    // The listener goes first, because the inbound dial proves that the circuit works.
+    // The previous circuit's timer would close this one.
+    this.#host.cancelTimer('grace')
     if (circuit.direction === 'inbound') this.#startAttempt()
   }
 
   #startAttempt(): void {
     const { attempts, attemptDuration } = this.#options
     this.#attempt++
-    if (this.#attempt < attempts) this.#host.setTimer('attempt', attemptDuration)
-    this.#sendConnectWithRetry()
+    if (this.#attempt < attempts) {
+      this.#host.setTimer('attempt', attemptDuration)
+    }
+    this.#startExchange()
   }
 
-  /** Uses a new nonce for every transmission, so that we measure the round trip against the matching reply. */
-  #sendConnectWithRetry(): void {
-    this.#nonce = randomToken(this.#host.random)
+  /** Sends a CONNECT with a new nonce, which identifies its reply. */
+  #startExchange(): void {
     this.#sentAt = this.#host.now
+    this.#nonce = randomToken(this.#host.random)
     this.#sendConnect()
     this.#host.setTimer('answer', this.#options.connectTimeout)
   }
 
   #sendConnect(): void {
-    // A host behind a NAT can't see its own public endpoint, so use the one that the relay observed.
-    // The relay always reports it by the time a circuit opens.
-    const addresses = [this.#relay.observed!]
-    const [attempt, nonce, token] = [this.#attempt, this.#nonce, this.#ownToken]
-    this.#sendOverCircuit({ type: 'punch-connect', attempt, nonce, token, addresses })
+    this.#sendOverCircuit({
+      type: 'punch-connect',
+      attempt: this.#attempt,
+      nonce: this.#nonce,
+      token: this.#ownToken,
+      addresses: [this.#relay.observed!],
+    })
   }
 
+  /** Handles a message that the other peer sent over the circuit. */
   #onCircuitMessage(message: PunchMessage): void {
-    if (message.type === 'punch-connect' && isConnect(message, this.#options)) this.#onConnect(message)
-    else if (message.type === 'punch-sync') this.#onSync(message)
-    else if (message.type === 'talk') this.#deliver(message, 'relay')
-    else this.#reportMalformed(message)
+    if (message.type === 'talk') {
+      this.#deliver(message, 'relay')
+    } else if (message.type === 'punch-connect' && this.#isValid(message)) {
+      this.#onConnect(message)
+    } else if (message.type === 'punch-sync') {
+      if (message.nonce === this.#nonce) this.#probe()
+    } else {
+      this.#host.report('malformed', { type: message.type })
+    }
+  }
+
+  /** Caps the address list, so that a peer can't use us to flood others. */
+  #isValid(message: PunchConnect): boolean {
+    const hasValidFields = record({
+      attempt: whole(),
+      nonce: whole(),
+      token: whole(),
+      addresses: listOf(whole(0, 2 ** 48 - 1), 0, this.#options.maxAddresses),
+    })
+    return hasValidFields(message)
   }
 
   #onConnect({ attempt, nonce, token, addresses }: PunchConnect): void {
@@ -192,36 +267,43 @@ export class HolePunch implements Protocol<PunchMessage, ConnectPeer | SayToPeer
     } else {
       this.#host.cancelTimer('answer')
       this.#sendOverCircuit({ type: 'punch-sync', nonce })
-      // SYNC takes half a round trip to arrive, so this delay makes both peers start together.
+      // SYNC takes half a round trip, so both peers start together.
       this.#host.setTimer('probe', (this.#host.now - this.#sentAt) / 2)
     }
   }
 
-  #onSync({ nonce }: PunchSync): void {
-    if (nonce === this.#nonce) this.#probe()
-  }
-
-  /** Punches the hole or, once we're connected, sends a keep-alive. */
   #probe(): void {
-    const { probeInterval, keepAlive } = this.#options
-    const [minDelay, maxDelay] = probeInterval
-    const targets = this.#direct === undefined ? this.#candidates : [this.#direct]
-    for (const address of targets) this.#host.send(address, { type: 'probe', token: this.#peerToken })
-    const pause = this.#direct === undefined ? minDelay + this.#host.random.next() * (maxDelay - minDelay) : keepAlive
+    if (this.#direct !== undefined) {
+      const { keepAlive } = this.#options
+      this.#host.send(this.#direct, { type: 'probe', token: this.#peerToken })
+      this.#host.setTimer('probe', keepAlive)
+      return
+    }
+    for (const address of this.#candidates) {
+      this.#host.send(address, { type: 'probe', token: this.#peerToken })
+    }
+    const [minDelay, maxDelay] = this.#options.probeInterval
+    const pause = minDelay + this.#host.random.next() * (maxDelay - minDelay)
     this.#host.setTimer('probe', pause)
   }
 
-  #replyToProbe(from: Address): void {
-    if (Number.isNaN(this.#peerToken)) return // This probe overtook the peer's punch-connect.
+  #onProbe(from: Address): void {
+    // A probe can overtake the CONNECT that carries the peer's token.
+    if (Number.isNaN(this.#peerToken)) return
     this.#host.send(from, { type: 'probe-reply', token: this.#peerToken })
-    // A symmetric NAT gives the peer a different port than the one that the relay observed.
-    if (this.#candidates.size < this.#options.maxAddresses) this.#candidates.add(from)
+    // A symmetric NAT uses a different port for us than for the relay.
+    const hasRoom = this.#candidates.size < this.#options.maxAddresses
+    if (hasRoom) this.#candidates.add(from)
   }
 
-  #onDirect(address: Address): void {
+  #onProbeReply(address: Address): void {
+    if (this.#direct !== undefined) return
     this.#direct = address
-    this.#host.report('direct', { peer: this.#circuit!.peer, address, attempt: this.#attempt })
-    for (const timer of ['answer', 'attempt', 'over']) this.#host.cancelTimer(timer)
+    const { peer } = this.#circuit!
+    this.#host.report('direct', { peer, address, attempt: this.#attempt })
+    this.#host.cancelTimer('answer')
+    this.#host.cancelTimer('attempt')
+    this.#host.cancelTimer('over')
     this.#host.setTimer('probe', this.#options.keepAlive)
     this.#host.setTimer('grace', this.#options.grace)
   }
@@ -229,35 +311,32 @@ export class HolePunch implements Protocol<PunchMessage, ConnectPeer | SayToPeer
   #fallBack(): void {
     this.#host.cancelTimer('answer')
     this.#host.cancelTimer('probe')
-    this.#host.report('relayed', { peer: this.#circuit!.peer, attempts: this.#attempt })
+    const { peer } = this.#circuit!
+    this.#host.report('relayed', { peer, attempts: this.#attempt })
   }
 
+  /**
+   * Provided. Sends application data directly if it can, and otherwise over the
+   * circuit.
+   */
   #sendPayload(payload: Data): void {
-    if (this.#direct === undefined) this.#sendOverCircuit({ type: 'talk', payload })
-    else this.#host.send(this.#direct, { type: 'talk', token: this.#peerToken, payload })
+    if (this.#direct === undefined) {
+      this.#sendOverCircuit({ type: 'talk', payload })
+    } else {
+      this.#host.send(this.#direct, {
+        type: 'talk',
+        token: this.#peerToken,
+        payload,
+      })
+    }
   }
 
-  #deliver(message: Talk, way: 'direct' | 'relay'): void {
-    if (message.payload === undefined) this.#reportMalformed(message)
-    else this.#host.report('heard', { peer: this.#circuit!.peer, payload: message.payload, way })
+  #deliver({ type, payload }: Talk, way: 'direct' | 'relay'): void {
+    if (payload === undefined) this.#host.report('malformed', { type })
+    else this.#host.report('heard', { peer: this.#circuit!.peer, payload, way })
   }
 
   #sendOverCircuit(message: PunchMessage): void {
     if (this.#circuit !== undefined) this.#relay.send(this.#circuit, message)
   }
-
-  #reportMalformed({ type }: Message): void {
-    this.#host.report('malformed', { type })
-  }
-}
-
-/** Validates a CONNECT. We cap the address list so that a malicious peer can't use us to flood third parties. */
-function isConnect({ attempt, nonce, token, addresses }: PunchConnect, { maxAddresses }: HolePunchOptions): boolean {
-  const hasValidNumbers = [attempt, nonce, token].every((number) => isIntegerUpTo(number, Number.MAX_SAFE_INTEGER))
-  const isShort = Array.isArray(addresses) && addresses.length <= maxAddresses
-  return hasValidNumbers && isShort && addresses.every((address) => isIntegerUpTo(address, 2 ** 48 - 1))
-}
-
-function isIntegerUpTo(value: unknown, max: number): boolean {
-  return Number.isInteger(value) && (value as number) >= 0 && (value as number) <= max
 }

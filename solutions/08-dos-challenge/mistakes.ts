@@ -22,7 +22,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'bans-heavy-users',
-    changes: [['if (account.queue.length > 0 && (', 'if (account.queue.length > 0 && account.usage < 12 && (']],
+    changes: [['account.queue.length > 0 &&', 'account.queue.length > 0 && account.usage < 12 &&']],
     task: 'bronze',
     says: /clients and bots reported only \d+/,
   },

@@ -1,11 +1,19 @@
 /**
- * Combines two ideas. As in TCP Fast Open (RFC 7413), the server gives each client a cookie that's bound to its address,
- * and the client reuses it, so only its first request pays for a handshake. Requests with a valid cookie then go through
- * least attained service (LAS) scheduling: the IP address that has used the database least goes first, so light users
- * skip the queue and heavy users share the remaining capacity.
+ * Combines two ideas. As in TCP Fast Open (RFC 7413), the server gives each
+ * client a cookie that's bound to its address, and the client reuses it, so
+ * only its first request pays for a handshake. Requests with a valid cookie
+ * then go through least attained service (LAS) scheduling: the IP address that
+ * has used the database least goes first, so light users skip the queue and
+ * heavy users share the remaining capacity.
  */
 import { keyedHash } from '@peerlab/engine/lab'
-import type { Address, Command, Host, Millis, Protocol } from '@peerlab/engine/lab'
+import type {
+  Address,
+  Command,
+  Host,
+  Millis,
+  Protocol,
+} from '@peerlab/engine/lab'
 
 export interface ServiceOptions {
   readonly isServer: boolean
@@ -19,7 +27,12 @@ interface Lookup extends Command {
 }
 
 type ServiceMessage =
-  | { readonly type: 'get'; readonly key: string; readonly cookie: number; readonly deadline: Millis }
+  | {
+      readonly type: 'get'
+      readonly key: string
+      readonly cookie: number
+      readonly deadline: Millis
+    }
   | { readonly type: 'retry'; readonly key: string; readonly cookie: number }
   | { readonly type: 'value'; readonly key: string; readonly value: string }
 
@@ -67,7 +80,12 @@ class Client implements End {
 
   #send(key: string): void {
     const deadline = this.#pending.get(key)!
-    this.#host.send(this.#host.neighbors[0]!, { type: 'get', key, cookie: this.#cookie, deadline })
+    this.#host.send(this.#host.neighbors[0]!, {
+      type: 'get',
+      key,
+      cookie: this.#cookie,
+      deadline,
+    })
     this.#host.setTimer(key, retransmitMs)
   }
 }
@@ -76,7 +94,10 @@ interface Job {
   readonly from: Address
   readonly key: string
   readonly deadline: Millis
-  /** Kept until the deadline, so that a lost response doesn't cost another query. */
+  /**
+   * Kept until the deadline, so that a lost response doesn't cost another
+   * query.
+   */
   value?: string
 }
 
@@ -108,7 +129,9 @@ class Server implements End {
     if (message.type !== 'get') return
     const { key, deadline } = message
     const cookie = keyedHash(this.#secret, from)
-    if (message.cookie !== cookie) return this.#host.send(from, { type: 'retry', key, cookie })
+    if (message.cookie !== cookie) {
+      return this.#host.send(from, { type: 'retry', key, cookie })
+    }
     const known = this.#jobs.get(key)
     if (known !== undefined) return this.#respond(known)
     const ip = Math.floor(from / 2 ** 16)
@@ -128,21 +151,35 @@ class Server implements End {
 
   onTimer(): void {
     for (const account of this.#accounts.values()) account.usage *= decay.factor
-    for (const { key, deadline } of this.#jobs.values()) if (deadline < this.#host.now) this.#jobs.delete(key)
+    for (const { key, deadline } of this.#jobs.values()) {
+      if (deadline < this.#host.now) this.#jobs.delete(key)
+    }
     this.#host.setTimer('decay', decay.intervalMs)
   }
 
   #respond({ from, key, value }: Job): void {
-    if (value !== undefined) this.#host.send(from, { type: 'value', key, value })
+    if (value !== undefined) {
+      this.#host.send(from, { type: 'value', key, value })
+    }
   }
 
-  /** Only one query is at the database at a time, because a queued query would delay every honest request. */
+  /**
+   * Only one query is at the database at a time, because a queued query would
+   * delay every honest request.
+   */
   #startNext(): void {
     const answeredAt = this.#host.now + this.#workMs + maxLatencyMs
     let lightest: Account | undefined
     for (const account of this.#accounts.values()) {
-      account.queue = account.queue.filter(({ deadline }) => deadline >= answeredAt)
-      if (account.queue.length > 0 && (lightest === undefined || account.usage < lightest.usage)) lightest = account
+      account.queue = account.queue.filter(
+        ({ deadline }) => deadline >= answeredAt,
+      )
+      if (
+        account.queue.length > 0 &&
+        (lightest === undefined || account.usage < lightest.usage)
+      ) {
+        lightest = account
+      }
     }
     this.#current = lightest?.queue.shift()
     if (lightest === undefined) return

@@ -1,5 +1,18 @@
-import { isRequestPart, isServiceRequest, ServiceLine } from '@peerlab/engine/lab'
-import type { Address, Host, Message, Millis, Protocol, RequestPart } from '@peerlab/engine/lab'
+import {
+  isRequestPart,
+  isServiceRequest,
+  ServiceLine,
+} from '@peerlab/engine/lab'
+import type {
+  Address,
+  Host,
+  Message,
+  Millis,
+  Protocol,
+  RequestPart,
+} from '@peerlab/engine/lab'
+
+// ── Provided: the server's options ───────────────────────────────────────────
 
 export interface GuardOptions {
   /** Time to serve one request, in milliseconds. */
@@ -10,36 +23,55 @@ export interface GuardOptions {
   readonly burst: number
   /** Tokens added to each peer's bucket per second. */
   readonly rate: number
-  /** Peers are ignored while their score is at or below this negative threshold. */
+  /**
+   * Peers are ignored while their score is at or below this negative threshold.
+   */
   readonly graylistAt: number
-  /** Scores are multiplied by this factor, which is less than 1, once per second. */
+  /**
+   * Scores are multiplied by this factor, which is less than 1, once per
+   * second.
+   */
   readonly decay: number
-  /** Tokens added per second to the bucket that all new peers share. 0 disables this limit. */
+  /**
+   * Tokens added per second to the bucket that all new peers share. 0 disables
+   * this limit.
+   */
   readonly newcomers: number
-  /** Time allowed per part of a multipart request, in milliseconds. 0 disables the deadline. */
+  /**
+   * Time allowed per part of a multipart request, in milliseconds. 0 disables
+   * the deadline.
+   */
   readonly pace: Millis
 }
 
-/** Allows bursts of up to `burst` requests and a sustained `rate` per second. */
+// ── Your code: admission control ─────────────────────────────────────────────
+
+/** Each microsecond earns exactly `rate` units, so nothing is rounded. */
+const unitsPerToken = 1_000_000
+
+/**
+ * Allows bursts of up to `burst` requests and a sustained `rate` per second.
+ */
 class TokenBucket {
   readonly #capacity: number
   readonly #rate: number
-  /** In millionths of a token. Each microsecond adds exactly `rate` units, so there are no rounding errors. */
   #level: number
   #filledAt = 0
 
   constructor(burst: number, rate: number) {
-    this.#capacity = burst * 1_000_000
+    this.#capacity = burst * unitsPerToken
     this.#rate = rate
     this.#level = this.#capacity
   }
 
+  /** Takes a token, or returns false if there isn't one. */
   take(now: Millis): boolean {
     const micros = Math.round(now * 1000)
-    this.#level = Math.min(this.#capacity, this.#level + (micros - this.#filledAt) * this.#rate)
+    const earned = (micros - this.#filledAt) * this.#rate
+    this.#level = Math.min(this.#capacity, this.#level + earned)
     this.#filledAt = micros
-    if (this.#level < 1_000_000) return false
-    this.#level -= 1_000_000
+    if (this.#level < unitsPerToken) return false
+    this.#level -= unitsPerToken
     return true
   }
 }
@@ -63,6 +95,7 @@ interface PartialRequest {
 export class GuardedServer implements Protocol {
   readonly #host: Host
   readonly #options: GuardOptions
+  /** The request queue. Its `serve(peer, number)` admits a request. */
   readonly #line: ServiceLine
   readonly #accounts = new Map<Address, Account>()
   readonly #newcomers: TokenBucket
@@ -92,42 +125,52 @@ export class GuardedServer implements Protocol {
     this.#line.giveUp(request.peer, request.number)
   }
 
-  /** Decides whether to admit a request. Each rejection costs the peer a point. */
+  /** Decides whether to admit a request, and reports a rejection. */
   #admit(peer: Address): boolean {
-    const account = this.#getOrCreateAccount(peer)
-    if (account !== undefined) {
-      this.#applyDecay(account)
-      if (account.score > this.#options.graylistAt && account.bucket.take(this.#host.now)) return true
-      account.score--
-    }
+    const account = this.#accounts.get(peer) ?? this.#openAccount(peer)
+    if (account !== undefined && this.#charge(account)) return true
     this.#host.report('refused', { peer })
     return false
   }
 
-  /** Returns undefined if the limit on new peers is exhausted, which keeps spoofed addresses out of the map. */
-  #getOrCreateAccount(peer: Address): Account | undefined {
-    const existing = this.#accounts.get(peer)
-    if (existing !== undefined) return existing
+  /** Stores nothing and returns undefined if there are too many new peers. */
+  #openAccount(peer: Address): Account | undefined {
     const { burst, rate, newcomers } = this.#options
     if (newcomers > 0 && !this.#newcomers.take(this.#host.now)) return undefined
-    const account = { bucket: new TokenBucket(burst, rate), score: 0, second: this.#second }
+    const bucket = new TokenBucket(burst, rate)
+    const account = { bucket, score: 0, second: this.#currentSecond() }
     this.#accounts.set(peer, account)
     return account
   }
 
-  #applyDecay(account: Account): void {
-    for (; account.second < this.#second; account.second++) account.score *= this.#options.decay
+  /** Takes a token and returns true, or else takes a point. */
+  #charge(account: Account): boolean {
+    this.#applyDecay(account)
+    const isGraylisted = account.score <= this.#options.graylistAt
+    if (!isGraylisted && account.bucket.take(this.#host.now)) return true
+    account.score--
+    return false
   }
 
-  get #second(): number {
+  #applyDecay(account: Account): void {
+    const second = this.#currentSecond()
+    while (account.second < second) {
+      account.score *= this.#options.decay
+      account.second++
+    }
+  }
+
+  #currentSecond(): number {
     return Math.floor(this.#host.now / 1000)
   }
 
-  /** Part 1 takes a token and a queue slot. Each part extends the deadline by `pace`, so unused time carries over. */
   #onPart(peer: Address, { number, part, of }: RequestPart): void {
+    const { now } = this.#host
     const name = `${peer}/${number}`
-    if (part === 1 && !this.#partials.has(name) && this.#admit(peer) && this.#line.hold(peer, number)) {
-      this.#partials.set(name, { peer, number, since: this.#host.now, parts: 0 })
+    if (part === 1 && !this.#partials.has(name)) {
+      if (!this.#admit(peer)) return
+      if (!this.#line.hold(peer, number)) return
+      this.#partials.set(name, { peer, number, since: now, parts: 0 })
     }
     const request = this.#partials.get(name)
     if (request === undefined || part !== request.parts + 1) return
@@ -137,7 +180,9 @@ export class GuardedServer implements Protocol {
       this.#host.cancelTimer(name)
       this.#line.serve(peer, number)
     } else if (this.#options.pace > 0) {
-      this.#host.setTimer(name, request.since + part * this.#options.pace - this.#host.now)
+      // Measure from part 1, so that unused time carries over.
+      const deadline = request.since + part * this.#options.pace
+      this.#host.setTimer(name, deadline - now)
     }
   }
 }

@@ -1,9 +1,9 @@
 import type { Mistake } from '@peerlab/engine/judging'
 
-const refill = 'this.#level = Math.min(this.#capacity, this.#level + (micros - this.#filledAt) * this.#rate)'
+const refill = 'this.#level = Math.min(this.#capacity, this.#level + earned)'
 const serve = 'if (this.#admit(from)) this.#line.serve(from, message.number)'
-const admitCheck = 'if (account.score > this.#options.graylistAt && account.bucket.take(this.#host.now)) return true'
-const decayLoop = 'for (; account.second < this.#second; account.second++) account.score *= this.#options.decay'
+const admitCheck = 'if (!isGraylisted && account.bucket.take(this.#host.now)) return true'
+const decay = 'account.score *= this.#options.decay'
 const remember = 'this.#accounts.set(peer, account)'
 const reportRefusal = "this.#host.report('refused', { peer })"
 
@@ -84,7 +84,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'never-forgives',
-    changes: [[decayLoop, '']],
+    changes: [[decay, '']],
     task: 'forgive',
     says: /Does the score decay/,
   },
@@ -97,10 +97,8 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'adds-fractions',
     changes: [
-      ['burst * 1_000_000', 'burst'],
+      ['unitsPerToken = 1_000_000', 'unitsPerToken = 1'],
       ['(micros - this.#filledAt) * this.#rate', '((micros - this.#filledAt) * this.#rate) / 1_000_000'],
-      ['this.#level < 1_000_000', 'this.#level < 1'],
-      ['this.#level -= 1_000_000', 'this.#level -= 1'],
     ],
     task: 'exact',
     says: /Floating-point fractions can add up to slightly less than 1/,
@@ -143,25 +141,20 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'hangs-up-in-a-pause',
-    changes: [['request.since + part * this.#options.pace - this.#host.now', 'this.#options.pace']],
+    changes: [['deadline - now', 'this.#options.pace']],
     task: 'drip',
     says: /it gave up[^]*Does unused time carry over/,
   },
   {
     name: 'takes-tokens-of-the-graylisted',
-    changes: [
-      [
-        'account.score > this.#options.graylistAt && account.bucket.take(this.#host.now)',
-        'account.bucket.take(this.#host.now) && account.score > this.#options.graylistAt',
-      ],
-    ],
+    changes: [[admitCheck, 'if (account.bucket.take(this.#host.now) && !isGraylisted) return true']],
     task: 'graylist',
     says: /do graylisted requests leave the tokens alone/,
   },
   {
     name: 'remembers-refused-strangers',
     changes: [
-      ['return undefined\n    const account', 'return this.#note(peer)\n    const account'],
+      ['return undefined\n    const bucket', 'return this.#note(peer)\n    const bucket'],
       ['score: 0, second', 'score: this.#strangers.get(peer) ?? 0, second'],
       [
         '  #applyDecay(account',
@@ -184,7 +177,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'begins-long-requests-for-nothing',
-    changes: [['&& this.#admit(peer) && this.#line.hold', '&& this.#line.hold']],
+    changes: [['if (!this.#admit(peer)) return', '']],
     task: 'drip',
     says: /Does part 1 take a token/,
   },
@@ -218,12 +211,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'fades-one-second-after-a-long-pause',
-    changes: [
-      [
-        decayLoop,
-        `if (account.second < this.#second) account.score *= this.#options.decay\n    account.second = this.#second`,
-      ],
-    ],
+    changes: [['account.second++', 'account.second = second']],
     task: 'graylist',
     says: /Does the score decay for every second that passes/,
   },
@@ -232,7 +220,7 @@ export const mistakes: readonly Mistake[] = [
     changes: [
       [
         '    if (isServiceRequest(message)) {',
-        '    if (message.type === "hello") this.#getOrCreateAccount(from)?.bucket.take(this.#host.now)\n    if (isServiceRequest(message)) {',
+        '    if (message.type === "hello") this.#accounts.get(from)?.bucket.take(this.#host.now)\n    if (isServiceRequest(message)) {',
       ],
     ],
     task: 'graylist',
@@ -251,7 +239,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'holds-no-places',
-    changes: [[' && this.#line.hold(peer, number)', '']],
+    changes: [['if (!this.#line.hold(peer, number)) return', '']],
     task: 'drip',
     says: /should fill the queue's \d slots/,
   },
@@ -302,8 +290,8 @@ export const mistakes: readonly Mistake[] = [
     name: 'forgets-idle-honest-peers',
     changes: [
       [
-        'if (existing !== undefined)',
-        'if (existing !== undefined && (existing.score < 0 || this.#second - existing.second < 300))',
+        'const account = this.#accounts',
+        'const known = this.#accounts.get(peer)\n    if (known?.score === 0 && this.#currentSecond() - known.second >= 300) this.#accounts.delete(peer)\n    const account = this.#accounts',
       ],
     ],
     task: 'spoofing',

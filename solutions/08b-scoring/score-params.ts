@@ -24,6 +24,10 @@ export function topicScores(): object {
     invalidMessageDeliveriesWeight: -1,
     invalidMessageDeliveriesDecay: 0.99,
   }
-  const idle = { ...live, meshMessageDeliveriesWeight: 0, meshFailurePenaltyWeight: 0 }
+  const idle = {
+    ...live,
+    meshMessageDeliveriesWeight: 0,
+    meshFailurePenaltyWeight: 0,
+  }
   return { v3: live, v1: idle, v2: idle, v4: idle }
 }

@@ -2,8 +2,8 @@ import type { Mistake } from '@peerlab/engine/judging'
 
 const peelLoop = 'for (let end = cell.length; end >= layerBytes; end -= layerBytes) {'
 const padding = 'drawBytes(this.#host.random, cellBytes - layers.length)'
-const replayCheck = "if (this.#seenNonces.has(nonce)) return this.#host.report('refused', { reason: 'replayed' })"
-const guardSelection = "(storage.get('guard') as Address | undefined) ?? random.pick(relays)"
+const replayCheck = "return this.#host.report('refused', { reason: 'replayed' })"
+const guardSelection = 'saved ?? random.pick(relays)'
 
 export const mistakes: readonly Mistake[] = [
   {
@@ -107,24 +107,19 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'keeps-answers-to-itself',
-    changes: [
-      [
-        'this.#send(from, addLayer(layer, { publicKey, secret, nonce: drawBytes(this.#host.random, 12) }))',
-        'void layer',
-      ],
-    ],
+    changes: [['this.#send(from, addLayer(layer, { publicKey, secret, nonce }))', '']],
     task: 'answer',
     says: /back to the client\n.*which sent nothing/,
   },
   {
     name: 'has-one-nonce-for-all-answers',
-    changes: [['nonce: drawBytes(this.#host.random, 12)', 'nonce: new Uint8Array(12)']],
+    changes: [['secret, nonce }))', 'secret, nonce: new Uint8Array(12) }))']],
     task: 'answer',
     says: /Does each layer get a fresh nonce/,
   },
   {
     name: 'opens-one-layer-of-the-answer',
-    changes: [['for (const { secret } of path) inside', 'for (const { secret } of path.slice(0, 1)) inside']],
+    changes: [['for (const { secret } of path)', 'for (const { secret } of path.slice(0, 1))']],
     task: 'answer',
     says: /it reported unreadable bytes/,
   },
@@ -149,7 +144,7 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'forgets-its-guard-in-a-crash',
     changes: [
-      ["(storage.get('guard') as Address | undefined) ?? random.pick(relays)", 'this.#guard ?? random.pick(relays)'],
+      [guardSelection, 'this.#guard ?? random.pick(relays)'],
       ["storage.set('guard', guard)", 'this.#guard = guard'],
       ['const { random, storage } = this.#host', 'const { random } = this.#host'],
       [
@@ -179,15 +174,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'throws-at-damaged-answers',
-    changes: [['inside = inside && peel(inside, secret)?.inside', 'inside = peel(inside!, secret)!.inside']],
+    changes: [['if (layer === null) return undefined', '']],
     task: 'answer',
     says: /type "cell": .* \(injected by the test\)[^]*it threw TypeError/,
   },
   {
     name: 'opens-answers-with-its-newest-path',
-    changes: [
-      ['for (const { secret } of path) inside', 'for (const { secret } of this.#currentCircuit ?? path) inside'],
-    ],
+    changes: [['for (const { secret } of path)', 'for (const { secret } of this.#currentCircuit ?? path)']],
     task: 'answer',
     says: /it didn't report 'answered'/,
   },
@@ -212,7 +205,7 @@ export const mistakes: readonly Mistake[] = [
     changes: [
       ['  readonly #requests: Requests\n', '  readonly #requests: Requests\n  #responses = 0\n'],
       [
-        'secret, nonce: drawBytes(this.#host.random, 12) }))',
+        'secret, nonce }))',
         'secret, nonce: secret.slice(0, 12).map((byte, i) => byte ^ (i < 4 ? this.#responses >> (8 * i) : 0)) }))\n    this.#responses++',
       ],
     ],

@@ -1,6 +1,6 @@
 import type { Mistake } from '@peerlab/engine/judging'
 
-const quorumCheck = 'return votes.filter((each) => each === request).length >= this.#size.quorum'
+const quorumCheck = 'return matching.length >= this.#size.quorum'
 const firstVoteWins = 'if (!votes.has(from)) votes.set(from, request)'
 
 export const mistakes: readonly Mistake[] = [
@@ -36,7 +36,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'forgets-that-the-leader-votes',
-    changes: [["if (type === 'pre-prepare') this.#recordVote(from, { type: 'prepare', view, sequence, request })", '']],
+    changes: [["this.#recordVote(from, { type: 'prepare', view, sequence, request })", '']],
     task: 'prepare',
     says: /should send a commit/,
   },

@@ -10,6 +10,8 @@ import {
   type ReplicaGroup,
 } from '@peerlab/engine/lab'
 
+// ── Provided: message types ──────────────────────────────────────────────────
+
 /** A client's request to append an entry to the log. */
 export interface ClientRequest extends Message {
   readonly type: 'request'
@@ -43,17 +45,30 @@ export interface Fetch extends Message {
   readonly after: number
 }
 
-/** `replicas` lists every replica's address, including this one's, in the order that they take turns as leader. */
+/**
+ * `replicas` lists every replica's address, including this one's, in the order
+ * that they take turns as leader.
+ */
 export interface PbftOptions extends ReplicaGroup {
-  /** How long a request may stay pending before this replica suspects the leader. */
+  /**
+   * How long a request may stay pending before this replica suspects the
+   * leader.
+   */
   readonly timeout: Millis
 }
 
-/** Returns the number of Byzantine replicas that the group tolerates, and its quorum size. */
+// ── Your code: quorum sizes ──────────────────────────────────────────────────
+
+/**
+ * Returns the number of Byzantine replicas that the group tolerates, and its
+ * quorum size.
+ */
 export function quorumOf(replicas: number): QuorumSize {
   const faults = Math.floor((replicas - 1) / 3)
   return { faults, quorum: Math.ceil((replicas + faults + 1) / 2) }
 }
+
+// ── Provided: replica state and message handling ─────────────────────────────
 
 export class Pbft implements Protocol<Message> {
   readonly #host: Host
@@ -64,7 +79,10 @@ export class Pbft implements Protocol<Message> {
   readonly #pending = new Map<string, Address>()
   /** For each ballot, the request that each replica voted for. */
   readonly #votes = new Map<string, Map<Address, string>>()
-  /** For each sequence number, the request that each replica claims to have executed. */
+  /**
+   * For each sequence number, the request that each replica claims to have
+   * executed.
+   */
   readonly #decisionReports = new Map<number, Map<Address, string>>()
   #log: string[] = []
   #accepted: LogEntry[] = []
@@ -86,9 +104,10 @@ export class Pbft implements Protocol<Message> {
 
   onStart(): void {
     this.#views.onStart()
-    this.#log = [...((this.#host.storage.get('log') ?? []) as string[])]
-    this.#accepted = [...((this.#host.storage.get('accepted') ?? []) as LogEntry[])]
-    this.#prepared = [...((this.#host.storage.get('prepared') ?? []) as LogEntry[])]
+    const { storage } = this.#host
+    this.#log = [...((storage.get('log') ?? []) as string[])]
+    this.#accepted = [...((storage.get('accepted') ?? []) as LogEntry[])]
+    this.#prepared = [...((storage.get('prepared') ?? []) as LogEntry[])]
     this.#sequence = this.#log.length + 1
   }
 
@@ -110,15 +129,23 @@ export class Pbft implements Protocol<Message> {
     this.#advance()
   }
 
-  /** A request timed out, either because the leader is faulty or because a replica was down and missed messages. */
+  /**
+   * A request timed out, either because the leader is faulty or because a
+   * replica was down and missed messages.
+   */
   onTimer(): void {
     this.#resetTimer()
-    const [accepted, prepared] = [this.#accepted.at(-1), this.#prepared.at(-1)]
-    if (this.#isCurrent(accepted)) this.#vote(this.#isLeader ? 'pre-prepare' : 'prepare', accepted.request)
+    const accepted = this.#accepted.at(-1)
+    const prepared = this.#prepared.at(-1)
+    if (this.#isCurrent(accepted)) {
+      this.#vote(this.#isLeader ? 'pre-prepare' : 'prepare', accepted.request)
+    }
     if (this.#isCurrent(prepared)) this.#vote('commit', prepared.request)
     this.#broadcast({ type: 'fetch', after: this.#sequence - 1 } as Fetch)
     this.#views.suspectLeader()
   }
+
+  // ── Your code: voting rules ────────────────────────────────────────────────
 
   /** Records a vote from any replica, including this one. */
   #recordVote(from: Address, { type, view, sequence, request }: Vote): void {
@@ -126,56 +153,87 @@ export class Pbft implements Protocol<Message> {
     const votes = this.#votes.get(key) ?? new Map<Address, string>()
     if (!votes.has(from)) votes.set(from, request)
     this.#votes.set(key, votes)
-    // A proposal also counts as the leader's prepare.
-    if (type === 'pre-prepare') this.#recordVote(from, { type: 'prepare', view, sequence, request })
+    if (type === 'pre-prepare') {
+      this.#recordVote(from, { type: 'prepare', view, sequence, request })
+    }
   }
 
-  /** Returns the current leader's proposal for this sequence number, or undefined if there isn't one yet. */
+  /**
+   * Returns the current leader's proposal for this sequence number, or
+   * undefined if there isn't one yet.
+   */
   #proposalFor(view: number, sequence: number): string | undefined {
-    return this.#votes.get(keyOf({ type: 'pre-prepare', view, sequence }))?.get(this.#views.leader)
+    const key = keyOf({ type: 'pre-prepare', view, sequence })
+    return this.#votes.get(key)?.get(this.#views.leader)
   }
 
   /** Whether a quorum of replicas has voted for the request in this ballot. */
   #hasQuorum(ballot: Ballot, request: string): boolean {
     const votes = [...(this.#votes.get(keyOf(ballot))?.values() ?? [])]
-    return votes.filter((each) => each === request).length >= this.#size.quorum
+    const matching = votes.filter((each) => each === request)
+    return matching.length >= this.#size.quorum
   }
 
   /** Records another replica's claim that it executed a request. */
   #recordDecision(from: Address, { sequence, request }: Executed): void {
-    const reports = this.#decisionReports.get(sequence) ?? new Map<Address, string>()
+    const reports =
+      this.#decisionReports.get(sequence) ?? new Map<Address, string>()
     if (!reports.has(from)) reports.set(from, request)
     this.#decisionReports.set(sequence, reports)
   }
 
-  /** Returns the request that enough replicas report at this sequence number, or undefined if there isn't one yet. */
+  /**
+   * Returns the request that enough replicas report at this sequence number, or
+   * undefined if there isn't one yet.
+   */
   #decisionFor(sequence: number): string | undefined {
     const reports = [...(this.#decisionReports.get(sequence)?.values() ?? [])]
-    return reports.find((request) => reports.filter((each) => each === request).length > this.#size.faults)
+    for (const request of reports) {
+      const matching = reports.filter((each) => each === request)
+      if (matching.length > this.#size.faults) return request
+    }
+    return undefined
   }
 
-  /** Saves the state that must survive a crash. Called before each vote and after each decision. */
+  /**
+   * Saves the state that must survive a crash. Called before each vote and
+   * after each decision.
+   */
   #persist(): void {
     this.#host.storage.set('log', this.#log)
     this.#host.storage.set('accepted', this.#accepted)
     this.#host.storage.set('prepared', this.#prepared)
   }
 
-  /** Called when a request arrives while none is pending, when one is executed, and when the timer fires. */
+  /**
+   * Called when a request arrives while none is pending, when one is executed,
+   * and when the timer fires.
+   */
   #resetTimer(): void {
     if (this.#pending.size === 0) this.#host.cancelTimer('patience')
     else this.#host.setTimer('patience', this.#options.timeout)
   }
 
+  // ── Provided: the protocol steps that call your rules ──────────────────────
+
   #onRequest(client: Address, request: string): void {
     const sequence = this.#log.indexOf(request) + 1
-    if (sequence > 0) return this.#host.send(client, { type: 'executed', sequence, request } as Executed)
+    if (sequence > 0) {
+      return this.#host.send(client, {
+        type: 'executed',
+        sequence,
+        request,
+      } as Executed)
+    }
     const isFirst = this.#pending.size === 0
     this.#pending.set(request, client)
     if (isFirst) this.#resetTimer()
   }
 
-  /** Makes as much progress as the recorded votes allow, since they can arrive in any order. */
+  /**
+   * Makes as much progress as the recorded votes allow, since they can arrive
+   * in any order.
+   */
   #advance(): void {
     for (;;) {
       const decided = this.#decisionFor(this.#sequence)
@@ -184,16 +242,21 @@ export class Pbft implements Protocol<Message> {
         continue
       }
       if (!this.#views.isActive) return
-      const [view, sequence] = [this.#views.view, this.#sequence]
+      const view = this.#views.view
+      const sequence = this.#sequence
       if (!this.#isCurrent(this.#accepted.at(-1))) {
         const [oldest] = this.#pending.keys()
-        const proposal = this.#isLeader ? oldest : this.#proposalFor(view, sequence)
+        const proposal = this.#isLeader
+          ? oldest
+          : this.#proposalFor(view, sequence)
         if (proposal === undefined || !this.#pending.has(proposal)) return
         this.#accept(proposal)
       }
       const { request } = this.#accepted.at(-1)!
       if (!this.#isCurrent(this.#prepared.at(-1))) {
-        if (!this.#hasQuorum({ type: 'prepare', view, sequence }, request)) return
+        if (!this.#hasQuorum({ type: 'prepare', view, sequence }, request)) {
+          return
+        }
         this.#prepared.push({ view, sequence, request })
         this.#vote('commit', request)
       }
@@ -203,12 +266,21 @@ export class Pbft implements Protocol<Message> {
   }
 
   #accept(request: string): void {
-    this.#accepted.push({ view: this.#views.view, sequence: this.#sequence, request })
+    this.#accepted.push({
+      view: this.#views.view,
+      sequence: this.#sequence,
+      request,
+    })
     this.#vote(this.#isLeader ? 'pre-prepare' : 'prepare', request)
   }
 
   #vote(type: Vote['type'], request: string): void {
-    const vote: Vote = { type, view: this.#views.view, sequence: this.#sequence, request }
+    const vote: Vote = {
+      type,
+      view: this.#views.view,
+      sequence: this.#sequence,
+      request,
+    }
     this.#persist()
     this.#recordVote(this.#host.address, vote)
     this.#broadcast(vote)
@@ -216,27 +288,43 @@ export class Pbft implements Protocol<Message> {
 
   #execute(request: string): void {
     const sequence = this.#sequence++
-    if (sequence <= this.#log.length) return // Already executed in an earlier view.
+    // Already executed in an earlier view.
+    if (sequence <= this.#log.length) return
     this.#log.push(request)
     this.#persist()
     this.#host.report('executed', { sequence, request })
     const client = this.#pending.get(request)
-    if (client !== undefined) this.#host.send(client, { type: 'executed', sequence, request } as Executed)
+    if (client !== undefined) {
+      this.#host.send(client, {
+        type: 'executed',
+        sequence,
+        request,
+      } as Executed)
+    }
     this.#pending.delete(request)
     this.#resetTimer()
   }
 
-  /** Catches up on any decided requests that we missed, then votes on the last one again. */
+  /**
+   * Catches up on any decided requests that we missed, then votes on the last
+   * one again.
+   */
   #beginView(log: readonly string[]): void {
     this.#sequence = this.#log.length + 1
-    for (const request of log.slice(this.#log.length, -1)) this.#execute(request)
+    for (const request of log.slice(this.#log.length, -1)) {
+      this.#execute(request)
+    }
     this.#sequence = Math.max(log.length, 1)
     if (log.length > 0) this.#accept(log.at(-1)!)
   }
 
   #sendLog(peer: Address, after: number): void {
     for (const [i, request] of this.#log.slice(after).entries()) {
-      this.#host.send(peer, { type: 'executed', sequence: after + i + 1, request } as Executed)
+      this.#host.send(peer, {
+        type: 'executed',
+        sequence: after + i + 1,
+        request,
+      } as Executed)
     }
   }
 
@@ -249,7 +337,9 @@ export class Pbft implements Protocol<Message> {
   }
 
   #broadcast(message: Message): void {
-    for (const peer of this.#options.replicas) if (peer !== this.#host.address) this.#host.send(peer, message)
+    for (const peer of this.#options.replicas) {
+      if (peer !== this.#host.address) this.#host.send(peer, message)
+    }
   }
 }
 
@@ -259,7 +349,10 @@ function keyOf({ type, view, sequence }: Ballot): string {
 }
 
 function isRequest(message: Message): message is ClientRequest {
-  return message.type === 'request' && isText((message as Partial<ClientRequest>).request)
+  return (
+    message.type === 'request' &&
+    isText((message as Partial<ClientRequest>).request)
+  )
 }
 
 function isVote(message: Message): message is Vote {
@@ -275,7 +368,9 @@ function isVote(message: Message): message is Vote {
 
 function isExecuted(message: Message): message is Executed {
   const { type, sequence, request } = message as Partial<Executed>
-  return type === 'executed' && isCount(sequence) && sequence > 0 && isText(request)
+  return (
+    type === 'executed' && isCount(sequence) && sequence > 0 && isText(request)
+  )
 }
 
 function isFetch(message: Message): message is Fetch {

@@ -16,14 +16,19 @@ export interface KeepFile extends Command {
   readonly data: Uint8Array
 }
 
-/** A disk's reply to a roll call or an upload. It lists the pieces that the disk holds. */
+/**
+ * A disk's reply to a roll call or an upload. It lists the pieces that the disk
+ * holds.
+ */
 export interface Here extends Message {
   readonly type: 'here'
   readonly pieces: readonly number[]
   readonly site: number
 }
 
-/** A disk's reply to a fetch. `data` is null if the disk doesn't hold the piece. */
+/**
+ * A disk's reply to a fetch. `data` is null if the disk doesn't hold the piece.
+ */
 export interface PieceData extends Message {
   readonly type: 'piece'
   readonly data: Uint8Array | null
@@ -66,29 +71,39 @@ export class FileKeeper implements Protocol<Message, KeepFile> {
     this.#requests = new Requests(host, { timeout: options.timeout })
   }
 
-  // ── Your code: placement, repair policy, and verification ──────────────────────────────────────────────────────────
+  // ── Your code: placement, repair policy, and verification ──────────────────
 
   /** Chooses a disk for each of the next `count` pieces. */
-  #chooseDisks(count: number, disks: readonly PresentDisk[]): readonly Address[] {
+  #chooseDisks(
+    count: number,
+    disks: readonly PresentDisk[],
+  ): readonly Address[] {
     const piecesPerSite = new Map<number, number>()
-    for (const { site, pieces } of disks) piecesPerSite.set(site, (piecesPerSite.get(site) ?? 0) + pieces.length)
+    const load = (site: number): number => piecesPerSite.get(site) ?? 0
+    for (const { site, pieces } of disks) {
+      piecesPerSite.set(site, load(site) + pieces.length)
+    }
     const free = disks.filter(({ pieces }) => pieces.length === 0)
     const chosen: Address[] = []
     while (chosen.length < count && free.length > 0) {
-      free.sort((a, b) => piecesPerSite.get(a.site)! - piecesPerSite.get(b.site)!)
+      free.sort((a, b) => load(a.site) - load(b.site))
       const { peer, site } = free.shift()!
-      piecesPerSite.set(site, piecesPerSite.get(site)! + 1)
+      piecesPerSite.set(site, load(site) + 1)
       chosen.push(peer)
     }
     return chosen
   }
 
-  /** Returns the indexes of the pieces to rebuild now, or an empty list to wait for the next roll call. */
+  /**
+   * Returns the indexes of the pieces to rebuild now, or an empty list to wait
+   * for the next roll call.
+   */
   #piecesToRebuild(disks: readonly PresentDisk[]): readonly number[] {
     const { needed, total } = this.#options
     const left = new Set(disks.flatMap(({ pieces }) => pieces))
     if (left.size > (needed + total) / 2) return []
-    return Array.from({ length: total }, (_, piece) => piece).filter((piece) => !left.has(piece))
+    const all = Array.from({ length: total }, (_, piece) => piece)
+    return all.filter((piece) => !left.has(piece))
   }
 
   /** Whether `data` matches the piece that we originally uploaded. */
@@ -103,25 +118,39 @@ export class FileKeeper implements Protocol<Message, KeepFile> {
     this.#pollDisks((disks) => this.#store([...pieces.entries()], disks))
   }
 
-  // ── Provided: polling disks and transferring pieces ────────────────────────────────────────────────────────────────
+  // ── Provided: polling disks and transferring pieces ────────────────────────
 
   onMessage(from: Address, message: Message): void {
-    if (!this.#requests.onMessage(from, message)) this.#host.report('malformed', { type: String(message.type) })
+    if (!this.#requests.onMessage(from, message)) {
+      this.#host.report('malformed', { type: String(message.type) })
+    }
   }
 
   onTimer(name: string): void {
-    if (!this.#requests.onTimer(name)) this.#pollDisks((disks) => this.#check(disks))
+    if (!this.#requests.onTimer(name)) {
+      this.#pollDisks((disks) => this.#check(disks))
+    }
   }
 
-  /** Polls all disks and calls `onDone` once every request has completed or timed out. */
+  /**
+   * Polls all disks and calls `onDone` once every request has completed or
+   * timed out.
+   */
   #pollDisks(onDone: (disks: readonly PresentDisk[]) => void): void {
     const disks: PresentDisk[] = []
     let pending = this.#host.neighbors.length
     for (const peer of Array.from(this.#host.neighbors)) {
-      this.#requests.ask(peer, { type: 'roll-call', file: this.#fileHash }, isHere, (reply) => {
-        if (reply !== undefined) disks.push({ peer, site: reply.site, pieces: reply.pieces })
-        if (--pending === 0) onDone(disks)
-      })
+      this.#requests.ask(
+        peer,
+        { type: 'roll-call', file: this.#fileHash },
+        isHere,
+        (reply) => {
+          if (reply !== undefined) {
+            disks.push({ peer, site: reply.site, pieces: reply.pieces })
+          }
+          if (--pending === 0) onDone(disks)
+        },
+      )
     }
   }
 
@@ -130,7 +159,10 @@ export class FileKeeper implements Protocol<Message, KeepFile> {
     if (missing.length === 0) return this.#scheduleCheck()
     this.#fetch(disks, (pieces) => {
       if (pieces.size < this.#options.needed) return this.#scheduleCheck()
-      this.#host.report('repair', { fetched: pieces.size, made: missing.length })
+      this.#host.report('repair', {
+        fetched: pieces.size,
+        made: missing.length,
+      })
       this.#store(
         missing.map((piece) => [piece, this.#code.rebuild(piece, pieces)]),
         disks,
@@ -139,20 +171,35 @@ export class FileKeeper implements Protocol<Message, KeepFile> {
   }
 
   /** Downloads `needed` distinct valid pieces, or as many as are available. */
-  #fetch(disks: readonly PresentDisk[], onDone: (pieces: ReadonlyMap<number, Uint8Array>) => void): void {
-    const holders = new Map(disks.flatMap(({ peer, pieces }) => pieces.map((piece) => [piece, peer])))
+  #fetch(
+    disks: readonly PresentDisk[],
+    onDone: (pieces: ReadonlyMap<number, Uint8Array>) => void,
+  ): void {
+    const holders = new Map(
+      disks.flatMap(({ peer, pieces }) => pieces.map((piece) => [piece, peer])),
+    )
     const offers = this.#host.random.shuffle([...holders])
     const fetched = new Map<number, Uint8Array>()
     let pending = 0
     const fetchMore = (): void => {
-      while (fetched.size + pending < this.#options.needed && offers.length > 0) {
+      while (
+        fetched.size + pending < this.#options.needed &&
+        offers.length > 0
+      ) {
         const [piece, peer] = offers.pop()!
         pending++
-        this.#requests.ask(peer, { type: 'fetch', file: this.#fileHash, piece }, isPieceData, (reply) => {
-          pending--
-          if (reply?.data && this.#isValidPiece(piece, reply.data)) fetched.set(piece, reply.data)
-          fetchMore()
-        })
+        this.#requests.ask(
+          peer,
+          { type: 'fetch', file: this.#fileHash, piece },
+          isPieceData,
+          (reply) => {
+            pending--
+            if (reply?.data && this.#isValidPiece(piece, reply.data)) {
+              fetched.set(piece, reply.data)
+            }
+            fetchMore()
+          },
+        )
       }
       if (pending === 0) onDone(fetched)
     }
@@ -160,15 +207,26 @@ export class FileKeeper implements Protocol<Message, KeepFile> {
   }
 
   /** Uploads one piece to each disk that `#chooseDisks` returns. */
-  #store(pieces: readonly (readonly [piece: number, data: Uint8Array])[], disks: readonly PresentDisk[]): void {
-    const chosen = this.#chooseDisks(pieces.length, disks).slice(0, pieces.length)
+  #store(
+    pieces: readonly (readonly [piece: number, data: Uint8Array])[],
+    disks: readonly PresentDisk[],
+  ): void {
+    const chosen = this.#chooseDisks(pieces.length, disks).slice(
+      0,
+      pieces.length,
+    )
     let pending = chosen.length
     if (pending === 0) return this.#scheduleCheck()
     for (const [i, peer] of chosen.entries()) {
       const [piece, data] = pieces[i]!
-      this.#requests.ask(peer, { type: 'store', file: this.#fileHash, piece, data }, isHere, () => {
-        if (--pending === 0) this.#scheduleCheck()
-      })
+      this.#requests.ask(
+        peer,
+        { type: 'store', file: this.#fileHash, piece, data },
+        isHere,
+        () => {
+          if (--pending === 0) this.#scheduleCheck()
+        },
+      )
     }
   }
 
@@ -178,13 +236,21 @@ export class FileKeeper implements Protocol<Message, KeepFile> {
 }
 
 function hashOf(data: Uint8Array): string {
-  return Array.from(sha256(data), (byte) => byte.toString(16).padStart(2, '0')).join('')
+  return Array.from(sha256(data), (byte) =>
+    byte.toString(16).padStart(2, '0'),
+  ).join('')
 }
 
 function isHere(message: Message): message is Here {
   const { type, pieces, site } = message as Partial<Here>
-  const isPiece = (value: unknown): boolean => Number.isInteger(value) && Number(value) >= 0 && Number(value) < 256
-  return type === 'here' && Number.isSafeInteger(site) && Array.isArray(pieces) && pieces.every(isPiece)
+  const isPiece = (value: unknown): boolean =>
+    Number.isInteger(value) && Number(value) >= 0 && Number(value) < 256
+  return (
+    type === 'here' &&
+    Number.isSafeInteger(site) &&
+    Array.isArray(pieces) &&
+    pieces.every(isPiece)
+  )
 }
 
 function isPieceData(message: Message): message is PieceData {

@@ -1,7 +1,7 @@
 import type { Mistake } from '@peerlab/engine/judging'
 
 const free = 'const free = disks.filter(({ pieces }) => pieces.length === 0)'
-const sort = 'free.sort((a, b) => piecesPerSite.get(a.site)! - piecesPerSite.get(b.site)!)'
+const sort = 'free.sort((a, b) => load(a.site) - load(b.site))'
 const thresholdCheck = 'if (left.size > (needed + total) / 2) return []'
 const lost = '.filter((piece) => !left.has(piece))'
 const hashCheck = 'return hashOf(data) === this.#hashes[piece]'
@@ -27,7 +27,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'forgets-which-sites-have-pieces',
-    changes: [['(piecesPerSite.get(site) ?? 0) + pieces.length', '0 * pieces.length']],
+    changes: [['load(site) + pieces.length', '0']],
     task: 'mend',
     says: /A repair should spread the pieces evenly/,
   },

@@ -1,15 +1,19 @@
 import type { Address, Host, Protocol } from '@peerlab/engine/lab'
 
-// ── Step 1: your diagnosis ───────────────────────────────────────────────────────────────────────────────────────────
+// ── Step 1: your diagnosis ───────────────────────────────────────────────────
 
-/** Your answers describe the original run, so they stay correct after you fix the node. */
+/**
+ * Your answers describe the original run, so they stay correct after you fix
+ * the node.
+ */
 export function diagnosis() {
   return {
     // The seed at the top of your dashboard.
     seed: 424242,
     // Which of your nodes is affected?
     node: 'pool-c',
-    // What is the height of the first block that was imported more than 5 s after it was mined?
+    // What is the height of the first block that was imported more than 5 s
+    // after it was mined?
     firstLateBlock: 857922,
     // Why are the blocks late? README.md lists the options.
     cause: 'unanswered-requests',
@@ -18,7 +22,7 @@ export function diagnosis() {
   }
 }
 
-// ── Step 2: the fixed node ───────────────────────────────────────────────────────────────────────
+// ── Step 2: the fixed node ───────────────────────────────────────────────────
 
 export interface FetcherOptions {
   /** The peers that this node dialed. Its other peers dialed it. */
@@ -36,7 +40,10 @@ type FetcherMessage =
   | { readonly type: 'imported'; readonly height: number }
 
 interface Download {
-  /** The peers that have announced the block and that we haven't asked for it, oldest first. */
+  /**
+   * The peers that have announced the block and that we haven't asked for it,
+   * oldest first.
+   */
   readonly candidates: Address[]
   readonly asked: Address[]
 }
@@ -57,8 +64,13 @@ export class BlockFetcher implements Protocol<FetcherMessage> {
   }
 
   onStart(): void {
-    for (const peer of Array.from(this.#host.neighbors))
-      this.#log('info', `connected (${this.#outbound.has(peer) ? 'outbound' : 'inbound'})`, peer)
+    for (const peer of Array.from(this.#host.neighbors)) {
+      this.#log(
+        'info',
+        `connected (${this.#outbound.has(peer) ? 'outbound' : 'inbound'})`,
+        peer,
+      )
+    }
   }
 
   onMessage(from: Address, message: FetcherMessage): void {
@@ -74,17 +86,30 @@ export class BlockFetcher implements Protocol<FetcherMessage> {
 
   #onAnnounce(from: Address, height: number): void {
     if (this.#received.has(height)) return
-    const download = this.#downloads.get(height) ?? { candidates: [], asked: [] }
+    const download = this.#downloads.get(height) ?? {
+      candidates: [],
+      asked: [],
+    }
     this.#downloads.set(height, download)
-    if (download.candidates.includes(from) || download.asked.includes(from)) return
+    if (download.candidates.includes(from) || download.asked.includes(from)) {
+      return
+    }
     download.candidates.push(from)
     if (this.#hasSlotFor(from, download)) this.#request(height, download, from)
   }
 
-  /** Anyone can open many inbound connections, so one of the requests must go to a peer that we chose. */
+  /**
+   * Anyone can open many inbound connections, so one of the requests must go to
+   * a peer that we chose.
+   */
   #hasSlotFor(peer: Address, { asked }: Download): boolean {
-    const hasOutbound = [...asked, peer].some((each) => this.#outbound.has(each))
-    return asked.length < (hasOutbound ? maxParallelRequests : maxParallelRequests - 1)
+    const hasOutbound = [...asked, peer].some((each) =>
+      this.#outbound.has(each),
+    )
+    return (
+      asked.length <
+      (hasOutbound ? maxParallelRequests : maxParallelRequests - 1)
+    )
   }
 
   #request(height: number, download: Download, peer: Address): void {

@@ -1,8 +1,11 @@
 import type { Address, Host, Protocol } from '@peerlab/engine/lab'
 
-// ── Step 1: your diagnosis ───────────────────────────────────────────────────────────────────────────────────────────
+// ── Step 1: your diagnosis ───────────────────────────────────────────────────
 
-/** Your answers describe the original run, so they stay correct after you fix the node. */
+/**
+ * Your answers describe the original run, so they stay correct after you fix
+ * the node.
+ */
 export function diagnosis() {
   return {
     // The seed at the top of your dashboard.
@@ -18,10 +21,13 @@ export function diagnosis() {
   }
 }
 
-// ── Step 2: the fixed node ───────────────────────────────────────────────────────────────────────
+// ── Step 2: the fixed node ───────────────────────────────────────────────────
 
 export interface BeaconOptions {
-  /** The peer that collects this node's votes and the attestations that it has verified. */
+  /**
+   * The peer that collects this node's votes and the attestations that it has
+   * verified.
+   */
   readonly aggregator: Address
   /** The slot that starts at time 0. */
   readonly firstSlot: number
@@ -29,8 +35,16 @@ export interface BeaconOptions {
   readonly slotsPerEpoch: number
 }
 
-/** Another validator's vote. Verifying it takes the chain's state at its target, the block with this root and slot. */
-type Attestation = { readonly type: 'attestation'; readonly id: string; readonly root: string; readonly slot: number }
+/**
+ * Another validator's vote. Verifying it takes the chain's state at its target,
+ * the block with this root and slot.
+ */
+type Attestation = {
+  readonly type: 'attestation'
+  readonly id: string
+  readonly root: string
+  readonly slot: number
+}
 
 type BeaconMessage =
   // Between peers:
@@ -45,7 +59,10 @@ type BeaconMessage =
 
 const cacheSize = 4
 
-/** Votes for each new block, and verifies and forwards the attestations of other validators. */
+/**
+ * Votes for each new block, and verifies and forwards the attestations of other
+ * validators.
+ */
 export class BeaconNode implements Protocol<BeaconMessage> {
   readonly #host: Host<BeaconMessage>
   readonly #options: BeaconOptions
@@ -67,14 +84,19 @@ export class BeaconNode implements Protocol<BeaconMessage> {
 
   #vote(root: string, slot: number): void {
     this.#host.send(this.#options.aggregator, { type: 'vote', root, slot })
-    this.#log('debug', `voted for slot ${slot} in slot ${this.#currentSlot()}, epoch ${this.#epochOf(slot)}`)
+    const when = `slot ${this.#currentSlot()}, epoch ${this.#epochOf(slot)}`
+    this.#log('debug', `voted for slot ${slot} in ${when}`)
   }
 
   #onAttestation(attestation: Attestation): void {
     const { root } = attestation
     if (this.#cache.has(root)) return this.#forward(attestation)
-    // Old targets no longer count toward finality, and their states are the most expensive ones to load.
-    if (this.#epochOf(attestation.slot) < this.#epochOf(this.#currentSlot()) - 1) return
+    // Old targets no longer count toward finality, and their states are the
+    // most expensive ones to load.
+    const currentEpoch = this.#epochOf(this.#currentSlot())
+    if (this.#epochOf(attestation.slot) < currentEpoch - 1) {
+      return
+    }
     const waiting = this.#waiting.get(root)
     if (waiting !== undefined) return void waiting.push(attestation)
     this.#waiting.set(root, [attestation])
@@ -82,7 +104,9 @@ export class BeaconNode implements Protocol<BeaconMessage> {
   }
 
   #onState(root: string): void {
-    for (const attestation of this.#waiting.get(root) ?? []) this.#forward(attestation)
+    for (const attestation of this.#waiting.get(root) ?? []) {
+      this.#forward(attestation)
+    }
     this.#waiting.delete(root)
     if (this.#cache.size <= cacheSize) return
     const [evicted] = this.#cache
@@ -97,7 +121,10 @@ export class BeaconNode implements Protocol<BeaconMessage> {
   }
 
   #currentSlot(): number {
-    return this.#options.firstSlot + Math.floor(this.#host.now / this.#options.slotMs)
+    return (
+      this.#options.firstSlot +
+      Math.floor(this.#host.now / this.#options.slotMs)
+    )
   }
 
   #epochOf(slot: number): number {

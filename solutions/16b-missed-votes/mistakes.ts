@@ -1,6 +1,6 @@
 import type { Mistake } from '@peerlab/engine/judging'
 
-const isOld = 'this.#epochOf(attestation.slot) < this.#epochOf(this.#currentSlot()) - 1'
+const isOld = 'this.#epochOf(attestation.slot) < currentEpoch - 1'
 const cacheHit = 'if (this.#cache.has(root)) return'
 
 export const mistakes: readonly Mistake[] = [

@@ -1,8 +1,11 @@
 import type { Address, Host, Protocol } from '@peerlab/engine/lab'
 
-// ── Step 1: your diagnosis ───────────────────────────────────────────────────────────────────────────────────────────
+// ── Step 1: your diagnosis ───────────────────────────────────────────────────
 
-/** Your answers describe the original run, so they stay correct after you fix the node. */
+/**
+ * Your answers describe the original run, so they stay correct after you fix
+ * the node.
+ */
 export function diagnosis() {
   return {
     // The seed at the top of your dashboard.
@@ -11,7 +14,8 @@ export function diagnosis() {
     node: 'gateway-b',
     // How many seconds into the run was it first killed?
     firstKilledAt: 76,
-    // How many seconds into the run did the trend that led to this begin (within 10 s)?
+    // How many seconds into the run did the trend that led to this begin
+    // (within 10 s)?
     beganAt: 40,
     // Why is the node killed? README.md lists the options.
     cause: 'outbound-backlog',
@@ -20,29 +24,41 @@ export function diagnosis() {
   }
 }
 
-// ── Step 2: the fixed node ───────────────────────────────────────────────────────────────────────
+// ── Step 2: the fixed node ───────────────────────────────────────────────────
 
 /** A batch of other nodes' messages. Each batch reaches this node once. */
-type Gossip = { readonly type: 'gossip'; readonly id: number; readonly data: string }
+type Gossip = {
+  readonly type: 'gossip'
+  readonly id: number
+  readonly data: string
+}
 /** A block that this node has produced, so no other node has it yet. */
-type Block = { readonly type: 'block'; readonly id: number; readonly data: string }
+type Block = {
+  readonly type: 'block'
+  readonly id: number
+  readonly data: string
+}
 
 type RouterMessage =
   // Between peers:
   | Gossip
   | Block
   | { readonly type: 'subscribe' }
-  // From this node's machine, each time that it has written a message to a peer:
+  // From this node's machine, each time that it has written a message to a
+  // peer:
   | { readonly type: 'sent'; readonly peer: Address; readonly queued: number }
 
-/** Enough for a burst of gossip, and small enough that every peer's queue can be full at once. */
+/** Enough for a burst, yet small enough for every queue to be full at once. */
 const maxQueued = 8
 
-/** Forwards gossip to the node's mesh peers, and publishes its own blocks to them. */
+/**
+ * Forwards gossip to the node's mesh peers, and publishes its own blocks to
+ * them.
+ */
 export class GossipRouter implements Protocol<RouterMessage, Block> {
   readonly #host: Host<RouterMessage>
   readonly #mesh: readonly Address[]
-  /** An entry means that a message is being written to that peer, and lists the messages that come after it. */
+  /** The waiting messages of each peer that has a write in progress. */
   readonly #queues = new Map<Address, (Gossip | Block)[]>()
 
   constructor(host: Host<RouterMessage>) {
@@ -51,12 +67,21 @@ export class GossipRouter implements Protocol<RouterMessage, Block> {
   }
 
   onStart(): void {
-    for (const peer of this.#mesh) this.#host.report('log', { level: 'info', text: 'added to the mesh', peer })
+    for (const peer of this.#mesh) {
+      this.#host.report('log', {
+        level: 'info',
+        text: 'added to the mesh',
+        peer,
+      })
+    }
   }
 
   onCommand(block: Block): void {
     for (const peer of this.#mesh) this.#send(peer, block)
-    this.#host.report('log', { level: 'info', text: `published block ${block.id}` })
+    this.#host.report('log', {
+      level: 'info',
+      text: `published block ${block.id}`,
+    })
   }
 
   onMessage(from: Address, message: RouterMessage): void {
@@ -80,7 +105,7 @@ export class GossipRouter implements Protocol<RouterMessage, Block> {
     if (queue.length > maxQueued) queue.pop()
   }
 
-  /** The machine gets one message at a time, because we can't reorder or drop the messages in its queue. */
+  /** Sends one at a time, as we can't reorder or trim the machine's queue. */
   #sendNext(peer: Address): void {
     const next = this.#queues.get(peer)?.shift()
     if (next === undefined) this.#queues.delete(peer)

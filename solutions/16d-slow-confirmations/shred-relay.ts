@@ -1,8 +1,11 @@
 import type { Address, Host, Protocol } from '@peerlab/engine/lab'
 
-// ── Step 1: your diagnosis ───────────────────────────────────────────────────────────────────────────────────────────
+// ── Step 1: your diagnosis ───────────────────────────────────────────────────
 
-/** Your answers describe the original run, so they stay correct after you fix the node. */
+/**
+ * Your answers describe the original run, so they stay correct after you fix
+ * the node.
+ */
 export function diagnosis() {
   return {
     // The seed at the top of your dashboard.
@@ -18,7 +21,7 @@ export function diagnosis() {
   }
 }
 
-// ── Step 2: the fixed node ───────────────────────────────────────────────────────────────────────────────────────────
+// ── Step 2: the fixed node ───────────────────────────────────────────────────
 
 export interface RelayOptions {
   /** The peers below this node in the tree. Each of them needs every shred. */
@@ -26,7 +29,12 @@ export interface RelayOptions {
 }
 
 /** One piece of the block in a slot. Only that slot's leader can sign it. */
-type Shred = { readonly type: 'shred'; readonly slot: number; readonly index: number; readonly signature: number }
+type Shred = {
+  readonly type: 'shred'
+  readonly slot: number
+  readonly index: number
+  readonly signature: number
+}
 
 const recentShredCount = 32
 
@@ -48,14 +56,19 @@ export class ShredRelay implements Protocol<Shred> {
   onMessage(from: Address, shred: Shred): void {
     if (shred.slot > this.#highestSlot) {
       this.#highestSlot = shred.slot
-      this.#host.report('log', { level: 'debug', text: `first shred of slot ${shred.slot}`, peer: from })
+      this.#host.report('log', {
+        level: 'debug',
+        text: `first shred of slot ${shred.slot}`,
+        peer: from,
+      })
     }
     if (!this.#isNew(shred)) return
     for (const peer of this.#downstream) this.#host.send(peer, shred)
   }
 
   #isNew({ slot, index }: Shred): boolean {
-    // We can no longer tell whether such a shred is new. Dropping one costs a block, but relaying one can start a loop.
+    // We can no longer tell whether such a shred is new. Dropping one costs a
+    // block, but relaying one can start a loop.
     if (slot <= this.#forgottenSlot) return false
     const id = `${slot}/${index}`
     if (this.#recent.has(id)) return false

@@ -1,25 +1,107 @@
 /** A second correct fix: it learns from real queries, and asks the servers that have timed out last. */
-export const changes: readonly (readonly [inStarter: string, replacement: string])[] = [
-  [
-    '#passed = new Set<Address>()',
-    `#passed = new Set<Address>()
+import type { Address, Host, Protocol } from '@peerlab/engine/lab'
+
+type GatewayMessage =
+  // Between a user and the gateway:
+  | { readonly type: 'get'; readonly key: number }
+  | { readonly type: 'result'; readonly key: number; readonly provider: string | null }
+  // Between the gateway and a server:
+  | { readonly type: 'find'; readonly key: number }
+  | { readonly type: 'found'; readonly key: number; readonly provider: string | null }
+  | { readonly type: 'ping' }
+  | { readonly type: 'pong' }
+
+interface Lookup {
+  readonly user: Address
+  /** The servers that we have queried. We're waiting for the last one. */
+  readonly asked: Address[]
+}
+
+const queryTimeoutMs = 1000
+const refreshIntervalMs = 10_000
+
+/** Finds the provider of a key for a user, by querying the servers closest to that key one at a time. */
+export class DhtGateway implements Protocol<GatewayMessage> {
+  readonly #host: Host<GatewayMessage>
+  /** Every server, in the order of the ring. */
+  readonly #servers: readonly Address[]
+  /** The routing table: the servers that passed the last refresh. */
+  #table: ReadonlySet<Address>
+  /** The servers that have passed the refresh in progress. */
+  #passed = new Set<Address>()
   /** The number of timeouts since each server's last response. */
-  readonly #failures = new Map<Address, number>()`,
-  ],
-  [
-    'const server = closestFirst.find((each) => this.#table.has(each) && !asked.includes(each))',
-    `const failuresOf = (each: Address): number => this.#failures.get(each) ?? 0
-    const bestFirst = closestFirst.sort((a, b) => failuresOf(a) - failuresOf(b))
-    const server = bestFirst.find((each) => this.#table.has(each) && !asked.includes(each))`,
-  ],
-  [
-    '#onFound(from: Address, key: number, provider: string | null): void {',
-    `#onFound(from: Address, key: number, provider: string | null): void {
-    this.#failures.delete(from)`,
-  ],
-  [
-    'const server = this.#lookups.get(key)!.asked.at(-1)!',
-    `const server = this.#lookups.get(key)!.asked.at(-1)!
-    this.#failures.set(server, (this.#failures.get(server) ?? 0) + 1)`,
-  ],
-]
+  readonly #failures = new Map<Address, number>()
+  readonly #lookups = new Map<number, Lookup>()
+
+  constructor(host: Host<GatewayMessage>, options: { readonly servers: readonly Address[] }) {
+    this.#host = host
+    this.#servers = options.servers
+    this.#table = new Set(options.servers)
+  }
+
+  onStart(): void {
+    this.#startRefresh()
+  }
+
+  onMessage(from: Address, message: GatewayMessage): void {
+    if (message.type === 'get') {
+      this.#lookups.set(message.key, { user: from, asked: [] })
+      this.#queryNext(message.key)
+    }
+    if (message.type === 'found') this.#onFound(from, message.key, message.provider)
+    if (message.type === 'pong') this.#passed.add(from)
+  }
+
+  onTimer(name: string, key: number): void {
+    if (name === 'start-refresh') this.#startRefresh()
+    else if (name === 'finish-refresh') this.#finishRefresh()
+    else this.#onTimeout(key)
+  }
+
+  #startRefresh(): void {
+    this.#passed = new Set()
+    for (const server of this.#servers) this.#host.send(server, { type: 'ping' })
+    this.#host.setTimer('finish-refresh', queryTimeoutMs)
+    this.#host.setTimer('start-refresh', refreshIntervalMs)
+  }
+
+  #finishRefresh(): void {
+    this.#table = new Set(this.#passed)
+    const text = `refreshed the routing table: ${this.#table.size} of ${this.#servers.length} servers`
+    this.#host.report('log', { level: 'info', text })
+  }
+
+  #queryNext(key: number): void {
+    const { asked } = this.#lookups.get(key)!
+    const start = key % this.#servers.length
+    const closestFirst = [...this.#servers.slice(start), ...this.#servers.slice(0, start)]
+    const countFailures = (each: Address): number => this.#failures.get(each) ?? 0
+    const bestFirst = closestFirst.sort((a, b) => countFailures(a) - countFailures(b))
+    const server = bestFirst.find((each) => this.#table.has(each) && !asked.includes(each))
+    if (server === undefined) return this.#finish(key, null)
+    asked.push(server)
+    this.#host.send(server, { type: 'find', key })
+    this.#host.setTimer(`query ${key}`, queryTimeoutMs, key)
+  }
+
+  #onFound(from: Address, key: number, provider: string | null): void {
+    this.#failures.delete(from)
+    const lookup = this.#lookups.get(key)
+    if (lookup === undefined) return
+    if (provider !== null) this.#finish(key, provider)
+    else if (from === lookup.asked.at(-1)) this.#queryNext(key)
+  }
+
+  #onTimeout(key: number): void {
+    const server = this.#lookups.get(key)!.asked.at(-1)!
+    this.#failures.set(server, (this.#failures.get(server) ?? 0) + 1)
+    this.#host.report('log', { level: 'debug', text: 'query timed out', peer: server })
+    this.#queryNext(key)
+  }
+
+  #finish(key: number, provider: string | null): void {
+    this.#host.send(this.#lookups.get(key)!.user, { type: 'result', key, provider })
+    this.#host.cancelTimer(`query ${key}`)
+    this.#lookups.delete(key)
+  }
+}

@@ -1,11 +1,19 @@
-import { instrument, type Address, type Host, type Protocol } from '@peerlab/engine/lab'
+import {
+  instrument,
+  type Address,
+  type Host,
+  type Protocol,
+} from '@peerlab/engine/lab'
 import { Fetcher } from './fetcher.ts'
 import { Publisher } from './publisher.ts'
 import { SeenCache } from './seen-cache.ts'
 import type { EdgeHost, EdgeMessage, EdgeOptions } from './types.ts'
 import { WorkQueue } from './work-queue.ts'
 
-/** Your answers describe the original run, so they stay correct after you fix the node. */
+/**
+ * Your answers describe the original run, so they stay correct after you fix
+ * the node.
+ */
 export function diagnosis() {
   return {
     // The seed at the top of your dashboard.
@@ -27,7 +35,10 @@ export function diagnosis() {
   }
 }
 
-/** Downloads new blocks from peers, verifies them, and pushes them to clients. It also serves the clients' queries. */
+/**
+ * Downloads new blocks from peers, verifies them, and pushes them to clients.
+ * It also serves the clients' queries.
+ */
 export class EdgeNode implements Protocol<EdgeMessage> {
   readonly #host: EdgeHost
   readonly #seen: SeenCache
@@ -40,7 +51,11 @@ export class EdgeNode implements Protocol<EdgeMessage> {
     this.#seen = new SeenCache(limits['seen-cache'] ?? 32)
     this.#fetcher = new Fetcher(this.#host, limits['fetch-timeout'] ?? 4000)
     this.#work = new WorkQueue(this.#host, limits['query-queue'] ?? 40)
-    this.#publisher = new Publisher(this.#host, clients, limits['send-window'] ?? 4)
+    this.#publisher = new Publisher(
+      this.#host,
+      clients,
+      limits['send-window'] ?? 4,
+    )
   }
 
   onStart(): void {
@@ -50,7 +65,9 @@ export class EdgeNode implements Protocol<EdgeMessage> {
   onMessage(from: Address, message: EdgeMessage): void {
     switch (message.type) {
       case 'announce':
-        if (!this.#seen.has(message.height)) this.#fetcher.onAnnounce(from, message.height)
+        if (!this.#seen.has(message.height)) {
+          this.#fetcher.onAnnounce(from, message.height)
+        }
         break
       case 'block':
         if (!this.#fetcher.accept(from, message.block)) break
@@ -58,11 +75,18 @@ export class EdgeNode implements Protocol<EdgeMessage> {
         this.#work.add({ type: 'verify', block: message.block })
         break
       case 'query':
-        this.#work.add({ type: 'lookup', client: from, id: message.id, depth: message.depth })
+        this.#work.add({
+          type: 'lookup',
+          client: from,
+          id: message.id,
+          depth: message.depth,
+        })
         break
       case 'done':
         this.#host.observe('last tx', message.lastTx)
-        if (message.job.type === 'verify') this.#publisher.publish(message.job.block)
+        if (message.job.type === 'verify') {
+          this.#publisher.publish(message.job.block)
+        }
         this.#work.onDone()
         break
       case 'sent':

@@ -1,11 +1,24 @@
 /**
- * Like Lighthouse, this groups peers by the head that they announce, so a fork's blocks stay out of the best chain's
- * download. Each peer gets its group's lowest missing blocks, in a range sized to its speed. A request reserves its
- * heights only briefly, so a stalled one needs no timeout: the next free peer takes them over.
+ * Like Lighthouse, this groups peers by the head that they announce, so a
+ * fork's blocks stay out of the best chain's download. Each peer gets its
+ * group's lowest missing blocks, in a range sized to its speed. A request
+ * reserves its heights only briefly, so a stalled one needs no timeout: the
+ * next free peer takes them over.
  */
 import type { Address, Host, Millis, Protocol } from '@peerlab/engine/lab'
-import { Blockchain, ChainRules, rangeMessages, syncMessages, unpackRange } from '@peerlab/engine/capstone'
-import type { Block, ChainMessage, ChainOptions, ChainStatus } from '@peerlab/engine/capstone'
+import {
+  Blockchain,
+  ChainRules,
+  rangeMessages,
+  syncMessages,
+  unpackRange,
+} from '@peerlab/engine/capstone'
+import type {
+  Block,
+  ChainMessage,
+  ChainOptions,
+  ChainStatus,
+} from '@peerlab/engine/capstone'
 
 export interface ChainSyncOptions extends ChainOptions {
   readonly window: number
@@ -51,7 +64,9 @@ export class ChainSync implements Protocol<ChainMessage> {
   }
 
   onStart(): void {
-    for (const peer of Array.from(this.#host.neighbors)) this.#host.send(peer, { type: 'sync/get-status' })
+    for (const peer of Array.from(this.#host.neighbors)) {
+      this.#host.send(peer, { type: 'sync/get-status' })
+    }
     this.onTimer()
   }
 
@@ -59,8 +74,12 @@ export class ChainSync implements Protocol<ChainMessage> {
     if (syncMessages.only('sync/status')(message)) this.#addPeer(from, message)
     const peer = this.#peers.get(from)
     if (rangeMessages.has(message) && peer?.request?.start === message.start) {
-      if (message.type === 'sync/busy') peer.readyAt = this.#host.now + message.retryMs
-      if (message.type === 'sync/range') this.#onBlocks(from, peer, unpackRange(message, this.#rules))
+      if (message.type === 'sync/busy') {
+        peer.readyAt = this.#host.now + message.retryMs
+      }
+      if (message.type === 'sync/range') {
+        this.#onBlocks(from, peer, unpackRange(message, this.#rules))
+      }
       peer.request = undefined
     }
     this.#requestMore()
@@ -72,18 +91,31 @@ export class ChainSync implements Protocol<ChainMessage> {
   }
 
   #addPeer(address: Address, { head, height }: ChainStatus): void {
-    const branch = this.#branches.get(head) ?? { importedHeight: 0, buffer: new Map() }
+    const branch = this.#branches.get(head) ?? {
+      importedHeight: 0,
+      buffer: new Map(),
+    }
     this.#branches.set(head, branch)
     this.#peers.set(address, { branch, height, batch: 8, readyAt: 0 })
   }
 
   #onBlocks(from: Address, peer: Peer, blocks: readonly Block[]): void {
-    if (blocks.some((block) => this.#rules.validate(block) !== 'accept')) return this.#blame(from)
+    if (blocks.some((block) => this.#rules.validate(block) !== 'accept')) {
+      return this.#blame(from)
+    }
     const { start, count, sentAt } = peer.request!
     if (blocks.length < count) peer.height = start + blocks.length - 1
-    if (count === peer.batch) peer.batch = Math.min(32, Math.ceil((count * targetReplyMs) / (this.#host.now - sentAt)))
-    for (const block of blocks)
-      if (block.height > peer.branch.importedHeight) peer.branch.buffer.set(block.height, block)
+    if (count === peer.batch) {
+      peer.batch = Math.min(
+        32,
+        Math.ceil((count * targetReplyMs) / (this.#host.now - sentAt)),
+      )
+    }
+    for (const block of blocks) {
+      if (block.height > peer.branch.importedHeight) {
+        peer.branch.buffer.set(block.height, block)
+      }
+    }
     this.#import(peer.branch)
   }
 
@@ -99,9 +131,12 @@ export class ChainSync implements Protocol<ChainMessage> {
       branch.buffer.delete(block.height)
       const result = this.#chain.add(block)
       if (result === 'added') blocks.push(block)
-      // If a block doesn't attach, either it or its predecessor came from another branch, so we fetch both again.
+      // If a block doesn't attach, either it or its predecessor came from
+      // another branch, so we fetch both again.
       const isAttached = result === 'added' || result === 'known'
-      branch.importedHeight = isAttached ? block.height : Math.max(0, block.height - 2)
+      branch.importedHeight = isAttached
+        ? block.height
+        : Math.max(0, block.height - 2)
     }
     if (blocks.length > 0) this.#host.report('imported', { blocks })
   }
@@ -119,14 +154,26 @@ export class ChainSync implements Protocol<ChainMessage> {
   #nextRange({ branch, height, batch }: Peer): Range | undefined {
     const covered = new Set(branch.buffer.keys())
     for (const { branch: otherBranch, request } of this.#peers.values()) {
-      if (otherBranch !== branch || request === undefined || this.#host.now - request.sentAt >= reservationMs) continue
+      if (
+        otherBranch !== branch ||
+        request === undefined ||
+        this.#host.now - request.sentAt >= reservationMs
+      ) {
+        continue
+      }
       for (let i = 0; i < request.count; i++) covered.add(request.start + i)
     }
     const last = Math.min(height, branch.importedHeight + this.#window)
     let start = branch.importedHeight + 1
     while (covered.has(start)) start++
     let count = 0
-    while (count < batch && start + count <= last && !covered.has(start + count)) count++
+    while (
+      count < batch &&
+      start + count <= last &&
+      !covered.has(start + count)
+    ) {
+      count++
+    }
     return count === 0 ? undefined : { start, count }
   }
 }

@@ -89,7 +89,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'lets-gossip-bypass-the-limit',
-    changes: [[', { send: (to, message) => this.#send(to, message) }', '']],
+    changes: [['send: (to, message) => this.#send(to, message),', '']],
     task: 'flood',
     says: /The largest share was gossip\/rumor messages/,
   },
@@ -162,8 +162,8 @@ export const mistakes: readonly Mistake[] = [
     changes: [
       ['  #ownPosts: Post[] = []', '  #ownPosts: Post[] = []\n#greeted = new Set()'],
       [
-        'of this.#chosenPeers) this',
-        'of this.#chosenPeers) if (!this.#greeted.has(peer) && this.#greeted.add(peer)) this',
+        'of this.#chosenPeers) {',
+        'of this.#chosenPeers) {\n      if (this.#greeted.has(peer)) continue\n      this.#greeted.add(peer)',
       ],
     ],
     task: 'join',
@@ -282,7 +282,12 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'scans-its-whole-table',
-    changes: [['const anchor of this.#anchors) if (!this', 'const anchor of this.#table.tried.values()) if (!this']],
+    changes: [
+      [
+        'const anchor of this.#anchors) {\n      if (!this',
+        'const anchor of this.#table.tried.values()) {\n      if (!this',
+      ],
+    ],
     task: 'eclipse',
     says: /at most 60 unanswered/,
   },
@@ -344,7 +349,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'rebroadcasts-once',
-    changes: [['slot < this.#rules.slot - 1)', 'slot === this.#rules.slot - 2)']],
+    changes: [['slot < this.#rules.slot - 1', 'slot === this.#rules.slot - 2']],
     task: 'mainnet',
     says: /keep sending its post.*\n.*stopped at/,
   },
@@ -378,7 +383,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'never-tests-or-evicts-an-address',
     changes: [
       ['this.#table.failed(this.#pendingFeeler)', '{}'],
-      ['this.#table.test(), ', ''],
+      ['this.#table.test(),', ''],
     ],
     task: 'mainnet',
     says: /to dead addresses, and none to node 3/,

@@ -11,10 +11,6 @@ phrases:
       supply `isValid`, such as `func(Nodes) bool`, whose parameter also determines the type of the reply. Replies that it
       rejects are dropped and reported. To respond to a request, call `n.requests.Reply(to, request.RequestID, reply)`.
   - { ts: 'a `Uint8Array`', rust: 'a `Bytes`, which works like a `&[u8]`,', go: 'a `[]byte`' }
-  - ts: this.#requests.reply(from, message, response)
-    rust: self.requests.reply(host, from, id, response)
-    go: n.requests.Reply(from, request.RequestID, reply)
-  - { ts: 'this.#requests.ask', rust: self.requests.ask, go: peerlab.Ask }
   - { ts: xorDistance, rust: xor_distance, go: XORDistance }
   - { ts: "{ type: 'ping' }", rust: 'Request::Ping', go: Ping }
   - { ts: "{ type: 'pong', sender }", rust: 'Response::Pong { sender }', go: 'Pong{Sender}' }
@@ -26,71 +22,75 @@ phrases:
   - ts: "host.report('lookup', { target: toHex(target), closest })"
     rust: 'host.report(Report::Lookup { target: target.to_string(), closest })'
     go: 'host.Report("lookup", LookupResult{Target: target.String(), Closest: closest})'
-  - ts: and do nothing else. A valid
-    both: and do nothing else. The SDK checks the types, and you check that every ID is as long as your own. A valid
   - ts: 'Two more rules apply to every task: … incoming messages.'
     both: In every task, a node may send only to addresses that it has been given or has received.
+  - ts: A request is a ping … checks.
+    both: The SDK checks the types of all fields, and you check their lengths.
 hints:
-  distance/1:
-    rust: An Id works like a byte slice, and you can collect an iterator of bytes into one. Start with `a.iter().zip(b.iter())`. The XOR operator is ^.
-    go: An ID is a `[]byte`, so make one of the same length and fill it byte by byte. The XOR operator is ^.
-  distance/3:
-    rust: 'Byte strings compare in exactly that way, so you can return `xor_distance(a, target).cmp(&xor_distance(b, target))`.'
-    go: In `CompareDistance`, compute `int(a[i]^target[i]) - int(b[i]^target[i])` for each byte. Return the first nonzero difference, or 0 if there's none.
-  bucket/2:
-    rust: '`byte.leading_zeros()` counts the leading zeros of a u8.'
-    go: '`bits.LeadingZeros8` from math/bits counts the leading zeros of a byte.'
-  bucket/3:
-    rust: At the first i where `a[i] != b[i]`, the result is `8 * i + (a[i] ^ b[i]).leading_zeros() as usize`. For equal IDs, it's `8 * a.len()`.
-    go: At the first i where `a[i] != b[i]`, the result is `8*i + bits.LeadingZeros8(a[i]^b[i])`. For equal IDs, it's `8 * len(a)`.
-  closest/1:
-    rust: Copy the contacts with `to_vec`, sort the copy, and truncate it.
-    go: Copy the contacts with `slices.Clone`, so that you leave the input unchanged. Then sort and slice the copy.
-  closest/2:
-    rust: '`sorted.sort_by(|a, b| compare_distance(target, &a.id, &b.id))` sorts the closest first. Keep the first `count` entries.'
-    go: '`slices.SortFunc(sorted, func(a, b Contact) int { return CompareDistance(target, a.ID, b.ID) })` sorts the closest first. Return `sorted[:min(count, len(sorted))]`.'
-  answer/2:
-    rust: '`self.requests.reply(host, from, id, Response::Nodes { sender: self.options.id.clone(), contacts })` sends the reply. Include your k closest contacts to the target.'
-    go: '`n.requests.Reply(from, m.RequestID, Nodes{Sender: n.options.ID, Contacts: contacts})` sends the reply. Include your k closest contacts to `m.Target`.'
-  answer/3:
-    rust: 'Exclude the requester before you take the first k. Filter out `Contact { id: sender, address: from }`, and pass the rest to `closest_contacts`.'
-    go: "Exclude the requester before you take the first k. Filter out the contact that's Equal to `Contact{ID: m.Sender, Address: from}`, and pass the rest to `ClosestContacts`."
-  table/1:
-    both: Write a method such as `seen(contact)`. Call it for each initial contact when the node starts, and for the sender of a `FindNode` after you've responded. Later, also call it for every node that responds to your lookups. Don't call it for an incoming Ping.
-  table/2:
-    rust: Keep a `BTreeMap<usize, Vec<Contact>>` whose key is the bucket index, `common_prefix_length(own ID, contact ID)`. When you see a contact again, move it to the end, so that the least recently seen one comes first.
-    go: Keep a `map[int][]Contact` whose key is the bucket index, `CommonPrefixLength(own ID, contact ID)`. When you see a contact again, move it to the end, so that the least recently seen one comes first.
-  table/3:
-    rust: A bucket holds at most `options.k` contacts, so ignore a new contact if its bucket is full. To list the whole routing table, use `self.buckets.values().flatten()`.
-    go: A bucket holds at most `options.K` contacts, so ignore a new contact if its bucket is full. To list the whole routing table, append all the buckets to one slice.
-  lookup/1:
-    both: 'Give each lookup its own list of candidates, where each candidate is a contact and its state: not yet queried, waiting, or answered. Start with your k closest contacts.'
-  lookup/2:
-    rust: Number your lookups, keep them in a `BTreeMap<u64, Lookup>`, and add the number to Query. `self.requests.ask(host, contact.address, Request::FindNode { sender, target }, query)` sends a request. In `on_done`, call seen for the responder, add the new contacts to that lookup's candidates, and continue.
-    go: '`peerlab.Ask(n.requests, contact.Address, FindNode{Sender: n.options.ID, Target: target}, isValid, func(nodes Nodes, ok bool) { … })` calls you back with the reply. For now, `isValid` can be `func(Nodes) bool { return true }`. In the callback, call seen for the responder, add the new contacts to your candidates, and continue.'
-  lookup/3:
-    rust: Write a method named advance. It sorts the candidates by distance and queries any of the first k that you haven't queried yet. Once all k have responded, it reports their addresses exactly once. Call it from `on_command` and `on_done`, and remove the lookup once it has no requests in flight.
-    go: Write a method named advance that takes a pointer to the lookup. It sorts the candidates by distance and queries any of the first k that you haven't queried yet. Once all k have responded, it reports their addresses exactly once. Call it from `OnCommand` and from every callback.
-  lookup/4:
-    rust: 'A candidate can be `struct Candidate { contact: Contact, state: State }`, with `enum State { New, Pending, Answered, Failed }`. Derive Serialize for both. Deduplicate by comparing contacts with ==, so that you never query one twice.'
-    go: A candidate can embed Contact and add a state that's new, pending, answered, or failed. Keep pointers to candidates, so that a callback can update one after you've sorted them. Deduplicate with `Contact.Equal`, so that you never query a contact twice.
-  dead/1:
-    rust: After a timeout, `on_done` gets None. Mark that candidate as failed, so that the next one takes its place among the k closest.
-    go: After a timeout, your callback gets `ok == false`. Mark that candidate as failed, so that the next one takes its place among the k closest.
-  dead/3:
-    both: In advance, the candidates that must respond are the first k that haven't failed.
-  bad-input/1:
-    rust: The SDK rejects a request whose fields have the wrong types. If its sender or target has a different length than your own ID, call `host.report_malformed(&Rpc::Request(id, request))` and do nothing else.
-    go: The SDK rejects a request whose fields have the wrong types. If its Sender or Target has a different length than your own ID, call `n.host.ReportMalformed(m)` and do nothing else.
-  bad-input/2:
-    rust: '`is_valid` must check that a Ping gets a Pong and a `FindNode` gets Nodes, that every ID is as long as the sender in your request, and that there are at most 100 contacts (even if k is smaller). Requests drops and reports any reply that it rejects.'
-    go: The `isValid` function that you pass to `peerlab.Ask` must check that every ID is as long as your own, and that there are at most 100 contacts (even if k is smaller). Requests drops and reports any reply that it rejects.
-  bad-input/3:
-    both: A malicious peer may return your own contact, so ignore contacts with your ID or your address. It may also pair a real address with the wrong ID, so treat a response as a failure unless its sender is the ID that you queried. Deduplicate by both ID and address, so that a forged one can't hide the real contact.
-  eviction/1:
-    rust: In seen, if the bucket is full, send `Request::Ping` to its first contact. Put the new contact in the Query, so that `on_done` knows why you asked.
-    go: "In seen, if the bucket is full, ask its first contact with `Ping{Sender: n.options.ID}`. The reply's type is Pong."
-  eviction/2:
-    both: If the pong arrives, that contact becomes the most recently seen and you drop the new one. If the ping times out, remove the old contact and call seen for the new one again.
-  eviction/3:
-    both: Track pending pings in a set of addresses, so that you don't ping the same contact twice at once. Any response proves that a node is alive, so call seen whenever a request succeeds.
+  distance/answer:
+    rust: >-
+      An Id works like a byte slice, and you can collect an iterator of bytes into one. Start with
+      `a.iter().zip(b.iter())`. The XOR operator is ^. Byte strings compare in exactly that way, so you can return
+      `xor_distance(a, target).cmp(&xor_distance(b, target))`.
+    go: >-
+      An ID is a `[]byte`, so make one of the same length and fill it byte by byte. The XOR operator is ^. In
+      `CompareDistance`, compute `int(a[i]^target[i]) - int(b[i]^target[i])` for each byte. Return the first nonzero
+      difference, or 0 if there's none.
+  bucket/answer:
+    rust: >-
+      At the first i where `a[i] != b[i]`, the result is `8 * i + (a[i] ^ b[i]).leading_zeros() as usize`. For equal
+      IDs, it's `8 * a.len()`.
+    go: >-
+      At the first i where `a[i] != b[i]`, the result is `8*i + bits.LeadingZeros8(a[i]^b[i])`. For equal IDs, it's `8
+      * len(a)`.
+  closest/answer:
+    rust: >-
+      Copy the contacts with `to_vec`, sort the copy, and truncate it. `sorted.sort_by(|a, b| compare_distance(target,
+      &a.id, &b.id))` sorts the closest first. Keep the first `count` entries.
+    go: >-
+      Copy the contacts with `slices.Clone`, so that you leave the input unchanged. Then sort and slice the copy.
+      `slices.SortFunc(sorted, func(a, b Contact) int { return CompareDistance(target, a.ID, b.ID) })` sorts the
+      closest first. Return `sorted[:min(count, len(sorted))]`.
+  answer/answer:
+    rust: >-
+      Exclude the requester before you take the first k. Filter out `Contact { id: sender, address: from }`, and pass
+      the rest to `closest_contacts`. `self.requests.reply(host, from, id, Response::Nodes { sender:
+      self.options.id.clone(), contacts })` sends the reply. Include your k closest contacts to the target.
+    go: >-
+      Exclude the requester before you take the first k. Filter out the contact that's Equal to `Contact{ID: m.Sender,
+      Address: from}`, and pass the rest to `ClosestContacts`. `n.requests.Reply(from, m.RequestID, Nodes{Sender:
+      n.options.ID, Contacts: contacts})` sends the reply. Include your k closest contacts to `m.Target`.
+  table/answer:
+    rust: >-
+      Write a method such as `seen(contact)`. Call it for each initial contact when the node starts, and for the
+      sender of a `FindNode` after you've responded. Later, also call it for every node that responds to your lookups.
+      Don't call it for an incoming Ping. Keep a `BTreeMap<usize, Vec<Contact>>` whose key is the bucket index,
+      `common_prefix_length(own ID, contact ID)`. When you see a contact again, move it to the end, so that the least
+      recently seen one comes first. A bucket holds at most `options.k` contacts, so ignore a new contact if its
+      bucket is full. To list the whole routing table, use `self.buckets.values().flatten()`.
+    go: >-
+      Write a method such as `seen(contact)`. Call it for each initial contact when the node starts, and for the
+      sender of a `FindNode` after you've responded. Later, also call it for every node that responds to your lookups.
+      Don't call it for an incoming Ping. Keep a `map[int][]Contact` whose key is the bucket index,
+      `CommonPrefixLength(own ID, contact ID)`. When you see a contact again, move it to the end, so that the least
+      recently seen one comes first. A bucket holds at most `options.K` contacts, so ignore a new contact if its
+      bucket is full. To list the whole routing table, append all the buckets to one slice.
+  lookup/answer:
+    rust: >-
+      A candidate can be `struct Candidate { contact: Contact, state: State }`, with `enum State { New, Pending,
+      Answered, Failed }`. Derive Serialize for both. Deduplicate by comparing contacts with ==, so that you never
+      query one twice. Number your lookups, keep them in a `BTreeMap<u64, Lookup>`, and add the number to Query.
+      `self.requests.ask(host, contact.address, Request::FindNode { sender, target }, query)` sends a request. In
+      `on_done`, call seen for the responder, add the new contacts to that lookup's candidates, and continue. Write a
+      method named advance. It sorts the candidates by distance and queries any of the first k that you haven't
+      queried yet. Once all k have responded, it reports their addresses exactly once. Call it from `on_command` and
+      `on_done`, and remove the lookup once it has no requests in flight.
+    go: >-
+      A candidate can embed Contact and add a state that's new, pending, answered, or failed. Keep pointers to
+      candidates, so that a callback can update one after you've sorted them. Deduplicate with `Contact.Equal`, so
+      that you never query a contact twice. `peerlab.Ask(n.requests, contact.Address, FindNode{Sender: n.options.ID,
+      Target: target}, isValid, func(nodes Nodes, ok bool) { … })` calls you back with the reply. For now, `isValid`
+      can be `func(Nodes) bool { return true }`. In the callback, call seen for the responder, add the new contacts to
+      your candidates, and continue. Write a method named advance that takes a pointer to the lookup. It sorts the
+      candidates by distance and queries any of the first k that you haven't queried yet. Once all k have responded,
+      it reports their addresses exactly once. Call it from `OnCommand` and from every callback.

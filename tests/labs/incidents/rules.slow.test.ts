@@ -1,9 +1,8 @@
 /** Rules for every incident lab with a single cause, beyond those that `peerlab module check` enforces. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { pathToFileURL } from 'node:url'
 import { answersOf, isIncident, Run, scenarios } from '@peerlab/engine'
-import { applyMistake, explain, judgeTask, LocalSubject, publicDraw, type Mistake } from '@peerlab/engine/judging'
+import { explain, judgeTask, LocalSubject, publicDraw } from '@peerlab/engine/judging'
 import { describe, expect, test } from 'vitest'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
@@ -22,8 +21,7 @@ describe.each(singleCause)('$lab', ({ lab, tasks }) => {
   const { solution, source } = foldersOf(lab)
 
   test('a second, different fix passes every task', async () => {
-    const { changes } = (await import(pathToFileURL(join(solution, 'alternative.ts')).href)) as Pick<Mistake, 'changes'>
-    const fixed = await importLabCode(applyMistake(starterText(manifest, file), { name: 'alternative', changes }))
+    const fixed = await importLabCode(readFileSync(join(solution, 'alternative.ts'), 'utf8'))
     const exports = { ...fixed, diagnosis: (await solutionOf(lab))['diagnosis'] }
     for (const task of tasks(publicDraw)) {
       const verdict = await judgeTask(task, async () => new LocalSubject(exports))
