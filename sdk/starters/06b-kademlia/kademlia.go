@@ -129,12 +129,12 @@ func NewKademlia(host *peerlab.Host, options Options) *Kademlia {
 }
 
 func (n *Kademlia) OnStart() {
-	// TODO: Add options.Contacts to your k-buckets.
+	// TODO: The node starts out knowing options.Contacts.
 }
 
 func (n *Kademlia) OnCommand(command peerlab.Command) {
-	// TODO: Query the known contacts closest to command.(StartLookup).Target, then any closer ones
-	// they return, until the k closest have responded. Then report "lookup" with a LookupResult.
+	// TODO: Find the k nodes closest to command.(StartLookup).Target.
+	// Then report "lookup" with a LookupResult.
 }
 
 func (n *Kademlia) OnMessage(from peerlab.Address, message peerlab.Message) {

@@ -134,12 +134,11 @@ impl Protocol for Kademlia {
     }
 
     fn on_start(&mut self, host: &Host) {
-        // TODO: Add options.contacts to your k-buckets.
+        // TODO: The node starts out knowing options.contacts.
     }
 
     fn on_command(&mut self, host: &Host, Command::Lookup { target }: Command) {
-        // TODO: Query the closest known contacts, then any closer ones they return, until the k
-        // closest have responded. Then report the result with Report::Lookup.
+        // TODO: Find the k nodes closest to the target, and report them with Report::Lookup.
     }
 
     fn on_message(&mut self, host: &Host, from: Address, message: Message) {
