@@ -26,7 +26,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'does-not-ask-who-told',
     changes: [['groupOf(source)', 'groupOf(address)']],
     task: 'groups',
-    says: /only on `groupOf\(source\)`/,
+    says: /netgroup of the `source`/,
   },
   {
     name: 'few-places-for-everybody',

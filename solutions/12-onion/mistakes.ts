@@ -146,7 +146,6 @@ export const mistakes: readonly Mistake[] = [
     changes: [
       [guardSelection, 'this.#guard ?? random.pick(relays)'],
       ["storage.set('guard', guard)", 'this.#guard = guard'],
-      ['const { random, storage } = this.#host', 'const { random } = this.#host'],
       [
         '  readonly #seenNonces = new Set<string>()',
         '  readonly #seenNonces = new Set<string>()\n  #guard: Address | undefined',

@@ -196,7 +196,7 @@ export const limitsNetgroups: TableProperty = {
     return violation('eclipse/use-whole-table', {
       should: `Addresses in 300 netgroups should fill most of the ${options.tried} slots of \`tried\``,
       but: `they got only ${manyGroups.tried.size}`,
-      cause: 'Does the final hash include the netgroup, and do you reduce it with `% options.tried`?',
+      cause: 'Do different netgroups get different slots, anywhere up to `options.tried`?',
       method: 'answered',
       figure: occupancyFigure('tried', manyGroups.tried.size, Math.ceil(0.8 * options.tried)),
     })
@@ -230,7 +230,7 @@ export const usesSecretKey: TableProperty = {
             cause:
               name === 'heard'
                 ? 'The slots of `tried` did differ. Does hear() hash with the secret key too?'
-                : 'Does each instance draw its own key from all 2³² values, and use it in every hash?',
+                : 'Do the slots depend on something that only this node knows, with billions of possible values?',
             method: name === 'heard' ? 'hear' : null,
             figure: mapFigure(name, [
               { label: 'one node', slots: examples('subject') },

@@ -95,7 +95,7 @@ export function overNetgroupLimit(name: MapName, used: number, limit: number): V
   }
   return violation('eclipse/source-limit', {
     should: `Addresses whose sources share a netgroup should get at most ${limit} slots of \`heard\``,
-    cause: 'Does the slot depend only on `groupOf(source)` and one of `heardPerGroup` values?',
+    cause: 'Does your limit apply to the netgroup of the `source`, whichever addresses it advertises?',
     ...facts,
   })
 }

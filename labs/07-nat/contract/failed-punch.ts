@@ -51,7 +51,7 @@ export function describeFailedPunch(evidence: PunchEvidence, node: number, nats:
       method: null,
       cause:
         describeRelayDrop(evidence) &&
-        'Does a timer retransmit a lost punch-connect, and another one start the next attempt?',
+        'Does the listener repeat a lost punch-connect, and start the next attempt even if nothing arrives?',
     })
   if (own.every(({ message }) => !tokensOf(peer).has(message.token))) {
     const { token } = own[0]!.message

@@ -41,7 +41,7 @@ export const fallsBack: PunchProperty = {
           due: circuit && circuit.time + attempts * attemptDuration,
           method: null,
           timer: true,
-          cause: 'Do both peers set a timer for the fallback when the circuit opens, and report when it fires?',
+          cause: 'Does each peer notice by itself that the last attempt has run out?',
         })
       }
       if (last !== undefined && report.time < last.time + attemptDuration / 5) {
@@ -68,7 +68,7 @@ export const fallsBack: PunchProperty = {
       return violation('nat/stop-after-fallback', {
         should: `${nodeLabel(node)} should stop probing after reporting 'relayed'`,
         but: `it still sent ${late.message.type} to ${nodeLabel(late.to)}`,
-        cause: 'Do you cancel the probe timer when you fall back?',
+        cause: 'Is a probe still scheduled when you fall back?',
         related: [report.cause],
         at: late.cause,
         packet: late,
@@ -100,7 +100,7 @@ export const stopsPunchingWhenConnected: PunchProperty = {
           but: `it ${relayed === undefined ? 'sent punch-connect again' : "reported 'relayed'"}`,
           mark: 'already connected',
           related: [cause],
-          cause: 'Do you cancel the timers for hole punching when you connect?',
+          cause: 'Is a retry or a deadline still pending when you connect?',
           at: wrong.cause > cause ? wrong.cause : cause,
           packet: relayed === undefined ? connect : undefined,
           report: 'relayed',
@@ -132,7 +132,7 @@ export const retransmitsConnect: PunchProperty = {
           should: `${nodeLabel(listener)} should stop retransmitting punch-connect once the reply arrives`,
           but: `it sent another one ${ms(next.time - answer.event.time)} later`,
           related: [answer.event.number],
-          cause: 'Do you accept the reply, and cancel the retransmission timer when it arrives?',
+          cause: 'Do you accept the reply, and is a retransmission still scheduled afterward?',
           at: next.cause,
           packet: next,
           mark: 'sent again',
@@ -283,7 +283,7 @@ export const keepsMappingAlive: PunchProperty = {
         method: null,
         at: direct.cause,
         measured: { name: 'Time without a packet (ms)', value: times[silence + 1]! - times[silence]!, limit: lifetime },
-        cause: 'Once connected, does every probe set the timer for the next one, with options.keepAlive?',
+        cause: 'Once connected, what triggers each further probe?',
       })
     }
     return undefined
@@ -312,7 +312,7 @@ export const closesCircuit: PunchProperty = {
       method: null,
       at: trace.reports.findLast(({ event }) => event === 'direct')!.cause,
       mark: 'circuit stays open',
-      cause: 'Does connecting set a timer for options.grace, whose handler closes the circuit?',
+      cause: 'What closes the circuit once options.grace has passed?',
     })
   },
 }
