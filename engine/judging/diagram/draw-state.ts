@@ -36,6 +36,7 @@ const weights = {
   input: 4.5,
   timers: 2.5,
   timersAtFault: 9,
+  timersIfFired: 5,
 }
 
 export function drawState(clues: HandlerClues, context: StateContext): HandlerState | undefined {
@@ -52,6 +53,7 @@ export function drawState(clues: HandlerClues, context: StateContext): HandlerSt
     weights.hasChanged * Number(!isSameState(before, after)) +
     weights.isRelevant * Number(relevance(before) > 0)
   const isAboutTime = focus.timer === true || focus.due !== undefined
+  const timersRating = input.kind === 'timer' ? weights.timersIfFired : weights.timers
   const shown = fields.filter((field) => isOwnState(field, sources) && rate(field) > 0)
   const unwritten = shown.filter((field) => isUnwritten(field) && rate(field) >= weights.isUsed)
   const candidates = [
@@ -60,7 +62,7 @@ export function drawState(clues: HandlerClues, context: StateContext): HandlerSt
       .map((field) => ({ row: drawField(field, relevance), rating: rate(field) })),
     { row: drawUnwritten(unwritten), rating: weights.unwritten },
     { row: drawInput(input), rating: weights.input },
-    { row: drawTimers(clues), rating: isAboutTime ? weights.timersAtFault : weights.timers },
+    { row: drawTimers(clues), rating: isAboutTime ? weights.timersAtFault : timersRating },
   ]
   const rows = candidates.sort((a, b) => b.rating - a.rating).flatMap(({ row }) => row ?? [])
   const title = `What \`${handlerNames[input.kind]}\` saw and changed on ${who(node)} at ${formatClock(input.now)}`

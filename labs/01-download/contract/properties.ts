@@ -278,6 +278,8 @@ export const bansMaliciousPeers: DownloadProperty = {
         forgot: elapsed > 0 ? { node: repeated.peer } : undefined,
         packet: { to: repeated.peer, message: { type: 'request', piece: repeated.piece } },
         mark: 'to a malicious peer',
+        cause: 'Do you record the ban, and check it before you accept an announcement or send a request?',
+        method: null,
       })
     }),
 }

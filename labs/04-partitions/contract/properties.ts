@@ -91,7 +91,7 @@ function checkWrite({ event, key, value, known }: Write, evidence: StoreEvidence
     should: `Node ${event.node} should write ${key} with time ${expectedEntry.time}, ${reason}`,
     but: `it used time ${entry.time}`,
     note: known && `Its previous report was ${formatEntry(known)}.`,
-    cause: diagnoseTime(entry, expectedEntry, evidence),
+    cause: diagnoseTime(entry, expectedEntry, event.number, evidence),
     mark: `time ${entry.time}, not ${expectedEntry.time}`,
     related: [previous?.report.cause],
     comparison,
@@ -99,11 +99,20 @@ function checkWrite({ event, key, value, known }: Write, evidence: StoreEvidence
 }
 
 /** Suggests the likely cause of an incorrect Lamport timestamp. */
-function diagnoseTime(entry: StoreEntry, expectedEntry: StoreEntry, { claims }: StoreEvidence): string {
+function diagnoseTime(
+  entry: StoreEntry,
+  expectedEntry: StoreEntry,
+  at: number,
+  { claims, firstDelivery }: StoreEvidence,
+): string {
   if (entry.time === expectedEntry.time - 1)
     return "Do you add 1 to the stored entry's time? Note that `a ?? 0 + 1` means `a ?? 1`."
-  if (entry.time < expectedEntry.time) return "Do you find that entry, even if it's a tombstone, and add 1 to its time?"
+  if (entry.time < expectedEntry.time)
+    return "Was it merged into your entries? Do you find that entry, even if it's a tombstone, and add 1 to its time?"
   const other = claims.find((claim) => claim.entry.key === entry.key && claim.entry.time === entry.time - 1)
+  const delivery = other && firstDelivery(entry.writer, other.entry)
+  if (delivery !== undefined && delivery.number < at)
+    return `It had received an entry with time ${entry.time - 1}. Do you report each entry that you keep as 'learned'?`
   return other === undefined || other.report.node === entry.writer
     ? "Does the time depend on anything but the key's previous entry, such as a clock or other keys?"
     : `Could this time follow the write by node ${other.report.node}? A module-level or static variable is shared by all nodes.`

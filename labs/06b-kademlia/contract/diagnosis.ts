@@ -11,7 +11,9 @@ type Problem = Omit<ViolationFacts, 'should'>
 export function explainStall({ contacts, lookups, k }: KademliaEvidence, lookup: Lookup): string | undefined {
   const { node, target, asks, began } = lookup
   if (asks.length === 0)
-    return sameId(target, contacts[node]!.id) ? "The target is the node's own ID. Do you look that up too?" : undefined
+    return sameId(target, contacts[node]!.id)
+      ? "The target is the node's own ID. Do you look that up too?"
+      : 'Does the lookup start by querying the closest contacts that the node has?'
   const silent = asks.findLast(({ answer }) => answer === 0)
   if (silent !== undefined)
     return `No response came from ${who(silent.to)}. Does the lookup drop that contact and continue after a timeout?`

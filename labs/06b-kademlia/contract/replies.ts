@@ -141,6 +141,7 @@ export function checkContacts(
     return violation('kademlia/omits-initial-contact', {
       ...omission,
       but: `it didn't return node ${missing.address}, which is in options.contacts`,
+      note: returned.length < right.length ? `It returned only ${returned.length}.` : undefined,
       cause:
         extra &&
         `It returned node ${extra.address}, which is farther. Do you rank all contacts by their distance to the target?`,

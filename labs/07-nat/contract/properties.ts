@@ -266,6 +266,7 @@ export const keepsProbing: PunchProperty = {
           at,
           packet: 'probe',
           mark: 'last probe',
+          cause: 'Does every probe set a timer for the next one, and does onTimer handle it?',
           timer: true,
         })
       }

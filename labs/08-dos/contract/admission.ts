@@ -32,7 +32,8 @@ function diagnoseAdmission(evidence: DosEvidence, arrival: RequestArrival): Diag
   const admitted = requests.filter(({ outcome }) => outcome !== 'refused').length
   const note = `It admitted ${admitted} of this peer's ${requests.length} requests.`
   if (admitted === requests.length) {
-    const cause = 'Is your refill per second, not per millisecond? Do you keep the bucket and update its refill time?'
+    const cause =
+      'Does every request take a token from a bucket that you keep? Is your refill per second, not per millisecond?'
     return { note, cause, method: null }
   }
   const cause = `Does the bucket gain ${numberParameter(evidence, 'allowedPerPeer')} tokens per second, with each interval counted once?`

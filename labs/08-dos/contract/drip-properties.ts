@@ -113,7 +113,9 @@ export const servesTimelyRequests: DosProperty = {
         return violation('dos/serve-complete-requests', {
           should,
           but: 'it never responded',
-          cause: isReused ? 'An earlier request had the same number. Do you forget a request once it ends?' : undefined,
+          cause: isReused
+            ? 'An earlier request had the same number. Do you forget a request once it ends?'
+            : 'Do you store the request at part 1, count each part, and serve it at the last one?',
           at: last.number,
           mark: 'never served',
           related,

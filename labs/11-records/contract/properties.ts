@@ -146,7 +146,7 @@ export const republishes: RecordProperty = {
         note: servedOthers ? 'It did republish to another neighbor in that time.' : undefined,
         cause: servedOthers
           ? undefined
-          : `Does ${restart ? 'a restart' : 'every announcement'} set a timer for rules.announceInterval?`,
+          : `Does ${restart ? 'a restart' : 'every announcement'} set a timer for rules.announceInterval? Does onTimer then announce?`,
         at: restart?.number ?? cause,
         related: [cause],
         neglected: { node: to, mark: 'no put in time' },
