@@ -30,6 +30,11 @@ const hasLimits = /\d/.test(text.requirement) || Boolean(text.requirement && tex
 
 /** Counts from 1. No hint shows at 0. */
 const shownHint = ref(Math.min(hintCount, text.hints.length))
+// The student can also reveal a hint in `lab watch`.
+watch(
+  () => hintCount,
+  (count) => (shownHint.value = Math.min(count, text.hints.length)),
+)
 function showNextHint(): void {
   shownHint.value = (shownHint.value + 1) % (text.hints.length + 1)
   if (shownHint.value > hintCount) emit('hint')
