@@ -7,6 +7,7 @@ import { languagePlugin } from './editor/language/plugin.ts'
 import { onePagePlugin } from './build/one-page-plugin.ts'
 import { readmePlugin } from '../../ui/labs/code/readme-plugin.ts'
 import { startersPlugin } from '../../ui/labs/code/starters-plugin.ts'
+import { hintsPlugin } from './build/hints-plugin.ts'
 
 const here = import.meta.dirname
 
@@ -18,6 +19,7 @@ export default defineConfig({
   plugins: [
     vue(),
     readmePlugin(),
+    hintsPlugin(),
     startersPlugin(),
     hostApiPlugin(),
     scriptPlugin({ isInPage: true }),

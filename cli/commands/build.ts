@@ -13,6 +13,8 @@ export function buildCommand(context: Context): Command {
     .option('--repository <url>', 'The URL of your repository, which the footer links to')
     .option('--plan <workshop>', planHelp)
     .option('--with-notes', 'Include the speaker notes, which every visitor will be able to read')
+    .option('--answers', "End each task's hints with its answer (the default, unless you've used --no-answers here)")
+    .option('--no-answers', 'Leave the answers and their code out of the hints, now and in later updates')
     .details({ examples: { 'Build the site into ./public': 'npx peerlab build --out public' } })
     .action(async ({ siteUrl, ...options }: BuildRequest & { readonly siteUrl?: string }) => {
       const { buildPages } = await import('../present/build/build-pages.ts')

@@ -172,6 +172,8 @@ function newCommand(context: Context): Command {
       `Comma-separated labs to include or add, such as 03-gossip,discovery (default: every lab for a new repository, and
       no additional labs for an update)`,
     )
+    .option('--answers', "End each task's hints with its answer (the default, unless you've used --no-answers here)")
+    .option('--no-answers', 'Leave the answers and their code out of the hints, now and in later updates')
     .option(...allowSolutionsOption)
     .details({
       notes: [

@@ -8,6 +8,7 @@ import { blobId } from '../grading/lab/starter.ts'
 import { labLanguage } from './languages/lab-language.ts'
 import { isComplete } from './next-step.ts'
 import { ProgressFile } from './progress.ts'
+import { isReleasedStarter } from '../../course/labs/released-starters.ts'
 
 /** Copies the student's completed labs over a lab's untouched `parts`, and returns the notices to show. */
 export function copyParts(manifest: Manifest, progress = new ProgressFile()): readonly string[] {
@@ -28,5 +29,5 @@ function readWork({ id, starter }: Manifest, file: string): { text: string; isSt
   const path = join(foldersOf(id).work, file)
   if (!existsSync(path)) return undefined
   const text = readText(path)
-  return { text, isStarter: blobId(text) === starter[file] }
+  return { text, isStarter: blobId(text) === starter[file] || isReleasedStarter(file, text) }
 }

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { unescape } from 'node:querystring'
+import { readText } from '../../shared/read-text.ts'
 
 /** The target of a Markdown link or image, a link definition, or an HTML image. */
 const linkTarget = /\](?:\(|:)\s*(?:<([^>\n]+)>|((?:[^\s()]|\([^\s()]*\))+))|<img\b[^>]*\bsrc=["']([^"']+)/g
@@ -27,5 +28,8 @@ export function attachmentsOf(root: string, lab: string): readonly string[] {
 export function resolveAttachment(root: string, lab: string, url: string): string | undefined {
   const path = posix.join('labs', lab, unescape(url.replace(/[?#].*/, '')).replaceAll('\\', '/'))
   if (excludedPath.test(path) || !(path.startsWith(`labs/${lab}/`) || imageFile.test(path))) return undefined
-  return existsSync(join(root, path)) && statSync(join(root, path)).isFile() ? path : undefined
+  const file = join(root, path)
+  if (!existsSync(file) || !statSync(file).isFile()) return undefined
+  // An attachment is published whole, so tasks.md would give away answers that the instructor withholds.
+  return path.endsWith('/tasks.md') && /^### (?:Hint|Answer)\b/m.test(readText(file)) ? undefined : path
 }

@@ -2,11 +2,11 @@
 import type { Manifest } from './manifest.ts'
 import { selectText, type Environment } from './text/environment.ts'
 import type { Hint } from './text/hint.ts'
-import { LabTextError, within } from './text/lab-text-error.ts'
+import { within } from './text/lab-text-error.ts'
 import { parseLegacyLab } from './text/legacy-format.ts'
 import { parseReadme, type ReadmeSection, type SectionRole } from './text/readme.ts'
 import { headingAnchor, linkedAnchors } from './text/sections.ts'
-import { parseTasks, type TaskSource } from './text/task-file.ts'
+import { parseTasks, type TaskSource, hasHintSections } from './text/task-file.ts'
 
 /** The contents of README.md and tasks.md, with LF line endings. */
 export interface LabDocuments {
@@ -44,25 +44,22 @@ export interface TaskText {
 
 type Lab = Pick<Manifest, 'id' | 'tasks'>
 
-/** Throws a {@link LabTextError} if a document is invalid or doesn't match the manifest. */
+/** Throws a `LabTextError` if a document is invalid. */
 export function parseLab({ readme, tasks }: LabDocuments, lab: Lab, environment: Environment): LabSource {
   const readmePath = `labs/${lab.id}/README.md`
-  if (tasks === undefined) return within(readmePath, () => parseLegacyLab(selectText(readme, environment), lab.tasks))
+  if (tasks === undefined || (lab.tasks.some(({ hints }) => hints) && !hasHintSections(tasks)))
+    return within(readmePath, () => parseLegacyLab(selectText(readme, environment), lab.tasks))
   return {
     sections: within(readmePath, () => parseReadme(selectText(readme, environment))),
     tasks: within(`labs/${lab.id}/tasks.md`, () => parseEveryTask(selectText(tasks, environment), lab)),
   }
 }
 
+/** The manifest decides which tasks there are. It may be a student's older copy, so only `module check` compares them. */
 function parseEveryTask(source: string, lab: Lab): TaskSource[] {
-  const ids = lab.tasks.map(({ id }) => id)
-  const tasks = parseTasks(source, ids)
-  return ids.map((id) => {
-    const task = tasks.find((each) => each.id === id)
-    if (task === undefined)
-      throw new LabTextError(`task "${id}" is missing. Add a section that starts with: ## \`${id}\``)
-    return task
-  })
+  const tasks = parseTasks(source)
+  const empty = { summary: '', text: '', requirement: '', hints: [] }
+  return lab.tasks.map(({ id }) => tasks.find((task) => task.id === id) ?? { id, ...empty })
 }
 
 /** Throws the same errors as {@link parseLab}. */

@@ -18,6 +18,7 @@ import { writeStarters } from '../../cli/labs/course/write-starters.ts'
 import { projectRoot } from '../../cli/shared/project.ts'
 import { LabTextError } from '../../course/labs/text/lab-text-error.ts'
 import { longLines, maxColumns } from './long-lines.ts'
+import { checkHints } from '../../cli/labs/course/check-hints.ts'
 
 const todoComment = /^ *\/\/ TODO\b.*\n(?: *\/\/.*\n)*/gm
 
@@ -48,6 +49,7 @@ async function sync(lab: string): Promise<string[]> {
   }
   format([join(source, 'manifest.json'), ...manifest.files.map((file) => join(solution, file))])
   const problems = [
+    checkHints(manifest),
     checkTaskTexts(manifest),
     checkAnswers(manifest),
     ...longLines(manifest).map((line) => `over ${maxColumns} columns: ${line}`),

@@ -14,6 +14,9 @@ import { contentHash, type LabSubmission, type SubmittedFile } from '../submissi
 import type { Examiner } from './examiner.ts'
 import { addProbe } from './probed-program.ts'
 import { questionsPerSheet, type ListedFile, type Sheet, type SheetPart } from './sheet.ts'
+import { importedFiles } from '../similarity/imported-files.ts'
+import { labProvidedCode } from '../similarity/lab-provided-code.ts'
+import { findProvenance, minReportedHintShare } from '../similarity/provided-code.ts'
 
 export interface Candidate {
   readonly student: Student
@@ -107,7 +110,11 @@ async function makePart(
   const submitted = work.find((each) => each.lab === lab && each.files.length > 0)
   // A repeated topic is fairer than a listing that the student has never seen.
   const own = submitted && (await askAbout(submitted.files, { ...request, allowsRepeats: true }, options))
-  if (own !== undefined) return { ...own, isProvided: false }
+  if (submitted !== undefined && own !== undefined) {
+    const manifest = findManifest(lab)
+    const { hintShare } = findProvenance(importedFiles(manifest, submitted.files), labProvidedCode(manifest))
+    return { ...own, isProvided: false, hintShare: hintShare < minReportedHintShare ? undefined : hintShare }
+  }
   const attempts = syllabuses.has(lab) ? maxReferenceAttempts : 1
   for (let attempt = 0; attempt < attempts; attempt++) {
     const provided = await askAbout(referenceFiles(lab), { ...request, seed: request.seed + attempt }, options)

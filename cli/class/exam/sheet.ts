@@ -18,6 +18,8 @@ export interface SheetPart {
   readonly lab: string
   /** Whether the listing is the reference solution rather than the student's code. */
   readonly isProvided: boolean
+  /** The fraction of the student's code that matches the hints, if it's enough to tell the examiner. */
+  readonly hintShare?: number | undefined
   readonly notes: string
   readonly listing: readonly ListedFile[]
   readonly questions: readonly ExamQuestion[]

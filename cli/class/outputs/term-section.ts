@@ -8,6 +8,7 @@ import { formatTime } from '../term/format-time.ts'
 import type { AssignmentGrade, TermGrade, TermResults } from '../term/term-results.ts'
 import { studentFileName } from './file-names.ts'
 import { examPaths } from '../exam/exam-paths.ts'
+import { minReportedHintShare } from '../similarity/provided-code.ts'
 
 export function formatAssignmentGrade({ status, percent }: AssignmentGrade): string {
   if (status === 'excused') return 'excused'
@@ -94,11 +95,17 @@ function labeledRemarks({ assignments }: TermGrade): string[] {
 }
 
 function describeSimilarity({ sources }: StudentGrade, similarities: readonly LabSimilarity[]): string[] {
-  const shares = similarities.flatMap(({ lab, referenceSimilarity }, i) => {
-    const share = referenceSimilarity.get(sources[i] ?? '')
-    return share === undefined ? [] : `${Math.round(100 * share)}% in ${lab}`
-  })
-  return shares.length === 0 ? [] : [`Reference similarity: ${shares.join(', ')}`]
+  const describe = (label: string, measure: 'referenceSimilarity' | 'hintShare', minimum: number): string[] => {
+    const shares = similarities.flatMap((similarity, i) => {
+      const share = similarity[measure].get(sources[i] ?? '')
+      return share === undefined || share < minimum ? [] : `${Math.round(100 * share)}% in ${similarity.lab}`
+    })
+    return shares.length === 0 ? [] : [`${label}: ${shares.join(', ')}`]
+  }
+  return [
+    ...describe('Reference similarity', 'referenceSimilarity', 0),
+    ...describe('Matches the hints', 'hintShare', minReportedHintShare),
+  ]
 }
 
 function formatTermGrade({ grade }: TermGrade): string {

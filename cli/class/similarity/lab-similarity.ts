@@ -8,39 +8,32 @@ import { projectRoot } from '../../shared/project.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
 import { reportSeeds, type SeedReport } from './diagnosis-seeds.ts'
 import { importedFiles } from './imported-files.ts'
-import {
-  allGramHashes,
-  ownHashes,
-  overlapFraction,
-  similarPairs,
-  type Program,
-  type SimilarPair,
-} from './similarity.ts'
-import { readLabText } from '../../labs/read-lab-text.ts'
+import { allGramHashes, ownHashes, overlapFraction, similarPairs, type SimilarPair } from './similarity.ts'
+import { labProvidedCode } from './lab-provided-code.ts'
+import { findProvenance } from './provided-code.ts'
 
 /** How similar one lab's submissions are to each other and to the reference code. */
 export interface LabSimilarity {
   readonly lab: string
   readonly pairs: readonly SimilarPair[]
-  /** For each submission, the fraction of its non-starter code that also appears in the solution or the engine. */
+  /** For each submission, the fraction of its own code that also appears in the solution or the engine. */
   readonly referenceSimilarity: ReadonlyMap<string, number>
+  /** For each submission, the fraction of its non-starter code that matches the hints. */
+  readonly hintShare: ReadonlyMap<string, number>
   /** Only for incident labs. */
   readonly seeds?: SeedReport
 }
 
 /** @param labSubmissions must all be for this lab */
 export function labSimilarity(manifest: Manifest, labSubmissions: readonly LabSubmission[]): LabSimilarity {
-  const programs = labSubmissions.map(({ submission, files }): Program => ({
-    name: submission,
-    files: importedFiles(manifest, files),
-  }))
+  const provided = labProvidedCode(manifest)
+  const programs = labSubmissions.map(({ submission, files: submitted }) => {
+    const files = importedFiles(manifest, submitted)
+    return { name: submission, files, ...findProvenance(files, provided) }
+  })
   const typeScript = referenceSources(manifest)
   const compiled = compiledReferenceSources(manifest)
-  const starter = [
-    ...typeScript.starter,
-    ...compiled.starter,
-    ...readLabText(manifest).tasks.flatMap(({ hints }) => hints.map(({ text }) => text)),
-  ]
+  const starter = [...typeScript.starter, ...compiled.starter]
   const published = [...typeScript.solution, ...compiled.solution, ...typeScript.engine]
   const publishedHashes = allGramHashes(published)
   const referenceSimilarity = programs.flatMap((program) => {
@@ -51,6 +44,7 @@ export function labSimilarity(manifest: Manifest, labSubmissions: readonly LabSu
     lab: manifest.id,
     pairs: similarPairs(programs, { common: [...starter, ...published] }),
     referenceSimilarity: new Map(referenceSimilarity),
+    hintShare: new Map(programs.map(({ name, hintShare }) => [name, hintShare])),
     ...(manifest.exports.includes('diagnosis') && {
       seeds: reportSeeds(programs, manifest.files[0]!, typeScript.solution),
     }),

@@ -4,6 +4,8 @@ import { kGrams, winnow, type Fingerprint } from './winnowing.ts'
 export interface Program {
   readonly name: string
   readonly files: readonly { readonly path: string; readonly text: string }[]
+  /** The hashes of k-grams that don't count in this program, such as those of pasted hints. */
+  readonly ignored?: ReadonlySet<number>
 }
 
 /** A 1-based, inclusive range of lines in one file. */
@@ -125,10 +127,15 @@ export function allGramHashes(texts: readonly string[]): ReadonlySet<number> {
 }
 
 /** Maps each of the program's fingerprints to its first occurrence. */
-function locateFingerprints({ files }: Program, without: ReadonlySet<number>): Map<number, LocatedFingerprint> {
+function locateFingerprints(
+  { files, ignored }: Program,
+  without: ReadonlySet<number>,
+): Map<number, LocatedFingerprint> {
   const locations = new Map<number, LocatedFingerprint>()
   for (const { path, text } of files) {
-    for (const fingerprint of winnow(kGrams(text), without)) {
+    for (const fingerprint of winnow(kGrams(text), {
+      has: (hash) => without.has(hash) || ignored?.has(hash) === true,
+    })) {
       if (!locations.has(fingerprint.hash)) locations.set(fingerprint.hash, { ...fingerprint, path })
     }
   }
@@ -152,7 +159,7 @@ function matchesOf(left: Program, right: Program, known: ReadonlySet<number>): M
   const otherHashes = firstOccurrences(right)
   const found = [...firstOccurrences(left)]
     .flatMap(([hash, location]): Match[] => {
-      const other = known.has(hash) ? undefined : otherHashes.get(hash)
+      const other = known.has(hash) || left.ignored?.has(hash) ? undefined : otherHashes.get(hash)
       return other === undefined ? [] : [{ left: location, right: other }]
     })
     .sort((a, b) => compareRanges(a.left, b.left) || compareRanges(a.right, b.right))

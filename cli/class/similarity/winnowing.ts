@@ -12,6 +12,8 @@ export interface Fingerprint {
   readonly to: number
 }
 
+type HashFilter = Pick<ReadonlySet<number>, 'has'>
+
 /** The noise threshold k. Shorter matches come from the language's syntax rather than from copying. */
 export const gramTokens = 20
 /** The window size w. It guarantees that we find every match of 28 or more tokens, which is about three lines. */
@@ -33,7 +35,7 @@ export function kGrams(text: string): Fingerprint[] {
  * Selects the fingerprints, in source order and without repeats. We remove the k-grams in `excluded` first, so that
  * they can't mask other k-grams in the same window.
  */
-export function winnow(grams: readonly Fingerprint[], excluded: ReadonlySet<number> = new Set()): Fingerprint[] {
+export function winnow(grams: readonly Fingerprint[], excluded: HashFilter = new Set()): Fingerprint[] {
   const chosen: Fingerprint[] = []
   let last = -1
   for (const [begin, end] of segments(grams, excluded)) {
@@ -51,7 +53,7 @@ export function winnow(grams: readonly Fingerprint[], excluded: ReadonlySet<numb
 }
 
 /** Splits the k-grams into half-open ranges that contain no excluded hash. */
-function segments(grams: readonly Fingerprint[], excluded: ReadonlySet<number>): [begin: number, end: number][] {
+function segments(grams: readonly Fingerprint[], excluded: HashFilter): [begin: number, end: number][] {
   const found: [number, number][] = []
   let begin = 0
   for (let i = 0; i <= grams.length; i++) {

@@ -1,13 +1,24 @@
 import type { Manifest } from './manifest.ts'
 import { isSameCode } from './same-code.ts'
 import { blobId, starterText } from './starter.ts'
+import { releasedDigests, starterDigest } from '../../../course/labs/released-starters.ts'
+import { rawTokens } from './tokens.ts'
 
-/** Whether this is the current starter for one of a lab's files, ignoring formatting and comments. */
+/** Whether this is the current or a released starter for one of a lab's files, ignoring formatting and comments. */
 export function isStarterText(text: string, manifest: Manifest, name = manifest.files[0]!): boolean {
   if (name !== manifest.files[0] && !Object.hasOwn(manifest.starter, name)) return false
   if (blobId(text) === manifest.starter[name]) return true
   const starter = cachedStarter(manifest, name)
-  return starter !== undefined && isSameCode(text, starter)
+  if (starter !== undefined && isSameCode(text, starter)) return true
+  return text.length < maxStarterLength && releasedDigests(name).includes(codeDigest(text))
+}
+
+/** Spares us from tokenizing a huge submission. */
+const maxStarterLength = 100_000
+
+/** Like {@link starterDigest}, but also ignores comments. */
+export function codeDigest(text: string): string {
+  return starterDigest([...rawTokens(text)].join(''))
 }
 
 /** Whether this is the starter with code added in comments. Its code is the same, so any extra brace is in one. */

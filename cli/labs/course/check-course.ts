@@ -26,7 +26,7 @@ import {
 import { messageWithout } from '../../grading/failure-details.ts'
 import { checkAnswers } from './answer-versions.ts'
 import { updatedReadme } from './generated-readme.ts'
-import { readLabText } from '../read-lab-text.ts'
+import { checkHints } from './check-hints.ts'
 
 export interface CourseCheckResult {
   readonly lab: string
@@ -161,14 +161,6 @@ async function checkTasks({ id, tasks }: Manifest): Promise<string | undefined> 
   return manifestTasks === checkedTasks
     ? undefined
     : `the manifest lists ${manifestTasks}, but the checks define ${checkedTasks}`
-}
-
-function checkHints(manifest: Manifest): string | undefined {
-  const { tasks } = readLabText(manifest)
-  const invalid = tasks.find(({ hints }) => hints.length < 2 || hints.some((hint) => hint.text.length < 20))
-  return invalid === undefined
-    ? undefined
-    : `task ${invalid.id} needs at least two hints of 20 or more characters each (found ${invalid.hints.length})`
 }
 
 function checkReadme(manifest: Manifest): string | undefined {

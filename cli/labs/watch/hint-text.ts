@@ -8,16 +8,23 @@ import {
 } from '../../../course/labs/hint-dependencies.ts'
 import { printable } from '../../grading/printable.ts'
 import type { Output } from '../../shared/output.ts'
-import { codeText, wrap } from './terminal-text.ts'
+import { codeText, wrap, heightOf } from './terminal-text.ts'
 import type { WatchView } from './watch-view.ts'
 import { hintHeading, type Hint } from '../../../course/labs/text/hint.ts'
+
+export function formatHint(hint: Hint, index: number, out: Output): string[] {
+  const text = `${hintHeading(hint, index)}: ${codeText(hint.text, out)}`
+  // Code gives up its margin before it wraps, because a wrapped comment wouldn't compile once it's pasted.
+  const code = text.match(/^ {2}.*/gm) ?? []
+  return wrap(heightOf(code, out.columns) > code.length ? text.replaceAll(/^ {2}/gm, '') : text, out.columns)
+}
 
 /** @param number The hint's number, starting at 1. */
 export function hintLines(view: WatchView, number: number, out: Output): string[] {
   const { text, current, source } = view
   const { hints } = text.tasks[current]!
   const hint = hints[number - 1]!
-  const lines = wrap(`${hintHeading(hint, number - 1)}: ${codeText(hint.text, out)}`, out.columns)
+  const lines = formatHint(hint, number - 1, out)
   if (current === 0 || !hasCodeBlock(hint.text)) return lines
   const earlierTasks = text.tasks.slice(0, current)
   const missing = source === undefined ? undefined : describeMissingCode(hint, earlierTasks, source)

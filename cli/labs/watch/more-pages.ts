@@ -3,11 +3,10 @@ import { formatExplanation } from '@peerlab/engine/judging'
 import { printable } from '../../grading/printable.ts'
 import type { Output } from '../../shared/output.ts'
 import { codeLines, explanationLines, figureLines, handlerStateLines, sentenceLines } from './failure-text.ts'
-import { earlierCodeBlocks } from './hint-text.ts'
+import { earlierCodeBlocks, formatHint } from './hint-text.ts'
 import { metricLines } from './results-screen.ts'
-import { codeText, heightOf, markdownLines, wrap } from './terminal-text.ts'
+import { heightOf, markdownLines, wrap } from './terminal-text.ts'
 import type { WatchView } from './watch-view.ts'
-import { hintHeading } from '../../../course/labs/text/hint.ts'
 
 /** @param hints The number of hints that the student has seen for the current task. */
 export function moreBlocks(view: WatchView, hints: number, out: Output): string[][] {
@@ -29,11 +28,13 @@ export function moreBlocks(view: WatchView, hints: number, out: Output): string[
       quoted(view.typeErrors.join('\n')),
     ),
     section('Console output', quoted(view.printed)),
+    // An answer may be too long for the task's screen.
+    ...seenHints.map((hint, i) => (hint.isAnswer ? formatHint(hint, i, out) : [])),
     ...earlierCodeBlocks(view, seenHints, out),
     ...prose(taskText?.details),
     ...failureBlocks(view, out),
     task ? section(task.title, markdownLines(taskText!.text + requirement, out)) : metricLines(view, out),
-    ...seenHints.map((hint, i) => wrap(`${hintHeading(hint, i)}: ${codeText(hint.text, out)}`, out.columns)),
+    ...seenHints.map((hint, i) => (hint.isAnswer ? [] : formatHint(hint, i, out))),
     section('Tasks', taskList),
     ...prose(task ? text.intro : text.outro),
   ]

@@ -16,6 +16,8 @@ import { looksLikeSite } from './unrecorded-site.ts'
 export interface BuildRequest extends PublicUrls {
   readonly out: string
   readonly withNotes?: boolean
+  /** Whether the hints include the answers. Default: as in the previous run, or else true. */
+  readonly answers?: boolean | undefined
   /** A built-in plan's name or a plan file, whose slides replace the whole course. */
   readonly plan?: string
 }
@@ -26,7 +28,7 @@ const hostingFiles = /^(?:\.|CNAME$|README|LICENSE)/i
 /** `peerlab build`: builds the course, including the author's modules. */
 export async function buildPages(
   context: Context,
-  { out, withNotes = false, plan, ...urls }: BuildRequest,
+  { out, withNotes = false, answers, plan, ...urls }: BuildRequest,
 ): Promise<void> {
   const siteDir = resolve(out)
   checkOutputDir(siteDir)
@@ -35,6 +37,7 @@ export async function buildPages(
     ...urls,
     siteDir,
     withNotes,
+    answers,
     extend(dir) {
       if (page !== undefined) addPlan(dir, page.head(withNotes), page.files)
       addApiFallback(dir)

@@ -1,5 +1,5 @@
 /** The steps that `peerlab build` and `npm run build` share. */
-import { copyFileSync, cpSync, writeFileSync } from 'node:fs'
+import { copyFileSync, cpSync, existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { labWorkPath, notesPath, progressPath } from '../../../stage/protocol/messages.ts'
 import { warnAboutShownSolutions } from '../../class/handout/shown-solutions.ts'
@@ -17,11 +17,14 @@ import { slidesPage } from './page-script/urls.ts'
 import { publishStarters } from './publish-starters.ts'
 import { addPublicUrls, checkPublicUrls, type PublicUrls } from './public-urls.ts'
 import { updateSite } from './update-site.ts'
+import { noAnswersFile, noAnswersNote, removeAnswers } from '../../labs/withhold-answers.ts'
 
 export interface SiteOptions extends PublicUrls {
   readonly siteDir: string
   /** Whether to publish the speaker notes. */
   readonly withNotes: boolean
+  /** Whether the hints include the answers. Default: as in the previous run, or else true. */
+  readonly answers?: boolean | undefined
   /** Adds more files to the temporary directory, which already contains the course that was built from `courseDir`. */
   readonly extend: (dir: string, courseDir: string) => Promise<void> | void
 }
@@ -29,6 +32,7 @@ export interface SiteOptions extends PublicUrls {
 /** Builds the course as static files, then prints the output directory and any files that were skipped. */
 export async function publishSite(context: Context, options: SiteOptions): Promise<void> {
   const { siteDir, withNotes, extend } = options
+  const answers = options.answers ?? !existsSync(join(siteDir, noAnswersFile))
   const urls = checkPublicUrls(options)
   const courseDir = findCourseDir()
   let editedLabFiles: readonly string[] = []
@@ -38,6 +42,10 @@ export async function publishSite(context: Context, options: SiteOptions): Promi
     async build(dir) {
       editedLabFiles = await publishStarters(dir, courseDir, workspaceRoot)
       await copyCourse(context, dir)
+      if (!answers) {
+        removeAnswers(dir)
+        writeFileSync(join(dir, noAnswersFile), noAnswersNote)
+      }
       if (!withNotes) writeFileSync(join(dir, notesPath), '[]')
       await addDecks(context, dir, withNotes)
       addEntryPages(dir)
@@ -48,6 +56,7 @@ export async function publishSite(context: Context, options: SiteOptions): Promi
     },
   })
   context.out.line(`Built the site in ${siteDir}`)
+  if (!answers) context.out.line('The hints have no answers. To include them, add --answers.')
   for (const file of editedLabFiles) context.out.line(`Published the starter code instead of your version of ${file}.`)
   for (const message of messages) context.out.line(message)
   if (urls.address === undefined)

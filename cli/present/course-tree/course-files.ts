@@ -13,6 +13,7 @@ import { projectRoot } from '../../shared/project.ts'
 import { adaptDeck } from './adapt-deck.ts'
 import { guardModuleCode } from './guard-module-code.ts'
 import { redirectImports } from './redirect-imports.ts'
+import { manifestWithHints } from '../../../course/labs/text/legacy-format.ts'
 
 /** File contents by path. Paths are relative to the course's root, and use forward slashes. */
 export type CourseFiles = ReadonlyMap<string, Buffer>
@@ -67,6 +68,7 @@ export function courseFiles(): CourseFiles {
   redirectImports(files, [...added, ...layouts])
   guardModuleCode(files, added)
   restoreStarters(files)
+  separateHints(files)
   for (const [path, text] of moduleLists(projectRoot, contents)) files.set(path, Buffer.from(text))
   // Slidev's editor would save to this copy, where the changes would be lost.
   files.set(
@@ -110,6 +112,18 @@ function referencesOf(root: string, path: string, bytes: Buffer): readonly strin
     const spellings = [target, `${target}.ts`, `${target}.js`, `${target}/index.ts`, target.replace(/\.js$/, '.ts')]
     return spellings.find((each) => statOf(join(root, each))?.isFile() === true) ?? []
   })
+}
+
+/** Several bundles import the manifests, but `--no-answers` can only remove hints from the practice page. */
+function separateHints(files: Map<string, Buffer>): void {
+  for (const manifest of readPackagedManifests()) {
+    const path = `labs/${manifest.id}/manifest.json`
+    const original = files.get(path)
+    if (original === undefined || !manifest.tasks.some(({ hints }) => hints)) continue
+    const tasks = manifest.tasks.map((task) => ({ ...task, hints: undefined }))
+    files.set(`labs/${manifest.id}/${manifestWithHints}`, original)
+    files.set(path, Buffer.from(JSON.stringify({ ...manifest, tasks })))
+  }
 }
 
 /** Builds are cached and published, so they must not depend on the user's own attempt at a lab. */

@@ -4,6 +4,7 @@
  *     npm run build -- --site-url https://example.org/peerlab/  the site's public URL, for link previews and the sitemap
  *     npm run build -- --repository https://example.org/repo    the source that the footer links to
  *     npm run build -- --with-notes                             publish the speaker notes at /presenter
+ *     npm run build -- --no-answers                             leave the answers out of the labs' hints
  */
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
@@ -18,7 +19,9 @@ const context = createContext([])
 
 async function buildSite(): Promise<void> {
   const { values } = parseArgs({
+    allowNegative: true,
     options: {
+      answers: { type: 'boolean' },
       'site-url': { type: 'string' },
       address: { type: 'string' }, // The earlier spelling of --site-url.
       repository: { type: 'string' },
@@ -31,6 +34,7 @@ async function buildSite(): Promise<void> {
     repository,
     siteDir: join(projectRoot, 'slides', 'dist'),
     withNotes,
+    answers: values.answers,
     extend(dir, courseDir) {
       run(join(courseDir, 'recording/write-recordings.ts'), dir)
       run(join(projectRoot, 'node_modules/typedoc/bin/typedoc'), '--logLevel', 'Warn', '--out', join(dir, 'api'))

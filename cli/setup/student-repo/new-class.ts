@@ -30,7 +30,7 @@ import { replacePath } from '../../../shared/replace-path.ts'
 import { createRepository } from './class-git.ts'
 import { prepareHandout, type Handout } from '../../class/handout/handout.ts'
 import { filesIn, type ModuleFiles } from '../../class/handout/module-files.ts'
-import { placeholderDir } from '../../grading/lab/lab-folders.ts'
+import { placeholderDir, foldersOf } from '../../grading/lab/lab-folders.ts'
 import { parseLabList } from '../../class/parse-options.ts'
 import { allGramHashes, ownHashes, overlapFraction } from '../../class/similarity/similarity.ts'
 import {
@@ -46,6 +46,8 @@ import {
 import { isTarball, packagedFiles, packForStudents } from './student-package.ts'
 import { referenceSources } from '../../class/similarity/lab-similarity.ts'
 import { openClassRepository, summarizePaths, updateClassRepository, type ClassRepository } from './update-class.ts'
+import { noAnswersFile, noAnswersNote, withoutAnswers } from '../../labs/withhold-answers.ts'
+import { readLabText } from '../../labs/read-lab-text.ts'
 
 export interface NewClassRequest {
   readonly folder: string
@@ -53,6 +55,8 @@ export interface NewClassRequest {
   readonly labs?: string
   /** Copies the files of authors' modules even if they contain a solution. */
   readonly allowSolutions?: boolean
+  /** Whether the hints include the answers. Default: as in the previous run, or else true. */
+  readonly answers?: boolean | undefined
 }
 
 /** We report files that contain more than this fraction of a solution. Similar code overlaps a little by chance. */
@@ -61,7 +65,7 @@ const minReportedOverlap = 0.1
 /** `peerlab class new`: creates the student repository, or updates one that it created earlier. */
 export function createOrUpdateClass(
   context: Context,
-  { folder, key, labs, allowSolutions = false }: NewClassRequest,
+  { folder, key, labs, allowSolutions = false, answers: requestedAnswers }: NewClassRequest,
 ): void {
   if (key === undefined) {
     throw new UsageError(
@@ -92,12 +96,24 @@ export function createOrUpdateClass(
   const handout = prepareHandout(manifests, { includesSlides: true, includesSolutions: allowSolutions, otherFiles })
   const isNew = createKeyIfMissing(keyFile)
   const { id } = readKey(keyFile)
-  const { files, readable: overlaps } = classFiles(manifests, handout, keyFile, repository?.history ?? new Map())
+  const history: FileHistory = repository?.history ?? new Map()
+  const hadAnswers = !history.has(noAnswersFile)
+  const answers = requestedAnswers ?? hadAnswers
+  const { files, readable: overlaps } = classFiles(manifests, handout, { keyFile, history, answers })
   const next = repository === undefined ? create(context, target, files) : update(context, repository, files)
   const { out } = context
   out.line(
     `${isNew ? 'Created' : 'Using the existing'} key ${id} in ${keyFile}.${isNew ? ' Keep a backup of this file.' : ''}`,
   )
+  out.line(
+    answers
+      ? "The hints include the tasks' answers. To leave them out, add --no-answers."
+      : 'The hints have no answers. To include them, add --answers.',
+  )
+  if (repository !== undefined && hadAnswers && !answers)
+    out.line(
+      'Earlier commits, and any hints that you edited, still have them. For a clean history, use a new directory.',
+    )
   const overlapLines = overlaps.map(({ lab, path, share }) => `${path}: ${Math.round(share * 100)}% of ${lab}`)
   printPaths(out, 'These files contain parts of a solution, and students can read them:', [
     ...overlapLines,
@@ -204,8 +220,7 @@ function createKeyIfMissing(file: string): boolean {
 function classFiles(
   manifests: readonly Manifest[],
   handout: Handout,
-  keyFile: string,
-  history: FileHistory,
+  { keyFile, history, answers }: { keyFile: string; history: FileHistory; answers: boolean },
 ): { files: Files; readable: SolutionOverlap[] } {
   const copied = copiedFiles(manifests)
     .map((path) => [path, join(projectRoot, path)] as const)
@@ -214,7 +229,7 @@ function classFiles(
   const read = (sources: readonly (readonly [path: string, file: string])[]): [string, Uint8Array][] =>
     sources.filter(([, file]) => realpathSync(file) !== keyFile).map(([path, file]) => [path, readFileSync(file)])
   const course: [string, string | Uint8Array][] = isInstalled
-    ? packagedFiles(manifests, packForStudents(manifests, keyFile), history)
+    ? packagedFiles(manifests, packForStudents(manifests, keyFile, { answers }), history)
     : [
         // The lab files in this clone may contain the instructor's solutions, so we don't copy them.
         ...manifests.flatMap(starterFiles),
@@ -227,12 +242,26 @@ function classFiles(
     ['.gitignore', studentIgnore],
     [workflowFile, studentWorkflow],
     ...course,
+    ...manifests.flatMap(taskFile),
     ...[...handout.files].filter(([, content]) => !Buffer.from(content).equals(key)),
     // A clone treats every lab in its directory as built in, and built-in checks can't register a scenario.
     ...(isInstalled ? [] : [...handout.checks].map(([lab, code]) => [`labs/${lab}/contract/index.ts`, code] as const)),
     ['README.md', studentReadme(manifests, overlaps, hasPlaceholders)],
   ])
+  if (!answers) {
+    for (const [path, content] of files) files.set(path, withoutAnswers(path, content))
+    files.set(noAnswersFile, noAnswersNote)
+  }
   return { files, readable: overlaps }
+}
+
+/** A lab's tasks.md, unless it has none or students get it in the package. */
+function taskFile(manifest: Manifest): [path: string, content: Uint8Array][] {
+  const { root } = foldersOf(manifest.id)
+  const path = `labs/${manifest.id}/tasks.md`
+  if ((isInstalled && root === projectRoot) || !existsSync(join(root, path))) return []
+  readLabText(manifest) // Throws for a misspelled heading, under which an answer would escape --no-answers.
+  return [[path, readFileSync(join(root, path))]]
 }
 
 /**

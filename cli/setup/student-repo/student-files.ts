@@ -48,7 +48,6 @@ export function copiedFiles(manifests: readonly Manifest[]): string[] {
   const labs = manifests.flatMap(({ id }) => [
     ...filesIn(`labs/${id}/contract`),
     `labs/${id}/README.md`,
-    `labs/${id}/tasks.md`,
     `labs/${id}/manifest.json`,
   ])
   return [...new Set([...names, studentTestFile, ...topFiles, ...labs])].sort()

@@ -11,6 +11,7 @@ import { readPackedManifest, writeManifest } from '../packed-manifest.ts'
 import { projectRoot } from '../../shared/project.ts'
 import { tryRemoveFolder } from '../../shared/remove-folder.ts'
 import { npmPack } from '../../shared/run-npm.ts'
+import { removeAnswers } from '../../labs/withhold-answers.ts'
 
 /**
  * Returns the files for a class repository that's created from an installed package: the labs and the package itself.
@@ -44,7 +45,11 @@ export function packagedFiles(
 }
 
 /** Packs this package without the solutions, the other labs, and the key. */
-export function packForStudents(manifests: readonly Manifest[], keyFile: string): Uint8Array {
+export function packForStudents(
+  manifests: readonly Manifest[],
+  keyFile: string,
+  { answers } = { answers: true },
+): Uint8Array {
   const isIncluded = ({ id }: Manifest): boolean => manifests.some((each) => each.id === id)
   const others = readPackagedManifests().filter((each) => !isIncluded(each))
   const otherLabPaths = others.flatMap(({ id }) => [`labs/${id}`, `stage/dist/grader/${contractFile(id)}`])
@@ -60,6 +65,7 @@ export function packForStudents(manifests: readonly Manifest[], keyFile: string)
   try {
     const copy = join(dir, 'package')
     cpSync(projectRoot, copy, { recursive: true, filter: (path) => path !== keyFile && !excluded.includes(path) })
+    if (!answers) removeAnswers(copy)
     writeManifest(copy, readPackedManifest(copy))
     return npmPack(copy)
   } finally {

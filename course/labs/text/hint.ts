@@ -1,3 +1,4 @@
+import { hasCodeBlock } from '../code-spans.ts'
 import type { CodeEdit } from './code-edit.ts'
 
 export interface Hint {
@@ -17,4 +18,9 @@ export function hintName(hints: readonly Hint[], index: number): string {
 /** Returns "Hint 1" or "Answer". */
 export function hintHeading({ isAnswer }: Hint, index: number): string {
   return isAnswer ? 'Answer' : `Hint ${index + 1}`
+}
+
+/** Whether `--no-answers` leaves the hint out. An author may have put code in any hint. */
+export function givesAnswer({ isAnswer, text }: Hint): boolean {
+  return isAnswer || hasCodeBlock(text)
 }

@@ -7,6 +7,9 @@ import type { LabSource } from '../lab-text.ts'
 import type { ManifestTask } from '../manifest.ts'
 import { parseReadme } from './readme.ts'
 
+/** In a course that's assembled for a build, this copy of a manifest keeps the hints, and no bundle imports it. */
+export const manifestWithHints = 'manifest-with-hints.json'
+
 const resultsHeading = /^(?:See it run|Questions|Optional|Further reading|Read what|Run it for real|Join the|Compare)/i
 const motivationHeading = /^(?:Why|Predict first|)$/i
 const taskItem = /^[-*] \*\*`([^`\n]+)`(?:[.:][^*]*\*\*|\*\*[.:])\s*(.*(?:\n+ {2}.*|\n(?![-*#|] |```).+)*)\n?/gm

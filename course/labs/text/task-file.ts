@@ -1,6 +1,6 @@
 /** Parses a lab's tasks.md, and its solution's answers.md. The format is described in docs/writing-modules.md. */
 import { describeEdit, parseEdit, type CodeEdit } from './code-edit.ts'
-import type { Hint } from './hint.ts'
+import { givesAnswer, type Hint } from './hint.ts'
 import { LabTextError, within } from './lab-text-error.ts'
 import { markdown, splitSections, type Section } from './sections.ts'
 
@@ -17,23 +17,32 @@ export interface TaskSource {
 
 const partHeadings = ['Checked', 'Hint', 'Answer']
 
-/**
- * Throws a {@link LabTextError} for anything that students would otherwise never see.
- *
- * @param ids The tasks in the lab's manifest.
- */
-export function parseTasks(source: string, ids: readonly string[]): TaskSource[] {
+/** Throws a {@link LabTextError} for a part that students would never see. */
+export function parseTasks(source: string): TaskSource[] {
   const tasks = splitSections(source, 'h2')
     .slice(1)
     .map((section) => within(`"## ${section.heading}"`, () => parseTask(section)))
   for (const task of tasks) {
-    if (!ids.includes(task.id))
-      throw new LabTextError(`manifest.json has no task "${task.id}". Add it there, or use one of: ${ids.join(', ')}`)
     if (task !== tasks.find(({ id }) => id === task.id))
       throw new LabTextError(`task "${task.id}" has two sections. Merge them`)
   }
   return tasks
 }
+
+/** Tells the format from a document that only happens to be named tasks.md. */
+export function hasHintSections(source: string): boolean {
+  return splitSections(source, 'h3').some(isHintSection)
+}
+
+/** Leaves the rest of the file as it was written. */
+export function tasksWithoutAnswers(source: string): string {
+  const kept = splitSections(source, 'h2')
+    .flatMap((task) => splitSections(task.source, 'h3'))
+    .filter((part) => !isHintSection(part) || !givesAnswer(parseHint(part)))
+  return kept.map((part) => part.source).join('')
+}
+
+const isHintSection = ({ heading }: Section): boolean => heading === 'Hint' || heading === 'Answer'
 
 function parseTask({ heading, body }: Section): TaskSource {
   const [id = '', ...summary] = heading.split(':')
@@ -50,7 +59,7 @@ function parseTask({ heading, body }: Section): TaskSource {
     summary: summary.join(':').trim(),
     text: text!.body,
     requirement: requirements.map((part) => unwrap(part.body)).join(' '),
-    hints: parts.filter((part) => part.heading !== 'Checked').map(parseHint),
+    hints: parts.filter(isHintSection).map(parseHint),
   }
 }
 

@@ -3,6 +3,7 @@
 import starters from 'virtual:starters'
 import type { LabText } from '../../../course/labs/lab-text.ts'
 import type { Manifest } from '../../../course/labs/manifest.ts'
+import { hintsElementId, type TaskHints } from '../../../course/labs/text/page-hints.ts'
 
 /** Maps a file name to its contents. */
 export type Files = { readonly [name: string]: string }
@@ -16,10 +17,15 @@ export interface Lab extends Omit<Manifest, 'starter'> {
 const manifests = import.meta.glob<Manifest>('../../../labs/*/manifest.json', { import: 'default', eager: true })
 const readmes = import.meta.glob<LabText>('../../../labs/*/README.md', { import: 'default', eager: true })
 
+/** Only the practice page has hints. */
+const hintsJson = document.getElementById(hintsElementId)?.textContent
+const pageHints = JSON.parse(hintsJson ?? '[]') as readonly TaskHints[]
+
 export const labs: readonly Lab[] = Object.entries(manifests)
   .map(([path, manifest]) => {
     const folder = path.slice(0, -'manifest.json'.length)
-    return { ...manifest, starter: starters[manifest.id]!, text: readmes[`${folder}README.md`] ?? emptyText(manifest) }
+    const text = readmes[`${folder}README.md`] ?? emptyText(manifest)
+    return { ...manifest, starter: starters[manifest.id]!, text: hintsJson ? withHints(text, manifest) : text }
   })
   .sort((a, b) => (a.id < b.id ? -1 : 1))
 
@@ -27,13 +33,21 @@ function emptyText({ tasks }: Manifest): LabText {
   return {
     intro: '',
     outro: '',
-    tasks: tasks.map(({ id, hints = [] }) => ({
+    tasks: tasks.map(({ id }) => ({
       id,
       text: '',
       requirement: '',
       details: '',
       uses: [],
-      hints: hints.map((text) => ({ text, isAnswer: false, edits: [] })),
+      hints: [],
     })),
   }
+}
+
+function withHints(text: LabText, { id }: Manifest): LabText {
+  const tasks = text.tasks.map((task) => ({
+    ...task,
+    hints: pageHints.find((each) => each.lab === id && each.task === task.id)?.hints ?? [],
+  }))
+  return { ...text, tasks }
 }

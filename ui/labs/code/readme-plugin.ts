@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, extname, join } from 'node:path'
 import MarkdownIt from 'markdown-it'
 import { resolveAttachment } from '../../../course/labs/attachments.ts'
@@ -7,6 +7,7 @@ import type { Manifest } from '../../../course/labs/manifest.ts'
 import { readText } from '../../../shared/read-text.ts'
 import { parseCommand, type CommandAction } from './commands.ts'
 import { readLabDocuments } from '../../../course/labs/text/lab-documents.ts'
+import { manifestWithHints } from '../../../course/labs/text/legacy-format.ts'
 
 const markdown = new MarkdownIt({ html: false })
 const { escapeHtml } = markdown.utils
@@ -19,8 +20,7 @@ export function readmePlugin() {
       if (!id.endsWith('README.md')) return undefined
       const labDir = dirname(id)
       const render = (part: string): string => renderReadme(part, labDir)
-      const manifest = JSON.parse(readText(join(labDir, 'manifest.json'))) as Manifest
-      const { intro, tasks, outro } = labText(readLabDocuments(labDir), manifest, 'browser')
+      const { intro, tasks, outro } = readBrowserText(labDir)
       const html: LabText = {
         intro: render(intro),
         tasks: tasks.map((task) => ({
@@ -28,12 +28,19 @@ export function readmePlugin() {
           text: render(task.text),
           requirement: render(task.requirement),
           details: render(task.details),
+          hints: [], // See page-hints.ts.
         })),
         outro: render(outro),
       }
       return { code: `export default ${JSON.stringify(html)}`, map: null, moduleType: 'js' as const }
     },
   }
+}
+
+export function readBrowserText(labDir: string): LabText {
+  const name = existsSync(join(labDir, manifestWithHints)) ? manifestWithHints : 'manifest.json'
+  const manifest = JSON.parse(readText(join(labDir, name))) as Manifest
+  return labText(readLabDocuments(labDir), manifest, 'browser')
 }
 
 /** Renders Markdown from a lab's README, with controls in place of commands (see `LabReadme.vue`). */

@@ -21,7 +21,7 @@ export function renderKey(title: string, sheet: Sheet): Markup {
   return studentSection(`Key to ${title}`, sheet, content)
 }
 
-function renderProofs({ lab, isProvided, questions, first }: NumberedPart): Markup {
+function renderProofs({ lab, isProvided, hintShare, questions, first }: NumberedPart): Markup {
   const items = questions.map(
     (question, i) =>
       html`<div class="question">
@@ -29,7 +29,8 @@ function renderProofs({ lab, isProvided, questions, first }: NumberedPart): Mark
         ${question.kind === 'removed-line' ? explainRemoval(question) : explainRun(question)}
       </div>`,
   )
-  return html`<h2>Lab ${lab}, on ${isProvided ? 'the provided code' : "the student's code"}</h2>
+  const note = hintShare === undefined ? '' : ` (${Math.round(100 * hintShare)}% matches the hints)`
+  return html`<h2>Lab ${lab}, on ${isProvided ? 'the provided code' : "the student's code"}${note}</h2>
     ${items}`
 }
 
