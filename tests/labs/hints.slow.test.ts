@@ -1,44 +1,36 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { explain, judgeTask, publicDraw } from '@peerlab/engine/judging'
 import { expect, onTestFinished, test } from 'vitest'
-import { contractOf } from '../../cli/grading/lab/contract-of.ts'
-import { readManifests, type Manifest } from '../../cli/grading/lab/manifest.ts'
+import { readManifests } from '../../cli/grading/lab/manifest.ts'
 import { checkTypes } from '../../cli/labs/check-types.ts'
-import { withLoadedCode } from '../../cli/labs/course/grade-derived.ts'
 import { projectRoot } from '../../cli/shared/project.ts'
-import { findStarter } from '../../course/labs/starter.ts'
-import { followHint } from '../../course/labs/follow-hint.ts'
+import { answerVersions, checkAnswers } from '../../cli/labs/course/answer-versions.ts'
+import { updatedReadme } from '../../cli/labs/course/generated-readme.ts'
+import { readLabText } from '../../cli/labs/read-lab-text.ts'
+import { hasCodeBlock } from '../../course/labs/code-spans.ts'
+import { longLines } from '../../tools/labs/long-lines.ts'
 
-/** The hints for challenges and for the scoring lab's configuration have no code blocks to paste. */
-const labs = readManifests().filter(({ id }) => Number.parseInt(id) <= 14 && !/-(?:challenge|scoring)$/.test(id))
+const labs = readManifests()
 
-/** The student's file after each hint of each task. */
-function versionsOf(lab: Manifest): { id: string; tier: string; sources: string[] }[] {
-  let source = findStarter(projectRoot, lab, lab.files[0]!)!
-  return lab.tasks.map(({ id, tier, hints }) => ({
-    id,
-    tier,
-    sources: hints.map((hint) => (source = followHint(source, hint))),
-  }))
-}
-
-test.each(labs)('pasting the hints of $id passes each core task, and in the end all of them', async (lab) => {
-  const core = versionsOf(lab).filter(({ tier }) => tier === 'core')
-  const tasks = (await contractOf(lab.id)).tasks(publicDraw)
-  for (const version of core) {
-    const expected = version === core.at(-1) ? core : [version]
-    await withLoadedCode(lab, [[lab.files[0]!, version.sources.at(-1)!]], async (load) => {
-      for (const task of tasks.filter(({ id }) => expected.some((each) => each.id === id))) {
-        const verdict = await judgeTask(task, load)
-        const failure = verdict.status === 'passed' ? '' : explain(verdict.finding, lab.id, false, task.id)
-        expect.soft(failure, `${task.id}, after the hints for ${version.id}`).toBe('')
-      }
-    })
-  }
+// `module check` grades each step.
+test.each(labs)('the answers of $id lead to its reference solution', (lab) => {
+  expect(checkAnswers(lab)).toBeUndefined()
 })
 
-test('no hint leaves a type error', async () => {
+test.each(labs)('the starter, answers, and solution of $id fit in 80 columns', (lab) => {
+  expect(longLines(lab)).toEqual([])
+})
+
+test.each(labs)('in $id, only answers have code blocks', (lab) => {
+  const hints = readLabText(lab).tasks.flatMap((task) => task.hints)
+  expect(hints.filter(({ text, isAnswer }) => !isAnswer && hasCodeBlock(text))).toEqual([])
+})
+
+test.each(labs)('the README of $id is up to date', (lab) => {
+  expect(updatedReadme(lab)).toBeUndefined()
+})
+
+test('no answer leaves a type error', async () => {
   // The files have to be inside the project, so that they can import the engine.
   const parent = join(projectRoot, '.peerlab')
   mkdirSync(parent, { recursive: true })
@@ -46,11 +38,9 @@ test('no hint leaves a type error', async () => {
   onTestFinished(() => rmSync(dir, { recursive: true }))
   // `checkTypes` returns no errors if it can't run, so one file has an error on purpose.
   const names = new Map([["export const control: number = ''", 'control.ts']])
-  for (const lab of labs) {
-    for (const { id, sources } of versionsOf(lab)) {
-      for (const [i, source] of sources.entries())
-        if (!names.has(source)) names.set(source, `${lab.id}-${id}-${i + 1}.ts`)
-    }
+  for (const lab of labs.filter(({ files }) => files.length === 1)) {
+    for (const [index, files] of answerVersions(lab).entries())
+      names.set(files.get(lab.files[0]).text, `${lab.id}-${lab.tasks[index].id}.ts`)
   }
   for (const [source, name] of names) writeFileSync(join(dir, name), source)
   const errors = await checkTypes(dir, [...names.values()], new AbortController().signal)

@@ -37,8 +37,14 @@ export function providedSources(manifest: Manifest): ProvidedTexts {
     .flatMap((language) => readLabText(manifest, language).tasks)
     .flatMap(({ hints }) => hints.flatMap(({ text }) => splitCode(text)))
     .flatMap(({ kind, text }) => (kind === 'prose' ? [] : text))
-  return { starters, hints: [...snippets, ...pastedVersions(manifest)] }
+  return {
+    starters: starters.flatMap(withParagraphs),
+    hints: [...snippets, ...pastedVersions(manifest)].flatMap(withParagraphs),
+  }
 }
+
+/** Students move declarations around, and a short one is only recognized as a whole. */
+const withParagraphs = (code: string): string[] => [code, ...code.split(/\n\s*\n/)]
 
 /** A later answer may split an earlier one into pieces that are too short to recognize on their own. */
 function pastedVersions(manifest: Manifest): string[] {

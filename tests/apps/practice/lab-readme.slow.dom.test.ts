@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { mount } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
@@ -8,7 +6,7 @@ import { describeCommands } from '../../../ui/labs/code/commands.ts'
 import { hostApiPlugin } from '../../../apps/practice/build/host-api-plugin.ts'
 import LabReadme from '../../../apps/practice/LabReadme.vue'
 import { readmeActionsKey } from '../../../apps/practice/readme-actions.ts'
-import { renderReadme } from '../../../ui/labs/code/readme-plugin.ts'
+import { renderReadme, readBrowserText } from '../../../ui/labs/code/readme-plugin.ts'
 
 let actions
 
@@ -20,22 +18,25 @@ function show(readme: string) {
 
 test.each(readManifests())(
   'the README of $id never mentions a terminal on the practice site, and all of its simulations can be started',
-  async ({ id, tasks }) => {
-    const page = show(readFileSync(join(foldersOf(id).source, 'README.md'), 'utf8'))
-    for (const text of [page.text(), ...tasks.flatMap(({ hints }) => hints.map(describeCommands))])
-      expect(text).not.toMatch(/npx|\bterminal\b|command line|\W--[a-z]|labs\/\d|`replay` line|time you save/)
+  async ({ id }) => {
+    const { intro, tasks, outro } = readBrowserText(foldersOf(id).source)
+    const page = show([intro, ...tasks.map(({ text }) => text), outro].join('\n\n'))
+    for (const text of [page.text(), ...tasks.flatMap(({ hints }) => hints.map((hint) => describeCommands(hint.text)))])
+      expect(text.match(/.*(?:npx|\bterminal\b|command line|\W--[a-z]|labs\/\d|<!--|time you save).*/g)).toBeNull()
     const buttons = page.findAll('button')
     for (const button of buttons) await button.trigger('click')
     expect(actions.run.mock.calls).toHaveLength(buttons.length)
   },
 )
 
-test('drops the sentences, list items, and sections that need a terminal', () => {
-  const page = show(
-    'Keep. Try `npx peerlab doctor`. This too.\n\n- Open a terminal.\n\n## Arena\n```\nnpx peerlab arena a\n```\nGone.',
-  )
-  expect(page.get('div').text()).toBe('Keep. This too.')
-  expect(page.find('li').exists()).toBe(false)
+test("keeps an author's sentences and commands, and drops only empty list items", () => {
+  const page = show('Open a terminal.\n\n-\n- Kept\n\n```\nnpx peerlab arena a\nnpx peerlab lab check a\n```')
+  expect(page.findAll('p, li, pre, a').map((each) => each.text())).toEqual([
+    'Open a terminal.',
+    'Kept',
+    'npx peerlab arena a',
+    'Check',
+  ])
 })
 
 test('a simulation starts with the edited settings, and an invalid setting is reported by name', async () => {
@@ -49,7 +50,7 @@ test('a simulation starts with the edited settings, and an invalid setting is re
 })
 
 test('clicking a mention of the host API in the README opens the API reference', async () => {
-  const page = show('See `labs/00-hello/README.md` for the `this.#host` API.')
+  const page = show('See the [API](#tab-api).')
   await page.get('a').trigger('click')
   expect(actions.open.mock.calls).toEqual([['api']])
 })
@@ -62,7 +63,7 @@ test('the API reference has the signature and documentation of each member', () 
 })
 
 test('a link to a tab is left to the browser when Ctrl is held', async () => {
-  const page = show('See `labs/00-hello/README.md` for the `this.#host` API.')
+  const page = show('See the [API](#tab-api).')
   await page.get('a[href="#alpha/api"]').trigger('click', { ctrlKey: true })
   expect(actions.open).not.toHaveBeenCalled()
 })

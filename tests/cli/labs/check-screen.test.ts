@@ -9,6 +9,7 @@ import type { Output } from '../../../cli/shared/output.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 import { plainText } from '../../../course/labs/code-spans.ts'
 import { terminal, type TerminalOptions } from '../support/terminal.ts'
+import { readHints } from '../../../cli/labs/read-lab-text.ts'
 
 const manifest = findManifest('03-gossip')
 const output = (columns: number): Output => terminal({ columns, isTTY: true }).out
@@ -162,9 +163,17 @@ test('shows the current task in bold, and shows points only for a graded lab', (
 })
 
 test("shows the current task's failure and hints below the task list", () => {
-  const { title, hints } = manifest.tasks[1]!
+  const { id, title } = manifest.tasks[1]!
+  const hints = readHints(manifest, id)
   expect(below({ tasks: [undefined, report(1, 'crashed', 'a\nb')], hints: 1 })).toEqual([
-    ...[`Fix next: ${title} (crashed)`, '', '  a', '  b', '', `  hint 1 of ${hints.length}  ${plainText(hints[0]!)}`],
+    ...[
+      `Fix next: ${title} (crashed)`,
+      '',
+      '  a',
+      '  b',
+      '',
+      `  hint 1 of ${hints.length - 1}  ${plainText(hints[0]!.text)}`,
+    ],
     ...['edit', 'hint', 'read'].map((word) => expect.stringMatching(`^  ${word}  .*03-gossip`) as string),
   ])
   expect(below({ finished: ['done'] })).toEqual(['done'])

@@ -18,6 +18,7 @@ import { plainText } from '../../../course/labs/code-spans.ts'
 import { terminal } from '../support/terminal.ts'
 import { beginWithLabs, inWorkspace, namesIn, progress, runCli, workspace, editLab } from '../support/workspace.ts'
 import { isUntouchedLab } from '../../../course/labs/untouched.ts'
+import { readHints } from '../../../cli/labs/read-lab-text.ts'
 
 const { listLabs } = await inWorkspace<typeof List>('labs/list-labs.ts')
 const { resetLab } = await inWorkspace<typeof Reset>('labs/reset-lab.ts')
@@ -85,13 +86,14 @@ describe('lab hint', () => {
   test('lab hint reveals one more hint on each call, until there are none left', async () => {
     const next = (): string =>
       outputOf((context) => showHint(context, 'hello', undefined))
-        .match(/\d of 2|Run this command again|no more hints/g)!
+        .match(/\d of 2|the answer:|again for .*|no more hints/g)!
         .join()
-    expect([next(), next(), next()]).toEqual([
-      '1 of 2,Run this command again',
-      ...Array<string>(2).fill('1 of 2,2 of 2,no more hints'),
+    expect([next(), next(), next(), next()]).toEqual([
+      '1 of 2,again for the next hint.',
+      '1 of 2,2 of 2,again for the answer.',
+      ...Array<string>(2).fill('1 of 2,2 of 2,the answer:,no more hints'),
     ])
-    expect(progress.of(hello.id).hints).toEqual({ answer: 2 })
+    expect(progress.of(hello.id).hints).toEqual({ answer: 3 })
     pass(hello)
     expect((await runCli('lab hint hello')).out).toMatch(/^You've passed every task in 00-hello.*\n$/)
   })
@@ -104,9 +106,9 @@ describe('lab hint', () => {
     const [first, second] = gossip.tasks as [Manifest['tasks'][0], Manifest['tasks'][0]]
     pass(gossip, 1)
     expect((await runCli('lab hint labs/03-gossip/')).out).toContain(
-      `${second.title} (03-gossip, task ${second.id})\n  hint 1 of ${second.hints.length}: ${plainText(second.hints[0]!)}`,
+      `${second.title} (03-gossip, task ${second.id})\n  hint 1 of ${readHints(gossip, second.id).length - 1}: ${plainText(readHints(gossip, second.id)[0]!.text)}`,
     )
-    expect((await runCli(`lab hint --task ${first.id}`)).out).toContain(plainText(first.hints[0]!))
+    expect((await runCli(`lab hint --task ${first.id}`)).out).toContain(plainText(readHints(gossip, first.id)[0]!.text))
     expect(progress.of(gossip.id)).toMatchObject({ passed: [first.id], hints: { [first.id]: 1, [second.id]: 1 } })
     expect((await runCli('lab hint hello --task anser')).err).toBe(
       'Error: 00-hello has no task "anser". Did you mean "answer"?\nAvailable tasks: answer\n',

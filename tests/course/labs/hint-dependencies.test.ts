@@ -5,7 +5,7 @@ const hint = (code: string): string => `Add this:\n\`\`\`\n${code}\n\`\`\``
 const earlier = [
   { hints: [hint('readonly #peers = new Set()'), hint('function limit() {}')] },
   { hints: [hint('#peer() { return this.#peers }')] },
-]
+].map(({ hints }) => ({ hints: hints.map((text) => ({ text })) }))
 
 test.each([
   ['a field, but not a member with a similar name', hint('this.#peers.clear()'), ['#peers in 0']],
@@ -16,5 +16,5 @@ test.each([
   ['nothing for a member that the hint declares again', hint('#peers = []'), []],
   ['nothing for prose', 'Mind the limit.', []],
 ])('finds %s', (_title, text, expected) => {
-  expect(hintDependencies([text], earlier).map(({ name, task }) => `${name} in ${task}`)).toEqual(expected)
+  expect(hintDependencies([{ text }], earlier).map(({ name, task }) => `${name} in ${task}`)).toEqual(expected)
 })

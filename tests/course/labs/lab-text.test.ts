@@ -1,70 +1,77 @@
 import { expect, test } from 'vitest'
-import { labText } from '../../../course/labs/lab-text.ts'
+import { labText, parseLab } from '../../../course/labs/lab-text.ts'
+import { generateReadme } from '../../../course/labs/text/readme.ts'
 
-const tasks = ['send', 'stop', 'extra'].map((id) => ({
-  id,
-  title: `Title of ${id}`,
-  points: 5,
-  tier: 'core' as const,
-  hints: [],
-}))
+const lab = {
+  id: 'a',
+  graded: true,
+  tasks: [
+    { id: 'send', title: 'Sends', points: 60, tier: 'core' },
+    { id: 'stop', title: 'Stops', points: 40, tier: 'stretch' },
+  ],
+}
 const readme = `# A lab
-
-## Why
-
-It matters.
-
-## Start
-
-Open the file.
-
-## Core
-
-- **\`send\`: say hello.** Call \`host.send\` with
-  a [greeting](#whats-sent).
-
-  Do it once.
-
-## What's sent
-
+## Join the mesh
+<terminal>Save</terminal><!-- browser: Click --> to reach a terminal state, such as \`<terminal>\`.
+<!-- generated: core -->
+Outdated
+<!-- /generated -->
+<!-- generated: points -->
+<!-- /generated -->
+## Größe
+<!-- role: results -->
 One byte.
-
-| task | points | requirement |
-|---|---|---|
-| \`send\` | 5 | at most 2 packets |
-| \`stop\` | 5 | The node goes idle. |
-
-## See it run
-
-Try it.
+`
+const tasks = `## \`stop\`
+Go idle.
+## \`send\`: say hello
+Mind the [size](#größe).
+### Checked
+a | b
+### Hint
+Who is
+waiting?
+### Answer
+~~~ts end="onStart"
+## not a heading
+~~~
 `
 
-test.each(['\n', '\r\n'])(
-  'a task gets its list item, its row, and the section it links to, with %j line endings',
-  (end) => {
-    expect(labText(readme.replaceAll('\n', end), { tasks }).tasks[0]).toEqual({
-      id: 'send',
-      text: 'Call `host.send` with\na greeting.\n\nDo it once.',
-      requirement: 'At most 2 packets.',
-      details: "## What's sent\n\nOne byte.",
-      uses: ['host.send'],
-    })
-  },
-)
-
-test('the intro and the outro share the sections that remain', () => {
-  const { intro, outro } = labText(readme, { tasks })
-  expect(intro).toBe("## Why\n\nIt matters.\n\n## What's sent\n\nOne byte.")
-  expect(outro).toBe('## See it run\n\nTry it.')
+test('a task gets its own text, linked section, hints, and answer', () => {
+  const [send, stop] = labText({ readme, tasks }, lab, 'terminal').tasks
+  expect(stop).toMatchObject({ text: 'Go idle.', hints: [] })
+  expect(send).toMatchObject({ text: 'Mind the size.', details: '## Größe\n\nOne byte.' })
+  expect(send.hints).toMatchObject([
+    { text: 'Who is waiting?', isAnswer: false },
+    { text: 'Add this at the end of `onStart`:\n```\n## not a heading\n```', isAnswer: true },
+  ])
 })
 
-test('a task without an item falls back to its row, and then to its title', () => {
-  const [, stop, extra] = labText(readme, { tasks }).tasks
-  expect(stop!.text).toBe('The node goes idle.')
-  expect(extra!.text).toBe('Title of extra.')
+test.each([
+  ['terminal', 'Save'],
+  ['browser', 'Click'],
+] as const)('only markers decide what the %s shows, and where', (environment, verb) => {
+  expect(labText({ readme, tasks }, lab, environment)).toMatchObject({
+    intro: `## Join the mesh\n\n${verb} to reach a terminal state, such as \`<terminal>\`.`,
+    outro: '## Größe\n\nOne byte.',
+  })
 })
 
-test('if no task has an item, each one gets all of the instructions as its details', () => {
-  const text = labText('# A lab\n## Why\nIt matters.\n## Start\nForward every post.', { tasks })
-  expect(text.tasks[1]!.details).toBe('## Start\n\nForward every post.')
+test('the README gets the selected tasks and the points, but no hints', () => {
+  const generated = generateReadme(readme, lab, parseLab({ readme, tasks }, lab, 'terminal').tasks)
+  expect(generated).toContain('- **`send`: say hello.**\n  Mind the [size](#größe).')
+  expect(generated).toContain('| `send` | 60 | a \\| b |\n| `stop` | 40 | Stops |')
+  expect(generated).not.toMatch(/Outdated|Go idle|waiting|onStart/)
+})
+
+test.each([
+  ['### Answer', '### Anwser', 'labs/a/tasks.md: "## `send`: say hello": "### Anwser" must be one of'],
+  ['### Hint', '### Answer', 'must be the last part'],
+  ['`stop`', '`send`', 'task "send" has two sections'],
+  ['</terminal>', '', 'labs/a/README.md: line 3'],
+  ['role: results', 'role: result', 'the role "result"'],
+  ['<!-- /generated -->', '', '"<!-- generated: core -->" needs'],
+])('reports %j written as %j', (right, wrong, message) => {
+  const documents = { readme: readme.replace(right, wrong), tasks: tasks.replace(right, wrong) }
+  expect(() => labText(documents, lab, 'terminal')).toThrow(message)
 })

@@ -18,12 +18,17 @@ const labOf = (id: string) => ({
   starter: { [`${id}.ts`]: `// ${id} starter`, [`${id}-helper.ts`]: `// ${id} helper` },
   text: {
     intro: `<p>About ${id}</p>`,
-    tasks: ['send', 'receive'].map((task) => ({ id: task, text: `How to ${task}`, uses: ['host.send'] })),
+    tasks: ['send', 'receive'].map((task) => ({
+      id: task,
+      text: `How to ${task}`,
+      uses: ['host.send'],
+      hints: task === 'send' ? [{ text: 'First hint' }, { text: 'Second hint' }] : [],
+    })),
     outro: '',
   },
   tasks: [
-    { id: 'send', title: 'Send', points: 3, hints: ['First hint', 'Second hint'] },
-    { id: 'receive', title: 'Receive', points: 7, hints: [] },
+    { id: 'send', title: 'Send', points: 3 },
+    { id: 'receive', title: 'Receive', points: 7 },
   ],
 })
 

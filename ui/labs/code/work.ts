@@ -1,5 +1,6 @@
 import type { SharedWork } from '../../../stage/protocol/lab-workspace.ts'
 import type { Files } from './labs.ts'
+import { isReleasedStarter } from '../../../course/labs/released-starters.ts'
 
 /** A student's work in one lab. Every field is part of the stored format. */
 export interface Work {

@@ -43,7 +43,7 @@ test("the plugin replaces each supported command in a README's code blocks and i
   )
   const targets = Array.from(html.matchAll(/(?:href|data-scenario)="([^"]*)"/g), ([, target]) => target)
   expect(targets).toEqual(['#check', 'c', '#tab-questions'])
-  expect(html).not.toContain('npx')
+  expect(html.match(/npx[^<]*/g)).toEqual(['npx peerlab lab reset a', 'npx peerlab run b'])
 })
 
 test('bundles the starter for every lab file, and fails the build if one is missing', async () => {
@@ -72,10 +72,11 @@ test("embeds a README's images, and turns links to its data into downloads", () 
   const root = createTempDir()
   writeFiles(root, {
     'labs/a/my figure.svg': 'svg',
+    'labs/a/README.md': '![](<my figure.svg>) [peers](peers.csv)',
     'labs/a/peers.csv': 'csv',
     'labs/a/manifest.json': '{ "tasks": [] }',
   })
-  const { code } = readmePlugin().transform('![](<my figure.svg>) [peers](peers.csv)', `${root}/labs/a/README.md`)
+  const { code } = readmePlugin().transform('', `${root}/labs/a/README.md`)
   expect(defaultOf(code).intro).toContain(`src="data:image/svg+xml;base64,${btoa('svg')}"`)
   expect(defaultOf(code).intro).toContain(`${btoa('csv')}" download="peers.csv"`)
 })

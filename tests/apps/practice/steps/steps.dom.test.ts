@@ -14,13 +14,18 @@ import { readmeActionsKey } from '../../../../apps/practice/readme-actions.ts'
 const global = { provide: { [readmeActionsKey]: { run: vi.fn(), check: vi.fn(), open: vi.fn() } } }
 
 const tasks = [
-  { id: 'send', title: 'Send', points: 3, hints: [] },
-  { id: 'relay', title: 'Relay', points: 7, hints: ['Call `send` once', 'Skip the sender'] },
-  { id: 'tune', title: 'Tune', points: 20, hints: [], tier: 'stretch' },
+  { id: 'send', title: 'Send', points: 3 },
+  { id: 'relay', title: 'Relay', points: 7 },
+  { id: 'tune', title: 'Tune', points: 20, tier: 'stretch' },
 ]
 const text = {
   intro: 'Lead<h2>Why</h2>a<h2>What</h2>b<h2>Rules</h2>c',
-  tasks: tasks.map(({ id }) => ({ text: id, requirement: 'Within 5 s', uses: ['host.now', 'host.send'] })),
+  tasks: tasks.map(({ id }) => ({
+    text: id,
+    requirement: 'Within 5 s',
+    uses: ['host.now', 'host.send'],
+    hints: [{ text: 'Call `send` once' }, { text: 'Skip the sender', isAnswer: true }],
+  })),
 }
 const lab = { id: 'gossip', title: 'Gossip: spread it', graded: true, files: ['a.ts', 'b.ts'], tasks, text }
 
@@ -50,17 +55,19 @@ test('the intro opens two sections, and leads to the next task', () => {
 test('a task counts a hint only the first time, and links to the API while the hints are hidden', async () => {
   const task = mount(TaskText, { global, props: { lab, index: 1, hintCount: 1 } })
   expect(textsOf(task, '.position, .hint code, .uses')).toEqual(['Task 2 of 3 · 7 points', 'send'])
-  for (const label of ['hint 2', strings.steps.hideHints, 'host.send', 'hint 1']) await click(task, label)
+  for (const label of ['Show the answer', strings.steps.hideHints, 'host.send', 'hint 1']) await click(task, label)
   expect(task.emitted('hint')).toHaveLength(1)
   expect(task.emitted('api')).toEqual([['host.send']])
 })
 
+/** A lab with a hint for each block of code, by task. */
+function labWithCode(...blocks: string[][]) {
+  const toHint = (code: string) => ({ text: `Add this:\n\`\`\`\n${code}\n\`\`\``, edits: [] })
+  return { ...lab, text: { tasks: blocks.map((codes, i) => ({ ...text.tasks[i], hints: codes.map(toHint) })) } }
+}
+
 test("a hint that uses an earlier task's code offers the hints that declare it, until the next hint", async () => {
-  const hints = [
-    ['#seen = []', '#unused = 0', '#accept() { this.#seen }'],
-    ['this.#accept()', 'return'],
-  ].map((blocks) => blocks.map((code) => `Add this:\n\`\`\`\n${code}\n\`\`\``))
-  const hinted = { ...lab, tasks: hints.map((each, i) => ({ ...tasks[i], hints: each })) }
+  const hinted = labWithCode(['#seen = []', '#unused = 0', '#accept() { this.#seen }'], ['this.#accept()', 'return'])
   const task = mount(TaskText, { global, props: { lab: hinted, index: 1, hintCount: 1 } })
   await click(task, 'Needs #accept from task 1')
   expect(textsOf(task, '.hint code')).toEqual(['#seen = []', '#accept() { this.#seen }'])
@@ -72,13 +79,9 @@ test("a hint that uses an earlier task's code offers the hints that declare it, 
 })
 
 test("a hint says what the student's code lacks, until they declare it", async () => {
-  const hinted = ['#accept() {}', 'this.#accept()'].map((code, i) => ({
-    ...tasks[i],
-    hints: [`Add this:\n\`\`\`\n${code}\n\`\`\``],
-  }))
   const task = mount(TaskText, {
     global,
-    props: { lab: { ...lab, tasks: hinted }, index: 1, hintCount: 1, source: 'this.#accept()' },
+    props: { lab: labWithCode(['#accept() {}'], ['this.#accept()']), index: 1, hintCount: 1, source: 'this.#accept()' },
   })
   expect(task.text()).toContain('Your code has no #accept')
   await task.setProps({ source: '#accept() {}' })

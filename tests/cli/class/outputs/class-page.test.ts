@@ -78,14 +78,21 @@ it("shows each student's points, with their remarks and similarity on a row of t
       markOf('week 2', { student, parts, score: 10.806, remarks: ['late', 'renamed'] }),
       markOf('bob', { submission: null, score: null }),
     ),
-    similarities: [{ lab: '03-gossip', pairs: [], referenceSimilarity: new Map([['week 2', 0.256]]) }],
+    similarities: [
+      {
+        lab: '03-gossip',
+        pairs: [],
+        referenceSimilarity: new Map([['week 2', 0.256]]),
+        hintShare: new Map([['week 2', 0.7]]),
+      },
+    ],
   }
   const section = sectionOf(page({ ...data, terms: termsOf({ roster: [student] }) }), 'students')
   const table = tableOf(section)
   expect(table).toEqual([
     ['student', 'points'],
     ['Ann Ann Ash (group red)', '10.81 of 100'],
-    ['late renamed Reference similarity: 26% in 03-gossip'],
+    ['late renamed Reference similarity: 26% in 03-gossip Matches the hints: 70% in 03-gossip'],
     ['bob', '–'],
     [''],
   ])

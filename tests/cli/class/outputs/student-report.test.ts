@@ -170,6 +170,7 @@ it('the summary page shows at most 30 pairs of similar submissions, 12 passages 
     const all = {
       lab: 'one',
       pairs: Array.from({ length: pairs }, () => pair),
+      hintShare: new Map<string, number>(),
       referenceSimilarity: new Map<string, number>(),
     }
     return similaritySection([all]).text

@@ -1,28 +1,41 @@
 import { expect, test } from 'vitest'
-import type { SolutionStep } from '@peerlab/engine/judging'
 import { Grader } from '../../../../cli/grading/grader.ts'
 import { findManifest, readManifests } from '../../../../cli/grading/lab/manifest.ts'
 import { checkSteps, checkTaskTexts } from '../../../../cli/labs/course/check-steps.ts'
 import { readLabText } from '../../../../cli/labs/read-lab-text.ts'
+import { answerVersions, checkAnswers } from '../../../../cli/labs/course/answer-versions.ts'
+import { undoSteps } from '../../../../cli/labs/course/legacy-steps.ts'
+import { derivedFrom } from '../../../../cli/labs/starter/derived-file.ts'
 
 const multiaddr = findManifest('06a-multiaddr')
 const twoTasks = { ...multiaddr, tasks: multiaddr.tasks.slice(0, 2) }
-const undo = (search: string, replacement: string): SolutionStep[] => [
-  { task: 'varint', undo: [[search, replacement]] },
-]
+const [parse, varint] = answerVersions(multiaddr)
 
-test('accepts a step that removes only the code of its own task', async () => {
-  expect(await checkSteps(twoTasks, undo('while (rest … 128)', 'while (false)'), new Grader())).toBeUndefined()
+test('accepts steps that each add the code of one task', async () => {
+  expect(await checkSteps(twoTasks, [parse, varint], new Grader())).toBeUndefined()
 })
 
 test.each([
-  ['a task needs the code of a later one', undo("text.split('/')", '[]'), 'up to task parse fails parse'],
-  ['a task passes without its code', undo("'missing host'", "''"), 'already passes varint'],
-  ['a task has no step', [], 'task varint needs either a step'],
-  ['a step is out of date', undo('no such code', ''), '"no such code" must occur once, but occurs 0 times'],
-  ['a step names no task', [{ task: 'varnit', undo: [] }], '"varnit" must be one of the tasks'],
-])('reports that %s', async (_, steps, problem) => {
-  expect(await checkSteps(twoTasks, steps, new Grader())).toContain(problem)
+  ['a task lacks its code', [parse, parse], 'up to task varint fails varint'],
+  ['a task passes without its code', [varint, new Map(varint)], 'already passes varint'],
+])('reports that %s', async (_, versions, problem) => {
+  expect(await checkSteps(twoTasks, versions, new Grader())).toContain(problem)
+})
+
+test('reports answers that stop short of the solution', () => {
+  expect(checkAnswers(twoTasks)).toContain('differs from solutions/06a-multiaddr/multiaddr.ts')
+})
+
+const undo = (task: string, search: string) =>
+  undoSteps(twoTasks, new Map([['a.ts', derivedFrom('a.ts', 'one(); two(2)')]]), [{ task, undo: [[search, '']] }])
+
+test("an author's steps.ts still yields a version for each task", () => {
+  expect(undo('varint', ' two … )').map((files) => files.get('a.ts').text)).toEqual(['one();', 'one(); two(2)'])
+})
+
+test('reports an outdated step in steps.ts', () => {
+  expect(() => undo('varint', 'three')).toThrow('"three" must occur once, but occurs 0 times')
+  expect(() => undo('varnit', 'two')).toThrow('"varnit" must be one of the tasks')
 })
 
 test("reports a place that the starter doesn't have", () => {

@@ -9,9 +9,10 @@ import {
   patternOf,
   readTranslations,
   translateReadme,
-  withHintsIn,
 } from '../../../../cli/labs/languages/translate.ts'
 import { readText } from '../../../../shared/read-text.ts'
+import { readLabText } from '../../../../cli/labs/read-lab-text.ts'
+import { selectText } from '../../../../course/labs/text/environment.ts'
 
 const labs = readManifests().filter((lab) => languagesOf(lab).length > 1)
 const typeScript =
@@ -19,21 +20,26 @@ const typeScript =
 
 describe.each(labs)('$id', (lab) => {
   test.each(['rust', 'go'] as const)('the %s README and hints contain no TypeScript', (language) => {
-    const hints = withHintsIn(lab, language).tasks.flatMap((task) => task.hints)
+    const hints = readLabText(lab, language)
+      .tasks.flatMap((task) => [task, ...task.hints])
+      .map(({ text }) => text)
     const lines = [...translateReadme(lab, language).split('\n'), ...hints]
     expect(lines.filter((line) => typeScript.test(line))).toEqual([])
   })
 
   test('every translation still refers to text that exists, and covers both languages', () => {
     const { phrases, hints = {} } = readTranslations(lab.id)
+    const { tasks } = readLabText(lab)
     const checks = readText(join(foldersOf(lab.id).source, 'contract', 'index.ts'))
     const text = [
-      readText(join(foldersOf(lab.id).source, 'README.md')),
+      selectText(readText(join(foldersOf(lab.id).source, 'README.md')), 'terminal'),
       checks,
-      ...lab.tasks.flatMap((task) => task.hints),
+      ...tasks.flatMap((task) => task.hints.map((hint) => hint.text)),
     ].join('\n')
     expect(phrases.filter((phrase) => !new RegExp(patternOf(phrase)).test(text))).toEqual([])
-    const existing = lab.tasks.flatMap(({ id, hints: own }) => own.map((_, i) => `${id}/${i + 1}`))
+    const existing = tasks.flatMap(({ id, hints: own }) =>
+      own.map(({ isAnswer }, i) => `${id}/${isAnswer ? 'answer' : i + 1}`),
+    )
     expect(existing).toEqual(expect.arrayContaining(Object.keys(hints)))
     const isComplete = ({ rust, go, both }: (typeof hints)[string]) =>
       [rust ?? both, go ?? both].every((each) => typeof each === 'string')

@@ -80,15 +80,22 @@ test.each(readManifests())('every task of $id fits in 80×24 with its whole text
   }
 })
 
-test.each(readManifests())('every hint of $id fits in 80×24, and its code blocks keep their lines', (manifest) => {
+test.each(readManifests())('every hint of $id fits in 80×24, and its answers keep their lines under m', (manifest) => {
   // An empty file gets the longest notes about missing code.
   const view = { ...viewOf(manifest), source: '' }
-  for (const [current, { hints }] of manifest.tasks.entries()) {
-    for (const [i, hint] of hints.entries()) {
+  for (const [current, { hints }] of view.text.tasks.entries()) {
+    for (const [i, { isAnswer, text }] of hints.entries()) {
       const screen = taskScreen({ ...view, current }, ['keys'], i + 1, out).join('\n')
-      expect(screen).not.toMatch(/```|press m for the rest/)
-      for (const { text } of splitCode(hint).filter(({ kind }) => kind === 'block'))
-        expect(stripVTControlCharacters(screen)).toContain(text.replaceAll(/^/gm, '  '))
+      expect(screen).toContain(isAnswer ? 'Answer:' : `Hint ${i + 1}:`)
+      expect(screen).not.toMatch(isAnswer ? /```/ : /press m for the rest/)
+      const code = splitCode(text).flatMap((part) => (part.kind === 'block' ? part.text.split('\n') : []))
+      if (code.length === 0) continue
+      const more = stripVTControlCharacters(
+        moreBlocks({ ...view, current }, i + 1, out)
+          .flat()
+          .join('\n'),
+      )
+      expect(code.filter((line) => !more.includes(line))).toEqual([])
     }
   }
 })

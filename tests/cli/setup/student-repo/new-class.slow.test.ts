@@ -95,6 +95,16 @@ it('"class new" writes the student repository even if git isn\'t installed, and 
   expect(make('other', { labs: 'hello' }, { PATH: folder })).not.toContain('parts of a solution')
 })
 
+it('withholds the answers, also from a lab that is added later, until the instructor asks for them', () => {
+  const parts = (lab: string) => [...new Set(read(`students/labs/${lab}/tasks.md`).match(/### (?:Hint|Answer)|```/g))]
+  make('students', { answers: false })
+  expect(make('students', { labs: 'eclipse' })).toContain('The hints have no answers')
+  expect(['03-gossip', '05-eclipse'].flatMap(parts)).toEqual(['### Hint', '### Hint'])
+  make('students', { answers: true })
+  expect(parts('03-gossip')).toContain('### Answer')
+  expect(make('students', { answers: false })).toContain('Earlier commits')
+})
+
 it('adds a lab to an existing student repository, and refuses to create a second grading key', () => {
   make('students')
   expect(() => make('students', { key: at('typo') })).toThrow("a new key would change this class's grades")
