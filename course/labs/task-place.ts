@@ -51,7 +51,7 @@ export function taskPlace(
 
 const isTodo = (line: string): boolean => /(?:\/\/|\/?\*)\s*TODO\b/.test(line)
 
-/** @param name A function, class, type, constant, method, or private field, which may be qualified, as in `Gossip.onMessage`. */
+/** @param name A function, class, type, constant, method, or private or readonly field, which may be qualified, as in `Gossip.onMessage`. */
 export function findDeclaration(lines: readonly string[], name: string): LineRange | undefined {
   const [member = '', owner] = name.split('.').reverse()
   const start = owner === undefined ? 0 : (findDeclaration(lines, owner)?.from ?? 0)
@@ -65,7 +65,9 @@ export function findDeclaration(lines: readonly string[], name: string): LineRan
 function findName(lines: readonly string[], start: number, matches: (name: string) => boolean): LineRange | undefined {
   for (let index = start; index < lines.length; index++) {
     const [, field] = fieldStart.exec(lines[index]!) ?? []
-    if (field !== undefined && matches(field)) return { from: index + 1, to: lastLineOf(lines, index) }
+    // A public field needs its owner's name, since an interface often has one that's named like a method.
+    if (field !== undefined && matches(field) && (start > 0 || field.startsWith('#')))
+      return { from: index + 1, to: lastLineOf(lines, index) }
     const [, keyword, found] = declarationStart.exec(lines[index]!) ?? []
     if (found === undefined || !matches(found)) continue
     // Local variables, calls, and the signatures in an interface look much like declarations.
@@ -77,7 +79,7 @@ function findName(lines: readonly string[], start: number, matches: (name: strin
   return undefined
 }
 
-const fieldStart = /^\s*(?:readonly )?(#\w+)\s*[?:=]/
+const fieldStart = /^\s*(?:readonly |(?=#))(#?\w+)\s*[?:=]/
 const declarationStart =
   /^\s*(?:(?:export|pub|public|private|static|override|get) )*(?:(function\*?|class|interface|const|struct|type|fn|func(?: \(.*?\))?) |(?=#?\w+ ?[(<]))(#?\w+)/
 

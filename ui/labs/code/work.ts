@@ -39,10 +39,15 @@ export function workStorageKey(lab: string, workspace?: string): string {
 /** Fills in any files that the stored work lacks from the lab's current starter code. */
 export function withStarter(work: Work | undefined, starter: Files): Work {
   if (work === undefined) return { files: starter, passed: [], hints: {}, isUntouched: true }
-  const { isUntouched, ...rest } = work
+  const { isUntouched = isUnflaggedStarter(work), ...rest } = work
   // In a workspace, newer starter code has to come from the disk, or it would look like an edit.
   const files = isUntouched && work.synced === undefined ? starter : { ...starter, ...work.files }
   return { ...rest, files, ...(haveSameText(files, starter) && { isUntouched: true }) }
+}
+
+/** The releases that stored no timestamp didn't store `isUntouched` either. */
+function isUnflaggedStarter({ editedAt, files }: Work): boolean {
+  return editedAt === undefined && Object.entries(files).every(([name, text]) => isReleasedStarter(name, text))
 }
 
 /** Records what the student typed. */
