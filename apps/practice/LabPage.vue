@@ -11,6 +11,9 @@ import ChapterFrame from './ChapterFrame.vue'
 import CheckBar from './checks/CheckBar.vue'
 import { useTaskCheck } from './checks/use-task-check.ts'
 import CodeText from './CodeText.vue'
+import { findBrief } from './design/design-source.ts'
+import DesignPanel from './design/DesignPanel.vue'
+import { strings as designStrings } from './design/strings.ts'
 import EditorPanel from './editor/EditorPanel.vue'
 import EditorStatus from './editor/EditorStatus.vue'
 import { useFollowedEvent } from './editor/use-followed-event.ts'
@@ -27,7 +30,8 @@ import LiveCaption from './picture/LiveCaption.vue'
 import OutputPane from './picture/OutputPane.vue'
 import { sceneOf } from './picture/scene-of.ts'
 import { usePicture } from './picture/use-picture.ts'
-import QuestionList from './QuestionList.vue'
+import GuessForm from './predictions/GuessForm.vue'
+import QuestionList from './questions/QuestionList.vue'
 import { readmeActionsKey } from './readme-actions.ts'
 import ResultsStep from './results/ResultsStep.vue'
 import LabIntro from './steps/LabIntro.vue'
@@ -55,7 +59,7 @@ const task = computed(() => lab.tasks[step.value])
 const isResults = computed(() => step.value === lab.tasks.length)
 const picture = usePicture(
   lab,
-  computed(() => sceneOf(lab, step.value)),
+  computed(() => sceneOf(lab, step.value, () => code.value?.source)),
   code,
   compileProblem,
 )
@@ -90,6 +94,16 @@ function showTab(next: string): void {
 // On a small screen, a run stays under the Picture tab, so that the student can switch between it and the code.
 watch(drawer.run, () => task.value && (tab.value = strings.tabs.picture))
 const isDrawerParked = computed(() => drawer.name.value === 'run' && task.value !== undefined && !shows('picture'))
+/** Questions and predictions bring their own runs, which shouldn't appear beside the results' picture. */
+const isDrawerWide = computed(
+  () => isResults.value && (drawer.name.value === 'questions' || drawer.name.value === 'run'),
+)
+
+/** In the design lab, controls take the editor's place until the student asks for the file. */
+const brief = computed(() => task.value && findBrief(lab, step.value))
+const design = useTemplateRef('design')
+const isEditingDesign = ref(false)
+const showsControls = computed(() => brief.value !== undefined && !isEditingDesign.value)
 
 const editor = useTemplateRef('editor')
 const highlights = useFollowedEvent(
@@ -115,6 +129,7 @@ async function openPane(pane: 'task' | 'code', line?: SourceLine): Promise<void>
 async function check(): Promise<void> {
   if (step.value === intro) go(nextTask(lab, work.value.passed))
   drawer.open(undefined)
+  design.value?.saveDefaults()
   await checks.check()
   editor.value?.goToCompileError()
 }
@@ -175,14 +190,35 @@ const share = ref(initialShare)
       @update:model-value="showTab"
     />
     <main :style="{ '--left': `${share}%` }">
-      <ResultsStep v-if="isResults" class="whole" v-bind="{ lab, labWork, checks, picture, drawer }" />
+      <ResultsStep
+        v-if="isResults"
+        class="whole"
+        :class="{ 'is-covered': isDrawerWide }"
+        v-bind="{ lab, labWork, checks, picture, drawer }"
+      />
       <div v-show="step === intro || (task && shows('code'))" class="left">
-        <LabIntro v-if="step === intro" :lab="lab" :next="nextTask(lab, work.passed)" />
+        <LabIntro v-if="step === intro" :lab="lab" :next="nextTask(lab, work.passed)"
+          ><GuessForm v-bind="{ lab, labWork }"
+        /></LabIntro>
         <div v-if="task && desk?.isInstrumented && sidePane === 'code' && shows('code')" class="graph-help soft">
           <span>{{ incidentStrings.graphHelp }}</span>
           <pre>{{ incidentStrings.graphExamples }}</pre>
         </div>
+        <DesignPanel
+          v-if="brief && showsControls"
+          ref="design"
+          :key="brief.id"
+          v-bind="{ brief, labWork }"
+          :file="lab.files[0]!"
+          @edit-file="isEditingDesign = true"
+        >
+          <CheckBar v-if="!isSmall" v-bind="checkBar" />
+        </DesignPanel>
+        <button v-else-if="brief" type="button" class="button" @click="isEditingDesign = false">
+          {{ designStrings.useControls }}
+        </button>
         <EditorPanel
+          v-if="!showsControls"
           v-show="task && shows('code')"
           v-slot="{ status }"
           ref="editor"
@@ -243,12 +279,15 @@ const share = ref(initialShare)
           />
         </OutputPane>
       </div>
-      <LabDrawer class="right" :class="{ 'is-covered': isDrawerParked }" v-bind="{ drawer, source }">
+      <LabDrawer
+        :class="[isDrawerWide ? 'whole' : 'right', { 'is-covered': isDrawerParked }]"
+        v-bind="{ drawer, source }"
+      >
         <ApiReference v-if="drawer.name.value === 'api'" :member="drawer.member.value" />
         <LabReadme v-if="task && drawer.name.value === 'details'" :lab="lab.id" :html="lab.text.tasks[step]!.details" />
         <!-- These stay mounted so that they keep the student's settings, answers, and connection. -->
         <LabReadme v-show="drawer.name.value === 'explore'" :lab="lab.id" :html="lab.text.outro" />
-        <QuestionList v-show="drawer.name.value === 'questions'" :code-now="codeNow" @see="drawer.play" />
+        <QuestionList :is-open="drawer.name.value === 'questions'" :code="compileProblem ? undefined : code" />
         <NetworkPanel v-if="lab.id === nodeLab" v-show="drawer.name.value === 'network'" :code-now="codeNow" />
         <ChapterFrame v-if="hasOpenedChapter" v-show="drawer.name.value === 'chapter'" :url="chapterUrl" />
       </LabDrawer>

@@ -32,6 +32,7 @@ export function useLabNavigation(
   function open(part: string | undefined): void {
     const named = part === undefined ? firstStep : stepNamed(lab, part)
     if (named !== undefined) return show(named)
+    if (part === 'questions') step.value = lab.tasks.length
     if (part === 'api' || part === 'questions' || (part === 'network' && lab.id === nodeLab)) return drawer.open(part)
     if (lab.tasks[step.value] === undefined) step.value = nextTask(lab, work.value.passed)
     drawer.open(undefined)

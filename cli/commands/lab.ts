@@ -107,6 +107,16 @@ export function labCommand(context: Context): Command {
       showHint(context, id, task)
     })
   lab
+    .command('predict')
+    .summary('Guess what your code will do, and find out')
+    .description("Enter your guesses for a lab's predictions. Once the core tasks pass, compare them with your code.")
+    .usage('[lab]')
+    .argument('[lab]', `The lab to make predictions for, such as 03-gossip. ${defaultLabHelp}`)
+    .action(async (id: string | undefined) => {
+      const { askPredictions } = await import('../labs/ask-predictions.ts')
+      await askPredictions(context, id)
+    })
+  lab
     .command('questions')
     .summary('Answer questions about a run of your code')
     .description('Test your understanding by answering questions about a simulation that runs your code.')

@@ -1,18 +1,39 @@
-import type { Question } from '@peerlab/engine/judging'
+import { describeActions } from '../../course/labs/exam/question.ts'
+import type { NodeRun, QuizQuestion } from '../../course/labs/quiz.ts'
+import { printable } from './printable.ts'
 
 /** Lists all questions before any answers, so that an instructor can easily share only the questions. */
-export function formatQuestions(questions: readonly Question[]): string {
-  const run = questions[0]?.replay ?? ''
+export function formatQuestions(questions: readonly QuizQuestion[]): string {
+  const replay = questions[0]?.replay
+  const item = (text: string, i: number): string => `  ${i + 1}. ${text.replaceAll('\n', '\n     ')}`
   return [
-    `Questions about this run: npx peerlab run "${run}"`,
-    ...questions.map((question, i) => `  ${i + 1}. ${formatQuestion(question)}`),
+    replay ? `Questions about this run: npx peerlab run "${replay}"` : 'Questions',
+    ...questions.map(formatQuestion).map(item),
     'Answers',
-    ...questions.map(({ answer, because }, i) => `  ${i + 1}. ${answer}: ${because}`),
+    ...questions.map((question) => `${formatAnswer(question)}: ${question.because}`).map(item),
   ].join('\n')
 }
 
-/** Formats a question with its lettered options. */
-export function formatQuestion({ text, options }: Question): string {
-  const choices = (options ?? []).map((option, i) => `${String.fromCharCode(97 + i)}) ${option}`)
-  return choices.length === 0 ? text : `${text}  ${choices.join('  ')}`
+/** Formats a question with its lettered options. If it includes its run, it takes several lines. */
+export function formatQuestion({ text, options = [], run }: QuizQuestion): string {
+  const choices = options.map((option, i) => `${optionLabel(i)} ${option.replaceAll('\n', '. ')}`)
+  if (run === undefined) return [text, ...choices].join('  ')
+  const events = run.trace.map(({ event, from }, i) => `Step ${i + 1}: ${from ? `from ${from}: ` : ''}${event}`)
+  return printable(
+    [`One node runs your code. ${run.given} ${run.notes}`, '', ...events, '', text, ...choices].join('\n'),
+  )
+}
+
+/** The options about a node's run are too long to repeat, so their letter stands for them. */
+export function formatAnswer({ answer, options, run }: QuizQuestion): string {
+  return run && options ? optionLabel(options.indexOf(answer)) : answer
+}
+
+/** Lists what the node did in each step. */
+export function formatActions({ trace }: NodeRun): string[] {
+  return trace.map(({ actions }, i) => printable(`Step ${i + 1}: ${describeActions(actions).join('; ')}`))
+}
+
+function optionLabel(index: number): string {
+  return `${String.fromCharCode('a'.charCodeAt(0) + index)})`
 }

@@ -25,13 +25,14 @@ import {
   type FailingRun,
   type Finding,
   type Measurement,
-  type Question,
   type SourceFiles,
   type SubjectFactory,
   type SubjectOptions,
   type Verdict,
 } from '@peerlab/engine/judging'
 import { writeQuestions, type LabQuestions, type QuestionRequest } from '../../course/labs/exam/write-questions.ts'
+import { settlePredictions, type PredictionValues } from '../../course/labs/guesses.ts'
+import { writeQuiz, type QuizQuestion } from '../../course/labs/quiz.ts'
 import { foldersOf } from './lab/lab-folders.ts'
 import { findManifest } from './lab/manifest.ts'
 import { fuzzerSeed } from './lab/with-fuzzer.ts'
@@ -48,6 +49,7 @@ export type GraderRequest =
   | { readonly kind: 'judge'; readonly task: string; readonly withRun?: boolean; readonly sources?: SourceFiles }
   /** Generates questions about a run with this seed. */
   | { readonly kind: 'question'; readonly seed: number }
+  | { readonly kind: 'predictions'; readonly className: string }
   | ({ readonly kind: 'exam' } & QuestionRequest)
   /** Collects the reference solution's metrics for these tasks. */
   | { readonly kind: 'measure'; readonly lab: string; readonly contract: string; readonly tasks: readonly string[] }
@@ -70,7 +72,8 @@ export type GraderResponse =
   /** The submission threw an error while loading. */
   | { readonly kind: 'unloadable'; readonly message: string }
   | { readonly kind: 'verdict'; readonly verdict: TaskVerdict; readonly run?: FailingRun }
-  | { readonly kind: 'questions'; readonly questions: readonly Question[] }
+  | { readonly kind: 'questions'; readonly questions: readonly QuizQuestion[] }
+  | { readonly kind: 'predictions'; readonly outcomes: PredictionValues }
   | { readonly kind: 'exam'; readonly exam: LabQuestions }
   | { readonly kind: 'reference'; readonly reference: ReferenceResult }
   /** The sandbox has exited, or must be killed because it violated a limit or the protocol. */
@@ -164,7 +167,10 @@ async function execute(request: GraderRequest): Promise<GraderResponse> {
   const { contract, draws, subject } = loaded!
   if (request.kind === 'exam') return { kind: 'exam', exam: await writeQuestions(contract, subject, request) }
   if (request.kind === 'question') {
-    return { kind: 'questions', questions: (await contract.questions?.(subject, request.seed)) ?? [] }
+    return { kind: 'questions', questions: (await writeQuiz(contract, subject, request.seed)) ?? [] }
+  }
+  if (request.kind === 'predictions') {
+    return { kind: 'predictions', outcomes: await settlePredictions(contract.lab, request.className, subject) }
   }
   const startedAt = performance.now()
   const verdict = await gradeTask(contract, request.task, draws, subject, request.sources)

@@ -11,7 +11,7 @@ import { detectInDirectory, workFileOf } from './languages/index.ts'
 import { describeLanguage } from './describe-language.ts'
 import packageJson from '../package.json' with { type: 'json' }
 import { Bundler } from './bundler.ts'
-import type { ReferenceResult } from './grader-thread.ts'
+import type { GraderRequest, GraderResponse, ReferenceResult } from './grader-thread.ts'
 import { GradingJob, describeMissingFile, expectedFile, type Submission } from './grading-job.ts'
 import type { Key } from './key.ts'
 import { TaskRunner, type RequestResult, type TimeBudget } from './task-runner.ts'
@@ -103,6 +103,7 @@ export class Grader {
     return makeReport(manifest, verdicts, {
       output: job.output,
       ...(submission.questions === true ? { questions: job.questions } : {}),
+      ...(submission.predictions === true ? { outcomes: job.outcomes } : {}),
       ...describeLanguage(job.detection),
       terms: {
         grader: packageJson.version,
@@ -154,7 +155,7 @@ export class Grader {
       if (problem !== undefined) return problem
       await Promise.all(runners.map((runner) => this.#drainTasks(runner, context)))
       if (job.error !== undefined) throw job.error as Error
-      if (job.submission.questions === true) await this.#generateQuestions(runners[0]!, context)
+      await this.#runFollowUps(runners[0]!, context)
       return undefined
     } finally {
       job.signal.removeEventListener('abort', stop)
@@ -211,15 +212,33 @@ export class Grader {
     return result.response
   }
 
-  /** Generates quiz questions about a run of the code. There are no questions if the code can't complete the run. */
-  async #generateQuestions(runner: TaskRunner, context: GradingContext): Promise<void> {
+  /** Writes the quiz and settles the predictions, if the submission asks for them. */
+  async #runFollowUps(runner: TaskRunner, context: GradingContext): Promise<void> {
     const { job, script } = context
-    while (!job.signal.aborted) {
-      if (!runner.hasSubmission && (await this.#load(runner, context)) !== undefined) return
-      const result = await runner.send({ kind: 'question', seed: questionSeed(script) }, timeBudgetFor(job))
-      if (result.response.kind === 'questions') return void (job.questions = result.response.questions)
-      if ((await this.#diagnoseFailure(runner, context, result, 'questions')) !== undefined) return
+    if (job.submission.questions === true) {
+      const response = await this.#ask(runner, context, { kind: 'question', seed: questionSeed(script) })
+      if (response?.kind === 'questions') job.questions = response.questions
     }
+    if (job.submission.predictions === true) {
+      const response = await this.#ask(runner, context, { kind: 'predictions', className: job.manifest.exports[0]! })
+      if (response?.kind === 'predictions') job.outcomes = response.outcomes
+    }
+  }
+
+  /** Returns undefined if the code can't complete the request. */
+  async #ask(
+    runner: TaskRunner,
+    context: GradingContext,
+    request: Extract<GraderRequest, { kind: 'question' | 'predictions' }>,
+  ): Promise<GraderResponse | undefined> {
+    const { job } = context
+    while (!job.signal.aborted) {
+      if (!runner.hasSubmission && (await this.#load(runner, context)) !== undefined) return undefined
+      const result = await runner.send(request, timeBudgetFor(job))
+      if (result.response.kind === 'questions' || result.response.kind === 'predictions') return result.response
+      if ((await this.#diagnoseFailure(runner, context, result, 'questions')) !== undefined) return undefined
+    }
+    return undefined
   }
 
   /** Returns a failure if the code can't be loaded. */

@@ -1,5 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs'
-import type { FailingRun, Question } from '@peerlab/engine/judging'
+import type { FailingRun } from '@peerlab/engine/judging'
+import type { PredictionValues } from '../../course/labs/guesses.ts'
+import type { QuizQuestion } from '../../course/labs/quiz.ts'
 import type { Manifest } from './lab/manifest.ts'
 import { listFiles } from './languages/detect.ts'
 import {
@@ -37,6 +39,8 @@ export interface Submission {
   readonly onRun?: (task: string, run: FailingRun) => void
   /** Whether to also generate questions about a run of the code. The run's seed depends on the code. */
   readonly questions?: boolean
+  /** Whether to also settle the lab's predictions. */
+  readonly predictions?: boolean
   /** Cancels grading. Tasks without a verdict are reported as missing. */
   readonly signal?: AbortSignal
   /** The CPU time limit per sandbox call, in ms. Exceeding it twice produces no grade. Defaults to 10 s. */
@@ -66,7 +70,8 @@ export class GradingJob<Runner extends { kill: () => void }> {
   /** Undefined until the files have been read. */
   detection: Detection | undefined
   sandboxCallCount = 0
-  questions: readonly Question[] = []
+  questions: readonly QuizQuestion[] = []
+  outcomes: PredictionValues = {}
   /** The operations that have already used their one retry after an unexplained sandbox failure. */
   readonly retried = new Set<string>()
   /** The error that made the grader fail, if any. */

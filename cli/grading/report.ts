@@ -1,4 +1,6 @@
-import type { FailureDiagram, Measurement, Question } from '@peerlab/engine/judging'
+import type { FailureDiagram, Measurement } from '@peerlab/engine/judging'
+import type { PredictionValues } from '../../course/labs/guesses.ts'
+import type { QuizQuestion } from '../../course/labs/quiz.ts'
 import type { Medal } from '../../course/labs/challenges.ts'
 import { safeText, truncateText } from '../../shared/safe-text.ts'
 import { readStoredDetails, type FailureDetails } from './failure-details.ts'
@@ -88,7 +90,9 @@ export interface LabReport {
   /** The start of the submission's console output. Never treat it as markup. */
   readonly output: string
   /** Questions about a run of the code, with answers. Present only if they were requested. */
-  readonly questions?: readonly Question[]
+  readonly questions?: readonly QuizQuestion[]
+  /** How the lab's predictions turn out with this code. Present only if they were requested. */
+  readonly outcomes?: PredictionValues
   /** Present only if the student attempted the lab's challenge. */
   readonly challenge?: ChallengeResult
   readonly isolation: Isolation
@@ -104,7 +108,7 @@ export interface LabReport {
 
 export type ReportMetadata = Pick<
   LabReport,
-  'language' | 'languageNote' | 'output' | 'questions' | 'isolation' | 'terms' | 'gradedAt' | 'seconds'
+  'language' | 'languageNote' | 'output' | 'questions' | 'outcomes' | 'isolation' | 'terms' | 'gradedAt' | 'seconds'
 >
 
 export function passedTasks({ tasks }: Pick<LabReport, 'tasks'>): string[] {

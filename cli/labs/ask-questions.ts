@@ -1,9 +1,10 @@
 import { createInterface } from 'node:readline/promises'
 import { explainAnswer, isAnswer, isRight, type Question } from '@peerlab/engine/judging'
+import { hasQuiz, type QuizQuestion } from '../../course/labs/quiz.ts'
 import type { Context } from '../shared/context.ts'
 import { exitCodes } from '../shared/failure.ts'
 import { Grader } from '../grading/grader.ts'
-import { formatQuestion } from '../grading/format-questions.ts'
+import { formatActions, formatAnswer, formatQuestion } from '../grading/format-questions.ts'
 import { resolveLab } from './resolve-lab.ts'
 import { contractOf } from '../grading/lab/contract-of.ts'
 import { foldersOf } from '../grading/lab/lab-folders.ts'
@@ -15,7 +16,7 @@ import { wrap } from './watch/terminal-text.ts'
 export async function askQuestions(context: Context, lab: string | undefined): Promise<void> {
   const { out } = context
   const manifest = resolveLab(lab, new ProgressFile())
-  if ((await contractOf(manifest.id)).questions === undefined) {
+  if (!hasQuiz(await contractOf(manifest.id))) {
     out.line(`${manifest.id} has no questions. To continue, run: npx peerlab lab next`)
     return
   }
@@ -30,8 +31,10 @@ export async function askQuestions(context: Context, lab: string | undefined): P
       process.exitCode = exitCodes.checksFailed
       return
     }
-    out.line(`Open this run of your code and use it to answer the questions:\n  npx peerlab open "${first.replay}"`)
-    out.line('Play it to the end. You\'ll find its events and messages under "More".\n')
+    if (first.replay !== '') {
+      out.line(`Open this run of your code and use it to answer the questions:\n  npx peerlab open "${first.replay}"`)
+      out.line('Play it to the end. You\'ll find its events and messages under "More".\n')
+    }
     if (process.stdin.isTTY) {
       const lines = createInterface({ input: process.stdin, output: process.stdout })
       await askEach(context, questions, () => lines.question('   > ')).finally(() => lines.close())
@@ -52,7 +55,7 @@ export async function askQuestions(context: Context, lab: string | undefined): P
  */
 export async function askEach(
   { out }: Context,
-  questions: readonly Question[],
+  questions: readonly QuizQuestion[],
   readLine: () => Promise<string>,
 ): Promise<void> {
   /** Accepts an option's letter even if it's typed on a non-Latin keyboard layout. */
@@ -72,8 +75,10 @@ export async function askEach(
     if (isCorrect) correctCount++
     const verdict = isCorrect
       ? out.green('Correct.')
-      : `${input.trim() === '' ? 'The answer is' : out.yellow('Incorrect. The answer is')} ${question.answer}.`
-    out.line(`${wrap(`${verdict} ${explainAnswer(question)}`, out.columns, '   ').join('\n')}\n`)
+      : `${input.trim() === '' ? 'The answer is' : out.yellow('Incorrect. The answer is')} ${formatAnswer(question)}.`
+    const actions = question.run === undefined ? [] : formatActions(question.run)
+    const feedback = [verdict, ...actions, explainAnswer(question)].join(actions.length > 0 ? '\n' : ' ')
+    out.line(`${wrap(feedback, out.columns, '   ').join('\n')}\n`)
   }
   out.line(`You got ${correctCount} of ${questions.length} correct.`)
 }

@@ -15,7 +15,7 @@ export interface Question {
   readonly answer: string
   /** An explanation of the answer. */
   readonly because: string
-  /** A link that replays the run. */
+  /** A link that replays the run. It's empty if the question describes the whole run itself. */
   readonly replay: string
 }
 

@@ -1,6 +1,6 @@
 /**
- * Each design is a link to a run that meets one brief. Start from the brief's link in README.md, adjust the parameters
- * in the playground until the run is within the limits, and paste the new link here.
+ * Each design is a link to a run that meets one brief. The controls in the
+ * browser write these links, and you can also edit them by hand.
  *
  * README.md describes the six briefs and their limits.
  */

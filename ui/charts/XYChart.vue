@@ -101,6 +101,7 @@ const endLabels = computed(() => {
 
 const offsets = {
   above: { dy: '-0.65em', 'text-anchor': 'middle' },
+  'above-left': { dy: '-0.65em', 'text-anchor': 'end' },
   below: { dy: '1.3em', 'text-anchor': 'middle' },
   left: { dx: '-0.6em', dy: '0.35em', 'text-anchor': 'end' },
   right: { dx: '0.6em', dy: '0.35em', 'text-anchor': 'start' },

@@ -43,7 +43,7 @@ export interface Mark extends Styled {
   readonly x?: number
   readonly y?: number
   readonly label: string
-  readonly side?: Side
+  readonly side?: Side | 'above-left'
   /** True for the number that makes the slide's point. */
   readonly isLarge?: boolean
 }

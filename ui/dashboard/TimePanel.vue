@@ -88,7 +88,10 @@ function stopMarks({ values, segments, color }: Line): Mark[] {
   const isSilentSuspect = lines.value.length > maxPlainLines && endsInLongestGap(values)
   if (!isSilentSuspect && stopsAt(values) === undefined) return []
   const [x, y] = segments.at(-1)!.at(-1)!
-  return [{ x, y, color, label: strings.stops, side: 'right' }]
+  // The legend starts where the graph ends, so a late label has no room on its right.
+  const [start, end] = timeline.range
+  const isLate = x > (start + end) / 2
+  return [{ x, y, color, label: strings.stops, side: isLate ? 'above-left' : 'right' }]
 }
 
 const cursor = computed(() => cursorStep(timeline, view))

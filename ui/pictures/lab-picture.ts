@@ -13,6 +13,8 @@ import { strings } from './strings.ts'
 
 /** A fixed run, and how to draw and describe it. */
 export interface Scene {
+  /** Defaults to the lab's scenario. */
+  readonly scenario?: string
   readonly seed: number
   readonly parameters?: RunSpec['parameters']
   readonly actions?: RunSpec['actions']
@@ -58,6 +60,8 @@ export interface PictureColumn extends ResultColumn {
 
 /** A default scene, and what each task and the results change about it. `parameters` and `goals` are merged. */
 export interface LabPicture extends Scene {
+  /** Runs the built-in protocol. It must not answer the lab's predictions. */
+  readonly intro?: Partial<Scene>
   readonly tasks?: { readonly [task: string]: Partial<Scene> }
   readonly results?: Partial<Scene>
 }
@@ -126,11 +130,11 @@ export function sceneWith(base: Scene, changes: Partial<Scene> = {}): Scene {
   }
 }
 
-export function requestFor({ id, scenario }: PicturedLab, scene: Scene): PictureRequest {
-  const { seed, actions, builtIn, calls = [], maxEvents = 100_000 } = scene
+export function requestFor(lab: PicturedLab, scene: Scene): PictureRequest {
+  const { scenario = lab.scenario, seed, actions, builtIn, calls = [], maxEvents = 100_000 } = scene
   // Lab code has default parameters of its own, which a fair comparison with the built-in protocol has to keep.
   const parameters = { ...findScenario(scenario).substituteParameters, ...scene.parameters }
-  const spec = { scenario, seed, parameters, ...(actions && { actions }), ...(!builtIn && { lab: id }) }
+  const spec = { scenario, seed, parameters, ...(actions && { actions }), ...(!builtIn && { lab: lab.id }) }
   return { spec, calls, maxEvents, chosenParameter: scene.chosenParameter }
 }
 

@@ -1,7 +1,7 @@
-import type { Question, Verdict } from '@peerlab/engine/judging'
+import type { Verdict } from '@peerlab/engine/judging'
 import { labCodeTimeoutMs, Watchdog } from '../../../ui/player/watchdog.ts'
 import type { LoopPosition } from '../../../ui/labs/code/loop-watch.ts'
-import type { WorkerMessage, GradingRequest } from '../../../ui/labs/code/messages.ts'
+import type { WorkerAnswer, WorkerMessage, GradingRequest } from '../../../ui/labs/code/messages.ts'
 import { workerFor } from '../run-place.ts'
 import { strings } from '../strings.ts'
 
@@ -12,7 +12,7 @@ export interface GradingListener {
   readonly onTaskStart?: (task: string) => void
   readonly onVerdict?: (verdict: Verdict) => void
   readonly onOutput?: (text: string) => void
-  readonly onQuestions?: (questions: readonly Question[] | undefined) => void
+  readonly onAnswer?: (answer: WorkerAnswer) => void
 }
 
 export type GradingResult =
@@ -40,10 +40,11 @@ export function gradeInWorker(
       watchdog.restart(labCodeTimeoutMs, () => resolve({ kind: 'hung', loop }))
       if (message.kind === 'begin') listener.onTaskStart?.(message.task)
       else if (message.kind === 'verdict') listener.onVerdict?.(message.verdict)
-      else if (message.kind === 'questions') {
-        listener.onQuestions?.(message.questions)
+      else if (message.kind === 'done' || message.kind === 'broken') resolve(message)
+      else if (message.kind !== 'alive') {
+        listener.onAnswer?.(message)
         resolve({ kind: 'done' })
-      } else if (message.kind !== 'alive') resolve(message)
+      }
     }
     signal.addEventListener('abort', () => resolve({ kind: 'done' }))
     watchdog.restart(workerStartTimeoutMs, () => resolve({ kind: 'broken', message: strings.checks.workerFailed }))

@@ -2,13 +2,22 @@ import { findScenario, isIncident, type Postmortem } from '@peerlab/engine'
 import { pictureOf } from '../../../slides/lab-pictures.ts'
 import type { Lab } from '../../../ui/labs/code/labs.ts'
 import { sceneWith, type Scene } from '../../../ui/pictures/lab-picture.ts'
+import { designScene } from '../design/design-scene.ts'
+import { findBrief, readSettings } from '../design/design-source.ts'
 import { intro, type Step } from '../steps/steps.ts'
 
-/** The intro previews the goal with the built-in protocol. An incident lab has a dashboard instead of scenes. */
-export function sceneOf(lab: Lab, step: Step): Scene | undefined {
+/**
+ * The intro previews the goal with the built-in protocol. An incident lab has a dashboard instead of scenes.
+ *
+ * @param source returns the student's file. Only a design's scene depends on it.
+ */
+export function sceneOf(lab: Lab, step: Step, source: () => string | undefined): Scene | undefined {
   if (isIncident(findScenario(lab.scenario))) return undefined
+  const brief = findBrief(lab, step)
+  if (brief !== undefined) return designScene(brief, readSettings(source() ?? '', brief))
   const picture = pictureOf(lab)
-  if (step === intro) return sceneWith(picture, { builtIn: true })
+  // With controls, the student could look up the answers to the predictions.
+  if (step === intro) return sceneWith(picture, { controls: [], ...picture.intro, builtIn: true })
   const task = lab.tasks[step]
   return sceneWith(picture, task === undefined ? picture.results : picture.tasks?.[task.id])
 }

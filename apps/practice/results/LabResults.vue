@@ -54,6 +54,7 @@ const passCount = computed(() => lab.tasks.filter(({ id }) => passed.includes(id
       @node="$emit('debug', { spec: run.spec, node: $event })"
     />
     <div v-else></div>
+    <div v-if="$slots['predictions']" class="predictions"><slot name="predictions" /></div>
     <div class="numbers">
       <ResultBars
         v-if="run && !problem"
@@ -75,6 +76,23 @@ const passCount = computed(() => lab.tasks.filter(({ id }) => passed.includes(id
 }
 .headline {
   grid-column: 1 / -1;
+}
+@media (min-width: 901px) {
+  .predictions {
+    grid-area: 3 / 1 / 4 / -1;
+  }
+}
+@media (min-width: 1200px) {
+  .lab-results:has(.predictions) {
+    column-gap: 24px;
+    grid-template-columns: minmax(0, 1.5fr) minmax(0, 1.3fr) minmax(0, 1fr);
+  }
+  .headline {
+    grid-column: 1 / 3;
+  }
+  .predictions {
+    grid-area: 1 / 3 / 3;
+  }
 }
 p {
   margin: 0;

@@ -1,5 +1,6 @@
 <!-- The lab's last step. Until the core tasks pass, it lists the ones that are left. -->
 <script setup lang="ts">
+import { labPredictions } from '../../../course/labs/lab-predictions.ts'
 import { labs, type Lab } from '../../../ui/labs/code/labs.ts'
 import type { TaskCheck } from '../checks/use-task-check.ts'
 import { sentenceOf } from '../failure/failure.ts'
@@ -7,6 +8,7 @@ import { download } from '../files.ts'
 import { postmortemOf } from '../picture/scene-of.ts'
 import type { Picture } from '../picture/use-picture.ts'
 import PostmortemView from '../PostmortemView.vue'
+import SettledPredictions from '../predictions/SettledPredictions.vue'
 import { linkTo, passesCore } from '../steps/steps.ts'
 import { strings } from '../strings.ts'
 import type { Drawer } from '../use-drawer.ts'
@@ -37,6 +39,9 @@ const postmortem = postmortemOf(lab)
       :passed="work.passed"
       @debug="drawer.debug"
     >
+      <template v-if="labPredictions(lab.id).length > 0" #predictions>
+        <SettledPredictions :lab="lab.id" :lab-work="labWork" @see="drawer.play" />
+      </template>
       <NextSteps :lab="lab" />
       <p class="links">
         <button v-if="!postmortem" type="button" class="text-link" @click="drawer.open('questions')">

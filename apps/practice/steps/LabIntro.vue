@@ -1,6 +1,7 @@
 <!-- Explains why the lab matters. The rules that follow the motivation start collapsed. -->
 <script setup lang="ts">
 import { onMounted, useTemplateRef } from 'vue'
+import { labPredictions } from '../../../course/labs/lab-predictions.ts'
 import type { Lab } from '../../../ui/labs/code/labs.ts'
 import LabIcon from '../../../ui/labs/LabIcon.vue'
 import LabReadme from '../LabReadme.vue'
@@ -13,24 +14,22 @@ const { lab } = defineProps<{ lab: Lab; next: Step }>()
 const start = useTemplateRef('start')
 onMounted(() => start.value?.focus({ preventScroll: true }))
 
-const openSectionCount = 2
+// A lab that takes guesses has a form in place of its second section.
+const openSectionCount = labPredictions(lab.id).length > 0 ? 1 : 2
 const [lead = '', ...sections] = lab.text.intro.split('<h2>')
-const html =
-  lead +
-  sections
-    .map((section, i) =>
-      i < openSectionCount
-        ? `<h3>${section.replace('</h2>', '</h3>')}`
-        : `<details><summary>${section.replace('</h2>', '</summary>')}</details>`,
-    )
-    .join('')
+const motivation = sections.slice(0, openSectionCount).map((section) => `<h3>${section.replace('</h2>', '</h3>')}`)
+const rules = sections
+  .slice(openSectionCount)
+  .map((section) => `<details><summary>${section.replace('</h2>', '</summary>')}</details>`)
 </script>
 
 <template>
   <div class="lab-intro">
     <div class="text" tabindex="0">
       <h2>{{ lab.title }}</h2>
-      <LabReadme :lab="lab.id" :html="html" />
+      <LabReadme :lab="lab.id" :html="lead + motivation.join('')" />
+      <slot />
+      <LabReadme :lab="lab.id" :html="rules.join('')" />
     </div>
     <a ref="start" class="button is-main" :href="linkTo(lab, next)">
       <span>{{ strings.steps.start(next) }}</span> <LabIcon name="next" />

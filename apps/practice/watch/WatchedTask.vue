@@ -26,7 +26,7 @@ const codeNow = async () => code.value
 const problem = computed(() => (code.value ? undefined : strings.watch.broken(watched.code.name)))
 const picture = usePicture(
   lab,
-  computed(() => sceneOf(lab, step.value)),
+  computed(() => sceneOf(lab, step.value, () => code.value?.source)),
   code,
   problem,
 )

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import wrapAnsi from 'wrap-ansi'
 import type { Postmortem } from '@peerlab/engine'
 import type { Measurement } from '@peerlab/engine/judging'
+import { labPredictions } from '../../../course/labs/lab-predictions.ts'
 import { adaptCommands, type Output } from '../../shared/output.ts'
 import { readText } from '../../../shared/read-text.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
@@ -33,6 +34,7 @@ export function finishedLines(
           ])),
     '',
     ...comparedMetrics(manifest, metrics, reference).map(describeMetric),
+    ...(labPredictions(id).length > 0 ? [`  check your predictions           npx peerlab lab predict ${id}`] : []),
     ...(graded && postmortem === undefined
       ? [`  answer questions about your run  npx peerlab lab questions ${id}`]
       : []),

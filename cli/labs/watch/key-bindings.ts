@@ -1,5 +1,6 @@
 /** Declares the keys of each screen, and the event that each key sends. */
 import { existsSync } from 'node:fs'
+import { labPredictions } from '../../../course/labs/lab-predictions.ts'
 import { challengeFor } from '../../grading/challenge.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
@@ -43,6 +44,10 @@ export function mainKeys(frame: Frame): KeyBinding[] {
   if (text !== undefined && text.hints.length > 0) keys.push(hintKey(text, frame))
   if (frame.nextLab !== undefined && passesCore(manifest, passed))
     keys.push({ key: 'n', label: 'next lab', event: { type: 'switch-lab', lab: frame.nextLab } })
+  // The student guesses during the first task, and can see the outcome from the first stretch task on.
+  const isTimeToPredict = current === 0 || (task !== undefined && passesCore(manifest, passed))
+  if (isTimeToPredict && labPredictions(manifest.id).length > 0)
+    keys.push({ key: 'p', label: 'predictions', shortLabel: 'predict', event: labCommand('predict', manifest.id) })
   keys.push({ key: 'o', label: 'open in browser', shortLabel: 'browser', event: { type: 'open-browser' } })
   if (task !== undefined)
     keys.push({ key: 'd', label: 'debug', event: labCommand('debug', `${manifest.id}/${failure?.task ?? task.id}`) })
@@ -57,6 +62,8 @@ export function resultKeys(view: WatchView): KeyBinding[] {
   const { manifest, reference } = view
   const { id } = manifest
   const keys: KeyBinding[] = []
+  if (labPredictions(id).length > 0)
+    keys.push({ key: 'p', label: 'Compare your predictions with your code', event: labCommand('predict', id) })
   if (reference?.postmortem || manifest.assignsSeed) {
     const event = reference?.postmortem ? showPage('postmortem') : labCommand('postmortem', id)
     keys.push({ key: 'p', label: 'Read what really happened', event })

@@ -6,10 +6,10 @@ import type { Script } from './scripted-node.ts'
 import type { Topic } from './topic.ts'
 
 export interface ExaminedCode {
-  /** Runs the code, which must include the probe. */
   readonly subject: SubjectFactory
   readonly class: string
-  readonly statements: readonly Statement[]
+  /** Undefined if the code doesn't include the probe. */
+  readonly statements: readonly Statement[] | undefined
 }
 
 export interface WrittenQuestion {
@@ -19,6 +19,9 @@ export interface WrittenQuestion {
   /** The code that runs for any of the options, all of which the student needs to see. */
   readonly coverage: readonly number[]
 }
+
+/** The browser's worker removes `Intl` before it runs a student's code. */
+const listFormat = new Intl.ListFormat('en')
 
 const maxDraws = 40
 const maxMutants = 40
@@ -140,7 +143,7 @@ export class QuestionWriter {
 
   /** Repeats the run without each statement that it reached, in random order, and skips the mutants that throw. */
   async *#mutants({ script, coverage }: Run): AsyncGenerator<Run> {
-    const reached = this.#code.statements.filter(({ id }) => coverage.includes(id))
+    const reached = this.#code.statements?.filter(({ id }) => coverage.includes(id)) ?? []
     for (const removed of this.#random.sample(reached, maxMutants)) {
       const mutant = await runScript(this.#code.subject, script, { removed })
       if (mutant !== undefined) yield mutant
@@ -166,7 +169,8 @@ export class QuestionWriter {
   }
 
   #draw(topic: Topic, sharedSeed: number): Script {
-    return { class: this.#code.class, topic, situation: topic.draw(this.#random, deriveStream(sharedSeed)) }
+    const situation = topic.draw(this.#random, deriveStream(sharedSeed))
+    return { class: this.#code.class, topic, situation, withoutProbe: this.#code.statements === undefined }
   }
 }
 
@@ -175,7 +179,7 @@ function describeRun({ script, trace }: Run): Pick<ExamQuestion, 'topic' | 'give
 }
 
 function nameSteps(steps: readonly number[]): string {
-  return `${steps.length === 1 ? 'step' : 'steps'} ${new Intl.ListFormat('en').format(steps.map(String))}`
+  return `${steps.length === 1 ? 'step' : 'steps'} ${listFormat.format(steps.map(String))}`
 }
 
 function isSilent({ trace }: Run): boolean {

@@ -74,3 +74,9 @@ export interface WhyQuestion {
 }
 
 export const optionLetters = ['A', 'B', 'C', 'D', 'E'] as const
+
+/** Returns a phrase for each action, or just `nothing`. */
+export function describeActions(actions: readonly Action[]): string[] {
+  if (actions.length === 0) return ['nothing']
+  return actions.map(({ text, to }) => (to === undefined ? text : `${text} →\u00a0${to}`))
+}

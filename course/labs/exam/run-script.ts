@@ -23,7 +23,7 @@ interface RunOptions {
 /** The space on paper for one step's actions, in characters of JSON. */
 const maxActionsLength = 320
 
-/** Runs code that includes the probe. Returns undefined if the code throws, or if its output can't be printed. */
+/** Returns undefined if the code throws, or if its output can't be printed. */
 export async function runScript(
   createSubject: SubjectFactory,
   script: Script,
@@ -33,7 +33,7 @@ export async function runScript(
   // Calls to the probe have to reach the node's realm.
   const subject = await createSubject({ together: true })
   try {
-    subject.call(probeExports.begin, [removed?.id ?? null])
+    if (!script.withoutProbe) subject.call(probeExports.begin, [removed?.id ?? null])
     const node = new ScriptedNode(subject, script, seed)
     node.start()
     for (const step of prelude) node.play(step)
@@ -43,7 +43,7 @@ export async function runScript(
       ...(from && { from }),
       actions: summarize(observed[i]!),
     }))
-    const coverage = subject.call(probeExports.coverage, [])
+    const coverage = script.withoutProbe ? { ok: true, value: [] } : subject.call(probeExports.coverage, [])
     if (!coverage.ok || trace.some(({ actions }) => JSON.stringify(actions).length > maxActionsLength)) return undefined
     const count = observed.flat().reduce((sum, observation) => sum + (observation.count ?? 0), 0)
     return { script, removed, trace, count, coverage: [...(coverage.value as readonly number[])] }

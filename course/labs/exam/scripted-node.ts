@@ -7,6 +7,8 @@ export interface Script {
   readonly class: string
   readonly topic: Topic
   readonly situation: Situation
+  /** Code without the probe reports no coverage, and can't skip a statement. */
+  readonly withoutProbe?: boolean
 }
 
 interface Timer {

@@ -15,8 +15,8 @@ export interface QuestionRequest {
   readonly withWhy: boolean
   /** Whether to keep reusing topics when there would otherwise be too few questions. */
   readonly allowsRepeats: boolean
-  /** The statements that the probe can remove. */
-  readonly statements: readonly Statement[]
+  /** The statements that the probe can remove. Omit them for code without the probe, which rules out `removed-line`. */
+  readonly statements?: readonly Statement[]
 }
 
 export interface LabQuestions {
@@ -31,7 +31,7 @@ export interface LabQuestions {
 const questionKinds = ['next-action', 'count', 'removed-line'] as const
 const attemptsPerPairing = 3
 
-/** Writes questions about one lab's code, which must include the probe. Throws `SubjectGone` if the sandbox is lost. */
+/** Writes questions about one lab's code. Throws `SubjectGone` if the sandbox is lost. */
 export async function writeQuestions(
   contract: Contract,
   subject: SubjectFactory,

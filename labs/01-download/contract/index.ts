@@ -19,7 +19,6 @@ import {
   announcesAtStart,
   announcesOnlyOwned,
 } from './properties.ts'
-import { downloadQuestions } from './questions.ts'
 import { keepsPieces, announcesAfterRestart } from './restart-properties.ts'
 import { soak } from './soak.ts'
 
@@ -49,7 +48,6 @@ export const contract = labContract<DownloadEvidence>({
     reports: { piece: { piece: whole() } },
   },
   always,
-  questions: downloadQuestions,
   soak,
   fuzzer: (seed) => ({ spec: run(seed, { size: 4, pieces: 6 }) }),
   tasks: (draw) => ({

@@ -38,7 +38,6 @@ import {
   answersGetPeers,
   answersHello,
 } from './properties.ts'
-import { discoveryQuestions } from './questions.ts'
 import { soak } from './soak.ts'
 import { requestsPeersEveryRound, dialsReceivedAddresses } from './solo-properties.ts'
 
@@ -72,7 +71,6 @@ export const contract = labContract<DiscoveryEvidence>({
     reports: { connected: { peer: address }, disconnected: { peer: address } },
   },
   always,
-  questions: discoveryQuestions,
   soak,
   fuzzer: (seed) => ({
     spec: run(seed, { size: 5, duration: 12_000 }),

@@ -25,7 +25,6 @@ import {
   respectsFanout,
   choosesRandomPeers,
 } from './properties.ts'
-import { gossipQuestions } from './questions.ts'
 import {
   servesRequestedRumors,
   requestsMissingRumors,
@@ -75,7 +74,6 @@ export const contract = labContract<RumorEvidence>({
   reference: { Gossip },
   interpret: rumorEvidence,
   always,
-  questions: gossipQuestions,
   soak,
   fuzzer: (seed) => ({
     spec: run(seed, { size: 5, topology: 'complete', fanout: 2, repairRounds: 4, rumors: 2 }),

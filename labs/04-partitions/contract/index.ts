@@ -24,7 +24,6 @@ import {
   sendsAllSubranges,
   splitsRanges,
 } from './properties.ts'
-import { storeQuestions } from './questions.ts'
 import {
   checkReplica,
   keepsDeletions,
@@ -47,7 +46,6 @@ export const contract = labContract<StoreEvidence>({
   interpret: storeEvidence,
   shapes,
   always,
-  questions: storeQuestions,
   soak,
   fuzzer: (seed) => ({
     spec: bothSidesWrite(seed, { size: 4, rounds: 8 }),

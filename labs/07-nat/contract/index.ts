@@ -29,7 +29,6 @@ import {
   reportsOnce,
   advertisesPublicEndpoint,
 } from './properties.ts'
-import { punchQuestions } from './questions.ts'
 import {
   fullConeRun,
   malformedMessages,
@@ -60,7 +59,6 @@ export const contract = labContract<PunchEvidence>({
   reference: { HolePunch },
   interpret: punchEvidence,
   always,
-  questions: punchQuestions,
   soak,
   fuzzer: (seed) => ({ spec: fullConeRun(seed), overhear: observedMessages }),
   tasks: (draw) => ({

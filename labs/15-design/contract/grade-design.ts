@@ -2,6 +2,7 @@ import { findScenario, readLink, Run, toLink, type RunSpec } from '@peerlab/engi
 import {
   failedCall,
   ms,
+  publicDraw,
   show,
   toFinding,
   violation,
@@ -14,13 +15,13 @@ import {
   type ViolationFacts,
 } from '@peerlab/engine/judging'
 import { Arrivals } from './arrivals.ts'
-import type { Bound, Brief } from './briefs.ts'
+import { briefs, type Bound, type Brief } from './briefs.ts'
 
 /**
  * Far more events than any good design needs. We limit events instead of time so that grades don't depend on the
  * machine.
  */
-const maxEvents = 150_000
+export const maxEvents = 150_000
 
 const allowedDesign = 'design() returns a link to a run that the brief allows'
 
@@ -53,6 +54,22 @@ export async function gradeDesign(brief: Brief, seeds: readonly number[], subjec
   } catch (error) {
     if (!(error instanceof NoDesign)) throw error
     return { finding: { ...error.finding, spec: specs[0]!, isChoice: true, call: `design('${brief.id}')` } }
+  }
+}
+
+/** Measures a design exactly as the public check does. Without a design, it measures the brief's starting run. */
+export function previewDesign(id: string, code: Pick<Subject, 'call'>): { measured: Measurement[]; problem?: string } {
+  const brief = briefs.find((each) => each.id === id)!
+  const reply = code.call('design', [id])
+  const isBlank = reply.ok && reply.value === ''
+  try {
+    const specs = publicDraw
+      .seeds(id, brief.runs)
+      .map((seed) => (isBlank ? startOf(brief, seed) : designedRun(brief, seed, code)))
+    return { measured: measureMeans(brief.bounds, specs) }
+  } catch (error) {
+    if (!(error instanceof NoDesign)) throw error
+    return { measured: [], problem: error.message }
   }
 }
 
@@ -122,12 +139,16 @@ function parseDesignLink(link: string, should: string): ReturnType<typeof readLi
   }
 }
 
-function checkLimits({ id, bounds }: Brief, specs: readonly RunSpec[]): Outcome {
+function measureMeans(bounds: readonly Bound[], specs: readonly RunSpec[]): Measurement[] {
   const results = specs.map((spec) => measure(spec, bounds))
-  const measured = bounds.map(({ name, most }, i): Measurement => {
+  return bounds.map(({ name, most }, i): Measurement => {
     const sum = results.reduce((total, values) => total + values[i]!, 0)
     return { name, value: sum / results.length, limit: most }
   })
+}
+
+function checkLimits({ id, bounds }: Brief, specs: readonly RunSpec[]): Outcome {
+  const measured = measureMeans(bounds, specs)
   const exceeded = measured.filter(({ value, limit }) => value > limit)
   if (exceeded.length === 0) return { measured }
   const first = exceeded[0]!
@@ -181,7 +202,7 @@ function measure(spec: RunSpec, bounds: readonly Bound[]): readonly number[] {
 }
 
 /** Rounds up a value that exceeds its limit, so that it never appears to meet it. */
-function formatValue(value: number, limit: number): string {
+export function formatValue(value: number, limit: number): string {
   if (!Number.isFinite(value)) return 'no value, because at least one run was missing deliveries'
   const round = value > limit ? Math.ceil : Math.round
   const scale = value < 100 ? 100 : 1

@@ -79,6 +79,23 @@ test("a lab opens from the list, with the cursor in the first task's method and 
   expect(await accessibilityViolations(page)).toEqual([])
 })
 
+test('the editor has room for 24 lines of 80 columns at 1280×720', async () => {
+  const viewport = page.viewportSize()!
+  await page.setViewportSize({ width: 1280, height: 720 })
+  const { lines, columns } = await page.locator('.cm-scroller').evaluate((scroller) => {
+    const sample = Object.assign(document.createElement('span'), { textContent: 'x', style: 'position: absolute' })
+    scroller.append(sample)
+    const { width, height } = sample.getBoundingClientRect()
+    sample.remove()
+    const linePadding = 8
+    const textWidth = scroller.querySelector('.cm-content')!.clientWidth - linePadding
+    return { lines: scroller.clientHeight / height, columns: textWidth / width }
+  })
+  await page.setViewportSize(viewport)
+  expect(lines).toBeGreaterThanOrEqual(24)
+  expect(columns).toBeGreaterThanOrEqual(80)
+})
+
 test('a failed check draws the failure, and its replay opens the debugger at the same time', async () => {
   await press(strings.check)
   const failedAt = Number.parseFloat(await page.locator('.sequence-diagram [role=slider]').innerText())

@@ -1,5 +1,4 @@
-import { describeActions } from '../../../cli/class/exam/pages/trace-diagram.ts'
-import { optionLetters, type ExamQuestion } from '../../../course/labs/exam/question.ts'
+import { describeActions, optionLetters, type ExamQuestion } from '../../../course/labs/exam/question.ts'
 
 /** What a student sees of a multiple-choice question. */
 interface Printed {

@@ -15,6 +15,9 @@ import {
   type Subject,
   type Verdict,
 } from '@peerlab/engine/judging'
+import { settlePredictions } from '../../../course/labs/guesses.ts'
+import { writeQuiz } from '../../../course/labs/quiz.ts'
+import { previewDesign } from '../../../labs/15-design/contract/grade-design.ts'
 import { contractOf } from './lab-checks.ts'
 import { loadCode, extractStudentFrames } from './load-code.ts'
 import { LoopWatch } from './loop-watch.ts'
@@ -35,7 +38,7 @@ export interface ConsoleRoute {
 }
 
 /**
- * Runs a lab's checks or generates its questions, and reports progress through `send`. Resolves after the last message.
+ * Runs a lab's checks or answers another request, and reports progress through `send`. Resolves after the last message.
  */
 export async function gradeCode(
   order: GradingRequest,
@@ -68,8 +71,12 @@ export async function gradeCode(
   }
   const contract = contractOf(code.lab)
   if (order.kind === 'questions') {
-    return send({ kind: 'questions', questions: await contract.questions?.(subject, seedOf(code)) })
+    return send({ kind: 'questions', questions: await writeQuiz(contract, subject, seedOf(code)) })
   }
+  if (order.kind === 'predictions') {
+    return send({ kind: 'predictions', outcomes: await settlePredictions(code.lab, code.class, subject) })
+  }
+  if (order.kind === 'design') return send({ kind: 'design', ...previewDesign(order.tasks![0]!, await subject()) })
   const judge = async (task: ContractTask, stage?: 'short' | 'soak'): Promise<Verdict> => {
     send({ kind: 'begin', task: task.id })
     const recorder = (route.recorder = new TaskRecorder(subject, route.show))

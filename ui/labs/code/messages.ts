@@ -1,6 +1,8 @@
 /** The messages exchanged between the practice page and its workers. */
-import type { Question, Reply, Verdict } from '@peerlab/engine/judging'
+import type { Measurement, Reply, Verdict } from '@peerlab/engine/judging'
 import type { LabCode as BundledCode } from '../../../compiler/labs/lab-code.ts'
+import type { PredictionValues } from '../../../course/labs/guesses.ts'
+import type { QuizQuestion } from '../../../course/labs/quiz.ts'
 import type { PictureData, PictureRequest } from '../../../recording/record-picture.ts'
 import type { Files } from './labs.ts'
 import type { LoopPosition } from './loop-watch.ts'
@@ -30,7 +32,7 @@ export type WorkerRequest =
   | { readonly kind: 'pictures'; readonly code: RunnableCode }
 
 export interface GradingRequest {
-  readonly kind: 'judge' | 'questions'
+  readonly kind: 'judge' | WorkerAnswer['kind']
   readonly code: LabCode
   /** The IDs of the tasks to check. Defaults to all of them. */
   readonly tasks?: readonly string[] | undefined
@@ -54,6 +56,14 @@ export type NodeMessage =
   | { readonly kind: 'reply'; readonly reply: Reply }
   | { readonly kind: 'printed'; readonly text: string }
 
+/** The last message for a request of the same kind. */
+export type WorkerAnswer =
+  /** `questions` is undefined if the lab has no quiz. */
+  | { readonly kind: 'questions'; readonly questions: readonly QuizQuestion[] | undefined }
+  | { readonly kind: 'predictions'; readonly outcomes: PredictionValues }
+  /** The metrics of the design for the request's first task. */
+  | { readonly kind: 'design'; readonly measured: readonly Measurement[]; readonly problem?: string }
+
 export type WorkerMessage =
   /** A heartbeat, which shows that the student's code isn't stuck in an infinite loop. */
   | { readonly kind: 'alive' }
@@ -63,8 +73,7 @@ export type WorkerMessage =
   | { readonly kind: 'begin'; readonly task: string }
   | { readonly kind: 'verdict'; readonly verdict: Verdict }
   | { readonly kind: 'printed'; readonly text: string }
-  /** `questions` is undefined if the lab doesn't define any. */
-  | { readonly kind: 'questions'; readonly questions: readonly Question[] | undefined }
+  | WorkerAnswer
   /** Grading failed, either because the file threw while loading or because of an internal error. */
   | { readonly kind: 'broken'; readonly message: string }
   | { readonly kind: 'done' }

@@ -1,9 +1,13 @@
-import { optionLetters, type ExamQuestion, type RemovedLineQuestion } from '../../../../course/labs/exam/question.ts'
+import {
+  describeActions,
+  optionLetters,
+  type ExamQuestion,
+  type RemovedLineQuestion,
+} from '../../../../course/labs/exam/question.ts'
 import { html, type Markup } from '../../../../shared/html.ts'
 import { answerKey, type Sheet } from '../sheet.ts'
 import { studentSection } from './printable-page.ts'
 import { numberParts, renderWhy, type NumberedPart } from './sheet-page.ts'
-import { describeActions } from './trace-diagram.ts'
 
 /** With more than this, a key wouldn't fit on one page, so it gives only their line numbers. */
 const maxQuotedStatements = 10

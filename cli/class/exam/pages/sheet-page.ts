@@ -1,4 +1,5 @@
 import {
+  describeActions,
   optionLetters,
   type ExamQuestion,
   type NextActionQuestion,
@@ -7,7 +8,7 @@ import {
 import { html, type Markup } from '../../../../shared/html.ts'
 import type { Sheet, SheetPart } from '../sheet.ts'
 import { studentSection } from './printable-page.ts'
-import { describeActions, eventDiagram, traceDiagram } from './trace-diagram.ts'
+import { eventDiagram, traceDiagram } from './trace-diagram.ts'
 
 export interface NumberedPart extends SheetPart {
   /** The number of the part's first question. */

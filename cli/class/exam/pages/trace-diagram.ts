@@ -21,12 +21,6 @@ export function traceDiagram(trace: readonly TraceRow[]): Markup {
   return html`<div class="trace full"><b class="node">node</b>${rows}</div>`
 }
 
-/** Returns a phrase for each action, or just `nothing`. */
-export function describeActions(actions: readonly Action[]): string[] {
-  if (actions.length === 0) return ['nothing']
-  return actions.map(({ text, to }) => (to === undefined ? text : `${text} →\u00a0${to}`))
-}
-
 function eventCells({ event, from }: TraceRow, index: number): Markup {
   return html`<div class="step">${index + 1}</div>
     <div class="peer">${from}</div>

@@ -113,8 +113,8 @@ test.each(['pressing Stop', 'leaving the page'])('%s cancels a running check', a
 
 test('gradeInWorker() resolves when the questions arrive or the signal aborts, and all callbacks are optional', async () => {
   const { gradeInWorker, workers } = await open()
-  const [onQuestions, controller] = [vi.fn(), new AbortController()]
-  const results = [{ onQuestions }, {}, {}].map((listener) =>
+  const [onAnswer, controller] = [vi.fn(), new AbortController()]
+  const results = [{ onAnswer }, {}, {}].map((listener) =>
     outcomeOf(gradeInWorker({ kind: 'questions', code }, controller.signal, listener)),
   )
   const all = [
@@ -126,7 +126,7 @@ test('gradeInWorker() resolves when the questions arrive or the signal aborts, a
   for (const worker of workers.slice(0, 2)) for (const message of all) await worker.say(message)
   const done = { value: { kind: 'done' } }
   expect(results).toEqual([done, done, {}])
-  expect(onQuestions.mock.calls).toEqual([[['why']]])
+  expect(onAnswer.mock.calls).toEqual([[all.at(-1)]])
   controller.abort()
   await settle()
   expect(results[2]).toEqual(done)

@@ -1,10 +1,10 @@
 /** Checks that the design lab's README matches its briefs, and that designs are read correctly from links. */
 import { readFileSync } from 'node:fs'
 import { readLink } from '@peerlab/engine'
-import { LocalSubject } from '@peerlab/engine/judging'
+import { LocalSubject, publicDraw } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
 import { briefs } from '../../../../labs/15-design/contract/briefs.ts'
-import { gradeDesign, startLink } from '../../../../labs/15-design/contract/grade-design.ts'
+import { gradeDesign, previewDesign, startLink } from '../../../../labs/15-design/contract/grade-design.ts'
 
 const readme = readFileSync(new URL('../../../../labs/15-design/README.md', import.meta.url), 'utf8')
 
@@ -40,4 +40,12 @@ test('grading explains the failure when a design never finishes or has invalid p
     "the run didn't finish",
   )
   expect(await failureOf('valley', 'peerlab:gossip?seed=1;topology=random-regular;degree=64')).toMatch(/degree/)
+})
+
+test('the preview of a design has the same numbers as its public check', async () => {
+  const brief = briefs.find(({ id }) => id === 'prices')!
+  const code = new LocalSubject({ design: () => 'peerlab:gossip?seed=1;topology=star;style=flood' })
+  expect(previewDesign('prices', code)).toEqual(
+    await gradeDesign(brief, publicDraw.seeds('prices', 3), async () => code),
+  )
 })

@@ -1,0 +1,65 @@
+/** The questions that follow a lab. A lab that has exam topics asks the exam's kinds of question, as practice. */
+import type { Contract, Question, SubjectFactory } from '@peerlab/engine/judging'
+import {
+  describeActions,
+  optionLetters,
+  type ExamQuestion,
+  type NextActionQuestion,
+  type TraceRow,
+} from './exam/question.ts'
+import { syllabuses } from './exam/syllabuses.ts'
+import type { Syllabus } from './exam/topic.ts'
+import { writeQuestions } from './exam/write-questions.ts'
+
+/** A short run of one node. Its actions give away the answer, so show only its events at first. */
+export interface NodeRun {
+  /** The node's options and initial state. */
+  readonly given: string
+  /** Explains the notation and the default options. */
+  readonly notes: string
+  readonly trace: readonly TraceRow[]
+}
+
+export interface QuizQuestion extends Question {
+  /** If the question includes its run, `replay` is empty. */
+  readonly run?: NodeRun
+}
+
+export function hasQuiz(contract: Contract): boolean {
+  return contract.questions !== undefined || syllabuses.has(contract.lab)
+}
+
+/** Resolves to undefined if the lab has no quiz, and to an empty list if the code does too little to ask about. */
+export async function writeQuiz(
+  contract: Contract,
+  subject: SubjectFactory,
+  seed: number,
+): Promise<readonly QuizQuestion[] | undefined> {
+  if (contract.questions !== undefined) return await contract.questions(subject, seed)
+  const syllabus = syllabuses.get(contract.lab)
+  if (syllabus === undefined) return undefined
+  const { questions } = await writeQuestions(contract, subject, {
+    seed,
+    kinds: ['next-action', 'count', 'next-action'],
+    withWhy: false,
+    allowsRepeats: true,
+  })
+  return questions.map((question, i) => toQuizQuestion(question, syllabus, `${question.topic}-${i + 1}`))
+}
+
+function toQuizQuestion(question: ExamQuestion, { topics, notes }: Syllabus, id: string): QuizQuestion {
+  const { prompt, scope, given, trace, answer } = question
+  const { why } = topics.find((topic) => topic.id === question.topic)!
+  const common = { id, because: `${why.prompt} ${why.reason}`, replay: '', run: { given, notes, trace } }
+  if (question.kind !== 'next-action') return { ...common, text: prompt, answer }
+  const options = describeOptions(question)
+  const correct = optionLetters.findIndex((letter) => letter === answer)
+  return { ...common, text: `${prompt} Consider only ${scope}.`, options, answer: options[correct]! }
+}
+
+/** Each option has one line per step. */
+function describeOptions({ options, steps }: NextActionQuestion): string[] {
+  return options.map((option) =>
+    option.map((actions, i) => `Step ${steps[i]}: ${describeActions(actions).join('; ')}`).join('\n'),
+  )
+}
