@@ -5,7 +5,8 @@ interface HelloMessage extends Message {
   readonly type: 'hello' | 'welcome'
 }
 
-// A protocol is a class whose handlers the simulator calls. It talks to the network through its host.
+// A protocol is a class whose handlers the simulator calls. It talks to the
+// network through its host.
 export class Hello implements Protocol<HelloMessage> {
   readonly #host: Host<HelloMessage> // the # prefix makes a field private
 

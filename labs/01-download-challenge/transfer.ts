@@ -1,13 +1,21 @@
 import type { Address, Host, Message, Protocol } from '@peerlab/engine/lab'
 
 export interface TransferOptions {
-  /** The SHA-256 hash of each piece. Piece indexes run from 0 to hashes.length - 1. */
+  /**
+   * The SHA-256 hash of each piece. Piece indexes run from 0 to hashes.length -
+   * 1.
+   */
   readonly hashes: readonly Uint8Array[]
-  /** The node's initial data: every piece on the server, and none on the peers. */
+  /**
+   * The node's initial data: every piece on the server, and none on the peers.
+   */
   readonly pieces: readonly Uint8Array[]
 }
 
-/** An example message. Change it, and add as many types to `TransferMessage` as you need. */
+/**
+ * An example message. Change it, and add as many types to `TransferMessage` as
+ * you need.
+ */
 interface Piece extends Message {
   readonly type: 'piece'
   readonly piece: number
@@ -26,11 +34,13 @@ export class Transfer implements Protocol<TransferMessage> {
   }
 
   onStart(): void {
-    // TODO: Start the transfer. The server is the node whose this.#options.pieces isn't empty.
+    // TODO: Start the transfer. The server is the node whose
+    // this.#options.pieces isn't empty.
   }
 
   onMessage(from: Address, message: TransferMessage): void {
-    // TODO: Handle your messages, and report each new piece with this.#host.report('piece', { piece, data }).
+    // TODO: Handle your messages, and report each new piece with
+    // this.#host.report('piece', { piece, data }).
   }
 
   onTimer(name: string): void {

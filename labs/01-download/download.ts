@@ -8,7 +8,7 @@ import {
   type Random,
 } from '@peerlab/engine/lab'
 
-// ── Provided: message types and piece selection ─────────────────────────────────────────────────────────────────────
+// ── Provided: message types and piece selection ──────────────────────────────
 
 /** Announces pieces that the sender has. */
 export interface Have extends Message {
@@ -32,9 +32,14 @@ export interface Piece extends Message {
 export type DownloadMessage = Have | Request | Piece
 
 export interface DownloadOptions {
-  /** The trusted SHA-256 hash of each piece. Piece indexes run from 0 to hashes.length - 1. */
+  /**
+   * The trusted SHA-256 hash of each piece. Piece indexes run from 0 to
+   * hashes.length - 1.
+   */
   readonly hashes: readonly Uint8Array[]
-  /** The node's initial data: every piece on the server, and none on the peers. */
+  /**
+   * The node's initial data: every piece on the server, and none on the peers.
+   */
   readonly pieces: readonly Uint8Array[]
   /** How long to wait for a requested piece before retrying. */
   readonly timeout: Millis
@@ -43,7 +48,8 @@ export interface DownloadOptions {
 }
 
 /**
- * Rarest first: returns the wanted piece that the fewest neighbors have, or undefined if `wanted` is empty.
+ * Rarest first: returns the wanted piece that the fewest neighbors have, or
+ * undefined if `wanted` is empty.
  *
  * @param wanted the pieces that you could request from one neighbor
  * @param offers the set of pieces that each neighbor has announced
@@ -54,20 +60,19 @@ export function pickPiece(
   random: Random,
 ): number | undefined {
   const all = [...offers]
-  const copies = wanted.map((piece) => all.filter((offer) => offer.has(piece)).length)
+  const countCopies = (piece: number): number =>
+    all.filter((offer) => offer.has(piece)).length
+  const copies = wanted.map(countCopies)
   const fewest = Math.min(...copies)
   const rarest = wanted.filter((_, i) => copies[i] === fewest)
   return rarest.length === 0 ? undefined : random.pick(rarest)
 }
 
-// ── Your code: the download protocol ────────────────────────────────────────────────────────────────────────────────
+// ── Your code: the download protocol ─────────────────────────────────────────
 
 export class Download implements Protocol<DownloadMessage> {
   readonly #host: Host<DownloadMessage>
   readonly #options: DownloadOptions
-
-  // TODO: Add fields for your pieces, each neighbor's announced pieces, and your pending requests.
-  // Piece indexes start at 0, and `if (piece)` is false for 0, so write `if (piece !== undefined)`.
 
   constructor(host: Host<DownloadMessage>, options: DownloadOptions) {
     this.#host = host
@@ -75,18 +80,18 @@ export class Download implements Protocol<DownloadMessage> {
   }
 
   onStart(): void {
-    // TODO: Load options.pieces (only the server has any), and announce your pieces to each neighbor.
+    // TODO: The node has just started. Only the server has any pieces.
 
-    // Start the first round after a random delay so that the nodes' rounds aren't synchronized.
+    // A random delay keeps the nodes' rounds from being synchronized.
     this.#host.setTimer('beat', this.#host.random.next() * this.#options.period)
   }
 
   onMessage(from: Address, message: DownloadMessage): void {
-    // TODO: Handle have, request, and piece messages. Verify each piece with sha256 before you accept it.
+    // TODO: A neighbor has sent a have, a request, or a piece.
   }
 
   onTimer(name: string): void {
-    // TODO: Retry requests that have timed out, and announce your pieces again in case a have was lost.
+    // TODO: A new round begins.
     this.#host.setTimer('beat', this.#options.period)
   }
 }

@@ -1,6 +1,8 @@
 import type { Address, Host, Message, Protocol } from '@peerlab/engine/lab'
 
-/** The bootnode answers `hello` with `welcome`, and `get-peers` with `peers`. */
+/**
+ * The bootnode answers `hello` with `welcome`, and `get-peers` with `peers`.
+ */
 interface Signal extends Message {
   readonly type: 'hello' | 'welcome' | 'get-peers'
 }
@@ -21,14 +23,17 @@ export class Membership implements Protocol<MembershipMessage> {
   }
 
   onStart(): void {
-    // TODO: Contact the bootnode at this.#host.neighbors[0], and try again if a packet is lost.
+    // TODO: Contact the bootnode at this.#host.neighbors[0], and try again if a
+    // packet is lost.
   }
 
   onMessage(from: Address, message: MembershipMessage): void {
-    // TODO: Handle your messages, and report each new address with this.#host.report('learned', { peer }).
+    // TODO: Handle your messages, and report each new address with
+    // this.#host.report('learned', { peer }).
   }
 
   onTimer(name: string): void {
-    // TODO: Detect crashes, and report each one with this.#host.report('forgot', { peer }).
+    // TODO: Detect crashes, and report each one with
+    // this.#host.report('forgot', { peer }).
   }
 }

@@ -1,13 +1,25 @@
-import type { Address, Host, Message, Millis, Protocol } from '@peerlab/engine/lab'
+import type {
+  Address,
+  Host,
+  Message,
+  Millis,
+  Protocol,
+} from '@peerlab/engine/lab'
 
-// ── Provided: messages and options ──────────────────────────────────────────────────────────────────────────────────
+// ── Provided: messages and options ───────────────────────────────────────────
 
-/** `hello` requests a connection, `welcome` accepts it, and `bye` closes it or signals that it doesn't exist. */
+/**
+ * `hello` requests a connection, `welcome` accepts it, and `bye` closes it or
+ * signals that it doesn't exist.
+ */
 export interface DiscoverySignal extends Message {
   readonly type: 'hello' | 'welcome' | 'get-peers' | 'ping' | 'pong' | 'bye'
 }
 
-/** `peers` answers `get-peers`. `full` rejects a `hello` and suggests other addresses to dial. */
+/**
+ * `peers` answers `get-peers`. `full` rejects a `hello` and suggests other
+ * addresses to dial.
+ */
 export interface DiscoveryPeers extends Message {
   readonly type: 'peers' | 'full'
   readonly peers: readonly Address[]
@@ -18,9 +30,15 @@ export type DiscoveryMessage = DiscoverySignal | DiscoveryPeers
 export interface DiscoveryOptions {
   /** Interval between rounds. */
   readonly period: Millis
-  /** Target number of outbound connections, which are the ones that this node dials. */
+  /**
+   * Target number of outbound connections, which are the ones that this node
+   * dials.
+   */
   readonly target: number
-  /** Maximum total connections. Inbound connections can use `limit - target` slots. */
+  /**
+   * Maximum total connections. Inbound connections can use `limit - target`
+   * slots.
+   */
   readonly limit: number
   /** Maximum number of addresses to store. */
   readonly maxKnown: number
@@ -30,17 +48,17 @@ export interface DiscoveryOptions {
   readonly maxShared: number
   /** How long to wait for a `welcome` after dialing. */
   readonly dialTimeout: Millis
-  /** Idle timeout. Close a connection if no packet arrives on it for this long. */
+  /**
+   * Idle timeout. Close a connection if no packet arrives on it for this long.
+   */
   readonly silence: Millis
 }
 
-// ── Your code ───────────────────────────────────────────────────────────────────────────────────────────────────────
+// ── Your code ────────────────────────────────────────────────────────────────
 
 export class Discovery implements Protocol<DiscoveryMessage> {
   readonly #host: Host<DiscoveryMessage>
   readonly #options: DiscoveryOptions
-
-  // TODO: Add fields for the open connections, the pending dials, and the known addresses.
 
   constructor(host: Host<DiscoveryMessage>, options: DiscoveryOptions) {
     this.#host = host
@@ -53,11 +71,11 @@ export class Discovery implements Protocol<DiscoveryMessage> {
   }
 
   onMessage(from: Address, message: DiscoveryMessage): void {
-    // TODO: Validate the message, and then handle each type, starting with hello, welcome, and get-peers.
+    // TODO: Another node has sent a message.
   }
 
   onTimer(name: string): void {
-    // TODO: Time out old dials. If you're below the target, dial more peers and request more addresses.
+    // TODO: A new round begins.
     this.#host.setTimer('beat', this.#options.period)
   }
 }

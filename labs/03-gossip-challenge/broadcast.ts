@@ -1,4 +1,11 @@
-import type { Address, Command, Data, Host, Message, Protocol } from '@peerlab/engine/lab'
+import type {
+  Address,
+  Command,
+  Data,
+  Host,
+  Message,
+  Protocol,
+} from '@peerlab/engine/lab'
 
 /** Publishes a new rumor from this node. */
 export interface Publish extends Command {
@@ -8,7 +15,10 @@ export interface Publish extends Command {
   readonly payload: Data
 }
 
-/** An example message. Change it, and add as many types to `BroadcastMessage` as you need. */
+/**
+ * An example message. Change it, and add as many types to `BroadcastMessage` as
+ * you need.
+ */
 interface Rumor extends Message {
   readonly type: 'rumor'
   readonly id: string
@@ -25,7 +35,8 @@ export class Broadcast implements Protocol<BroadcastMessage, Publish> {
   }
 
   onCommand(publish: Publish): void {
-    // TODO: Report the rumor with this.#host.report('delivered', { id, payload }), and start spreading it.
+    // TODO: Report the rumor with this.#host.report('delivered',
+    // { id, payload }), and start spreading it.
   }
 
   onMessage(from: Address, message: BroadcastMessage): void {

@@ -1,6 +1,14 @@
-import type { Address, Command, Data, Host, Message, Millis, Protocol } from '@peerlab/engine/lab'
+import type {
+  Address,
+  Command,
+  Data,
+  Host,
+  Message,
+  Millis,
+  Protocol,
+} from '@peerlab/engine/lab'
 
-// ── Provided: messages and options ──────────────────────────────────────────────────────────────────────────────────
+// ── Provided: messages and options ───────────────────────────────────────────
 
 /** Publishes a new rumor from this node. */
 export interface Publish extends Command {
@@ -15,7 +23,10 @@ export interface Rumor extends Message {
   readonly type: 'rumor'
   readonly id: string
   readonly payload: Data
-  /** Remaining hops, including this one, from 1 to 255. A value of 1 means that the receiver doesn't forward it. */
+  /**
+   * Remaining hops, including this one, from 1 to 255. A value of 1 means that
+   * the receiver doesn't forward it.
+   */
   readonly ttl: number
 }
 
@@ -40,11 +51,14 @@ export interface GossipOptions {
   readonly ttl: number
   /** Interval between repair rounds, in milliseconds. 0 disables repair. */
   readonly repairInterval: Millis
-  /** Number of repair rounds in which a node announces a rumor after receiving it. */
+  /**
+   * Number of repair rounds in which a node announces a rumor after receiving
+   * it.
+   */
   readonly repairRounds: number
 }
 
-// ── Your code ───────────────────────────────────────────────────────────────────────────────────────────────────────
+// ── Your code ────────────────────────────────────────────────────────────────
 
 export class Gossip implements Protocol<GossipMessage, Publish> {
   readonly #host: Host<GossipMessage>
@@ -56,14 +70,14 @@ export class Gossip implements Protocol<GossipMessage, Publish> {
   }
 
   onCommand(publish: Publish): void {
-    // TODO: This node is the publisher. Report the rumor as delivered, and send it to `fanout` random neighbors.
+    // TODO: This node is the publisher of a new rumor.
   }
 
   onMessage(from: Address, message: GossipMessage): void {
-    // TODO: Validate the message. If it's a rumor that you haven't seen, deliver it and forward it.
+    // TODO: A neighbor has sent a message.
   }
 
   onTimer(name: string): void {
-    // TODO (stretch tasks): Every round, announce your rumor IDs to one random neighbor.
+    // TODO (stretch): A timer that you set with host.setTimer has fired.
   }
 }

@@ -6,11 +6,17 @@ export type StoreEntry = {
   readonly key: string
   /** 16 hex digits. */
   readonly value: string
-  /** If the replicas have different entries for a key, the one with the higher time is newer. There are no ties. */
+  /**
+   * If the replicas have different entries for a key, the one with the higher
+   * time is newer. There are no ties.
+   */
   readonly time: number
 }
 
-/** An example message. Change it, and add as many types to `SyncMessage` as you need. */
+/**
+ * An example message. Change it, and add as many types to `SyncMessage` as you
+ * need.
+ */
 interface Entries extends Message {
   readonly type: 'entries'
   readonly entries: readonly StoreEntry[]
@@ -28,12 +34,16 @@ export class Reconciler implements Protocol<SyncMessage> {
 
   onStart(): void {
     const { storage } = this.#host
-    for (const key of storage.keys()) this.#entries.set(key, storage.get(key) as StoreEntry)
-    // TODO: Start comparing this.#entries with those of the other replica, this.#host.neighbors[0].
+    for (const key of storage.keys()) {
+      this.#entries.set(key, storage.get(key) as StoreEntry)
+    }
+    // TODO: Start comparing this.#entries with those of the other replica,
+    // this.#host.neighbors[0].
   }
 
   onMessage(from: Address, message: SyncMessage): void {
-    // TODO: Handle your messages, and report each new or newer entry with this.#host.report('learned', { key, value }).
+    // TODO: Handle your messages, and report each new or newer entry with
+    // this.#host.report('learned', { key, value }).
   }
 
   onTimer(name: string): void {

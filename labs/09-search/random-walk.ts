@@ -1,6 +1,13 @@
-import type { Address, Command, Host, Message, Millis, Protocol } from '@peerlab/engine/lab'
+import type {
+  Address,
+  Command,
+  Host,
+  Message,
+  Millis,
+  Protocol,
+} from '@peerlab/engine/lab'
 
-// ── Provided: messages and options ──────────────────────────────────────────────────────────────────────────────────
+// ── Provided: messages and options ───────────────────────────────────────────
 
 /** The command that starts a search for an item. */
 export interface Search extends Command {
@@ -26,7 +33,10 @@ export interface Walk extends Message, Walker {
   readonly asker: Address
 }
 
-/** Asks the requester whether to continue. The walker's state travels in the message, so no reply ends the walk. */
+/**
+ * Asks the requester whether to continue. The walker's state travels in the
+ * message, so no reply ends the walk.
+ */
 export interface Check extends Message, Walker {
   readonly type: 'check'
 }
@@ -57,11 +67,14 @@ export interface RandomWalkOptions {
   readonly checkEvery: number
   /** The search timeout in ms. Each check restarts it. */
   readonly patience: Millis
-  /** The probability that a node on the return path caches the item. At 0, hits go directly to the requester. */
+  /**
+   * The probability that a node on the return path caches the item. At 0, hits
+   * go directly to the requester.
+   */
   readonly copying: number
 }
 
-// ── Your code: the protocol ─────────────────────────────────────────────────────────────────────────────────────────
+// ── Your code: the protocol ──────────────────────────────────────────────────
 
 export class RandomWalk implements Protocol<RandomWalkMessage, Search> {
   readonly #host: Host<RandomWalkMessage>

@@ -1,4 +1,10 @@
-import type { Address, Host, Message, Millis, Protocol } from '@peerlab/engine/lab'
+import type {
+  Address,
+  Host,
+  Message,
+  Millis,
+  Protocol,
+} from '@peerlab/engine/lab'
 
 /** Lists every piece that the sender has. */
 export interface HaveAll extends Message {
@@ -38,9 +44,10 @@ export class TitForTat implements Protocol<TitForTatMessage> {
   readonly #pieces = new Set<number>()
   /** The pieces that each neighbor has announced. */
   readonly #offers = new Map<Address, ReadonlySet<number>>()
-  /** The neighbors that have unchoked this node, and our outstanding request to each. */
+  /** The neighbors that have unchoked this node. */
   readonly #unchokedBy = new Set<Address>()
-  readonly #asked = new Map<Address, { readonly piece: number; readonly since: Millis }>()
+  /** Our outstanding request to each neighbor. */
+  readonly #asked = new Map<Address, { piece: number; since: Millis }>()
   /** The neighbors that this node has unchoked, and their queued requests. */
   #unchoked: readonly Address[] = []
   readonly #requests = new Map<Address, number>()
@@ -55,14 +62,17 @@ export class TitForTat implements Protocol<TitForTatMessage> {
 
   onStart(): void {
     const { isSeed, pieces } = this.#options
-    if (isSeed) for (let piece = 0; piece < pieces; piece++) this.#pieces.add(piece)
+    if (isSeed) {
+      for (let piece = 0; piece < pieces; piece++) this.#pieces.add(piece)
+    }
     this.#announcePieces()
     this.#host.setTimer('round', 200 + 800 * this.#host.random.next())
   }
 
   onMessage(from: Address, message: Message): void {
     if (!isTitForTatMessage(message, this.#options.pieces)) {
-      return this.#host.report('malformed', { type: String(message.type) })
+      this.#host.report('malformed', { type: String(message.type) })
+      return
     }
     if (message.type === 'have') this.#offers.set(from, new Set(message.pieces))
     if (message.type === 'unchoke') this.#unchokedBy.add(from)
@@ -81,18 +91,24 @@ export class TitForTat implements Protocol<TitForTatMessage> {
   onTimer(name: string): void {
     if (name === 'line') {
       this.#isSending = false
-      return this.#upload()
+      this.#upload()
+      return
     }
     const { now } = this.#host
     const { round } = this.#options
-    for (const [peer, { since }] of this.#asked) if (now - since >= round) this.#forget(peer)
+    for (const [peer, { since }] of this.#asked) {
+      if (now - since >= round) this.#forget(peer)
+    }
     this.#setUnchoked(this.#choose())
     this.#given.clear()
     this.#requestPieces()
     this.#host.setTimer('round', round)
   }
 
-  /** Ignores a neighbor that left a request unanswered for a full round, until it contacts this node again. */
+  /**
+   * Ignores a neighbor that left a request unanswered for a full round, until
+   * it contacts this node again.
+   */
   #forget(peer: Address): void {
     this.#asked.delete(peer)
     this.#unchokedBy.delete(peer)
@@ -110,7 +126,9 @@ export class TitForTat implements Protocol<TitForTatMessage> {
 
   #announcePieces(): void {
     const pieces = [...this.#pieces]
-    for (const peer of Array.from(this.#host.neighbors)) this.#host.send(peer, { type: 'have', pieces })
+    for (const peer of Array.from(this.#host.neighbors)) {
+      this.#host.send(peer, { type: 'have', pieces })
+    }
   }
 
   /** Uploads one piece at a time, serving requests in arrival order. */
@@ -131,7 +149,11 @@ export class TitForTat implements Protocol<TitForTatMessage> {
       this.#requests.delete(peer)
       this.#host.send(peer, { type: 'choke' })
     }
-    for (const peer of unchoked) if (!this.#unchoked.includes(peer)) this.#host.send(peer, { type: 'unchoke' })
+    for (const peer of unchoked) {
+      if (!this.#unchoked.includes(peer)) {
+        this.#host.send(peer, { type: 'unchoke' })
+      }
+    }
     this.#unchoked = unchoked
   }
 
@@ -144,31 +166,44 @@ export class TitForTat implements Protocol<TitForTatMessage> {
     }
   }
 
-  // ── Your code: piece selection and choking ────────────────────────────────────────────────────────────────────────
+  // ── Your code: piece selection and choking ─────────────────────────────────
 
   /**
-   * The piece picker. Returns the piece to request from this neighbor, or undefined if there isn't one. After each
-   * event, it's called for every neighbor that has unchoked you and has no outstanding request from you.
+   * The piece picker. Returns the piece to request from this neighbor, or
+   * undefined if there isn't one. After each event, it's called for every
+   * neighbor that has unchoked you and has no outstanding request from you.
    */
   #pick(peer: Address): number | undefined {
-    // TODO: Use this.#offers.get(peer) for the neighbor's pieces, this.#pieces for yours, and this.#asked for your
-    // outstanding requests.
-    void peer
+    // TODO: See this.#offers, this.#pieces, and this.#asked.
     return undefined
   }
 
-  /** The choker. Returns the neighbors to unchoke until the next round, at most this.#options.slots of them. */
+  /**
+   * The choker. Returns the neighbors to unchoke until the next round, at most
+   * this.#options.slots of them.
+   */
   #choose(): readonly Address[] {
-    // TODO: Use this.#given, which counts the pieces that each neighbor sent you in the last round.
+    // TODO: See this.#offers, this.#pieces, and this.#given.
     return []
   }
 }
 
-/** Validates every field, because peers are untrusted. `pieces` is the number of pieces in the file. */
-export function isTitForTatMessage(message: Message, pieces: number): message is TitForTatMessage {
+/**
+ * Validates every field, because peers are untrusted. `pieces` is the number of
+ * pieces in the file.
+ */
+export function isTitForTatMessage(
+  message: Message,
+  pieces: number,
+): message is TitForTatMessage {
   const fields: { readonly [field: string]: unknown } = message
-  const isPiece = (value: unknown): boolean => Number.isInteger(value) && Number(value) >= 0 && Number(value) < pieces
-  if (message.type === 'have') return Array.isArray(fields['pieces']) && fields['pieces'].every(isPiece)
-  if (message.type === 'request' || message.type === 'piece') return isPiece(fields['piece'])
+  const isPiece = (value: unknown): boolean =>
+    Number.isInteger(value) && Number(value) >= 0 && Number(value) < pieces
+  if (message.type === 'have') {
+    return Array.isArray(fields['pieces']) && fields['pieces'].every(isPiece)
+  }
+  if (message.type === 'request' || message.type === 'piece') {
+    return isPiece(fields['piece'])
+  }
   return message.type === 'choke' || message.type === 'unchoke'
 }

@@ -6,7 +6,6 @@ import {
   verify,
   type Address,
   type Command,
-  type Data,
   type Host,
   type KeyPair,
   type Message,
@@ -14,7 +13,7 @@ import {
   type Protocol,
 } from '@peerlab/engine/lab'
 
-// ── Provided: message types ──────────────────────────────────────────────────────────────────────────────────────────
+// ── Provided: message types ──────────────────────────────────────────────────
 
 /** Identifies a record independently of its version. */
 export interface RecordName {
@@ -36,7 +35,10 @@ export interface SignedRecord extends RecordName {
 export interface Put extends Message {
   readonly type: 'put'
   readonly record: SignedRecord
-  /** Compare-and-swap: replace the stored version only if it has this sequence number. */
+  /**
+   * Compare-and-swap: replace the stored version only if it has this sequence
+   * number.
+   */
   readonly cas?: number
 }
 
@@ -56,16 +58,24 @@ export interface PutAnswer extends Message {
   readonly code?: Refusal
 }
 
-/** 205: value too long, 206: invalid signature, 207: salt too long, 301: `cas` mismatch, 302: outdated version. */
+/**
+ * 205: value too long, 206: invalid signature, 207: salt too long, 301: `cas`
+ * mismatch, 302: outdated version.
+ */
 export type Refusal = 205 | 206 | 207 | 301 | 302
 
 export type RecordCommand = Command &
-  ({ readonly type: 'publish'; readonly value: Uint8Array } | { readonly type: 'read'; readonly publicKey: Uint8Array })
+  (
+    | { readonly type: 'publish'; readonly value: Uint8Array }
+    | { readonly type: 'read'; readonly publicKey: Uint8Array }
+  )
 
 export interface RecordsOptions {
   readonly rules: {
     readonly maxValueBytes: number
-    /** How long a version is stored before it expires, unless it's republished. */
+    /**
+     * How long a version is stored before it expires, unless it's republished.
+     */
     readonly lifetime: Millis
     /** How often the owner republishes its latest version. */
     readonly announceInterval: Millis
@@ -76,14 +86,14 @@ export interface RecordsOptions {
 
 const noSalt = new Uint8Array(0)
 
-// ── Your code: storing and reading records ───────────────────────────────────────────────────────────────────────────
+// ── Your code: storing and reading records ───────────────────────────────────
 
 export class Records implements Protocol<Message, RecordCommand> {
   readonly #host: Host
   readonly #options: RecordsOptions
   readonly #requests: Requests
   /** The records that this node stores for others, with their expiry times. */
-  readonly #entries = new Map<string, { readonly record: SignedRecord; readonly until: Millis }>()
+  readonly #entries = new Map<string, { record: SignedRecord; until: Millis }>()
   /** This node's own record and its signing keys. */
   #ownRecord: SignedRecord | undefined
   #keys: KeyPair | undefined
@@ -103,13 +113,17 @@ export class Records implements Protocol<Message, RecordCommand> {
     if (this.#requests.onMessage(from, message)) return
     if (isRequest(message) && isPut(message)) {
       const code = this.#store(message.record, message.cas)
-      this.#host.report(code === undefined ? 'stored' : 'refused', {
-        sequence: message.record.sequence,
-        code: code ?? 0,
-      })
-      this.#requests.reply(from, message, code === undefined ? { type: 'stored' } : { type: 'refused', code })
+      const { sequence } = message.record
+      if (code === undefined) {
+        this.#host.report('stored', { sequence, code: 0 })
+        this.#requests.reply(from, message, { type: 'stored' })
+      } else {
+        this.#host.report('refused', { sequence, code })
+        this.#requests.reply(from, message, { type: 'refused', code })
+      }
     } else if (isRequest(message) && isGet(message)) {
-      this.#requests.reply(from, message, { type: 'record', record: this.#find(message) ?? null })
+      const record = this.#find(message) ?? null
+      this.#requests.reply(from, message, { type: 'record', record })
     } else {
       this.#host.report('malformed', { type: String(message.type) })
     }
@@ -122,7 +136,7 @@ export class Records implements Protocol<Message, RecordCommand> {
 
   /** Stores a version, or returns an error code if it must be rejected. */
   #store(record: SignedRecord, cas: number | undefined): Refusal | undefined {
-    // TODO: Any peer can send a put. Validate the record, and return an error code instead of storing a bad one.
+    // TODO: Any peer can send a put, and this stores all of them.
     this.#entries.set(keyOf(record), { record, until: Infinity })
     return undefined
   }
@@ -133,19 +147,27 @@ export class Records implements Protocol<Message, RecordCommand> {
     return this.#entries.get(keyOf(name))?.record
   }
 
-  /** Returns the latest response that belongs to this record and has a valid signature. */
-  #selectLatest(name: RecordName, responses: readonly SignedRecord[]): SignedRecord | undefined {
-    // TODO: The first response may be stale, forged, or for a different record.
+  /**
+   * Returns the latest response that belongs to this record and has a valid
+   * signature.
+   */
+  #selectLatest(
+    name: RecordName,
+    responses: readonly SignedRecord[],
+  ): SignedRecord | undefined {
+    // TODO: The first response may be stale, forged, or for another record.
     return responses[0]
   }
 
   /** Signs and publishes the next version of this node's own record. */
   #publish(value: Uint8Array): void {
-    // TODO (stretch): A crash loses the keys and the sequence number. Persist them in host.storage.
+    // TODO (stretch): A crash loses the keys and the sequence number.
     this.#keys ??= drawKeyPair(this.#host.random)
     const { publicKey, secretKey } = this.#keys
-    const version = { publicKey, salt: noSalt, sequence: 1 + (this.#ownRecord?.sequence ?? 0), value }
-    this.#ownRecord = { ...version, signature: sign(signedBytes(version), secretKey) }
+    const sequence = 1 + (this.#ownRecord?.sequence ?? 0)
+    const version = { publicKey, salt: noSalt, sequence, value }
+    const signature = sign(signedBytes(version), secretKey)
+    this.#ownRecord = { ...version, signature }
     this.#host.report('signed', { ...this.#ownRecord })
     this.#announce()
   }
@@ -153,13 +175,16 @@ export class Records implements Protocol<Message, RecordCommand> {
   /** Sends the latest version of this node's own record to all neighbors. */
   #announce(): void {
     // TODO (stretch): Republish once per interval.
-    const record = { ...this.#ownRecord! }
+    const put = { type: 'put', record: { ...this.#ownRecord! } }
     for (const peer of Array.from(this.#host.neighbors)) {
-      this.#requests.ask(peer, { type: 'put', record }, isPutAnswer, () => undefined)
+      this.#requests.ask(peer, put, isPutAnswer, () => undefined)
     }
   }
 
-  /** Queries all neighbors and picks the latest version once enough of them have responded. */
+  /**
+   * Queries all neighbors and picks the latest version once enough of them have
+   * responded.
+   */
   #read(name: RecordName): void {
     const responses: (SignedRecord | null)[] = []
     let pending = this.#host.neighbors.length
@@ -168,24 +193,35 @@ export class Records implements Protocol<Message, RecordCommand> {
       this.#requests.ask(peer, { type: 'get', ...name }, isFound, (reply) => {
         pending--
         if (reply !== undefined) responses.push(reply.record)
-        if (isDone || (responses.length < this.#options.answers && pending > 0)) return
+        if (isDone) return
+        if (responses.length < this.#options.answers && pending > 0) return
         isDone = true
-        const newest = this.#selectLatest(
-          name,
-          responses.filter((record) => record !== null),
-        )
+        const records = responses.filter((record) => record !== null)
+        const newest = this.#selectLatest(name, records)
         this.#host.report('read', { sequence: newest?.sequence ?? null })
       })
     }
   }
 }
 
-// ── Provided: helpers ────────────────────────────────────────────────────────────────────────────────────────────────
+// ── Provided: helpers ────────────────────────────────────────────────────────
 
-/** Returns the bytes that the owner signs (BEP 44), such as `4:salt6:foobar3:seqi4e1:v12:Hello World!`. */
-export function signedBytes({ salt, sequence, value }: Omit<SignedRecord, 'publicKey' | 'signature'>): Uint8Array {
-  const saltPrefix = salt.length === 0 ? [] : [...ascii(`4:salt${salt.length}:`), ...salt]
-  return Uint8Array.of(...saltPrefix, ...ascii(`3:seqi${sequence}e1:v`), ...value)
+/**
+ * Returns the bytes that the owner signs (BEP 44), such as
+ * `4:salt6:foobar3:seqi4e1:v12:Hello World!`.
+ */
+export function signedBytes({
+  salt,
+  sequence,
+  value,
+}: Omit<SignedRecord, 'publicKey' | 'signature'>): Uint8Array {
+  const saltPrefix =
+    salt.length === 0 ? [] : [...ascii(`4:salt${salt.length}:`), ...salt]
+  return Uint8Array.of(
+    ...saltPrefix,
+    ...ascii(`3:seqi${sequence}e1:v`),
+    ...value,
+  )
 }
 
 /** Returns a Map key that's the same for every version of a record. */
@@ -199,12 +235,20 @@ function ascii(text: string): number[] {
 
 function isPut(message: Message): message is Put {
   const { type, record, cas } = message as Partial<Put>
-  return type === 'put' && isRecord(record) && (cas === undefined || Number.isSafeInteger(cas))
+  return (
+    type === 'put' &&
+    isRecord(record) &&
+    (cas === undefined || Number.isSafeInteger(cas))
+  )
 }
 
 function isGet(message: Message): message is Get {
   const { type, publicKey, salt } = message as Partial<Get>
-  return type === 'get' && publicKey instanceof Uint8Array && salt instanceof Uint8Array
+  return (
+    type === 'get' &&
+    publicKey instanceof Uint8Array &&
+    salt instanceof Uint8Array
+  )
 }
 
 function isFound(message: Message): message is Found {
@@ -216,8 +260,16 @@ function isPutAnswer(message: Message): message is PutAnswer {
   return message.type === 'stored' || message.type === 'refused'
 }
 
-function isRecord(value: unknown): value is SignedRecord {
-  const { publicKey, salt, sequence, value: content, signature } = (value ?? {}) as Partial<SignedRecord>
-  const areBytes = [publicKey, salt, content, signature].every((each) => each instanceof Uint8Array)
-  return areBytes && publicKey!.length === 32 && Number.isSafeInteger(sequence) && sequence! >= 0
+function isRecord(data: unknown): data is SignedRecord {
+  const record = (data ?? {}) as Partial<SignedRecord>
+  const { publicKey, salt, sequence, value, signature } = record
+  const areBytes = [publicKey, salt, value, signature].every(
+    (each) => each instanceof Uint8Array,
+  )
+  return (
+    areBytes &&
+    publicKey!.length === 32 &&
+    Number.isSafeInteger(sequence) &&
+    sequence! >= 0
+  )
 }

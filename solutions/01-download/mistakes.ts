@@ -11,13 +11,13 @@ const addField = (field: string): readonly [string, string] => [
 export const mistakes: readonly Mistake[] = [
   {
     name: 'never-uploads',
-    changes: [["if (data !== undefined) this.#host.send(from, { type: 'piece', piece, data })", '']],
+    changes: [["this.#host.send(from, { type: 'piece', piece, data })", '']],
     task: 'serve',
     says: /request for piece \d+\n.*didn't send that piece/,
   },
   {
     name: 'begins-in-silence',
-    changes: [['for (const peer of Array.from(neighbors)) this.#announceAll(peer)', '']],
+    changes: [['for (const peer of Array.from(this.#host.neighbors)) this.#announceAll(peer)', '']],
     task: 'serve',
     says: /announced 0 pieces to node \d+/,
   },
@@ -38,7 +38,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'believes-every-byte',
-    changes: [['!bytesEqual(sha256(data), this.#options.hashes[piece]!)', 'data.length === 0']],
+    changes: [['bytesEqual(sha256(data), this.#options.hashes[piece]!)', 'data.length > 0']],
     task: 'verify',
     says: /reported a corrupt copy from node \d+\ncause +Do you compare every byte/,
   },
@@ -56,13 +56,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'waits-for-ever',
-    changes: [['if (now < deadline) continue', 'if (now < 1000 * deadline) continue']],
+    changes: [['sentAt + this.#options.timeout', '1000 * (sentAt + this.#options.timeout)']],
     task: 'retry',
     says: /it never retried\ncause +Do you retry a request after 5000 ms/,
   },
   {
     name: 'has-no-patience',
-    changes: [['this.#host.now + this.#options.timeout', 'this.#host.now']],
+    changes: [['sentAt + this.#options.timeout', 'sentAt']],
     task: 'retry',
     says: /wait 5000 ms.*\n.*requested that piece again after [\d.]+ ms/,
   },
@@ -74,13 +74,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'keeps-it-to-itself',
-    changes: [['      this.#announce(piece)\n', '']],
+    changes: [['this.#announce(piece)', '']],
     task: 'failover',
     says: /didn't tell node \d+.* within 3000 ms/,
   },
   {
     name: 'trusts-its-input',
-    changes: [["message.type === 'have' && this.#arePieces(message.pieces)", "message.type === 'have'"]],
+    changes: [['Array.isArray(message.pieces) && message.pieces.every(isIndex)', 'true']],
     task: 'bad-input',
     says: /a message of type "have"[^]*it threw TypeError/,
   },
@@ -93,7 +93,7 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'compares-arrays-by-identity',
     changes: [
-      ['!bytesEqual(sha256(data), this.#options.hashes[piece]!)', 'sha256(data) !== this.#options.hashes[piece]'],
+      ['bytesEqual(sha256(data), this.#options.hashes[piece]!)', 'sha256(data) === this.#options.hashes[piece]'],
     ],
     task: 'download',
     says: /didn't report that piece\ncause +Does your hash check reject valid data/,
@@ -126,13 +126,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'forgets-in-a-crash',
-    changes: [['      this.#host.storage.set(String(piece), data)\n', '']],
+    changes: [['this.#host.storage.set(String(piece), data)', '']],
     task: 'restart',
     says: /which it had before restarting/,
   },
   {
     name: 'tells-who-knows',
-    changes: [['.filter((peer) => !this.#offers.get(peer)?.has(piece))', '']],
+    changes: [['if (this.#offers.get(peer)?.has(piece)) continue', '']],
     task: 'cost',
     says: /The swarm sent \d+ packets \(\d+ have/,
   },
@@ -144,7 +144,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'takes-an-empty-list-for-garbage',
-    changes: [['return Array.isArray(pieces) &&', 'return Array.isArray(pieces) && pieces.length > 0 &&']],
+    changes: [['Array.isArray(message.pieces)', 'Array.isArray(message.pieces) && message.pieces.length > 0']],
     task: 'bad-input',
     says: /received \{ type: "have", pieces: \[\] \} and reported 'malformed'/,
   },
@@ -152,8 +152,8 @@ export const mistakes: readonly Mistake[] = [
     name: 'believes-half-of-the-garbage',
     changes: [
       [
-        '    } else {\n      this.#host.report(',
-        "    } else {\n      if (message.type === 'have') this.#offers.set(from, new Set([1]))\n      this.#host.report(",
+        "this.#host.report('malformed'",
+        "if (message.type === 'have') this.#offers.set(from, new Set([1]))\n      this.#host.report('malformed'",
       ],
     ],
     task: 'bad-input',
@@ -174,8 +174,8 @@ export const mistakes: readonly Mistake[] = [
     name: 'comes-back-in-silence',
     changes: [
       [
-        'for (const peer of Array.from(neighbors)) this.#announceAll(peer)',
-        'if (this.#options.pieces.length > 0) for (const peer of Array.from(neighbors)) this.#announceAll(peer)',
+        'for (const peer of Array.from(this.#host.neighbors)) this.#announceAll(peer)',
+        'if (this.#options.pieces.length > 0) for (const peer of Array.from(this.#host.neighbors)) this.#announceAll(peer)',
       ],
     ],
     task: 'restart',
@@ -183,12 +183,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'sends-what-it-lacks',
-    changes: [
-      [
-        "if (data !== undefined) this.#host.send(from, { type: 'piece', piece, data })",
-        "this.#host.send(from, { type: 'piece', piece, data: data! })",
-      ],
-    ],
+    changes: [['if (data === undefined) return', '']],
     task: 'bad-input',
     says: /a message of type "request"[^]*data is undefined/,
   },
@@ -197,9 +192,8 @@ export const mistakes: readonly Mistake[] = [
     changes: [
       addField('readonly #sent = new Set<string>()'),
       [
-        "if (data !== undefined) this.#host.send(from, { type: 'piece', piece, data })",
-        "if (data !== undefined && !this.#sent.has(`${from}/${piece}`)) this.#host.send(from, { type: 'piece', piece, data })\n" +
-          '      this.#sent.add(`${from}/${piece}`)',
+        'if (data === undefined) return',
+        'if (data === undefined || this.#sent.has(`${from}/${piece}`)) return\n    this.#sent.add(`${from}/${piece}`)',
       ],
     ],
     task: 'serve',
@@ -239,8 +233,8 @@ export const mistakes: readonly Mistake[] = [
     name: 'looks-for-the-hash-anywhere',
     changes: [
       [
-        '!bytesEqual(sha256(data), this.#options.hashes[piece]!)',
-        '!this.#options.hashes.some((hash) => bytesEqual(sha256(data), hash))',
+        'bytesEqual(sha256(data), this.#options.hashes[piece]!)',
+        'this.#options.hashes.some((hash) => bytesEqual(sha256(data), hash))',
       ],
     ],
     task: 'verify',
@@ -248,7 +242,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'knows-the-timeout-by-heart',
-    changes: [['this.#host.now + this.#options.timeout', 'this.#host.now + 5000']],
+    changes: [['sentAt + this.#options.timeout', 'sentAt + 5000']],
     task: 'retry',
     says: /should wait 8000 ms \(options\.timeout\)/,
   },
@@ -263,22 +257,19 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'stores-what-came-in-this-life',
     changes: [
-      addField('readonly #newPieces: [number, Uint8Array][] = []'),
+      addField('readonly #newKeys: string[] = []'),
       [
-        'this.#host.storage.set(String(piece), data)',
-        "this.#newPieces.push([piece, data])\n      this.#host.storage.set('pieces', this.#newPieces)",
+        'this.#host.storage.set(',
+        "this.#newKeys.push(String(piece))\n    this.#host.storage.set('keys', this.#newKeys)\n    this.#host.storage.set(",
       ],
-      [
-        'for (const key of storage.keys()) {\n      this.#pieces.set(Number(key), storage.get(key) as Uint8Array)',
-        "for (const [key, data] of (storage.get('pieces') ?? []) as [number, Uint8Array][]) {\n      this.#pieces.set(key, data)",
-      ],
+      ['storage.keys()', "(storage.get('keys') ?? []) as string[]"],
     ],
     task: 'restart',
     says: /which it had before restarting/,
   },
   {
     name: 'allows-one-piece-too-many',
-    changes: [['piece < length', 'piece <= length']],
+    changes: [['piece < pieceCount', 'piece <= pieceCount']],
     task: 'bad-input',
     says: /received \{ type: "request", piece: 16 \} and did not report it/,
   },

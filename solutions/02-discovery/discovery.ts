@@ -1,11 +1,25 @@
-import type { Address, Host, Message, Millis, Protocol } from '@peerlab/engine/lab'
+import type {
+  Address,
+  Host,
+  Message,
+  Millis,
+  Protocol,
+} from '@peerlab/engine/lab'
 
-/** `hello` requests a connection, `welcome` accepts it, and `bye` closes it or signals that it doesn't exist. */
+// ── Provided: messages and options ───────────────────────────────────────────
+
+/**
+ * `hello` requests a connection, `welcome` accepts it, and `bye` closes it or
+ * signals that it doesn't exist.
+ */
 export interface DiscoverySignal extends Message {
   readonly type: 'hello' | 'welcome' | 'get-peers' | 'ping' | 'pong' | 'bye'
 }
 
-/** `peers` answers `get-peers`. `full` rejects a `hello` and suggests other addresses to dial. */
+/**
+ * `peers` answers `get-peers`. `full` rejects a `hello` and suggests other
+ * addresses to dial.
+ */
 export interface DiscoveryPeers extends Message {
   readonly type: 'peers' | 'full'
   readonly peers: readonly Address[]
@@ -16,9 +30,15 @@ export type DiscoveryMessage = DiscoverySignal | DiscoveryPeers
 export interface DiscoveryOptions {
   /** Interval between rounds. */
   readonly period: Millis
-  /** Target number of outbound connections, which are the ones that this node dials. */
+  /**
+   * Target number of outbound connections, which are the ones that this node
+   * dials.
+   */
   readonly target: number
-  /** Maximum total connections. Inbound connections can use `limit - target` slots. */
+  /**
+   * Maximum total connections. Inbound connections can use `limit - target`
+   * slots.
+   */
   readonly limit: number
   /** Maximum number of addresses to store. */
   readonly maxKnown: number
@@ -28,9 +48,13 @@ export interface DiscoveryOptions {
   readonly maxShared: number
   /** How long to wait for a `welcome` after dialing. */
   readonly dialTimeout: Millis
-  /** Idle timeout. Close a connection if no packet arrives on it for this long. */
+  /**
+   * Idle timeout. Close a connection if no packet arrives on it for this long.
+   */
   readonly silence: Millis
 }
+
+// ── Your code ────────────────────────────────────────────────────────────────
 
 interface Connection {
   /** True if this node dialed the peer. */
@@ -49,10 +73,10 @@ export class Discovery implements Protocol<DiscoveryMessage> {
   readonly #host: Host<DiscoveryMessage>
   readonly #options: DiscoveryOptions
   readonly #connections = new Map<Address, Connection>()
-  /** Maps each pending dial to its deadline. */
+  /** The deadline of each pending dial. */
   readonly #dials = new Map<Address, Millis>()
   readonly #known = new Map<Address, KnownAddress>()
-  /** Peers with an outstanding get-peers request. Lists from any other peer are unsolicited, so we ignore them. */
+  /** The peers that owe us a reply to `get-peers`. */
   readonly #requested = new Set<Address>()
 
   constructor(host: Host<DiscoveryMessage>, options: DiscoveryOptions) {
@@ -61,15 +85,15 @@ export class Discovery implements Protocol<DiscoveryMessage> {
   }
 
   onStart(): void {
-    const { address, random, storage } = this.#host
-    // Saved addresses may be stale, so load them as unverified, with this node as their source.
-    const stored = storage.get('peers')
-    if (Array.isArray(stored)) this.#learn(stored as readonly Address[], address)
-    this.#host.setTimer('beat', random.next() * this.#options.period)
+    // Saved addresses may be stale, so they start out unverified.
+    const saved = this.#host.storage.get('peers') as Address[] | undefined
+    this.#learn(saved ?? [], this.#host.address)
+    // Start at a random offset so that the nodes' rounds aren't synchronized.
+    this.#host.setTimer('beat', this.#host.random.next() * this.#options.period)
   }
 
   onMessage(from: Address, message: DiscoveryMessage): void {
-    if (!isWellFormed(message, this.#options.maxShared)) {
+    if (!isValid(message, this.#options.maxShared)) {
       this.#host.report('malformed', { type: String(message.type) })
       return
     }
@@ -77,75 +101,127 @@ export class Discovery implements Protocol<DiscoveryMessage> {
     if (connection !== undefined) connection.lastSeen = this.#host.now
     if (message.type === 'hello') this.#onHello(from)
     else if (message.type === 'welcome') this.#onWelcome(from)
-    else if (message.type === 'full') this.#onFull(from, message.peers)
     else if (message.type === 'bye') this.#disconnect(from, 'bye')
-    else if (connection === undefined) this.#host.send(from, { type: 'bye' })
-    else {
-      this.#verify(from)
-      if (message.type === 'ping') this.#host.send(from, { type: 'pong' })
-      if (message.type === 'get-peers') this.#host.send(from, { type: 'peers', peers: this.#samplePeers(from) })
-      if (message.type === 'peers' && this.#requested.delete(from)) this.#learn(message.peers, from)
-    }
+    else if (message.type === 'full') this.#onFull(from, message.peers)
+    else if (this.#connections.has(from)) this.#onPeerMessage(from, message)
+    else this.#host.send(from, { type: 'bye' }) // it thinks we're connected
   }
 
   onTimer(): void {
-    const { now, random, storage } = this.#host
-    const { target, period } = this.#options
-    for (const [peer, deadline] of this.#dials) if (now >= deadline) this.#giveUp(peer)
-    for (const [peer, { lastSeen }] of this.#connections) this.#checkLiveness(peer, now - lastSeen)
+    for (const [peer, deadline] of this.#dials) {
+      if (this.#host.now >= deadline) this.#giveUp(peer)
+    }
+    this.#checkLiveness()
     this.#dialMore()
-    if (this.#outgoing < target) for (const peer of random.sample([...this.#connections.keys()], 1)) this.#ask(peer)
-    // Nothing is verified right after a restart, and saving an empty list would leave us stranded after another crash.
-    if (this.#verified.length > 0) storage.set('peers', this.#verified)
-    this.#host.setTimer('beat', period)
+    this.#askForMore()
+    this.#saveAddresses()
+    this.#host.setTimer('beat', this.#options.period)
   }
 
   #onHello(from: Address): void {
     const { limit, target } = this.#options
-    const isOutgoing = this.#dials.delete(from)
-    const incoming = this.#connections.size - this.#outgoing
-    if (!isOutgoing && !this.#connections.has(from) && incoming >= limit - target) {
+    const inbound = this.#connections.size - this.#countOutbound()
+    const needsSlot = !this.#connections.has(from) && !this.#dials.has(from)
+    if (needsSlot && inbound >= limit - target) {
       this.#host.send(from, { type: 'full', peers: this.#samplePeers(from) })
-    } else {
-      this.#host.send(from, { type: 'welcome' })
-      this.#connect(from, isOutgoing)
+      return
     }
+    // If both sides dial at once, the peer's hello completes our own dial.
+    const isOutgoing = this.#dials.has(from)
+    this.#dials.delete(from)
+    this.#host.send(from, { type: 'welcome' })
+    this.#connect(from, { isOutgoing })
   }
 
   #onWelcome(from: Address): void {
     if (this.#connections.has(from)) return
-    if (this.#dials.delete(from)) {
-      this.#connect(from, true)
+    if (this.#dials.has(from)) {
+      this.#dials.delete(from)
+      this.#connect(from, { isOutgoing: true })
       this.#ask(from)
-    } else this.#host.send(from, { type: 'bye' }) // late or unsolicited
+    } else {
+      this.#host.send(from, { type: 'bye' }) // late or unsolicited
+    }
   }
 
   #onFull(from: Address, peers: readonly Address[]): void {
-    if (!this.#dials.delete(from)) return
+    if (!this.#dials.has(from)) return
+    this.#dials.delete(from)
     this.#verify(from)
     this.#learn(peers, from)
   }
 
-  /** Pings an idle peer, and drops it once the idle timeout expires. */
-  #checkLiveness(peer: Address, idleMs: Millis): void {
-    const { silence } = this.#options
-    if (idleMs >= silence) {
-      this.#disconnect(peer, 'silence')
-      this.#giveUp(peer)
-    } else if (idleMs >= silence / 3) this.#host.send(peer, { type: 'ping' })
+  /** Handles the messages that only a connected peer may send. */
+  #onPeerMessage(from: Address, message: DiscoveryMessage): void {
+    this.#verify(from)
+    if (message.type === 'ping') this.#host.send(from, { type: 'pong' })
+    if (message.type === 'get-peers') {
+      this.#host.send(from, { type: 'peers', peers: this.#samplePeers(from) })
+    }
+    if (message.type === 'peers' && this.#requested.has(from)) {
+      this.#requested.delete(from)
+      this.#learn(message.peers, from)
+    }
   }
 
-  /** Dials enough peers to reach the target, using a bootnode only if no other address is available. */
-  #dialMore(): void {
-    const { now, random, neighbors } = this.#host
-    const { target, dialTimeout } = this.#options
-    const isFree = (peer: Address): boolean => !this.#connections.has(peer) && !this.#dials.has(peer)
-    const dialable = [...this.#known.keys()].filter(isFree)
-    const candidates = dialable.length > 0 ? dialable : Array.from(neighbors).filter(isFree)
-    for (const peer of random.sample(candidates, Math.max(0, target - this.#outgoing - this.#dials.size))) {
-      this.#dials.set(peer, now + dialTimeout)
-      this.#host.send(peer, { type: 'hello' })
+  #connect(peer: Address, { isOutgoing }: { isOutgoing: boolean }): void {
+    if (this.#connections.has(peer)) return
+    this.#connections.set(peer, { isOutgoing, lastSeen: this.#host.now })
+    this.#host.report('connected', { peer, isOutgoing })
+  }
+
+  #disconnect(peer: Address, reason: string): void {
+    if (!this.#connections.has(peer)) return
+    this.#connections.delete(peer)
+    this.#requested.delete(peer)
+    this.#host.report('disconnected', { peer, reason })
+  }
+
+  #checkLiveness(): void {
+    const { silence } = this.#options
+    for (const [peer, { lastSeen }] of this.#connections) {
+      const idleMs = this.#host.now - lastSeen
+      if (idleMs >= silence) {
+        this.#disconnect(peer, 'silence')
+        this.#giveUp(peer)
+      } else if (idleMs >= silence / 3) {
+        this.#host.send(peer, { type: 'ping' })
+      }
     }
+  }
+
+  #samplePeers(except: Address): Address[] {
+    const others = this.#listVerified().filter((peer) => peer !== except)
+    return this.#host.random.sample(others, this.#options.maxShared)
+  }
+
+  #dialMore(): void {
+    const { target } = this.#options
+    const missing = target - this.#countOutbound() - this.#dials.size
+    if (missing <= 0) return
+    const known = this.#dialable([...this.#known.keys()])
+    const bootnodes = this.#dialable(Array.from(this.#host.neighbors))
+    const candidates = known.length > 0 ? known : bootnodes
+    for (const peer of this.#host.random.sample(candidates, missing)) {
+      this.#dial(peer)
+    }
+  }
+
+  #dialable(peers: Address[]): Address[] {
+    return peers.filter(
+      (peer) => !this.#connections.has(peer) && !this.#dials.has(peer),
+    )
+  }
+
+  #dial(peer: Address): void {
+    this.#dials.set(peer, this.#host.now + this.#options.dialTimeout)
+    this.#host.send(peer, { type: 'hello' })
+  }
+
+  #giveUp(peer: Address): void {
+    this.#dials.delete(peer)
+    if (this.#known.has(peer)) this.#host.report('forgot', { peer })
+    this.#known.delete(peer)
   }
 
   #ask(peer: Address): void {
@@ -153,26 +229,24 @@ export class Discovery implements Protocol<DiscoveryMessage> {
     this.#host.send(peer, { type: 'get-peers' })
   }
 
-  #giveUp(peer: Address): void {
-    this.#dials.delete(peer)
-    if (this.#known.delete(peer)) this.#host.report('forgot', { peer })
+  #askForMore(): void {
+    if (this.#countOutbound() >= this.#options.target) return
+    const peers = [...this.#connections.keys()]
+    for (const peer of this.#host.random.sample(peers, 1)) this.#ask(peer)
   }
 
-  #connect(peer: Address, isOutgoing: boolean): void {
-    if (this.#connections.has(peer)) return
-    this.#connections.set(peer, { isOutgoing, lastSeen: this.#host.now })
-    this.#host.report('connected', { peer, isOutgoing })
+  #countOutbound(): number {
+    const connections = [...this.#connections.values()]
+    return connections.filter(({ isOutgoing }) => isOutgoing).length
   }
 
-  #disconnect(peer: Address, reason: string): void {
-    this.#requested.delete(peer)
-    if (this.#connections.delete(peer)) this.#host.report('disconnected', { peer, reason })
-  }
-
-  /** Stores unverified addresses until the source's quota is used up or the table is full. */
+  /** Stores addresses until the source's quota or the table is full. */
   #learn(addresses: readonly Address[], source: Address): void {
     const { maxKnown, maxPerSource } = this.#options
-    let quota = maxPerSource - [...this.#known.values()].filter((known) => isUnverifiedFrom(known, source)).length
+    const unverified = [...this.#known.values()].filter(
+      (known) => known.source === source && !known.isVerified,
+    )
+    let quota = maxPerSource - unverified.length
     for (const peer of addresses) {
       if (peer === this.#host.address || this.#known.has(peer)) continue
       if (quota <= 0 || this.#known.size >= maxKnown) return
@@ -190,37 +264,31 @@ export class Discovery implements Protocol<DiscoveryMessage> {
     this.#host.report('verified', { peer })
   }
 
-  get #outgoing(): number {
-    return [...this.#connections.values()].filter(({ isOutgoing }) => isOutgoing).length
+  #listVerified(): Address[] {
+    const peers = [...this.#known.keys()]
+    return peers.filter((peer) => this.#known.get(peer)?.isVerified)
   }
 
-  get #verified(): Address[] {
-    return [...this.#known].filter(([, { isVerified }]) => isVerified).map(([peer]) => peer)
-  }
-
-  #samplePeers(except: Address): Address[] {
-    const others = this.#verified.filter((peer) => peer !== except)
-    return this.#host.random.sample(others, this.#options.maxShared)
+  #saveAddresses(): void {
+    const verified = this.#listVerified()
+    // Nothing is verified right after a restart, and saving an empty list
+    // would leave us stranded after another crash.
+    if (verified.length > 0) this.#host.storage.set('peers', verified)
   }
 }
 
-function isUnverifiedFrom({ source, isVerified }: KnownAddress, peer: Address): boolean {
-  return source === peer && !isVerified
+const signals = ['hello', 'welcome', 'get-peers', 'ping', 'pong', 'bye']
+
+/** A peer can send anything, regardless of our TypeScript types. */
+function isValid(message: DiscoveryMessage, maxShared: number): boolean {
+  if (message.type === 'peers' || message.type === 'full') {
+    const { peers } = message
+    if (!Array.isArray(peers)) return false
+    return peers.length <= maxShared && peers.every(isAddress)
+  }
+  return signals.includes(message.type)
 }
 
-const signals: readonly unknown[] = ['hello', 'welcome', 'get-peers', 'ping', 'pong', 'bye']
-
-/** Validates a message at runtime, since a peer can send anything regardless of its TypeScript type. */
-function isWellFormed(
-  { type, peers }: { readonly type?: unknown; readonly peers?: unknown },
-  maxShared: number,
-): boolean {
-  if (signals.includes(type)) return true
-  if (type !== 'peers' && type !== 'full') return false
-  return Array.isArray(peers) && peers.length <= maxShared && peers.every(isAddress)
-}
-
-/** Any 48-bit unsigned integer is a valid address, whether or not a node is using it. */
-function isAddress(value: unknown): boolean {
-  return Number.isInteger(value) && (value as number) >= 0 && (value as number) < 2 ** 48
+function isAddress(value: number): boolean {
+  return Number.isInteger(value) && value >= 0 && value < 2 ** 48
 }

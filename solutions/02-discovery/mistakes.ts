@@ -1,7 +1,7 @@
 import type { Mistake } from '@peerlab/engine/judging'
 
-const giveUp = 'for (const [peer, deadline] of this.#dials) if (now >= deadline) this.#giveUp(peer)'
-const bye = "    } else this.#host.send(from, { type: 'bye' }) // late or unsolicited"
+const giveUp = 'if (this.#host.now >= deadline) this.#giveUp(peer)'
+const bye = "this.#host.send(from, { type: 'bye' }) // late or unsolicited"
 
 /** Returns a patch that adds a field to the class. */
 const addField = (field: string): readonly [string, string] => [
@@ -12,12 +12,7 @@ const addField = (field: string): readonly [string, string] => [
 export const mistakes: readonly Mistake[] = [
   {
     name: 'answers-nobody-who-asks',
-    changes: [
-      [
-        "if (message.type === 'get-peers') this.#host.send(from, { type: 'peers', peers: this.#samplePeers(from) })",
-        '',
-      ],
-    ],
+    changes: [["this.#host.send(from, { type: 'peers', peers: this.#samplePeers(from) })", '']],
     task: 'welcome',
     says: /get-peers with a list of addresses\n.*sent back no peers message/,
   },
@@ -36,8 +31,8 @@ export const mistakes: readonly Mistake[] = [
     name: 'claims-a-connection-when-it-calls',
     changes: [
       [
-        "this.#dials.set(peer, now + dialTimeout)\n      this.#host.send(peer, { type: 'hello' })",
-        "this.#connect(peer, true)\n      this.#host.send(peer, { type: 'hello' })",
+        'this.#dials.set(peer, this.#host.now + this.#options.dialTimeout)',
+        'this.#connect(peer, { isOutgoing: true })',
       ],
     ],
     task: 'enter',
@@ -51,7 +46,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'asks-nobody',
-    changes: [['      this.#connect(from, true)\n      this.#ask(from)\n', '      this.#connect(from, true)\n']],
+    changes: [['this.#ask(from)', '']],
     task: 'enter',
     says: /send get-peers to node 0[^]*"welcome" \} from node 0 and sent nothing/,
   },
@@ -59,8 +54,8 @@ export const mistakes: readonly Mistake[] = [
     name: 'guesses-addresses',
     changes: [
       [
-        'const candidates = dialable.length > 0 ? dialable : Array.from(neighbors).filter(isFree)',
-        'const candidates = [1, 2, 3, 4, 5, 6, 7].map((step) => (this.#host.address + step) as Address)',
+        'known.length > 0 ? known : bootnodes',
+        '[1, 2, 3, 4, 5, 6, 7].map((step) => (this.#host.address + step) as Address)',
       ],
     ],
     task: 'loop',
@@ -76,12 +71,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'asks-only-once',
-    changes: [
-      [
-        'if (this.#outgoing < target) for (const peer of random.sample([...this.#connections.keys()], 1)) this.#ask(peer)',
-        '',
-      ],
-    ],
+    changes: [['this.#askForMore()', '']],
     task: 'loop',
     says: /it hasn't sent get-peers since [\d.]+ ms/,
   },
@@ -93,48 +83,43 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'remembers-the-dead',
-    changes: [["if (this.#known.delete(peer)) this.#host.report('forgot', { peer })", '']],
+    changes: [["if (this.#known.has(peer)) this.#host.report('forgot', { peer })\n    this.#known.delete(peer)", '']],
     task: 'dead',
     says: /dialed that node 4 times in a row without a response/,
   },
   {
     name: 'takes-late-welcomes',
-    changes: [[bye, '    } else this.#connect(from, true)']],
+    changes: [[bye, 'this.#connect(from, { isOutgoing: true })']],
     task: 'slow',
     says: /abandon a dial after 2000 ms.*\n.*accepted node \d+'s welcome after 3700 ms/,
   },
   {
     name: 'says-no-bye',
-    changes: [[bye, '    }']],
+    changes: [[bye, '']],
     task: 'slow',
     says: /late welcome with bye\n.*didn't send bye/,
   },
   {
     name: 'welcomes-everybody',
-    changes: [['incoming >= limit - target', 'incoming >= 1000']],
+    changes: [['inbound >= limit - target', 'inbound >= 1000']],
     task: 'limits',
     says: /hello with full\n.*it sent welcome/,
   },
   {
     name: 'counts-no-waiting-calls',
-    changes: [['target - this.#outgoing - this.#dials.size', 'target - this.#outgoing']],
+    changes: [[' - this.#dials.size', '']],
     task: 'limits',
     says: /makes 5 outbound connections/,
   },
   {
     name: 'trusts-its-input',
-    changes: [
-      [
-        'return Array.isArray(peers) && peers.length <= maxShared && peers.every(isAddress)',
-        'return Array.isArray(peers)',
-      ],
-    ],
+    changes: [['peers.length <= maxShared && peers.every(isAddress)', 'true']],
     task: 'bad-input',
     says: /received \{ type: "(peers|full)", peers: \[.*\] \} and did not report it/,
   },
   {
     name: 'passes-on-hearsay',
-    changes: [['const others = this.#verified.filter', 'const others = [...this.#known.keys()].filter']],
+    changes: [['this.#listVerified().filter', '[...this.#known.keys()].filter']],
     task: 'hearsay',
     says: /lists node \d+, from which it had never received a packet/,
   },
@@ -142,8 +127,8 @@ export const mistakes: readonly Mistake[] = [
     name: 'believes-what-it-did-not-ask-for',
     changes: [
       [
-        "else if (connection === undefined) this.#host.send(from, { type: 'bye' })",
-        "else if (message.type === 'peers') this.#learn(message.peers, from)\n    else if (connection === undefined) this.#host.send(from, { type: 'bye' })",
+        'else if (this.#connections.has(from))',
+        "else if (message.type === 'peers') this.#learn(message.peers, from)\n    else if (this.#connections.has(from))",
       ],
     ],
     task: 'hearsay',
@@ -162,25 +147,19 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'knows-without-bound',
-    changes: [
-      ['if (quota <= 0 || this.#known.size >= maxKnown) return', 'if (this.#known.size >= 10_000) return'],
-      [
-        '    let quota = maxPerSource - [...this.#known.values()].filter((known) => isUnverifiedFrom(known, source)).length\n',
-        '    let quota = 16 + maxPerSource\n',
-      ],
-    ],
+    changes: [['quota <= 0 || this.#known.size >= maxKnown', 'this.#known.size >= 10_000']],
     task: 'hearsay',
     says: /\(maxPerSource\)\n.*dialed 4 that came only from node \d+/,
   },
   {
     name: 'drops-the-quiet',
-    changes: [["} else if (idleMs >= silence / 3) this.#host.send(peer, { type: 'ping' })", '}']],
+    changes: [["this.#host.send(peer, { type: 'ping' })", '']],
     task: 'silence',
     says: /dropped node \d+, although it had no unanswered ping/,
   },
   {
     name: 'counts-on-the-dead',
-    changes: [["      this.#disconnect(peer, 'silence')\n      this.#giveUp(peer)\n", '']],
+    changes: [["this.#disconnect(peer, 'silence')\n        this.#giveUp(peer)", '']],
     task: 'silence',
     says: /never reported a disconnection from node \d+, which crashed at [\d.]+ ms/,
   },
@@ -192,18 +171,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'stores-nothing',
-    changes: [["    if (this.#verified.length > 0) storage.set('peers', this.#verified)\n", '']],
+    changes: [['this.#saveAddresses()', '']],
     task: 'restart',
     says: /dialed only the bootnode, which is offline.* \{\} in its storage/,
   },
   {
     name: 'asks-everybody-on-every-beat',
-    changes: [
-      [
-        'if (this.#outgoing < target) for (const peer of random.sample([...this.#connections.keys()], 1)) this.#ask(peer)',
-        'for (const peer of this.#connections.keys()) this.#ask(peer)',
-      ],
-    ],
+    changes: [['this.#askForMore()', 'for (const peer of this.#connections.keys()) this.#ask(peer)']],
     task: 'cost',
     says: /connections took \d+ packets \(.*\d+ get-peers/,
   },
@@ -221,7 +195,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'waits-too-long',
-    changes: [['now + dialTimeout', 'now + 2 * dialTimeout']],
+    changes: [['now + this.#options.dialTimeout', 'now + 2 * this.#options.dialTimeout']],
     task: 'slow',
     says: /abandon a dial after 2000 ms.*\n.*accepted node \d+'s welcome after 3700 ms/,
   },
@@ -259,19 +233,19 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'stores-hearsay',
-    changes: [["storage.set('peers', this.#verified)", "storage.set('peers', [...this.#known.keys()])"]],
+    changes: [["storage.set('peers', verified)", "storage.set('peers', [...this.#known.keys()])"]],
     task: 'restart',
     says: /dialed node \d+, which had never sent it a packet/,
   },
   {
     name: 'calls-the-first-bootnode-only',
-    changes: [['Array.from(neighbors).filter(isFree)', 'Array.from(neighbors).slice(0, 1).filter(isFree)']],
+    changes: [['Array.from(this.#host.neighbors)', 'Array.from(this.#host.neighbors).slice(0, 1)']],
     task: 'enter',
     says: /kept dialing node 0, and never dialed node 1, which is online/,
   },
   {
     name: 'knows-the-period-by-heart',
-    changes: [["this.#host.setTimer('beat', period)", "this.#host.setTimer('beat', 1000)"]],
+    changes: [["setTimer('beat', this.#options.period)", "setTimer('beat', 1000)"]],
     task: 'loop',
     says: /should send get-peers every 500 ms/,
   },
@@ -291,9 +265,9 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'keeps-the-place-of-who-left',
     changes: [
-      addField('#incoming = 0'),
-      ['const incoming = this.#connections.size - this.#outgoing', 'const incoming = this.#incoming'],
-      ['    this.#connections.set(peer, {', '    if (!isOutgoing) this.#incoming++\n    this.#connections.set(peer, {'],
+      addField('#inbound = 0'),
+      ['this.#connections.size - this.#countOutbound()', 'this.#inbound'],
+      ['this.#connections.set(', 'if (!isOutgoing) this.#inbound++\n    this.#connections.set('],
     ],
     task: 'limits',
     says: /node 9's hello with welcome\n.*it sent full/,
@@ -306,13 +280,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'knows-the-time-of-a-call-by-heart',
-    changes: [['now + dialTimeout', 'now + 2000']],
+    changes: [['now + this.#options.dialTimeout', 'now + 2000']],
     task: 'limits',
     says: /didn't report the connection.*dialTimeout is 3000 ms/,
   },
   {
     name: 'believes-all-from-whom-it-once-asked',
-    changes: [['this.#requested.delete(from)) this.#learn', 'this.#requested.has(from)) this.#learn']],
+    changes: [['this.#requested.delete(from)', '']],
     task: 'hearsay',
     says: /which had appeared only in an unsolicited list/,
   },
@@ -330,7 +304,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'saves-ten-addresses',
-    changes: [["storage.set('peers', this.#verified)", "storage.set('peers', this.#verified.slice(0, 10))"]],
+    changes: [["storage.set('peers', verified)", "storage.set('peers', verified.slice(0, 10))"]],
     task: 'restart',
     says: /all 30 connected peers.*\n.*never dialed 20 of them/,
   },
@@ -348,8 +322,9 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'gives-up-after-1000-dials',
     changes: [
-      ['  #dialMore(): void {', '  #dialCount = 0\n#dialMore(): void {\nif (this.#dialCount > 1000) return'],
-      ['this.#dials.set(peer, now + dialTimeout)', 'this.#dials.set(peer, now + dialTimeout)\nthis.#dialCount++'],
+      addField('#dialCount = 0'),
+      ['missing <= 0', 'missing <= 0 || this.#dialCount > 1000'],
+      ['this.#dial(peer)', 'this.#dial(peer)\n      this.#dialCount++'],
     ],
     task: 'dead',
     says: /while it has no connections\n.*dialed no peer/,

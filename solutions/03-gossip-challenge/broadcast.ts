@@ -1,11 +1,19 @@
 /**
- * Plumtree (Leitão, Pereira, and Rodrigues 2007). Payloads travel along a spanning tree of "eager" links, and cheap
- * announcements on the other links reveal what the tree has missed.
+ * Plumtree (Leitão, Pereira, and Rodrigues 2007). Payloads travel along a
+ * spanning tree of "eager" links, and cheap announcements on the other links
+ * reveal what the tree has missed.
  *
- * The paper assumes reliable links, so it treats every miss as a broken tree. Here most misses are just lost packets,
- * so a node adds a link only after two misses in a row, and repaired copies never cause a link to be removed.
+ * The paper assumes reliable links, so it treats every miss as a broken tree.
+ * Here most misses are just lost packets, so a node adds a link only after two
+ * misses in a row, and repaired copies never cause a link to be removed.
  */
-import type { Address, Command, Data, Host, Protocol } from '@peerlab/engine/lab'
+import type {
+  Address,
+  Command,
+  Data,
+  Host,
+  Protocol,
+} from '@peerlab/engine/lab'
 
 export interface Publish extends Command {
   readonly type: 'publish'
@@ -13,8 +21,15 @@ export interface Publish extends Command {
   readonly payload: Data
 }
 
-/** A `push` has only ever traveled along the tree. A `repair` was requested somewhere along its way. */
-type Copy = { readonly type: 'push' | 'repair'; readonly id: string; readonly payload: Data }
+/**
+ * A `push` has only ever traveled along the tree. A `repair` was requested
+ * somewhere along its way.
+ */
+type Copy = {
+  readonly type: 'push' | 'repair'
+  readonly id: string
+  readonly payload: Data
+}
 
 type BroadcastMessage =
   | Copy
@@ -24,16 +39,25 @@ type BroadcastMessage =
   | { readonly type: 'prune' }
 
 const announceIntervalMs = 300
-/** Long enough for the tree to deliver a rumor first, so that announcements rarely cause duplicates. */
+/**
+ * Long enough for the tree to deliver a rumor first, so that announcements
+ * rarely cause duplicates.
+ */
 const announceDelayMs = 200
 const announceForMs = 2600
 const missesBeforeGraft = 2
 
 export class Broadcast implements Protocol<BroadcastMessage, Publish> {
   readonly #host: Host<BroadcastMessage>
-  readonly #rumors = new Map<string, { readonly copy: Copy; readonly receivedAt: number }>()
+  readonly #rumors = new Map<
+    string,
+    { readonly copy: Copy; readonly receivedAt: number }
+  >()
   readonly #eagerPeers = new Set<Address>()
-  /** The number of rumors that this node has had to repair since the tree last delivered one. */
+  /**
+   * The number of rumors that this node has had to repair since the tree last
+   * delivered one.
+   */
   #misses = 0
   #round = 0
 
@@ -42,8 +66,13 @@ export class Broadcast implements Protocol<BroadcastMessage, Publish> {
   }
 
   onStart(): void {
-    for (const peer of Array.from(this.#host.neighbors)) this.#eagerPeers.add(peer)
-    this.#host.setTimer('announce', this.#host.random.integer(announceIntervalMs))
+    for (const peer of Array.from(this.#host.neighbors)) {
+      this.#eagerPeers.add(peer)
+    }
+    this.#host.setTimer(
+      'announce',
+      this.#host.random.integer(announceIntervalMs),
+    )
   }
 
   onCommand({ id, payload }: Publish): void {
@@ -51,12 +80,17 @@ export class Broadcast implements Protocol<BroadcastMessage, Publish> {
   }
 
   onMessage(from: Address, message: BroadcastMessage): void {
-    if (message.type === 'push' || message.type === 'repair') this.#onCopy(from, message)
-    else if (message.type === 'have') this.#requestMissing(from, message.ids.split(' '))
-    else if (message.type === 'prune') this.#eagerPeers.delete(from)
-    else if (message.type === 'want' || message.type === 'graft') {
+    if (message.type === 'push' || message.type === 'repair') {
+      this.#onCopy(from, message)
+    } else if (message.type === 'have') {
+      this.#requestMissing(from, message.ids.split(' '))
+    } else if (message.type === 'prune') {
+      this.#eagerPeers.delete(from)
+    } else if (message.type === 'want' || message.type === 'graft') {
       if (message.type === 'graft') this.#eagerPeers.add(from)
-      for (const id of message.ids) this.#host.send(from, { ...this.#rumors.get(id)!.copy, type: 'repair' })
+      for (const id of message.ids) {
+        this.#host.send(from, { ...this.#rumors.get(id)!.copy, type: 'repair' })
+      }
     }
   }
 
@@ -64,10 +98,17 @@ export class Broadcast implements Protocol<BroadcastMessage, Publish> {
   onTimer(): void {
     const { neighbors, now } = this.#host
     const ids = [...this.#rumors]
-      .filter(([, { receivedAt }]) => now - receivedAt >= announceDelayMs && now - receivedAt < announceForMs)
+      .filter(
+        ([, { receivedAt }]) =>
+          now - receivedAt >= announceDelayMs &&
+          now - receivedAt < announceForMs,
+      )
       .map(([id]) => id)
-    const peer = neighbors[this.#round++ % neighbors.length]
-    if (ids.length > 0 && peer !== undefined) this.#host.send(peer, { type: 'have', ids: ids.join(' ') })
+    const peer = neighbors[this.#round % neighbors.length]
+    this.#round++
+    if (ids.length > 0 && peer !== undefined) {
+      this.#host.send(peer, { type: 'have', ids: ids.join(' ') })
+    }
     this.#host.setTimer('announce', announceIntervalMs)
   }
 
@@ -87,7 +128,9 @@ export class Broadcast implements Protocol<BroadcastMessage, Publish> {
   #accept(copy: Copy, from: Address | undefined): void {
     this.#rumors.set(copy.id, { copy, receivedAt: this.#host.now })
     this.#host.report('delivered', { id: copy.id, payload: copy.payload })
-    for (const peer of this.#eagerPeers) if (peer !== from) this.#host.send(peer, copy)
+    for (const peer of this.#eagerPeers) {
+      if (peer !== from) this.#host.send(peer, copy)
+    }
   }
 
   #requestMissing(from: Address, announced: readonly string[]): void {

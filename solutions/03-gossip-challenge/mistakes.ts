@@ -1,7 +1,5 @@
 import type { Mistake } from '@peerlab/engine/judging'
 
-const push = 'for (const peer of this.#eagerPeers) if (peer !== from) this.#host.send(peer, copy)'
-
 export const mistakes: readonly Mistake[] = [
   {
     name: 'never-prunes',
@@ -17,7 +15,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'only-pulls',
-    changes: [[push, '']],
+    changes: [['if (peer !== from) this.#host.send(peer, copy)', '']],
     task: 'bronze',
     says: /never did|were late/,
   },

@@ -1,25 +1,20 @@
 import type { Mistake } from '@peerlab/engine/judging'
 
-const push = 'if (rumor.ttl > 1) this.#push({ ...rumor, ttl: rumor.ttl - 1 }, from)'
-const dedup =
-  "if (this.#rumors.has(message.id)) this.#host.report('duplicate', { id: message.id })\n      else this.#accept(message, from)"
-const answer = 'if (rumor !== undefined) this.#host.send(to, { ...rumor, ttl: 1 })'
+const answer = 'if (rumor !== undefined) this.#host.send(from, { ...rumor, ttl: 1 })'
 const resetRounds = 'this.#roundsLeft.set(rumor.id, repairRounds)'
 const sample = 'this.#host.random.sample(others, this.#options.fanout)'
 const keep = 'this.#rumors.set(rumor.id, rumor)'
-const timer = "this.#host.setTimer('repair', repairInterval)"
 
 /** Returns a patch that adds a field to the class. */
 const addField = (field: string): readonly [string, string] => [
   '  readonly #options: GossipOptions\n',
   `  readonly #options: GossipOptions\n  ${field}\n`,
 ]
-const remember = 'this.#rumors.set(rumor.id, rumor)'
 
 export const mistakes: readonly Mistake[] = [
   {
     name: 'no-de-duplication',
-    changes: [[dedup, 'this.#accept(message, from)']],
+    changes: [['if (this.#rumors.has(rumor.id))', 'if (false)']],
     task: 'once',
     says: /as delivered again, on copy 2/,
   },
@@ -31,7 +26,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'ignores-ttl',
-    changes: [[push, 'this.#push({ ...rumor, ttl: this.#options.ttl }, from)']],
+    changes: [['rumor.ttl - 1', 'this.#options.ttl']],
     task: 'ttl',
     says: /should forward it with ttl 3\n.*sent it with ttl 4/,
   },
@@ -47,7 +42,10 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'mutates-a-received-message',
     changes: [
-      [push, 'if (rumor.ttl > 1) {\n      ;(rumor as { ttl: number }).ttl--\n      this.#push(rumor, from)\n    }'],
+      [
+        'this.#accept({ ...rumor, ttl: rumor.ttl - 1 }, from)',
+        ';(rumor as { ttl: number }).ttl--\n    this.#accept(rumor, from)',
+      ],
     ],
     task: 'spread',
     says: /changed the message it received \(message\.ttl: \d+ → \d+\)/,
@@ -60,7 +58,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'never-repairs',
-    changes: [["if (this.#roundsLeft.size === 0) this.#host.setTimer('repair', repairInterval)", '']],
+    changes: [["if (isIdle) this.#host.setTimer('repair', repairInterval)", '']],
     task: 'repair',
     says: /no node had sent a have message/,
   },
@@ -83,7 +81,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'trusts-its-input',
-    changes: [["message.type === 'rumor' && isRumor(message)", "message.type === 'rumor'"]],
+    changes: [["typeof id === 'string' && payload !== undefined && isTtlValid", 'true']],
     task: 'bad-input',
     says: /threw NotPlainData: detail\.\w+ is undefined/,
   },
@@ -97,7 +95,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'one-packet-for-each-name',
     changes: [
       [
-        "if (neighbors.length > 0) this.#host.send(random.pick(neighbors), { type: 'have', ids })",
+        "this.#host.send(random.pick(neighbors), { type: 'have', ids })",
         "for (const id of ids) this.#host.send(random.pick(neighbors), { type: 'have', ids: [id] })",
       ],
     ],
@@ -118,7 +116,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'checks-no-names',
-    changes: [["message.type === 'have' && isIdList(message.ids)", "message.type === 'have'"]],
+    changes: [['!isValid(message)', "message.type !== 'have' && !isValid(message)"]],
     task: 'bad-input',
     says: /a message of type "have"[^]*it threw TypeError/,
   },
@@ -131,26 +129,29 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'remembers-garbage',
     changes: [
-      ['    } else {\n', "    } else {\n      if (message.type === 'rumor') this.#rumors.set(message.id, message)\n"],
+      [
+        "this.#host.report('malformed'",
+        "if (message.type === 'rumor') this.#rumors.set(message.id, message)\n      this.#host.report('malformed'",
+      ],
     ],
     task: 'bad-input',
     says: /message with ID n5 was malformed\. Did you count it as seen/,
   },
   {
     name: 'looks-names-up-in-an-object',
-    changes: [['if (this.#rumors.has(message.id))', 'if (this.#rumors.has(message.id) || message.id in {})']],
+    changes: [['if (this.#rumors.has(rumor.id))', 'if (this.#rumors.has(rumor.id) || rumor.id in {})']],
     task: 'bad-input',
     says: /Every plain object inherits a property named constructor/,
   },
   {
     name: 'answers-with-a-new-wave',
-    changes: [[answer, 'if (rumor !== undefined) this.#host.send(to, { ...rumor, ttl: this.#options.ttl })']],
+    changes: [['{ ...rumor, ttl: 1 }', '{ ...rumor, ttl: this.#options.ttl }']],
     task: 'repair',
     says: /sent it with ttl 32/,
   },
   {
     name: 'keeps-the-last-copy',
-    changes: [["this.#host.report('duplicate', { id: message.id })", 'this.#rumors.set(message.id, message)']],
+    changes: [["this.#host.report('duplicate', { id: rumor.id })", keep]],
     task: 'repair',
     says: /sent a different payload .*\ncause .* let a duplicate replace the stored rumor/,
   },
@@ -164,8 +165,8 @@ export const mistakes: readonly Mistake[] = [
     name: 'sends-rumors-on-each-beat',
     changes: [
       [
-        "{ type: 'have', ids })\n",
-        "{ type: 'have', ids })\n    for (const id of ids) this.#answer(random.pick(neighbors), id)\n",
+        "{ type: 'have', ids })",
+        "{ type: 'have', ids })\n      this.#onWant(random.pick(neighbors), { type: 'want', ids })",
       ],
     ],
     task: 'repair',
@@ -179,23 +180,15 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'beats-too-fast',
-    changes: [
-      [
-        "if (this.#roundsLeft.size > 0) this.#host.setTimer('repair', this.#options.repairInterval)",
-        "if (this.#roundsLeft.size > 0) this.#host.setTimer('repair', this.#options.repairInterval / 2)",
-      ],
-    ],
+    changes: [['this.#options.repairInterval)', 'this.#options.repairInterval / 2)']],
     task: 'cost',
     says: /should send one have message every 1000 ms/,
   },
   {
     name: 'counts-hops-for-the-first-rumor-only',
     changes: [
-      addField('#pushes = 0'),
-      [
-        push,
-        'if (rumor.ttl > 1) this.#push({ ...rumor, ttl: this.#pushes++ === 0 ? rumor.ttl - 1 : rumor.ttl }, from)',
-      ],
+      ['const { ttl } = this.#options', 'const ttl = this.#options.ttl + Math.min(1, this.#rumors.size)'],
+      ['rumor.ttl - 1', 'this.#rumors.size === 0 ? rumor.ttl - 1 : rumor.ttl'],
     ],
     task: 'ttl',
     says: /should publish m1 .*\n.*sent it with ttl 5/,
@@ -218,9 +211,8 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'remembers-the-last-rumor-only',
     changes: [
-      addField('#last: string | undefined'),
-      ['if (this.#rumors.has(message.id))', 'if (this.#last === message.id)'],
-      [keep, `${keep}\n    this.#last = rumor.id`],
+      ['if (this.#rumors.has(rumor.id))', 'if ([...this.#rumors.keys()].at(-1) === rumor.id)'],
+      ['this.#rumors.set(', 'this.#rumors.delete(rumor.id)\n    this.#rumors.set('],
     ],
     task: 'once',
     says: /reported m0 as delivered again/,
@@ -233,19 +225,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'puts-off-the-beat-with-each-rumor',
-    changes: [["if (this.#roundsLeft.size === 0) this.#host.setTimer('repair', repairInterval)", timer]],
+    changes: [['if (isIdle) ', '']],
     task: 'repair',
     says: /Does each new rumor restart the timer/,
   },
   {
     name: 'repairs-once-and-never-again',
-    changes: [
-      addField('#hasBegun = false'),
-      [
-        "if (this.#roundsLeft.size === 0) this.#host.setTimer('repair', repairInterval)",
-        `if (!this.#hasBegun) ${timer}\n    this.#hasBegun = true`,
-      ],
-    ],
+    changes: [['if (isIdle)', 'if (this.#rumors.size === 1)']],
     task: 'silence',
     says: /should announce m\d.*\n.*no timer fired after that/,
   },
@@ -264,7 +250,7 @@ export const mistakes: readonly Mistake[] = [
   // Only the soak tests expose the remaining bugs.
   {
     name: 'clears-a-full-cache',
-    changes: [[remember, `if (this.#rumors.size === 1024) this.#rumors.clear()\n${remember}`]],
+    changes: [[keep, `if (this.#rumors.size === 1024) this.#rumors.clear()\n${keep}`]],
     task: 'once',
     says: /delivered again[^]*with \d+ newer rumors in between. A node must remember the last 2000/,
   },
@@ -277,16 +263,11 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'stores-the-round-time-in-32-bits',
     changes: [
+      addField('readonly #roundAt = new Int32Array(1)'),
+      ['onTimer(): void {', 'onTimer(): void {\n    this.#roundAt[0] = this.#host.now + this.#options.repairInterval'],
       [
-        '  onTimer(): void {',
-        '  readonly #roundAt = new Int32Array(1)\n\n  onTimer(): void {\n    this.#roundAt[0] = this.#host.now + this.#options.repairInterval',
-      ],
-      [
-        "if (this.#roundsLeft.size === 0) this.#host.setTimer('repair', repairInterval)",
-        `if (this.#roundsLeft.size === 0 || this.#host.now > this.#roundAt[0]! + 1) {
-          this.#host.setTimer('repair', repairInterval)
-          this.#roundAt[0] = this.#host.now + repairInterval
-        }`,
+        'if (isIdle)',
+        'const isDue = isIdle || this.#host.now > this.#roundAt[0]! + 1\n    if (isDue) this.#roundAt[0] = this.#host.now + repairInterval\n    if (isDue)',
       ],
     ],
     task: 'restart',
@@ -311,7 +292,7 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'forwards-and-accepts-ttl-zero',
     changes: [
-      ['rumor.ttl > 1', 'rumor.ttl > 0'],
+      ['rumor.ttl > 0', 'rumor.ttl >= 0'],
       ['ttl >= 1', 'ttl >= 0'],
     ],
     task: 'ttl',

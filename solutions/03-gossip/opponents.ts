@@ -21,11 +21,8 @@ export const opponents: readonly Opponent[] = [
     idea: 'receives rumors but never forwards them',
     changes: [
       [push, 'this.#host.random.sample(others, 0)'],
-      [
-        '#answer(to: Address, id: string): void {',
-        '#answer(to: Address, id: string): void {\n    if (id !== undefined) return',
-      ],
-      ['repairInterval === 0 || repairRounds === 0', 'repairInterval * repairRounds >= 0'],
+      ['this.#onWant(from, message)', 'return'],
+      ['this.#startAnnouncing(rumor)', ''],
     ],
   },
   {

@@ -237,7 +237,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'digest-depends-on-field-order',
     changes: [
       [
-        '({ key, value, time, writer }) => JSON.stringify([key, value, time, writer])',
+        '({ key, value, time, writer }) =>\n    JSON.stringify([key, value, time, writer])',
         '(entry) => JSON.stringify(entry)',
       ],
     ],

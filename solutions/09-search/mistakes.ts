@@ -1,7 +1,6 @@
 import type { Mistake } from '@peerlab/engine/judging'
 
 const step = "this.#host.send(next, { type: 'walk', id, item, asker, steps: steps + 1 })"
-const check = "if (steps % checkEvery === 0) this.#host.send(asker, { type: 'check', id, item, steps })"
 
 export const mistakes: readonly Mistake[] = [
   {
@@ -39,14 +38,11 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'sends-all-walkers-one-way',
     changes: [
-      ['this.#step({ id, item, steps: 0 }, this.#host.address, undefined)', 'this.#host.send(to, first)'],
       [
-        '    this.#host.setTimer(id, this.#options.patience)\n    for',
-        `    this.#host.setTimer(id, this.#options.patience)
-    const to = this.#host.random.pick(this.#host.neighbors)
-    const first = { type: 'walk', id, item, asker: this.#host.address, steps: 1 } as const
-    for`,
+        'this.#step({ id, item, steps: 0 }, this.#host.address)',
+        "this.#host.send(to, { type: 'walk', id, item, asker: this.#host.address, steps: 1 })",
       ],
+      ['for (let i', 'const to = this.#host.random.pick(this.#host.neighbors)\n    for (let i'],
     ],
     task: 'walk',
     says: /all walkers went to the same neighbor/,
@@ -55,8 +51,8 @@ export const mistakes: readonly Mistake[] = [
     name: 'mutates-a-received-message',
     changes: [
       [
-        'else this.#step(walker, asker, from)',
-        'else {\n      ;(walker as { steps: number }).steps++\n      this.#step({ ...walker, steps }, asker, from)\n    }',
+        'this.#step(walker, asker, from)',
+        ';(walker as { steps: number }).steps++\n      this.#step({ ...walker, steps }, asker, from)',
       ],
     ],
     task: 'walk',
@@ -64,56 +60,46 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'goes-on-after-the-hit',
-    changes: [
-      [
-        'holders: [this.#host.address] })\n      return\n    }\n    if (asker',
-        'holders: [this.#host.address] })\n    }\n    if (asker',
-      ],
-    ],
+    changes: [['item, holders })\n      return', 'item, holders })']],
     task: 'hit',
     says: /to send one hit to the requester/,
   },
   {
     name: 'reports-each-hit',
-    changes: [['if (this.#searches.delete(hit.id))', 'if (previous === undefined)']],
+    changes: [['this.#searches.has(hit.id)', 'this.#previousHop.get(hit.id) === undefined']],
     task: 'hit',
     says: /search s\d already had a hit/,
   },
   {
     name: 'walks-for-ever',
-    changes: [['    if (steps >= ttl) return\n', '']],
+    changes: [['if (steps >= this.#options.ttl) return', '']],
     task: 'ttl',
     says: /the walker has reached options\.ttl \(\d+ steps\)/,
   },
   {
     name: 'ends-before-it-looks',
-    changes: [
-      [
-        '    if (this.#has(item)) {\n      this.#host.send(',
-        '    if (steps >= ttl) return\n    if (this.#has(item)) {\n      this.#host.send(',
-      ],
-    ],
+    changes: [['} = walker', '} = walker\n    if (steps >= this.#options.ttl) return']],
     task: 'ttl',
     says: /to send one hit to the requester/,
   },
   {
     name: 'asks-for-one-step-too-many',
     changes: [
-      ['    if (steps >= ttl) return\n', ''],
-      [`${check}\n    else this`, `${check}\n    else if (steps < ttl) this`],
+      ['if (steps >= this.#options.ttl) return', ''],
+      ['} else {', '} else if (steps < this.#options.ttl) {'],
     ],
     task: 'ttl',
     says: /the walker has reached options\.ttl \(\d+ steps\)/,
   },
   {
     name: 'never-asks',
-    changes: [[check, 'if (steps % checkEvery === checkEvery) return']],
+    changes: [['steps % this.#options.checkEvery === 0', 'false']],
     task: 'check',
     says: /only check back with the requester/,
   },
   {
     name: 'asks-and-goes-on',
-    changes: [[`${check}\n    else this`, `${check}\n    this`]],
+    changes: [['} else {\n      this.#step(walker, asker, from)\n    }', '}\n    this.#step(walker, asker, from)']],
     task: 'check',
     says: /only check back with the requester/,
   },
@@ -148,7 +134,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'gives-up-what-it-has-found',
-    changes: [['      this.#host.cancelTimer(hit.id)\n', '']],
+    changes: [['this.#host.cancelTimer(hit.id)', '']],
     task: 'give-up',
     says: /later reported the search as 'not-found'/,
   },
@@ -162,8 +148,8 @@ export const mistakes: readonly Mistake[] = [
     name: 'drops-unknown-types-in-silence',
     changes: [
       [
-        'if (!isWellFormed(message)) this',
-        "if (!['walk', 'check', 'go-on', 'hit'].includes(message.type)) return\n    if (!isWellFormed(message)) this",
+        'if (!isValid(message))',
+        "if (!['walk', 'check', 'go-on', 'hit'].includes(message.type)) return\n    if (!isValid(message))",
       ],
     ],
     task: 'bad-input',
@@ -177,19 +163,19 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'trusts-its-input',
-    changes: [['if (!isWellFormed(message)) this', "if (typeof message.id !== 'string') this"]],
+    changes: [['!isValid(message)', "typeof message.id !== 'string'"]],
     task: 'bad-input',
     says: /did not report it|threw/,
   },
   {
     name: 'takes-any-number-for-an-address',
-    changes: [['(value as number) >= 0 && ', '']],
+    changes: [['value >= 0 && ', '']],
     task: 'bad-input',
     says: /asker: -1/,
   },
   {
     name: 'sends-hits-straight',
-    changes: [['copying > 0 ? from : asker', 'asker']],
+    changes: [['this.#options.copying > 0 ? from : asker', 'asker']],
     task: 'way-back',
     says: /the walker's previous hop/,
   },
@@ -223,7 +209,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'keeps-every-copy',
-    changes: [['this.#host.random.chance(this.#options.copying)', 'this.#options.copying > 0']],
+    changes: [['!this.#host.random.chance(this.#options.copying)', 'this.#options.copying === 0']],
     task: 'copies',
     says: /about \d+ replicas from \d+ hits/,
   },
@@ -252,7 +238,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'sends-every-hit-back',
-    changes: [['      this.#previousHop.set(hit.id, undefined)\n', '']],
+    changes: [['this.#previousHop.set(hit.id, undefined)', '']],
     task: 'way-back',
     says: /search s\d already had a hit/,
   },
@@ -293,10 +279,7 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'gives-its-copy-away',
     changes: [
-      [
-        '      this.#host.send(copying > 0 ? from : asker,',
-        '      if (this.#replica === item) this.#replica = undefined\n      this.#host.send(copying > 0 ? from : asker,',
-      ],
+      ['this.#host.send(to,', 'if (this.#replica === item) this.#replica = undefined\n      this.#host.send(to,'],
     ],
     task: 'copies',
     says: /to send one hit to node \d+, the walker's previous hop/,
@@ -326,13 +309,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'skips-address-zero',
-    changes: [['} else if (previous !== undefined) {', '} else if (previous) {']],
+    changes: [['previous === undefined', '!previous']],
     task: 'way-back',
     says: /node 0 has the address 0, which is valid but falsy/,
   },
   {
     name: 'rejects-address-zero',
-    changes: [['(value as number) >= 0', '(value as number) > 0']],
+    changes: [['value >= 0', 'value > 0']],
     task: 'bad-input',
     says: /'malformed'.*node 0 has the address 0/,
   },

@@ -1,4 +1,13 @@
-import type { Address, Command, Host, Message, Millis, Protocol } from '@peerlab/engine/lab'
+import type {
+  Address,
+  Command,
+  Host,
+  Message,
+  Millis,
+  Protocol,
+} from '@peerlab/engine/lab'
+
+// ── Provided: messages and options ───────────────────────────────────────────
 
 /** The command that starts a search for an item. */
 export interface Search extends Command {
@@ -24,7 +33,10 @@ export interface Walk extends Message, Walker {
   readonly asker: Address
 }
 
-/** Asks the requester whether to continue. The walker's state travels in the message, so no reply ends the walk. */
+/**
+ * Asks the requester whether to continue. The walker's state travels in the
+ * message, so no reply ends the walk.
+ */
 export interface Check extends Message, Walker {
   readonly type: 'check'
 }
@@ -55,16 +67,21 @@ export interface RandomWalkOptions {
   readonly checkEvery: number
   /** The search timeout in ms. Each check restarts it. */
   readonly patience: Millis
-  /** The probability that a node on the return path caches the item. At 0, hits go directly to the requester. */
+  /**
+   * The probability that a node on the return path caches the item. At 0, hits
+   * go directly to the requester.
+   */
   readonly copying: number
 }
+
+// ── Your code: the protocol ──────────────────────────────────────────────────
 
 export class RandomWalk implements Protocol<RandomWalkMessage, Search> {
   readonly #host: Host<RandomWalkMessage>
   readonly #options: RandomWalkOptions
   /** The IDs of this node's active searches. */
   readonly #searches = new Set<string>()
-  /** The neighbor that sent each search's first walker. Set to undefined after a hit has been routed back. */
+  /** Who sent each search's first walker, until a hit has gone back. */
   readonly #previousHop = new Map<string, Address | undefined>()
   #replica: string | undefined
 
@@ -80,15 +97,20 @@ export class RandomWalk implements Protocol<RandomWalkMessage, Search> {
     }
     this.#searches.add(id)
     this.#host.setTimer(id, this.#options.patience)
-    for (let i = 0; i < this.#options.walkers; i++) this.#step({ id, item, steps: 0 }, this.#host.address, undefined)
+    for (let i = 0; i < this.#options.walkers; i++) {
+      this.#step({ id, item, steps: 0 }, this.#host.address)
+    }
   }
 
   onMessage(from: Address, message: RandomWalkMessage): void {
-    if (!isWellFormed(message)) this.#host.report('malformed', { type: String(message.type) })
-    else if (message.type === 'walk') this.#onWalk(from, message)
-    else if (message.type === 'check') this.#onCheck(from, message)
-    else if (message.type === 'go-on') this.#step(message, from, undefined)
-    else this.#onHit(message)
+    if (!isValid(message)) {
+      this.#host.report('malformed', { type: String(message.type) })
+      return
+    }
+    if (message.type === 'walk') this.#onWalk(from, message)
+    if (message.type === 'hit') this.#onHit(message)
+    if (message.type === 'check') this.#onCheck(from, message)
+    if (message.type === 'go-on') this.#step(message, from)
   }
 
   onTimer(id: string): void {
@@ -98,15 +120,21 @@ export class RandomWalk implements Protocol<RandomWalkMessage, Search> {
 
   #onWalk(from: Address, walker: Walk): void {
     const { id, item, steps, asker } = walker
-    const { ttl, checkEvery, copying } = this.#options
     if (this.#has(item)) {
-      this.#host.send(copying > 0 ? from : asker, { type: 'hit', id, item, holders: [this.#host.address] })
+      const holders = [this.#host.address]
+      const to = this.#options.copying > 0 ? from : asker
+      this.#host.send(to, { type: 'hit', id, item, holders })
       return
     }
-    if (asker !== this.#host.address && !this.#previousHop.has(id)) this.#previousHop.set(id, from)
-    if (steps >= ttl) return
-    if (steps % checkEvery === 0) this.#host.send(asker, { type: 'check', id, item, steps })
-    else this.#step(walker, asker, from)
+    if (asker !== this.#host.address && !this.#previousHop.has(id)) {
+      this.#previousHop.set(id, from)
+    }
+    if (steps >= this.#options.ttl) return
+    if (steps % this.#options.checkEvery === 0) {
+      this.#host.send(asker, { type: 'check', id, item, steps })
+    } else {
+      this.#step(walker, asker, from)
+    }
   }
 
   #onCheck(from: Address, { id, item, steps }: Check): void {
@@ -115,46 +143,62 @@ export class RandomWalk implements Protocol<RandomWalkMessage, Search> {
     this.#host.send(from, { type: 'go-on', id, item, steps })
   }
 
-  #step({ id, item, steps }: Walker, asker: Address, from: Address | undefined): void {
+  /** Moves a walker on, going back to `from` only at a dead end. */
+  #step({ id, item, steps }: Walker, asker: Address, from?: Address): void {
     const { neighbors, random } = this.#host
-    const others = Array.from(neighbors).filter((peer) => peer !== from)
     if (neighbors.length === 0) return
+    const others = Array.from(neighbors).filter((peer) => peer !== from)
     const next = random.pick(others.length > 0 ? others : neighbors)
     this.#host.send(next, { type: 'walk', id, item, asker, steps: steps + 1 })
   }
 
   #onHit(hit: Hit): void {
+    if (this.#searches.has(hit.id)) this.#finish(hit)
+    else this.#routeBack(hit)
+  }
+
+  #finish(hit: Hit): void {
+    this.#host.cancelTimer(hit.id)
+    this.#searches.delete(hit.id)
+    this.#host.report('found', { id: hit.id, holders: hit.holders })
+    this.#maybeCache(hit.item)
+  }
+
+  #routeBack(hit: Hit): void {
     const previous = this.#previousHop.get(hit.id)
-    if (this.#searches.delete(hit.id)) {
-      this.#host.cancelTimer(hit.id)
-      this.#host.report('found', { id: hit.id, holders: hit.holders })
-    } else if (previous !== undefined) {
-      this.#previousHop.set(hit.id, undefined)
-      this.#host.send(previous, hit)
-    } else return
-    if (this.#host.random.chance(this.#options.copying)) this.#cacheReplica(hit.item)
+    if (previous === undefined) return
+    // Keep the key, so that a later walker can't start a new path.
+    this.#previousHop.set(hit.id, undefined)
+    this.#host.send(previous, hit)
+    this.#maybeCache(hit.item)
   }
 
   #has(item: string): boolean {
     return this.#options.items.includes(item) || this.#replica === item
   }
 
-  #cacheReplica(item: string): void {
+  #maybeCache(item: string): void {
+    if (!this.#host.random.chance(this.#options.copying)) return
     if (this.#has(item)) return
     this.#replica = item
     this.#host.report('copied', { item })
   }
 }
 
-/** Validates the fields at runtime, because the static type only describes what an honest peer would send. */
-function isWellFormed(message: RandomWalkMessage): boolean {
-  const { type, id, item, steps, asker, holders }: { readonly [field: string]: unknown } = { ...message }
+/** A peer can send anything, regardless of our TypeScript types. */
+function isValid(message: RandomWalkMessage): boolean {
+  const { id, item } = message
   if (typeof id !== 'string' || typeof item !== 'string') return false
-  if (type === 'hit') return Array.isArray(holders) && holders.length === 1 && isAddress(holders[0])
-  if (!Number.isInteger(steps) || (steps as number) < 1) return false
-  return type === 'walk' ? isAddress(asker) : type === 'check' || type === 'go-on'
+  if (message.type === 'hit') {
+    const { holders } = message
+    if (!Array.isArray(holders)) return false
+    return holders.length === 1 && isAddress(holders[0])
+  }
+  if (!Number.isInteger(message.steps) || message.steps < 1) return false
+  if (message.type === 'walk') return isAddress(message.asker)
+  return message.type === 'check' || message.type === 'go-on'
 }
 
-function isAddress(value: unknown): boolean {
-  return Number.isInteger(value) && (value as number) >= 0 && (value as number) < 2 ** 48
+function isAddress(value: number): boolean {
+  return Number.isInteger(value) && value >= 0 && value < 2 ** 48
 }

@@ -2,7 +2,7 @@ import type { Mistake } from '@peerlab/engine/judging'
 
 const rarest = 'sort((a, b) => holders(a) - holders(b))'
 const partners = 'sort((a, b) => receivedFrom(b) - receivedFrom(a))'
-const last = 'return slots === 0 || others.length === 0 ? best : [...best, this.#host.random.pick(others)]'
+const last = 'return [...best, this.#host.random.pick(others)]'
 
 export const mistakes: readonly Mistake[] = [
   {
@@ -19,15 +19,13 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'asks-for-any-piece',
-    changes: [
-      ['[...(this.#offers.get(peer) ?? [])]', 'Array.from({ length: this.#options.pieces }, (_, piece) => piece)'],
-    ],
+    changes: [['[...offer]', 'Array.from({ length: this.#options.pieces }, (_, piece) => piece)']],
     task: 'ask',
     says: /only for pieces in its latest offer/,
   },
   {
     name: 'one-request-at-a-time',
-    changes: [['return rarest', 'return this.#asked.size > 0 ? undefined : rarest']],
+    changes: [['return ranked[0]', 'return this.#asked.size > 0 ? undefined : ranked[0]']],
     task: 'ask',
     says: /sent no request\. It had 1 request outstanding/,
   },
@@ -57,7 +55,10 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'serves-more-than-it-can',
-    changes: [['best.splice(Math.max(slots - 1, 0))', 'best.splice(slots)']],
+    changes: [
+      ['slice(0, slots - 1)', 'slice(0, slots)'],
+      ['slice(slots - 1)', 'slice(slots)'],
+    ],
     task: 'places',
     says: /it unchoked 4/,
   },
@@ -105,7 +106,8 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'serves-by-name',
     changes: [
-      [`this.#host.random.shuffle(interested).${partners}`, 'interested.sort((a, b) => a - b + 0 * receivedFrom(a))'],
+      ['this.#host.random.shuffle(interested)', 'interested'],
+      ['receivedFrom(b) - receivedFrom(a)', 'a - b'],
       ['this.#host.random.pick(others)', 'others[0]!'],
     ],
     task: 'early-seed',
@@ -152,13 +154,10 @@ export const mistakes: readonly Mistake[] = [
     changes: [
       ['#isSending = false\n\n', '#isSending = false\n  readonly #copies = new Map<number, number>()\n\n'],
       [
-        'const holders = (piece: number): number => [...this.#offers.values()].filter((offer) => offer.has(piece)).length',
-        `const holders = (piece: number): number => {
-      const copies = this.#copies.get(piece) ?? [...this.#offers.values()].filter((offer) => offer.has(piece)).length
-      this.#copies.set(piece, copies)
-      return copies
-    }`,
+        '// Shuffle first',
+        'for (const piece of wanted) if (!this.#copies.has(piece)) this.#copies.set(piece, holders(piece))\n    // Shuffle first',
       ],
+      ['holders(a) - holders(b)', 'this.#copies.get(a)! - this.#copies.get(b)!'],
     ],
     task: 'rarest',
     says: /took a rarest piece in \d+ of \d+ choices/,
@@ -166,17 +165,15 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'serves-the-silent',
     changes: [
-      ['[...this.#offers.keys()].filter(', 'Array.from(this.#host.neighbors).filter('],
-      ['const offer = this.#offers.get(peer)!', 'const offer = this.#offers.get(peer) ?? new Set<number>()'],
+      ['[...this.#offers.keys()]', 'Array.from(this.#host.neighbors)'],
+      ['this.#offers.get(peer)!', 'this.#offers.get(peer) ?? new Set<number>()'],
     ],
     task: 'places',
     says: /left a request unanswered for a full round/,
   },
   {
     name: 'considers-only-256-pieces',
-    changes: [
-      ['[...(this.#offers.get(peer) ?? [])].filter(', '[...(this.#offers.get(peer) ?? [])].slice(0, 256).filter('],
-    ],
+    changes: [['[...offer]', '[...offer].slice(0, 256)']],
     task: 'ask',
     says: /a piece such as 270/,
   },
@@ -188,7 +185,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'considers-only-48-neighbors',
-    changes: [['this.#offers.keys()].filter(', 'this.#offers.keys()].slice(0, 48).filter(']],
+    changes: [['peers.filter(', 'peers.slice(0, 48).filter(']],
     task: 'places',
     says: /neighbors are interested[^]*soak test/,
   },

@@ -1,7 +1,6 @@
 import type { Opponent } from '@peerlab/engine/judging'
 
 const choose = 'const { slots } = this.#options'
-const last = 'return slots === 0 || others.length === 0 ? best : [...best, this.#host.random.pick(others)]'
 
 /** The arena's built-in bots. Each one patches the reference solution with a different strategy. */
 export const opponents: readonly Opponent[] = [
@@ -24,7 +23,7 @@ export const opponents: readonly Opponent[] = [
   {
     name: 'loyal',
     idea: 'unchokes only its top uploaders, with no optimistic unchoke',
-    changes: [[last, 'return others.length === 0 || slots === 0 ? best : [...best, others[0]!]']],
+    changes: [['this.#host.random.pick(others)', 'others[0]!']],
   },
   {
     name: 'in-order',

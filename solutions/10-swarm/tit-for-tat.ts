@@ -1,4 +1,10 @@
-import type { Address, Host, Message, Millis, Protocol } from '@peerlab/engine/lab'
+import type {
+  Address,
+  Host,
+  Message,
+  Millis,
+  Protocol,
+} from '@peerlab/engine/lab'
 
 /** Lists every piece that the sender has. */
 export interface HaveAll extends Message {
@@ -38,9 +44,10 @@ export class TitForTat implements Protocol<TitForTatMessage> {
   readonly #pieces = new Set<number>()
   /** The pieces that each neighbor has announced. */
   readonly #offers = new Map<Address, ReadonlySet<number>>()
-  /** The neighbors that have unchoked this node, and our outstanding request to each. */
+  /** The neighbors that have unchoked this node. */
   readonly #unchokedBy = new Set<Address>()
-  readonly #asked = new Map<Address, { readonly piece: number; readonly since: Millis }>()
+  /** Our outstanding request to each neighbor. */
+  readonly #asked = new Map<Address, { piece: number; since: Millis }>()
   /** The neighbors that this node has unchoked, and their queued requests. */
   #unchoked: readonly Address[] = []
   readonly #requests = new Map<Address, number>()
@@ -55,14 +62,17 @@ export class TitForTat implements Protocol<TitForTatMessage> {
 
   onStart(): void {
     const { isSeed, pieces } = this.#options
-    if (isSeed) for (let piece = 0; piece < pieces; piece++) this.#pieces.add(piece)
+    if (isSeed) {
+      for (let piece = 0; piece < pieces; piece++) this.#pieces.add(piece)
+    }
     this.#announcePieces()
     this.#host.setTimer('round', 200 + 800 * this.#host.random.next())
   }
 
   onMessage(from: Address, message: Message): void {
     if (!isTitForTatMessage(message, this.#options.pieces)) {
-      return this.#host.report('malformed', { type: String(message.type) })
+      this.#host.report('malformed', { type: String(message.type) })
+      return
     }
     if (message.type === 'have') this.#offers.set(from, new Set(message.pieces))
     if (message.type === 'unchoke') this.#unchokedBy.add(from)
@@ -81,18 +91,24 @@ export class TitForTat implements Protocol<TitForTatMessage> {
   onTimer(name: string): void {
     if (name === 'line') {
       this.#isSending = false
-      return this.#upload()
+      this.#upload()
+      return
     }
     const { now } = this.#host
     const { round } = this.#options
-    for (const [peer, { since }] of this.#asked) if (now - since >= round) this.#forget(peer)
+    for (const [peer, { since }] of this.#asked) {
+      if (now - since >= round) this.#forget(peer)
+    }
     this.#setUnchoked(this.#choose())
     this.#given.clear()
     this.#requestPieces()
     this.#host.setTimer('round', round)
   }
 
-  /** Ignores a neighbor that left a request unanswered for a full round, until it contacts this node again. */
+  /**
+   * Ignores a neighbor that left a request unanswered for a full round, until
+   * it contacts this node again.
+   */
   #forget(peer: Address): void {
     this.#asked.delete(peer)
     this.#unchokedBy.delete(peer)
@@ -110,7 +126,9 @@ export class TitForTat implements Protocol<TitForTatMessage> {
 
   #announcePieces(): void {
     const pieces = [...this.#pieces]
-    for (const peer of Array.from(this.#host.neighbors)) this.#host.send(peer, { type: 'have', pieces })
+    for (const peer of Array.from(this.#host.neighbors)) {
+      this.#host.send(peer, { type: 'have', pieces })
+    }
   }
 
   /** Uploads one piece at a time, serving requests in arrival order. */
@@ -131,7 +149,11 @@ export class TitForTat implements Protocol<TitForTatMessage> {
       this.#requests.delete(peer)
       this.#host.send(peer, { type: 'choke' })
     }
-    for (const peer of unchoked) if (!this.#unchoked.includes(peer)) this.#host.send(peer, { type: 'unchoke' })
+    for (const peer of unchoked) {
+      if (!this.#unchoked.includes(peer)) {
+        this.#host.send(peer, { type: 'unchoke' })
+      }
+    }
     this.#unchoked = unchoked
   }
 
@@ -144,27 +166,46 @@ export class TitForTat implements Protocol<TitForTatMessage> {
     }
   }
 
-  /** Picks the rarest piece that the neighbor has and that this node neither has nor has requested. */
+  // ── Your code: piece selection and choking ─────────────────────────────────
+
+  /**
+   * The piece picker. Returns the piece to request from this neighbor, or
+   * undefined if there isn't one. After each event, it's called for every
+   * neighbor that has unchoked you and has no outstanding request from you.
+   */
   #pick(peer: Address): number | undefined {
-    const inFlight = new Set([...this.#asked.values()].map(({ piece }) => piece))
-    const wanted = [...(this.#offers.get(peer) ?? [])].filter(
+    const requests = [...this.#asked.values()]
+    const inFlight = new Set(requests.map(({ piece }) => piece))
+    const offer = this.#offers.get(peer) ?? []
+    const wanted = [...offer].filter(
       (piece) => !this.#pieces.has(piece) && !inFlight.has(piece),
     )
-    const holders = (piece: number): number => [...this.#offers.values()].filter((offer) => offer.has(piece)).length
-    // Shuffle first so that ties are broken at random.
-    const [rarest] = this.#host.random.shuffle(wanted).sort((a, b) => holders(a) - holders(b))
-    return rarest
+    const offers = [...this.#offers.values()]
+    const holders = (piece: number): number =>
+      offers.filter((pieces) => pieces.has(piece)).length
+    // Shuffle first, so that ties are broken at random.
+    const ranked = this.#host.random.shuffle(wanted)
+    ranked.sort((a, b) => holders(a) - holders(b))
+    return ranked[0]
   }
 
-  /** Unchokes the top uploaders among the interested neighbors, leaving the last slot for an optimistic unchoke. */
+  /**
+   * The choker. Returns the neighbors to unchoke until the next round, at most
+   * this.#options.slots of them.
+   */
   #choose(): readonly Address[] {
     const { slots } = this.#options
-    const interested = [...this.#offers.keys()].filter((peer) => this.#isInterested(peer))
+    const peers = [...this.#offers.keys()]
+    const interested = peers.filter((peer) => this.#isInterested(peer))
     const receivedFrom = (peer: Address): number => this.#given.get(peer) ?? 0
-    // Shuffle first so that ties are broken at random. At a seed, all neighbors are tied.
-    const best = this.#host.random.shuffle(interested).sort((a, b) => receivedFrom(b) - receivedFrom(a))
-    const others = best.splice(Math.max(slots - 1, 0))
-    return slots === 0 || others.length === 0 ? best : [...best, this.#host.random.pick(others)]
+    // At a seed, all neighbors are tied, so the shuffle alone decides.
+    const ranked = this.#host.random.shuffle(interested)
+    ranked.sort((a, b) => receivedFrom(b) - receivedFrom(a))
+    if (slots === 0) return []
+    const best = ranked.slice(0, slots - 1)
+    const others = ranked.slice(slots - 1)
+    if (others.length === 0) return best
+    return [...best, this.#host.random.pick(others)]
   }
 
   #isInterested(peer: Address): boolean {
@@ -173,11 +214,22 @@ export class TitForTat implements Protocol<TitForTatMessage> {
   }
 }
 
-/** Validates every field, because peers are untrusted. `pieces` is the number of pieces in the file. */
-export function isTitForTatMessage(message: Message, pieces: number): message is TitForTatMessage {
+/**
+ * Validates every field, because peers are untrusted. `pieces` is the number of
+ * pieces in the file.
+ */
+export function isTitForTatMessage(
+  message: Message,
+  pieces: number,
+): message is TitForTatMessage {
   const fields: { readonly [field: string]: unknown } = message
-  const isPiece = (value: unknown): boolean => Number.isInteger(value) && Number(value) >= 0 && Number(value) < pieces
-  if (message.type === 'have') return Array.isArray(fields['pieces']) && fields['pieces'].every(isPiece)
-  if (message.type === 'request' || message.type === 'piece') return isPiece(fields['piece'])
+  const isPiece = (value: unknown): boolean =>
+    Number.isInteger(value) && Number(value) >= 0 && Number(value) < pieces
+  if (message.type === 'have') {
+    return Array.isArray(fields['pieces']) && fields['pieces'].every(isPiece)
+  }
+  if (message.type === 'request' || message.type === 'piece') {
+    return isPiece(fields['piece'])
+  }
   return message.type === 'choke' || message.type === 'unchoke'
 }

@@ -2,7 +2,7 @@ import type { Mistake } from '@peerlab/engine/judging'
 
 const signatureCheck = 'if (!isSigned(record)) return 206'
 const rollbackCheck = 'if (record.sequence < current.sequence) return 302'
-const storeEntry = 'this.#entries.set(keyOf(record), { record, until: this.#host.now + lifetime })'
+const storeEntry = 'this.#entries.set(keyOf(record), { record, until })'
 const selectLatest =
   '.filter((record) => keyOf(record) === keyOf(name))\n      .sort((a, b) => b.sequence - a.sequence)\n      .find(isSigned)'
 
@@ -15,13 +15,16 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'keeps-before-it-verifies',
-    changes: [[signatureCheck, `${storeEntry}\n    ${signatureCheck}`]],
+    changes: [
+      [signatureCheck, ''],
+      [storeEntry, 'this.#entries.set(keyOf(record), { record, until })\n    if (!isSigned(record)) return 206'],
+    ],
     task: 'forged',
     says: /refusing it should have changed nothing/,
   },
   {
     name: 'signs-without-the-salt',
-    changes: [['const saltPrefix = salt.length === 0 ? [] : [', 'const saltPrefix = salt.length >= 0 ? [] : [']],
+    changes: [['salt.length === 0', 'salt.length >= 0']],
     task: 'newer',
     says: /responded "refused" with code 206/,
   },
@@ -139,7 +142,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'never-forgets',
-    changes: [['entry !== undefined && entry.until > this.#host.now', 'entry !== undefined']],
+    changes: [[' || entry.until <= this.#host.now', '']],
     task: 'expire',
     says: /Version 2 should have expired/,
   },
@@ -160,10 +163,10 @@ export const mistakes: readonly Mistake[] = [
     changes: [
       ['#announce(): void {', '#announce(most = this.#host.neighbors.length): void {'],
       [
-        "neighbors)) {\n      this.#requests.ask(peer, { type: 'put'",
-        "neighbors).slice(0, most)) {\n      this.#requests.ask(peer, { type: 'put'",
+        'neighbors)) {\n      this.#requests.ask(peer, put',
+        'neighbors).slice(0, most)) {\n      this.#requests.ask(peer, put',
       ],
-      ['if (!this.#requests.onTimer(name)) this.#announce()', 'if (!this.#requests.onTimer(name)) this.#announce(1)'],
+      ['onTimer(name)) return\n    this.#announce()', 'onTimer(name)) return\n    this.#announce(1)'],
     ],
     task: 'announce',
     says: /it sent no put to node \d for/,
@@ -172,8 +175,8 @@ export const mistakes: readonly Mistake[] = [
     name: 'signs-anew-to-announce',
     changes: [
       [
-        'if (!this.#requests.onTimer(name)) this.#announce()',
-        'if (!this.#requests.onTimer(name)) this.#publish(Uint8Array.from(ascii(name)))',
+        'onTimer(name)) return\n    this.#announce()',
+        'onTimer(name)) return\n    this.#publish(Uint8Array.from(ascii(name)))',
       ],
     ],
     task: 'announce',
@@ -181,19 +184,19 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'draws-new-keys-after-a-restart',
-    changes: [["(storage.get('keys') as KeyPair | undefined) ?? drawKeyPair(random)", 'drawKeyPair(random)']],
+    changes: [["this.#keys = storage.get('keys') as KeyPair | undefined", '']],
     task: 'restart',
     says: /with a different public key/,
   },
   {
     name: 'begins-to-count-anew',
-    changes: [['sequence: 1 + (last?.sequence ?? 0)', 'sequence: 1 + (this.#entries.size + (last ? 0 : 0))']],
+    changes: [['1 + (this.#ownRecord?.sequence ?? 0)', '1 + this.#entries.size']],
     task: 'restart',
     says: /it signed version 1/,
   },
   {
     name: 'is-silent-after-a-restart',
-    changes: [["if (this.#host.storage.get('record') !== undefined) this.#announce()", '']],
+    changes: [['if (this.#ownRecord !== undefined) this.#announce()', '']],
     task: 'restart',
     says: /even after a restart\n.*it sent no put/,
   },
@@ -207,9 +210,8 @@ export const mistakes: readonly Mistake[] = [
     name: 'prolongs-with-what-it-refuses',
     changes: [
       [
-        '    const current = this.#find(record)\n',
-        `    const current = this.#find(record)
-    if (current !== undefined) this.#entries.set(keyOf(current), { record: current, until: this.#host.now + lifetime })\n`,
+        'if (current !== undefined) {',
+        'if (current !== undefined) {\n      this.#entries.get(keyOf(current))!.until = this.#host.now + this.#options.rules.lifetime',
       ],
     ],
     task: 'expire',
@@ -217,7 +219,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'keeps-all-records-for-two-hours',
-    changes: [[storeEntry, storeEntry.replace('lifetime', '7_200_000')]],
+    changes: [['this.#options.rules.lifetime', '7_200_000']],
     task: 'expire',
     says: /\d+ minutes ago, and rules\.lifetime is 2880 minutes/,
   },
@@ -229,7 +231,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'stores-its-first-version-only',
-    changes: [["    storage.set('record', record)\n", "    if (last === undefined) storage.set('record', record)\n"]],
+    changes: [["this.#host.storage.set('record'", "if (sequence === 1) this.#host.storage.set('record'"]],
     task: 'restart',
     says: /should sign version 3 next\n.*it signed version 2/,
   },
@@ -246,7 +248,9 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'stores-expiry-in-32-bits',
-    changes: [[storeEntry, 'this.#entries.set(keyOf(record), { record, until: (this.#host.now + lifetime) >>> 0 })']],
+    changes: [
+      ['this.#host.now + this.#options.rules.lifetime', '(this.#host.now + this.#options.rules.lifetime) >>> 0'],
+    ],
     task: 'expire',
     says: /store a time in 32 bits/,
   },
@@ -258,7 +262,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'wraps-its-sequence-number',
-    changes: [['1 + (last?.sequence ?? 0)', '(1 + (last?.sequence ?? 0)) % 256']],
+    changes: [['1 + (this.#ownRecord?.sequence ?? 0)', '(1 + (this.#ownRecord?.sequence ?? 0)) % 256']],
     task: 'restart',
     says: /should sign version 256/,
   },

@@ -6,13 +6,14 @@ import {
   verify,
   type Address,
   type Command,
-  type Data,
   type Host,
   type KeyPair,
   type Message,
   type Millis,
   type Protocol,
 } from '@peerlab/engine/lab'
+
+// ── Provided: message types ──────────────────────────────────────────────────
 
 /** Identifies a record independently of its version. */
 export interface RecordName {
@@ -34,7 +35,10 @@ export interface SignedRecord extends RecordName {
 export interface Put extends Message {
   readonly type: 'put'
   readonly record: SignedRecord
-  /** Compare-and-swap: replace the stored version only if it has this sequence number. */
+  /**
+   * Compare-and-swap: replace the stored version only if it has this sequence
+   * number.
+   */
   readonly cas?: number
 }
 
@@ -54,16 +58,24 @@ export interface PutAnswer extends Message {
   readonly code?: Refusal
 }
 
-/** 205: value too long, 206: invalid signature, 207: salt too long, 301: `cas` mismatch, 302: outdated version. */
+/**
+ * 205: value too long, 206: invalid signature, 207: salt too long, 301: `cas`
+ * mismatch, 302: outdated version.
+ */
 export type Refusal = 205 | 206 | 207 | 301 | 302
 
 export type RecordCommand = Command &
-  ({ readonly type: 'publish'; readonly value: Uint8Array } | { readonly type: 'read'; readonly publicKey: Uint8Array })
+  (
+    | { readonly type: 'publish'; readonly value: Uint8Array }
+    | { readonly type: 'read'; readonly publicKey: Uint8Array }
+  )
 
 export interface RecordsOptions {
   readonly rules: {
     readonly maxValueBytes: number
-    /** How long a version is stored before it expires, unless it's republished. */
+    /**
+     * How long a version is stored before it expires, unless it's republished.
+     */
     readonly lifetime: Millis
     /** How often the owner republishes its latest version. */
     readonly announceInterval: Millis
@@ -72,15 +84,21 @@ export interface RecordsOptions {
   readonly answers: number
 }
 
-const maxSaltBytes = 64
 const noSalt = new Uint8Array(0)
+
+const maxSaltBytes = 64
+
+// ── Your code: storing and reading records ───────────────────────────────────
 
 export class Records implements Protocol<Message, RecordCommand> {
   readonly #host: Host
   readonly #options: RecordsOptions
   readonly #requests: Requests
   /** The records that this node stores for others, with their expiry times. */
-  readonly #entries = new Map<string, { readonly record: SignedRecord; readonly until: Millis }>()
+  readonly #entries = new Map<string, { record: SignedRecord; until: Millis }>()
+  /** This node's own record and its signing keys. */
+  #ownRecord: SignedRecord | undefined
+  #keys: KeyPair | undefined
 
   constructor(host: Host, options: RecordsOptions) {
     this.#host = host
@@ -89,7 +107,10 @@ export class Records implements Protocol<Message, RecordCommand> {
   }
 
   onStart(): void {
-    if (this.#host.storage.get('record') !== undefined) this.#announce()
+    const { storage } = this.#host
+    this.#keys = storage.get('keys') as KeyPair | undefined
+    this.#ownRecord = storage.get('record') as SignedRecord | undefined
+    if (this.#ownRecord !== undefined) this.#announce()
   }
 
   onCommand(command: RecordCommand): void {
@@ -101,46 +122,60 @@ export class Records implements Protocol<Message, RecordCommand> {
     if (this.#requests.onMessage(from, message)) return
     if (isRequest(message) && isPut(message)) {
       const code = this.#store(message.record, message.cas)
-      this.#host.report(code === undefined ? 'stored' : 'refused', {
-        sequence: message.record.sequence,
-        code: code ?? 0,
-      })
-      this.#requests.reply(from, message, code === undefined ? { type: 'stored' } : { type: 'refused', code })
+      const { sequence } = message.record
+      if (code === undefined) {
+        this.#host.report('stored', { sequence, code: 0 })
+        this.#requests.reply(from, message, { type: 'stored' })
+      } else {
+        this.#host.report('refused', { sequence, code })
+        this.#requests.reply(from, message, { type: 'refused', code })
+      }
     } else if (isRequest(message) && isGet(message)) {
-      this.#requests.reply(from, message, { type: 'record', record: this.#find(message) ?? null })
+      const record = this.#find(message) ?? null
+      this.#requests.reply(from, message, { type: 'record', record })
     } else {
       this.#host.report('malformed', { type: String(message.type) })
     }
   }
 
   onTimer(name: string): void {
-    if (!this.#requests.onTimer(name)) this.#announce()
+    if (this.#requests.onTimer(name)) return
+    this.#announce()
   }
 
   /** Stores a version, or returns an error code if it must be rejected. */
   #store(record: SignedRecord, cas: number | undefined): Refusal | undefined {
-    const { maxValueBytes, lifetime } = this.#options.rules
+    const { maxValueBytes } = this.#options.rules
     if (record.value.length > maxValueBytes) return 205
     if (record.salt.length > maxSaltBytes) return 207
     const current = this.#find(record)
     if (current !== undefined) {
       if (cas !== undefined && cas !== current.sequence) return 301
       if (record.sequence < current.sequence) return 302
-      if (record.sequence === current.sequence && !bytesEqual(record.value, current.value)) return 302
+      const isSame = bytesEqual(record.value, current.value)
+      if (record.sequence === current.sequence && !isSame) return 302
     }
     if (!isSigned(record)) return 206
-    this.#entries.set(keyOf(record), { record, until: this.#host.now + lifetime })
+    const until = this.#host.now + this.#options.rules.lifetime
+    this.#entries.set(keyOf(record), { record, until })
     return undefined
   }
 
   /** Returns the stored version of a record, unless it has expired. */
   #find(name: RecordName): SignedRecord | undefined {
     const entry = this.#entries.get(keyOf(name))
-    return entry !== undefined && entry.until > this.#host.now ? entry.record : undefined
+    if (entry === undefined || entry.until <= this.#host.now) return undefined
+    return entry.record
   }
 
-  /** Returns the latest response that belongs to this record and has a valid signature. */
-  #selectLatest(name: RecordName, responses: readonly SignedRecord[]): SignedRecord | undefined {
+  /**
+   * Returns the latest response that belongs to this record and has a valid
+   * signature.
+   */
+  #selectLatest(
+    name: RecordName,
+    responses: readonly SignedRecord[],
+  ): SignedRecord | undefined {
     return responses
       .filter((record) => keyOf(record) === keyOf(name))
       .sort((a, b) => b.sequence - a.sequence)
@@ -149,27 +184,31 @@ export class Records implements Protocol<Message, RecordCommand> {
 
   /** Signs and publishes the next version of this node's own record. */
   #publish(value: Uint8Array): void {
-    const { storage, random } = this.#host
-    const keys = (storage.get('keys') as KeyPair | undefined) ?? drawKeyPair(random)
-    const last = storage.get('record') as SignedRecord | undefined
-    const version = { publicKey: keys.publicKey, salt: noSalt, sequence: 1 + (last?.sequence ?? 0), value }
-    const record = { ...version, signature: sign(signedBytes(version), keys.secretKey) }
-    storage.set('keys', { ...keys })
-    storage.set('record', record)
-    this.#host.report('signed', record)
+    this.#keys ??= drawKeyPair(this.#host.random)
+    const { publicKey, secretKey } = this.#keys
+    const sequence = 1 + (this.#ownRecord?.sequence ?? 0)
+    const version = { publicKey, salt: noSalt, sequence, value }
+    const signature = sign(signedBytes(version), secretKey)
+    this.#ownRecord = { ...version, signature }
+    this.#host.storage.set('keys', { ...this.#keys })
+    this.#host.storage.set('record', { ...this.#ownRecord })
+    this.#host.report('signed', { ...this.#ownRecord })
     this.#announce()
   }
 
-  /** Sends the latest version of this node's own record to all neighbors, and schedules the next republish. */
+  /** Sends the latest version of this node's own record to all neighbors. */
   #announce(): void {
-    const record = this.#host.storage.get('record') as Data
+    const put = { type: 'put', record: { ...this.#ownRecord! } }
     for (const peer of Array.from(this.#host.neighbors)) {
-      this.#requests.ask(peer, { type: 'put', record }, isPutAnswer, () => undefined)
+      this.#requests.ask(peer, put, isPutAnswer, () => undefined)
     }
     this.#host.setTimer('announce', this.#options.rules.announceInterval)
   }
 
-  /** Queries all neighbors and picks the latest version once enough of them have responded. */
+  /**
+   * Queries all neighbors and picks the latest version once enough of them have
+   * responded.
+   */
   #read(name: RecordName): void {
     const responses: (SignedRecord | null)[] = []
     let pending = this.#host.neighbors.length
@@ -178,12 +217,11 @@ export class Records implements Protocol<Message, RecordCommand> {
       this.#requests.ask(peer, { type: 'get', ...name }, isFound, (reply) => {
         pending--
         if (reply !== undefined) responses.push(reply.record)
-        if (isDone || (responses.length < this.#options.answers && pending > 0)) return
+        if (isDone) return
+        if (responses.length < this.#options.answers && pending > 0) return
         isDone = true
-        const newest = this.#selectLatest(
-          name,
-          responses.filter((record) => record !== null),
-        )
+        const records = responses.filter((record) => record !== null)
+        const newest = this.#selectLatest(name, records)
         this.#host.report('read', { sequence: newest?.sequence ?? null })
       })
     }
@@ -194,19 +232,33 @@ function isSigned(record: SignedRecord): boolean {
   return verify(record.signature, signedBytes(record), record.publicKey)
 }
 
-/** Returns the bytes that the owner signs (BEP 44), such as `4:salt6:foobar3:seqi4e1:v12:Hello World!`. */
-export function signedBytes({ salt, sequence, value }: Omit<SignedRecord, 'publicKey' | 'signature'>): Uint8Array {
-  const saltPrefix = salt.length === 0 ? [] : [...ascii(`4:salt${salt.length}:`), ...salt]
-  return Uint8Array.of(...saltPrefix, ...ascii(`3:seqi${sequence}e1:v`), ...value)
+function bytesEqual(a: Uint8Array, b: Uint8Array): boolean {
+  return a.length === b.length && a.every((byte, i) => byte === b[i])
+}
+
+// ── Provided: helpers ────────────────────────────────────────────────────────
+
+/**
+ * Returns the bytes that the owner signs (BEP 44), such as
+ * `4:salt6:foobar3:seqi4e1:v12:Hello World!`.
+ */
+export function signedBytes({
+  salt,
+  sequence,
+  value,
+}: Omit<SignedRecord, 'publicKey' | 'signature'>): Uint8Array {
+  const saltPrefix =
+    salt.length === 0 ? [] : [...ascii(`4:salt${salt.length}:`), ...salt]
+  return Uint8Array.of(
+    ...saltPrefix,
+    ...ascii(`3:seqi${sequence}e1:v`),
+    ...value,
+  )
 }
 
 /** Returns a Map key that's the same for every version of a record. */
 function keyOf({ publicKey, salt }: RecordName): string {
   return `${publicKey.join()}/${salt.join()}`
-}
-
-function bytesEqual(a: Uint8Array, b: Uint8Array): boolean {
-  return a.length === b.length && a.every((byte, i) => byte === b[i])
 }
 
 function ascii(text: string): number[] {
@@ -215,12 +267,20 @@ function ascii(text: string): number[] {
 
 function isPut(message: Message): message is Put {
   const { type, record, cas } = message as Partial<Put>
-  return type === 'put' && isRecord(record) && (cas === undefined || Number.isSafeInteger(cas))
+  return (
+    type === 'put' &&
+    isRecord(record) &&
+    (cas === undefined || Number.isSafeInteger(cas))
+  )
 }
 
 function isGet(message: Message): message is Get {
   const { type, publicKey, salt } = message as Partial<Get>
-  return type === 'get' && publicKey instanceof Uint8Array && salt instanceof Uint8Array
+  return (
+    type === 'get' &&
+    publicKey instanceof Uint8Array &&
+    salt instanceof Uint8Array
+  )
 }
 
 function isFound(message: Message): message is Found {
@@ -232,8 +292,16 @@ function isPutAnswer(message: Message): message is PutAnswer {
   return message.type === 'stored' || message.type === 'refused'
 }
 
-function isRecord(value: unknown): value is SignedRecord {
-  const { publicKey, salt, sequence, value: content, signature } = (value ?? {}) as Partial<SignedRecord>
-  const areBytes = [publicKey, salt, content, signature].every((each) => each instanceof Uint8Array)
-  return areBytes && publicKey!.length === 32 && Number.isSafeInteger(sequence) && sequence! >= 0
+function isRecord(data: unknown): data is SignedRecord {
+  const record = (data ?? {}) as Partial<SignedRecord>
+  const { publicKey, salt, sequence, value, signature } = record
+  const areBytes = [publicKey, salt, value, signature].every(
+    (each) => each instanceof Uint8Array,
+  )
+  return (
+    areBytes &&
+    publicKey!.length === 32 &&
+    Number.isSafeInteger(sequence) &&
+    sequence! >= 0
+  )
 }

@@ -23,7 +23,7 @@ test.each([
   ['deliver', '3', "report('delivered'", "report('received'"],
   ['once', '0', 'peer !== from', 'true'],
   ['ttl', '3', 'rumor.ttl - 1', 'rumor.ttl'],
-  ['bad-input', '0', ' && isRumor(message)', ''],
+  ['bad-input', '0', '!isValid(message)', 'false'],
 ])('the picture of %s shows %s for the solution, and something else without that task', (task, number, code, bug) => {
   expect(lastNumber(task, solution)).toBe(number)
   expect(lastNumber(task, solution.replace(code, bug))).not.toBe(number)
