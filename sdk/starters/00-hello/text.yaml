@@ -13,8 +13,6 @@ phrases:
   - ts: '## The host API … tells you what to use instead.'
     both: ''
 hints:
-  answer/1:
-    rust: In `hello.rs`, find the line that starts with `// host.send`.
-    go: In `hello.go`, find the line that starts with `// h.host.Send`.
-  answer/2:
-    both: That line is commented out. Remove the two slashes at the start so that it runs.
+  answer/answer:
+    both: |-
+      That line is commented out. Remove the two slashes at the start so that it runs.
