@@ -1,3 +1,5 @@
+import type { PreviewCode } from './board/code-inbox.ts'
+import type { FindExample } from './board/rule-cards.ts'
 import type { ArenaRunner } from './labs/session-arena.ts'
 import type { BundleFile, BundleSubmission, CompileSubmission } from '../compiler/labs/lab-code.ts'
 import type { LoadNetwork } from './session/session-network.ts'
@@ -31,6 +33,10 @@ export interface StageOptions {
   readonly bundleSent: BundleSubmission
   /** Compiles the Rust and Go that participants submit. If it's omitted, only TypeScript is accepted. */
   readonly compileSent?: CompileSubmission
+  /** Draws a broken rule for the lab board. If it's omitted, rules have no diagrams. */
+  readonly findExample?: FindExample
+  /** Checks the code that volunteers send to the lab board. */
+  readonly previewCode?: PreviewCode
   /** Runs lab arenas. If it's omitted, no lab has an arena. */
   readonly arena?: ArenaRunner | undefined
   /** Hosts the network that `peerlab node --session` joins. If it's omitted, nodes can't join. */

@@ -108,6 +108,7 @@ export class StageServer {
       room.open(this.#server, this.#options.shared?.publicOrigin),
       watchWorkspace(workspace, room),
       () => labs.arena.end(),
+      () => labs.board.end(),
       () => network?.end(),
     ]
     room.publishEntry(packageEntry, packed !== undefined && existsSync(packed))

@@ -49,6 +49,7 @@ const score = computed(() => {
       </button>
       <span class="soft score">{{ score }}</span>
     </div>
+    <slot name="actions" />
   </header>
 </template>
 
@@ -97,6 +98,13 @@ h1 {
   }
   .links {
     gap: 6px;
+  }
+  :slotted(.room-button) {
+    grid-area: 1 / 2;
+    justify-self: end;
+  }
+  .name:has(~ .room-button) {
+    grid-column: 1;
   }
   .score {
     display: none;

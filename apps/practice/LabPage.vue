@@ -34,6 +34,7 @@ import GuessForm from './predictions/GuessForm.vue'
 import QuestionList from './questions/QuestionList.vue'
 import { readmeActionsKey } from './readme-actions.ts'
 import ResultsStep from './results/ResultsStep.vue'
+import RoomButton from './RoomButton.vue'
 import LabIntro from './steps/LabIntro.vue'
 import LabStepper from './steps/LabStepper.vue'
 import { intro, nextTask } from './steps/steps.ts'
@@ -180,6 +181,7 @@ const share = ref(initialShare)
         :is-menu="isSmall"
         @go="go"
       />
+      <template #actions><RoomButton v-bind="{ lab, labWork, checks }" /></template>
     </LabHeader>
     <SyncNotice :lab="lab.id" :lab-work="labWork" />
     <LabTabs
@@ -224,7 +226,6 @@ const share = ref(initialShare)
           ref="editor"
           v-bind="{ lab, labWork, highlights }"
           :task="task?.id"
-          :is-checking="checks.isRunning.value"
         >
           <EditorStatus v-if="isSmall || hasCodeDrawer" class="editor-status" v-bind="status" />
           <CheckBar v-else v-bind="checkBar"><EditorStatus v-bind="status" /></CheckBar>

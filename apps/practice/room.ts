@@ -1,7 +1,4 @@
-import { labWorkPath, type LabWork, type LabWorkReceipt } from '../../stage/protocol/messages.ts'
-import { strings } from './strings.ts'
-
-const clientIdStorageKey = 'peerlab.room.from'
+import { labWorkPath } from '../../stage/protocol/messages.ts'
 
 /** Returns true if a presentation server is serving this page alongside its slides. */
 export async function isInSession(): Promise<boolean> {
@@ -9,15 +6,6 @@ export async function isInSession(): Promise<boolean> {
   const response = await fetch(labWorkPath).catch(() => undefined)
   // The static website serves an empty file at this path, because browsers would log a 404 as an error.
   return response?.status === 200 && response.headers.get('content-type') === 'application/json'
-}
-
-/** Sends progress or code to the presenter, and returns a status message for the student. */
-export async function sendToPresenter(work: Omit<LabWork, 'from'>): Promise<string> {
-  const body = JSON.stringify({ ...work, from: getOrCreateToken(clientIdStorageKey) } satisfies LabWork)
-  const response = await fetch(labWorkPath, { method: 'POST', body }).catch(() => undefined)
-  if (response === undefined) return strings.room.unreachable
-  if (!response.ok) return await response.text()
-  return strings.room.sent(((await response.json()) as LabWorkReceipt).number)
 }
 
 /** Returns a random value that this browser remembers. If storage is unavailable, it lasts until the page reloads. */

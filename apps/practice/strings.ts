@@ -130,10 +130,21 @@ export const strings = {
   },
   /** Shown only when a presenter is serving this site during a session. */
   room: {
-    privacyNote: 'The presenter can see how many people pass each task, but not their names.',
+    privacyNote: 'Until you ask or send code, this page shares only task and rule IDs, without your name.',
+    ask: 'Ask for help',
+    fields: { name: 'Your name', seat: 'Where are you sitting?', question: 'Your question (optional)' },
+    helpNote: 'Only the presenter sees these answers and your current error.',
+    submit: 'Join the queue',
+    update: 'Update',
+    withdraw: 'Leave the queue',
+    close: 'Close',
+    waiting: (position: number) => `Number ${position} in line`,
+    offer: 'This one is tricky. Would you like the presenter to come over?',
+    accept: 'Yes, please',
+    decline: 'No, thanks',
     send: 'Send to presenter',
-    sent: (number: number) => `Sent as submission ${number}. The presenter can now run your code on the projector.`,
-    unreachable: 'Couldn’t reach the presenter’s server. Check that you’re still on the same network.',
+    sendNote: 'You can also volunteer your code, working or not. It may appear on the projector, without your name.',
+    sent: (number: number) => `Sent as volunteer ${number}. The presenter can now show your code on the projector.`,
   },
   network: {
     intro:

@@ -1,30 +1,56 @@
-import { onMounted, ref, watch } from 'vue'
-import type { Files } from '../../ui/labs/code/labs.ts'
-import { isInSession, sendToPresenter } from './room.ts'
-import { strings } from './strings.ts'
+import { onMounted, onScopeDispose, shallowRef, watch } from 'vue'
+import { compileRule, type FailingTask } from '../../stage/protocol/lab-board.ts'
+import { LabReporter, type ReporterStatus } from '../../stage/protocol/lab-reporter.ts'
+import type { Lab } from '../../ui/labs/code/labs.ts'
+import type { TaskCheck } from './checks/use-task-check.ts'
+import { getOrCreateToken, isInSession } from './room.ts'
+import type { LabWork } from './use-work.ts'
 
-interface LabStatus {
-  readonly lab: string
-  readonly files: Files
-  readonly passed: readonly string[]
-  readonly isChecking: boolean
-}
+const clientIdStorageKey = 'peerlab.room.from'
+/** Half-typed code doesn't compile either, so an error has to last before we report it without a check. */
+const compileGraceMs = 20_000
 
-/** Reports passing tasks to the session after each check. Only `send` shares the code. */
-export function useLabSharing(props: LabStatus) {
-  const isShown = ref(false)
-  const statusText = ref<string>(strings.room.privacyNote)
-  onMounted(async () => (isShown.value = await isInSession()))
-  watch(
-    () => props.isChecking,
-    (checks) => {
-      if (!checks && isShown.value) void sendToPresenter({ lab: props.lab, passed: props.passed })
-    },
-  )
+/** Keeps this browser on the presenter's lab board. Outside a session, `reporter` stays undefined. */
+export function useLabSharing(lab: Lab, { work, source, compileProblem }: LabWork, checks: TaskCheck) {
+  const reporter = shallowRef<LabReporter>()
+  const status = shallowRef<ReporterStatus>({})
+  let isDisposed = false
+  let lastReport = ''
+  /** The result of the last check whose code compiled. */
+  let lastRun: FailingTask | null = null
+  let isCompileReported = false
 
-  async function send(): Promise<void> {
-    statusText.value = await sendToPresenter({ lab: props.lab, files: props.files })
+  /** The server counts each report as an attempt, so checking the same code twice sends only one. */
+  function report(failure: FailingTask | null): void {
+    const result = { passed: work.value.passed.toSorted(), failure }
+    const fingerprint = JSON.stringify([result, source.value])
+    if (fingerprint !== lastReport) void reporter.value?.report(result)
+    lastReport = fingerprint
+    isCompileReported = failure?.rule === compileRule
+    if (!isCompileReported) lastRun = failure
   }
 
-  return { isShown, statusText, send }
+  onMounted(async () => {
+    if (!(await isInSession()) || isDisposed) return
+    const sender = { from: getOrCreateToken(clientIdStorageKey), lab: lab.id }
+    reporter.value = new LabReporter(location.origin, sender, (latest) => (status.value = latest))
+    void reporter.value.report({ passed: work.value.passed, ...checks.outcome.value })
+  })
+  onScopeDispose(() => {
+    isDisposed = true
+    reporter.value?.close()
+  })
+
+  watch(checks.outcome, (outcome) => outcome && report(outcome.failure))
+  watch([compileProblem, source], ([problem], [previousProblem], onCleanup) => {
+    if (problem === undefined) {
+      if (isCompileReported && previousProblem !== undefined) report(lastRun)
+      return
+    }
+    const task = lab.tasks.find(({ id }) => !work.value.passed.includes(id)) ?? lab.tasks.at(-1)!
+    const timer = setTimeout(() => report({ task: task.id, rule: compileRule }), compileGraceMs)
+    onCleanup(() => clearTimeout(timer))
+  })
+
+  return { reporter, status }
 }

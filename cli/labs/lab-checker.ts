@@ -1,3 +1,5 @@
+import { compileRule, timeoutRule } from '../../stage/protocol/lab-board.ts'
+import type { CheckResult } from '../../stage/protocol/lab-reporter.ts'
 import type { ReferenceResult } from '../grading/grader-thread.ts'
 import { Grader } from '../grading/grader.ts'
 import { foldersOf } from '../grading/lab/lab-folders.ts'
@@ -33,6 +35,8 @@ export interface CheckRequest {
   readonly isWatching: boolean
   /** Called whenever the state changes while watching in a live terminal, and otherwise only at the end. */
   readonly onChange: () => void
+  /** Receives the IDs for the presenter's lab board. Without it, they go to the session in a request of their own. */
+  readonly onResult?: (result: CheckResult) => void
 }
 
 /** A handler normally takes well under a millisecond, so we assume that a call this slow has hung. */
@@ -98,7 +102,20 @@ export class LabChecker {
     await this.#grader.close()
   }
 
-  async #runCheck({ signal, isWatching, onChange }: CheckRequest): Promise<void> {
+  #toResult(report: LabReport): CheckResult {
+    if (this.state.verdicts.length === 0) {
+      const { passed } = this
+      const task = report.tasks.find(({ id }) => !passed.includes(id)) ?? report.tasks.at(-1)!
+      return { passed, failure: { task: task.id, rule: compileRule } }
+    }
+    const passed = passedTasks(report)
+    const failed = report.tasks.find(({ status }) => status !== 'passed')
+    if (failed === undefined) return { passed, failure: null }
+    const rule = failed.status === 'timed-out' ? timeoutRule : failed.details?.rule
+    return { passed, failure: { task: failed.id, rule } }
+  }
+
+  async #runCheck({ signal, isWatching, onChange, onResult }: CheckRequest): Promise<void> {
     const { manifest, language } = this
     const isLive = isWatching && this.#out.isLive
     const update = (changes: Partial<CheckState>): void => {
@@ -129,10 +146,11 @@ export class LabChecker {
       onVerdict: (verdict) => update({ verdicts: [...this.state.verdicts, verdict] }),
     })
     const hasLoaded = (): boolean => this.state.verdicts.length > 0
-    reportProgress(
-      manifest.id,
-      grading.then((report) => (signal.aborted || !hasLoaded() ? undefined : passedTasks(report))),
-    )
+    if (onResult === undefined)
+      reportProgress(
+        manifest.id,
+        grading.then((report) => (signal.aborted ? undefined : this.#toResult(report))),
+      )
     const report = await grading
     // A student may move on as soon as a task passes, so a canceled check counts as far as it got.
     if (hasLoaded())
@@ -141,6 +159,7 @@ export class LabChecker {
         passed: signal.aborted ? this.passed : passedTasks(report),
       }))
     if (signal.aborted) return
+    onResult?.(this.#toResult(report))
     if (passedTasks(report).length === manifest.tasks.length) this.reference ??= await this.#grader.reference(manifest)
     update({ isChecking: false, ...(hasLoaded() ? { report } : { loadError: report.tasks[0]?.message }) })
 

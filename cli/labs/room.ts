@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import type { CheckResult } from '../../stage/protocol/lab-reporter.ts'
 import { labWorkPath, type LabWork } from '../../stage/protocol/messages.ts'
 import { UsageError } from '../shared/failure.ts'
 import { workspaceRoot } from '../shared/project.ts'
@@ -41,14 +42,14 @@ export function resolveSession({ session: address, name }: RoomOptions): LabSess
 }
 
 /**
- * Reports a lab's passing tasks to the presenter. We connect while the checks run and give up if the connection isn't
+ * Reports a single check's result to the presenter. We connect while the checks run and give up if the connection isn't
  * ready when they finish, so an unreachable server can't delay or fail a check.
  *
- * @param passed Resolves to undefined if there's nothing to report.
+ * @param result Resolves to undefined if there's nothing to report.
  */
-export function reportProgress(lab: string, passed: Promise<readonly string[] | undefined>): void {
+export function reportProgress(lab: string, result: Promise<CheckResult | undefined>): void {
   const room = resolveSession({})
-  if (room === undefined) return void passed.catch(() => undefined) // The caller handles the rejection.
+  if (room === undefined) return void result.catch(() => undefined) // The caller handles the rejection.
   // Importing node:http would also load Node's fetch implementation, which would slow down every check.
   const { Agent, request } = room.address.startsWith('https:')
     ? process.getBuiltinModule('node:https')
@@ -59,11 +60,11 @@ export function reportProgress(lab: string, passed: Promise<readonly string[] | 
   httpRequest.on('socket', (socket) => socket.once('connect', () => socket.unref()))
   httpRequest.flushHeaders()
   const { from } = room
-  const send = (tasks: readonly string[] | undefined): void => {
-    if (tasks === undefined || httpRequest.socket?.readyState !== 'open') httpRequest.destroy()
-    else httpRequest.end(JSON.stringify({ from, lab, passed: tasks } satisfies LabWork))
+  const send = (ids: CheckResult | undefined): void => {
+    if (ids === undefined || httpRequest.socket?.readyState !== 'open') httpRequest.destroy()
+    else httpRequest.end(JSON.stringify({ from, lab, ...ids } satisfies LabWork))
   }
-  passed.then(send, () => send(undefined))
+  result.then(send, () => send(undefined))
 }
 
 /** The address on the projector has no `http://`, so the scheme is optional. */

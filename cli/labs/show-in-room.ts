@@ -27,10 +27,11 @@ export async function showInRoom({ out }: Context, id: string | undefined, optio
   const room = resolveSession(options)
   if (options.session === 'none') return out.line('Stopped sharing your lab progress with the presenter.')
   const lab = currentLab(id)
-  const participant = await upload(room, lab, 'send')
-  out.line(`Sent ${fileToEdit(lab)} to the presenter (${participant}), who can now run it on the projector.`)
+  const { participant, problem } = await upload(room, lab, 'send')
+  out.line(`Sent ${fileToEdit(lab)} to the presenter (${participant}), who can now show it on the projector.`)
+  if (problem !== undefined) out.line(`It doesn't compile, so the presenter will see this error: ${problem}`)
   out.line('To send a new version, run: npx peerlab lab send')
-  out.line('Future checks will also share which tasks pass. To stop sharing, run: npx peerlab lab send --session none')
+  out.line('Future checks will also share task and rule IDs. To stop sharing, run: npx peerlab lab send --session none')
 }
 
 /**
@@ -43,7 +44,7 @@ export async function joinArena(
 ): Promise<void> {
   const room = resolveSession(options)
   const lab = currentLab(id)
-  const participant = await upload(room, lab, 'join')
+  const { participant } = await upload(room, lab, 'join')
   out.line(`Entered ${fileToEdit(lab)} in the arena (${participant}). The leaderboard is on the projector.`)
   if (once) return
   out.line(
@@ -65,8 +66,14 @@ function currentLab(id: string | undefined): Manifest {
   return resolveLab(id ?? progress.last, progress)
 }
 
-/** Uploads the lab's files and returns the label that identifies this participant to the presenter. */
-async function upload(room: LabSession | undefined, lab: Manifest, command: 'send' | 'join'): Promise<string> {
+interface Upload {
+  /** The label that identifies this participant to the presenter. */
+  readonly participant: string
+  /** The compile error, if there is one. */
+  readonly problem: string | undefined
+}
+
+async function upload(room: LabSession | undefined, lab: Manifest, command: 'send' | 'join'): Promise<Upload> {
   const { id } = lab
   if (room === undefined) {
     throw new UsageError(
@@ -78,9 +85,9 @@ async function upload(room: LabSession | undefined, lab: Manifest, command: 'sen
   const source = workingSource(lab)
   const files =
     source === undefined ? readLabFiles(id) : Object.fromEntries(source.files.map(({ path, text }) => [path, text]))
-  const work = { from, name, lab: id, files, ...(command === 'join' && { plays: true }) }
-  const { number } = await send(room, work, source === undefined ? requestTimeoutMs : compileTimeoutMs)
-  return name === undefined ? `number ${number}` : `${name}, number ${number}`
+  const work = { from, name, lab: id, files, ...(command === 'join' ? { plays: true } : { allowsErrors: true }) }
+  const { number, problem } = await send(room, work, source === undefined ? requestTimeoutMs : compileTimeoutMs)
+  return { participant: name === undefined ? `number ${number}` : `${name}, number ${number}`, problem }
 }
 
 async function send({ address }: LabSession, work: LabWork, timeoutMs: number): Promise<LabWorkReceipt> {

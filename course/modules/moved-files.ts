@@ -59,7 +59,7 @@ const movesFromSlides: readonly Move[] = [
      FigureRow.vue FigureRows.vue Formula.vue MessageSequence.vue NetworkFigure.vue StemFigure.vue
      figure-points.ts panel-widths.ts`,
   ],
-  ['theme/components', 'ui/labs', 'LabMark.vue audience-stats.ts'],
+  ['theme/components', 'ui/labs', 'LabMark.vue audience-stats.ts use-lab-link.ts'],
   ['theme/components', 'ui/page', 'SiteMenu.vue'],
   ['theme/components', 'ui/room', 'RoomAddress.vue'],
   ['theme/components', 'ui/views/network', 'DemoNetwork.vue'],

@@ -1,5 +1,6 @@
 <!-- Overlays that can appear on top of any slide. -->
 <script setup lang="ts">
+import LabSpotlight from '../../ui/labs/board/LabSpotlight.vue'
 import BlackScreen from './overlays/BlackScreen.vue'
 import RoomInvitation from './overlays/RoomInvitation.vue'
 import RoomControls from './overlays/RoomControls.vue'
@@ -14,6 +15,7 @@ import { strings } from './strings.ts'
 </script>
 
 <template>
+  <LabSpotlight />
   <RoomPoll />
   <RoomControls />
   <RoomMembership />

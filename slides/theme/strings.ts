@@ -43,7 +43,7 @@ export const strings = {
     timeUp: 'Time is up',
     back: (time: string) => `back at ${time}`,
     minutes: (minutes: number) => `${minutes} minutes`,
-    finished: (done: number, computers: number) => `${done} of ${computers} participants have finished`,
+    restart: 'Restart',
     less: '−5 minutes',
     more: '+5 minutes',
   },
@@ -152,7 +152,6 @@ export const strings = {
   source: (names: readonly string[]) => `${names.length === 1 ? 'Source' : 'Sources'}: ${names.join('; ')}`,
   lab: {
     kicker: 'Your turn',
-    checked: (computers: number) => `Lab checked on ${count(computers, 'computer')}. Passing tasks:`,
     goal: 'Make these checks pass in',
     inTerminal: 'Check your code whenever you save:',
     inSharedTerminal: 'Check your code, and share your progress anonymously:',
@@ -188,7 +187,7 @@ export const strings = {
     ends: (time: string) => `ends at ${time}`,
     skippable: (minutes: number) => `${duration(minutes)} optional`,
     restart: 'Reset schedule',
-    confirmRestart: 'Reset the schedule so that this slide is on time?',
+    confirmRestart: 'Reset the schedule so that this slide is on time? Countdowns from here on will start over.',
   },
   tools: {
     label: 'Tools',

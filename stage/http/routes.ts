@@ -6,7 +6,9 @@ import { messageOf } from '../../shared/contain.ts'
 import { serveInstallRequest, packagePath } from './install-page.ts'
 import { saveBrowserProgress } from '../../course/labs/browser-progress.ts'
 import { readLabProgress } from '../labs/lab-progress.ts'
-import type { SessionLabs } from '../labs/session-labs.ts'
+import { boardCommandSchema } from '../board/commands.ts'
+import { labWorkSchema, maxLabBodyChars, type SessionLabs } from '../labs/session-labs.ts'
+import { labBoardPath } from '../protocol/lab-board.ts'
 import type { SessionNetwork } from '../session/session-network.ts'
 import { networkFeedPath } from '../protocol/network-messages.ts'
 import * as paths from '../protocol/messages.ts'
@@ -93,6 +95,7 @@ export const routes: readonly StageRoute[] = [
   get(`/${paths.arenaPath('*')}`, 'anyone', (exchange, { labs }) => labs.arena.sendStandings(exchange)),
   get(paths.labWorkPath, 'same-origin', sendIsShared),
   post(paths.labWorkPath, 'same-origin', "Cross-origin requests aren't allowed.", receiveLabWork),
+  post(labBoardPath, 'presenter', 'Only the presenter can use the lab board.', runBoardCommand),
 ]
 
 function get(path: string, access: Access, handle: Handler): StageRoute {
@@ -196,9 +199,15 @@ function sendIsShared({ response }: Exchange, { options }: Stage): void {
 }
 
 async function receiveLabWork({ request, response }: Exchange, { options, labs }: Stage): Promise<void> {
-  if (options.shared === undefined)
+  const work = parseJsonBody(labWorkSchema, await readBody(request, maxLabBodyChars))
+  if (options.shared === undefined && work.simulated === undefined)
     throw new RejectedRequestError(
       "This presentation isn't shared.\nAsk the presenter to run: npx peerlab start --share",
     )
-  sendJson(response, await labs.receive(request))
+  sendJson(response, await labs.receive(work))
+}
+
+async function runBoardCommand({ request, response }: Exchange, { labs }: Stage): Promise<void> {
+  const command = parseJsonBody(boardCommandSchema, await readBody(request, maxLabBodyChars))
+  sendJson(response, await labs.board.run(command))
 }

@@ -1,7 +1,8 @@
 import { hash } from 'node:crypto'
-import type { IncomingMessage } from 'node:http'
 import * as v from 'valibot'
 import { messageOf } from '../../shared/contain.ts'
+import { maxComputers, SessionBoard, type BoardOptions } from '../board/session-board.ts'
+import { passedTable } from '../board/tables.ts'
 import { SessionArena, type ArenaRunner } from './session-arena.ts'
 import {
   readSubmittedCode,
@@ -13,40 +14,39 @@ import {
 import {
   labEntry,
   removedEntry,
-  sessionLabProgressEntry,
   shownCodeEntry,
   volunteersEntry,
   type LabWork,
   type LabWorkReceipt,
-  type SessionLabProgress,
   type Volunteer,
 } from '../protocol/messages.ts'
 import type { SessionSummary } from '../protocol/summary.ts'
 import type { Room } from '../session/room.ts'
-import {
-  readBody,
-  isRemoved,
-  maxNameChars,
-  parseJsonBody,
-  sanitizeLine,
-  RejectedRequestError,
-} from '../http/parse-request.ts'
+import { isRemoved, maxNameChars, sanitizeLine, RejectedRequestError } from '../http/parse-request.ts'
 import type { Store } from '../session/store.ts'
 import { labsIn } from './workspace.ts'
 
-const maxComputers = 400
 /** The limit for one request body. The largest reference solution has about 14,000 characters. */
-const maxBodyChars = 100_000
+export const maxLabBodyChars = 100_000
 
 /** The limit on reported tasks, which is higher than any lab needs. */
 const maxTasks = 50
-const maxTaskIdLength = 64
+const taskId = v.pipe(v.string(), v.maxLength(64))
+const ruleId = v.pipe(v.string(), v.maxLength(100))
+const maxHeadStartMs = 900_000
 
 export const labWorkSchema = v.object({
   from: v.pipe(v.string(), v.maxLength(100)),
   name: v.exactOptional(v.string()),
   lab: v.string(),
-  passed: v.exactOptional(v.pipe(v.array(v.pipe(v.string(), v.maxLength(maxTaskIdLength))), v.maxLength(maxTasks))),
+  passed: v.exactOptional(v.pipe(v.array(taskId), v.maxLength(maxTasks))),
+  failure: v.exactOptional(v.nullable(v.object({ task: taskId, rule: v.exactOptional(ruleId) }))),
+  isWatching: v.exactOptional(v.boolean()),
+  help: v.exactOptional(
+    v.nullable(v.object({ name: v.string(), seat: v.string(), question: v.string(), error: v.string() })),
+  ),
+  simulated: v.exactOptional(v.object({ headStartMs: v.pipe(v.number(), v.minValue(0), v.maxValue(maxHeadStartMs)) })),
+  allowsErrors: v.exactOptional(v.boolean()),
   files: v.exactOptional(v.record(v.string(), v.string())),
   plays: v.exactOptional(v.boolean()),
 }) satisfies v.GenericSchema<LabWork>
@@ -55,21 +55,22 @@ interface Computer {
   /** The volunteer's number, assigned in order of first submission and starting at 1. */
   readonly number: number
   readonly name: string
+  readonly isSimulated?: boolean
 }
 
 /** A compiled module takes megabytes, so we store its source files instead and compile them again when it's shown. */
 type StoredCode = LabCode & { readonly files?: SubmittedFiles }
 
-interface SessionLabsOptions {
-  readonly workspace: string
+interface SessionLabsOptions extends BoardOptions {
   readonly bundleSent: BundleSubmission
   readonly compileSent?: CompileSubmission | undefined
   readonly arena?: ArenaRunner | undefined
 }
 
-/** Collects participants' lab progress, and the code that volunteers submit for the projector. */
+/** Receives participants' lab work, and serves the code that volunteers submit for the slides. */
 export class SessionLabs {
   readonly arena: SessionArena
+  readonly board: SessionBoard
   readonly #workspace: string
   readonly #bundleSent: BundleSubmission
   readonly #compileSent: CompileSubmission | undefined
@@ -84,7 +85,8 @@ export class SessionLabs {
   /** Increases with every forced reload, so that the lab's entry always gets a new value. */
   #reloadCount = 0
 
-  constructor({ workspace, bundleSent, compileSent, arena }: SessionLabsOptions, room: Room, store: Store) {
+  constructor(options: SessionLabsOptions, room: Room, store: Store) {
+    const { workspace, bundleSent, compileSent, arena } = options
     this.#workspace = workspace
     this.#bundleSent = bundleSent
     this.#compileSent = compileSent
@@ -97,6 +99,7 @@ export class SessionLabs {
       store,
       (from) => this.#nameOf(from) || `number ${this.#computers.get(from)?.number ?? 0}`,
     )
+    this.board = new SessionBoard(options, room, store, () => this.#publish())
     room.watch(removedEntry, () => this.#publish())
     let previous = room.get(shownCodeEntry) ?? {}
     room.watch(shownCodeEntry, (value) => {
@@ -108,14 +111,20 @@ export class SessionLabs {
   }
 
   /** Records the progress or the files that a participant's computer sends. */
-  async receive(request: IncomingMessage): Promise<LabWorkReceipt> {
-    return this.#record(parseJsonBody(labWorkSchema, await readBody(request, maxBodyChars)))
+  async receive(work: LabWork): Promise<LabWorkReceipt> {
+    const { from, lab, files, plays } = work
+    const labs = labsIn(this.#workspace)
+    if (!labs.includes(lab))
+      throw new RejectedRequestError(`Unknown lab "${lab}".\nThis session has these labs: ${labs.join(', ')}.`)
+    if (plays === true && !this.arena.hasArena(lab)) throw new RejectedRequestError(`Lab ${lab} doesn't have an arena.`)
+    const receipt = files === undefined ? { number: 0 } : await this.#receiveFiles(work, files)
+    return { ...receipt, ...this.board.record(this.#keyOf('progress', from), work) }
   }
 
-  /** Returns the labs whose checks at least one participant has run. */
+  /** Returns the labs that at least one participant has opened. */
   started(): SessionSummary['labs'] {
     return labsIn(this.#workspace)
-      .filter((lab) => this.#passedOf(lab).size > 0)
+      .filter((lab) => passedTable(this.#store, lab).size > 0)
       .map((lab) => ({ lab }))
   }
 
@@ -148,27 +157,22 @@ export class SessionLabs {
     return from === undefined ? undefined : this.#codeOf(lab).get(from)
   }
 
-  async #record({ from, name, lab, passed, files, plays }: LabWork): Promise<LabWorkReceipt> {
-    const labs = labsIn(this.#workspace)
-    if (!labs.includes(lab))
-      throw new RejectedRequestError(`Unknown lab "${lab}".\nThis session has these labs: ${labs.join(', ')}.`)
-    if (plays === true && !this.arena.hasArena(lab)) throw new RejectedRequestError(`Lab ${lab} doesn't have an arena.`)
-    const code = files && (await readSubmittedCode(this.#workspace, lab, files, this.#bundleSent, this.#compileSent))
-    if (files !== undefined && code === undefined)
+  async #receiveFiles(work: LabWork, files: SubmittedFiles): Promise<LabWorkReceipt> {
+    const { from, lab, plays, allowsErrors } = work
+    const code = await readSubmittedCode(this.#workspace, lab, files, this.#bundleSent, this.#compileSent)
+    if (code === undefined)
       throw new RejectedRequestError(`The main file for lab ${lab} is missing.\nMake sure that you haven't renamed it.`)
-    if (code?.problem !== undefined)
+    if (code.problem !== undefined && (plays || !allowsErrors))
       throw new RejectedRequestError(`Your file doesn't compile: ${code.problem}\nFix the error and send it again.`)
-    if (passed !== undefined) this.#saveProgress(lab, this.#keyOf('progress', from), passed)
-    let number = 0
-    if (code !== undefined && files !== undefined) {
-      const key = this.#keyOf('files', from)
-      number = this.#computerOf(key, name).number
-      const { module, ...withoutModule } = code
-      const stored = module === undefined ? code : { ...withoutModule, files }
-      this.#codeOf(lab).set(key, stored)
-      if (this.#selected(lab) === stored) this.#reload(lab)
-      if (plays === true) this.arena.join(lab, key, files)
-    }
+    const key = this.#keyOf('files', from)
+    const { number, name } = this.#register(key, work)
+    if (!plays) this.board.addCode(key, { lab, number, name, files })
+    if (code.problem !== undefined) return { number, problem: code.problem }
+    const { module, ...withoutModule } = code
+    const stored = module === undefined ? code : { ...withoutModule, files }
+    this.#codeOf(lab).set(key, stored)
+    if (this.#selected(lab) === stored) this.#reload(lab)
+    if (plays) this.arena.join(lab, key, files)
     this.#publish()
     return { number }
   }
@@ -182,26 +186,18 @@ export class SessionLabs {
     return this.#computers.has(from) ? from : hash('sha256', `${purpose} ${from}`, 'base64url')
   }
 
-  #saveProgress(lab: string, key: string, tasks: readonly string[]): void {
-    const progress = this.#passedOf(lab)
-    if (!progress.has(key) && progress.size >= maxComputers)
-      throw new RejectedRequestError(`The session is full (limit: ${maxComputers} computers).`)
-    progress.set(key, [...new Set(tasks)])
-  }
-
-  #computerOf(from: string, name: string | undefined): Computer {
+  #register(from: string, { name, simulated }: LabWork): Computer {
     const existing = this.#computers.get(from)
     if (existing !== undefined && name === undefined) return existing
-    const number = existing?.number ?? this.#computers.size + 1
+    const number = existing?.number ?? Math.max(0, ...this.#computers.values().map((each) => each.number)) + 1
     if (number > maxComputers) throw new RejectedRequestError(`The session is full (limit: ${maxComputers} computers).`)
-    const next = { number, name: sanitizeLine(this.#room, name ?? '', maxNameChars) }
+    const next = {
+      number,
+      name: sanitizeLine(this.#room, name ?? '', maxNameChars),
+      ...(simulated && { isSimulated: true }),
+    }
     this.#computers.set(from, next)
     return next
-  }
-
-  /** Returns each computer's passing tasks for a lab. */
-  #passedOf(lab: string): Map<string, readonly string[]> {
-    return this.#store.table(`passed ${lab}`)
   }
 
   /** Returns each computer's submitted code for a lab. */
@@ -230,12 +226,5 @@ export class SessionLabs {
       volunteersEntry,
       volunteers.filter(({ labs: submittedLabs }) => submittedLabs.length > 0),
     )
-    const progressByLab = labs.flatMap((lab) => {
-      const all = [...this.#passedOf(lab).values()]
-      const passed = new Map<string, number>()
-      for (const task of all.flat()) passed.set(task, (passed.get(task) ?? 0) + 1)
-      return all.length === 0 ? [] : [[lab, { computers: all.length, passed: Object.fromEntries(passed) }] as const]
-    })
-    this.#room.publishEntry(sessionLabProgressEntry, Object.fromEntries(progressByLab) satisfies SessionLabProgress)
   }
 }

@@ -1,4 +1,5 @@
 import type { WorkspaceProgress } from '../labs/lab-progress.ts'
+import type { FailingTask, HelpRequest } from './lab-board.ts'
 import type { Question } from './question-kinds.ts'
 import type { BoardView, StageState } from './shared-views.ts'
 import type { DemoLinks } from './summary.ts'
@@ -82,6 +83,9 @@ export const agendaEntry = (slide: number): EntryName<number> => `agenda ${slide
 /** The lab or break that the presenter showed last, for the phones. */
 export const activityEntry: EntryName<Activity> = 'activity'
 
+/** The lab that the presenter's latest lab slide introduced. */
+export const currentLabEntry: EntryName<string> = 'current lab'
+
 export interface Activity {
   readonly slide: number
   readonly title: string
@@ -160,8 +164,6 @@ export const phoneDemoEntry: EntryName<PhoneDemo> = '.stories'
 export const nodeTimelineEntry = (node: number): EntryName<readonly NodeEvent[]> => `.story ${node}`
 /** The most recent {@link NodeAction}s that phones have requested. */
 export const nodeActionsEntry: EntryName<readonly NodeAction[]> = '.acts'
-/** The {@link SessionLabProgress} of the audience. */
-export const sessionLabProgressEntry: EntryName<SessionLabProgress> = '.room in labs'
 /** The exact text of every name and question that the presenter has removed. Matching text is hidden everywhere. */
 export const removedEntry: EntryName<readonly string[]> = '.removed'
 
@@ -308,14 +310,6 @@ export interface ArenaState {
   readonly problem?: string
 }
 
-/** For each lab, the number of computers that have run its checks and the number that pass each task. */
-export interface SessionLabProgress {
-  readonly [lab: string]: {
-    readonly computers: number
-    readonly passed: { readonly [task: string]: number }
-  }
-}
-
 /** The JSON body of a POST to {@link labWorkPath}. The response is a {@link LabWorkReceipt}. */
 export interface LabWork {
   /** A stable random ID that the client generates. */
@@ -325,6 +319,16 @@ export interface LabWork {
   readonly lab: string
   /** The IDs of the passing tasks. */
   readonly passed?: readonly string[]
+  /** The check's first failure, or null if it passed. Omitted before the first check, and by earlier releases. */
+  readonly failure?: FailingTask | null
+  /** True if this computer sends heartbeats, which are reports without `passed`. */
+  readonly isWatching?: boolean
+  /** Null withdraws a request, or declines the presenter's offer. */
+  readonly help?: HelpRequest | null
+  /** Sent by `rehearse --audience`. A failure starts out this old, so that the presenter needn't wait for it. */
+  readonly simulated?: { readonly headStartMs: number }
+  /** True to send `files` even if they don't compile. Earlier releases expect a refusal. */
+  readonly allowsErrors?: boolean
   /** Code for the presenter to run on the projector, keyed by file name. */
   readonly files?: { readonly [name: string]: string }
   /** True to enter the files in the arena as well. */
@@ -334,6 +338,13 @@ export interface LabWork {
 export interface LabWorkReceipt {
   /** See {@link Volunteer.number}. 0 if the request had no files. */
   readonly number: number
+  /** The compile error, if the files have one. */
+  readonly problem?: string | undefined
+  /** This computer's place in the help queue, starting at 1. */
+  readonly queuePosition?: number | undefined
+  readonly isHelpOffered?: boolean | undefined
+  /** True if the session has no result from this computer, as after the presenter starts a new one. */
+  readonly needsResult?: boolean
 }
 
 /**

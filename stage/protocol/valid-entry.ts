@@ -7,6 +7,7 @@ import {
   blackoutEntry,
   chapterEntry,
   countdownEntry,
+  currentLabEntry,
   demoLinksEntry,
   outcomeEntry,
   pendingPredictionEntry,
@@ -144,6 +145,7 @@ const schemas: readonly (readonly [name: string | ((id: never) => string), schem
   [networkChainEntry, nonNegativeInteger],
   [networkFaultsEntry, networkFaults],
   [networkModerationEntry, networkModeration],
+  [currentLabEntry, v.string()],
   [agendaEntry, v.number()],
   [activityEntry, v.object({ slide: nonNegativeInteger, title: v.string(), lab: v.optional(v.string()) })],
 ]

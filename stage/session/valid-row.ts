@@ -1,6 +1,9 @@
 /** Schemas for the rows of a saved session. We check them on load so that a corrupt line can't break the next start. */
 import * as v from 'valibot'
 import { defenses, setbacks } from '../../network/host/recovery.ts'
+import { effortSchema } from '../board/effort.ts'
+import { projectionSchema } from '../board/projection.ts'
+import { helpRowSchema, sentRowSchema } from '../board/tables.ts'
 import { recoveriesTable } from '../protocol/network-messages.ts'
 import { standingsSchema, standingsTable } from '../protocol/arena-standings.ts'
 import { isJsonSafe, isValidEntry, question, nonNegativeInteger, schemaOfEntry } from '../protocol/valid-entry.ts'
@@ -27,6 +30,10 @@ const schemas = new Map<string, v.GenericSchema>([
   ['slides', v.object({ slide: nonNegativeInteger, title: v.string() })],
   ['computers', v.object({ number: participantNumber, name: v.string() })],
   ['passed', v.array(v.string())],
+  ['effort', effortSchema],
+  ['help', helpRowSchema],
+  ['sent', sentRowSchema],
+  ['projection', projectionSchema],
   ['code', v.object({ name: v.string(), className: v.string() })],
   ['arena', v.record(v.string(), v.string())],
   [standingsTable, standingsSchema],

@@ -10,6 +10,8 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { writeReport } from '../../cli/present/room/report-room.ts'
 import { participantInputSchema } from '../../stage/audience/audience.ts'
+import { boardCommandSchema } from '../../stage/board/commands.ts'
+import { labBoardPath } from '../../stage/protocol/lab-board.ts'
 import { labWorkSchema } from '../../stage/labs/session-labs.ts'
 import * as messages from '../../stage/protocol/messages.ts'
 import { routes } from '../../stage/http/routes.ts'
@@ -86,6 +88,7 @@ const round: fc.Arbitrary<Step[]> = fc
     ...Array.from(paths, anyRequest),
     ...Array.from({ length: 12 }, () => post(messages.participantPath, jsonLike(participantInputSchema))),
     ...Array.from({ length: 6 }, () => post(messages.labWorkPath, jsonLike(labWorkSchema))),
+    ...boardCommandSchema.options.map((schema) => post(labBoardPath, jsonLike(schema))),
     anyJson,
     fc.string(),
   )

@@ -156,7 +156,7 @@ test('in an unshared session, a window is a presenter only if its Host header is
   // The practice site's GET gets a 204 rather than an error, and the CLI's POST is told how to enable sharing.
   const [getResponse, postResponse] = [
     await fetch(session.url + labWorkPath),
-    await fetch(session.url + labWorkPath, { method: 'POST' }),
+    await fetch(session.url + labWorkPath, { method: 'POST', body: JSON.stringify({ from: 'one', lab: '03-gossip' }) }),
   ]
   expect(getResponse.status, 'GET').toBe(204)
   expect(postResponse.status, 'POST').toBe(409)

@@ -1,19 +1,9 @@
 /** Audience statistics for display on slides. */
-import type { SessionLabProgress, Seat, Turnout } from '../../stage/protocol/messages.ts'
-import type { tasksOf } from './labs.ts'
+import type { Seat, Turnout } from '../../stage/protocol/messages.ts'
 
 /** Ranks participants starting at 1. Ties share a rank. */
 export function rankParticipants(best: Turnout['best']): (Turnout['best'][number] & { readonly place: number })[] {
   return best.map((each) => ({ ...each, place: best.findIndex(({ right }) => right === each.right) + 1 }))
-}
-
-/** Estimates how many computers have finished a lab, using the core task with the fewest passes. */
-export function countFinished(
-  { passed, computers }: SessionLabProgress[string],
-  tasks: ReturnType<typeof tasksOf>,
-): { readonly done: number; readonly of: number } {
-  const core = tasks.filter(({ tier }) => tier !== 'stretch')
-  return { done: Math.min(computers, ...core.map(({ id }) => passed[id] ?? 0)), of: computers }
 }
 
 /** Returns the seating rows that have a connected phone, from front to back. */

@@ -14,5 +14,15 @@ export function useAgendaTimer(slide: () => number) {
   const secondsLeft = computed(() =>
     endTimeMs.value === undefined ? undefined : Math.max(0, Math.ceil((endTimeMs.value - now.value) / 1000)),
   )
-  return { endTimeMs, secondsLeft }
+
+  function start(minutes: number): void {
+    room.say(agendaEntry(slide()), Date.now() + minutes * 60_000)
+  }
+
+  /** If the time has run out, the extra minutes count from now. */
+  function adjust(minutes: number): void {
+    room.say(agendaEntry(slide()), Math.max(endTimeMs.value ?? 0, Date.now()) + minutes * 60_000)
+  }
+
+  return { endTimeMs, secondsLeft, start, adjust }
 }

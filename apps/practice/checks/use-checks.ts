@@ -23,8 +23,12 @@ export function useChecks(onTaskResult: (task: string, hasPassed: boolean) => vo
   let controller = new AbortController()
   sandboxes.prepare()
 
-  /** @param tasks the tasks to check. Defaults to all of them. */
-  async function check(code: LabCode, tasks?: readonly string[]): Promise<void> {
+  /**
+   * Resolves to false if the check was canceled.
+   *
+   * @param tasks the tasks to check. Defaults to all of them.
+   */
+  async function check(code: LabCode, tasks?: readonly string[]): Promise<boolean> {
     controller.abort()
     const { signal } = (controller = new AbortController())
     verdicts.clear()
@@ -42,7 +46,7 @@ export function useChecks(onTaskResult: (task: string, hasPassed: boolean) => vo
       },
       onOutput: (text) => (printed.value += `${text}\n`),
     })
-    if (signal.aborted) return
+    if (signal.aborted) return false
     isRunning.value = false
     if (result.kind === 'broken') errorMessage.value = result.message
     if (result.kind === 'hung') {
@@ -52,6 +56,7 @@ export function useChecks(onTaskResult: (task: string, hasPassed: boolean) => vo
       for (const task of new Set([current.value, tasks?.at(-1)]))
         if (task !== undefined && !verdicts.has(task)) onTaskResult(task, false)
     } else current.value = undefined
+    return true
   }
 
   function stop(): void {

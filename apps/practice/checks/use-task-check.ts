@@ -1,5 +1,6 @@
 import { failureNotes } from '@peerlab/engine/judging'
-import { computed, ref, watch, type Ref } from 'vue'
+import { computed, ref, shallowRef, watch, type Ref } from 'vue'
+import { compileRule, timeoutRule, type FailingTask } from '../../../stage/protocol/lab-board.ts'
 import type { Lab } from '../../../ui/labs/code/labs.ts'
 import { sendBrowserProgress } from '../../../ui/labs/terminal-labs.ts'
 import type { Failure } from '../failure/failure.ts'
@@ -29,6 +30,8 @@ export function useTaskCheck(lab: Lab, step: Readonly<Ref<Step>>, labWork: LabWo
   /** Why the last check couldn't start. It lasts until the next edit. */
   const refusal = ref<string>()
   watch(source, () => (refusal.value = undefined))
+  /** The IDs behind the last finished check, for the presenter's lab board. */
+  const outcome = shallowRef<{ readonly failure: FailingTask | null }>()
 
   async function check(): Promise<void> {
     // The student may move to another task while the code compiles.
@@ -36,8 +39,22 @@ export function useTaskCheck(lab: Lab, step: Readonly<Ref<Step>>, labWork: LabWo
     const tasks = tasksSoFar.value
     const code = await codeNow()
     refusal.value = code === undefined ? compileProblem.value : undefined
+    const task = tasks.at(-1) ?? lab.tasks[0]!.id
+    if (refusal.value !== undefined) outcome.value = { failure: { task, rule: compileRule } }
     if (code === undefined) checks.stop()
-    else void checks.check(code, tasks)
+    else void checks.check(code, tasks).then((hasFinished) => hasFinished && recordOutcome(task))
+  }
+
+  function recordOutcome(task: string): void {
+    outcome.value = { failure: findFailingTask(task) }
+  }
+
+  function findFailingTask(checkedTask: string): FailingTask | null {
+    const shown = failing.value ?? verdicts.get(failed.value[0] ?? '')
+    if (shown !== undefined && shown.status !== 'passed') return { task: shown.task, rule: shown.finding.rule }
+    if (errorMessage.value === undefined) return null
+    // A check that hangs stays on its task, whereas code that throws while loading never reaches one.
+    return { task: checkedTask, rule: checks.current.value === undefined ? compileRule : timeoutRule }
   }
 
   /** A task that the student broke comes first, but one that they skipped mustn't hide the current task's failure. */
@@ -88,6 +105,7 @@ export function useTaskCheck(lab: Lab, step: Readonly<Ref<Step>>, labWork: LabWo
     ...checks,
     check,
     failure,
+    outcome,
     measured,
     passes: computed(() => measured.value !== undefined),
     isOutdated: computed(() => isOutdated.value && refusal.value === undefined),

@@ -8,7 +8,6 @@ import FilePicker from '../FilePicker.vue'
 import { download } from '../files.ts'
 import LabTabs from '../LabTabs.vue'
 import PopupMenu from '../PopupMenu.vue'
-import RoomButton from '../RoomButton.vue'
 import { strings } from '../strings.ts'
 import type { LabWork } from '../use-work.ts'
 import VersionList from '../VersionList.vue'
@@ -23,7 +22,6 @@ const { lab, labWork, task } = defineProps<{
   labWork: LabWork
   task: string | undefined
   highlights: readonly LineHighlight[]
-  isChecking: boolean
 }>()
 
 const { work, isSaved, notice, isStarter, compiled, change, replace, undo, deleteVersion } = labWork
@@ -115,7 +113,6 @@ defineExpose({
           {{ strings.files.download }}
         </button>
       </div>
-      <RoomButton :lab="lab.id" :files="work.files" :passed="work.passed" :is-checking="isChecking" />
     </div>
     <p v-if="notice" class="trouble" role="alert">
       <span>{{ `${notice} ` }}</span>

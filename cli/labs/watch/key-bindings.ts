@@ -26,8 +26,12 @@ export interface Frame {
   readonly page: ShownPage | undefined
   /** False for a pipe or a screen reader, where output accumulates. */
   readonly isLive: boolean
+  /** Undefined outside a workshop session. */
+  readonly isWaitingForHelp?: boolean | undefined
 }
 
+const askKey: KeyBinding = { key: '?', label: 'ask for help', event: { type: 'ask-for-help' } }
+const cancelHelpKey: KeyBinding = { key: '?', label: 'cancel help', event: { type: 'cancel-help' } }
 const quitKey: KeyBinding = { key: 'q', label: 'quit', event: { type: 'quit' } }
 
 export function eventForKey(key: string, frame: Frame): WatchEvent | undefined {
@@ -42,6 +46,7 @@ export function mainKeys(frame: Frame): KeyBinding[] {
   const keys: KeyBinding[] = []
   const text = frame.view.text.tasks[frame.view.current]
   if (text !== undefined && text.hints.length > 0) keys.push(hintKey(text, frame))
+  if (frame.isWaitingForHelp !== undefined) keys.push(frame.isWaitingForHelp ? cancelHelpKey : askKey)
   if (frame.nextLab !== undefined && passesCore(manifest, passed))
     keys.push({ key: 'n', label: 'next lab', event: { type: 'switch-lab', lab: frame.nextLab } })
   // The student guesses during the first task, and can see the outcome from the first stretch task on.

@@ -1,3 +1,4 @@
+import { headlineText } from '../../../course/failures/headline.ts'
 import type { LabText } from '../../../course/labs/lab-text.ts'
 import type { WatchState } from '../../../course/labs/watch-state.ts'
 import { messageOf } from '../../../shared/contain.ts'
@@ -7,12 +8,14 @@ import type { Context } from '../../shared/context.ts'
 import type { LabChecker } from '../lab-checker.ts'
 import { labAfter } from '../next-step.ts'
 import { readLabText } from '../read-lab-text.ts'
+import { resolveSession } from '../room.ts'
 import { eventForKey, type Frame } from './key-bindings.ts'
 import { keyAliases } from './keys.ts'
 import { onFilesChanged, onSave } from './on-save.ts'
 import { spaced } from './terminal-text.ts'
 import type { ScreenState, ShownHint, WatchEvent } from './watch-event.ts'
 import { hasPage, liveScreen, plainScreen, topicBlocks } from './watch-screens.ts'
+import { WatchSession } from './watch-session.ts'
 import { WatchTerminal } from './watch-terminal.ts'
 import { readStarter, watchView, type WatchView } from './watch-view.ts'
 
@@ -25,6 +28,7 @@ export class LabWatch {
   readonly #text: LabText
   readonly #starter: string | undefined
   readonly #nextLab: Manifest | undefined
+  readonly #session: WatchSession | undefined
   readonly #end = Promise.withResolvers<Manifest | undefined>()
   #currentCheck = new AbortController()
   #screen: ScreenState = { furthestTask: 0 }
@@ -37,6 +41,9 @@ export class LabWatch {
     this.#text = readLabText(checker.manifest, checker.language)
     this.#starter = readStarter(checker)
     this.#nextLab = labAfter(checker.manifest, readManifests(), checker.progress)
+    const session = resolveSession({})
+    this.#session =
+      session && new WatchSession(session, checker.manifest.id, () => this.#send({ type: 'session-changed' }))
     this.#terminal = new WatchTerminal(context, {
       onKey: (key) => this.#onKey(key),
       onRedraw: () => this.#send({ type: 'redraw' }),
@@ -54,12 +61,14 @@ export class LabWatch {
     )
     try {
       this.#terminal.open()
+      this.#session?.report({ passed: this.#checker.passed })
       this.#send({ type: 'check' })
       return await this.#end.promise
     } finally {
       stopWatchingCode()
       stopWatchingProgress()
       this.#currentCheck.abort()
+      this.#session?.close()
       this.#terminal.close()
     }
   }
@@ -102,6 +111,12 @@ export class LabWatch {
         return await this.#openInBrowser()
       case 'run-command':
         return await this.#terminal.runCommand(...event.args)
+      case 'ask-for-help':
+        return await this.#askForHelp(this.#session!)
+      case 'cancel-help':
+        return this.#send({ type: 'notify', notice: await this.#session!.withdraw() })
+      case 'session-changed':
+        return this.#showSessionNotice(undefined)
       case 'suspend':
         this.#terminal.suspend()
         // A check that was suspended would count the pause as a timeout, so it starts over.
@@ -126,7 +141,7 @@ export class LabWatch {
   get #view(): WatchView {
     const { furthestTask, notice } = this.#screen
     const view = watchView(this.#checker, this.#text, furthestTask, this.#starter)
-    return notice === undefined ? view : { ...view, notices: [...view.notices, notice] }
+    return { ...view, notices: [...view.notices, notice, this.#session?.notice].filter((text) => text !== undefined) }
   }
 
   get #frame(): Frame {
@@ -140,6 +155,7 @@ export class LabWatch {
       hintsSeen: this.#checker.progress.of(view.manifest.id).hints[task] ?? 0,
       shownHint: hint?.task === task ? hint.number : undefined,
       isLive: this.#context.out.isLive,
+      isWaitingForHelp: this.#session?.isWaiting,
     }
   }
 
@@ -152,7 +168,12 @@ export class LabWatch {
     const furthestTask = Math.max(this.#screen.furthestTask, current < 0 ? manifest.tasks.length : current)
     this.#screen = { ...this.#screen, furthestTask, page: undefined, notice: undefined }
     try {
-      await this.#checker.check({ signal, isWatching: true, onChange: () => this.#send({ type: 'redraw' }) })
+      await this.#checker.check({
+        signal,
+        isWatching: true,
+        onChange: () => this.#send({ type: 'redraw' }),
+        onResult: (result) => this.#session?.report(result),
+      })
     } catch (error) {
       if (!signal.aborted) throw error
     }
@@ -163,6 +184,21 @@ export class LabWatch {
       ...before,
       hints: { ...before.hints, [task]: Math.max(before.hints[task] ?? 0, number) },
     }))
+  }
+
+  async #askForHelp(session: WatchSession): Promise<void> {
+    const diagram = this.#view.failure?.diagram
+    const error = this.#checker.state.loadError ?? (diagram ? headlineText(diagram) : '')
+    this.#terminal.close()
+    const problem = await session.ask(this.#context.out, error)
+    this.#terminal.open()
+    this.#showSessionNotice(problem)
+  }
+
+  #showSessionNotice(problem: string | undefined): void {
+    if (this.#context.out.isLive) return this.#update({ notice: problem })
+    const notice = problem ?? this.#session?.notice
+    if (notice !== undefined) this.#terminal.draw([notice])
   }
 
   async #openInBrowser(): Promise<void> {

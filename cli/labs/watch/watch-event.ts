@@ -10,6 +10,9 @@ export type WatchEvent =
   | { readonly type: 'notify'; readonly notice: string }
   | { readonly type: 'open-browser' }
   | { readonly type: 'run-command'; readonly args: readonly string[] }
+  | { readonly type: 'ask-for-help' }
+  | { readonly type: 'cancel-help' }
+  | { readonly type: 'session-changed' }
   | { readonly type: 'suspend' }
   | { readonly type: 'switch-lab'; readonly lab: Manifest }
   | { readonly type: 'quit' }

@@ -1,6 +1,7 @@
 import { contain } from '../../../shared/contain.ts'
 import {
   audienceQuestionsEntry,
+  currentLabEntry,
   demoAssignmentEntry,
   invitedEntry,
   participantPath,
@@ -13,6 +14,7 @@ import {
   type Question,
   type ParticipantInput,
 } from '../../../stage/protocol/messages.ts'
+import { spotlightEntry } from '../../../stage/protocol/lab-board.ts'
 import { networkRunningEntry } from '../../../stage/protocol/network-messages.ts'
 import { correctAnswerOf } from '../../../stage/protocol/question-kinds.ts'
 
@@ -29,6 +31,12 @@ const words = ['gossip', 'fanout', 'latency', 'routing table', 'NAT', 'partition
 const rowLength = 8
 /** Only every nth participant performs a node action, once per slide, because each action triggers a new run. */
 const actorInterval = 12
+
+/** @param index zero-based */
+export function participantName(index: number): string {
+  const name = names[index % names.length]!
+  return index < names.length ? name : `${name} ${Math.ceil(index / names.length)}`
+}
 
 /** A simulated audience member. It has its own connection, like a phone, and responds after human-like delays. */
 export class SimulatedParticipant {
@@ -57,8 +65,7 @@ export class SimulatedParticipant {
   async join(): Promise<void> {
     const i = this.#number
     // Every third participant stays anonymous.
-    const name =
-      i % 3 === 2 ? '' : `${names[i % names.length]!}${i < names.length ? '' : ` ${Math.ceil(i / names.length)}`}`
+    const name = i % 3 === 2 ? '' : participantName(i)
     await this.#request({}) // fetches the session cookie
     // The server removes simulated participants that aren't connected, so we connect before sending anything.
     await this.#connect()
@@ -69,6 +76,16 @@ export class SimulatedParticipant {
 
   get isNetworkRunning(): boolean {
     return this.#get(networkRunningEntry) === true
+  }
+
+  get currentLab(): string | undefined {
+    return this.#get(currentLabEntry)
+  }
+
+  /** The ID of the rule that's on the projector. */
+  get shownRule(): string | undefined {
+    const spotlight = this.#get(spotlightEntry)
+    return spotlight?.kind === 'rule' ? spotlight.card.id : undefined
   }
 
   #get<Value>(name: EntryName<Value>): Value | undefined {

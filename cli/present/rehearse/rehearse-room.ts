@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { dialRoom } from '../../../network/node/uplink.ts'
+import { messageOf } from '../../../shared/contain.ts'
 import type { Context } from '../../shared/context.ts'
 import { ExecutionError, UsageError } from '../../shared/failure.ts'
 import { openInBrowser } from '../../shared/browser/open-browser.ts'
@@ -13,6 +14,7 @@ import { resolvePresentation } from '../plan/presentation.ts'
 import { maxBots, startBots } from './node-bots.ts'
 import { SimulatedParticipant } from './participant.ts'
 import type { RehearseRequest } from './rehearse.ts'
+import { SimulatedLab } from './simulated-lab.ts'
 
 /** The maximum number of participants that the presentation server accepts. */
 const maxParticipants = 400
@@ -59,11 +61,25 @@ async function runAudience({ out }: Context, url: string, count: number, stopped
     const onFailure = (name: string, { message }: Error): void => out.line(`${name} left the network: ${message}.`)
     stopBots = startBots({ dial: dialRoom(url), count: botCount, seed, onFailure })
   }, 1000)
+  let simulatedLab: SimulatedLab | undefined
+  const labPoll = setInterval(() => {
+    const { currentLab, shownRule } = participants[0]!
+    simulatedLab?.tick(shownRule)
+    if (currentLab === undefined || currentLab === simulatedLab?.lab) return
+    simulatedLab?.end()
+    simulatedLab = new SimulatedLab(currentLab)
+    out.line(`Working on lab ${currentLab}. Some participants will stay stuck until you show their bug or help them.`)
+    simulatedLab
+      .start(url, count)
+      .catch((error: unknown) => out.line(`Couldn't simulate all of the lab: ${messageOf(error)}`))
+  }, 1000)
   try {
     // Join sequentially, so that the server numbers the participants in order.
     for (const participant of participants) await participant.join()
     out.line(`Connected ${count} simulated participants to ${url}presenter (press Ctrl+C to stop)`)
-    out.line("Go through your slides. They'll vote and ask questions, and act as nodes when you invite them to a demo.")
+    out.line(
+      "Go through your slides. They'll vote, ask questions, do the labs, and act as nodes when you invite them to a demo.",
+    )
     await stopped
   } catch (error) {
     throw new ExecutionError(
@@ -73,6 +89,8 @@ async function runAudience({ out }: Context, url: string, count: number, stopped
     )
   } finally {
     clearInterval(networkPoll)
+    clearInterval(labPoll)
+    simulatedLab?.end()
     stopBots?.()
     for (const participant of participants) participant.leave()
   }

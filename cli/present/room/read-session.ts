@@ -7,11 +7,15 @@ import { removedEntry, answersEntry, handsEntry, type Question } from '../../../
 import type { Phone } from '../../../stage/audience/phones.ts'
 import type { StoredQuestion } from '../../../stage/audience/questions.ts'
 import { removeSimulated } from '../../../stage/audience/rehearsal.ts'
+import { passedTable, removeSimulatedWork } from '../../../stage/board/tables.ts'
+import { readBoardTasks } from '../../../stage/board/tasks.ts'
 import type { ShownSlide } from '../../../stage/session/slide-history.ts'
 import { Store } from '../../../stage/session/store.ts'
 import type { Branding } from '../../../stage/protocol/summary.ts'
 import { ExecutionError } from '../../shared/failure.ts'
 import { formatCount } from '../../shared/format.ts'
+import { workspaceRoot } from '../../shared/project.ts'
+import { readStuckRules, type StuckRule } from './stuck-section.ts'
 
 /** The saved data of one workshop session. */
 export interface SessionRecord {
@@ -53,6 +57,7 @@ export interface SessionLabProgress {
   readonly lab: string
   /** How many tasks each participant passes, highest first. We promise the audience that progress is anonymous. */
   readonly passed: readonly number[]
+  readonly stuck: readonly StuckRule[]
 }
 
 /** @param withNames whether to include participants' names */
@@ -65,6 +70,7 @@ export function readSession(file: string, labs: readonly string[], withNames: bo
     )
   }
   const simulated = removeSimulated(store)
+  const hadSimulatedWork = removeSimulatedWork(store, labs)
   const entries = store.table<unknown>('entries')
   const removed = new Set(((entries.get(removedEntry) ?? []) as readonly string[]).map((text) => text.toLowerCase()))
   const isShown = (text: string): boolean => !removed.has(text.toLowerCase())
@@ -96,15 +102,19 @@ export function readSession(file: string, labs: readonly string[], withNames: bo
       .filter(({ text }) => isShown(text))
       .sort((a, b) => b.wanted - a.wanted),
     labs: labs.flatMap((lab) => {
-      const passed = Array.from(store.table<readonly string[]>(`passed ${lab}`).values(), (tasks) => tasks.length)
-      return passed.length === 0 ? [] : [{ lab, passed: passed.sort((a, b) => b - a) }]
+      const passed = Array.from(passedTable(store, lab).values(), (tasks) => tasks.length)
+      if (passed.length === 0) return []
+      const stuck = readStuckRules(store, lab, readBoardTasks(workspaceRoot, lab))
+      return [{ lab, passed: passed.sort((a, b) => b - a), stuck }]
     }),
     arenas: labs.flatMap((lab) => readArena(store, lab, shownName)),
     finale: readFinale(store, shownName),
     slides: [...store.table<ShownSlide>('slides').values()],
     notes: [
       [...phones.values()].some(({ isSimulated }) => isSimulated) &&
-        'This was a rehearsal: all participants were simulated.',
+        (hadSimulatedWork
+          ? 'The votes and questions were simulated. The labs include only real participants.'
+          : 'This was a rehearsal: all participants were simulated.'),
       simulated > 0 && `Excluded ${formatCount(simulated, 'simulated participants')} from a rehearsal.`,
       store.skippedLines.length > 0 &&
         `Skipped ${formatCount(store.skippedLines.length, 'corrupt lines')} in the saved session.`,

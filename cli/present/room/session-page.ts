@@ -3,6 +3,7 @@ import { histogram, numberText } from '../../../shared/histogram.ts'
 import { pageStyle } from '../../shared/page-style.ts'
 import { formatCount } from '../../shared/format.ts'
 import { finaleSection } from './finale-section.ts'
+import { stuckSection } from './stuck-section.ts'
 import { tally } from './tally.ts'
 import type { SessionArena, SessionRecord, Vote } from './read-session.ts'
 
@@ -66,6 +67,7 @@ export function sessionPage(session: SessionRecord): string {
           </div>`
     }
     ${session.labs.length === 0 ? null : labSection(session)}
+    ${session.labs.filter(({ stuck }) => stuck.length > 0).map(({ lab, stuck }) => stuckSection(lab, stuck))}
     ${session.arenas.map(arenaSection)}
     ${session.finale.length === 0 ? null : finaleSection(session.finale)}
     </main></body></html>`

@@ -6,6 +6,7 @@ import { StageServer } from '../../../stage/stage-server.ts'
 import type { StageOptions } from '../../../stage/stage-options.ts'
 import type { Context } from '../../shared/context.ts'
 import { isInstalled, offlinePackage, packedRuns, workspaceRoot } from '../../shared/project.ts'
+import { BoardRuns } from '../board/board-runs.ts'
 import { requireBuildTools } from '../course-tree/build-tools.ts'
 import { assembleCourse } from '../course-tree/course-tree.ts'
 import { builtDecks, builtDemos, builtPhonePage, builtPractice, builtBook } from './build-decks.ts'
@@ -47,6 +48,7 @@ export async function withStageServer(
     practice: () => builtPractice(context),
   }
   const [opened, phone] = await withElapsedTime(context, Promise.all([builders[opens](), builtPhonePage(context)]))
+  const boardRuns = new BoardRuns()
   const server = new StageServer({
     ...options,
     ...builders,
@@ -63,6 +65,8 @@ export async function withStageServer(
     bundleFile: buildForSlide,
     bundleSent: bundleUpload,
     compileSent: compileUpload,
+    findExample: (lab, failure) => boardRuns.findExample(lab, failure),
+    previewCode: (lab, files) => boardRuns.previewCode(lab, files),
     arena: { labs: gameLabs().map(({ id }) => id), play: playAudienceSubmissions },
     workspace: workspaceRoot,
     packed: offlinePackage,
@@ -79,6 +83,7 @@ export async function withStageServer(
   } finally {
     cleanup.abort()
     await server.close()
+    await boardRuns.close()
     restoreErrorHandling()
   }
 }

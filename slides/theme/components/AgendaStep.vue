@@ -5,16 +5,12 @@
 <script setup lang="ts">
 import { useIsSlideActive, useNav, useSlideContext } from '@slidev/client'
 import { computed, watch } from 'vue'
-import {
-  activityEntry,
-  addressEntry,
-  agendaEntry,
-  sessionLabProgressEntry,
-  leaderboardEntry,
-} from '../../../stage/protocol/messages.ts'
+import { activityEntry, addressEntry, currentLabEntry, leaderboardEntry } from '../../../stage/protocol/messages.ts'
+import { labTrackEntry } from '../../../stage/protocol/lab-board.ts'
 import type { Step } from '../../../course/decks/workshops.ts'
 import { formatClock } from '../../../course/decks/timetable.ts'
-import { tasksOf, titleOfLab } from '../../../ui/labs/labs.ts'
+import ProgressScreen from '../../../ui/labs/board/ProgressScreen.vue'
+import { titleOfLab } from '../../../ui/labs/labs.ts'
 import { polls, quickPolls } from '../../../ui/room/polls.ts'
 import { room } from '../../../ui/room/room-state.ts'
 import { useAgendaTimer } from '../../../ui/room/use-agenda-timer.ts'
@@ -22,7 +18,6 @@ import { usePresenterControls } from '../../../ui/votes/use-presenter-controls.t
 import { workshop } from '../../../ui/room/workshop.ts'
 import { strings } from '../strings.ts'
 import LabBrief from './LabBrief.vue'
-import { countFinished } from '../../../ui/labs/audience-stats.ts'
 
 const { $page, $renderContext } = useSlideContext()
 const { slides } = useNav()
@@ -45,34 +40,37 @@ const title = computed(() =>
     : (titleOfLab(lab.value) ?? strings.agenda.lab(lab.value)),
 )
 
-const { endTimeMs, secondsLeft } = useAgendaTimer(() => $page.value)
+const { endTimeMs, secondsLeft, start, adjust } = useAgendaTimer(() => $page.value)
 const clock = computed(() => formatClock(secondsLeft.value ?? Math.ceil(minutes.value * 60)))
 
+// Resetting the schedule clears the timer, which then starts again if its slide is showing.
 watch(
-  isActive,
-  (active) => {
+  [isActive, () => endTimeMs.value === undefined],
+  ([active, isUnstarted]) => {
     const isShown = active && minutes.value > 0 && ['slide', 'presenter'].includes($renderContext.value)
     if (!isShown || !room.leads.value) return
     room.say(activityEntry, { slide: $page.value, title: title.value, lab: lab.value })
-    if (endTimeMs.value === undefined) startTimer(minutes.value)
+    if (lab.value !== undefined) room.say(currentLabEntry, lab.value)
+    if (isUnstarted) start(minutes.value)
   },
   { immediate: true },
 )
 
-function startTimer(durationMinutes: number): void {
-  room.say(agendaEntry($page.value), Date.now() + durationMinutes * 60_000)
-}
-
-function adjustTimer(deltaMinutes: number): void {
-  room.say(agendaEntry($page.value), Math.max(endTimeMs.value ?? 0, Date.now()) + deltaMinutes * 60_000)
-}
-
-/** Undefined until at least one participant has checked the lab. */
-const finished = computed(() => {
-  const labProgress = lab.value && (room.get(sessionLabProgressEntry) ?? {})[lab.value]
-  return labProgress ? countFinished(labProgress, tasksOf(lab.value!)) : undefined
+/** Without an audience, or on paper, a lab's slide lists its tasks instead. */
+const showsProgress = computed(() => {
+  if (lab.value === undefined || $renderContext.value === 'print') return false
+  return room.get(addressEntry) !== undefined || room.get(labTrackEntry(lab.value)) !== undefined
 })
+const time = computed(() => ({
+  secondsLeft: secondsLeft.value ?? minutes.value * 60,
+  totalSeconds: minutes.value * 60,
+}))
 
+const timerButtons = [
+  { label: strings.agenda.less, run: () => adjust(-5) },
+  { label: strings.agenda.more, run: () => adjust(5) },
+  { label: strings.agenda.restart, run: () => start(minutes.value) },
+]
 const feedbackPolls = quickPolls.slice(-2)
 const resumeTime = computed(() =>
   new Date(endTimeMs.value ?? Date.now() + minutes.value * 60_000).toTimeString().slice(0, 5),
@@ -80,7 +78,16 @@ const resumeTime = computed(() =>
 </script>
 
 <template>
-  <section class="agenda" :class="{ 'is-lab': lab }">
+  <ProgressScreen v-if="lab && showsProgress" :lab="lab" :time="time">
+    <template v-if="hasControls" #controls>
+      <div class="agenda-buttons">
+        <button v-for="{ label, run } of timerButtons" :key="label" type="button" class="theme-button" @click="run">
+          {{ label }}
+        </button>
+      </div>
+    </template>
+  </ProgressScreen>
+  <section v-else class="agenda" :class="{ 'is-lab': lab }">
     <template v-if="step === undefined">
       <h1>{{ strings.agenda.end }}</h1>
       <p v-if="room.get(addressEntry)">{{ strings.agenda.takeHome }}</p>
@@ -108,10 +115,10 @@ const resumeTime = computed(() =>
           <b role="timer">{{ clock }}</b>
           <span role="status">{{ secondsLeft === 0 ? strings.agenda.timeUp : strings.agenda.back(resumeTime) }}</span>
         </template>
-        <span v-if="finished">{{ strings.agenda.finished(finished.done, finished.of) }}</span>
         <div v-if="hasControls" class="agenda-buttons">
-          <button type="button" class="theme-button" @click="adjustTimer(-5)">{{ strings.agenda.less }}</button>
-          <button type="button" class="theme-button" @click="adjustTimer(5)">{{ strings.agenda.more }}</button>
+          <button v-for="{ label, run } of timerButtons" :key="label" type="button" class="theme-button" @click="run">
+            {{ label }}
+          </button>
         </div>
       </div>
     </template>
@@ -131,6 +138,7 @@ const resumeTime = computed(() =>
 }
 .agenda-time {
   display: flex;
+  flex-wrap: wrap;
   align-items: baseline;
   gap: 36px;
   font-size: 32px;

@@ -4,11 +4,10 @@ import { useSlideContext } from '@slidev/client'
 import { computed } from 'vue'
 import { addressEntry } from '../../../stage/protocol/messages.ts'
 import { fileOf, tasksOf } from '../../../ui/labs/labs.ts'
+import { useLabLink } from '../../../ui/labs/use-lab-link.ts'
 import { room } from '../../../ui/room/room-state.ts'
 import { strings } from '../strings.ts'
 import FitContent from './FitContent.vue'
-import LabRoom from './LabRoom.vue'
-import { useLabLink } from './use-lab-link.ts'
 
 const { lab } = defineProps<{ lab: string }>()
 const { $renderContext } = useSlideContext()
@@ -20,7 +19,6 @@ const link = useLabLink(lab)
 
 <template>
   <div class="lab-brief">
-    <LabRoom :lab="lab" />
     <FitContent>
       <p>{{ strings.lab.goal }} <code>{{ fileOf(lab) }}</code></p>
       <ol>

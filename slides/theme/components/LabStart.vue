@@ -1,16 +1,15 @@
 <!-- Tells the audience how to start a lab, in a terminal or in a browser. -->
 <script setup lang="ts">
-import { useSlideContext } from '@slidev/client'
-import { computed } from 'vue'
-import { addressEntry } from '../../../stage/protocol/messages.ts'
+import { useIsSlideActive, useSlideContext } from '@slidev/client'
+import { computed, watch } from 'vue'
+import { addressEntry, currentLabEntry } from '../../../stage/protocol/messages.ts'
 import { hasLab } from '../../../course/decks/workshops.ts'
 import { fileOf } from '../../../ui/labs/labs.ts'
+import { useLabLink } from '../../../ui/labs/use-lab-link.ts'
 import { room } from '../../../ui/room/room-state.ts'
 import { workshop } from '../../../ui/room/workshop.ts'
 import { strings } from '../strings.ts'
-import LabRoom from './LabRoom.vue'
 import TerminalCommand from './TerminalCommand.vue'
-import { useLabLink } from './use-lab-link.ts'
 
 const { lab } = defineProps<{
   /** The name of the lab's directory under `labs/`. */
@@ -27,11 +26,21 @@ const address = computed(() => room.get(addressEntry))
 const command = computed(() => `npx peerlab lab watch ${lab}`)
 /** A line fits 36 characters at full size. A longer command shrinks, because it would otherwise wrap inside the lab's ID. */
 const commandSizePx = computed(() => Math.max(28, Math.min(40, Math.floor((40 * 36) / command.value.length))))
+
+// In a plan, the lab starts at its own step.
+const isActive = useIsSlideActive()
+watch(
+  isActive,
+  () => {
+    const isShown = isActive.value && ['slide', 'presenter'].includes($renderContext.value)
+    if (isShown && workshop === undefined) room.say(currentLabEntry, lab)
+  },
+  { immediate: true },
+)
 </script>
 
 <template>
   <template v-if="isOffered">
-    <LabRoom :lab="lab" />
     <TerminalCommand class="lab-start" :line="command" :style="{ '--command-size': `${commandSizePx}px` }">
       <p>{{ strings.lab.watches }} <code>{{ fileOf(lab) }}</code></p>
       <p v-if="address">{{ strings.lab.inRoom }} <code>--session {{ link.host }}</code></p>

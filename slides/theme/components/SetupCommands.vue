@@ -6,12 +6,14 @@ import { room } from '../../../ui/room/room-state.ts'
 import { shortAddress } from '../../../ui/room/short-address.ts'
 import { warmUpLab } from '../../modules.ts'
 import { fileOf } from '../../../ui/labs/labs.ts'
+import { useLabLink } from '../../../ui/labs/use-lab-link.ts'
 import { workshop } from '../../../ui/room/workshop.ts'
 import TerminalCommand from './TerminalCommand.vue'
 
 const firstLab = workshop?.agenda.find((step) => 'lab' in step)?.lab
 /** `lab next` and a bare `lab watch` follow the course's order, so a plan that starts elsewhere has to name its lab. */
 const namedLab = firstLab === warmUpLab ? undefined : firstLab
+const link = useLabLink(firstLab ?? warmUpLab)
 /** Set if the audience follows the presenter's server, and so may not have Peerlab yet. */
 const host = computed(() => {
   const address = room.get(addressEntry)
@@ -30,7 +32,7 @@ const host = computed(() => {
       <p>Get the .tgz file from the presenter. Use an empty directory and Node 22.13 or newer.</p>
     </TerminalCommand>
     <TerminalCommand :step="2" line="npx peerlab init"><p>Copies the labs into that directory.</p></TerminalCommand>
-    <TerminalCommand :step="3" :line="`npx peerlab lab watch ${firstLab ?? warmUpLab}`">
+    <TerminalCommand :step="3" class="with-session" :line="link.command">
       <p>Checks your code every time you save. Press Ctrl+C to stop.</p>
     </TerminalCommand>
   </div>
@@ -56,6 +58,10 @@ const host = computed(() => {
 /* At full size, a long command would wrap inside the lab's ID. */
 .named-lab {
   --command-size: 34px;
+}
+
+.with-session {
+  --command-size: 24px;
 }
 
 .with-install .terminal-command {

@@ -17,7 +17,9 @@ const isOn = (entry: string): boolean => room.get(entry) === true
 const toggle = (entry: string): void => room.say(entry, !isOn(entry))
 
 function resetSchedule(): void {
-  if (confirm(strings.schedule.confirmRestart)) scheduleClock.restartAt(currentSlideNo.value, slides.value)
+  if (!confirm(strings.schedule.confirmRestart)) return
+  scheduleClock.restartAt(currentSlideNo.value, slides.value)
+  scheduleClock.clearCountdowns(currentSlideNo.value, slides.value)
 }
 </script>
 

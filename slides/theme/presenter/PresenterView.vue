@@ -22,8 +22,11 @@ import {
 } from '@slidev/client/state/index.ts'
 import { computed, ref, watch } from 'vue'
 import { parameterValue } from '../../../recording/controls.ts'
+import { helpQueueEntry } from '../../../stage/protocol/lab-board.ts'
 import { addressEntry, audienceQuestionsEntry, invitationEntry } from '../../../stage/protocol/messages.ts'
 import DemoControl from '../../../ui/demo/DemoControl.vue'
+import BoardLink from '../../../ui/labs/board/BoardLink.vue'
+import PresenterBoard from '../../../ui/labs/board/PresenterBoard.vue'
 import { isServerDown } from '../../../ui/room/connect-to-stage.ts'
 import { room } from '../../../ui/room/room-state.ts'
 import { isServed } from '../../../ui/room/served.ts'
@@ -32,6 +35,7 @@ import PresenterTools from './PresenterTools.vue'
 import ScheduleStatus from './ScheduleStatus.vue'
 import StepControls from './StepControls.vue'
 import { strings } from '../strings.ts'
+import { useLabBoard } from './use-lab-board.ts'
 import { usePointer } from './use-pointer.ts'
 import './presenter.css'
 import './remote.css'
@@ -41,6 +45,7 @@ useWakeLock()
 
 const { slides, currentSlideNo, clicksContext } = useNav()
 const { isPointing, handlers: pointerHandlers } = usePointer()
+const { boards, board, step, openLab } = useLabBoard()
 /** On the development server, authors can edit the notes in place. */
 const Notes = import.meta.hot === undefined || !configs.editor ? NoteStatic : NoteEditable
 
@@ -51,9 +56,10 @@ const upNextClicks = computed(() => createFixedClicks(upNext.value))
 /** Only the remote has tabs. */
 const tab = ref<keyof typeof strings.tabs>('notes')
 watch([currentSlideNo, () => room.get(invitationEntry)], () => (tab.value = 'notes'))
-const openQuestions = computed(
-  () => (room.get(audienceQuestionsEntry) ?? []).filter(({ isAnswered }) => !isAnswered).length,
-)
+const openQuestions = computed(() => {
+  const unanswered = (room.get(audienceQuestionsEntry) ?? []).filter(({ isAnswered }) => !isAnswered)
+  return unanswered.length + (room.get(helpQueueEntry) ?? []).length
+})
 
 function setParameter(name: string, value: unknown): void {
   demo.value?.touch()
@@ -63,7 +69,7 @@ function setParameter(name: string, value: unknown): void {
 </script>
 
 <template>
-  <main class="slidev-presenter" :data-tab="tab" :aria-label="strings.title">
+  <main class="slidev-presenter" :data-tab="tab" :aria-label="strings.title" :inert="board !== undefined">
     <p v-if="isServerDown" class="presenter-alert" role="alert">
       <b>{{ strings.serverDown }}</b> {{ strings.serverDownFix }}
     </p>
@@ -111,6 +117,7 @@ function setParameter(name: string, value: unknown): void {
     </aside>
     <!-- Every RoomNote teleports itself here. -->
     <section id="audience-panel" :aria-label="strings.tabs.audience">
+      <BoardLink v-for="each of boards" :key="each.lab" :board="each" @click="openLab = each.lab" />
       <p v-if="room.get(addressEntry) === undefined" class="presenter-hint">
         {{ isServed ? strings.notShared : strings.oneBrowser }}
       </p>
@@ -132,6 +139,13 @@ function setParameter(name: string, value: unknown): void {
     </footer>
     <DrawingControls />
   </main>
+  <PresenterBoard
+    v-if="board"
+    :key="board.lab"
+    v-bind="{ board, step }"
+    :alert="isServerDown ? `${strings.serverDown} ${strings.serverDownFix}` : undefined"
+    @close="openLab = undefined"
+  />
   <Goto />
   <QuickOverview />
 </template>

@@ -1,4 +1,4 @@
-import { scheduleStartEntry } from '../../../stage/protocol/messages.ts'
+import { agendaEntry, scheduleStartEntry } from '../../../stage/protocol/messages.ts'
 import type { CourseSlide } from '../deck/plan.ts'
 import { room } from '../../../ui/room/room-state.ts'
 import { slotOf } from './schedule.ts'
@@ -35,6 +35,12 @@ export const scheduleClock = {
     room.say(scheduleStartEntry, Date.now() - slotOf(no, slides).from * minuteMs)
   },
 
+  /** Clears the countdowns of this slide and the later ones, so that each starts over when its slide is shown. */
+  clearCountdowns(no: number, slides: readonly CourseSlide[]): void {
+    for (let slide = no; slide <= slides.length; slide++)
+      if (room.get(agendaEntry(slide)) !== undefined) room.say(agendaEntry(slide), null)
+  },
+
   /**
    * Call this when the slide changes. The first slide is on screen while people arrive, so it doesn't start the clock.
    *
@@ -47,6 +53,9 @@ export const scheduleClock = {
       if (plannedMs === undefined) scheduleClock.restartAt(no, slides)
       else room.say(scheduleStartEntry, plannedMs)
     }
-    if (no === 1 && startMs !== undefined && Date.now() - startMs < setupCheckMs) room.say(scheduleStartEntry, null)
+    if (no === 1 && startMs !== undefined && Date.now() - startMs < setupCheckMs) {
+      room.say(scheduleStartEntry, null)
+      scheduleClock.clearCountdowns(no, slides)
+    }
   },
 }

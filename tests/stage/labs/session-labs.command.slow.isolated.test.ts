@@ -3,7 +3,8 @@ import { join } from 'node:path'
 import { expect, inject, onTestFinished, test, vi } from 'vitest'
 import { reportProgress } from '../../../cli/labs/room.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
-import { sessionLabProgressEntry, volunteersEntry } from '../../../stage/protocol/messages.ts'
+import { labTrackEntry } from '../../../stage/protocol/lab-board.ts'
+import { volunteersEntry } from '../../../stage/protocol/messages.ts'
 import { call } from '../../cli/support/peerlab.ts'
 import { unusedPort } from '../../cli/support/ports.ts'
 import { openRoom } from '../support/room.ts'
@@ -38,10 +39,10 @@ test('`lab send` and `lab check` report progress to the workshop session, and ig
   await presenter.until((all) => all?.[0]?.name === 'Ann', volunteersEntry)
 
   expect(await lab('check', 'hello')).toMatchObject({ code: 0, stderr: '' })
-  await presenter.until((progress) => progress?.['00-hello']?.passed.answer === 1, sessionLabProgressEntry)
+  await presenter.until((track) => track?.tasksPassed === 1, labTrackEntry('00-hello'))
   await room.close()
   // Reporting progress after the server has stopped must not cause an unhandled rejection.
-  reportProgress('00-hello', Promise.resolve(['answer']))
+  reportProgress('00-hello', Promise.resolve({ passed: ['answer'] }))
   await expect(fetch(room.url)).rejects.toThrow('fetch failed')
 })
 

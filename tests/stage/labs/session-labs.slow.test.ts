@@ -1,14 +1,8 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
-import {
-  summaryPath,
-  labCodePath,
-  labEntry,
-  labWorkPath,
-  sessionLabProgressEntry,
-  shownCodeEntry,
-} from '../../../stage/protocol/messages.ts'
+import { summaryPath, labCodePath, labEntry, labWorkPath, shownCodeEntry } from '../../../stage/protocol/messages.ts'
 import { volunteersEntry, type LabWork, type Volunteer } from '../../../stage/protocol/messages.ts'
 import type { LabCode } from '../../../compiler/labs/lab-code.ts'
+import { labTrackEntry } from '../../../stage/protocol/lab-board.ts'
 import { Store } from '../../../stage/session/store.ts'
 import { openRoom } from '../support/room.ts'
 
@@ -93,13 +87,11 @@ test('rejects invalid submissions with a reason, including imports of the presen
   )
 })
 
-test('the presenter sees how many computers pass each task, but no participant names', async () => {
+test('counts each known task once per computer, and ignores a name that comes without code', async () => {
   await postWork({ name: 'Ann', passed: ['spread', 'once'] })
   await postWork({ from: 'two', name: 'Bo', passed: ['once'] })
   await postWork({ from: 'two', passed: ['spread', 'spread', 'constructor'] })
-  await presenter.until((labs) => labs?.[lab]?.passed.spread === 2, sessionLabProgressEntry)
-  const passed = { spread: 2, once: 1, constructor: 1 }
-  expect(presenter.state.get(sessionLabProgressEntry)).toEqual({ [lab]: { computers: 2, passed } })
+  await presenter.until((track) => track?.tasksPassed === 4, labTrackEntry(lab))
   // The second computer reported progress but submitted no code.
   expect((presenter.state.get(volunteersEntry) as Volunteer[]).map(({ number }) => number)).toEqual([1])
 })

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import * as entries from '../../../stage/protocol/messages.ts'
+import { labTrackEntry } from '../../../stage/protocol/lab-board.ts'
 import { labCodePath, labWorkPath, newRoomPath } from '../../../stage/protocol/messages.ts'
 import { Store } from '../../../stage/session/store.ts'
 import { openRoom } from '../support/room.ts'
@@ -55,7 +56,7 @@ test('restores the slide, votes, questions, lab work, and participant identities
   expect(late.state.get('stroke 8 0')).toBe('<path/>')
   expect(late.state.get(entries.votesEntry('fanout'))).toEqual([0, 1])
   expect(late.state.get(entries.audienceQuestionsEntry)).toMatchObject([{ text: 'Why three?', wanted: 1 }])
-  expect(late.state.get(entries.sessionLabProgressEntry)).toMatchObject({ '03-gossip': { passed: { spread: 1 } } })
+  expect(late.state.get(labTrackEntry('03-gossip'))).toMatchObject({ tasksPassed: 1 })
   expect(await (await fetch(`${after.url}/${labCodePath('03-gossip')}`)).text()).toContain('mine()')
   // The cookie's name includes the port, which stays the same in a real restart but changes in this test.
   const cookie = ann.cookie().replace(/\d+=/, `${new URL(after.url).port}=`)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { quizStep } from '../../../ui/votes/quiz-question.ts'
-import { countFinished, rankParticipants, occupiedRows } from '../../../ui/labs/audience-stats.ts'
+import { rankParticipants, occupiedRows } from '../../../ui/labs/audience-stats.ts'
 import { shownOptions } from '../../../ui/votes/shown-answers.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 
@@ -26,13 +26,6 @@ test('marks only the correct option, and makes each bar proportional to its vote
 test('tied participants share a rank, and the next rank is skipped', () => {
   const best = [5, 3, 3, 1].map((right) => ({ name: `${right}`, right }))
   expect(rankParticipants(best).map(({ place }) => place)).toEqual([1, 2, 2, 4])
-})
-
-test('the number of computers that finished a lab is the lowest pass count among its core tasks, ignoring stretch tasks', () => {
-  const tasks = [{ id: 'a' }, { id: 'b', tier: 'core' }, { id: 'c', tier: 'stretch' }] as const
-  const all = tasks.map((task) => ({ title: '', ...task }))
-  expect(countFinished({ computers: 9, passed: { a: 7, b: 4, c: 1 } }, all)).toEqual({ done: 4, of: 9 })
-  expect(countFinished({ computers: 9, passed: { a: 7 } }, all)).toEqual({ done: 0, of: 9 })
 })
 
 test('lists only the seating rows with a connected phone, from front to back', () => {

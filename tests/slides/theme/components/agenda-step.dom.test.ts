@@ -31,3 +31,24 @@ test('extending a break after its timer has expired sets the timer to five minut
   await click(page, strings.agenda.more)
   expect(timer()).toBe('5:00')
 })
+
+test('Restart sets the timer back to its full length', async () => {
+  const { page, timer } = await open()
+  await pass(4 * 60_000)
+  await click(page, strings.agenda.restart)
+  expect(timer()).toBe('15:00')
+})
+
+test.each([
+  ['an earlier slide', 1, '15:00'],
+  ['a later slide', 50, '11:00'],
+])('after the schedule is reset on %s (%i), the timer shows %s', async (_, from, expected) => {
+  const { slide, timer } = await open()
+  const { scheduleClock } = await import('../../../../slides/theme/presenter/schedule-clock.ts')
+  slide.isActive.value = false
+  scheduleClock.clearCountdowns(from, Array.from({ length: 50 }))
+  await pass(4 * 60_000)
+  slide.isActive.value = true
+  await settle()
+  expect(timer()).toBe(expected)
+})

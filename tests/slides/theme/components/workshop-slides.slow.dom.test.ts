@@ -1,13 +1,8 @@
 import { mount } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
 import { ref } from 'vue'
-import {
-  activityEntry,
-  addressEntry,
-  dashboardEntry,
-  packageEntry,
-  sessionLabProgressEntry,
-} from '../../../../stage/protocol/messages.ts'
+import { activityEntry, addressEntry, dashboardEntry, packageEntry } from '../../../../stage/protocol/messages.ts'
+import { labTrackEntry } from '../../../../stage/protocol/lab-board.ts'
 import LabMark from '../../../../ui/labs/LabMark.vue'
 import { mockSlide } from '../../../ui/support/host.ts'
 import { mockModules } from '../../../ui/support/mock-modules.ts'
@@ -104,14 +99,16 @@ test('the agenda gives each step its time, and marks a module that continues', a
   expect(stylesOf(page, '.has-1-columns', '--rows')).toEqual(['4'])
 })
 
-test("a lab step announces itself, lists the core tasks, and counts the room's progress", async () => {
+test("a lab step announces itself, and lists the core tasks until there's progress to show", async () => {
   const { page, room, tell } = await open('AgendaStep')
-  await tell(sessionLabProgressEntry, { other: {}, gossip: { computers: 9, passed: { a: 7, b: 4 } } })
   await click(page, '−5')
   expect(room.get(activityEntry)).toEqual({ slide: 2, title: 'Rumors', lab: 'gossip' })
   expect(textsOf(page, 'li')).toEqual(['Send', 'Repair'])
-  expect(textsOf(page, '.room-note p')).toEqual(['7 Send', '4 Repair', '0 Tune'])
-  expect(textOf(page.get('.agenda-time'))).toMatch(/^25:00 back at 09:25 4 of 9/)
+  expect(textOf(page.get('.agenda-time'))).toMatch(/^25:00 back at 09:25/)
+  await tell(labTrackEntry('gossip'), { tasksPassed: 11, stops: ['a', 'b', 'stretch'], dots: [2, 3, 4] })
+  expect(page.get('h1').text()).toBe('Together, you’ve passed 11 tasks')
+  expect(textOf(page.get('[role=timer]'))).toBe('25 min left')
+  expect(page.findAll('circle')).toHaveLength(9)
 })
 
 test.each([
@@ -143,7 +140,9 @@ test.each([
 test("a shared session's setup slide offers the package if there is one, and names the plan's first lab", async () => {
   const { page, tell } = await open('SetupCommands')
   await tell(addressEntry, 'http://localhost:3030/')
-  expect(textsOf(page, '.command-line').join()).toMatch(/^npm install.*init.*lab watch gossip$/)
+  expect(textsOf(page, '.command-line').join()).toMatch(
+    /^npm install.*init.*lab watch gossip --session localhost:3030$/,
+  )
   await tell(packageEntry, true)
   expect(textsOf(page, '.command-line')[0]).toBe('localhost:3030/install')
 })

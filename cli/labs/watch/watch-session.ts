@@ -1,0 +1,85 @@
+import { createInterface } from 'node:readline/promises'
+import { messageOf } from '../../../shared/contain.ts'
+import { safeText } from '../../../shared/safe-text.ts'
+import { helpLimits } from '../../../stage/protocol/lab-board.ts'
+import { LabReporter, type CheckResult, type ReporterStatus } from '../../../stage/protocol/lab-reporter.ts'
+import type { Output } from '../../shared/output.ts'
+import type { LabSession } from '../room.ts'
+
+const prompts = [
+  ['name', 'Your name: '],
+  ['seat', 'Where are you sitting? '],
+  ['question', 'Your question (optional): '],
+] as const
+
+/** Connects `lab watch` to the presenter's lab board. */
+export class WatchSession {
+  readonly #reporter: LabReporter
+  readonly #onChange: () => void
+  /** The next request starts from these answers, so that a failed one loses nothing. */
+  readonly #answers = { name: '', seat: '', question: '' }
+  #status: ReporterStatus = {}
+
+  /** @param onChange called when `notice` changes */
+  constructor({ address, from, name = '' }: LabSession, lab: string, onChange: () => void) {
+    this.#answers.name = name
+    this.#onChange = onChange
+    this.#reporter = new LabReporter(address, { from, lab }, (status) => this.#setStatus(status))
+  }
+
+  get isWaiting(): boolean {
+    return this.#status.queuePosition !== undefined
+  }
+
+  get notice(): string | undefined {
+    const { problem, queuePosition, isHelpOffered } = this.#status
+    if (problem !== undefined) return safeText(problem).split('\n')[0]
+    if (queuePosition !== undefined) return `You asked for help, and you're number ${Number(queuePosition)} in line.`
+    return isHelpOffered ? 'The presenter is offering to help. Press ? to say where you are.' : undefined
+  }
+
+  report(result: CheckResult): void {
+    void this.#reporter.report(result)
+  }
+
+  /** Prompts for a request and sends it. Returns a notice if it wasn't sent. */
+  async ask(out: Output, error: string): Promise<string | undefined> {
+    out.line('Ask for help. Only the presenter sees your answers and your current error.')
+    out.line(out.dim('Press Ctrl+C to cancel.'))
+    const terminal = createInterface({ input: process.stdin, output: process.stdout })
+    const canceled = new AbortController()
+    terminal.once('close', () => canceled.abort())
+    try {
+      for (const [field, prompt] of prompts) {
+        const answer = terminal.question(prompt, { signal: canceled.signal })
+        terminal.write(this.#answers[field])
+        this.#answers[field] = await answer
+      }
+      await this.#reporter.ask({ ...this.#answers, error: error.slice(0, helpLimits.error) })
+      this.#answers.question = ''
+      return undefined
+    } catch (problem) {
+      return canceled.signal.aborted ? undefined : `Not sent. ${safeText(messageOf(problem))}`
+    } finally {
+      terminal.close()
+    }
+  }
+
+  /** Returns a notice that says whether it worked. */
+  withdraw(): Promise<string> {
+    return this.#reporter.send({ help: null }).then(
+      () => 'You left the help queue.',
+      (problem: unknown) => safeText(messageOf(problem)),
+    )
+  }
+
+  close(): void {
+    this.#reporter.close()
+  }
+
+  #setStatus(status: ReporterStatus): void {
+    const before = this.notice
+    this.#status = status
+    if (this.notice !== before) this.#onChange()
+  }
+}

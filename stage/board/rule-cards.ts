@@ -1,0 +1,73 @@
+import type { FailureDiagram } from '@peerlab/engine/judging'
+import { findRulePrompt } from '../../course/labs/rules/rule-prompts.ts'
+import { reportFailure } from '../../shared/contain.ts'
+import type { FailingTask, RuleCard } from '../protocol/lab-board.ts'
+import { describeTasks, type BoardTask } from './tasks.ts'
+
+/** A run of a known-wrong solution, without anything that refers to its code. */
+export interface RuleExample {
+  /** The title of the check that failed. */
+  readonly requirement: string | undefined
+  readonly diagram: FailureDiagram
+}
+
+/** Resolves to undefined if none of the lab's known-wrong solutions breaks the rule. */
+export type FindExample = (lab: string, failure: FailingTask) => Promise<RuleExample | undefined>
+
+const defaultQuestion = 'What does this require, and where could your code do something else?'
+/** Participants choose the IDs that they report, so the cache needs a limit. */
+const maxSearches = 2000
+
+/** People are grouped by rule, or by task if we don't know the rule. */
+export const groupKey = ({ task, rule }: FailingTask): string => rule ?? `task ${task}`
+
+/** Falls back to the rule's own text if we know it, and then to its ID or its task. */
+export function labelFailure({ task, rule }: FailingTask, tasks: readonly BoardTask[], ownText?: string): string {
+  if (rule !== undefined) return findRulePrompt(rule)?.label ?? ownText ?? `Breaks ${rule}`
+  return `Fails “${tasks.find(({ id }) => id === task)?.title ?? task}”`
+}
+
+/** Describes rules, and looks for their examples in the background. */
+export class RuleCards {
+  readonly #findExample: FindExample | undefined
+  readonly #onChange: () => void
+  readonly #searches = new Map<string, { isDone: boolean; example?: RuleExample | undefined }>()
+
+  constructor(findExample: FindExample | undefined, onChange: () => void) {
+    this.#findExample = findExample
+    this.#onChange = onChange
+  }
+
+  /** @param failures one or more failures that have the same {@link groupKey} */
+  describe(lab: string, failures: readonly FailingTask[], tasks: readonly BoardTask[]): RuleCard {
+    const first = failures[0]!
+    this.prepare(lab, first)
+    const { example, isDone = true } = this.#searches.get(`${lab} ${first.rule}`) ?? {}
+    const taskIds = failures.map(({ task }) => task)
+    return {
+      id: groupKey(first),
+      hasRule: first.rule !== undefined,
+      label: labelFailure(first, tasks, example?.requirement),
+      tasks: describeTasks(taskIds, tasks),
+      requirement: example?.requirement ?? tasks.find(({ id }) => id === first.task)?.title ?? '',
+      question: findRulePrompt(first.rule ?? '')?.question ?? defaultQuestion,
+      diagram: example?.diagram,
+      isSearching: !isDone,
+    }
+  }
+
+  /** Starts the search for a rule's example, unless it has already started. */
+  prepare(lab: string, failure: FailingTask): void {
+    const key = `${lab} ${failure.rule}`
+    // Exceptions and compile errors have too many causes for one example to stand for them.
+    if (failure.rule === undefined || failure.rule.startsWith('code/')) return
+    if (this.#findExample === undefined || this.#searches.has(key) || this.#searches.size >= maxSearches) return
+    this.#searches.set(key, { isDone: false })
+    void this.#findExample(lab, failure)
+      .catch((error: unknown) => void reportFailure('draw an example for the lab board', error))
+      .then((example) => {
+        this.#searches.set(key, { isDone: true, example })
+        this.#onChange()
+      })
+  }
+}

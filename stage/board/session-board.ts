@@ -1,0 +1,250 @@
+import { contain } from '../../shared/contain.ts'
+import { isRemoved, RejectedRequestError } from '../http/parse-request.ts'
+import { labsIn } from '../labs/workspace.ts'
+import { helpQueueEntry, labBoardsEntry, labTrackEntry, spotlightEntry } from '../protocol/lab-board.ts'
+import type {
+  BoardCommand,
+  CodePreview,
+  FailingTask,
+  LabBoard,
+  PersonState,
+  QueuedRequest,
+  RuleCard,
+  StuckPerson,
+} from '../protocol/lab-board.ts'
+import { reportIntervalMs } from '../protocol/lab-reporter.ts'
+import { slidePositionEntry, type LabWork, type LabWorkReceipt } from '../protocol/messages.ts'
+import type { Room } from '../session/room.ts'
+import type { Store } from '../session/store.ts'
+import { CodeInbox, type PreviewCode } from './code-inbox.ts'
+import { applyReport, currentSetback, heartbeatSaveIntervalMs, minuteMs, newEffort, personState } from './effort.ts'
+import type { Effort, Setback } from './effort.ts'
+import { HelpQueue } from './help-queue.ts'
+import { Projection } from './projection.ts'
+import { groupKey, labelFailure, RuleCards, type FindExample } from './rule-cards.ts'
+import { effortTable, passedTable, removeSimulatedWork, type SentRow } from './tables.ts'
+import { readBoardTasks, type BoardTask } from './tasks.ts'
+import { buildTrack, findStop, listStops } from './track.ts'
+
+export const maxComputers = 400
+/** Changes within this window are batched into one broadcast. */
+const publishDelayMs = 150
+/** People become stuck or go offline without sending anything. */
+const refreshIntervalMs = 3000
+/** By the time that someone counts as stuck, their rule's diagram should be ready. */
+const prepareExampleAfterMs = minuteMs
+const rehearsalTimeoutMs = 4 * reportIntervalMs
+
+export interface BoardOptions {
+  readonly workspace: string
+  readonly findExample?: FindExample | undefined
+  readonly previewCode?: PreviewCode | undefined
+}
+
+interface Person {
+  readonly key: string
+  readonly effort: Effort
+  readonly state: PersonState
+  readonly setback: Setback | undefined
+}
+
+type StuckComputer = Setback & { readonly key: string; readonly isWatching: boolean }
+
+/** Turns the computers' reports into the presenter's board and the projector's anonymous view of it. */
+export class SessionBoard {
+  readonly #workspace: string
+  readonly #room: Room
+  readonly #store: Store
+  readonly #help: HelpQueue
+  readonly #inbox: CodeInbox
+  readonly #cards: RuleCards
+  readonly #projection: Projection
+  readonly #taskCache = new Map<string, readonly BoardTask[]>()
+  readonly #onRehearsalRemoved: () => void
+  readonly #refreshTimer: ReturnType<typeof setInterval>
+  #publishTimer: ReturnType<typeof setTimeout> | undefined
+  #lastSimulatedAt = Date.now()
+
+  constructor(options: BoardOptions, room: Room, store: Store, onRehearsalRemoved: () => void) {
+    this.#workspace = options.workspace
+    this.#room = room
+    this.#store = store
+    this.#onRehearsalRemoved = onRehearsalRemoved
+    this.#help = new HelpQueue(room, store)
+    this.#inbox = new CodeInbox(store, options.previewCode)
+    this.#cards = new RuleCards(options.findExample, () => this.#schedulePublish())
+    this.#projection = new Projection(store)
+    this.#refreshTimer = setInterval(() => this.#schedulePublish(), refreshIntervalMs).unref()
+    let slide = room.get(slidePositionEntry)?.slide
+    room.watch(slidePositionEntry, (position) => {
+      if (position?.slide === slide) return
+      slide = position?.slide
+      this.#projection.clear()
+      room.publishEntry(spotlightEntry, null)
+    })
+    this.#publish()
+  }
+
+  end(): void {
+    clearInterval(this.#refreshTimer)
+    clearTimeout(this.#publishTimer)
+  }
+
+  /** Records a result, a heartbeat, or a request for help. Throws if the session is full or the request is refused. */
+  record(key: string, work: LabWork): Omit<LabWorkReceipt, 'number'> {
+    const { lab, passed, help } = work
+    const passes = passedTable(this.#store, lab)
+    if (work.simulated !== undefined) this.#lastSimulatedAt = Date.now()
+    if (!passes.has(key)) {
+      if (passed === undefined && !help) return work.isWatching ? { needsResult: true } : {}
+      if (passes.size >= maxComputers)
+        throw new RejectedRequestError(`The session is full (limit: ${maxComputers} computers).`)
+      passes.set(key, [])
+    }
+    this.#schedulePublish()
+    this.#recordEffort(key, work)
+    if (passed !== undefined) {
+      passes.set(key, [...new Set(passed)])
+      this.#projection.recordPasses(lab, key, passed)
+    }
+    if (help === null) this.#help.remove(key)
+    else if (help !== undefined) this.#help.ask(key, lab, help)
+    return this.#help.status(key)
+  }
+
+  addCode(key: string, row: Omit<SentRow, 'id'>): void {
+    this.#inbox.add(key, row)
+    this.#schedulePublish()
+  }
+
+  async run(command: BoardCommand): Promise<CodePreview | null> {
+    switch (command.action) {
+      case 'preview-code':
+        return await this.#inbox.preview(command.id)
+      case 'show-code':
+        this.#projection.show(await this.#inbox.excerpt(command.id, command.firstLine))
+        break
+      case 'dismiss-code':
+        this.#inbox.dismiss(command.id)
+        break
+      case 'show-rule':
+        this.#showRule(command.lab, command.id, command.question)
+        break
+      case 'show-progress':
+        this.#projection.show({ kind: 'progress', lab: command.lab })
+        break
+      case 'show-slide':
+        this.#projection.clear()
+        break
+      case 'mark-helped':
+        this.#help.remove(command.id)
+        break
+      case 'offer-help':
+        for (const id of command.ids) this.#help.offer(id)
+    }
+    this.#publish()
+    return null
+  }
+
+  #recordEffort(key: string, work: LabWork): void {
+    const nowMs = Date.now()
+    const before = this.#findPerson(work.lab, key).effort
+    if (work.passed === undefined && nowMs - before.seenAt < heartbeatSaveIntervalMs) return
+    const after = applyReport(before, work, this.#tasks(work.lab), nowMs)
+    effortTable(this.#store, work.lab).set(key, after)
+    if (after.everPassed.length > before.everPassed.length) this.#help.withdrawOffer(key)
+  }
+
+  #showRule(lab: string, id: string, question: string): void {
+    if (this.#projection.reword(lab, id, question)) return
+    const group = groupStuckPeople(this.#people(lab)).get(id)
+    if (group === undefined) throw new RejectedRequestError('Nobody is stuck on this rule anymore.')
+    const members = group.map(({ key, task, rule }) => ({ key, task, rule, isFixed: false }))
+    this.#projection.show({ kind: 'rule', lab, card: { ...this.#describe(lab, members), question }, members })
+  }
+
+  #tasks(lab: string): readonly BoardTask[] {
+    const tasks = this.#taskCache.get(lab) ?? readBoardTasks(this.#workspace, lab)
+    if (tasks.length > 0) this.#taskCache.set(lab, tasks)
+    return tasks
+  }
+
+  #describe(lab: string, failures: readonly FailingTask[]): RuleCard {
+    return this.#cards.describe(lab, failures, this.#tasks(lab))
+  }
+
+  #people(lab: string): Person[] {
+    return Array.from(passedTable(this.#store, lab).keys(), (key) => this.#findPerson(lab, key))
+  }
+
+  /** A computer that an earlier release saved has only its passing tasks, and is offline until it reports again. */
+  #findPerson(lab: string, key: string): Person {
+    const nowMs = Date.now()
+    const effort = effortTable(this.#store, lab).get(key) ?? newEffort(passedTable(this.#store, lab).get(key) ?? [], 0)
+    return { key, effort, state: personState(effort, nowMs), setback: currentSetback(effort, nowMs) }
+  }
+
+  #schedulePublish(): void {
+    if (this.#publishTimer !== undefined) return
+    const flush = contain('update the lab board', () => {
+      this.#publishTimer = undefined
+      this.#publish()
+    })
+    this.#publishTimer = setTimeout(flush, publishDelayMs).unref()
+  }
+
+  #publish(): void {
+    const labs = labsIn(this.#workspace)
+    const isRehearsing = Date.now() - this.#lastSimulatedAt < rehearsalTimeoutMs
+    if (!isRehearsing && removeSimulatedWork(this.#store, labs)) this.#onRehearsalRemoved()
+    const boards: LabBoard[] = []
+    for (const lab of labs) {
+      const people = this.#people(lab)
+      for (const { setback } of people)
+        if (setback !== undefined && setback.durationMs >= prepareExampleAfterMs) this.#cards.prepare(lab, setback)
+      const passes = people.map(({ effort }) => effort.everPassed)
+      const track = people.length === 0 ? null : buildTrack(passes, listStops(this.#tasks(lab)))
+      this.#room.publishEntry(labTrackEntry(lab), track)
+      if (people.length > 0 || this.#inbox.list(lab).length > 0) boards.push(this.#buildBoard(lab, people))
+    }
+    this.#room.publishEntry(labBoardsEntry, boards)
+    this.#room.publishEntry(helpQueueEntry, this.#buildQueue())
+    const spotlight = this.#projection.toSpotlight((lab, failures) => this.#describe(lab, failures))
+    this.#room.publishEntry(spotlightEntry, spotlight ?? null)
+  }
+
+  #buildBoard(lab: string, people: readonly Person[]): LabBoard {
+    const names = listStops(this.#tasks(lab))
+    const stops = names.map((name) => ({ name, stuck: 0, moving: 0, offline: 0 }))
+    for (const { effort, state } of people) stops[findStop(effort.everPassed, names)]![state]++
+    const groups = Array.from(groupStuckPeople(people).values(), (group) => ({
+      ...this.#describe(lab, group),
+      people: group.map((computer) => this.#describePerson(computer)).sort((a, b) => a.minutes - b.minutes),
+    }))
+    groups.sort((a, b) => b.people.length - a.people.length || a.id.localeCompare(b.id))
+    const sentCode = this.#inbox.list(lab).map((row) => (isRemoved(this.#room, row.name) ? { ...row, name: '' } : row))
+    return { lab, stops, groups, sentCode }
+  }
+
+  #describePerson({ key, durationMs, isWatching }: StuckComputer): StuckPerson {
+    const person = { id: key, minutes: Math.floor((2 * durationMs) / minuteMs) / 2 }
+    const request = this.#help.requests.get(key)
+    if (request !== undefined) return { ...person, name: request.name || request.seat }
+    if (!isWatching) return person
+    return { ...person, offer: this.#help.status(key).isHelpOffered ? 'sent' : 'possible' }
+  }
+
+  #buildQueue(): QueuedRequest[] {
+    return Array.from(this.#help.requests, ([id, { askedAt, ...request }]) => {
+      const { state, setback } = this.#findPerson(request.lab, id)
+      const label = setback === undefined ? '' : labelFailure(setback, this.#tasks(request.lab))
+      return { ...request, id, state, label, minutes: Math.floor((Date.now() - askedAt) / minuteMs) }
+    })
+  }
+}
+
+function groupStuckPeople(people: readonly Person[]): Map<string, StuckComputer[]> {
+  const stuck = people.filter(({ state }) => state === 'stuck')
+  const computers = stuck.map(({ key, setback, effort }) => ({ ...setback!, key, isWatching: effort.isWatching }))
+  return Map.groupBy(computers, groupKey)
+}

@@ -1,0 +1,25 @@
+import { join } from 'node:path'
+import * as v from 'valibot'
+import { readText } from '../../shared/read-text.ts'
+
+const taskSchema = v.object({ id: v.string(), title: v.string(), tier: v.optional(v.string()) })
+const manifestSchema = v.object({ tasks: v.array(taskSchema) })
+
+export type BoardTask = v.InferOutput<typeof taskSchema>
+
+/** Returns no tasks if the manifest is missing or damaged, because that mustn't interrupt a presentation. */
+export function readBoardTasks(workspace: string, lab: string): readonly BoardTask[] {
+  try {
+    return v.parse(manifestSchema, JSON.parse(readText(join(workspace, 'labs', lab, 'manifest.json')))).tasks
+  } catch {
+    return []
+  }
+}
+
+/** Returns text such as `Task 3, once` or `Tasks 1 and 3`. */
+export function describeTasks(ids: readonly string[], tasks: readonly BoardTask[]): string {
+  const numbers = tasks.flatMap(({ id }, i) => (ids.includes(id) ? i + 1 : []))
+  if (numbers.length === 0) return `Task ${ids[0]}`
+  if (numbers.length === 1) return `Task ${numbers[0]}, ${tasks[numbers[0]! - 1]!.id}`
+  return `Tasks ${new Intl.ListFormat('en').format(numbers.map(String))}`
+}

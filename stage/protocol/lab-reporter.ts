@@ -1,0 +1,86 @@
+import { messageOf } from '../../shared/contain.ts'
+import type { HelpRequest } from './lab-board.ts'
+import { labWorkPath, type LabWork, type LabWorkReceipt } from './messages.ts'
+
+export type CheckResult = Pick<LabWork, 'passed' | 'failure'>
+export type HelpStatus = Pick<LabWorkReceipt, 'queuePosition' | 'isHelpOffered'>
+type Sender = Pick<LabWork, 'from' | 'lab' | 'simulated'>
+
+export interface ReporterStatus extends HelpStatus {
+  /** Why the last report didn't get through. */
+  readonly problem?: string | undefined
+}
+
+export const reportIntervalMs = 5000
+const requestTimeoutMs = 15_000
+
+/** Keeps one computer on the lab board while a lab is open, in a browser or in a terminal. */
+export class LabReporter {
+  readonly #url: URL
+  readonly #sender: Sender
+  readonly #onStatus: (status: ReporterStatus) => void
+  readonly #timer: ReturnType<typeof setInterval>
+  readonly #closed = new AbortController()
+  #latest: CheckResult | undefined
+  #delivered: CheckResult | undefined
+  #isSyncing = false
+
+  /** @param address the presenter's URL */
+  constructor(address: string, sender: Sender, onStatus: (status: ReporterStatus) => void) {
+    this.#url = new URL(labWorkPath, address)
+    this.#sender = sender
+    this.#onStatus = onStatus
+    this.#timer = setInterval(() => void this.#sync(), reportIntervalMs)
+  }
+
+  /** Sends a result, and keeps trying until it arrives or a newer one replaces it. Never rejects. */
+  async report(result: CheckResult): Promise<void> {
+    this.#latest = result
+    await this.#sync()
+  }
+
+  /** Joins the help queue, or updates the request. Rejects with a message for the participant. */
+  async ask(help: HelpRequest): Promise<void> {
+    const { queuePosition } = await this.send({ help })
+    if (queuePosition === undefined)
+      throw new Error("The presenter's version of Peerlab has no help queue, so raise your hand instead.")
+  }
+
+  /** Rejects with a message for the participant. */
+  async send(work: Omit<LabWork, keyof Sender>): Promise<LabWorkReceipt> {
+    const response = await fetch(this.#url, {
+      method: 'POST',
+      body: JSON.stringify({ ...this.#sender, ...work, isWatching: true } satisfies LabWork),
+      signal: AbortSignal.any([this.#closed.signal, AbortSignal.timeout(requestTimeoutMs)]),
+    }).catch(() => undefined)
+    if (response?.status === 409) throw new Error(await response.text())
+    if (!response?.ok)
+      throw new Error(`Couldn't reach the presenter at ${this.#url.host}. Check that you're on the same network.`)
+    const receipt = (await response.json()) as LabWorkReceipt
+    this.#onStatus({ queuePosition: receipt.queuePosition, isHelpOffered: receipt.isHelpOffered })
+    return receipt
+  }
+
+  close(): void {
+    clearInterval(this.#timer)
+    this.#closed.abort()
+  }
+
+  /** One request at a time keeps the results in order. The server takes a repeated result for a new attempt. */
+  async #sync(): Promise<void> {
+    if (this.#isSyncing) return
+    this.#isSyncing = true
+    try {
+      let result: CheckResult | undefined
+      do {
+        result = this.#latest
+        const { needsResult } = await this.send(result === this.#delivered ? {} : { ...result })
+        this.#delivered = needsResult ? undefined : result
+      } while (result !== this.#latest)
+    } catch (error) {
+      if (!this.#closed.signal.aborted) this.#onStatus({ problem: messageOf(error) })
+    } finally {
+      this.#isSyncing = false
+    }
+  }
+}

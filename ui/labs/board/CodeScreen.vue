@@ -1,0 +1,81 @@
+<!-- An excerpt of a volunteer's code on the projector, beside its failure. -->
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { CodePreview } from '../../../stage/protocol/lab-board.ts'
+import FailureSentence from './FailureSentence.vue'
+import FittedFigure from './FittedFigure.vue'
+import { strings } from './strings.ts'
+import './projector.css'
+
+const { code } = defineProps<{ code: CodePreview }>()
+
+const text = strings.projector
+const indent = computed(() => Math.min(...code.lines.map((line) => line.search(/\S/)).filter((column) => column >= 0)))
+/** Long lines wrap, so a dense excerpt needs smaller type to fit. */
+const isDense = computed(() => code.lines.join('').length > 480)
+</script>
+
+<template>
+  <div class="lab-screen">
+    <header>
+      <div>
+        <h1>{{ code.diagram ? text.volunteerBug : text.volunteerSolution }}</h1>
+        <p v-if="code.diagram"><FailureSentence :diagram="code.diagram" /></p>
+        <p v-else>{{ text.passes }}</p>
+      </div>
+    </header>
+    <div class="sides">
+      <div class="listing" :class="{ 'is-dense': isDense }">
+        <div v-for="(line, i) of code.lines" :key="i" :class="{ 'is-marked': code.firstLine + i === code.markedLine }">
+          <span>{{ code.firstLine + i }}</span>
+          <code>{{ line.slice(indent) }}</code>
+        </div>
+      </div>
+      <FittedFigure v-if="code.diagram?.figure || code.diagram?.comparison" :diagram="code.diagram" :max-scale="1.3" />
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.sides {
+  display: flex;
+  min-height: 0;
+  flex: 1;
+  gap: 28px;
+}
+.listing {
+  flex: 1.45;
+  align-content: safe center;
+  overflow: hidden;
+  border: 1px solid var(--hairline);
+  border-radius: var(--radius);
+  background: var(--panel);
+  font: 21px/1.45 var(--font-mono);
+}
+.is-dense {
+  font-size: 18px;
+}
+.listing > div {
+  display: grid;
+  padding-right: 12px;
+  gap: 14px;
+  grid-template-columns: 4ch minmax(0, 1fr);
+}
+.listing span {
+  color: var(--soft);
+  text-align: right;
+}
+code {
+  padding-left: 4ch;
+  font: inherit;
+  overflow-wrap: anywhere;
+  tab-size: 2;
+  text-indent: -4ch;
+  white-space: pre-wrap;
+}
+.is-marked {
+  background: color-mix(in srgb, var(--tone-b) 14%, transparent);
+  box-shadow: inset 5px 0 var(--tone-b);
+  font-weight: 700;
+}
+</style>
