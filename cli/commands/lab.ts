@@ -11,13 +11,14 @@ const defaultLabHelp = `If you omit it, Peerlab uses the lab in the current dire
 const shareProgressOption = [
   '--session <address>',
   `Share your progress with the presenter of a workshop, using the address on their screen. This anonymously sends the
-  list of passing tasks, not your code. Peerlab remembers the address for 12 hours; use "--session none" to stop sharing.`,
+  IDs of the passing tasks and the failing rule, not your code.
+  Peerlab remembers the address for 12 hours; use "--session none" to stop sharing.`,
 ] as const
 const presenterAddressHelp = `The address on the presenter's screen, such as 192.168.1.5:3030. Peerlab remembers it for
   12 hours and shares the progress of your later checks.`
 const nameOption = [
   '--name <name>',
-  'The name that the presenter sees next to files you send (default: a number). Your progress stays anonymous.',
+  'The name that the presenter sees next to files you send (default: a number). Your progress stays anonymous until you ask for help.',
 ] as const
 const languageOption = [
   '--lang <language>',

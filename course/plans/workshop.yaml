@@ -28,9 +28,9 @@ agenda:
   - lab: 03-gossip
     minutes: 37
     notes: |
-      - **SAY** Make the first failing task pass, and then the next. If you're stuck, `npx peerlab lab hint 03-gossip` gives one hint at a time.
-      - **SEE** Walk around after five minutes. Common mistakes are echoing a rumor to its sender, delivering it twice, and an off-by-one TTL.
-      - **CLICK** The buttons in the presenter view add or remove five minutes. If you started with `--share`, ask a volunteer in the browser lab to press “Send to presenter”.
+      - **SAY** Make the first failing task pass, and then the next. If you're stuck, take a hint, or press “Ask for help”. In the terminal, that's the question mark.
+      - **SEE** With `--share`, the lab board opens here and shows who is stuck. Common mistakes are echoing a rumor to its sender, delivering it twice, and an off-by-one TTL.
+      - **CLICK** “Show this bug” projects the most common one. Near the end, ask a volunteer to press “Send to presenter”, under “Ask for help”.
   - module: 03-gossip
     title: Run your code
     only:
