@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
 import type { StuckGroup } from '../../../stage/protocol/lab-board.ts'
+import RuleSketch from './RuleSketch.vue'
 import { strings } from './strings.ts'
 import StuckTimes from './StuckTimes.vue'
 
@@ -41,7 +42,7 @@ const axisMinutes = computed(() => {
   <div class="stuck-groups" @pointerenter="held = groups" @pointerleave="held = undefined">
     <div class="columns" aria-hidden="true">
       <span>{{ text.people }}</span>
-      <span>{{ text.why }}</span>
+      <span class="why">{{ text.why }}</span>
       <div class="axis">
         <span>{{ text.stuckFor }}</span>
         <span v-for="tick of 3" :key="tick">{{ text.minutes((tick * axisMinutes) / 3) }}</span>
@@ -55,6 +56,7 @@ const axisMinutes = computed(() => {
       @click="emit('select', row.id)"
     >
       <b class="headcount">{{ row.people.length }}</b>
+      <RuleSketch v-if="row.diagram?.figure?.kind === 'sequence'" class="sketch" :figure="row.diagram.figure" />
       <button type="button" class="why" :aria-pressed="row.id === selected">
         <b>{{ row.label }}</b>
         <span>{{ row.tasks }} <strong v-if="row.names">· {{ row.names }}</strong></span>
@@ -90,7 +92,7 @@ const axisMinutes = computed(() => {
   align-items: center;
   border: 2px solid transparent;
   column-gap: 12px;
-  grid-template-columns: 72px minmax(0, 1.15fr) minmax(0, 1fr) 88px;
+  grid-template-columns: 72px 56px minmax(0, 1.15fr) minmax(0, 1fr) 88px;
 }
 span {
   color: var(--soft);
@@ -128,6 +130,7 @@ span {
   font-size: 40px;
 }
 .why {
+  grid-column: 3;
   text-align: left;
 }
 .why > * {
@@ -150,7 +153,8 @@ span {
   padding: 6px 0 0 86px;
 }
 @media (max-width: 900px) {
-  .columns {
+  .columns,
+  .sketch {
     display: none;
   }
   .group {
@@ -166,6 +170,9 @@ span {
   }
   .why b {
     font-size: 18px;
+  }
+  .why {
+    grid-area: why;
   }
   .times {
     grid-area: times;

@@ -63,7 +63,7 @@ test('lab progress is anonymous, even if an earlier release saved names with it'
   store.table('computers').set('c', { number: 1, name: 'Dana' })
   store.table('passed 00-hello').set('c', ['greet']).set('d', ['greet', 'answer'])
   const session = readSession(file, ['00-hello'], true)
-  expect(session.labs).toEqual([{ lab: '00-hello', passed: [2, 1] }])
+  expect(session.labs).toEqual([{ lab: '00-hello', passed: [2, 1], stuck: [] }])
   expect(JSON.stringify(session)).not.toContain('Dana')
 })
 
