@@ -81,7 +81,11 @@ watch(shown, (current, _, onCleanup) => {
         tabindex="0"
         @keydown.up.down.stop
       >
-        <div v-if="faultState && index === faultRow && !isExpanded" v-html="faultState.text"></div>
+        <div
+          v-if="faultState && index === faultRow && !isExpanded"
+          :class="{ 'is-at-row': stateRow >= 0 }"
+          v-html="faultState.text"
+        ></div>
         <p v-else-if="!shown" class="soft">{{ notice }}</p>
         <StepView v-else-if="isExpanded" v-bind="shown" @go="debugAt($event.node, $event.time, $event.event)" />
         <ChangedValues v-else :detail="shown.detail" />
@@ -153,8 +157,11 @@ watch(shown, (current, _, onCleanup) => {
   white-space: nowrap;
 }
 .is-tall {
-  height: 132px;
-  padding-top: 2px;
+  height: 96px;
+}
+/* The bar already names the node and the time. */
+.is-at-row :deep(.ff-state > p) {
+  display: none;
 }
 .is-expanded {
   height: 32vh;

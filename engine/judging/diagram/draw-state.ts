@@ -32,7 +32,7 @@ const weights = {
   isUsedAtMark: 2,
   hasChanged: 2,
   isRelevant: 2,
-  unwritten: 6.5,
+
   input: 4.5,
   timers: 2.5,
   timersAtFault: 9,
@@ -60,11 +60,12 @@ export function drawState(clues: HandlerClues, context: StateContext): HandlerSt
     ...shown
       .filter((field) => !isUnwritten(field))
       .map((field) => ({ row: drawField(field, relevance), rating: rate(field) })),
-    { row: drawUnwritten(unwritten), rating: weights.unwritten },
     { row: drawInput(input), rating: weights.input },
     { row: drawTimers(clues), rating: isAboutTime ? weights.timersAtFault : timersRating },
   ]
   const rows = candidates.sort((a, b) => b.rating - a.rating).flatMap(({ row }) => row ?? [])
+  // Many fields are unwritten for a good reason, so their row stays in view but doesn't lead.
+  if (unwritten.length > 0) rows.splice(1, 0, drawUnwritten(unwritten))
   const title = `What \`${handlerNames[input.kind]}\` saw and changed on ${who(node)} at ${formatClock(input.now)}`
   return rows.length === 0 ? undefined : { event, title, rows: rows.slice(0, maxRows) }
 }
@@ -128,9 +129,9 @@ function isUnwritten({ before, after, lastChange }: FieldHistory): boolean {
 }
 
 /** A forgotten assignment leaves a field as it started. Such fields share a row, so that busier ones can't hide them. */
-function drawUnwritten(fields: readonly FieldHistory[]): StateRow | undefined {
+function drawUnwritten(fields: readonly FieldHistory[]): StateRow {
   const value = fields.map(({ name, after }) => `${name} = ${formatState(after)}`).join(', ')
-  return fields.length === 0 ? undefined : { name: 'unchanged', value, remark: 'since startup' }
+  return { name: 'unchanged', value, remark: 'since startup' }
 }
 
 function drawInput(input: NodeEvent): StateRow | undefined {

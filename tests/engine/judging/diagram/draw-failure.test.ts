@@ -171,8 +171,8 @@ describe('the earlier change of state', () => {
   test('tells a stale field from one that was never written', async () => {
     const { state } = await draw(["if (id === 'h1' && !this.seen.has(id)) this.all.push(7)"], prose, hellos(4))
     expect(state?.rows).toMatchObject([
-      { name: 'unchanged', value: 'seen = {}', remark: 'since startup' },
       { name: 'message', value: '{ type: "hello", id: "h3" }' },
+      { name: 'unchanged', value: 'seen = {}', remark: 'since startup' },
       { name: 'all', value: '[7]', remark: expect.stringMatching(/^unchanged since [23]\d\d\b/) },
     ])
   })
