@@ -1,5 +1,5 @@
-import { existsSync, readdirSync } from 'node:fs'
-import { join, relative, sep } from 'node:path'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { join, posix, relative, sep } from 'node:path'
 import { foldersOf, placeholderDir } from '../../grading/lab/lab-folders.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
 import { languagesOf } from '../../grading/languages/language.ts'
@@ -50,7 +50,22 @@ export function copiedFiles(manifests: readonly Manifest[]): string[] {
     `labs/${id}/README.md`,
     `labs/${id}/manifest.json`,
   ])
-  return [...new Set([...names, studentTestFile, ...topFiles, ...labs])].sort()
+  return [...new Set([...names, studentTestFile, ...topFiles, ...labs, ...importedChecks(names)])].sort()
+}
+
+/** Some pictures and slides import parts of a lab's checks, so the pages need those even if the class skips that lab. */
+function importedChecks(paths: readonly string[]): string[] {
+  const isCheck = (path: string): boolean => /^labs\/[^/]+\/contract\//.test(path)
+  const pageSources = paths.filter((path) => /^(?:apps|slides|ui)\/.*\.(?:ts|vue)$/.test(path))
+  const checks = new Set(pageSources.flatMap(relativeImports).filter(isCheck))
+  // The loop also visits the files that it adds.
+  for (const path of checks) for (const imported of relativeImports(path).filter(isCheck)) checks.add(imported)
+  return [...checks]
+}
+
+function relativeImports(path: string): string[] {
+  const imports = readFileSync(join(projectRoot, path), 'utf8').matchAll(/ from '(\.[^']+)'/g)
+  return Array.from(imports, ([, specifier]) => posix.join(path, '..', specifier!))
 }
 
 function filesIn(folder: string): string[] {

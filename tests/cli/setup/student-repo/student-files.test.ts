@@ -18,11 +18,16 @@ it("students get the source and their labs' checks, but no dotfiles, build outpu
   const paths = copiedFiles([gossip])
   const own = ['README.md', 'contract/index.ts', 'manifest.json'].map((name) => `labs/03-gossip/${name}`)
   expect(paths).toEqual(expect.arrayContaining([...own, 'engine/lab.ts', 'cli/bin/peerlab.js', '.npmrc']))
-  expect(paths.filter((path) => /\/\.|\b(?:node_modules|dist|solutions)\/|^labs\/(?!03|LICENSE)/.test(path))).toEqual(
-    [],
-  )
+  expect(paths.filter((path) => /\/\.|\b(?:node_modules|dist|solutions)\//.test(path))).toEqual([])
   expect(paths.filter((path) => !existsSync(join(projectRoot, path)))).toEqual([])
   expect(paths).toEqual([...new Set(paths)].sort())
+})
+
+it('of the other labs, students get only the parts of the checks that the pages import', () => {
+  const others = copiedFiles([gossip]).filter((path) => /^labs\/(?!03|LICENSE)/.test(path))
+  expect(others).toContain('labs/14-storage/contract/evidence.ts')
+  expect(others, 'an indirect import').toContain('labs/15-design/contract/arrivals.ts')
+  expect(others.filter((path) => !/\/contract\/(?!index|properties)/.test(path))).toEqual([])
 })
 
 it('isWithin accepts only paths that stay inside the directory', () => {
