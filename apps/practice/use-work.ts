@@ -1,5 +1,6 @@
 import { computed, onScopeDispose, ref, shallowRef } from 'vue'
 import { planParts } from '../../course/labs/parts.ts'
+import { isReleasedStarter } from '../../course/labs/released-starters.ts'
 import type { Compiled } from '../../ui/labs/code/compile.ts'
 import { Compiler } from '../../ui/labs/code/compiler.ts'
 import type { Files, Lab } from '../../ui/labs/code/labs.ts'
@@ -138,7 +139,7 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
   const isStarter = computed(() => lab.files.every((name) => work.value.files[name] === lab.starter[name]))
 
   const parts = planParts(lab, {
-    isStarter: (name) => saved.files[name] === lab.starter[name],
+    isStarter: (name) => saved.files[name] === lab.starter[name] || isReleasedStarter(name, saved.files[name]!),
     completedFile: (id) => completedFile(id, course),
   })
   if (Object.keys(parts.files).length > 0) replace(parts.files)

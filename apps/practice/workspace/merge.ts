@@ -1,4 +1,5 @@
 /** Three-way merges of a lab's work. Files merge whole, so the student never gets code that nobody wrote. */
+import { isReleasedStarter } from '../../../course/labs/released-starters.ts'
 import type { SharedWork } from '../../../stage/protocol/lab-workspace.ts'
 import type { Files } from '../../../ui/labs/code/labs.ts'
 import {
@@ -37,10 +38,18 @@ export function mergeFromDisk(work: Work, onDisk: SharedWork, starter: Files): W
 
 /** Adds work that the browser stored without a workspace. It only ever replaces starter code. */
 export function mergeStandalone(work: Work, standalone: Work, starter: Files): Work {
-  const { merged, hasConflict } = merge(withStarter(undefined, starter), standalone, work)
+  // Either side may have an earlier release's starter, which isn't an edit.
+  const baseFiles = { ...starter, ...releasedStarters(work.files) }
+  const edits = changedFiles({ ...starter, ...releasedStarters(standalone.files) }, standalone.files)
+  const ours = { ...standalone, files: { ...baseFiles, ...edits } }
+  const { merged, hasConflict } = merge(withStarter(undefined, baseFiles), ours, work)
   const result = addToHistory({ ...editFiles(work, merged.files, starter), ...merged }, standalone)
   if (hasConflict) return { ...result, syncNotice: 'conflict' }
   return haveSameText(work.files, merged.files) ? result : { ...result, syncNotice: 'imported' }
+}
+
+function releasedStarters(files: Files): Files {
+  return Object.fromEntries(Object.entries(files).filter(([name, text]) => isReleasedStarter(name, text)))
 }
 
 /** Keeps every version of the code in `other`. */
