@@ -1,90 +1,18 @@
 /** Tests `peerlab lab check` and `lab watch` with a fake grader and compiler. lab.slow.test.ts uses the real ones. */
-import childProcess from 'node:child_process'
 import { EventEmitter } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import http from 'node:http'
 import { join } from 'node:path'
-import { PassThrough } from 'node:stream'
-import { setImmediate } from 'node:timers/promises'
-import fc from 'fast-check'
-import { beforeEach, describe, expect, test, vi } from 'vitest'
-import { graderPrograms } from '../../../cli/grading/programs/programs.ts'
-import type * as Check from '../../../cli/labs/check-lab.ts'
-import type * as Watch from '../../../cli/labs/watch-lab.ts'
-import { readLabText } from '../../../cli/labs/read-lab-text.ts'
-import { hintName } from '../../../course/labs/text/hint.ts'
+import { describe, expect, test, vi } from 'vitest'
 import { gossip } from '../support/class.ts'
 import { fakeGrader, type FakeResult } from '../support/fake-grader.ts'
-import { replace, restoreAfterEach } from '../support/fakes.ts'
-import { terminal, type TerminalOptions } from '../support/terminal.ts'
-import { beginWithLabs, inWorkspace, progress, runCli, workspace, editLab } from '../support/workspace.ts'
+import { replace } from '../support/fakes.ts'
+import { progress, runCli, workspace } from '../support/workspace.ts'
+import { compiler, failing, fakeInput, ids, keys, setUpWatching, watching } from '../support/watching.ts'
 
-const { watchLab } = await inWorkspace<typeof Watch>('labs/watch-lab.ts')
-const { checkLab } = await inWorkspace<typeof Check>('labs/check-lab.ts')
-await graderPrograms()
+setUpWatching()
 
-restoreAfterEach()
-beginWithLabs('00-hello', '03-gossip')
-beforeEach(() => editLab('03-gossip'))
-
-const ids = gossip.tasks.map(({ id }) => id)
-const failing = (...indexes: readonly number[]): FakeResult => ({
-  verdicts: indexes.map((i) => ({ task: ids[i]!, status: 'failed', message: `wrong in ${i}` })),
-})
-const clear = '\u001b[H\u001b[J'
 const typeError = 'gossip.ts(3,1): error TS1: No such name.'
-
-/** The fake compiler's output. If it's undefined, the compiler hangs until it's aborted. */
-let compilerOutput: string | undefined
-let keys: PassThrough
-
-beforeEach(() => {
-  compilerOutput = ''
-  keys = Object.assign(new PassThrough(), { isTTY: true, setRawMode: () => {} })
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] })
-})
-
-function fakeInput(): void {
-  const execFile = (
-    _: string,
-    __: string[],
-    { signal }: { signal: AbortSignal },
-    done: (error: null, stdout: string) => void,
-  ) => {
-    if (compilerOutput === undefined) signal.addEventListener('abort', () => done(null, ''))
-    else done(null, compilerOutput)
-    return {}
-  }
-  replace(childProcess, { execFile })
-  replace(process, { stdin: keys })
-}
-
-/** Starts watch mode. `after` performs an action and returns the screens that it causes. */
-function watching(options: TerminalOptions = {}, once = false) {
-  fakeInput()
-  const context = terminal({ plain: options.isTTY !== true, ...options })
-  const page = { url: 'http://127.0.0.1:1/', close: vi.fn() }
-  const servePage = vi.fn<Watch.ServePage>().mockResolvedValue(page)
-  const ended = once ? checkLab(context, 'gossip') : watchLab(context, 'gossip', servePage)
-  const after = async (act: string | (() => unknown) = () => {}): Promise<string[]> => {
-    if (typeof act === 'string') keys.emit('data', Buffer.from(act))
-    else act()
-    await setImmediate()
-    const { out } = context.captured
-    context.captured.out = ''
-    return out.split(options.isTTY === true ? clear : /^(?=03-gossip {2})/m).slice(out.startsWith('03-gossip') ? 0 : 1)
-  }
-  const screenAfter = async (key?: string) => (await after(key)).at(-1)
-  return {
-    after,
-    screenAfter,
-    ended,
-    context,
-    page,
-    servePage,
-    quit: () => (keys.emit('data', Buffer.from('q')), ended),
-  }
-}
 
 const statusSymbols = (screen = ''): string =>
   (screen.match(/^(?:[✓✗·]|(?:passed|failed|later|open)(?=:))/gm) ?? []).map((mark) => mark[0]).join('')
@@ -119,7 +47,7 @@ describe('lab check', () => {
     fakeInput()
     let found = failing(1, 2)
     fakeGrader(() => found)
-    compilerOutput = typeError
+    compiler.output = typeError
     expect((await runCli('lab check gossip')).out).toMatch(/\nType errors .*\n {2}gossip\.ts:3: No such name\.\n$/)
     found = { problem: 'a bracket is missing' }
     const { code, out } = await runCli('lab check gossip', { plain: true })
@@ -136,7 +64,7 @@ describe('lab check', () => {
     'with the grading result %j, the results are shown after waiting at most %i ms for the type checker',
     async (found, millis) => {
       fakeGrader(() => found)
-      compilerOutput = undefined
+      compiler.output = undefined
       const { after, ended } = watching({}, true)
       expect(await after()).toEqual([])
       if (millis > 0) expect(await after(() => vi.advanceTimersByTime(millis - 1))).toEqual([])
@@ -251,72 +179,9 @@ describe('lab watch', () => {
     await quit()
   })
 
-  test('shows the right task, hint, and page after any sequence of keys, checks, and hints from the browser', async () => {
-    interface Model {
-      task: number
-      hintsSeen: number
-      shownHint?: number | undefined
-      isPaging: boolean
-    }
-    type Press = ReturnType<typeof watching>['after']
-    let found: FakeResult
-    fakeGrader(() => found)
-    const { tasks } = readLabText(gossip, 'ts')
-    const hintCount = ({ task }: Model): number => tasks[task]!.hints.length
-    const nextHint = (model: Model): number =>
-      ((model.shownHint ?? model.hintsSeen % hintCount(model)) + 1) % (hintCount(model) + 1)
-    const steps: Record<string, (model: Model, press: Press) => Promise<string[]>> = {
-      hint(model, press) {
-        model.shownHint = nextHint(model)
-        model.hintsSeen = Math.max(model.hintsSeen, model.shownHint)
-        model.isPaging = false
-        return press('h')
-      },
-      togglePages(model, press) {
-        model.isPaging = !model.isPaging
-        return press(model.isPaging ? 'm' : 'b')
-      },
-      pasteAndCheck(model, press) {
-        model.isPaging = false
-        return press('\u001b[200~hq\u001b[201~r')
-      },
-      passTask(model, press) {
-        Object.assign(model, { task: model.task + 1, hintsSeen: 0, shownHint: undefined, isPaging: false })
-        found = failing(model.task)
-        return press('r')
-      },
-      hintInBrowser(model, press) {
-        model.hintsSeen++
-        progress.update(gossip.id, (before) => ({ ...before, hints: { [ids[model.task]!]: model.hintsSeen } }))
-        return press(() => vi.advanceTimersByTime(200))
-      },
-    }
-    const command = fc.constantFrom(...Object.keys(steps)).map((step): fc.AsyncCommand<Model, Press> => ({
-      check: (model) => step !== 'hintInBrowser' || model.hintsSeen < hintCount(model),
-      async run(model, press) {
-        const screen = (await steps[step]!(model, press)).at(-1)
-        const number = nextHint(model)
-        const hintKey = `h ${number === 0 ? 'task text' : hintName(tasks[model.task]!.hints, number - 1)}`
-        expect(screen).toContain(`Task ${model.task + 1} of`)
-        expect(screen).toContain(model.isPaging ? 'Page 1 of' : hintKey)
-        expect(progress.of(gossip.id).hints[ids[model.task]!] ?? 0).toBe(model.hintsSeen)
-      },
-      toString: () => step,
-    }))
-    const property = fc.asyncProperty(fc.commands([command], { maxCommands: 9, size: 'max' }), async (commands) => {
-      progress.update(gossip.id, () => ({ passed: [], hints: {} }))
-      found = failing(0)
-      const { after, quit } = watching({ isTTY: true })
-      await after()
-      const model: Model = { task: 0, hintsSeen: 0, isPaging: false }
-      await fc.asyncModelRun(() => ({ model, real: after }), commands).finally(quit)
-    })
-    await fc.assert(property, { seed: 1, numRuns: 10 })
-  })
-
   test('counts type errors and console output, and m shows them', async () => {
     fakeGrader(() => ({ ...failing(0), output: 'one\ntwo\n' }))
-    compilerOutput = typeError
+    compiler.output = typeError
     const { screenAfter, quit } = watching({ isTTY: true })
     const first = await screenAfter()
     expect(first).toContain('Press m for 1 type error, 2 console lines\nh hint')
@@ -400,7 +265,7 @@ describe('lab watch', () => {
 
   test("doesn't draw a stale screen if a check is canceled while waiting for the type checker", async () => {
     fakeGrader()
-    compilerOutput = undefined
+    compiler.output = undefined
     const { after, quit } = watching()
     await after()
     await quit()

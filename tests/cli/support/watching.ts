@@ -1,0 +1,81 @@
+/** Runs `lab watch` on the gossip lab, with a fake keyboard and type checker. */
+import childProcess from 'node:child_process'
+import { PassThrough } from 'node:stream'
+import { setImmediate } from 'node:timers/promises'
+import { beforeEach, vi } from 'vitest'
+import { graderPrograms } from '../../../cli/grading/programs/programs.ts'
+import type * as Check from '../../../cli/labs/check-lab.ts'
+import type * as Watch from '../../../cli/labs/watch-lab.ts'
+import { gossip } from './class.ts'
+import type { FakeResult } from './fake-grader.ts'
+import { replace, restoreAfterEach } from './fakes.ts'
+import { terminal, type TerminalOptions } from './terminal.ts'
+import { beginWithLabs, inWorkspace, editLab } from './workspace.ts'
+
+const { watchLab } = await inWorkspace<typeof Watch>('labs/watch-lab.ts')
+const { checkLab } = await inWorkspace<typeof Check>('labs/check-lab.ts')
+await graderPrograms()
+
+export const ids = gossip.tasks.map(({ id }) => id)
+export const failing = (...indexes: readonly number[]): FakeResult => ({
+  verdicts: indexes.map((i) => ({ task: ids[i]!, status: 'failed', message: `wrong in ${i}` })),
+})
+const clear = '\u001b[H\u001b[J'
+
+/** The fake compiler's output. If it's undefined, the compiler hangs until it's aborted. */
+export const compiler: { output?: string | undefined } = {}
+export let keys: PassThrough
+
+/** Starts each test with a workspace, a keyboard, and fake timers. */
+export function setUpWatching(): void {
+  restoreAfterEach()
+  beginWithLabs('00-hello', '03-gossip')
+  beforeEach(() => editLab('03-gossip'))
+  beforeEach(() => {
+    compiler.output = ''
+    keys = Object.assign(new PassThrough(), { isTTY: true, setRawMode: () => {} })
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] })
+  })
+}
+
+export function fakeInput(): void {
+  const execFile = (
+    _: string,
+    __: string[],
+    { signal }: { signal: AbortSignal },
+    done: (error: null, stdout: string) => void,
+  ) => {
+    if (compiler.output === undefined) signal.addEventListener('abort', () => done(null, ''))
+    else done(null, compiler.output)
+    return {}
+  }
+  replace(childProcess, { execFile })
+  replace(process, { stdin: keys })
+}
+
+/** Starts watch mode. `after` performs an action and returns the screens that it causes. */
+export function watching(options: TerminalOptions = {}, once = false) {
+  fakeInput()
+  const context = terminal({ plain: options.isTTY !== true, ...options })
+  const page = { url: 'http://127.0.0.1:1/', close: vi.fn() }
+  const servePage = vi.fn<Watch.ServePage>().mockResolvedValue(page)
+  const ended = once ? checkLab(context, 'gossip') : watchLab(context, 'gossip', servePage)
+  const after = async (act: string | (() => unknown) = () => {}): Promise<string[]> => {
+    if (typeof act === 'string') keys.emit('data', Buffer.from(act))
+    else act()
+    await setImmediate()
+    const { out } = context.captured
+    context.captured.out = ''
+    return out.split(options.isTTY === true ? clear : /^(?=03-gossip {2})/m).slice(out.startsWith('03-gossip') ? 0 : 1)
+  }
+  const screenAfter = async (key?: string) => (await after(key)).at(-1)
+  return {
+    after,
+    screenAfter,
+    ended,
+    context,
+    page,
+    servePage,
+    quit: () => (keys.emit('data', Buffer.from('q')), ended),
+  }
+}
