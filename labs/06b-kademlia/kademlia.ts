@@ -1,6 +1,11 @@
 import {
+  bytesOf,
   isRequest,
+  listOf,
+  record,
   Requests,
+  sizedMessages,
+  whole,
   type Address,
   type Command,
   type Host,

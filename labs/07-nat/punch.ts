@@ -1,5 +1,8 @@
 import {
+  listOf,
+  record,
   RelayClient,
+  whole,
   type Address,
   type Circuit,
   type Command,

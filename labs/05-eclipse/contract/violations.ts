@@ -89,7 +89,7 @@ export function overNetgroupLimit(name: MapName, used: number, limit: number): V
   if (name === 'tried') {
     return violation('eclipse/netgroup-limit', {
       should: `Addresses in one netgroup should get at most ${limit} slots of \`tried\``,
-      cause: 'Does the slot depend only on `groupOf(address)` and one of `triedPerGroup` values?',
+      cause: 'How many different slots can addresses with the same `groupOf(address)` reach?',
       ...facts,
     })
   }
