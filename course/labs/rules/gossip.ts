@@ -7,7 +7,7 @@ export const gossip: RulePrompts = {
   'gossip/deliver-payload': ['Delivers the wrong payload', 'What did the publisher want the application to see?'],
   'gossip/deliver-new': ['Doesn’t deliver a new rumor', 'In which ways can a rumor first reach a node?'],
   'gossip/own-state': ['Nodes share state', 'How could one node know what another has seen?'],
-  'gossip/deliver-once': ['Delivers a rumor twice', 'How does the second copy differ from the first?'],
+  'gossip/deliver-once': ['Delivers a rumor twice', 'What does a node need to know when a second copy arrives?'],
   'gossip/drop-duplicates': ['Doesn’t drop a duplicate', 'Who still needs this rumor when the second copy arrives?'],
   'gossip/no-echo': ['Sends the rumor back', 'Which neighbor is certain to have this rumor already?'],
   'gossip/reach': ['Misses some nodes', 'Where did the rumor stop, and why there?'],

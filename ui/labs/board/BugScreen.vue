@@ -74,9 +74,6 @@ const tally = computed(() => {
   fill: var(--paper);
   stroke: var(--tone-b);
   stroke-width: 5;
-  transition:
-    fill 0.5s,
-    stroke 0.5s;
 }
 .rings .is-fixed {
   fill: var(--tone-c);

@@ -11,8 +11,19 @@ const { code } = defineProps<{ code: CodePreview }>()
 
 const text = strings.projector
 const indent = computed(() => Math.min(...code.lines.map((line) => line.search(/\S/)).filter((column) => column >= 0)))
-/** Long lines wrap, so a dense excerpt needs smaller type to fit. */
-const isDense = computed(() => code.lines.join('').length > 480)
+/** How much text the listing holds at each font size, allowing for the indent of wrapped lines. */
+const capacities = [
+  { fontPx: 24, columns: 36, rows: 14 },
+  { fontPx: 21, columns: 42, rows: 16 },
+  { fontPx: 18, columns: 50, rows: 19 },
+]
+const minFontPx = 15
+
+function countRows(columns: number): number {
+  return code.lines.reduce((sum, line) => sum + Math.max(1, Math.ceil((line.length - indent.value) / columns)), 0)
+}
+
+const fontPx = computed(() => capacities.find(({ columns, rows }) => countRows(columns) <= rows)?.fontPx ?? minFontPx)
 </script>
 
 <template>
@@ -25,13 +36,13 @@ const isDense = computed(() => code.lines.join('').length > 480)
       </div>
     </header>
     <div class="sides">
-      <div class="listing" :class="{ 'is-dense': isDense }">
+      <div class="listing" :style="{ fontSize: `${fontPx}px` }">
         <div v-for="(line, i) of code.lines" :key="i" :class="{ 'is-marked': code.firstLine + i === code.markedLine }">
           <span>{{ code.firstLine + i }}</span>
           <code>{{ line.slice(indent) }}</code>
         </div>
       </div>
-      <FittedFigure v-if="code.diagram?.figure || code.diagram?.comparison" :diagram="code.diagram" :max-scale="1.3" />
+      <FittedFigure v-if="code.diagram?.figure || code.diagram?.comparison" :diagram="code.diagram" :max-scale="1.15" />
     </div>
   </div>
 </template>
@@ -44,16 +55,14 @@ const isDense = computed(() => code.lines.join('').length > 480)
   gap: 28px;
 }
 .listing {
-  flex: 1.45;
+  flex: 1.6;
   align-content: safe center;
   overflow: hidden;
   border: 1px solid var(--hairline);
   border-radius: var(--radius);
   background: var(--panel);
-  font: 21px/1.45 var(--font-mono);
-}
-.is-dense {
-  font-size: 18px;
+  font-family: var(--font-mono);
+  line-height: 1.4;
 }
 .listing > div {
   display: grid;

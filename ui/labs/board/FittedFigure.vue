@@ -16,6 +16,9 @@ const { diagram, maxScale = 1 } = defineProps<{
   maxScale?: number
 }>()
 
+/** In a flatter sequence diagram, the labels would cover the arrows. */
+const minSequenceHeight = 230
+
 const frameSize = useSize(useTemplateRef('frame') as Ref<HTMLElement | undefined>)
 const contentSize = useSize(useTemplateRef('content') as Ref<HTMLElement | undefined>)
 
@@ -27,8 +30,8 @@ const drawing = computed(() => {
   if (figure.kind !== 'sequence') return { width, markup: figureHtml(figure, { width }) }
   // A sequence that has to shrink is laid out again, so that it still spans the frame.
   const height = Math.max(1, frameSize.value.height / maxScale)
-  const stretch = Math.min(2, layOutSequence(figure, width, height).height / height)
-  const layout = layOutSequence(figure, width * stretch, height)
+  const neededHeight = layOutSequence(figure, width, Math.max(height, minSequenceHeight)).height
+  const layout = layOutSequence(figure, width * Math.min(2, neededHeight / height), neededHeight)
   const markup = html`<div class="failure-figure">${headingSvg(figure, layout)}${sequenceSvg(figure, layout)}</div>`
   return { width: layout.width, markup }
 })

@@ -34,6 +34,14 @@ const detail = useTemplateRef('detail')
 const spotlight = computed(() => room.get(spotlightEntry))
 const backLabel = computed(() => (step ? text.backToProgress : text.backToSlide))
 const count = (state: PersonState): number => board.stops.reduce((sum, stop) => sum + stop[state], 0)
+const census = computed(() => {
+  const states = (['stuck', 'moving', 'offline'] as const).filter((state) => state === 'moving' || count(state) > 0)
+  const parts = new Intl.ListFormat('en').formatToParts(states).map(({ value }) => {
+    const state = states.find((each) => each === value)
+    return { state, text: state === undefined ? value : text.state(count(state), state) }
+  })
+  return [...parts, { state: undefined, text: '.' }]
+})
 const headline = computed(() => {
   const [largest] = board.groups
   const sharesRule = largest?.hasRule && largest.id !== compileRule && largest.people.length > 1
@@ -88,9 +96,10 @@ function editQuestion(id: string, draft: string | undefined): void {
         <h1>{{ headline }}</h1>
         <p class="board-census">
           {{ text.of(count('stuck') + count('moving') + count('offline')) }}
-          <b data-state="stuck">{{ text.state(count('stuck'), 'stuck') }}</b>,
-          <b data-state="moving">{{ text.state(count('moving'), 'moving') }}</b>, and
-          {{ text.state(count('offline'), 'offline') }}.
+          <template v-for="({ text: part, state }, i) of census" :key="i">
+            <b v-if="state" :data-state="state">{{ part }}</b>
+            <template v-else>{{ part }}</template>
+          </template>
         </p>
         <StuckGroups
           v-if="board.groups.length > 0"

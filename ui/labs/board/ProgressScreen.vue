@@ -169,7 +169,7 @@ const heading = computed(() => {
 }
 .invitation b {
   display: block;
-  font-size: 72px;
+  font-size: 64px;
 }
 .invitation img {
   width: 300px;

@@ -54,7 +54,7 @@ function finishEditing(): void {
     >
       {{ isOffered ? strings.groups.offered : strings.groups.offer }}
     </button>
-    <small>{{ text.offerNote }}</small>
+    <small>{{ group.people.every(({ name }) => name) ? text.asked : text.offerNote }}</small>
   </section>
   <section v-else class="board-panel">
     <div class="caption">{{ text.title }}: {{ group.label }}</div>

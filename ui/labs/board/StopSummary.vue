@@ -51,6 +51,7 @@ const descriptions = computed(() =>
 }
 .pile {
   --size: clamp(6px, 1vw, 13px);
+  max-width: 85%;
   width: calc(6 * var(--size) + 10px);
   flex-wrap: wrap-reverse;
   gap: 2px;

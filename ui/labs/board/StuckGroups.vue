@@ -58,7 +58,7 @@ const axisMinutes = computed(() => {
       <b class="headcount">{{ row.people.length }}</b>
       <RuleSketch v-if="row.diagram?.figure?.kind === 'sequence'" class="sketch" :figure="row.diagram.figure" />
       <button type="button" class="why" :aria-pressed="row.id === selected">
-        <b>{{ row.label }}</b>
+        <b :title="row.label">{{ row.label }}</b>
         <span>{{ row.tasks }} <strong v-if="row.names">· {{ row.names }}</strong></span>
       </button>
       <StuckTimes class="times" :people="row.people" :axis-minutes="axisMinutes" />
@@ -92,7 +92,7 @@ const axisMinutes = computed(() => {
   align-items: center;
   border: 2px solid transparent;
   column-gap: 12px;
-  grid-template-columns: 72px 56px minmax(0, 1.15fr) minmax(0, 1fr) 88px;
+  grid-template-columns: 72px 52px minmax(0, 1.1fr) minmax(0, 1fr) 88px;
 }
 span {
   color: var(--soft);
@@ -111,8 +111,9 @@ span {
   white-space: nowrap;
 }
 .group {
+  min-height: 56px;
   max-height: 86px;
-  flex: 1 0 58px;
+  flex: 1 0 auto;
   box-shadow: 0 1px var(--hairline);
   cursor: pointer;
 }
@@ -139,7 +140,10 @@ span {
   text-overflow: ellipsis;
 }
 .why b {
-  font-size: 20px;
+  display: -webkit-box;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 2;
+  font-size: clamp(18px, 1.4vw, 20px);
   line-height: 1.15;
 }
 .why span {
