@@ -50,7 +50,7 @@ export class CodeInbox {
   }
 
   #find(id: string): SentRow {
-    const row = this.#rows.values().find((each) => each.id === id)
+    const row = [...this.#rows.values()].find((each) => each.id === id)
     if (row === undefined) throw new RejectedRequestError('This code was replaced or dismissed. Preview it again.')
     return row
   }

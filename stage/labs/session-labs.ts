@@ -189,7 +189,7 @@ export class SessionLabs {
   #register(from: string, { name, simulated }: LabWork): Computer {
     const existing = this.#computers.get(from)
     if (existing !== undefined && name === undefined) return existing
-    const number = existing?.number ?? Math.max(0, ...this.#computers.values().map((each) => each.number)) + 1
+    const number = existing?.number ?? Math.max(0, ...Array.from(this.#computers.values(), (each) => each.number)) + 1
     if (number > maxComputers) throw new RejectedRequestError(`The session is full (limit: ${maxComputers} computers).`)
     const next = {
       number,
