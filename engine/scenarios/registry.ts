@@ -1,3 +1,4 @@
+import { wire } from './06-libp2p/wire.ts'
 import { amplification } from './08-dos/amplification/index.ts'
 import { architectures } from './01-centralized-vs-decentralized/architectures/index.ts'
 import { averaging } from './03-gossip/averaging.ts'
@@ -96,6 +97,7 @@ const known: Scenario[] = [
   chainSync,
   largeMessages,
   ...[lateBlocks, missedVotes, nodeRestarts, slowConfirmations, finalityLag, slowLookups, onCall],
+  wire,
 ]
 
 /** Custom scenarios can't reuse the ID of a built-in one. */

@@ -27,6 +27,8 @@ export const settings: { readonly [scenario: string]: Values } = {
   impostor: { pairs: 1 },
   escrow: { size: 7, dishonest: 0.5 },
   kademlia: { size: 32 },
+  // In the modes that only a lab's checks drive, nothing depends on the seed.
+  wire: { mode: 'conversation' },
   chord: { size: 20, upkeep: 1000 },
   'punching-odds': { pairs: 5, probes: 100 },
   'first-spy': { messages: 10 },

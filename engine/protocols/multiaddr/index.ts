@@ -1,4 +1,5 @@
 /** Multiaddr parsing and encoding, with the dialer and listener that use it. */
+export { decodeVarint, encodeVarint } from '../../core/varint.ts'
 export { describeDialFailure } from './dial-failure.ts'
 export {
   dialHosts,
@@ -14,9 +15,7 @@ export { MultiaddrDialer, type DialLayer, type DialMultiaddr, type MultiaddrDial
 export { MultiaddrListener, NameServer, type MultiaddrListenerOptions } from './listener.ts'
 export {
   decodeMultiaddr,
-  decodeVarint,
   encodeMultiaddr,
-  encodeVarint,
   formatMultiaddr,
   isMultiaddrFault,
   multiaddrOf,

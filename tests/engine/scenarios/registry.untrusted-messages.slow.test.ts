@@ -58,6 +58,7 @@ const unconstrainedFields: { readonly [scenario: string]: readonly string[] } = 
   'slow-lookups': ['found.provider', 'result.provider'],
   sybil: ['ping.nonce'],
   takedown: ['rumor.payload', 'query.name'],
+  wire: ['bytes.bytes'],
 }
 
 /** String fields with no length limit, because the accompanying payload has none either. */
