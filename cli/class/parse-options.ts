@@ -27,10 +27,13 @@ export function checkEncoding(encoding: string | undefined): void {
   }
 }
 
-/** Parses a list such as `03-gossip,discovery` and returns the labs in course order. Default: every graded lab. */
+/**
+ * Parses a list such as `03-gossip,discovery` and returns the labs in course order. Default: every graded lab that isn't
+ * opt-in.
+ */
 export function parseLabList(text: string | undefined): Manifest[] {
   const all = readManifests()
-  if (text === undefined) return all.filter(({ graded }) => graded)
+  if (text === undefined) return all.filter(({ graded, optIn }) => graded && !optIn)
   // A challenge is always graded along with its parent lab, so naming a challenge selects that lab.
   const ids = text
     .split(',')

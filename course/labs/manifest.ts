@@ -9,6 +9,8 @@ export interface Manifest {
   readonly graded: boolean
   /** Leaves the lab out of `peerlab grade` unless it's named, so that adding it to a course changes no total. */
   readonly optional?: true
+  /** Also leaves the lab out of `class grade` unless it's named, even if students hand it in. */
+  readonly optIn?: true
   /**
    * Makes this lab an optional challenge for the lab with this ID. A challenge's tasks award medals instead of points.
    */

@@ -29,7 +29,8 @@ const targetCache = new WeakMap<ImportSheet, { readonly labs: string; readonly t
 function findTargets(sheet: ImportSheet, labs: readonly string[]): GradeTarget[] {
   const { marks: gradeColumns, chosen = [] } = sheet
   const format = formatOf(sheet)
-  const known = readManifests()
+  // An opt-in lab that the class doesn't use must not claim a column such as "Lab 10: the peer wire protocol".
+  const known = readManifests().filter(({ id, optIn }) => !optIn || labs.includes(id))
   const labsByColumn = new Map(gradeColumns.map((column) => [column, labsIn(column.name, known)] as const))
   const columnOf = (lab: string): GradeColumn | undefined => {
     const chosenName = chosen.find(([id]) => id === lab)?.[1]

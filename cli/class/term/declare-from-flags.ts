@@ -50,7 +50,7 @@ export async function declareFromFlags(flags: GradingRequest, run: RunInputs): P
   const routing = routeDownload(earlier, download)
   if (earlier !== undefined && !run.anyway) {
     if (flags.due === undefined) confirmSavedDeadline(download, routing, request)
-    if (flags.labs === undefined) confirmSavedLabs(download, earlier)
+    if (flags.labs === undefined && labsSpecified) confirmSavedLabs(download, earlier)
   }
   return {
     settings: {
