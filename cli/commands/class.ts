@@ -53,7 +53,7 @@ function gradeCommand(context: Context): Command {
     .option(
       '--labs <ids>',
       `Comma-separated labs to grade, such as 03-gossip,discovery (default: every graded lab that
-      students have worked on)`,
+      students have worked on, except 06c-wire)`,
     )
     .option(...revisionOption)
     .option('--key <file>', hiddenTestsHelp)

@@ -159,6 +159,16 @@ const predictions: { readonly [lab: string]: readonly Prediction[] } = {
       because: 'XOR distance ignores geography, and two random nodes are in different regions 63% of the time.',
     },
   ],
+  '06c-wire': [
+    {
+      id: 'bytes-sent',
+      text: 'Your node dials js-libp2p, and each side pings and identifies the other. Your ping, echo, and identify answer total 166 bytes. How many bytes does your node send in all, before encryption?',
+      unit: 'bytes',
+      spec: { scenario: 'wire', seed: 7 },
+      metric: 'written',
+      because: 'The connection and all four streams each negotiate a protocol, and every frame has a 12-byte header.',
+    },
+  ],
   '07-nat': [
     {
       id: 'symmetric',

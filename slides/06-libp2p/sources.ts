@@ -72,6 +72,13 @@ export const sources: Sources = {
     title: 'Identify v1.0.0',
     url: 'https://github.com/libp2p/specs/blob/7740c076350b6636b868a9e4a411280eea34d335/identify/README.md#overview',
   },
+  'libp2p-yamux': {
+    name: 'libp2p yamux',
+    group: 'libp2p',
+    about: 'framing',
+    title: 'yamux',
+    url: 'https://github.com/libp2p/specs/blob/019f09f072aa35780032cd5a996f69964abeb425/yamux/README.md#framing',
+  },
   'libp2p-mplex': {
     name: 'libp2p mplex',
     group: 'libp2p',

@@ -13,6 +13,7 @@ const shortLabels: { readonly [lab: string]: Partial<LabLabel> } = {
   '05-eclipse': { name: 'Eclipse' },
   '06a-multiaddr': { name: 'Multiaddrs' },
   '06b-kademlia': { name: 'Kademlia' },
+  '06c-wire': { name: 'libp2p', topic: 'Byte streams' },
   '07-nat': { name: 'NAT' },
   '08-dos': { name: 'DoS' },
   '10-swarm': { topic: 'Tit-for-tat' },

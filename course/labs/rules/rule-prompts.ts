@@ -10,6 +10,7 @@ import { multiaddr } from './multiaddr.ts'
 import { nat } from './nat.ts'
 import { partitions } from './partitions.ts'
 import { scoring } from './scoring.ts'
+import { wire } from './wire.ts'
 import type { RulePrompts } from './rule-prompt.ts'
 
 export const rulePrompts: RulePrompts = {
@@ -22,6 +23,7 @@ export const rulePrompts: RulePrompts = {
   ...eclipse,
   ...multiaddr,
   ...kademlia,
+  ...wire,
   ...nat,
   ...dos,
   ...scoring,

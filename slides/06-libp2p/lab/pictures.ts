@@ -2,10 +2,12 @@ import { act } from '@peerlab/engine/judging'
 import type { LabPictures } from '../../../ui/pictures/lab-picture.ts'
 import { kademlia } from './kademlia.ts'
 import { multiaddr } from './multiaddr.ts'
+import { wirePicture } from './wire.ts'
 
 export const pictures: LabPictures = {
   '06a-multiaddr': multiaddr,
   '06b-kademlia': kademlia,
+  '06c-wire': wirePicture,
   '06b-kademlia-challenge': {
     seed: kademlia.seed,
     parameters: { size: 24, k: 3, idBytes: 8, lookups: 0, duration: 5000 },

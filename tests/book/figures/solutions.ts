@@ -150,6 +150,14 @@ export const solutions: Record<string, Solution> = {
     moves: each('Lose the %', 'TCP packet of handshake 1', 'QUIC packet of handshake 3', 'TCP packet of handshake 1'),
     shows: 'sabotage',
   },
+  '06-libp2p/WireCuts': {
+    moves: [
+      ['Cut 1', 31],
+      ['Cut 3', 95],
+    ],
+    shows: 'loses 4 of 4',
+    nearMiss: [['Cut 1', 31]],
+  },
   '06-libp2p/StreamJam': {
     moves: [...each('Lose a % packet on QUIC', 'blocks', 'votes', 'DHT', 'chat', 'ping'), 10_000],
     shows: 'All clear',

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { checkDownload } from '../../../cli/class/check-download.ts'
+import { parseLabList } from '../../../cli/class/parse-options.ts'
 import { readDownload, type DownloadOptions } from '../../../cli/class/read-download.ts'
 import { gradeAssignments } from '../../../cli/class/term/lab-grades.ts'
 import { routeDownload } from '../../../cli/class/term/route-download.ts'
@@ -40,6 +41,15 @@ it("a submission from a staff account is skipped with a notice, and a lab that n
   expect(all.labSubmissions.map(({ lab }) => lab)).toEqual([gossip.id, gossip.id, gossip.id])
   expect(all.account.join('\n')).toMatch(/staff and test accounts: tom\.\n[^]*Ignoring the column "Teams"/)
   expect(all).not.toHaveProperty('sheet')
+})
+
+it('reports work on an opt-in lab, but counts it only if the lab is named', async () => {
+  const paths = ['ann/gossip.ts', 'ann/wire.ts']
+  const unnamed = await collect(paths, undefined, { manifests: parseLabList(undefined) })
+  expect(unnamed.labs).toEqual(['03-gossip'])
+  expect(unnamed.account.join()).toContain('Not grading the work on 06c-wire')
+  const named = await collect(paths, undefined, { manifests: parseLabList('gossip,wire'), labsSpecified: true })
+  expect(named.labs).toEqual(['03-gossip', '06c-wire'])
 })
 
 it('counts students rather than submissions, and counts each submission as one student if there is no roster', async () => {

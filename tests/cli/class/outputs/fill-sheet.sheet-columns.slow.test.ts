@@ -104,6 +104,11 @@ describe('choosing the gradebook column for a lab', () => {
     )
   }
 
+  it('gives an opt-in lab a column only in a class that uses it', () => {
+    expect(columnsFor(['Lab 10: peer wire (1)', 'Essay (2)'], ['10-swarm'])).toEqual(['Lab 10: peer wire (1)'])
+    expect(columnsFor(['Wire (1)', 'Essay (2)'], ['06c-wire'])).toEqual(['Wire (1)'])
+  })
+
   it.each(['Lab 6a', 'lab 06 A', 'Labor 6a', 'Laboratory 6a', 'Multiaddr', 'Week 7: multiaddr'])(
     'matches the header "%s" to its lab and to no other',
     (name) => {

@@ -1,0 +1,118 @@
+import { bytesToHex } from '@noble/hashes/utils.js'
+import type { Random } from '@peerlab/engine'
+import { plural, show, violation } from '@peerlab/engine/judging'
+import { wire } from '@peerlab/engine/protocols'
+import { closes, describeWrongBytes, staysOpen } from './pipe-rules.ts'
+import { joinParts, type Expectation, type Part, type Script, type Step } from './script.ts'
+
+export function pingScripts(random: Random): Script[] {
+  const drawPing = (): Part =>
+    toPart(
+      'ping',
+      Uint8Array.from({ length: wire.pingBytes }, () => random.integer(256)),
+    )
+  return [...answerScripts(Array.from({ length: 5 }, drawPing)), ...sendScripts(drawPing().bytes, random)]
+}
+
+function toPart(label: string, bytes: Uint8Array): Part {
+  return { label, content: `${bytesToHex(bytes.subarray(0, 3))}…`, bytes }
+}
+
+function answerScripts(pings: readonly Part[]): Script[] {
+  const base = { title: 'every ping is echoed until the peer closes', target: 'answerPings' }
+  const command = { type: 'answerPings' } as const
+  const closed = closes('answerPings', "after the peer's FIN")
+  const exchange = (from: number, to: number): Step => ({
+    send: pings.slice(from, to),
+    expect: [echoes(pings.slice(0, to)), staysOpen('answerPings', 'for the next ping')],
+  })
+  const first = pings.slice(0, 1)
+  return [
+    {
+      ...base,
+      note: 'Go and Rust reuse one stream for all their pings.',
+      steps: [
+        { command },
+        exchange(0, 1),
+        exchange(1, 2),
+        exchange(2, 5),
+        { end: 'close', expect: [echoes(pings), closed] },
+      ],
+    },
+    {
+      ...base,
+      note: 'The ping and the FIN were both waiting when the handler first ran.',
+      steps: [
+        { send: first, end: 'close' },
+        { command, expect: [echoes(first), closed] },
+      ],
+    },
+    {
+      ...base,
+      steps: [
+        { command },
+        { send: [toPart('half a ping', pings[0]!.bytes.slice(16))], end: 'close', expect: [closed] },
+      ],
+    },
+  ]
+}
+
+function sendScripts(payload: Uint8Array, random: Random): Script[] {
+  const start: Step = { command: { type: 'ping', payload }, expect: [sends(payload), results([], 'before the echo')] }
+  const script = (...steps: Step[]): Script => ({
+    title: 'a ping has one correct result',
+    target: 'ping',
+    steps: [start, ...steps],
+  })
+  const finishes = (result: boolean, when: string) => [
+    results([result], when),
+    closes('ping', 'once it has a result'),
+    sends(payload),
+  ]
+  const answered = (bytes: Uint8Array, when: string): Script => {
+    const expect = finishes(wire.equalBytes(bytes, payload), when)
+    return script({ send: [toPart('echo', bytes)], expect }, { end: 'close', expect })
+  }
+  const partial = toPart('partial echo', payload.slice(0, 1 + random.integer(30)))
+  return [
+    answered(payload, 'for a correct echo'),
+    ...[0, 8 + random.integer(16), 31].map((at) =>
+      answered(payload.with(at, payload[at]! ^ 1), `for an echo that differs at offset ${at}`),
+    ),
+    script({ send: [partial], end: 'close', expect: finishes(false, 'if the stream ends within the echo') }),
+    script({ end: 'close', expect: finishes(false, 'if the stream ends without an echo') }),
+    script({ end: 'reset', expect: [results([false], 'if the stream is reset')] }),
+  ]
+}
+
+function echoes(pings: readonly Part[]): Expectation {
+  const expected = joinParts(pings)
+  return ({ written }) => {
+    if (wire.equalBytes(written, expected)) return undefined
+    return violation('wire/echo-every-ping', {
+      should: `answerPings() should have echoed ${plural(pings.length, 'ping')} (${expected.length} bytes)`,
+      but: `it wrote ${describeWrongBytes(written, expected)}`,
+    })
+  }
+}
+
+function sends(payload: Uint8Array): Expectation {
+  return ({ written }) => {
+    if (wire.equalBytes(written, payload)) return undefined
+    return violation('wire/send-ping', {
+      should: 'ping() should write exactly the 32 bytes of its payload',
+      but: `it wrote ${describeWrongBytes(written, payload)}`,
+    })
+  }
+}
+
+function results(expected: readonly boolean[], when: string): Expectation {
+  return ({ reports }) => {
+    const actual = reports('pong').map(({ isCorrect }) => show(isCorrect))
+    if (actual.join() === expected.join()) return undefined
+    return violation('wire/ping-result', {
+      should: `ping() should ${expected.length === 0 ? 'not call onResult' : `call onResult(${expected[0]}) once`} ${when}`,
+      but: actual.length === 0 ? "it didn't call it" : `it reported ${actual.slice(0, 3).join(' and then ')}`,
+    })
+  }
+}

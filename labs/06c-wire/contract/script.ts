@@ -1,0 +1,82 @@
+/** A script is what the peer and the application do, step by step, and what must be true after each step. */
+import type { Data, RunSpec } from '@peerlab/engine'
+import { act, inject, type AnyFields, type Violation } from '@peerlab/engine/judging'
+import { wire } from '@peerlab/engine/protocols'
+import { concatBytes } from '@noble/hashes/utils.js'
+
+export interface Script {
+  /** The property that the script tests. */
+  readonly title: string
+  /** The function or class under test. `Session` gets decoded frames, and the others get bytes. */
+  readonly target: string
+  /** Default: true. */
+  readonly isDialer?: boolean
+  /** Says why a real peer would act like this. */
+  readonly note?: string
+  readonly steps: readonly Step[]
+}
+
+export interface Step {
+  /** Bytes from the peer. They arrive as one chunk, unless the run cuts them. */
+  readonly send?: readonly Part[]
+  readonly end?: 'close' | 'reset'
+  readonly frame?: wire.FrameMessage
+  readonly command?: wire.FunctionCommand | wire.SessionCommand
+  /** Names what's invalid about this step, which must then end the connection. No other step may. */
+  readonly violates?: string
+  readonly expect?: readonly Expectation[]
+}
+
+/** Bytes with their meaning, so that a failure can show them decoded. */
+export interface Part {
+  readonly label: string
+  readonly content?: string
+  readonly bytes: Uint8Array
+}
+
+/** What the code has done so far. */
+export interface Output {
+  /** All writes to the pipe, joined. */
+  readonly written: Uint8Array
+  readonly isClosed: boolean
+  readonly frames: readonly wire.FrameMessage[]
+  reports(name: string): readonly AnyFields[]
+}
+
+export type Expectation = (output: Output) => Violation | undefined
+
+export interface Delivery {
+  /** Ascending offsets into all the bytes that the script sends. */
+  readonly cuts: readonly number[]
+  /** The nodes that run the code. With two, their chunks alternate, which exposes shared state. */
+  readonly nodes: readonly number[]
+}
+
+export const peerNode = 0
+const stepMs = 100
+
+export const stepAt = (time: number): number => Math.floor(time / stepMs) - 1
+
+export const joinParts = (parts: readonly Part[]): Uint8Array => concatBytes(...parts.map(({ bytes }) => bytes))
+
+export const countBytes = (steps: readonly Step[]): number => joinParts(steps.flatMap(({ send = [] }) => send)).length
+
+export function toSpec({ target, isDialer = true, steps }: Script, { cuts, nodes }: Delivery): RunSpec {
+  const deliver = (time: number, message: Data) => nodes.map((node) => inject(time, peerNode, node, message))
+  const actions = deliver(0, { type: 'open', isDialer, remote: wire.sampleRemote })
+  let offset = 0
+  for (const [i, { send, end, frame, command }] of steps.entries()) {
+    const time = stepMs * (i + 1)
+    if (command) actions.push(...nodes.map((node) => act(time, 'command', { node, command })))
+    if (frame) actions.push(...deliver(time, frame))
+    if (send) {
+      const burst = joinParts(send)
+      const ownCuts = cuts.map((cut) => cut - offset)
+      for (const bytes of wire.cutBytes(burst, ownCuts)) actions.push(...deliver(time, { type: 'bytes', bytes }))
+      offset += burst.length
+    }
+    if (end) actions.push(...deliver(time, { type: end }))
+  }
+  const parameters = { mode: target === 'Session' ? 'session' : 'function', size: nodes.length + 1 }
+  return { scenario: 'wire', seed: 1, parameters, actions }
+}

@@ -1,0 +1,197 @@
+import {
+  ByteQueue,
+  decodeIdentify,
+  encodeIdentify,
+  encodeLine,
+  equalBytes,
+  Pipe,
+  prefixed,
+  ProtocolViolation,
+  takeLine,
+  WireNode,
+  type Host,
+  type IdentifyMessage,
+  type LocalPeer,
+  type PeerStore,
+  type RemotePeer,
+  type WireNodeOptions,
+  type YamuxFrame,
+  type YamuxLink,
+} from '@peerlab/engine/lab'
+
+const PING_BYTES = 32
+const MULTISTREAM = '/multistream/1.0.0'
+
+// Yamux frame types. The node handles type 2 (PING) and GO_AWAY for you.
+const DATA = 0
+const WINDOW_UPDATE = 1
+const GO_AWAY = 3
+
+// Yamux flags. Each is one bit, and a frame can have several.
+const SYN = 1
+const ACK = 2
+const FIN = 4
+const RST = 8
+
+const HEADER_BYTES = 12
+const WINDOW_BYTES = 262_144
+const MAX_INBOUND_STREAMS = 32
+
+/**
+ * Serves a stream on which the peer sends pings. You can use
+ * stream.input.take(n), stream.write(bytes), and stream.close().
+ */
+export function answerPings(stream: Pipe): void {
+  stream.onInput(() => {
+    // TODO ping: This runs when stream.input grows or stream.ended is set.
+  })
+}
+
+/** Sends one ping, and reports whether the peer echoed it. */
+export function ping(
+  stream: Pipe,
+  payload: Uint8Array,
+  onResult: (isCorrect: boolean) => void,
+): void {
+  // TODO ping
+}
+
+/**
+ * Runs after each chunk, with all the bytes that you haven't taken yet.
+ * A header is version (1 byte), type (1), flags (2), id (4), and length (4).
+ * input.uint(offset, size) reads a field, and input.take(n) removes n bytes.
+ */
+export function readFrames(
+  input: ByteQueue,
+  onFrame: (frame: YamuxFrame) => void,
+): void {
+  // TODO frames: Call onFrame({ type, flags, id, length, body }).
+}
+
+/** Carries many streams over one connection. */
+export class Session {
+  /** The streams that haven't finished, by ID. The checks read its size. */
+  readonly streams = new Map<number, Stream>()
+  readonly link: YamuxLink
+
+  constructor(link: YamuxLink) {
+    this.link = link
+  }
+
+  /** Opens a stream to the peer. */
+  open(): Pipe {
+    // TODO streams
+    return new Stream(this, 0).pipe
+  }
+
+  /**
+   * Receives every DATA and WINDOW_UPDATE frame. link.onStream(pipe) gives
+   * the application a new stream, which you feed with pipe.receive(bytes),
+   * pipe.receiveEnd(), and pipe.receiveReset().
+   */
+  onFrame(frame: YamuxFrame): void {
+    // TODO streams
+  }
+}
+
+/** One stream. The application uses its pipe, which calls these methods. */
+class Stream {
+  readonly pipe: Pipe = new Pipe(this)
+  readonly #session: Session
+  readonly #id: number
+
+  constructor(session: Session, id: number) {
+    this.#session = session
+    this.#id = id
+  }
+
+  /** The application called pipe.write(bytes). */
+  onWrite(bytes: Uint8Array): void {
+    this.#session.link.send({ type: DATA, id: this.#id, body: bytes })
+  }
+
+  /** The application called pipe.close(), which has set pipe.closed. */
+  onClose(): void {
+    this.#session.link.send({ type: WINDOW_UPDATE, flags: FIN, id: this.#id })
+  }
+
+  /** The application took bytes out of pipe.input. */
+  onRead(count: number): void {
+    // TODO slow-reader
+  }
+}
+
+/** The proposing half of multistream-select. It calls onAnswer once. */
+function propose(
+  pipe: Pipe,
+  protocol: string,
+  onAnswer: (isAgreed: boolean) => void,
+): void {
+  pipe.write(encodeLine(MULTISTREAM))
+  pipe.write(encodeLine(protocol))
+  let header: string | undefined
+  pipe.onInput(() => {
+    header ??= takeLine(pipe.input)
+    const answer = takeLine(pipe.input)
+    if (answer === undefined && !pipe.ended) return
+    pipe.onInput(() => {})
+    onAnswer(header === MULTISTREAM && answer === protocol)
+  })
+}
+
+/** The answering half of multistream-select. */
+export function accept(
+  pipe: Pipe,
+  protocols: readonly string[],
+  onAgreed: (protocol: string) => void,
+): void {
+  // TODO select
+}
+
+/** Starts a protocol. `known` lists the peer's protocols in the peer store. */
+export function negotiate(
+  pipe: Pipe,
+  protocol: string,
+  known: readonly string[],
+  start: (pipe: Pipe) => void,
+): void {
+  // TODO lazy
+  propose(pipe, protocol, (isAgreed) => {
+    if (isAgreed) start(pipe)
+    else pipe.close()
+  })
+}
+
+/** Tells the peer about this node. */
+export function answerIdentify(
+  stream: Pipe,
+  local: LocalPeer,
+  remote: RemotePeer,
+): void {
+  // TODO identify
+}
+
+/** Reads what the peer says about itself into the peer store. */
+export function identify(
+  stream: Pipe,
+  remote: RemotePeer,
+  peerStore: PeerStore,
+): void {
+  // TODO identify
+}
+
+/** Stacks your layers on each connection. Leave this class as it is. */
+export class Libp2pNode extends WireNode {
+  constructor(host: Host, options: WireNodeOptions) {
+    super(host, options, {
+      answerPings,
+      ping,
+      readFrames,
+      Session,
+      accept,
+      negotiate,
+      answerIdentify,
+      identify,
+    })
+  }
+}

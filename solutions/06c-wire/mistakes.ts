@@ -1,0 +1,187 @@
+import type { Mistake } from '@peerlab/engine/judging'
+
+export const mistakes: readonly Mistake[] = [
+  {
+    name: 'answers-once-per-stream',
+    changes: [
+      [
+        'stream.write(stream.input.take(PING_BYTES))',
+        'stream.write(stream.input.take(PING_BYTES))\n      stream.onInput(() => {})',
+      ],
+    ],
+    task: 'ping',
+    says: /echoed 2 pings/,
+  },
+  {
+    name: 'never-closes-a-ping',
+    changes: [['    stream.close()\n    onResult', '    onResult']],
+    task: 'ping',
+    says: /should close its side once/,
+  },
+  {
+    name: 'reports-again-at-fin',
+    changes: [['    stream.onInput(() => {})\n', '']],
+    task: 'ping',
+    says: /true and then false/,
+  },
+  {
+    name: 'accepts-any-echo',
+    changes: [['isWhole && equalBytes(stream.input.take(PING_BYTES), payload)', 'isWhole']],
+    task: 'ping',
+    says: /differs at offset 0/,
+  },
+  {
+    name: 'judges-a-partial-echo',
+    changes: [['    if (!isWhole && !stream.ended) return\n', '']],
+    task: 'ping',
+    says: /fail with 1 cut/,
+  },
+  {
+    name: 'treats-a-chunk-as-a-frame',
+    changes: [['while (input.length >= HEADER_BYTES)', 'if (input.length >= HEADER_BYTES)']],
+    task: 'frames',
+    says: /stopped after frame 2/,
+  },
+  {
+    name: 'takes-the-header-too-early',
+    changes: [
+      [
+        'if (input.length < HEADER_BYTES + bodyBytes) return\n    input.take(HEADER_BYTES)',
+        'input.take(HEADER_BYTES)\n    if (input.length < bodyBytes) return',
+      ],
+    ],
+    task: 'frames',
+    says: /fail with 1 cut .*body/,
+  },
+  {
+    name: 'reads-a-partial-header',
+    changes: [['input.length >= HEADER_BYTES', 'input.length > 0']],
+    task: 'frames',
+    says: /fail with 1 cut .*header/,
+  },
+  {
+    name: 'reads-a-body-after-a-window-update',
+    changes: [['type === DATA ? length : 0', 'length']],
+    task: 'frames',
+    says: /WINDOW_UPDATE.*should be an empty/,
+  },
+  {
+    name: 'reads-a-16-bit-length',
+    changes: [['input.uint(8, 4)', 'input.uint(10, 2)']],
+    task: 'frames',
+    says: /different header/,
+  },
+  {
+    name: 'sees-syn-only-on-window-updates',
+    changes: [['if (frame.flags & SYN)', 'if (frame.type === WINDOW_UPDATE && frame.flags & SYN)']],
+    task: 'streams',
+    says: /for the SYN[^]*rust-libp2p/,
+  },
+  {
+    name: 'sees-fin-only-on-data',
+    changes: [['if (frame.flags & FIN)', 'if (frame.type === DATA && frame.flags & FIN)']],
+    task: 'streams',
+    says: /should be ended[^]*js-libp2p/,
+  },
+  {
+    name: 'fails-on-a-late-frame',
+    changes: [['get(frame.id)?.', 'get(frame.id)!.']],
+    task: 'streams',
+    says: /threw TypeError/,
+  },
+  {
+    name: 'compares-flags-for-equality',
+    changes: [['frame.flags & FIN', 'frame.flags === FIN']],
+    task: 'streams',
+    says: /should be ended/,
+  },
+  {
+    name: 'forgets-a-half-closed-stream',
+    changes: [['this.#hasSentFin && this.pipe.ended', 'this.pipe.ended']],
+    task: 'streams',
+    says: /should hold 2 unfinished/,
+  },
+  {
+    name: 'always-uses-odd-ids',
+    changes: [['this.link.isDialer ? 1 : 2', '1']],
+    task: 'streams',
+    says: /reuse an ID/,
+  },
+  {
+    name: 'drops-bytes-after-the-agreement',
+    changes: [['        onAgreed(line)', '        pipe.input.take()\n        onAgreed(line)']],
+    task: 'select',
+    says: /that follow the agreement/,
+  },
+  {
+    name: 'keeps-negotiating',
+    changes: [['onAgreed(line)\n        return', 'onAgreed(line)']],
+    task: 'select',
+    says: /started .* and then/,
+  },
+  {
+    name: 'echoes-after-handing-over',
+    changes: [
+      ['pipe.write(encodeLine(line))\n        onAgreed(line)', 'onAgreed(line)\n        pipe.write(encodeLine(line))'],
+    ],
+    task: 'select',
+    says: /wrote something else/,
+  },
+  {
+    name: 'omits-the-length-prefix',
+    changes: [['prefixed(encodeIdentify(message))', 'encodeIdentify(message)']],
+    task: 'identify',
+    says: /has no prefix/,
+  },
+  {
+    name: 'trusts-the-claimed-key',
+    changes: [['!equalBytes(answer.publicKey, remote.publicKey)', 'answer.publicKey === undefined']],
+    task: 'identify',
+    says: /that the peer proved/,
+  },
+  {
+    name: 'keeps-only-the-last-message',
+    changes: [['{ ...answer, ...part }', 'part']],
+    task: 'identify',
+    says: /stored nothing.*signed record/,
+  },
+  {
+    name: 'sends-without-credit',
+    changes: [['Math.min(this.#unsent.length, this.#credit)', 'this.#unsent.length']],
+    task: 'window',
+    says: /at most its 262144 bytes/,
+  },
+  {
+    name: 'sends-fin-before-queued-bytes',
+    changes: [[' && this.#unsent.length === 0', '']],
+    task: 'window',
+    says: /only after its last byte/,
+  },
+  {
+    name: 'returns-credit-on-arrival',
+    changes: [
+      ['onRead(count: number)', 'onArrival(count: number)'],
+      ['this.pipe.receive(frame.body)', 'this.onArrival(frame.body.length)\n    this.pipe.receive(frame.body)'],
+    ],
+    task: 'slow-reader',
+    says: /only for the 0 bytes/,
+  },
+  {
+    name: 'waits-for-a-body-of-any-length',
+    changes: [[' || bodyBytes > WINDOW_BYTES', '']],
+    task: 'limits',
+    says: /announces a body/,
+  },
+  {
+    name: 'counts-its-own-streams',
+    changes: [['inbound.length >=', 'ids.length >=']],
+    task: 'limits',
+    says: /within the limit/,
+  },
+  {
+    name: 'hides-a-refusal',
+    changes: [['early.receiveReset()\n      pipe.close()', 'pipe.close()']],
+    task: 'lazy',
+    says: /should now be reset/,
+  },
+]
