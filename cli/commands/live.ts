@@ -21,8 +21,8 @@ export function liveCommand(context: Context): Command {
     .option('--lab <id>', ownLabHelp)
     .option(
       '--with <peers>',
-      `Test your lab code against third-party implementations: "libp2p" for 03-gossip and 06b-kademlia, or "bittorrent"
-      for 10-swarm`,
+      `Test your lab code against third-party implementations: "libp2p" for 03-gossip, 06b-kademlia, and 06c-wire,
+      or "bittorrent" for 10-swarm`,
     )
     .option('--json', 'Print the result as JSON')
     .allowExcessArguments()

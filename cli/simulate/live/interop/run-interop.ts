@@ -10,6 +10,7 @@ type InteropTest = (context: InteropContext) => Promise<readonly InteropCheck[]>
 const interopTests: { readonly [lab: string]: { readonly who: string; load(): Promise<InteropTest> } } = {
   '03-gossip': { who: 'libp2p', load: async () => (await import('./lab-with-gossipsub.ts')).testGossipsubInterop },
   '06b-kademlia': { who: 'libp2p', load: async () => (await import('./lab-with-kademlia.ts')).testKademliaInterop },
+  '06c-wire': { who: 'libp2p', load: async () => (await import('./lab-with-wire.ts')).testWireInterop },
   '10-swarm': { who: 'bittorrent', load: async () => (await import('./lab-with-bittorrent.ts')).testBittorrentInterop },
 }
 

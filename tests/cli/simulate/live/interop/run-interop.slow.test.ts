@@ -9,6 +9,7 @@ import { PeerBook } from '../../../../../cli/simulate/live/interop/peer-book.ts'
 import { testBittorrentInterop } from '../../../../../cli/simulate/live/interop/lab-with-bittorrent.ts'
 import { testGossipsubInterop } from '../../../../../cli/simulate/live/interop/lab-with-gossipsub.ts'
 import { testKademliaInterop } from '../../../../../cli/simulate/live/interop/lab-with-kademlia.ts'
+import { testWireInterop } from '../../../../../cli/simulate/live/interop/lab-with-wire.ts'
 import { encodeFields, Fields } from '../../../../../cli/simulate/live/interop/protobuf.ts'
 import { makeTorrent } from '../../../../../cli/simulate/live/interop/torrent.ts'
 import {
@@ -18,6 +19,7 @@ import {
 } from '../../../../../cli/simulate/live/interop/interop-context.ts'
 import * as gossip from '../../../../../solutions/03-gossip/gossip.ts'
 import * as kademlia from '../../../../../solutions/06b-kademlia/kademlia.ts'
+import * as wire from '../../../../../solutions/06c-wire/wire.ts'
 import * as swarm from '../../../../../solutions/10-swarm/tit-for-tat.ts'
 
 async function runChecks(
@@ -44,6 +46,20 @@ test('the Kademlia solution finds a js-libp2p node and routes another node to it
     lines.some((line) => /^your node queried …\w{6} for peers close to …\w{6} and got \d+ peers$/.test(line)),
   ).toBe(true)
   expect(lines.some((line) => /^…\w{6} queried your node, which returned \d+ peers$/.test(line))).toBe(true)
+})
+
+test('the wire solution and js-libp2p ping and identify each other, whichever of them dials', async () => {
+  const substitute = substituteWith(new LocalSubject({ ...wire }), { class: 'Libp2pNode' })
+  const { passed, lines } = await runChecks(testWireInterop, substitute, { timeoutMs: 15_000 })
+  expect(passed).toEqual(Array.from({ length: 10 }, () => true))
+  const echoes = lines.flatMap((line) => /peer +stream (\d) +DATA +ping a0a1a2a3/.exec(line)?.[1] ?? [])
+  expect(echoes).toEqual(['1', '2'])
+  expect(lines).toContain('  protocols  /ipfs/id/1.0.0, /ipfs/ping/1.0.0')
+})
+
+test('a silent wire node fails to agree on Yamux in both roles', async () => {
+  const { passed } = await runChecks(testWireInterop, () => ({ onMessage() {} }), { timeoutMs: 200 })
+  expect(passed).toEqual([false, false])
 })
 
 test('a lab node can ping a js-libp2p peer without sending the deprecated Kademlia PING message', async () => {
