@@ -143,7 +143,8 @@ function create({ out }: Context, target: string, files: Files): string {
 
 /** Returns the instructor's next step. */
 function update({ out }: Context, repository: ClassRepository, files: Files): string {
-  const newLabs = labsOf([...files.keys()]).filter((id) => !repository.labs.some((lab) => lab.id === id))
+  const labs = labsOf([...files.keys()]).filter((id) => files.has(`labs/${id}/manifest.json`))
+  const newLabs = labs.filter((id) => !repository.labs.some((lab) => lab.id === id))
   const message = newLabs.length === 0 ? 'Peerlab: update the course' : `Peerlab: add ${newLabs.join(', ')}`
   const { added, updated, kept, removed, heldBack, commit } = updateClassRepository(repository, files, message)
   if (newLabs.length > 0) out.line(`New labs: ${newLabs.join(', ')}.`)

@@ -70,8 +70,10 @@ export function openClassRepository(dir: string): ClassRepository | undefined {
     )
   }
   const history = has(classHistoryFile) ? recorded : mergeHistories(releasedHistory(dir, labs), recorded)
-  // Forget the labs that the instructor has deleted, so that they can be added again.
-  const isCurrent = (path: string): boolean => labsOf([path]).every((id) => labs.some((lab) => lab.id === id))
+  // Forget the labs that the instructor has deleted, so that they can be added again. Any files that remain, such as
+  // checks that the pages import, still get updates.
+  const isCurrent = (path: string): boolean =>
+    has(path) || labsOf([path]).every((id) => labs.some((lab) => lab.id === id))
   return { dir, labs, history: new Map([...history].filter(([path]) => isCurrent(path))) }
 }
 
