@@ -4,7 +4,7 @@ import { selectText, type Environment } from './text/environment.ts'
 import type { Hint } from './text/hint.ts'
 import { within } from './text/lab-text-error.ts'
 import { parseLegacyLab } from './text/legacy-format.ts'
-import { parseReadme, type ReadmeSection, type SectionRole } from './text/readme.ts'
+import { parseReadme, type ReadmeSection, type SectionRole, type LabSource } from './text/readme.ts'
 import { headingAnchor, linkedAnchors } from './text/sections.ts'
 import { parseTasks, type TaskSource, hasHintSections } from './text/task-file.ts'
 
@@ -12,12 +12,6 @@ import { parseTasks, type TaskSource, hasHintSections } from './text/task-file.t
 export interface LabDocuments {
   readonly readme: string
   readonly tasks?: string | undefined
-}
-
-export interface LabSource {
-  readonly sections: readonly ReadmeSection[]
-  /** One for each of the manifest's tasks, in the same order. */
-  readonly tasks: readonly TaskSource[]
 }
 
 export interface LabText {

@@ -3,9 +3,8 @@
  * text is the README's list item that starts with the task's ID in bold.
  */
 import { hasCodeBlock } from '../code-spans.ts'
-import type { LabSource } from '../lab-text.ts'
 import type { ManifestTask } from '../manifest.ts'
-import { parseReadme } from './readme.ts'
+import { parseReadme, type LabSource } from './readme.ts'
 
 /** In a course that's assembled for a build, this copy of a manifest keeps the hints, and no bundle imports it. */
 export const manifestWithHints = 'manifest-with-hints.json'

@@ -16,6 +16,12 @@ export interface ReadmeSection {
   readonly role: SectionRole
 }
 
+export interface LabSource {
+  readonly sections: readonly ReadmeSection[]
+  /** One for each of the manifest's tasks, in the same order. */
+  readonly tasks: readonly TaskSource[]
+}
+
 const roleComment = /^<!--\s*role:\s*(.*?)\s*-->/
 const generatedBlock = /^(<!-- generated: (.+?) -->)$(?:(?!<!-- generated)[^])*?^<!-- \/generated -->$/gm
 
