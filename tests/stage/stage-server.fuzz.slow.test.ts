@@ -76,9 +76,13 @@ const anyRequest = (path: string): fc.Arbitrary<Step> =>
     isDropped: fc.constantFrom(false, false, true),
   })
 
-const post = (path: string, body: fc.Arbitrary<string>): fc.Arbitrary<Step> =>
+const post = (
+  path: string,
+  body: fc.Arbitrary<string>,
+  senders: Request['sender'][] = ['phone 1', 'phone 2'],
+): fc.Arbitrary<Step> =>
   fc
-    .record({ body, sender: fc.constantFrom('phone 1', 'phone 2') })
+    .record({ body, sender: fc.constantFrom(...senders) })
     .map((request) => ({ ...request, method: 'POST', path, headers: [], isDropped: false }))
 
 /** Every type of input appears in every round, in random order. */
@@ -88,7 +92,7 @@ const round: fc.Arbitrary<Step[]> = fc
     ...Array.from(paths, anyRequest),
     ...Array.from({ length: 12 }, () => post(messages.participantPath, jsonLike(participantInputSchema))),
     ...Array.from({ length: 6 }, () => post(messages.labWorkPath, jsonLike(labWorkSchema))),
-    ...boardCommandSchema.options.map((schema) => post(labBoardPath, jsonLike(schema))),
+    ...boardCommandSchema.options.map((schema) => post(labBoardPath, jsonLike(schema), ['presenter'])),
     anyJson,
     fc.string(),
   )

@@ -15,9 +15,10 @@ afterAll(() => room.close())
 const examplePath = (path: string): string => path.replaceAll('*', '').replace(':number', '1')
 const presenterRoutes = routes.filter(({ access }) => access === 'presenter')
 const otherSite = 'http://elsewhere.example'
+const requiredBodies = new Map([['/lab-board', '{"action":"show-slide"}']])
 
 async function statusOf(method: string, path: string, headers: Record<string, string> = {}): Promise<number> {
-  return (await fetch(room.url + examplePath(path), { method, headers })).status
+  return (await fetch(room.url + examplePath(path), { method, headers, body: requiredBodies.get(path) })).status
 }
 
 test('only the presenter can read the presenter token, read the speaker notes, or control the session', () => {

@@ -60,6 +60,8 @@ function matchingSchema({ type, entries, item, value, wrapped, options, literal 
       .map(toObject)
   }
   if (type === 'union' || type === 'variant') return fc.oneof(...(options as readonly Schema[]).map(jsonLike))
+  if (type === 'picklist')
+    return fc.constantFrom(...(options as readonly unknown[]).map((each) => JSON.stringify(each)))
   if (type === 'literal') return fc.constant(JSON.stringify(literal))
   if (type === 'boolean') return fc.constantFrom('true', 'false')
   if (type === 'number') return number
