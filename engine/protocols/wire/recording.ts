@@ -21,7 +21,7 @@ export const sampleRemote: RemotePeer = {
 /** The ping that the recording echoes. */
 export const samplePing: Uint8Array = Uint8Array.from({ length: 32 }, (_, i) => 0xa0 + i)
 
-type Turn = 'upgrade' | 'identifyRequest' | 'credit' | 'confirmations' | 'answers' | 'pingRequest'
+export type Turn = 'upgrade' | 'identifyRequest' | 'credit' | 'confirmations' | 'answers' | 'pingRequest'
 
 /**
  * Every byte that js-libp2p sent, decrypted and in order. The columns are version and type, flags, ID, length, and body.

@@ -15,6 +15,7 @@ const ranges = {
   '05-eclipse': { 'few-netgroups': [5, 45], botnet: [60, 90] },
   '06a-multiaddr': { dials: [18, 18], 'no-peer-id': [12, 12] },
   '06b-kademlia': { hops: [1.5, 2.5], abroad: [55, 72] },
+  '06c-wire': { 'bytes-sent': [588, 588] },
   '07-nat': { symmetric: [100, 100], 'punch-time': [8 * 75, 8 * 75] },
   '08-dos': { buckets: [40, 80], graylist: [90, 100] },
 }
