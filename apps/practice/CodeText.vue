@@ -24,6 +24,9 @@ defineProps<{ text: string }>()
   font-size: 14px;
   letter-spacing: -0.06em;
   line-height: 1.25;
-  white-space: pre-wrap;
+  white-space: pre;
+  overflow-x: auto;
+  /* A long line scrolls instead of widening the column. */
+  contain: inline-size;
 }
 </style>

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { attachmentsOf } from '../../../course/labs/attachments.ts'
-import { starterNames } from '../../../course/labs/manifest.ts'
+import { starterNames, type Manifest } from '../../../course/labs/manifest.ts'
 import type { CourseContents } from '../../../course/modules/find-modules.ts'
 import { moduleLists } from '../../../course/modules/module-lists.ts'
 import { readText } from '../../../shared/read-text.ts'
@@ -14,6 +14,7 @@ import { adaptDeck } from './adapt-deck.ts'
 import { guardModuleCode } from './guard-module-code.ts'
 import { redirectImports } from './redirect-imports.ts'
 import { manifestWithHints } from '../../../course/labs/text/legacy-format.ts'
+import { decodeText } from '../../../shared/decode-text.ts'
 
 /** File contents by path. Paths are relative to the course's root, and use forward slashes. */
 export type CourseFiles = ReadonlyMap<string, Buffer>
@@ -116,10 +117,10 @@ function referencesOf(root: string, path: string, bytes: Buffer): readonly strin
 
 /** Several bundles import the manifests, but `--no-answers` can only remove hints from the practice page. */
 function separateHints(files: Map<string, Buffer>): void {
-  for (const manifest of readPackagedManifests()) {
-    const path = `labs/${manifest.id}/manifest.json`
-    const original = files.get(path)
-    if (original === undefined || !manifest.tasks.some(({ hints }) => hints)) continue
+  for (const [path, original] of files) {
+    if (!/^labs\/[^/]+\/manifest\.json$/.test(path)) continue
+    const manifest = JSON.parse(decodeText(original).text) as Manifest
+    if (!manifest.tasks.some(({ hints }) => hints)) continue
     const tasks = manifest.tasks.map((task) => ({ ...task, hints: undefined }))
     files.set(`labs/${manifest.id}/${manifestWithHints}`, original)
     files.set(path, Buffer.from(JSON.stringify({ ...manifest, tasks })))

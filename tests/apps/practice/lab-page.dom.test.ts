@@ -101,7 +101,7 @@ test('reports a syntax error instead of grading, and stops the previous check', 
 
 test('reveals hints one at a time, and remembers them after a reload', async () => {
   const { page } = await open()
-  await click(page, strings.steps.showHint(1, 2))
+  await click(page, 'Show hint 1 of 2')
   await pass(300)
   page.unmount()
   vi.resetModules()
@@ -112,8 +112,8 @@ test('reveals hints one at a time, and remembers them after a reload', async () 
 
 test('goes back to an earlier hint', async () => {
   const { page } = await open()
-  await click(page, strings.steps.showHint(1, 2))
-  await click(page, strings.steps.showHint(2, 2))
+  await click(page, 'Show hint 1 of 2')
+  await click(page, 'Show hint 2 of 2')
   await click(page, strings.steps.previousHint)
   expect(page.text()).toContain('First hint')
   expect(page.text()).not.toContain(strings.steps.previousHint)

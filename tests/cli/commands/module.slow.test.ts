@@ -169,7 +169,7 @@ describe('module check', () => {
     fakeGrader()
     const context = terminal()
     await showCourseCheck(context)
-    expect(context.captured.out).toEqual(expect.stringMatching(/^00-hello\n(?:✓ .*\n){13}13 passed, 0 failed\n$/))
+    expect(context.captured.out).toEqual(expect.stringMatching(/^00-hello\n(?:✓ .*\n){15}15 passed, 0 failed\n$/))
     expect(process.exitCode).toBeUndefined()
   })
 })

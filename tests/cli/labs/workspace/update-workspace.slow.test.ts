@@ -12,6 +12,7 @@ import { filesOf, gossip, writeFiles } from '../../support/class.ts'
 import { createTempDir, restoreAfterEach } from '../../support/fakes.ts'
 import { terminal } from '../../support/terminal.ts'
 import { labsFolder } from '../../../../cli/grading/lab/lab-folders.ts'
+import { readLabText } from '../../../../cli/labs/read-lab-text.ts'
 
 restoreAfterEach()
 
@@ -40,8 +41,10 @@ function noticeIn(dir: string): string {
 test("the workspace gets each lab's code files and every file that the lab's README or hints mention", () => {
   const dir = createTempDir()
   updateWorkspace(dir)
-  const missing = readManifests().flatMap(({ id }) => {
-    const text = ['README.md', 'manifest.json'].map((file) => readFileSync(join(dir, 'labs', id, file), 'utf8')).join()
+  const missing = readManifests().flatMap((lab) => {
+    const { id } = lab
+    const hints = readLabText(lab).tasks.flatMap((task) => task.hints.map((hint) => hint.text))
+    const text = [readFileSync(join(dir, 'labs', id, 'README.md'), 'utf8'), ...hints].join()
     const mentioned = text.match(/[\w/-]+\.(?:ts|js|md|json|csv)\b/g) ?? []
     const contained = readdirSync(join(labsFolder, id)).filter((name) => name.endsWith('.ts'))
     return [...mentioned, ...contained]

@@ -28,6 +28,7 @@ describe("the course's sources", () => {
     expect([...files.keys()].filter((path) => /^\w+\/relays\b/.test(path)).sort()).toEqual([
       'labs/relays/README.md',
       'labs/relays/contract/index.ts',
+      'labs/relays/manifest-with-hints.json',
       'labs/relays/manifest.json',
       'labs/relays/relay.ts',
       'protocols/relays.ts',
@@ -35,6 +36,7 @@ describe("the course's sources", () => {
       'slides/relays/components/PostsSeen.vue',
       'slides/relays/slides.md',
     ])
+    expect(String(files.get('labs/relays/manifest.json'))).not.toContain('"hints"')
     expect(String(files.get('slides/course.md'))).toMatch(/src: \.\/relays\/slides\.md\n---\n\n---\nid: agenda/)
     expect(String(files.get('slides/module-list.ts'))).toMatch(/id: 'relays'.*"Relays".*"Who carries/)
     expect(String(files.get('course/modules/scenario-list.ts'))).toContain("'../../scenarios/relays.ts'")
