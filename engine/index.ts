@@ -22,7 +22,15 @@ export {
   type Spans,
 } from './core/churn.ts'
 export { CounterHash, threefryBlock } from './core/counter-hash.ts'
-export { copyData, firstDifference, NotPlainData, type Command, type Data, type Message } from './core/data.ts'
+export {
+  copyData,
+  firstDifference,
+  NotPlainData,
+  type InvalidData,
+  type Command,
+  type Data,
+  type Message,
+} from './core/data.ts'
 export { exponential, normal, pareto, poisson, weibull, weibullScale } from './core/distributions.ts'
 export { checkInteger, checkNumber, describe } from './core/validation.ts'
 export { datagramHeader, encodedSize } from './core/encoded-size.ts'

@@ -16,7 +16,7 @@ const movesFromSlides: readonly Move[] = [
   [
     'practice',
     'ui/labs/code',
-    `browser-wording.ts commands.ts compile-worker.ts compile.ts compiler.ts evaluate-script.ts find-imports.ts
+    `commands.ts compile-worker.ts compile.ts compiler.ts evaluate-script.ts find-imports.ts
      find-namespaces.ts grade-code.ts lab-checks.ts labs.ts load-code.ts messages.ts readme-plugin.ts
      starters-plugin.ts virtual-starters.d.ts work-store.ts work.ts worker.ts`,
   ],

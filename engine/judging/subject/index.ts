@@ -4,6 +4,7 @@ export {
   stateLimits,
   type NodeState,
   type StateCollection,
+  type StatePart,
   type StateSize,
   type StateText,
   type StateValue,
