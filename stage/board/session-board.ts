@@ -101,7 +101,8 @@ export class SessionBoard {
         throw new RejectedRequestError(`The session is full (limit: ${maxComputers} computers).`)
       passes.set(key, [])
     }
-    this.#schedulePublish()
+    // A heartbeat can wait for the next refresh.
+    if (passed !== undefined || help !== undefined) this.#schedulePublish()
     this.#recordEffort(key, work)
     if (passed !== undefined) {
       passes.set(key, [...new Set(passed)])
