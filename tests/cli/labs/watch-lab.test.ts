@@ -73,7 +73,7 @@ describe('lab check', () => {
     },
   )
 
-  test('reports passed tasks to the presenter, but sends nothing if no task ran', async () => {
+  test('reports passed tasks to the presenter, along with what failed', async () => {
     fakeInput()
     const sent: unknown[] = []
     const requestMethods = {
@@ -89,7 +89,11 @@ describe('lab check', () => {
     await runCli('lab check gossip --session room.invalid --name Ann')
     found = { problem: 'broken' }
     await runCli('lab check gossip')
-    expect(sent).toEqual([{ from: expect.any(String), lab: gossip.id, passed: ids.slice(1) }, 'nothing'])
+    const report = { from: expect.any(String), lab: gossip.id, passed: ids.slice(1) }
+    expect(sent).toEqual([
+      { ...report, failure: { task: ids[0] } },
+      { ...report, failure: { task: ids[0], rule: 'code/compile' } },
+    ])
   })
 })
 
@@ -144,9 +148,10 @@ describe('lab watch', () => {
     fakeGrader(() => failing(4))
     const { screenAfter, quit } = watching({ isTTY: true })
     const first = await screenAfter()
-    expect(first).toMatch(/Flooding wastes[^]*h hint 1 of 2/)
-    expect(await screenAfter('h')).not.toContain('Flooding wastes')
-    expect(await screenAfter('h')).toMatch(/Hint 2: [^]*h task text/)
+    expect(first).toMatch(/over every link[^]*h hint 1 of 2/)
+    expect(await screenAfter('h')).not.toContain('over every link')
+    expect(await screenAfter('h')).toContain('Hint 2')
+    expect(await screenAfter('h')).toMatch(/Answer[^]*h task text/)
     expect(await screenAfter('h')).toBe(first)
     await quit()
   })
