@@ -86,7 +86,7 @@ type Discovery struct {
 	peerlab.Defaults
 	host    *peerlab.Host
 	options Options
-	// TODO: Add fields for the open connections, the pending dials, and the known addresses.
+	// TODO: Add the fields that you need.
 }
 
 func NewDiscovery(host *peerlab.Host, options Options) *Discovery {
@@ -99,10 +99,10 @@ func (d *Discovery) OnStart() {
 }
 
 func (d *Discovery) OnMessage(from Address, message peerlab.Message) {
-	// TODO: Validate the message, and then handle each type, starting with Hello, Welcome, and GetPeers.
+	// TODO: Another node has sent a message.
 }
 
 func (d *Discovery) OnTimer(name string) {
-	// TODO: Time out old dials. If you're below the target, dial more peers and request more addresses.
+	// TODO: A new round begins.
 	d.host.SetTimer("beat", d.options.Period)
 }

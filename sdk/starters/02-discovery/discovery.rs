@@ -83,7 +83,7 @@ type Host = peerlab::Host<Message>;
 #[derive(Serialize)]
 pub struct Discovery {
     options: Options,
-    // TODO: Add fields for the open connections, the pending dials, and the known addresses.
+    // TODO: Add the fields that you need.
 }
 
 #[allow(unused_variables)] // Remove this line once you have filled in the code below.
@@ -102,13 +102,11 @@ impl Protocol for Discovery {
     }
 
     fn on_message(&mut self, host: &Host, from: Address, message: Message) {
-        // TODO: Validate the message, and then handle each type, starting with Hello, Welcome, and
-        // GetPeers.
+        // TODO: Another node has sent a message.
     }
 
     fn on_timer(&mut self, host: &Host, name: &str) {
-        // TODO: Time out old dials. If you're below the target, dial more peers and request more
-        // addresses.
+        // TODO: A new round begins.
         host.set_timer("beat", self.options.period);
     }
 }

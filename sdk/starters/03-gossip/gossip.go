@@ -72,14 +72,13 @@ func NewGossip(host *peerlab.Host, options Options) *Gossip {
 }
 
 func (g *Gossip) OnCommand(command peerlab.Command) {
-	// TODO: This node is the publisher of command.(Publish). Report the rumor as delivered, and
-	// send it to Fanout random neighbors.
+	// TODO: This node is the publisher of a new rumor, command.(Publish).
 }
 
 func (g *Gossip) OnMessage(from peerlab.Address, message peerlab.Message) {
-	// TODO: Validate the message. If it's a rumor that you haven't seen, deliver it and forward it.
+	// TODO: A neighbor has sent a message.
 }
 
 func (g *Gossip) OnTimer(name string) {
-	// TODO (stretch tasks): Every round, announce your rumor IDs to one random neighbor.
+	// TODO (stretch): A timer that you set has fired.
 }

@@ -78,16 +78,15 @@ impl Protocol for Gossip {
     }
 
     fn on_command(&mut self, host: &Host, Command::Publish { id, payload }: Command) {
-        // TODO: This node is the publisher. Report the rumor as delivered, and send it to `fanout`
-        // random neighbors.
+        // TODO: This node is the publisher of a new rumor.
     }
 
     fn on_message(&mut self, host: &Host, from: Address, message: Message) {
-        // TODO: Validate the message. If it's a rumor that you haven't seen, deliver and forward it.
+        // TODO: A neighbor has sent a message.
     }
 
     fn on_timer(&mut self, host: &Host, name: &str) {
-        // TODO (stretch tasks): Every round, announce your rumor IDs to one random neighbor.
+        // TODO (stretch): A timer that you set has fired.
     }
 }
 

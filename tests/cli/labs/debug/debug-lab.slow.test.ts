@@ -41,7 +41,7 @@ test("pauses at the student's breakpoint and then in the failing handler", { tim
   const variables = '[peerlab.node, peerlab.name(from), message.id, this.#rumors.size]'
   expect(await client.evaluate(variables)).toEqual([0, 'node 1', 'm0', 0])
   await client.send('Debugger.stepOver')
-  expect(await client.paused()).toEqual({ file, line: lineOf('  onMessage(') + 2 })
+  expect(await client.paused()).toEqual({ file, line: lineOf('this.#onRumor(') })
 
   client.close()
   expect(await closed).toEqual([0, null])

@@ -43,7 +43,7 @@ test('--lang restores missing project files without overwriting any work', async
 
 test('hints, the solution, and the list of labs follow the remembered language', async () => {
   await runCli('lab check gossip --lang go')
-  expect((await runCli('lab hint gossip')).out).toContain('OnMessage receives every message')
+  expect((await runCli('lab hint gossip')).out).toContain('How can OnMessage tell')
   expect((await runCli('lab solution gossip')).out).toMatch(/^package main/)
   expect((await runCli('lab solution gossip --lang rust')).out).toContain('impl Protocol for Gossip')
   expect((await runCli('lab list')).out).toContain('; in Go')

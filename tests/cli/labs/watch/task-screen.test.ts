@@ -174,27 +174,27 @@ function discoveryHint(task: number, hint: number, source: string): string {
 
 test.each([
   ['another name', 'readonly #connections', true],
-  ['only a pasted call', 'readonly #connections; this.#connect(from, true)', true],
+  ['only a pasted call', 'readonly #connections; this.#connect(from)', true],
   ['the method', 'readonly #connections; #connect(peer) {}', false],
 ])('a hint says whether a method that it calls is missing from a file with %s', (_title, source, isMissing) => {
-  const screen = discoveryHint(2, 2, source)
+  const screen = discoveryHint(5, 3, `${source}; #dials; #ask; #onWelcome`)
   expect(screen.includes('Your code has no #connect, so use your own equivalent.')).toBe(isMissing)
   expect(screen).toContain('Press m for the code that this hint builds on.')
 })
 
 test.each([
   ["case 'hello':", true],
-  ["if (message.type === 'hello') {", false],
+  ['this.#onPeerMessage(from, message)', false],
 ])('a hint says whether the line that it names is missing from `%s`', (source, isMissing) => {
-  expect(discoveryHint(6, 2, source).includes('no such line')).toBe(isMissing)
+  expect(discoveryHint(6, 3, source).includes('no such line')).toBe(isMissing)
 })
 
-test('the first page starts with the earlier code that the student lacks, and warns against duplicate fields', () => {
-  const source = '#connections #connect #dials #dialable #known'
+test('an answer comes with the earlier code that the student lacks, and warns against duplicate fields', () => {
+  const source = '#connections #connect #dials #known #onHello #onPeerMessage #samplePeers #onWelcome #ask #dialable #dial'
   const view = { ...viewOf(findManifest('02-discovery')), current: 5, source }
-  const firstPage = (hints: number): string => paginate(moreBlocks(view, hints, out), 20, 80)[0]!.join('\n')
-  expect(firstPage(3)).toMatch(/^Copy only what[^#]*#share\(/)
-  expect(firstPage(0)).not.toContain('#share')
+  const pages = (hints: number): string => moreBlocks(view, hints, out).flat().join('\n')
+  expect(pages(3)).toMatch(/Copy only what[^]*#countOutbound\(\): number/)
+  expect(pages(0)).not.toContain('#countOutbound')
 })
 
 test('a brace wraps together with its contents', () => {
