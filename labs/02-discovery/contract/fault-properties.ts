@@ -67,7 +67,7 @@ export const neverDialsTwice: DiscoveryProperty = {
         return violation('discovery/dial-pending-peer', {
           should: `Node ${node} should wait ${ms(options.dialTimeout)} (dialTimeout) for an answer`,
           but: `it dialed node ${to} again ${dialed.has(to) ? 'in the same handler' : `after ${ms(event.time - dial!.time)}`}`,
-          cause: 'Do you skip peers with a pending dial, and is each deadline host.now + dialTimeout?',
+          cause: 'Do you skip peers with a pending dial, until it has timed out?',
           ...(isPending && { related: [dial.event], forgot: { node: to } }),
           ...redial,
         })

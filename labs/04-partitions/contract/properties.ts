@@ -213,7 +213,7 @@ export const learnsOnce: StoreProperty = {
     return violation('partitions/learn-once', {
       should: `Node ${report.node} should report ${entry.key} as learned only if it's new`,
       but: 'it had already reported that entry',
-      cause: 'Did you store the entry the first time, and do you filter with newTo(held, offered)?',
+      cause: 'Did you store the entry the first time, and do you skip entries that you already have?',
       related: [claims.find((claim) => claim.report.node === report.node && isSame(claim.entry, entry))?.report.cause],
       at: report.cause,
       report,

@@ -190,7 +190,8 @@ test.each([
 })
 
 test('an answer comes with the earlier code that the student lacks, and warns against duplicate fields', () => {
-  const source = '#connections #connect #dials #known #onHello #onPeerMessage #samplePeers #onWelcome #ask #dialable #dial'
+  const source =
+    '#connections #connect #dials #known #onHello #onPeerMessage #samplePeers #onWelcome #ask #dialable #dial'
   const view = { ...viewOf(findManifest('02-discovery')), current: 5, source }
   const pages = (hints: number): string => moreBlocks(view, hints, out).flat().join('\n')
   expect(pages(3)).toMatch(/Copy only what[^]*#countOutbound\(\): number/)
