@@ -86,7 +86,8 @@ export const mistakes: readonly Mistake[] = [
     changes: [
       [
         'this.#addCandidates(lookup, known)',
-        'const guesses = [9, 10].map((n) => ({ id: target, address: (this.#options.k + n) as Address }))\n    this.#addCandidates(lookup, [...known, ...guesses])',
+        'const guesses = [9, 10].map((n) => ({ id: target, address: (this.#options.k + n) as Address }))\n' +
+          '    this.#addCandidates(lookup, [...known, ...guesses])',
       ],
     ],
     task: 'lookup',

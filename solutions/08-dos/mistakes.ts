@@ -291,7 +291,9 @@ export const mistakes: readonly Mistake[] = [
     changes: [
       [
         'const account = this.#accounts',
-        'const known = this.#accounts.get(peer)\n    if (known?.score === 0 && this.#currentSecond() - known.second >= 300) this.#accounts.delete(peer)\n    const account = this.#accounts',
+        'const known = this.#accounts.get(peer)\n' +
+          '    if (known?.score === 0 && this.#currentSecond() - known.second >= 300) this.#accounts.delete(peer)\n' +
+          '    const account = this.#accounts',
       ],
     ],
     task: 'spoofing',
