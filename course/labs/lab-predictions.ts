@@ -162,7 +162,9 @@ const predictions: { readonly [lab: string]: readonly Prediction[] } = {
   '06c-wire': [
     {
       id: 'bytes-sent',
-      text: 'Your node dials js-libp2p, and each side pings and identifies the other. Your ping, echo, and identify answer total 166 bytes. How many bytes does your node send in all, before encryption?',
+      text:
+        'Your node dials js-libp2p, and each side pings and identifies the other. Your ping, echo, and identify ' +
+        'answer total 166 bytes. How many bytes does your node send in all, before encryption?',
       unit: 'bytes',
       spec: { scenario: 'wire', seed: 7 },
       metric: 'written',

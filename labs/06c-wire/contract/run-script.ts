@@ -62,7 +62,8 @@ async function removeCuts(original: Failure, subject: SubjectFactory): Promise<F
   let groupSize = original.cuts.length
   let start = 0
   for (let run = 0; run < maxShrinkRuns && groupSize > 0; run++) {
-    const cuts = smallest.cuts.toSpliced(start, groupSize)
+    // Removing later cuts first leaves the earliest failure, which has the least to show.
+    const cuts = smallest.cuts.toReversed().toSpliced(start, groupSize).reverse()
     const smaller = await runScript(smallest.script, { cuts, nodes: original.nodes }, subject)
     if (smaller === undefined) start += groupSize
     else smallest = smaller

@@ -146,6 +146,12 @@ const frames = computed(() => {
         :scale="chunkScale"
         :height="rowHeight"
       />
+      <g text-anchor="start">
+        <text v-if="cuts.every((cut) => cutX(cut) > 5 * fontSize)" class="bold-text" x="4" :y="rows.chunks - 6">
+          chunks
+        </text>
+        <text class="bold-text" x="4" :y="rows.frames - 5">frames</text>
+      </g>
       <g v-for="stream of streams" :key="stream.id" :transform="`translate(0 ${rows.streams})`">
         <rect
           v-bind="toBox(stream)"

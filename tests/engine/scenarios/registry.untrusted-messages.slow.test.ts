@@ -58,7 +58,8 @@ const unconstrainedFields: { readonly [scenario: string]: readonly string[] } = 
   'slow-lookups': ['found.provider', 'result.provider'],
   sybil: ['ping.nonce'],
   takedown: ['rumor.payload', 'query.name'],
-  wire: ['bytes.bytes'],
+  // Chunks, keys, and multiaddrs vary in length.
+  wire: ['bytes.bytes', 'open.remote'],
 }
 
 /** String fields with no length limit, because the accompanying payload has none either. */
