@@ -1,6 +1,6 @@
 <!-- Takes a guess, and saves it when the student presses Enter or leaves the field. -->
 <script setup lang="ts">
-import { ref, useId, watch } from 'vue'
+import { onBeforeUnmount, ref, useId, watch } from 'vue'
 import { describeInvalidGuess, parseGuess } from '../../../course/labs/guesses.ts'
 import type { Prediction } from '../../../course/labs/lab-predictions.ts'
 import type { LabWork } from '../use-work.ts'
@@ -23,8 +23,10 @@ function save(): void {
   if (text.value.trim() === '') return showSavedGuess()
   const guess = parseGuess(text.value, prediction)
   if (guess === undefined) error.value = describeInvalidGuess(text.value, prediction)
-  else change({ guesses: { ...work.value.guesses, [prediction.id]: guess } })
+  else if (guess !== savedGuess()) change({ guesses: { ...work.value.guesses, [prediction.id]: guess } })
 }
+// Ctrl+Enter leaves the intro without a change event.
+onBeforeUnmount(save)
 </script>
 
 <template>
