@@ -6,14 +6,14 @@ export const strings = {
     `The controls need “${brief}” in “designs” to be an empty string or a link to this brief’s scenario. Edit the file to fix it.`,
   within: (limit: number): string => `within ${limit}`,
   over: (limit: number): string => `over ${limit}`,
-  never: 'never',
+  never: '∞',
   runs: (count: number): string =>
     count === 1 ? 'Measured on the run that Check uses' : `The mean of the ${count} runs that Check uses`,
 }
 
 /** The picture's caption, by brief. */
 export const captions: { readonly [brief: string]: string } = {
-  valley: 'Node 0 is underwater. The other phones send [{messages} packets](d) in this run.',
+  valley: 'The crossed-out phone is underwater. The others send [{messages} packets](d) in this run.',
   lobby: 'The host leaves after 20 s, and the players get [{played} of the match](d) in this run.',
   prices: 'The exchange publishes three prices, which take [{messages} packets](d) in this run.',
   cameras: 'The server sends [{fromServer} of the update](d) in this run.',

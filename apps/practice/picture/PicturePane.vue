@@ -40,7 +40,7 @@ function debug(node?: number): void {
     <div class="tools">
       <span class="soft subject">{{ subject }}</span>
       <template v-if="run">
-        <button v-if="typeof run.scene.view !== 'object'" type="button" class="quiet" @click="view?.togglePlay()">
+        <button v-if="typeof run.scene.view !== 'object' && run.time > 0" type="button" class="quiet" @click="view?.togglePlay()">
           <LabIcon :name="view?.isPlaying ? 'pause' : 'play'" />
           <span>{{ view?.isPlaying ? strings.pause : strings.replay }}</span>
         </button>

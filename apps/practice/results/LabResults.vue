@@ -110,7 +110,7 @@ h2 {
   letter-spacing: -0.02em;
 }
 .live-caption {
-  font-size: 21px;
+  font-size: clamp(18px, 2.4vh, 21px);
 }
 .picture-view {
   min-height: 340px;
