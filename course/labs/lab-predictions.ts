@@ -15,6 +15,8 @@ export interface Prediction {
   readonly because: string
 }
 
+/** Every piece passes through the sandbox, which limits how much data a run may move. */
+const smallFile = { pieces: 20, pieceLength: 1, serverUpload: 10, peerUpload: 1 }
 const pushOnly = { size: 500, topology: 'complete', repairRounds: 0 }
 const shortAttack = {
   size: 60,
@@ -33,18 +35,18 @@ const predictions: { readonly [lab: string]: readonly Prediction[] } = {
   '01-download': [
     {
       id: 'swarm-time',
-      text: 'A server alone needs 180 seconds to send a file to 30 peers. How long does it take if each peer also uploads, at a tenth of the server’s speed?',
+      text: 'A server alone needs 60 seconds to send a file to 30 peers. How long does it take if each peer also uploads, at a tenth of the server’s speed?',
       unit: 's',
-      spec: { scenario: 'file-distribution', seed: 7 },
+      spec: { scenario: 'file-distribution', seed: 7, parameters: smallFile },
       metric: 'time',
       because:
-        'The peers add three servers’ worth of upload, so 45 seconds is the lower bound. They start with nothing to share.',
+        'The peers add three servers’ worth of upload, so 15 seconds is the lower bound. They start with nothing to share.',
     },
     {
       id: 'server-share',
       text: 'What share of those pieces does the server still send?',
       unit: '%',
-      spec: { scenario: 'file-distribution', seed: 7 },
+      spec: { scenario: 'file-distribution', seed: 7, parameters: smallFile },
       metric: 'fromServer',
       because: 'The server has a quarter of the upload capacity, and it’s the only source at first.',
     },

@@ -31,6 +31,8 @@ export interface Scene {
   /** The ID of one of the scenario's views, or a component with a `run` prop. Defaults to the first view. */
   readonly view?: string | Component
   readonly viewProps?: object
+  /** The height in pixels that the view needs below a task, which scrolls if both don't fit. Defaults to 260. */
+  readonly minHeight?: number
   /** Summarizes the parameters, such as `Fanout 3, no loss`. */
   readonly settings?: string
   /** The parameters that the student can vary. */

@@ -14,6 +14,8 @@ import type { Picture } from './use-picture.ts'
 const { picture } = defineProps<{ picture: Picture }>()
 const emit = defineEmits<{ debug: [link: RunLink] }>()
 
+const defaultMinHeight = 260
+
 const { run, before, problem, overrides } = picture
 const view = useTemplateRef('view')
 
@@ -40,7 +42,12 @@ function debug(node?: number): void {
     <div class="tools">
       <span class="soft subject">{{ subject }}</span>
       <template v-if="run">
-        <button v-if="typeof run.scene.view !== 'object' && run.time > 0" type="button" class="quiet" @click="view?.togglePlay()">
+        <button
+          v-if="typeof run.scene.view !== 'object' && run.time > 0"
+          type="button"
+          class="quiet"
+          @click="view?.togglePlay()"
+        >
           <LabIcon :name="view?.isPlaying ? 'pause' : 'play'" />
           <span>{{ view?.isPlaying ? strings.pause : strings.replay }}</span>
         </button>
@@ -68,7 +75,12 @@ function debug(node?: number): void {
     </div>
     <LiveCaption :picture="picture" />
     <template v-if="run">
-      <PictureView ref="view" :run="run" @node="debug" />
+      <PictureView
+        ref="view"
+        :run="run"
+        :style="{ minHeight: `${run.scene.minHeight ?? defaultMinHeight}px` }"
+        @node="debug"
+      />
       <div v-if="run.scene.columns.length > 0 && subject !== strings.builtIn" class="numbers">
         <PictureTable :rows="rows" />
       </div>
@@ -115,7 +127,6 @@ function debug(node?: number): void {
   align-items: end;
 }
 .picture-view {
-  min-height: 260px;
   flex: 1;
 }
 .is-dimmed :is(.picture-view, .numbers) {

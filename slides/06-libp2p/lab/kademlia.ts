@@ -128,6 +128,7 @@ export const kademlia: LabPicture = {
   parameters: { size: 24, k: 2, alpha: 1, lookups: 1, geography: 'flat', timeout: 300 },
   maxEvents: 3000,
   view: 'tree',
+  minHeight: 320,
   settings: 'k = 2, alpha = 1',
   controls: ['k', 'alpha'],
   values: { queried, inFlight },

@@ -61,10 +61,14 @@ export const multiaddr: LabPicture = {
   seed: 7,
   maxEvents: 5000,
   view: 'routes',
+  minHeight: 360,
   goals: { through: atLeast((run) => routes(run).length) },
   caption: (run) => `The dialers connect on ${outOf(working(run), routes(run).length, 'usable routes')}.`,
   columns: [{ value: 'through', label: 'dials that connect' }],
-  intro: { until: 0, caption: () => 'Five dialers are about to try Bob, who has a public address, and Dave, who is behind a NAT.' },
+  intro: {
+    until: 0,
+    caption: () => 'Five dialers are about to try Bob, who has a public address, and Dave, who is behind a NAT.',
+  },
   tasks: {
     parse: callsScene((score) => `Your parser splits ${score} addresses correctly.`, addresses.map(parses), {
       heading: 'text',

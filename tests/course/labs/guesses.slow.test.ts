@@ -8,7 +8,7 @@ import { solutionOf } from '../../support/solutions.ts'
 
 /** The lowest and highest outcome that each prediction's explanation is true of. */
 const ranges = {
-  '01-download': { 'swarm-time': [45, 90], 'server-share': [25, 50] },
+  '01-download': { 'swarm-time': [15, 40], 'server-share': [25, 50] },
   '02-discovery': { 'bootnode-crash': [25, 65], attackers: [10, 50] },
   '03-gossip': { 'fanout-1': [90, 99.9], 'fanout-2': [15, 26] },
   '04-partitions': { 'same-key': [1, 1], 'lossy-repair': [95, 100] },
