@@ -72,7 +72,7 @@ export class WirePeer {
 
   #send({ type, bytes }: Message & { readonly bytes?: Uint8Array }): void {
     const stream = this.#stream
-    if (stream?.writeStatus !== 'writable') return
+    if (stream?.status !== 'open') return
     if (type === 'close') stream.close().catch((error: Error) => stream.abort(error))
     if (bytes === undefined) return
     this.#log('you', bytes)
