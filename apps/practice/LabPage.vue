@@ -239,13 +239,13 @@ const share = ref(initialShare)
         :initial="initialShare"
         :aria-label="strings.editor.resize"
       />
-      <div v-show="!isResults" ref="column" class="task-column">
-        <div
-          v-if="task"
-          v-show="shows('task')"
-          class="task-pane"
-          :class="{ 'is-covered': isStacked && drawer.name.value }"
-        >
+      <div
+        v-show="!isResults"
+        ref="column"
+        class="task-column"
+        :class="{ 'is-covered': isStacked && drawer.name.value }"
+      >
+        <div v-if="task" v-show="shows('task')" class="task-pane">
           <TaskText
             :key="task.id"
             v-model:is-collapsed="isTaskCollapsed"
