@@ -205,6 +205,7 @@ test('after a lab is completed, suggests only the follow-up activities that the 
     finishedLines({ ...manifest, graded: false, choosesRuns: true }, metrics, [{ ...metrics[0]!, name: 'Other' }], out),
   ).toEqual([
     ...['All tasks pass.', '', '  Time: yours 1.00, limit 4.00 (75% under the limit)'],
+    expect.stringContaining('lab predict 03-gossip'),
     expect.stringContaining('lab solution 03-gossip --beside'),
   ])
   expect(finishedLines(manifest, [], [], out)[1]).toBe('  npx peerlab run gossip --seed 1 --lab 03-gossip')

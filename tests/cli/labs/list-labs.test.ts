@@ -85,7 +85,7 @@ test("the next lab is never one that's installed but missing from the workspace"
 describe('lab hint', () => {
   test('lab hint reveals one more hint on each call, until there are none left', async () => {
     const next = (): string =>
-      outputOf((context) => showHint(context, 'hello', undefined))
+      outputOf((context) => showHint(context, gossip.id, 'spread'))
         .match(/\d of 2|the answer:|again for .*|no more hints/g)!
         .join()
     expect([next(), next(), next(), next()]).toEqual([
@@ -93,7 +93,7 @@ describe('lab hint', () => {
       '1 of 2,2 of 2,again for the answer.',
       ...Array<string>(2).fill('1 of 2,2 of 2,the answer:,no more hints'),
     ])
-    expect(progress.of(hello.id).hints).toEqual({ answer: 3 })
+    expect(progress.of(gossip.id).hints).toEqual({ spread: 3 })
     pass(hello)
     expect((await runCli('lab hint hello')).out).toMatch(/^You've passed every task in 00-hello.*\n$/)
   })
