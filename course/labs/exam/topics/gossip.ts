@@ -126,7 +126,7 @@ const publishing: Topic = {
     return situation(
       neighbors,
       { fanout: 2 + random.integer(5) },
-      repeat(4, () => publish(random.pick(ids))),
+      repeat(3 + random.integer(2), () => publish(random.pick(ids))),
     )
   },
 }
