@@ -15,13 +15,15 @@ export class BoardRuns {
   readonly #examples = new FailureFinder()
   /** The presenter is waiting for a preview, so it doesn't queue behind the examples. */
   readonly #previews = new FailureFinder()
-  readonly #mistakeRuns = new Map<Mistake, Promise<TaskVerdict | undefined>>()
+  readonly #mistakeRuns = new Map<string, Promise<TaskVerdict | undefined>>()
 
   /** Runs the lab's known-wrong solutions, starting with the task's own, until one breaks the rule. */
   async findExample(lab: string, { task, rule }: FailingTask): Promise<RuleExample | undefined> {
     const manifest = findManifest(lab)
     const mistakes = (await mistakesOf(lab)).toSorted((a, b) => Number(b.task === task) - Number(a.task === task))
-    for (const mistake of mistakes) {
+    // A run can fail to settle for different reasons in each task, so its example has to come from the same one.
+    const candidates = rule === 'run/settles' ? mistakes.map((mistake) => ({ ...mistake, task })) : mistakes
+    for (const mistake of candidates) {
       const { details, diagram } = (await this.runMistake(manifest, mistake)) ?? {}
       if (details === undefined || details.rule !== rule || diagram === undefined) continue
       // A title that starts with a function's name keeps its case.
@@ -31,13 +33,14 @@ export class BoardRuns {
     return undefined
   }
 
-  /** Each known-wrong solution runs only once. */
+  /** Each known-wrong solution runs only once per task. */
   runMistake(manifest: Manifest, mistake: Mistake): Promise<TaskVerdict | undefined> {
     const tasks = manifest.tasks.filter(({ id }) => id === mistake.task)
+    const key = `${manifest.id} ${mistake.name} ${mistake.task}`
     const run =
-      this.#mistakeRuns.get(mistake) ?? this.#examples.find({ ...manifest, tasks }, mistakeFiles(manifest, mistake))
-    this.#mistakeRuns.set(mistake, run)
-    run.catch(() => this.#mistakeRuns.delete(mistake))
+      this.#mistakeRuns.get(key) ?? this.#examples.find({ ...manifest, tasks }, mistakeFiles(manifest, mistake))
+    this.#mistakeRuns.set(key, run)
+    run.catch(() => this.#mistakeRuns.delete(key))
     return run
   }
 

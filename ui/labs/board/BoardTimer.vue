@@ -12,16 +12,16 @@ function restart(): void {
 </script>
 
 <template>
-  <div class="board-timer">
+  <div class="lab-board-timer">
     <span role="timer"><b>{{ Math.ceil((secondsLeft ?? minutes * 60) / 60) }}</b> {{ strings.minutesLeft }}</span>
-    <button type="button" class="board-button" @click="adjust(-5)">{{ strings.timer.less }}</button>
-    <button type="button" class="board-button" @click="adjust(5)">{{ strings.timer.more }}</button>
-    <button type="button" class="board-button" @click="restart">{{ strings.timer.restart }}</button>
+    <button type="button" class="lab-board-button" @click="adjust(-5)">{{ strings.timer.less }}</button>
+    <button type="button" class="lab-board-button" @click="adjust(5)">{{ strings.timer.more }}</button>
+    <button type="button" class="lab-board-button" @click="restart">{{ strings.timer.restart }}</button>
   </div>
 </template>
 
 <style scoped>
-.board-timer {
+.lab-board-timer {
   display: flex;
   align-items: center;
   gap: 6px;

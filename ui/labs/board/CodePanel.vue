@@ -44,10 +44,10 @@ onMounted(async () => {
 </script>
 
 <template>
-  <section class="board-panel">
+  <section class="lab-board-panel">
     <div class="caption">
       {{ text.title(text.sender(sent.name, sent.number)) }}
-      <button type="button" class="board-link" @click="emit('command', { action: 'dismiss-code', id: sent.id })">
+      <button type="button" class="lab-board-link" @click="emit('command', { action: 'dismiss-code', id: sent.id })">
         {{ text.dismiss }}
       </button>
     </div>
@@ -74,13 +74,13 @@ onMounted(async () => {
         </div>
       </div>
       <FittedFigure v-if="preview.diagram?.figure || preview.diagram?.comparison" :diagram="preview.diagram" />
-      <button v-if="isShown" type="button" class="board-action" @click="emit('command', { action: 'show-slide' })">
+      <button v-if="isShown" type="button" class="lab-board-action" @click="emit('command', { action: 'show-slide' })">
         {{ backLabel }}
       </button>
       <button
         v-else
         type="button"
-        class="board-action"
+        class="lab-board-action"
         @click="emit('command', { action: 'show-code', id: sent.id, firstLine })"
       >
         {{ text.show }}

@@ -25,7 +25,7 @@ const text = strings.help
           <code v-if="request.error" :title="request.error">{{ request.error }}</code>
         </div>
         <span class="waiting">{{ text.waiting(request.minutes) }}</span>
-        <button type="button" class="board-button" @click="emit('helped', request.id)">{{ text.helped }}</button>
+        <button type="button" class="lab-board-button" @click="emit('helped', request.id)">{{ text.helped }}</button>
       </li>
     </ol>
   </section>

@@ -68,20 +68,20 @@ function editQuestion(id: string, draft: string | undefined): void {
 
 <template>
   <main class="lab-board" :aria-label="text.title">
-    <p v-if="alert || problem" class="board-alert" role="alert">{{ alert || problem }}</p>
+    <p v-if="alert || problem" class="lab-board-alert" role="alert">{{ alert || problem }}</p>
     <header>
-      <div class="board-title">
-        <button type="button" class="board-link" @click="emit('close')">{{ text.back }}</button>
+      <div class="lab-board-title">
+        <button type="button" class="lab-board-link" @click="emit('close')">{{ text.back }}</button>
         <b>{{ strings.labName(titleOfLab(board.lab) ?? board.lab) }}</b>
         <p>
           {{ text.shows[spotlight?.kind ?? (step ? 'progress' : 'slide')] }}
-          <button v-if="spotlight" type="button" class="board-link" @click="run({ action: 'show-slide' })">
+          <button v-if="spotlight" type="button" class="lab-board-link" @click="run({ action: 'show-slide' })">
             {{ text.hide }}
           </button>
           <button
             v-else-if="!step"
             type="button"
-            class="board-link"
+            class="lab-board-link"
             @click="run({ action: 'show-progress', lab: board.lab })"
           >
             {{ text.showProgress }}
@@ -91,10 +91,10 @@ function editQuestion(id: string, draft: string | undefined): void {
       <StopSummary :stops="board.stops" />
       <BoardTimer v-if="step" v-bind="step" />
     </header>
-    <div class="board-body">
-      <section class="board-list">
+    <div class="lab-board-body">
+      <section class="lab-board-list">
         <h1>{{ headline }}</h1>
-        <p class="board-census">
+        <p class="lab-board-census">
           {{ text.of(count('stuck') + count('moving') + count('offline')) }}
           <template v-for="({ text: part, state }, i) of census" :key="i">
             <b v-if="state" :data-state="state">{{ part }}</b>
@@ -109,13 +109,13 @@ function editQuestion(id: string, draft: string | undefined): void {
           @offer="run({ action: 'offer-help', ids: $event })"
         />
         <p v-else class="placeholder">{{ text.definition }}</p>
-        <div v-if="board.sentCode.length > 0" class="board-sent">
+        <div v-if="board.sentCode.length > 0" class="lab-board-sent">
           <b>{{ strings.code.sent(board.sentCode.length) }}</b>
           <button
             v-for="{ name, number } of board.sentCode"
             :key="number"
             type="button"
-            class="board-button"
+            class="lab-board-button"
             :aria-pressed="number === sent?.number"
             @click="select(number)"
           >
@@ -123,7 +123,7 @@ function editQuestion(id: string, draft: string | undefined): void {
           </button>
         </div>
       </section>
-      <div ref="detail" class="board-detail" @pointerenter="hold" @pointerleave="release">
+      <div ref="detail" class="lab-board-detail" @pointerenter="hold" @pointerleave="release">
         <CodePanel v-if="sent" :key="sent.id" v-bind="{ sent, backLabel }" @command="run" />
         <RulePanel
           v-else-if="group"

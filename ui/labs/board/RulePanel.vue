@@ -43,12 +43,12 @@ function finishEditing(): void {
 </script>
 
 <template>
-  <section v-if="group.id === compileRule" class="board-panel">
+  <section v-if="group.id === compileRule" class="lab-board-panel">
     <h2>{{ group.label }}</h2>
     <p class="placeholder">{{ text.compile }}</p>
     <button
       type="button"
-      class="board-action"
+      class="lab-board-action"
       :disabled="reachable.length === 0"
       @click="emit('command', { action: 'offer-help', ids: reachable })"
     >
@@ -56,7 +56,7 @@ function finishEditing(): void {
     </button>
     <small>{{ group.people.every(({ name }) => name) ? text.asked : text.offerNote }}</small>
   </section>
-  <section v-else class="board-panel">
+  <section v-else class="lab-board-panel">
     <div class="caption">{{ text.title }}: {{ group.label }}</div>
     <h2 v-if="group.diagram"><FailureSentence :diagram="group.diagram" /></h2>
     <h2 v-else>{{ group.requirement }}</h2>
@@ -64,8 +64,8 @@ function finishEditing(): void {
     <p v-else class="placeholder">{{ group.isSearching ? text.searching : text.noExample }}</p>
     <div class="caption">
       {{ text.question }}
-      <button v-if="isEditing" type="button" class="board-link" @click="finishEditing">{{ text.done }}</button>
-      <button v-else type="button" class="board-link" @click="startEditing">{{ text.edit }}</button>
+      <button v-if="isEditing" type="button" class="lab-board-link" @click="finishEditing">{{ text.done }}</button>
+      <button v-else type="button" class="lab-board-link" @click="startEditing">{{ text.edit }}</button>
     </div>
     <input
       v-if="isEditing"
@@ -78,7 +78,7 @@ function finishEditing(): void {
     />
     <b v-else class="room-question">{{ question }}</b>
     <template v-if="shown">
-      <button type="button" class="board-action" @click="emit('command', { action: 'show-slide' })">
+      <button type="button" class="lab-board-action" @click="emit('command', { action: 'show-slide' })">
         {{ backLabel }}
       </button>
       <small class="is-live" role="status">{{
@@ -86,7 +86,7 @@ function finishEditing(): void {
       }}</small>
     </template>
     <template v-else>
-      <button type="button" class="board-action" :disabled="group.people.length === 0" @click="show">
+      <button type="button" class="lab-board-action" :disabled="group.people.length === 0" @click="show">
         {{ text.show }}
       </button>
       <small>{{ text.showNote }}</small>

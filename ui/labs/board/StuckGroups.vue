@@ -65,14 +65,14 @@ const axisMinutes = computed(() => {
       <button
         v-if="row.overdue.length > 0"
         type="button"
-        class="offer board-link"
+        class="offer lab-board-link"
         @click.stop="emit('offer', row.overdue)"
       >
         {{ text.offer }}
       </button>
       <span v-else-if="row.isOffered" class="offer">{{ text.offered }}</span>
     </div>
-    <button v-if="folded.length > 0" type="button" class="fold board-link" @click="isUnfolded = !isUnfolded">
+    <button v-if="folded.length > 0" type="button" class="fold lab-board-link" @click="isUnfolded = !isUnfolded">
       {{ isUnfolded ? text.fewer : text.more(folded.length, folded.flatMap(({ people }) => people).length) }}
     </button>
   </div>
