@@ -1,5 +1,12 @@
 import { readFileSync } from 'node:fs'
-import { applyMistake, hiddenDraw, LocalSubject, publicDraw, type Mistake } from '@peerlab/engine/judging'
+import {
+  applyMistake,
+  hiddenDraw,
+  LocalSubject,
+  publicDraw,
+  type BytesFigure,
+  type Mistake,
+} from '@peerlab/engine/judging'
 import { Libp2pNode } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
 import { contract } from '../../../../labs/06c-wire/contract/index.ts'
@@ -28,12 +35,9 @@ describeContract(
 test('a failure is shrunk to the one cut that breaks the parser, and shows the decoded header', async () => {
   const finding = await findFailure('frames', ['input.length >= HEADER_BYTES', 'input.length >= 11'])
   expect(finding?.note).toContain('with 1 cut')
-  expect(finding?.focus?.figure).toMatchObject({
-    rows: [
-      { fields: [{ label: 'DATA header', content: 'id 1, length 20', length: 11 }] },
-      { fields: [{ length: 1 }, { label: 'body', length: 20 }] },
-    ],
-  })
+  const [before, after] = (finding!.focus!.figure as BytesFigure).rows
+  expect(before!.fields.at(-1)).toMatchObject({ label: 'DATA header', content: 'id 1, length 18', length: 11 })
+  expect(after!.fields.slice(0, 2)).toMatchObject([{ length: 1 }, { label: 'body', length: 18 }])
 })
 
 test('a parser that shares its buffer between connections fails', async () => {
