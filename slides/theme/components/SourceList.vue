@@ -96,7 +96,15 @@ const sections = computed(() =>
   font-size: 22px;
 }
 
+/* In a grid, a third list would make the left column overflow. */
+.is-alone .is-wide {
+  display: block;
+  columns: 2;
+  column-gap: 64px;
+}
+
 .is-alone li {
+  break-inside: avoid;
   padding: 17px 0;
   font-size: 27px;
 }
