@@ -98,7 +98,9 @@ const predictions: { readonly [lab: string]: readonly Prediction[] } = {
     },
     {
       id: 'lossy-repair',
-      text: 'Twenty replicas split into 12 and 8, and each side writes that key. Half of all packets are lost. What share agrees 30 seconds after the partition heals?',
+      text:
+        'Twenty replicas split into 12 and 8, and each side writes that key. Half of all packets are lost. ' +
+        'What share agrees 30 seconds after the partition heals?',
       unit: '%',
       spec: { scenario: 'partition', seed: 7, parameters: { loss: 0.5 } },
       metric: 'together',
@@ -108,7 +110,9 @@ const predictions: { readonly [lab: string]: readonly Prediction[] } = {
   '05-eclipse': [
     {
       id: 'few-netgroups',
-      text: 'A node knows 12 honest peers. An attacker keeps dialing it from 48 addresses, all in one netgroup. What share of its tried addresses ends up being the attacker’s?',
+      text:
+        'A node knows 12 honest peers. An attacker keeps dialing it from 48 addresses, ' +
+        'all in one netgroup. What share of its tried addresses ends up being the attacker’s?',
       unit: '%',
       spec: { scenario: 'eclipse', seed: 1, parameters: { ...shortAttack, perGroup: 48 } },
       metric: 'tried',
@@ -176,7 +180,9 @@ const predictions: { readonly [lab: string]: readonly Prediction[] } = {
   '07-nat': [
     {
       id: 'symmetric',
-      text: 'Bob’s NAT picks a new public port for every destination. Alice’s keeps one port, and admits any IP address that she has sent to. What are their chances of a direct connection?',
+      text:
+        'Bob’s NAT picks a new public port for every destination. Alice’s keeps one port, ' +
+        'and admits any IP address that she has sent to. What are their chances of a direct connection?',
       unit: '%',
       spec: { scenario: 'nat-traversal', seed: 7, parameters: { ports: 'random', alice: 'EI-AD', bob: 'APD-APD' } },
       metric: 'direct',
@@ -184,7 +190,9 @@ const predictions: { readonly [lab: string]: readonly Prediction[] } = {
     },
     {
       id: 'punch-time',
-      text: 'Every packet takes 75 ms between any two nodes, and both NATs keep their ports. Once the relay circuit opens, how long until both peers have a direct connection?',
+      text:
+        'Every packet takes 75 ms between any two nodes, and both NATs keep their ports. ' +
+        'Once the relay circuit opens, how long until both peers have a direct connection?',
       unit: 'ms',
       spec: { scenario: 'nat-traversal', seed: 7, parameters: { latency: 75 } },
       metric: 'time',
@@ -194,7 +202,9 @@ const predictions: { readonly [lab: string]: readonly Prediction[] } = {
   '08-dos': [
     {
       id: 'buckets',
-      text: 'A server handles 40 requests per second, and allows each peer 4. Ten peers flood it, and ten honest ones each send 2 per second. What share of the honest requests is served?',
+      text:
+        'A server handles 40 requests per second, and allows each peer 4. Ten peers flood it, ' +
+        'and ten honest ones each send 2 per second. What share of the honest requests is served?',
       unit: '%',
       spec: { scenario: 'flood', seed: 7, parameters: { ...tenFlooders, graylist: 0 } },
       metric: 'served',

@@ -157,7 +157,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'takes-any-list-for-holders',
-    changes: [['holders.length === 1 && isAddress(holders[0])', 'holders.length > 0']],
+    changes: [['holders.length === 1 && holders.every(isAddress)', 'holders.length > 0']],
     task: 'bad-input',
     says: /holders: \[/,
   },

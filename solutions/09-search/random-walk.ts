@@ -192,7 +192,7 @@ function isValid(message: RandomWalkMessage): boolean {
   if (message.type === 'hit') {
     const { holders } = message
     if (!Array.isArray(holders)) return false
-    return holders.length === 1 && isAddress(holders[0])
+    return holders.length === 1 && holders.every(isAddress)
   }
   if (!Number.isInteger(message.steps) || message.steps < 1) return false
   if (message.type === 'walk') return isAddress(message.asker)

@@ -1,4 +1,3 @@
-import * as v from 'valibot'
 import type { FailingTask, RuleCard, Spotlight } from '../protocol/lab-board.ts'
 import type { Store } from '../session/store.ts'
 
@@ -14,18 +13,6 @@ interface Member extends FailingTask {
 type Shown =
   | Exclude<Spotlight, { kind: 'rule' }>
   | { readonly kind: 'rule'; readonly lab: string; readonly card: RuleCard; readonly members: readonly Member[] }
-
-const member = v.object({ key: v.string(), task: v.string(), rule: v.optional(v.string()), isFixed: v.boolean() })
-export const projectionSchema = v.variant('kind', [
-  v.object({ kind: v.literal('progress'), lab: v.string() }),
-  v.object({ kind: v.literal('code'), lab: v.string(), code: v.object({ lines: v.array(v.string()) }) }),
-  v.object({
-    kind: v.literal('rule'),
-    lab: v.string(),
-    card: v.object({ question: v.string() }),
-    members: v.pipe(v.array(member), v.nonEmpty()),
-  }),
-])
 
 const rowKey = 'shown'
 

@@ -1,24 +1,8 @@
 /** The board's tables in the saved session. Computers are keyed by a hash of their ID. */
-import * as v from 'valibot'
+import type * as v from 'valibot'
 import type { Store } from '../session/store.ts'
 import type { Effort } from './effort.ts'
-
-export const helpRowSchema = v.object({
-  name: v.string(),
-  seat: v.string(),
-  question: v.string(),
-  error: v.string(),
-  lab: v.string(),
-  askedAt: v.number(),
-})
-
-export const sentRowSchema = v.object({
-  id: v.string(),
-  lab: v.string(),
-  number: v.number(),
-  name: v.string(),
-  files: v.record(v.string(), v.string()),
-})
+import type { helpRowSchema, sentRowSchema } from './row-schemas.ts'
 
 export type HelpRow = v.InferOutput<typeof helpRowSchema>
 export type SentRow = v.InferOutput<typeof sentRowSchema>

@@ -1,6 +1,6 @@
 /** What the server tells the projector and the presenter during a lab, and what the presenter can ask of it. */
 import type { FailureDiagram } from '@peerlab/engine/judging'
-import type { EntryName } from './messages.ts'
+import type { EntryName } from './entry-name.ts'
 
 /** A lab's anonymous progress, for every screen. It's unset until someone opens the lab. */
 export const labTrackEntry = (lab: string): EntryName<LabTrack> => `track ${lab}`

@@ -48,11 +48,7 @@ export class LabReporter {
 
   /** Rejects with a message for the participant. */
   async send(work: Omit<LabWork, keyof Sender>): Promise<LabWorkReceipt> {
-    const response = await fetch(this.#url, {
-      method: 'POST',
-      body: JSON.stringify({ ...this.#sender, ...work, isWatching: true } satisfies LabWork),
-      signal: AbortSignal.any([this.#closed.signal, AbortSignal.timeout(requestTimeoutMs)]),
-    }).catch(() => undefined)
+    const response = await this.#post({ ...this.#sender, ...work, isWatching: true })
     if (response?.status === 409) throw new Error(await response.text())
     if (!response?.ok)
       throw new Error(`Couldn't reach the presenter at ${this.#url.host}. Check that you're on the same network.`)
@@ -64,6 +60,23 @@ export class LabReporter {
   close(): void {
     clearInterval(this.#timer)
     this.#closed.abort()
+  }
+
+  /** Returns undefined if the request fails or times out, or if the reporter closes. */
+  async #post(work: LabWork): Promise<Response | undefined> {
+    if (this.#closed.signal.aborted) return undefined
+    // Safari 16 has no AbortSignal.any().
+    const request = new AbortController()
+    const abort = (): void => request.abort()
+    AbortSignal.timeout(requestTimeoutMs).addEventListener('abort', abort)
+    this.#closed.signal.addEventListener('abort', abort)
+    try {
+      return await fetch(this.#url, { method: 'POST', body: JSON.stringify(work), signal: request.signal })
+    } catch {
+      return undefined
+    } finally {
+      this.#closed.signal.removeEventListener('abort', abort)
+    }
   }
 
   /** One request at a time keeps the results in order. The server takes a repeated result for a new attempt. */

@@ -1,21 +1,17 @@
 import type { WorkspaceProgress } from '../labs/lab-progress.ts'
+import type { EntryName } from './entry-name.ts'
 import type { FailingTask, HelpRequest } from './lab-board.ts'
 import type { Question } from './question-kinds.ts'
 import type { BoardView, StageState } from './shared-views.ts'
 import type { DemoLinks } from './summary.ts'
 
-export type { Question }
+export type { EntryName, Question }
 
 /** The WebSocket endpoint over which browser windows and the server exchange JSON messages. */
 export const roomPath = '/room'
 
 /** A named piece of shared session state. A null value deletes the entry. */
 export type Entry = readonly [name: string, value: unknown]
-
-declare const valueType: unique symbol
-
-/** An entry's name, tagged with the type of its value. A plain string, such as a deck's own entry, has an unknown value. */
-export type EntryName<Value> = string & { readonly [valueType]?: Value }
 
 /** A window's request to change an entry. */
 export interface EntryChange {

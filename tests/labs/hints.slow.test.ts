@@ -32,7 +32,7 @@ test.each(labs)('the README of $id is up to date', (lab) => {
 
 test('no answer leaves a type error', async () => {
   // The files have to be inside the project, so that they can import the engine.
-  const parent = join(projectRoot, '.peerlab')
+  const parent = join(projectRoot, '.peerlab', 'cache')
   mkdirSync(parent, { recursive: true })
   const dir = mkdtempSync(join(parent, 'hints-'))
   onTestFinished(() => rmSync(dir, { recursive: true }))

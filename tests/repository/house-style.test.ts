@@ -66,9 +66,9 @@ describe.skipIf(files.length === 0)('house style', () => {
     expect(
       findMatches(
         new RegExp(`\\b(?:${words.join('|')})\\b`),
-        // markers.ts writes the to-do comments of generated starters, and task-place.ts looks for them.
+        // markers.ts writes the to-do comments of generated starters, and task-place.ts and sync.ts look for them.
         (name) =>
-          !/^(?:(?:tests\/new-module\/)?labs|sdk\/starters)\/|^cli\/labs\/starter\/markers\.ts$|\/task-place\./.test(
+          !/^(?:(?:tests\/new-module\/)?labs|sdk\/starters)\/|^cli\/labs\/starter\/markers\.ts$|\/task-place\.|^tools\/labs\/sync\./.test(
             name,
           ),
       ),

@@ -12,5 +12,6 @@ export const strings = {
     `Port ${port} now serves another workspace. Serve yours on it again, or reload to open the other one.`,
   absent: (lab: string) => `Your workspace has no labs/${lab}, so your edits stay in this browser.`,
   otherLanguage: (lab: string, language: string) =>
-    `You’re doing this lab in ${language}. This editor is for TypeScript, so its code and points stay in this browser. To switch, run: npx peerlab lab watch ${lab} --lang ts`,
+    `You’re doing this lab in ${language}. This editor is for TypeScript, so its code and points stay in this browser. ` +
+    `To switch, run: npx peerlab lab watch ${lab} --lang ts`,
 }

@@ -7,7 +7,9 @@ export function drawInfiniteLoop({ file, line }: Position, call?: string): Failu
   const input = call === undefined ? '' : `The call was ${truncate(call, 120)}. `
   return {
     sentence: { should: 'Your code should return', but: `it was still running at ${file}:${line} when it was stopped` },
-    note: `${input}Is it an infinite loop? Each pass has to change what the condition tests, because nothing else runs and no time passes until your code returns.`,
+    note:
+      `${input}Is it an infinite loop? Each pass has to change what the condition tests, ` +
+      `because nothing else runs and no time passes until your code returns.`,
     setting: '',
     code: { file, line, note: 'Still running here', kind: 'exception' },
   }

@@ -11,18 +11,16 @@ import {
 } from '@peerlab/engine/judging'
 import { shapes, storeEvidence, type StoreEvidence } from './evidence.ts'
 import { checkFunctions, checkMergeLaws, checkMerge, checkDigest } from './functions.ts'
+import { costsAtMost, sendsAllSubranges, splitsRanges } from './cost.ts'
 import {
   acknowledgesWrites,
   converges,
-  costsAtMost,
   learnsAll,
   learnsOnce,
   reportsOverwrites,
   neverRegresses,
   survivesCrashes,
   reportsOnlyReceivedEntries,
-  sendsAllSubranges,
-  splitsRanges,
 } from './properties.ts'
 import {
   checkReplica,

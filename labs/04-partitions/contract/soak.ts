@@ -1,6 +1,7 @@
 /** Soak tests. In some of them, only node 0 is online, and the workload sends entries from a neighbor's address. */
 import type { Data, RunSpec } from '@peerlab/engine'
 import { clockSoak, offline, Schedule, volumeSoak, type Draw, type RepeatStep } from '@peerlab/engine/judging'
+import { sendsAllSubranges, splitsRanges } from './cost.ts'
 import {
   acknowledgesWrites,
   converges,
@@ -8,8 +9,6 @@ import {
   learnsOnce,
   neverRegresses,
   reportsOverwrites,
-  sendsAllSubranges,
-  splitsRanges,
   survivesCrashes,
 } from './properties.ts'
 

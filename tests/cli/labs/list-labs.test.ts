@@ -106,7 +106,8 @@ describe('lab hint', () => {
     const [first, second] = gossip.tasks as [Manifest['tasks'][0], Manifest['tasks'][0]]
     pass(gossip, 1)
     expect((await runCli('lab hint labs/03-gossip/')).out).toContain(
-      `${second.title} (03-gossip, task ${second.id})\n  hint 1 of ${readHints(gossip, second.id).length - 1}: ${plainText(readHints(gossip, second.id)[0]!.text)}`,
+      `${second.title} (03-gossip, task ${second.id})\n` +
+        `  hint 1 of ${readHints(gossip, second.id).length - 1}: ${plainText(readHints(gossip, second.id)[0]!.text)}`,
     )
     expect((await runCli(`lab hint --task ${first.id}`)).out).toContain(plainText(readHints(gossip, first.id)[0]!.text))
     expect(progress.of(gossip.id)).toMatchObject({ passed: [first.id], hints: { [first.id]: 1, [second.id]: 1 } })

@@ -1,5 +1,6 @@
 <!-- How long each person in a group has been stuck. A large group shows its median and range instead. -->
 <script setup lang="ts">
+import { groupBy } from '@peerlab/engine'
 import { computed } from 'vue'
 import type { StuckPerson } from '../../../stage/protocol/lab-board.ts'
 import { strings } from './strings.ts'
@@ -12,7 +13,7 @@ const laneOffsetsPx = [0, -18, 18]
 const maxRings = 12
 
 const toPercent = (minutes: number): string => `${(100 * minutes) / axisMinutes}%`
-const columns = computed(() => Map.groupBy(people, ({ minutes }) => Math.floor((minutes * columnCount) / axisMinutes)))
+const columns = computed(() => groupBy(people, ({ minutes }) => Math.floor((minutes * columnCount) / axisMinutes)))
 const rings = computed(() =>
   [...columns.value].flatMap(([column, group]) =>
     group.map((person, lane) => ({

@@ -1,7 +1,8 @@
 import { encodedSize } from '@peerlab/engine'
 import { expect, test } from 'vitest'
 import { storeEvidence } from '../../../../labs/04-partitions/contract/evidence.ts'
-import { costsAtMost } from '../../../../labs/04-partitions/contract/properties.ts'
+import { costsAtMost } from '../../../../labs/04-partitions/contract/cost.ts'
+import {} from '../../../../labs/04-partitions/contract/properties.ts'
 import { gatherAndReplay } from '../../replay.ts'
 
 const spec = {
