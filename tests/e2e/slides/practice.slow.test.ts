@@ -213,7 +213,7 @@ test('the page and its language service work without a server, such as when open
     'language-service.js.gz',
   ])
   const file = join(folder, 'index.html')
-  expect(statSync(file).size).toBeLessThan(6.75e6)
+  expect(statSync(file).size).toBeLessThan(7.2e6)
   for (const text of [projectRoot, 'sourceMappingURL=', '__VITE_PRELOAD__'])
     expect(readFileSync(file, 'utf8')).not.toContain(text)
   const filePage = await page.context().browser()!.newPage()

@@ -148,13 +148,13 @@ test("a shared session's setup slide offers the package if there is one, and nam
 })
 
 test.each([
-  ['slide', '1 of 3 tasks'],
-  ['print', 'ready'],
-])('in the %s context, the overview marks a started lab as "%s"', async (context, mark) => {
+  ['slide', '1 of 3 tasks', '/1'],
+  ['print', 'ready', 1],
+])('in the %s context, the overview marks a started lab as "%s"', async (context, mark, address) => {
   const { page } = await open('CourseOverview', { context })
   expect(textsOf(page, 'tbody tr')).toEqual(['3 Gossip How fast? gossip ready', `mesh ${mark}`, '2 Own Why?'])
   expect(textsOf(page, '.is-left-out')).toEqual(['Why?'])
-  expect(page.getComponent({ name: 'SlideLink' }).props('to')).toBe('/1')
+  expect(page.getComponent({ name: 'SlideLink' }).props('to')).toBe(address)
 })
 
 test.each([
