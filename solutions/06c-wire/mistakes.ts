@@ -37,6 +37,12 @@ export const mistakes: readonly Mistake[] = [
     says: /fail with 1 cut/,
   },
   {
+    name: 'rejects-an-echo-that-comes-with-fin',
+    changes: [['onResult(isWhole &&', 'onResult(!stream.ended &&']],
+    task: 'ping',
+    says: /together with the FIN/,
+  },
+  {
     name: 'treats-a-chunk-as-a-frame',
     changes: [['while (input.length >= HEADER_BYTES)', 'if (input.length >= HEADER_BYTES)']],
     task: 'frames',

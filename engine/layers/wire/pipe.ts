@@ -81,9 +81,10 @@ export class Pipe {
     this.#handler?.()
   }
 
-  /** Sets `ended` and runs the handler. */
-  receiveEnd(): void {
+  /** Adds any bytes that came with the FIN to `input`, sets `ended`, and runs the handler once. */
+  receiveEnd(lastBytes?: Uint8Array): void {
     if (this.#ended) return
+    if (lastBytes !== undefined) this.input.push(lastBytes)
     this.#ended = true
     this.#handler?.()
   }

@@ -20,7 +20,8 @@ const mounts = { stack: mountStack, session: mountSession, function: mountFuncti
 
 /**
  * A libp2p node above its encryption. A connection is the messages `open`, `bytes`, and `close` (or `reset`), which the
- * network must deliver once and in order. A command applies to every connection. The peer store is `host.storage`.
+ * network must deliver once and in order. `lastBytes` is `bytes` and `close` in one. A command applies to every
+ * connection. The peer store is `host.storage`.
  */
 export class WireNode implements Protocol {
   readonly #host: Host
@@ -30,6 +31,7 @@ export class WireNode implements Protocol {
   readonly #messages = messages({
     open: { isDialer: flag, remote: record({ id: text(128), publicKey: bytesOf(1, 2048), address: bytesOf(1, 256) }) },
     bytes: { bytes },
+    lastBytes: { bytes },
     close: {},
     reset: {},
   })
@@ -50,6 +52,7 @@ export class WireNode implements Protocol {
       if (!this.#messages.has(message)) connection?.mount.onMessage?.(message)
       else if (message.type === 'open') this.#open(from, message)
       else if (message.type === 'bytes') connection?.pipe.receive(message.bytes)
+      else if (message.type === 'lastBytes') connection?.pipe.receiveEnd(message.bytes)
       else if (message.type === 'close') connection?.pipe.receiveEnd()
       else connection?.pipe.receiveReset()
     })

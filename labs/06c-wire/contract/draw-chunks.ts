@@ -2,6 +2,7 @@ import type { ByteField, ByteRow, BytesFigure } from '@peerlab/engine/judging'
 import type { Step } from './script.ts'
 
 const maxRows = 3
+const endings = { close: 'before its FIN', reset: 'before its RST', lastBytes: 'together with its FIN' }
 
 /** Draws the decoded chunks around the first cut, or the last chunks if nothing was cut. */
 export function drawChunks(steps: readonly Step[], cuts: readonly number[]): BytesFigure | undefined {
@@ -32,7 +33,6 @@ export function drawChunks(steps: readonly Step[], cuts: readonly number[]): Byt
   const firstCut = rows.findIndex(({ fault }) => fault !== undefined)
   const shown = firstCut < 0 ? rows.slice(-2) : rows.slice(firstCut, firstCut + maxRows)
   const end = steps.find((step) => step.end !== undefined)?.end
-  const name =
-    end === undefined ? 'What the peer sent' : `What the peer sent before its ${end === 'close' ? 'FIN' : 'RST'}`
+  const name = end === undefined ? 'What the peer sent' : `What the peer sent ${endings[end]}`
   return { kind: 'bytes', name, rows: shown }
 }

@@ -7,6 +7,7 @@ import type { Expectation, Part, Script } from './script.ts'
 
 const remote = wire.sampleRemote
 const earlier = { protocols: ['/retired/1.0.0'], listenAddresses: [Uint8Array.of(4, 192, 0, 2, 1, 6, 0, 80)] }
+const reading = { title: "only a whole answer with the peer's own key is stored", target: 'identify' }
 
 export function identifyScripts(random: Random): Script[] {
   const { publicKey } = remote
@@ -43,6 +44,17 @@ export function identifyScripts(random: Random): Script[] {
       storesNothing('if a message is invalid'),
     ),
     reads([whole], storesNothing('if the stream is reset'), 'reset'),
+    {
+      ...reading,
+      note: 'The answer and the FIN were both waiting when the handler first ran.',
+      steps: [
+        { send: [whole, signedRecord], end: 'close' },
+        {
+          command: { type: 'identify', earlier },
+          expect: [stores(entry), closes('identify', 'whatever the answer was')],
+        },
+      ],
+    },
   ]
 }
 
@@ -65,8 +77,7 @@ function message(content: string, fields: wire.IdentifyMessage): Part {
 function reads(send: readonly Part[], outcome: Expectation, end: 'close' | 'reset' = 'close'): Script {
   const closed = end === 'close' ? [closes('identify', 'whatever the answer was')] : []
   return {
-    title: "only a whole answer with the peer's own key is stored",
-    target: 'identify',
+    ...reading,
     steps: [
       { command: { type: 'identify', earlier } },
       { send, expect: [storesNothing('until the peer has closed')] },
@@ -127,7 +138,10 @@ function stores(expected: wire.PeerEntry): Expectation {
     if (field === undefined) return undefined
     return violation('wire/stored-fields', {
       should: `The entry should have exactly the answer's \`${field}\``,
-      but: 'identify() stored something else',
+      but:
+        format(actual[field]) === format(earlier[field])
+          ? "identify() kept those of the peer's old entry"
+          : 'identify() stored something else',
       comparison: { expected: format(expected[field]), actual: format(actual[field]) },
     })
   }

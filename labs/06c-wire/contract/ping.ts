@@ -81,6 +81,11 @@ function sendScripts(payload: Uint8Array, random: Random): Script[] {
     ),
     script({ send: [partial], end: 'close', expect: finishes(false, 'if the stream ends within the echo') }),
     script({ end: 'close', expect: finishes(false, 'if the stream ends without an echo') }),
+    script({
+      send: [toPart('echo', payload)],
+      end: 'lastBytes',
+      expect: finishes(true, 'for a correct echo that arrives together with the FIN'),
+    }),
     script({ end: 'reset', expect: [results([false], 'if the stream is reset')] }),
   ]
 }

@@ -19,7 +19,8 @@ export interface Script {
 export interface Step {
   /** Bytes from the peer. They arrive as one chunk, unless the run cuts them. */
   readonly send?: readonly Part[]
-  readonly end?: 'close' | 'reset'
+  /** With `lastBytes`, the FIN comes with the last chunk of `send`, so the handler runs once for both. */
+  readonly end?: 'close' | 'reset' | 'lastBytes'
   readonly frame?: wire.FrameMessage
   readonly command?: wire.FunctionCommand | wire.SessionCommand
   /** Names what's invalid about this step, which must then end the connection. No other step may. */
@@ -72,10 +73,14 @@ export function toSpec({ target, isDialer = true, steps }: Script, { cuts, nodes
     if (send) {
       const burst = joinParts(send)
       const ownCuts = cuts.map((cut) => cut - offset)
-      for (const bytes of wire.cutBytes(burst, ownCuts)) actions.push(...deliver(time, { type: 'bytes', bytes }))
+      const chunks = wire.cutBytes(burst, ownCuts)
+      for (const bytes of chunks) {
+        const type = end === 'lastBytes' && bytes === chunks.at(-1) ? end : 'bytes'
+        actions.push(...deliver(time, { type, bytes }))
+      }
       offset += burst.length
     }
-    if (end) actions.push(...deliver(time, { type: end }))
+    if (end === 'close' || end === 'reset') actions.push(...deliver(time, { type: end }))
   }
   const parameters = { mode: target === 'Session' ? 'session' : 'function', size: nodes.length + 1 }
   return { scenario: 'wire', seed: 1, parameters, actions }

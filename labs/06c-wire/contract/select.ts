@@ -62,6 +62,11 @@ export function acceptScripts(random: Random): Script[] {
       send: [line('/multistream/2.0.0'), line(ping)],
       expect: rejects,
     }),
+    script('The last proposal and the FIN arrived together.', {
+      send: [header, line('/tls/1.0.0')],
+      end: 'lastBytes',
+      expect: [starts([]), writes(refused(1)), givesUp],
+    }),
     script('The peer gave up within a line.', {
       send: [{ label: 'partial line', bytes: header.bytes.slice(0, 7) }],
       end: 'close',
@@ -113,6 +118,7 @@ export function lazyScripts(random: Random): Script[] {
       { send: [...proposal, data], expect: [handsOver([data])] },
       { end: 'reset', expect: [leavesPipe('reset')] },
     ),
+    script(known, { send: [...proposal, data], end: 'lastBytes', expect: [handsOver([data]), leavesPipe('ended')] }),
     script(known, { send: [header, refusal, refusal], expect: aborted }),
     script(known, { send: [header], end: 'close', expect: aborted }),
     script([ping], { send: [...proposal, data], expect: [...started, handsOver([data])] }),

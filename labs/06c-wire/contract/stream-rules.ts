@@ -53,9 +53,12 @@ function findStray(streams: readonly StreamModel[], { frames, reports }: Output)
   }
   const frame = frames.find(({ id, flags }) => isUnknown(id) && !flags.includes('RST'))
   if (frame === undefined) return undefined
-  const ids = streams.map(({ id }) => id).slice(-4)
+  const opened = streams.findLast(({ id, isInbound }) => !isInbound && frames.every((sent) => sent.id !== id))
   return violation('wire/stream-ids', {
-    should: `Your session should use the stream ID ${ids.join(' or ')}`,
+    should:
+      opened === undefined
+        ? 'Your session should send frames only on streams that have been opened'
+        : `Your session should give its new stream the ID ${opened.id}`,
     but: `it sent a frame on stream ${frame.id}`,
     note: 'The dialer opens 1, 3, 5, and the listener 2, 4, 6.',
     packet: frame.type,
