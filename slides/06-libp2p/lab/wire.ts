@@ -84,6 +84,8 @@ export const wirePicture: LabPicture = {
     { value: 'written', label: 'Bytes sent', note: 'before encryption' },
   ],
   results: {
+    caption: () =>
+      'It learns [{protocols} of the peer’s 2 protocols](protocols). The lab’s README shows how to dial a real node.',
     title: (run) =>
       `Your node ${run.metric('identified') > 0 ? 'identifies' : 'doesn’t yet identify'} a recorded js-libp2p peer`,
   },
@@ -127,7 +129,7 @@ export const wirePicture: LabPicture = {
         ...bothSides(run),
         resultLane('protocol gets', handedOver(run) > 0 ? [formatBytes(handedOver(run))] : []),
       ],
-      caption: 'The agreed protocol gets [{amount} of its 5 bytes](amount).',
+      caption: `The agreed protocol, which writes “${wire.greeting}”, gets [{amount} of its 5 bytes](amount).`,
       label: 'bytes handed over',
       amount: handedOver,
       goal: exactly(5),
