@@ -1,4 +1,5 @@
 /** Arranges a lab's README and tasks.md into what a student reads at each step. All but the hints is Markdown. */
+import type { Host } from '@peerlab/engine'
 import type { Manifest } from './manifest.ts'
 import { selectText, type Environment } from './text/environment.ts'
 import type { Hint } from './text/hint.ts'
@@ -31,7 +32,7 @@ export interface TaskText {
   readonly requirement: string
   /** The sections that the text links to, or the lab's instructions if the task has no text. It may be empty. */
   readonly details: string
-  /** The host's members that the text or the hints mention, such as `host.send`. */
+  /** The host's members that the text or the answer (or else the hints) mention, such as `host.send`. */
   readonly uses: readonly string[]
   readonly hints: readonly Hint[]
 }
@@ -66,12 +67,14 @@ export function labText(documents: LabDocuments, lab: Lab, environment: Environm
       return { id, text: fallback, requirement: '', details: withRole('instructions'), uses: [], hints }
     }
     const anchors = linkedAnchors(text)
+    // A hint may name a member only to rule it out.
+    const advice = hints.some(({ isAnswer }) => isAnswer) ? hints.filter(({ isAnswer }) => isAnswer) : hints
     return {
       id,
       text: text.replaceAll(sectionLink, '$1'),
       requirement: asSentence(requirement),
       details: join(sections.filter(({ heading }) => anchors.includes(headingAnchor(heading)))),
-      uses: hostMembersIn([text, ...hints.map((hint) => hint.text)].join('\n')),
+      uses: hostMembersIn([text, ...advice.map((hint) => hint.text)].join('\n')),
       hints,
     }
   })
@@ -81,9 +84,23 @@ export function labText(documents: LabDocuments, lab: Lab, environment: Environm
 /** Links to `#check` and `#tab-…` are the browser's controls; see `LabReadme.vue`. */
 const sectionLink = /\[([^\]]+)\]\(#(?!check\)|tab-)[^\s)]+\)/g
 
+/** Tells the API from other variables that are called `host`. */
+const hostMembers: readonly (keyof Host)[] = [
+  'address',
+  'now',
+  'random',
+  'neighbors',
+  'storage',
+  'send',
+  'setTimer',
+  'cancelTimer',
+  'report',
+]
+const hostMember = new RegExp(String.raw`\bhost\.(?:${hostMembers.join('|')})\b(?:\.\w+)*`, 'g')
+
 /** Leaves out `host.random` if there's also a `host.random.sample`. */
 function hostMembersIn(text: string): string[] {
-  const members = [...new Set(text.match(/\bhost(?:\.\w+)+/g))]
+  const members = [...new Set(text.match(hostMember))]
   return members.filter((member) => !members.some((other) => other.startsWith(`${member}.`)))
 }
 

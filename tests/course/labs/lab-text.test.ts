@@ -75,3 +75,8 @@ test.each([
   const documents = { readme: readme.replace(right, wrong), tasks: tasks.replace(right, wrong) }
   expect(() => labText(documents, lab, 'terminal')).toThrow(message)
 })
+
+test('a task uses neither a member that a hint rules out, nor another variable called host', () => {
+  const source = '## `send`\nRead `host.now`.\n### Hint\nNot `host.address`.\n### Answer\n`host.send(host.value)`\n'
+  expect(labText({ readme, tasks: source }, lab, 'browser').tasks[0].uses).toEqual(['host.now', 'host.send'])
+})
