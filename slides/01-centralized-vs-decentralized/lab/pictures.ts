@@ -37,6 +37,7 @@ export const pictures: LabPictures = {
     results: { title: (run) => `The greeter hears from ${run.metric('answers')} of 5 nodes` },
   },
   '01-download': {
+    minHeight: 220,
     seed: 1,
     parameters: {
       size: peers + 1,
@@ -59,7 +60,7 @@ export const pictures: LabPictures = {
     tasks: {
       serve: {
         actions: range(peers, 1).map((node) => inject(1, node, 0, { type: 'request', piece: node })),
-        parameters: { duration: 1000 },
+        parameters: { duration: 1500 },
         controls: [],
         caption: (run) =>
           `The test requests one piece for each peer, and your server sends ${outOf(served(run), peers)}.`,

@@ -71,6 +71,7 @@ const lossy: Partial<Scene> = {
 
 export const pictures: LabPictures = {
   '03-gossip': {
+    minHeight: 220,
     seed,
     parameters: { size, degree: 6, fanout: 3, repairRounds: 0, rumors: 0 },
     actions: [publish],

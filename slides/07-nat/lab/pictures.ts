@@ -42,6 +42,7 @@ const heardColumn: PictureColumn = { value: 'heard', label: 'delivered directly'
 
 export const pictures: LabPictures = {
   '07-nat': {
+    minHeight: 220,
     seed: 7,
     parameters: { ports: 'random', connectAt: 200, duration: 2000 },
     maxEvents: 8000,
