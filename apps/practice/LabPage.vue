@@ -57,6 +57,10 @@ const { work, source, code, compileProblem, change, codeNow } = labWork
 const drawer = useDrawer(codeNow)
 const { step, tab, open, go } = useLabNavigation(lab, () => linked, labWork, drawer)
 const task = computed(() => lab.tasks[step.value])
+const details = computed(() => {
+  const text = lab.text.tasks[step.value]
+  return text?.details ? text.requirement + text.details : ''
+})
 const isResults = computed(() => step.value === lab.tasks.length)
 const picture = usePicture(
   lab,
@@ -75,6 +79,8 @@ watch(failure, () => failure.value?.diagram && (tab.value = strings.tabs.picture
 /** Whether the task and the picture share a column. */
 const isStacked = computed(() => !isSmall.value && !hasDashboard)
 const isTaskCollapsed = ref(false)
+/** Hints open above the editor, where an answer's 80 columns fit and the picture keeps its space. */
+const hintArea = useTemplateRef('hintArea')
 const column = useTemplateRef('column')
 // A task always opens with its text in view, even if it has failed before.
 watch([step, () => failure.value?.diagram], ([current, diagram], [previous]) => {
@@ -206,6 +212,7 @@ const share = ref(initialShare)
           <span>{{ incidentStrings.graphHelp }}</span>
           <pre>{{ incidentStrings.graphExamples }}</pre>
         </div>
+        <div ref="hintArea" class="hint-area" />
         <DesignPanel
           v-if="brief && showsControls"
           ref="design"
@@ -254,11 +261,12 @@ const share = ref(initialShare)
             :source="source"
             :hint-count="work.hints[task.id] ?? 0"
             :can-collapse="isStacked"
+            :hint-target="isStacked ? hintArea : null"
             @hint="change({ hints: { ...work.hints, [task.id]: (work.hints[task.id] ?? 0) + 1 } })"
             @api="drawer.open('api', $event)"
             @details="drawer.toggle('details')"
           />
-          <LabReadme v-if="hasCodeDrawer && sidePane === 'task'" :lab="lab.id" :html="lab.text.tasks[step]!.details" />
+          <LabReadme v-if="hasCodeDrawer && sidePane === 'task'" :lab="lab.id" :html="details" />
         </div>
         <OutputPane
           v-if="!isResults || hasDashboard"
@@ -285,7 +293,7 @@ const share = ref(initialShare)
         v-bind="{ drawer, source }"
       >
         <ApiReference v-if="drawer.name.value === 'api'" :member="drawer.member.value" />
-        <LabReadme v-if="task && drawer.name.value === 'details'" :lab="lab.id" :html="lab.text.tasks[step]!.details" />
+        <LabReadme v-if="task && drawer.name.value === 'details'" :lab="lab.id" :html="details" />
         <!-- These stay mounted so that they keep the student's settings, answers, and connection. -->
         <LabReadme v-show="drawer.name.value === 'explore'" :lab="lab.id" :html="lab.text.outro" />
         <QuestionList :is-open="drawer.name.value === 'questions'" :code="compileProblem ? undefined : code" />

@@ -9,7 +9,7 @@ import type { TaskCheck } from './use-task-check.ts'
 const { checks } = defineProps<{ checks: TaskCheck; index: number; isLast: boolean }>()
 defineEmits<{ proceed: [] }>()
 
-const { isRunning, current, passes, measured, failure, printed } = checks
+const { isCompiling, isRunning, current, passes, measured, failure, printed } = checks
 const shortcut = /Mac|iP/.test(navigator.platform) ? '⌘ Enter' : 'Ctrl+Enter'
 </script>
 
@@ -26,7 +26,7 @@ const shortcut = /Mac|iP/.test(navigator.platform) ? '⌘ Enter' : 'Ctrl+Enter'
         </span>
         <span v-else-if="failure" class="unseen">{{ `${failure.heading}. ${sentenceOf(failure)}` }}</span>
       </p>
-      <p v-if="isRunning" class="soft">{{ strings.checks.working(current) }}</p>
+      <p v-if="isCompiling || isRunning" class="soft">{{ strings.checks.working(current) }}</p>
       <slot v-else-if="!passes" />
     </div>
     <PopupMenu v-if="printed">

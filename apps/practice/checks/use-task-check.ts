@@ -26,6 +26,7 @@ export function useTaskCheck(lab: Lab, step: Readonly<Ref<Step>>, labWork: LabWo
   const tasksSoFar = computed(() => lab.tasks.slice(0, step.value + 1).map(({ id }) => id))
   const verdict = computed(() => verdicts.get(lab.tasks[step.value]?.id ?? ''))
   const isOutdated = computed(() => checkedCode.value?.source !== source.value)
+  const isCompiling = ref(false)
   const checkedStep = ref<Step>()
   /** Why the last check couldn't start. It lasts until the next edit. */
   const refusal = ref<string>()
@@ -37,7 +38,9 @@ export function useTaskCheck(lab: Lab, step: Readonly<Ref<Step>>, labWork: LabWo
     // The student may move to another task while the code compiles.
     checkedStep.value = step.value
     const tasks = tasksSoFar.value
+    isCompiling.value = true
     const code = await codeNow()
+    isCompiling.value = false
     refusal.value = code === undefined ? compileProblem.value : undefined
     const task = tasks.at(-1) ?? lab.tasks[0]!.id
     if (refusal.value !== undefined) outcome.value = { failure: { task, rule: compileRule } }
@@ -104,6 +107,7 @@ export function useTaskCheck(lab: Lab, step: Readonly<Ref<Step>>, labWork: LabWo
   return {
     ...checks,
     check,
+    isCompiling,
     failure,
     outcome,
     measured,

@@ -145,6 +145,7 @@ function debug(node?: number): void {
   }
   .numbers {
     min-height: 5em;
+    align-items: start;
     line-height: 1.1;
   }
   .numbers :deep(:is(th, td)) {

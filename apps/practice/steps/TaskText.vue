@@ -19,14 +19,16 @@ const { lab, index, source, hintCount } = defineProps<{
   /** How many of the task's hints the student has revealed. */
   hintCount: number
   canCollapse?: boolean
+  /** Where to show the open hint. Defaults to below the text. */
+  hintTarget?: HTMLElement | null
 }>()
 const emit = defineEmits<{ hint: []; api: [member: string]; details: [] }>()
 const isCollapsed = defineModel<boolean>('isCollapsed')
 
 const task = lab.tasks[index]!
 const text = lab.text.tasks[index]!
-/** A requirement without numbers only repeats the text, unless the text leaves things to its details. */
-const hasLimits = /\d/.test(text.requirement) || Boolean(text.requirement && text.details)
+/** A requirement without numbers only repeats the text. */
+const hasLimits = /\d/.test(text.requirement)
 
 /** Counts from 1. No hint shows at 0. */
 const shownHint = ref(Math.min(hintCount, text.hints.length))
@@ -43,6 +45,10 @@ const nextButton = useTemplateRef('next')
 function showPreviousHint(): void {
   shownHint.value--
   if (shownHint.value === 1) nextButton.value?.focus() // The pressed button is about to disappear.
+}
+function closeHint(): void {
+  shownHint.value = 0
+  nextButton.value?.focus()
 }
 const hint = computed(() => text.hints[shownHint.value - 1])
 
@@ -87,21 +93,26 @@ watch(shownHint, () => (showsEarlierHints.value = false))
     <div v-if="hasLimits" class="requirement soft">
       <span>{{ strings.steps.toPass }}</span> <LabReadme :lab="lab.id" :html="text.requirement" />
     </div>
-    <div class="help" :class="{ 'has-hint': shownHint > 0 }">
-      <p class="hint" aria-live="polite">
-        <span v-if="showsEarlierHints" class="earlier-hints" tabindex="0">
-          <span class="soft">{{ copyingAdvice }}</span>
-          <span v-for="(earlier, i) of earlierHints" :key="i">
-            <b>{{ earlier.label }}</b>
-            <CodeText :text="earlier.text" />
-          </span>
-        </span>
-        <template v-else-if="hint">
-          <b>{{ `${hintHeading(hint, shownHint - 1)}. ` }}</b>
-          <CodeText :text="describeCommands(hint.text)" />
-          <b v-if="missingCode" class="missing-code">{{ missingCode }}</b>
-        </template>
-      </p>
+    <div class="help">
+      <Teleport :to="hintTarget" :disabled="!hintTarget">
+        <div class="hint-box" :class="{ 'is-open': hint }">
+          <button v-if="hint" type="button" class="text-link" @click="closeHint">{{ strings.close }}</button>
+          <p class="hint" aria-live="polite">
+            <span v-if="showsEarlierHints" class="earlier-hints">
+              <span class="soft">{{ copyingAdvice }}</span>
+              <span v-for="(earlier, i) of earlierHints" :key="i">
+                <b>{{ earlier.label }}</b>
+                <CodeText :text="earlier.text" />
+              </span>
+            </span>
+            <template v-else-if="hint">
+              <b>{{ `${hintHeading(hint, shownHint - 1)}. ` }}</b>
+              <CodeText :text="describeCommands(hint.text)" />
+              <b v-if="missingCode" class="missing-code">{{ missingCode }}</b>
+            </template>
+          </p>
+        </div>
+      </Teleport>
       <button v-if="text.hints.length > 0" ref="next" type="button" class="button" @click="showNextHint">
         {{ shownHint < text.hints.length ? `Show ${hintName(text.hints, shownHint)}` : strings.steps.hideHints }}
       </button>
@@ -178,35 +189,41 @@ h2 {
   margin-block: 8px;
 }
 .uses {
-  flex: 1 1 200px;
+  flex: auto;
   justify-content: flex-end;
   row-gap: 0;
 }
 /* The empty live region stays in the page, but takes no space. */
-.help:not(.has-hint) .hint {
+.hint-box:not(.is-open) {
   position: absolute;
 }
-.has-hint {
-  padding: 8px 14px;
+.hint-box.is-open {
+  width: 100%;
+  box-sizing: border-box;
+  flex: none;
+  padding: 8px 20px;
+  border: 1px solid var(--tone-a);
   border-radius: 12px;
-  background: linear-gradient(var(--shade), var(--shade)) var(--paper);
-}
-.has-hint .hint {
-  flex: 100%;
+  /* The first layer scrolls with the text, and covers the shadow once there's nothing more below. */
+  background:
+    linear-gradient(var(--paper), var(--paper)) bottom / 100% 24px no-repeat local,
+    linear-gradient(transparent, color-mix(in srgb, var(--tone-a) 35%, transparent)) bottom / 100% 20px no-repeat;
+  font-size: 15px;
   overflow-wrap: anywhere;
+}
+.hint-box > button {
+  margin-left: 14px;
+  float: right;
+}
+.hint :deep(.is-block) {
+  clear: right;
 }
 .missing-code {
   display: block;
 }
 .earlier-hints {
   display: grid;
-  overflow-y: auto;
-  max-height: 39vh;
-  padding-inline: 9px;
-  margin-inline: -9px;
-}
-.has-hint .button {
-  padding-block: 2px;
+  clear: right;
 }
 .button {
   font-weight: 600;

@@ -1,6 +1,6 @@
 import { mount } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
-import { ref } from 'vue'
+import { nextTick, ref } from 'vue'
 import CheckBar from '../../../../apps/practice/checks/CheckBar.vue'
 import LabHeader from '../../../../apps/practice/LabHeader.vue'
 import LabIntro from '../../../../apps/practice/steps/LabIntro.vue'
@@ -58,6 +58,17 @@ test('a task counts a hint only the first time, and links to the API while the h
   for (const label of ['Show the answer', strings.steps.hideHints, 'host.send', 'hint 1']) await click(task, label)
   expect(task.emitted('hint')).toHaveLength(1)
   expect(task.emitted('api')).toEqual([['host.send']])
+})
+
+test('a hint opens in its target, and closes without revealing the answer', async () => {
+  const hintTarget = document.createElement('div')
+  const task = mount(TaskText, { global, props: { lab, index: 1, hintCount: 1 } })
+  await task.setProps({ hintTarget })
+  expect(hintTarget.textContent).toContain('Call send once')
+  hintTarget.querySelector('button')!.click()
+  await nextTick()
+  expect(hintTarget.textContent).toBe('')
+  expect(task.emitted('hint')).toBeUndefined()
 })
 
 /** A lab with a hint for each block of code, by task. */
