@@ -1,6 +1,6 @@
 import { groupBy } from '@peerlab/engine'
-import { violation } from '@peerlab/engine/judging'
-import { reportedPiece, server, type DownloadProperty } from './evidence.ts'
+import { fieldsOf, violation, type ViolationFacts } from '@peerlab/engine/judging'
+import { reportedPiece, server, type DownloadEvidence, type DownloadProperty } from './evidence.ts'
 import { describeRequestBurst } from './missing-pieces.ts'
 
 /** @param maxFactor the time limit, as a multiple of the Kurose-Ross lower bound */
@@ -33,6 +33,24 @@ export function finishesWithin(maxFactor: number): DownloadProperty {
   }
 }
 
+/** Finds a new piece that a node announced to a neighbor although that neighbor had already announced it. */
+function describeRedundantHave({ sent, records, trace }: DownloadEvidence): Partial<ViolationFacts> {
+  for (const { from, to, message, cause } of sent) {
+    const { type, piece } = fieldsOf(trace.event(cause).subject)
+    if (message.type !== 'have' || type !== 'piece' || typeof piece !== 'number') continue
+    const offer = records.get(from)?.offers.get(to)?.get(piece)
+    if (offer === undefined || offer > cause) continue
+    return {
+      cause: `Node ${from} announced piece ${piece} to node ${to}, which had already offered it. Do you remember every earlier offer, and skip such neighbors?`,
+      at: cause,
+      packet: { to, message },
+      related: [offer],
+      mark: 'already has it',
+    }
+  }
+  return { cause: 'Which of your have messages tell their receiver nothing new?' }
+}
+
 export function costsAtMost(maxPackets: number): DownloadProperty {
   const costOf = ({ sent, records, pieces }: Parameters<DownloadProperty['check']>[0]): number =>
     sent.length / ((records.size - 1) * pieces)
@@ -46,10 +64,10 @@ export function costsAtMost(maxPackets: number): DownloadProperty {
       return violation('download/cost', {
         should: `Each downloaded piece should cost at most ${maxPackets} packets`,
         but: `it cost ${cost.toFixed(2)} on average`,
-        cause: kinds[0]?.[0] === 'have' ? 'Do you announce a piece to neighbors that already have it?' : undefined,
         note: `The swarm sent ${sent.length} packets (${kinds.map(([type, packets]) => `${packets.length} ${type}`).join(', ')}).`,
         method: null,
         at: sent.at(-1)!.cause,
+        ...(kinds[0]?.[0] === 'have' && describeRedundantHave(evidence)),
       })
     },
     measure: (evidence) => ({ name: 'Packets per piece', value: costOf(evidence), limit: maxPackets }),

@@ -91,12 +91,16 @@ function whyMissing(evidence: DownloadEvidence, { node, piece }: MissingPiece): 
   )
   const [offer] = offers
   if (offer !== undefined) {
+    const isOnlyZeroMissing = piece === 0 && record.owned.size === evidence.pieces - 1
     return violation('download/never-requested', {
       should: `Node ${node} should download piece ${piece}, which node ${offer.peer} announced`,
       but: 'it never requested that piece',
       note: `It sent ${plural(record.requests.length, 'request')}, and ended with ${record.owned.size} of ${evidence.pieces} pieces.`,
       at: offer.event,
-      mark: `piece ${piece} announced`,
+      cause: isOnlyZeroMissing
+        ? 'Only piece 0 is missing. Does a test such as `!piece` treat 0 as no piece?'
+        : undefined,
+      mark: `piece ${piece} never requested`,
       method: null,
       ...describeIdleNeighbor(evidence, record.requests, offer),
     })

@@ -61,11 +61,19 @@ export const suggestsPeersWhenFull: DiscoveryProperty = {
  */
 const minListsToCompare = 4
 
+/** Lists that are cut from one fixed sequence never disagree about which of two addresses comes first. */
+function variesInOrder([first = [], ...others]: readonly (readonly Address[])[]): boolean {
+  return others.some((list) => {
+    const positions = list.map((address) => first.indexOf(address)).filter((position) => position >= 0)
+    return positions.some((position, i) => position < (positions[i - 1] ?? 0))
+  })
+}
+
 export const sharesRandomSample: DiscoveryProperty = {
   title: 'a node shares a random sample of its addresses',
-  check({ walk, options: { maxShared } }) {
+  check({ walk, nodeAt, options: { maxShared } }) {
     const lists = new Map<number, (readonly Address[])[]>()
-    return walk(({ node, nodeState, sent }) => {
+    return walk(({ event, node, nodeState, sent }) => {
       // We can detect a bias only if the node has more addresses than fit in one list.
       if (nodeState.confirmedPeers.size < maxShared + 4) return undefined
       const fullLists = [...(lists.get(node) ?? []), ...sent.map(({ message }) => listIn(message))].filter(
@@ -75,12 +83,19 @@ export const sharesRandomSample: DiscoveryProperty = {
       const distinct = new Set(fullLists.flat())
       // The requester is excluded from each list, so even a fixed prefix can cover maxShared + 1 addresses.
       if (fullLists.length < minListsToCompare || distinct.size > maxShared + 1) return undefined
+      const shared = [...distinct].map((address) => nodeAt(address))
+      const omitted = [...nodeState.confirmedPeers].find((peer) => peer !== event.peer && !shared.includes(peer))!
       return violation('discovery/random-sample', {
         should: `Node ${node} should share a random sample of its ${nodeState.confirmedPeers.size} verified peers`,
         but: `its ${fullLists.length} lists covered only ${distinct.size} addresses`,
         cause: 'Do you always take the first few, instead of calling host.random.sample?',
         packet: sent.find(({ message }) => listIn(message).length > 0),
         mark: 'same addresses',
+        ...(variesInOrder(fullLists) && {
+          cause: `Their order varies, but none has node ${omitted}. Is that peer still verified, and among those you sample from?`,
+          forgot: { node: omitted },
+          method: null,
+        }),
       })
     })
   },

@@ -1,6 +1,6 @@
 /** The rules that keep a repair cheap. */
 import { datagramHeader, encodedSize, groupBy } from '@peerlab/engine'
-import { fieldsOf, show, violation, type Property, type SentPacket } from '@peerlab/engine/judging'
+import { fieldsOf, show, violation, type Property, type SentPacket, type ViolationFacts } from '@peerlab/engine/judging'
 import { entriesIn, type StoreEvidence } from './evidence.ts'
 
 type StoreProperty = Property<StoreEvidence>
@@ -25,6 +25,33 @@ export const splitsRanges: StoreProperty = {
 }
 
 const rangeSize = 8
+const hexDigits = [...'0123456789abcdef']
+
+function compareSubranges(range: string, prefixes: readonly string[]): NonNullable<ViolationFacts['comparison']> {
+  return {
+    name: 'Prefixes',
+    expected: hexDigits.map((digit) => range + digit).join(' '),
+    actual: prefixes
+      .toSorted()
+      .map((prefix) => prefix || '""')
+      .join(' '),
+  }
+}
+
+function describePrependedDigits(
+  node: number,
+  compared: readonly string[],
+  sent: readonly string[],
+): Pick<ViolationFacts, 'should' | 'but' | 'comparison'> | undefined {
+  const prependDigits = (range: string): string[] => hexDigits.map((digit) => digit + range)
+  const range = compared.find((each) => each !== '' && sent.join().includes(prependDigits(each).join()))
+  if (range === undefined) return undefined
+  return {
+    should: `Node ${node} should split the range ${show(range)} by appending a digit`,
+    but: 'it put each digit before the prefix',
+    comparison: compareSubranges(range, prependDigits(range)),
+  }
+}
 
 /** If a replica omits an empty subrange, it never discovers its neighbor's entries in that subrange. */
 export const sendsAllSubranges: StoreProperty = {
@@ -39,19 +66,14 @@ export const sendsAllSubranges: StoreProperty = {
       const compared = prefixesIn(trace.event(cause).subject as object)
       for (const [range, parts] of groupBy(prefixes, (prefix) => prefix.slice(0, -1))) {
         if (new Set(parts).size === 16) continue
-        const subranges = [...'0123456789abcdef'].map((digit) => range + digit)
-        return violation('partitions/all-subranges', {
+        const incomplete = {
           should: `Node ${from} should split a range into 16 digests, even for empty subranges`,
           but: `it sent ${new Set(parts).size} for the prefix ${show(range)}`,
           note: `It was answering the prefixes ${show(compared)} from node ${to}.`,
-          comparison: {
-            name: 'Prefixes',
-            expected: subranges.join(' '),
-            actual: parts
-              .toSorted()
-              .map((part) => part || '""')
-              .join(' '),
-          },
+          comparison: compareSubranges(range, parts),
+        }
+        return violation('partitions/all-subranges', {
+          ...(describePrependedDigits(from, compared, prefixes) ?? incomplete),
           at: cause,
           packet: { to, message: 'compare' },
           mark: 'wrong subranges',

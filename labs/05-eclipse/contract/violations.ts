@@ -78,7 +78,7 @@ export function invalidTestTarget(table: TableHarness, target: Address | null): 
     cause:
       target === null
         ? 'Does answered() remember each address that has to wait?'
-        : 'Is that the waiting address or its slot?',
+        : 'Do you return the waiting address or a slot number, instead of the address that `tried` has in that slot?',
     method: 'test',
     figure: tableFigure(table),
   })

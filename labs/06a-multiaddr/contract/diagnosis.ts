@@ -27,12 +27,23 @@ export function explainEncoding(components: readonly MultiaddrComponent[], actua
       const quote = (bytes: Uint8Array): string => formatBytes(bytes.subarray(0, Math.max(quotedBytes, wrong + 1)))
       return {
         but: `the ${component.protocol} component is wrong at offset ${offset + wrong}`,
-        note: `It should start with ${quote(expected)} (hex), and yours has ${quote(written)}. Codes and lengths are varints.`,
+        note: `It should start with ${quote(expected)} (hex), and yours has ${quote(written)}. ${explainByte(component, written, wrong)}`,
       }
     }
     offset += expected.length
   }
   return { but: `it added ${plural(actual.length - offset, 'byte')} after the last component` }
+}
+
+/** @param wrong The offset of the first wrong byte, from the start of the component. */
+function explainByte(component: MultiaddrComponent, written: Uint8Array, wrong: number): string {
+  const expected = encodeMultiaddr([component])
+  const codeLength = expected.findIndex((byte) => byte < 0x80) + 1
+  const valueLength = expected.length - codeLength - 1
+  const isLengthByte = wrong === codeLength && expected[wrong] === valueLength
+  return isLengthByte && written[wrong] === component.value.length
+    ? `The length should count the value's ${valueLength} bytes, not its ${component.value.length} characters.`
+    : 'Codes and lengths are varints.'
 }
 
 export function explainComponents(expected: readonly MultiaddrComponent[], actual: Data): Diagnosis {

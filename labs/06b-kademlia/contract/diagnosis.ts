@@ -71,11 +71,18 @@ function wasRejected({ reportedBy }: Pick<KademliaEvidence, 'reportedBy'>, event
 export function describeOrder(evidence: KademliaEvidence, lookup: Lookup, early: number, late: number): Problem {
   const { contacts } = evidence
   const isUnsorted = early in contacts && compareDistance(lookup.target, contacts[early]!.id, contacts[late]!.id) > 0
-  const cause = isUnsorted ? explainForgedId(evidence, lookup, early) : undefined
+  const cause = isUnsorted ? (explainForgedId(evidence, lookup, early) ?? explainOrder(evidence, lookup)) : undefined
   return {
-    but: `node ${early} is in the place of node ${late}${isUnsorted ? ', which is closer to the target' : ''}`,
+    but: `node ${early} is in the place of node ${late}${isUnsorted ? ', which is closer' : ''}`,
     ...(cause !== undefined && { cause, method: null }),
   }
+}
+
+function explainOrder({ contacts }: KademliaEvidence, { node, found }: Lookup): string {
+  const ids = found.flatMap((address) => (address in contacts ? [contacts[address]!.id] : []))
+  const isSortedByOwnId = ids.slice(1).every((id, i) => compareDistance(contacts[node]!.id, ids[i]!, id) <= 0)
+  const question = 'Do you sort by distance to the target after each response?'
+  return isSortedByOwnId ? `Your order matches the distance to node ${node}'s own ID. ${question}` : question
 }
 
 export function describeMissing(evidence: KademliaEvidence, lookup: Lookup, missing: number): Problem {

@@ -1,3 +1,4 @@
+import type { TracedEvent } from '@peerlab/engine'
 import { closestContacts, idToHex } from '@peerlab/engine/protocols'
 import type { Lookup } from '@peerlab/engine/scenarios'
 import { fieldsOf, plural, show, violation, type Property } from '@peerlab/engine/judging'
@@ -31,6 +32,7 @@ export const completesLookups: KademliaProperty = {
         })
       }
       const silent = asks.findLast(({ answer, to }) => answer === 0 && to >= 0)
+      const timeout = silent && findLastTimeout(evidence, node, silent)
       return violation('kademlia/finish-lookup', {
         should: `Node ${node} should finish its lookup for ${hex(target)}`,
         but: `it never reported a result, after ${plural(asks.length, 'request')} and ${plural(answered, 'response')}`,
@@ -40,6 +42,7 @@ export const completesLookups: KademliaProperty = {
         method: 'onCommand',
         at: event,
         mark: 'never finishes',
+        ...(timeout && { at: timeout.number, mark: 'no result follows', method: null }),
       })
     }
     if (reports.length <= lookups.length) return undefined
@@ -89,7 +92,7 @@ export const findsTheClosest: KademliaProperty = {
       }
       if (found.includes(missing as never)) {
         return violation('kademlia/result-order', {
-          should: `Node ${node} should rank nodes by their real distance`,
+          should: `Node ${node} should rank nodes by their distance to the target`,
           mark: 'wrong order',
           ...describeOrder(evidence, lookup, found[wrong]!, missing),
           ...result,
@@ -240,6 +243,16 @@ function sendEventOf(sent: KademliaEvidence['sent'], node: number, query: Lookup
     ({ from, time, message }) =>
       from === node && time === query.time && Object.is(fieldsOf(message).requestId, query.requestId),
   )!.cause
+}
+
+function findLastTimeout(
+  { trace }: KademliaEvidence,
+  node: number,
+  { requestId }: Lookup['asks'][number],
+): TracedEvent | undefined {
+  return [...trace.events()].findLast(
+    (event) => event.kind === 'timer' && event.node === node && event.subject === `request/${String(requestId)}`,
+  )
 }
 
 function maxRequests({ contacts, k, alpha }: KademliaEvidence): number {

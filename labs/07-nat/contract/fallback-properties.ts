@@ -267,7 +267,7 @@ export const ignoresInjectedPackets: PunchProperty = {
 /** A NAT mapping expires if no outbound packet uses it for a while. */
 export const keepsMappingAlive: PunchProperty = {
   title: 'each peer sends a keep-alive before its NAT mapping expires',
-  check({ reportsOf, probes, run, options }) {
+  check({ reportsOf, probes, run, options, trace }) {
     const lifetime = run.parameters['mappingLifetime'] as number
     for (const node of peers) {
       const [direct] = reportsOf(node, 'direct')
@@ -276,6 +276,7 @@ export const keepsMappingAlive: PunchProperty = {
       const times = [direct.time, ...own.map(({ time }) => time), run.session.simulation.now]
       const silence = times.findIndex((time, i) => (times[i + 1] ?? time) - time >= lifetime)
       if (silence < 0) continue
+      const lastTimed = own.slice(0, silence).findLast(({ cause }) => trace.event(cause).kind === 'timer')
       return violation('nat/keep-alive', {
         should: `${nodeLabel(node)} should send a probe every ${ms(options.keepAlive)} (options.keepAlive)`,
         but: `it sent nothing directly from ${ms(times[silence]!)} to ${ms(times[silence + 1]!)}`,
@@ -284,6 +285,10 @@ export const keepsMappingAlive: PunchProperty = {
         at: direct.cause,
         measured: { name: 'Time without a packet (ms)', value: times[silence + 1]! - times[silence]!, limit: lifetime },
         cause: 'Once connected, what triggers each further probe?',
+        ...(lastTimed && {
+          at: lastTimed.cause,
+          cause: 'A timer fires only once. Do you set it again for options.keepAlive?',
+        }),
       })
     }
     return undefined

@@ -275,7 +275,7 @@ export const responsesArrive: Property = {
       return violation('onion/open-response', {
         should: `Node ${evidence.trace.event(lastHop.at!).node} should decrypt the valid response that reached it`,
         but: answer === undefined ? "it didn't report 'answered'" : `it reported ${result}`,
-        cause: "Do you peel one layer for each hop in `path`, starting with the entry relay's?",
+        cause: 'Does each hop peel the result of the hop before it, from `path[0]` to the last?',
         figure: responseFigure(numberParameter(evidence, 'hops'), text, answer && result),
         at: lastHop.at,
         report: 'answered',

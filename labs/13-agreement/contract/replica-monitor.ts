@@ -294,7 +294,7 @@ export class ReplicaMonitor {
     )
     // A vote that's recorded twice, in the wrong phase, or not at all looks the same as a wrong count.
     const isAmbiguous =
-      count < needed ? withRepeats >= needed || ballot.type === 'commit' : count === needed && ballot.type === 'prepare'
+      count < needed ? withRepeats >= needed || ballot.type === 'commit' : count === needed && ballot.type !== 'commit'
     const counter = ballot.type === 'executed' ? '#decisionFor' : '#hasQuorum'
     return { figure, method: isAmbiguous ? null : counter }
   }

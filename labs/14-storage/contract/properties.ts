@@ -85,7 +85,9 @@ export const fillsEvenly: StorageProperty = {
         should: `${roll.isFirst ? 'The upload' : 'A repair'} should spread the pieces evenly across sites`,
         but: `site ${full.site} ended up with ${full.pieces} and site ${free.site} with ${free.pieces}`,
         note: `Site ${free.site} still had ${plural(free.freeDisks, 'free disk')}.`,
-        cause: roll.isFirst ? undefined : "Does a site's count include both its existing pieces and the new ones?",
+        cause: roll.isFirst
+          ? 'Do you pick the site with the fewest pieces, and update its count after each pick?'
+          : "Does a site's count include both its existing pieces and the new ones?",
         figure: siteBars(
           roll,
           new Map([
