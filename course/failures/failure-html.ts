@@ -42,7 +42,8 @@ export function sendingLine({ code, earlier }: FailureDiagram): number | undefin
 /** Returns what comes before the figure: the headline, the earlier change, the note, and the compared values. */
 export function explanationHtml(diagram: FailureDiagram): Markup {
   const { headline, sentence, earlier, note, comparison } = diagram
-  const isCrowded = diagram.figure?.kind === 'sequence' && [earlier, note, comparison].filter(Boolean).length > 1
+  const isCrowded =
+    diagram.figure !== undefined && [earlier, note, comparison, diagram.state].filter(Boolean).length > 1
   const size = isCrowded || headlineText(diagram).length > maxLargeHeadlineLength ? 'ff-long' : ''
   const outcome = html`<b class="ff-wrong">${withCode(sentence.but)}.</b>`
   const text = headline === undefined ? html`${withCode(sentence.should)}, but ${outcome}` : withCode(headline)

@@ -15,6 +15,8 @@ export interface LabelRequest {
   readonly headline: string | undefined
   /** The full text, and then shorter ones for when there's no room. */
   readonly texts: readonly string[]
+  /** A last resort, for when every text would hide an arrow. */
+  readonly abbreviation?: string
   readonly tone: 'ink' | 'soft' | 'right' | 'wrong' | 'special'
   /** The points that the label may touch, best first. */
   readonly anchors: readonly Point[]
@@ -33,6 +35,8 @@ export const textChar = { width: 7.9, height: 18 }
 export const headlineChar = { width: 10.6, height: 23 }
 
 const maxLines = 2
+/** More than the cost of crossing a lifeline, and less than that of lying along an arrow. */
+const abbreviationCost = 600
 
 /** Each pair is a direction from the anchor, in x and y. */
 const beside = [
@@ -43,6 +47,7 @@ const beside = [
   [1, 1],
   [-1, 1],
   [0, 1],
+  [0, -1],
 ] as const
 const across = [
   [0, -1],
@@ -60,8 +65,11 @@ export function placeLabels(requests: readonly LabelRequest[], frame: Box, obsta
     placed.reduce((sum, other) => sum + 4 * overlap(label, withMargin(other)), 0) +
     obstacles.reduce((sum, other) => sum + 2 * overlap(label, other), 0)
   for (const request of requests.toSorted((a, b) => Number(!a.headline) - Number(!b.headline))) {
-    const options = candidatesFor(request)
-    const costs = options.map((label, rank) => cost(label) + rank)
+    const { abbreviation } = request
+    const full = candidatesFor(request)
+    const abbreviated = abbreviation === undefined ? [] : candidatesFor({ ...request, texts: [abbreviation] })
+    const options = [...full, ...abbreviated]
+    const costs = options.map((label, rank) => cost(label) + rank + (rank < full.length ? 0 : abbreviationCost))
     placed.push(options[costs.indexOf(Math.min(...costs))]!)
   }
   return placed

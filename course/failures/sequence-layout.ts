@@ -48,6 +48,11 @@ const tightRowHeight = 30
 const maxRowHeight = 150
 const skipHeight = 16
 const maxTextLength = 48
+const maxAbbreviationLength = 20
+/** These overlap, so a label would rather cross a lifeline than an arrow. */
+const obstaclesPerArrow = 72
+/** How far an event's label may move up or down to clear an arrow. */
+const labelShift = 10
 
 /** @param line the line of code that's responsible */
 export function layOutSequence(
@@ -101,7 +106,9 @@ function layOutRows(
     ...lanes.map((x) => ({ x: x - 2, y: 0, width: 4, height })),
     ...rows.map((row) => around(row, 10)),
     ...arrows.flatMap((arrow) =>
-      along(arrow.start, arrow.end, 24).map((at) => around(at, arrow.message.status === 'missing' ? 8 : 4)),
+      along(arrow.start, arrow.end, obstaclesPerArrow).map((at) =>
+        around(at, arrow.message.status === 'missing' ? 8 : 4),
+      ),
     ),
     ...arrows.map(({ end }) => around(end, 10)),
   ]
@@ -120,7 +127,7 @@ function layOutRows(
   // The heading already names a node that's down all along.
   const partialOutages = outages.filter(({ top, bottom }) => top > rows[0]!.y || bottom < height)
   const requests = [
-    ...labeled.flatMap(eventLabel),
+    ...labeled.flatMap((row) => eventLabel(row, arrows)),
     ...arrows.map((arrow) => messageLabel(figure, arrow, line)),
     ...partialOutages.map(outageLabel),
   ]
@@ -146,17 +153,19 @@ function outageLabel({ x, top, bottom }: Outage): LabelRequest {
   }
 }
 
-function eventLabel({ label, change, fault, kind, x, y }: PlacedRow): LabelRequest[] {
+function eventLabel({ label, change, fault, kind, x, y }: PlacedRow, arrows: readonly Arrow[]): LabelRequest[] {
   const full = [shorten(label), change].filter(Boolean).join(', ')
   if (full === '' && fault === undefined) return []
+  const hasArrow = arrows.some(({ start, end }) => start.y === y || end.y === y)
   const isSpecial = kind === 'command' || change !== undefined
   const tone = fault === undefined ? (isSpecial ? 'special' : 'ink') : 'wrong'
   return [
     {
       headline: fault,
       texts: change === undefined ? [full] : [full, change],
+      ...(hasArrow && { abbreviation: change ?? shorten(label, maxAbbreviationLength) }),
       tone,
-      anchors: [{ x, y }],
+      anchors: [y, y + labelShift, y - labelShift].map((shifted) => ({ x, y: shifted })),
       isBeside: true,
     },
   ]
@@ -178,5 +187,5 @@ function messageLabel(figure: SequenceFigure, arrow: Arrow, line: number | undef
   }
 }
 
-const shorten = (text: string): string =>
-  text.length > maxTextLength ? `${text.slice(0, maxTextLength).replace(/,? \S*$/, '')}…` : text
+const shorten = (text: string, maxLength = maxTextLength): string =>
+  text.length > maxLength ? `${text.slice(0, maxLength).replace(/,? \S*$/, '')}…` : text

@@ -23,7 +23,7 @@ export function slotsHtml({ rows }: SlotsFigure): Markup {
   )
   const longest = Math.max(0, ...labels.map(({ length }) => length))
   const columns = Math.max(1, ...rows.map(({ slots, omitted }) => slots.length + (omitted ? 1 : 0)))
-  const slotHeight = rows.length * Math.ceil(columns / 4) > 3 ? 46 : 72
+  const slotHeight = rows.length * Math.ceil(columns / 4) > 3 ? 46 : 54
   const sizes = `--label-length: ${longest}; --columns: ${columns}; --slot-height: ${slotHeight}px`
   const drawn = rows.map(({ label, slots, omitted, fault }) => {
     const rest = omitted ? strings.omitted(omitted) : slots.length === 0 ? strings.none : undefined

@@ -30,7 +30,7 @@ export const failureStyles = html`
   font-size: max(14px, 0.92em);
 }
 .failure-figure { width: 100%; margin: 0; break-inside: avoid; container-type: inline-size; }
-.failure-figure figcaption { margin: 10px 0 14px; color: inherit; font-size: 17px; font-weight: 700; }
+.failure-figure figcaption { margin: 6px 0 8px; color: inherit; font-size: 17px; font-weight: 700; }
 .failure-figure svg { display: block; overflow: visible; max-width: 100%; height: auto; fill: currentColor; }
 .ff-narrow { display: none; }
 
@@ -52,7 +52,7 @@ export const failureStyles = html`
 .ff-state p, .ff-state i { color: var(--ff-soft); }
 .ff-state dl { display: grid; margin: 0; gap: 2px 12px; grid-template-columns: fit-content(35%) minmax(0, 1fr); }
 .ff-state dt { font-weight: 700; }
-.ff-state dd { margin: 0; }
+.ff-state dd { margin: 0; overflow-wrap: anywhere; }
 .ff-state i { white-space: nowrap; }
 .ff-state mark { background: none; color: var(--ff-special); font-weight: 600; }
 
@@ -132,7 +132,7 @@ export const failureStyles = html`
 .ff-rank {
   display: grid;
   align-items: center;
-  padding: 7px 10px;
+  padding: 3px 10px;
   border-radius: 8px;
   font-size: 16px;
   grid-column: 1 / -1;
@@ -157,7 +157,7 @@ export const failureStyles = html`
 .ff-limit { --at: var(--limit); }
 .ff-value { --at: var(--value); }
 .ff-value b { font-size: 32px; }
-.ff-plot { position: relative; padding: 30px 0; border-left: 2px solid var(--ff-idle); color: var(--ff-right); }
+.ff-plot { position: relative; padding: 14px 0; border-left: 2px solid var(--ff-idle); color: var(--ff-right); }
 .ff-plot div { width: max(3px, var(--value)); height: 40px; background: var(--ff-wrong); }
 .ff-plot::after { position: absolute; border: 0 dashed var(--ff-ink); background: var(--ff-tint); content: ''; }
 .ff-max::after { border-right-width: 2px; inset: 0 calc(100% - var(--limit)) 0 0; }
@@ -174,7 +174,7 @@ export const failureStyles = html`
   gap: 4px;
   overflow-wrap: anywhere;
 }
-.failure-figure .ff-comparison { padding-block: 16px; font-size: 17px; gap: 14px; }
+.failure-figure .ff-comparison { padding-block: 10px; font-size: 16px; gap: 10px; }
 .ff-comparison dl {
   display: grid;
   align-items: baseline;
@@ -189,7 +189,7 @@ export const failureStyles = html`
 .ff-comparison mark { border-radius: 3px; background: var(--ff-tint); box-shadow: 0 2px; font-weight: 700; }
 .ff-passed-call {
   overflow: hidden;
-  padding: 7px 14px;
+  padding: 2px 14px;
   color: var(--ff-soft);
   text-overflow: ellipsis;
   white-space: nowrap;

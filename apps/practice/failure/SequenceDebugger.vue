@@ -114,8 +114,16 @@ watch(shown, (current, _, onCleanup) => {
   gap: 6px;
 }
 .sequence-diagram {
-  min-height: 230px;
   flex: 1;
+}
+.event-card {
+  display: flex;
+  flex-direction: column;
+}
+/* The state at the fault takes a share of the spare room. */
+.event-card:has(.is-tall:not(.is-expanded)) {
+  max-height: 200px;
+  flex: 0.7;
 }
 .bar,
 .more {
@@ -144,11 +152,12 @@ watch(shown, (current, _, onCleanup) => {
   width: 32px;
   padding: 3px 0;
 }
-/* A fixed height keeps the diagram still while the student steps through it. */
+/* A height that ignores the content keeps the diagram still while the student steps through it. */
 .state {
   overflow: auto;
   height: 52px;
-  padding: 8px 16px 0;
+  flex-grow: 1;
+  padding: 6px 16px;
 }
 .state > .changed-values :deep(li) {
   display: block;
@@ -156,8 +165,9 @@ watch(shown, (current, _, onCleanup) => {
   text-overflow: ellipsis;
   white-space: nowrap;
 }
-.is-tall {
-  height: 96px;
+/* The fade shows that there's more to scroll to. */
+.is-tall:not(:focus-visible) {
+  mask-image: linear-gradient(to top, transparent, black 10px);
 }
 /* The bar already names the node and the time. */
 .is-at-row :deep(.ff-state > p) {

@@ -18,6 +18,11 @@ const handle = useTemplateRef('handle')
 const size = useSize(frame as Ref<HTMLElement | undefined>)
 const width = computed(() => Math.max(narrowWidth, size.value.width))
 const layout = computed(() => layOutSequence(figure, width.value, size.value.height - 1, line))
+/** In pixels. A taller diagram scrolls, so that it doesn't push the event's state off the screen. */
+const maxReservedHeight = 270
+const minReservedHeight = 200
+const neededHeight = computed(() => layOutSequence(figure, width.value, minReservedHeight, line).height + 1)
+const minHeight = computed(() => Math.min(maxReservedHeight, neededHeight.value))
 const current = computed(() => layout.value.rows[selected.value]!)
 
 function selectNearest({ clientY }: MouseEvent): void {
@@ -32,7 +37,7 @@ watchPostEffect(() => frame.value?.scrollTo(0, current.value.y - 2 * headHeight)
 </script>
 
 <template>
-  <div ref="frame" class="sequence-diagram failure-figure">
+  <div ref="frame" class="sequence-diagram failure-figure" :style="{ minHeight: `${minHeight}px` }">
     <div :style="{ width: `${width}px` }">
       <div class="node-names">
         <div v-html="headingSvg(figure, layout).text"></div>

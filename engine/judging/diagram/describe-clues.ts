@@ -13,7 +13,7 @@ export function describeClues({ change, timer }: Clues): string | undefined {
   if (timer !== undefined) {
     const { call, name, delay, replacedDueTime } = timer
     const replaced = replacedDueTime === undefined ? '' : `, replacing the one due at ${ms(replacedDueTime)}`
-    return `${describeCall(call)} set ${timerLabel(name)} for ${ms(delay)}${replaced}.`
+    return `${describeCall(call)} set ${timerLabel(name)} with a delay of ${ms(delay)}${replaced}.`
   }
   return change && `${describeChange(change)}.`
 }

@@ -32,6 +32,7 @@ const weights = {
   isUsedAtMark: 2,
   hasChanged: 2,
   isRelevant: 2,
+  isStorageAtStart: 9,
 
   input: 4.5,
   timers: 2.5,
@@ -51,7 +52,8 @@ export function drawState(clues: HandlerClues, context: StateContext): HandlerSt
     weights.isUsed * Number(handlerCode.includes(nameInCode(name))) +
     weights.isUsedAtMark * Number(markedCode.includes(nameInCode(name))) +
     weights.hasChanged * Number(!isSameState(before, after)) +
-    weights.isRelevant * Number(relevance(before) > 0)
+    weights.isRelevant * Number(relevance(before) > 0) +
+    weights.isStorageAtStart * Number(name === storageName && input.kind === 'start')
   const isAboutTime = focus.timer === true || focus.due !== undefined
   const timersRating = input.kind === 'timer' ? weights.timersIfFired : weights.timers
   const shown = fields.filter((field) => isOwnState(field, sources) && rate(field) > 0)
@@ -150,7 +152,7 @@ function drawTimers({ event, input, timers }: HandlerClues): StateRow | undefine
   const handledNames = [...set.map(({ name }) => name), input.kind === 'timer' && input.name]
   const canceled = pending.filter(({ name, endedIn }) => endedIn === event && !handledNames.includes(name))
   const change = join([
-    ...set.map(({ name, delay }) => `set ${quoteTimer(name)} for ${formatClock(delay)}`),
+    ...set.map(({ name, delay }) => `set ${quoteTimer(name)} to fire in ${formatClock(delay)}`),
     ...canceled.map(({ name }) => `canceled ${quoteTimer(name)}`),
   ])
   const dueTimes = pending

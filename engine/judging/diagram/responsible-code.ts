@@ -29,7 +29,7 @@ export function earlierCode(
   sources: SourceFiles,
 ): ResponsibleCode | undefined {
   if (timer !== undefined) {
-    const note = `Set ${timerLabel(timer.name)} for ${ms(timer.delay)}, to fire at ${ms(timer.dueTime)}`
+    const note = `Set ${timerLabel(timer.name)} to fire at ${ms(timer.dueTime)}`
     return withNote(topFrame(timer.stack, sources), note)
   }
   if (forgot === undefined || change?.kind !== 'removed' || change.keptIn !== undefined) return undefined
@@ -51,7 +51,7 @@ export function earlierCode(
 export function decidingCode(name: string, sources: SourceFiles, className?: string): ResponsibleCode | undefined {
   const [method = '', owner = className] = name.split('.').reverse()
   const position = findDefinition(sources, method, owner)
-  return position && { ...position, note: `The failing check tests what ${method}() decides`, kind: 'decision' }
+  return position && { ...position, note: `The check tests what ${method}() decides`, kind: 'decision' }
 }
 
 /** Returns the call that produced a wrong output, or else the handler that should have reacted differently. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { overlap } from '../../../course/failures/place-labels.ts'
+import { along, around, overlap } from '../../../course/failures/place-labels.ts'
 import { layOutSequence } from '../../../course/failures/sequence-layout.ts'
 
 const figure = (status: string) => ({
@@ -40,6 +40,20 @@ test.each([
   const events = Array.from({ length: 8 }, () => ({ node: 0, label, skipped: 0 }))
   const { rows } = layOutSequence({ nodes: [{ node: 0 }], events, messages: [] }, 450, 230)
   expect(rows[1].y - rows[0].y).toBe(distance)
+})
+
+test('a long label stays clear of the request and the reply that meet at its event', () => {
+  const events = [
+    { node: 1, label: 'sent by the test', skipped: 0 },
+    { node: 0, label: 'reports refused (sequence 3, code 302)', skipped: 0 },
+  ]
+  const messages = [
+    { from: 1, to: 0, label: 'put', sentAt: 0, receivedAt: 1, status: 'sent' },
+    { from: 0, to: 1, label: 'refused', sentAt: 1, status: 'sent', fault: 'wrong message' },
+  ]
+  const { labels, arrows } = layOutSequence({ nodes: [{ node: 0 }, { node: 1 }], events, messages }, 488, 170)
+  const points = arrows.flatMap(({ start, end }) => along(start, end, 60))
+  expect(labels.filter((label) => points.some((point) => overlap(label, around(point, 0.5)) > 0))).toEqual([])
 })
 
 test("only the student's timers get a label", () => {

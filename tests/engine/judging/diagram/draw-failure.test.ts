@@ -184,7 +184,7 @@ describe('the earlier change of state', () => {
 
   test('lists the timers that the handler set and canceled', async () => {
     const { state } = await draw(["this.host.cancelTimer('h0')", 'this.host.setTimer(id, 900)'], prose, hellos(2))
-    expect(state?.rows.find(({ name }) => name === 'timers')?.change).toBe('set "h1" for 900 ms, canceled "h0"')
+    expect(state?.rows.find(({ name }) => name === 'timers')?.change).toBe('set "h1" to fire in 900 ms, canceled "h0"')
   })
 
   test('finds the exact event when the state is too large to compare after each one', async () => {
