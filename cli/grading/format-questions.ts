@@ -1,16 +1,16 @@
+import type { Question } from '@peerlab/engine/judging'
 import { describeActions } from '../../course/labs/exam/question.ts'
 import type { NodeRun, QuizQuestion } from '../../course/labs/quiz.ts'
 import { printable } from './printable.ts'
 
 /** Lists all questions before any answers, so that an instructor can easily share only the questions. */
-export function formatQuestions(questions: readonly QuizQuestion[]): string {
-  const replay = questions[0]?.replay
-  const item = (text: string, i: number): string => `  ${i + 1}. ${text.replaceAll('\n', '\n     ')}`
+export function formatQuestions(questions: readonly Question[]): string {
+  const run = questions[0]?.replay ?? ''
   return [
-    replay ? `Questions about this run: npx peerlab run "${replay}"` : 'Questions',
-    ...questions.map(formatQuestion).map(item),
+    `Questions about this run: npx peerlab run "${run}"`,
+    ...questions.map((question, i) => `  ${i + 1}. ${formatQuestion(question)}`),
     'Answers',
-    ...questions.map((question) => `${formatAnswer(question)}: ${question.because}`).map(item),
+    ...questions.map(({ answer, because }, i) => `  ${i + 1}. ${answer}: ${because}`),
   ].join('\n')
 }
 

@@ -49,6 +49,8 @@ export type GraderRequest =
   | { readonly kind: 'judge'; readonly task: string; readonly withRun?: boolean; readonly sources?: SourceFiles }
   /** Generates questions about a run with this seed. */
   | { readonly kind: 'question'; readonly seed: number }
+  /** Generates the student's practice quiz. */
+  | { readonly kind: 'quiz'; readonly seed: number }
   | { readonly kind: 'predictions'; readonly className: string }
   | ({ readonly kind: 'exam' } & QuestionRequest)
   /** Collects the reference solution's metrics for these tasks. */
@@ -167,6 +169,9 @@ async function execute(request: GraderRequest): Promise<GraderResponse> {
   const { contract, draws, subject } = loaded!
   if (request.kind === 'exam') return { kind: 'exam', exam: await writeQuestions(contract, subject, request) }
   if (request.kind === 'question') {
+    return { kind: 'questions', questions: (await contract.questions?.(subject, request.seed)) ?? [] }
+  }
+  if (request.kind === 'quiz') {
     return { kind: 'questions', questions: (await writeQuiz(contract, subject, request.seed)) ?? [] }
   }
   if (request.kind === 'predictions') {

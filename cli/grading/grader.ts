@@ -216,7 +216,8 @@ export class Grader {
   async #runFollowUps(runner: TaskRunner, context: GradingContext): Promise<void> {
     const { job, script } = context
     if (job.submission.questions === true) {
-      const response = await this.#ask(runner, context, { kind: 'question', seed: questionSeed(script) })
+      const kind = job.submission.isQuiz === true ? 'quiz' : 'question'
+      const response = await this.#ask(runner, context, { kind, seed: questionSeed(script) })
       if (response?.kind === 'questions') job.questions = response.questions
     }
     if (job.submission.predictions === true) {
@@ -229,7 +230,7 @@ export class Grader {
   async #ask(
     runner: TaskRunner,
     context: GradingContext,
-    request: Extract<GraderRequest, { kind: 'question' | 'predictions' }>,
+    request: Extract<GraderRequest, { kind: 'question' | 'quiz' | 'predictions' }>,
   ): Promise<GraderResponse | undefined> {
     const { job } = context
     while (!job.signal.aborted) {

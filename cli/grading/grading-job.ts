@@ -39,6 +39,8 @@ export interface Submission {
   readonly onRun?: (task: string, run: FailingRun) => void
   /** Whether to also generate questions about a run of the code. The run's seed depends on the code. */
   readonly questions?: boolean
+  /** Whether those questions are the student's practice quiz, which may have no replay links. */
+  readonly isQuiz?: boolean
   /** Whether to also settle the lab's predictions. */
   readonly predictions?: boolean
   /** Cancels grading. Tasks without a verdict are reported as missing. */

@@ -35,9 +35,8 @@ export async function writeQuiz(
   subject: SubjectFactory,
   seed: number,
 ): Promise<readonly QuizQuestion[] | undefined> {
-  if (contract.questions !== undefined) return await contract.questions(subject, seed)
   const syllabus = syllabuses.get(contract.lab)
-  if (syllabus === undefined) return undefined
+  if (syllabus === undefined) return await contract.questions?.(subject, seed)
   const { questions } = await writeQuestions(contract, subject, {
     seed,
     kinds: ['next-action', 'count', 'next-action'],

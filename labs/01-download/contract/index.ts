@@ -19,6 +19,7 @@ import {
   announcesAtStart,
   announcesOnlyOwned,
 } from './properties.ts'
+import { downloadQuestions } from './questions.ts'
 import { keepsPieces, announcesAfterRestart } from './restart-properties.ts'
 import { soak } from './soak.ts'
 
@@ -48,6 +49,7 @@ export const contract = labContract<DownloadEvidence>({
     reports: { piece: { piece: whole() } },
   },
   always,
+  questions: downloadQuestions,
   soak,
   fuzzer: (seed) => ({ spec: run(seed, { size: 4, pieces: 6 }) }),
   tasks: (draw) => ({

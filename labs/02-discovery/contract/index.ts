@@ -38,6 +38,7 @@ import {
   answersGetPeers,
   answersHello,
 } from './properties.ts'
+import { discoveryQuestions } from './questions.ts'
 import { soak } from './soak.ts'
 import { requestsPeersEveryRound, dialsReceivedAddresses } from './solo-properties.ts'
 
@@ -71,6 +72,7 @@ export const contract = labContract<DiscoveryEvidence>({
     reports: { connected: { peer: address }, disconnected: { peer: address } },
   },
   always,
+  questions: discoveryQuestions,
   soak,
   fuzzer: (seed) => ({
     spec: run(seed, { size: 5, duration: 12_000 }),

@@ -25,6 +25,7 @@ import {
   respectsFanout,
   choosesRandomPeers,
 } from './properties.ts'
+import { gossipQuestions } from './questions.ts'
 import {
   servesRequestedRumors,
   requestsMissingRumors,
@@ -74,6 +75,7 @@ export const contract = labContract<RumorEvidence>({
   reference: { Gossip },
   interpret: rumorEvidence,
   always,
+  questions: gossipQuestions,
   soak,
   fuzzer: (seed) => ({
     spec: run(seed, { size: 5, topology: 'complete', fanout: 2, repairRounds: 4, rumors: 2 }),

@@ -22,6 +22,7 @@ import {
   survivesCrashes,
   reportsOnlyReceivedEntries,
 } from './properties.ts'
+import { storeQuestions } from './questions.ts'
 import {
   checkReplica,
   keepsDeletions,
@@ -44,6 +45,7 @@ export const contract = labContract<StoreEvidence>({
   interpret: storeEvidence,
   shapes,
   always,
+  questions: storeQuestions,
   soak,
   fuzzer: (seed) => ({
     spec: bothSidesWrite(seed, { size: 4, rounds: 8 }),

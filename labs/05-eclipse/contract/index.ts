@@ -31,6 +31,7 @@ import {
   storesAddresses,
   type TableProperty,
 } from './properties.ts'
+import { eclipseQuestions } from './questions.ts'
 import { soak } from './soak.ts'
 import { TableError, TableHarness } from './table-harness.ts'
 import { tableFailure, unusableTable } from './violations.ts'
@@ -58,6 +59,7 @@ export { game } from './game.ts'
 
 export const contract: Contract = {
   lab: '05-eclipse',
+  questions: eclipseQuestions,
   tasks: (draw) => [
     table('place', [storesAddresses, usesStableSlots, usesValidSlots, keepsFirstAdvertised], draw),
     table('groups', [storesAddresses, limitsNetgroups], draw),

@@ -10,10 +10,12 @@ import {
   relayCalls,
   varintCalls,
 } from './functions.ts'
+import { multiaddrQuestions } from './questions.ts'
 import { checkRanking } from './ranking.ts'
 
 export const contract: Contract = {
   lab: '06a-multiaddr',
+  questions: multiaddrQuestions,
   tasks: (draw) => [
     functionTask('parse', 'parsing returns the correct components in order', parseCalls, draw),
     functionTask('varint', 'a varint stores seven bits per byte, least significant first', varintCalls, draw),

@@ -34,6 +34,7 @@ import {
   pingsTheOldest,
 } from './properties.ts'
 import { idBytes } from './shapes.ts'
+import { kademliaQuestions } from './questions.ts'
 import { soak } from './soak.ts'
 
 /**
@@ -46,6 +47,7 @@ export const contract = labContract<KademliaEvidence>({
   reference: { Kademlia, closestContacts, commonPrefixLength, compareDistance, xorDistance },
   interpret: kademliaEvidence,
   always: [doesNotMutateMessages, sendsOnlyToKnownAddresses],
+  questions: kademliaQuestions,
   soak,
   fuzzer: (seed) => ({
     spec: lookups(seed, { size: 16, k: 4 }, 1),

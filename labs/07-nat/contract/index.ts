@@ -29,6 +29,7 @@ import {
   reportsOnce,
   advertisesPublicEndpoint,
 } from './properties.ts'
+import { punchQuestions } from './questions.ts'
 import {
   fullConeRun,
   malformedMessages,
@@ -59,6 +60,7 @@ export const contract = labContract<PunchEvidence>({
   reference: { HolePunch },
   interpret: punchEvidence,
   always,
+  questions: punchQuestions,
   soak,
   fuzzer: (seed) => ({ spec: fullConeRun(seed), overhear: observedMessages }),
   tasks: (draw) => ({

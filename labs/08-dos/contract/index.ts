@@ -22,6 +22,7 @@ import {
   servesSequentially,
   type DosProperty,
 } from './properties.ts'
+import { dosQuestions } from './questions.ts'
 import { soak } from './soak.ts'
 
 type Parameters = { readonly [name: string]: Data }
@@ -34,6 +35,7 @@ export const contract = labContract<DosEvidence>({
   reference: { GuardedServer },
   interpret: dosEvidence,
   always,
+  questions: dosQuestions,
   soak,
   fuzzer: (seed) => ({
     spec: run(seed, { size: 5, flooders: 0, honestRate: 1, parts: 2, pace: 500, duration: 5000 }),
