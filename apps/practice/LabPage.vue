@@ -37,7 +37,7 @@ import ResultsStep from './results/ResultsStep.vue'
 import RoomButton from './RoomButton.vue'
 import LabIntro from './steps/LabIntro.vue'
 import LabStepper from './steps/LabStepper.vue'
-import { intro, nextTask } from './steps/steps.ts'
+import { intro, nextTask, stepAfter } from './steps/steps.ts'
 import TaskText from './steps/TaskText.vue'
 import { strings } from './strings.ts'
 import { useDrawer, type DrawerName } from './use-drawer.ts'
@@ -143,7 +143,7 @@ async function check(): Promise<void> {
 
 function proceed(): void {
   if (step.value === intro) go(nextTask(lab, work.value.passed))
-  else if (checks.passes.value) go(step.value + 1)
+  else if (checks.passes.value) go(stepAfter(lab, step.value))
   else void check()
 }
 
@@ -164,7 +164,7 @@ provide(readmeActionsKey, { run: drawer.play, check, open })
 const checkBar = computed(() => ({
   checks,
   index: step.value,
-  isLast: task.value === lab.tasks.at(-1),
+  isLast: stepAfter(lab, step.value) === lab.tasks.length,
   onProceed: proceed,
 }))
 

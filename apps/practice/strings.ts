@@ -79,6 +79,7 @@ export const strings = {
     start: (lab: string) => `Start lab ${lab.split('-')[0]!.replace(/^0(?=\d)/, '')}`,
     lastLab: 'That was the last lab',
     questions: 'Answer questions',
+    stretch: 'Do the stretch tasks',
     download: 'Download to submit',
     practiceOnly: 'This score is for practice. Your instructor grades the files that you submit.',
   },

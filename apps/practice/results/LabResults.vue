@@ -53,7 +53,7 @@ const passCount = computed(() => lab.tasks.filter(({ id }) => passed.includes(id
       :class="{ 'is-dimmed': problem }"
       @node="$emit('debug', { spec: run.spec, node: $event })"
     />
-    <div v-else></div>
+    <p v-else class="soft">{{ scene && code && !problem ? strings.run.running : '' }}</p>
     <div v-if="$slots['predictions']" class="predictions"><slot name="predictions" /></div>
     <div class="numbers">
       <ResultBars

@@ -1,5 +1,6 @@
 <!-- The lab's last step. Until the core tasks pass, it lists the ones that are left. -->
 <script setup lang="ts">
+import { computed } from 'vue'
 import { labPredictions } from '../../../course/labs/lab-predictions.ts'
 import { labs, type Lab } from '../../../ui/labs/code/labs.ts'
 import type { TaskCheck } from '../checks/use-task-check.ts'
@@ -27,6 +28,7 @@ const { lab, labWork, checks } = defineProps<{
 const { work, code } = labWork
 const { isRunning, current, failure } = checks
 const challenge = labs.find(({ challengeOf }) => challengeOf === lab.id)
+const openTask = computed(() => lab.tasks.findIndex(({ id }) => !work.value.passed.includes(id)))
 const postmortem = postmortemOf(lab)
 </script>
 
@@ -47,6 +49,7 @@ const postmortem = postmortemOf(lab)
         <button v-if="!postmortem" type="button" class="text-link" @click="drawer.open('questions')">
           {{ strings.results.questions }}
         </button>
+        <a v-if="openTask >= 0" class="text-link" :href="linkTo(lab, openTask)">{{ strings.results.stretch }}</a>
         <a v-if="challenge" class="text-link" :href="`#${challenge.id}`">{{ strings.challenge }}</a>
         <button v-if="lab.text.outro" type="button" class="text-link" @click="drawer.open('explore')">
           {{ strings.drawers.explore }}

@@ -27,6 +27,12 @@ export function nextTask({ tasks }: LabOutline, passed: Work['passed']): Step {
   return index < 0 ? tasks.length - 1 : index
 }
 
+/** Returns where a student goes after passing a task. Both the core and the stretch tasks end at the results. */
+export function stepAfter({ tasks }: LabOutline, step: Step): Step {
+  const lastCoreTask = tasks.findLastIndex(({ tier }) => tier !== 'stretch')
+  return step === lastCoreTask ? tasks.length : step + 1
+}
+
 export function passesCore({ tasks }: LabOutline, passed: Work['passed']): boolean {
   return passed.length > 0 && tasks.every(({ id, tier }) => tier === 'stretch' || passed.includes(id))
 }

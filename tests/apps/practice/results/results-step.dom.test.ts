@@ -46,7 +46,7 @@ test.each([
   [['send'], ['#02-b/relay']],
   [
     ['send', 'relay'],
-    ['#03-c', '#02-b-challenge'],
+    ['#03-c', '#02-b/tune', '#02-b-challenge'],
   ],
 ])('after passing %j, links to %j', async (passed, links) => {
   expect(attributesOf((await open(passed)).page, 'a', 'href')).toEqual(links)

@@ -5,6 +5,7 @@ import CheckBar from '../../../../apps/practice/checks/CheckBar.vue'
 import LabHeader from '../../../../apps/practice/LabHeader.vue'
 import LabIntro from '../../../../apps/practice/steps/LabIntro.vue'
 import LabStepper from '../../../../apps/practice/steps/LabStepper.vue'
+import { stepAfter } from '../../../../apps/practice/steps/steps.ts'
 import TaskText from '../../../../apps/practice/steps/TaskText.vue'
 import { strings } from '../../../../apps/practice/strings.ts'
 import VersionList from '../../../../apps/practice/VersionList.vue'
@@ -137,4 +138,10 @@ test("restores an earlier version that has any of the lab's files", async () => 
   expect(textsOf(list, 'li span')).toEqual(['saved.json', 'Undated · 2 lines'])
   await click(list, 'Restore')
   expect(list.emitted('restore')).toEqual([[versions[1]]])
+})
+
+test('the last core task and the last stretch task both lead to the results', () => {
+  const tiers = ['core', 'core', 'stretch', 'stretch'] as const
+  const outline = { id: 'lab', tasks: tiers.map((tier, i) => ({ id: `task-${i}`, title: '', points: 25, tier })) }
+  expect(tiers.map((_, step) => stepAfter(outline, step))).toEqual([1, 4, 3, 4])
 })
