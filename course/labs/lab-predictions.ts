@@ -208,7 +208,7 @@ const predictions: { readonly [lab: string]: readonly Prediction[] } = {
       unit: '%',
       spec: { scenario: 'flood', seed: 7, parameters: { ...tenFlooders, graylist: 0 } },
       metric: 'served',
-      because: 'The attackers’ allowances add up to the whole capacity, so the queue overflows.',
+      because: 'With the graylist off, the attackers’ allowances take the whole capacity, so the queue overflows.',
     },
     {
       id: 'graylist',

@@ -47,8 +47,12 @@ export async function writeQuiz(
 }
 
 function toQuizQuestion(question: ExamQuestion, { topics, notes }: Syllabus, id: string): QuizQuestion {
-  const { prompt, scope, given, trace, answer } = question
-  const { why } = topics.find((topic) => topic.id === question.topic)!
+  const { prompt, scope, trace, answer } = question
+  const { why, stretchTask } = topics.find((topic) => topic.id === question.topic)!
+  const given =
+    stretchTask === undefined
+      ? question.given
+      : `${question.given} This run involves the stretch task "${stretchTask}". Answer for your code as it is now.`
   const common = { id, because: `${why.prompt} ${why.reason}`, replay: '', run: { given, notes, trace } }
   if (question.kind !== 'next-action') return { ...common, text: prompt, answer }
   const options = describeOptions(question)

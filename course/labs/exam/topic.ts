@@ -44,6 +44,8 @@ export interface Observation extends Action {
 export interface Topic {
   /** Variants of one scenario share an ID, which limits how often a sheet uses them. */
   readonly id: string
+  /** The ID of the stretch task that introduces the rule, if it isn't part of the core. */
+  readonly stretchTask?: string
   /**
    * The wrong options of a question are the outcomes of other draws. `shared` yields the same values in all of them, so
    * use it for the names in the last steps. Otherwise, a student could rule out options by those names alone.

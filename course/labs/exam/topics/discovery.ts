@@ -68,6 +68,7 @@ const addresses: Topic = {
 
 const liveness: Topic = {
   id: 'liveness',
+  stretchTask: 'silence',
   draw(random, shared) {
     const hellos = [P, Q].map((peer) => signal(peer, 'hello'))
     const waits = repeat(2, () => wait(random.pick([1000, 2000])))

@@ -66,6 +66,7 @@ const graylist: Topic = {
 const newcomers: Topic = {
   ...refusals,
   id: 'newcomers',
+  stretchTask: 'spoofing',
   draw(random, shared) {
     const arrivals = random.shuffle([P, Q, R, S]).map((peer) => requests(peer, 1 + random.integer(2)))
     const ending = shared.sample([P, Q, R, S], 2).map((peer) => requests(peer, 2))
@@ -81,6 +82,7 @@ const newcomers: Topic = {
 
 const slowRequests: Topic = {
   id: 'slow-requests',
+  stretchTask: 'drip',
   draw(random) {
     const steps = [1, 2, 3].flatMap((part) => [
       receive(P, `request 1, part ${part} of 3`, { type: 'part', number: 1, part, of: 3 }),

@@ -71,6 +71,7 @@ const flooding: Topic = {
 const eviction: Topic = {
   ...observed,
   id: 'eviction',
+  stretchTask: 'test',
   draw(random) {
     const names = random.shuffle(['P1', 'P2', 'Q1', 'Q2'])
     const [first, ...later] = names.map((name) => dial('answered', name))

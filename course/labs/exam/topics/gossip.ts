@@ -78,6 +78,7 @@ const fanout: Topic = {
 
 const repair: Topic = {
   id: 'repair',
+  stretchTask: 'repair',
   draw(random, shared) {
     const history = repeat(3, () => rumor(random.pick([P, Q]), random.pick(ids), random.integer(3)))
     const ending = ['have', 'want'].map((type) => {
@@ -100,6 +101,7 @@ const repair: Topic = {
 
 const rounds: Topic = {
   id: 'rounds',
+  stretchTask: 'repair',
   draw(random) {
     const arrivals = random.sample(ids.slice(1), 3).map((id) => rumor(P, id, 1))
     const history = random.shuffle([...arrivals.slice(1), wait(1000), wait(1000)])

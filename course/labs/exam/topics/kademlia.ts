@@ -77,6 +77,7 @@ const routing: Topic = {
 
 const eviction: Topic = {
   id: 'eviction',
+  stretchTask: 'eviction',
   draw(random, shared) {
     const rivals = random.shuffle(shared.sample(farPeers, 4))
     const contacts = rivals.slice(0, 2)
@@ -154,6 +155,7 @@ const buckets: Topic = {
 const deadContacts: Topic = {
   ...lookup,
   id: 'dead-contacts',
+  stretchTask: 'dead',
   draw(random, shared) {
     const contacts = [...shared.sample(farPeers, 2), ...shared.sample(nearPeers, 2)]
     const target = drawTarget(random)

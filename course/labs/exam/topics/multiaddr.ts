@@ -128,6 +128,7 @@ const advertising: Topic = {
 
 const ranking: Topic = {
   id: 'ranking',
+  stretchTask: 'rank',
   draw(random) {
     const plans = random.shuffle(['tcp', 'tcp', 'quic-v1', 'quic-v1', 'ws']).map((transport, i) => ({
       host: random.chance(0.3) ? { kind: 'dns4', value: 'a.test' } : { kind: 'ip4', value: '192.0.2.7' },
