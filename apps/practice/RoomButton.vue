@@ -76,7 +76,7 @@ async function sendCode(): Promise<void> {
       <form @submit.prevent="ask">
         <h2>{{ text.ask }}</h2>
         <label v-for="(label, field) of text.fields" :key="field">
-          {{ label }}
+          <span>{{ label }}</span>
           <input v-model="answers[field]" :name="field" dir="auto" />
         </label>
         <p class="soft">{{ text.helpNote }} {{ text.privacyNote }}</p>

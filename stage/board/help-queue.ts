@@ -1,5 +1,5 @@
 import { RejectedRequestError, sanitizeLine } from '../http/parse-request.ts'
-import { helpLimits, type HelpRequest } from '../protocol/lab-board.ts'
+import { helpLimits, type FailingTask, type HelpRequest } from '../protocol/lab-board.ts'
 import type { HelpStatus } from '../protocol/lab-reporter.ts'
 import type { Room } from '../session/room.ts'
 import type { Store } from '../session/store.ts'
@@ -27,7 +27,7 @@ export class HelpQueue {
   }
 
   /** A second request replaces the first and keeps its place. Throws if it's anonymous, too long, or too frequent. */
-  ask(key: string, lab: string, help: HelpRequest): void {
+  ask(key: string, lab: string, help: HelpRequest, failing: FailingTask | undefined): void {
     const name = this.#readField(help, 'name')
     const seat = this.#readField(help, 'seat')
     const question = this.#readField(help, 'question')
@@ -40,7 +40,8 @@ export class HelpQueue {
     this.#recentRequestTimes.set(key, [...recent, nowMs])
     const error = sanitizeLine(this.#room, help.error, helpLimits.error)
     const askedAt = this.#requests.get(key)?.askedAt ?? nowMs
-    this.#requests.set(key, { name, seat, question, error, lab, askedAt })
+    const failure = failing && { task: failing.task, rule: failing.rule }
+    this.#requests.set(key, { name, seat, question, error, lab, askedAt, failure })
     this.#offers.delete(key)
   }
 

@@ -8,6 +8,8 @@ export const helpRowSchema = v.object({
   error: v.string(),
   lab: v.string(),
   askedAt: v.number(),
+  /** What was failing at the time of the request, which is what `error` describes. */
+  failure: v.optional(v.object({ task: v.string(), rule: v.optional(v.string()) })),
 })
 
 export const sentRowSchema = v.object({

@@ -2,6 +2,8 @@ import type { FailureDiagram } from '@peerlab/engine/judging'
 import { findRulePrompt } from '../../course/labs/rules/rule-prompts.ts'
 import { reportFailure } from '../../shared/contain.ts'
 import type { FailingTask, RuleCard } from '../protocol/lab-board.ts'
+import type { Store } from '../session/store.ts'
+import { requirementsTable } from './tables.ts'
 import { describeTasks, type BoardTask } from './tasks.ts'
 
 /** A run of a known-wrong solution, without anything that refers to its code. */
@@ -21,19 +23,21 @@ const maxSearches = 2000
 /** People are grouped by rule, or by task if we don't know the rule. */
 export const groupKey = ({ task, rule }: FailingTask): string => rule ?? `task ${task}`
 
-/** Falls back to the rule's own text if we know it, and then to its ID or its task. */
+/** Falls back to the rule's own text if we know it, and then to its task's title. */
 export function labelFailure({ task, rule }: FailingTask, tasks: readonly BoardTask[], ownText?: string): string {
-  if (rule !== undefined) return findRulePrompt(rule)?.label ?? ownText ?? `Breaks ${rule}`
-  return `Fails “${tasks.find(({ id }) => id === task)?.title ?? task}”`
+  const requirement = ownText ?? tasks.find(({ id }) => id === task)?.title ?? task
+  return findRulePrompt(rule ?? '')?.label ?? `Fails “${requirement}”`
 }
 
 /** Describes rules, and looks for their examples in the background. */
 export class RuleCards {
+  readonly #store: Store
   readonly #findExample: FindExample | undefined
   readonly #onChange: () => void
   readonly #searches = new Map<string, { isDone: boolean; example?: RuleExample | undefined }>()
 
-  constructor(findExample: FindExample | undefined, onChange: () => void) {
+  constructor(store: Store, findExample: FindExample | undefined, onChange: () => void) {
+    this.#store = store
     this.#findExample = findExample
     this.#onChange = onChange
   }
@@ -43,13 +47,14 @@ export class RuleCards {
     const first = failures[0]!
     this.prepare(lab, first)
     const { example, isDone = true } = this.#searches.get(`${lab} ${first.rule}`) ?? {}
+    const ownText = requirementsTable(this.#store, lab).get(groupKey(first))
     const taskIds = failures.map(({ task }) => task)
     return {
       id: groupKey(first),
       hasRule: first.rule !== undefined,
-      label: labelFailure(first, tasks, example?.requirement),
+      label: labelFailure(first, tasks, ownText),
       tasks: describeTasks(taskIds, tasks),
-      requirement: example?.requirement ?? tasks.find(({ id }) => id === first.task)?.title ?? '',
+      requirement: ownText ?? tasks.find(({ id }) => id === first.task)?.title ?? '',
       question: findRulePrompt(first.rule ?? '')?.question ?? defaultQuestion,
       diagram: example?.diagram,
       isSearching: !isDone,
@@ -67,6 +72,8 @@ export class RuleCards {
       .catch((error: unknown) => void reportFailure('draw an example for the lab board', error))
       .then((example) => {
         this.#searches.set(key, { isDone: true, example })
+        const ownText = example?.requirement ?? example?.diagram.sentence.should
+        if (ownText !== undefined) requirementsTable(this.#store, lab).set(groupKey(failure), ownText)
         this.#onChange()
       })
   }

@@ -21,7 +21,7 @@ import { applyReport, currentSetback, heartbeatSaveIntervalMs, minuteMs, newEffo
 import type { Effort, Setback } from './effort.ts'
 import { HelpQueue } from './help-queue.ts'
 import { Projection } from './projection.ts'
-import { groupKey, labelFailure, RuleCards, type FindExample } from './rule-cards.ts'
+import { groupKey, RuleCards, type FindExample } from './rule-cards.ts'
 import { effortTable, passedTable, removeSimulatedWork, type SentRow } from './tables.ts'
 import { readBoardTasks, type BoardTask } from './tasks.ts'
 import { buildTrack, findStop, listStops } from './track.ts'
@@ -72,7 +72,7 @@ export class SessionBoard {
     this.#onRehearsalRemoved = onRehearsalRemoved
     this.#help = new HelpQueue(room, store)
     this.#inbox = new CodeInbox(store, options.previewCode)
-    this.#cards = new RuleCards(options.findExample, () => this.#schedulePublish())
+    this.#cards = new RuleCards(store, options.findExample, () => this.#schedulePublish())
     this.#projection = new Projection(store)
     this.#refreshTimer = setInterval(() => this.#schedulePublish(), refreshIntervalMs).unref()
     let slide = room.get(slidePositionEntry)?.slide
@@ -109,7 +109,7 @@ export class SessionBoard {
       this.#projection.recordPasses(lab, key, passed)
     }
     if (help === null) this.#help.remove(key)
-    else if (help !== undefined) this.#help.ask(key, lab, help)
+    else if (help !== undefined) this.#help.ask(key, lab, help, this.#findPerson(lab, key).setback)
     return this.#help.status(key)
   }
 
@@ -236,10 +236,14 @@ export class SessionBoard {
   }
 
   #buildQueue(): QueuedRequest[] {
-    return Array.from(this.#help.requests, ([id, { askedAt, ...request }]) => {
+    return Array.from(this.#help.requests, ([id, { askedAt, failure, ...request }]) => {
       const { state, setback } = this.#findPerson(request.lab, id)
-      const label = setback === undefined ? '' : labelFailure(setback, this.#tasks(request.lab))
-      return { ...request, id, state, label, minutes: Math.floor((Date.now() - askedAt) / minuteMs) }
+      const label = setback === undefined ? '' : this.#describe(request.lab, [setback]).label
+      const queued = { ...request, id, state, label, minutes: Math.floor((Date.now() - askedAt) / minuteMs) }
+      if (failure === undefined || (failure.task === setback?.task && failure.rule === setback.rule)) return queued
+      // They keep their place, because they may still have a question, but their error is out of date.
+      const hasPassed = passedTable(this.#store, request.lab).get(id)?.includes(failure.task)
+      return { ...queued, error: '', passedTask: hasPassed ? failure.task : undefined }
     })
   }
 }

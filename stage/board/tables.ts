@@ -10,6 +10,8 @@ export type SentRow = v.InferOutput<typeof sentRowSchema>
 /** The tasks that passed each computer's last check. Earlier releases saved only this table. */
 export const passedTable = (store: Store, lab: string): Map<string, readonly string[]> => store.table(`passed ${lab}`)
 export const effortTable = (store: Store, lab: string): Map<string, Effort> => store.table(`effort ${lab}`)
+/** What each rule requires, by rule ID. Only a run reveals that text, so we save it for the report. */
+export const requirementsTable = (store: Store, lab: string): Map<string, string> => store.table(`requirements ${lab}`)
 export const helpTable = (store: Store): Map<string, HelpRow> => store.table('help')
 /** The computers whose owners the presenter has invited to ask for help. */
 export const offersTable = (store: Store): Map<string, true> => store.table('offers')

@@ -96,6 +96,8 @@ export interface QueuedRequest extends HelpRequest {
   readonly state: PersonState
   /** The label of the rule that fails now, or an empty string. */
   readonly label: string
+  /** The task that was failing when they asked, if it passes now. */
+  readonly passedTask?: string | undefined
   readonly minutes: number
 }
 

@@ -31,6 +31,7 @@ const schemas = new Map<string, v.GenericSchema>([
   ['passed', v.array(v.string())],
   ['effort', effortSchema],
   ['help', helpRowSchema],
+  ['requirements', v.string()],
   ['sent', sentRowSchema],
   ['projection', projectionSchema],
   ['code', v.object({ name: v.string(), className: v.string() })],

@@ -3,7 +3,7 @@ import { histogram } from '../../../shared/histogram.ts'
 import { html, type Markup } from '../../../shared/html.ts'
 import { isStuck, minuteMs } from '../../../stage/board/effort.ts'
 import { groupKey, labelFailure } from '../../../stage/board/rule-cards.ts'
-import { effortTable } from '../../../stage/board/tables.ts'
+import { effortTable, requirementsTable } from '../../../stage/board/tables.ts'
 import { describeTasks, type BoardTask } from '../../../stage/board/tasks.ts'
 import type { Store } from '../../../stage/session/store.ts'
 
@@ -25,11 +25,11 @@ export function readStuckRules(store: Store, lab: string, tasks: readonly BoardT
     const stuck = [...earlier, ...(current ? [current] : [])].filter(isStuck)
     return stuck.map((setback) => ({ ...setback, key, hasPassed: setback.isOver && everPassed.includes(setback.task) }))
   })
-  const rules = Array.from(Map.groupBy(setbacks, groupKey).values(), (group): StuckRule => {
+  const rules = Array.from(Map.groupBy(setbacks, groupKey), ([id, group]): StuckRule => {
     const people = [...Map.groupBy(group, ({ key }) => key).values()]
     const taskIds = group.map(({ task }) => task)
     return {
-      label: labelFailure(group[0]!, tasks),
+      label: labelFailure(group[0]!, tasks, requirementsTable(store, lab).get(id)),
       rule: group[0]!.rule,
       tasks: describeTasks(taskIds, tasks),
       minutes: people.map((own) => sum(own.map(({ durationMs }) => durationMs)) / minuteMs),

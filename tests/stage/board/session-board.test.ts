@@ -113,9 +113,24 @@ describe('being stuck', () => {
     await board.run({ ...showEcho, id: 'mine/kind' })
     await vi.advanceTimersByTimeAsync(200)
     expect(room.get(spotlightEntry)).toMatchObject({
-      card: { label: 'Be kind', diagram, question: 'Who has it?' },
+      card: { label: 'Fails “Be kind”', diagram, question: 'Who has it?' },
       count: undefined,
     })
+  })
+
+  test('the queue and the report quote an author’s rule, or its task if no example breaks it', async () => {
+    const example = { requirement: undefined, diagram: { sentence: { should: 'Be kind', but: 'no' }, setting: '' } }
+    const { send, wait, room, store } = open(undefined, {
+      findExample: async (_lab, { rule }) => (rule === 'mine/kind' ? example : undefined),
+    })
+    send('a', { ...failing('mine/kind'), help })
+    send('b', { ...failing('mine/other'), help })
+    wait(6)
+    await vi.advanceTimersByTimeAsync(200)
+    const tasks = readBoardTasks(workspace, lab)
+    const labels = ['Fails “Be kind”', `Fails “${tasks[2]!.title}”`]
+    expect(room.get(helpQueueEntry)!.map(({ label }) => label)).toEqual(labels)
+    expect(readStuckRules(store, lab, tasks).map(({ label }) => label)).toEqual(expect.arrayContaining(labels))
   })
 
   test('the report ranks rules by the time that they cost, and keeps a rule’s ID as text', () => {
@@ -182,6 +197,19 @@ describe('asking for help', () => {
     expect(['a', 'b', 'a'].map((from) => send(from, { help }).queuePosition)).toEqual([1, 2, 1])
     await board.run({ action: 'mark-helped', id: 'a' })
     expect([send('a'), send('b')]).toEqual([{}, { queuePosition: 1 }])
+  })
+
+  test('drops an error that is out of date, and says who has passed the task since', () => {
+    const { send, room } = open()
+    for (const from of 'abc') send(from, { ...echo, help: { ...help, error: 'Sent back' } })
+    send('a', fixed)
+    send('b', twice)
+    send('c', echo)
+    expect(room.get(helpQueueEntry)!.map(({ error, passedTask }) => [error, passedTask])).toEqual([
+      ['', 'once'],
+      ['', undefined],
+      ['Sent back', undefined],
+    ])
   })
 
   test('reaches only the presenter', async () => {

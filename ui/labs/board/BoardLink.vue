@@ -14,7 +14,7 @@ const asking = computed(() => (room.get(helpQueueEntry) ?? []).filter(({ lab }) 
 
 <template>
   <button type="button">
-    {{ strings.board.open(strings.labName(titleOfLab(board.lab) ?? board.lab), stuck) }}
+    <span>{{ strings.board.open(strings.labName(titleOfLab(board.lab) ?? board.lab), stuck) }}</span>
     <b v-if="asking > 0">{{ strings.help.title(asking) }}</b>
   </button>
 </template>

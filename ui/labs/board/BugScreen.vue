@@ -30,7 +30,7 @@ const tally = computed(() => {
     <header>
       <div>
         <h1>{{ count && !isOneLeft ? text.shared(count.people) : text.findBug }}</h1>
-        <p><b>{{ card.tasks }}.</b> {{ card.label }}.</p>
+        <p><b>{{ card.tasks }}.</b> <span>{{ card.label }}.</span></p>
       </div>
       <div v-if="count" class="tally" role="status">
         <div v-if="!isOneLeft" class="rings" aria-hidden="true">
@@ -51,7 +51,9 @@ const tally = computed(() => {
     </header>
     <FittedFigure v-if="card.diagram?.figure || card.diagram?.comparison" :diagram="card.diagram" :max-scale="1.8" />
     <div v-else class="requirement">{{ card.requirement }}</div>
-    <div v-if="card.diagram" class="example">{{ text.example }} <FailureSentence :diagram="card.diagram" /></div>
+    <div v-if="card.diagram" class="example">
+      <span>{{ text.example }}</span> <FailureSentence :diagram="card.diagram" />
+    </div>
     <footer v-if="card.question" dir="auto">{{ card.question }}</footer>
   </div>
 </template>

@@ -46,7 +46,7 @@ onMounted(async () => {
 <template>
   <section class="lab-board-panel">
     <div class="caption">
-      {{ text.title(text.sender(sent.name, sent.number)) }}
+      <span>{{ text.title(text.sender(sent.name, sent.number)) }}</span>
       <button type="button" class="lab-board-link" @click="emit('command', { action: 'dismiss-code', id: sent.id })">
         {{ text.dismiss }}
       </button>
@@ -94,7 +94,7 @@ onMounted(async () => {
 <style scoped>
 .listing {
   min-height: 150px;
-  flex: 1.6 1 0px;
+  flex: 2.4 1 0px;
   overflow: auto;
   border: 1px solid var(--hairline);
   border-radius: 8px;

@@ -10,7 +10,8 @@ const withoutBackticks = (text: string): string => text.replaceAll('`', '')
 <template>
   <span v-if="diagram.headline">{{ diagram.headline }}</span>
   <span v-else>
-    {{ withoutBackticks(diagram.sentence.should) }}, but <b>{{ withoutBackticks(diagram.sentence.but) }}</b>.
+    <span>{{ withoutBackticks(diagram.sentence.should) }}</span>, but
+    <b>{{ withoutBackticks(diagram.sentence.but) }}</b>.
   </span>
 </template>
 

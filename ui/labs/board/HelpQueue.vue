@@ -21,8 +21,9 @@ const text = strings.help
         <div class="what">
           <q v-if="request.question" dir="auto">{{ request.question }}</q>
           <span v-if="request.lab !== lab">{{ request.lab }}</span>
+          <b v-if="request.passedTask" class="passed">{{ text.passed(request.passedTask) }}</b>
           <span v-if="request.label">{{ request.label }}</span>
-          <code v-if="request.error" :title="request.error">{{ request.error }}</code>
+          <small v-if="request.error">{{ request.error }}</small>
         </div>
         <span class="waiting">{{ text.waiting(request.minutes) }}</span>
         <button type="button" class="lab-board-button" @click="emit('helped', request.id)">{{ text.helped }}</button>
@@ -78,15 +79,15 @@ li + li {
 }
 .who > bdi,
 q ~ span,
-code,
+small,
 .waiting {
   color: var(--soft);
 }
-code {
-  overflow: hidden;
-  font: 14px var(--font-mono);
-  text-overflow: ellipsis;
-  white-space: nowrap;
+small {
+  font-size: 14px;
+}
+.passed {
+  color: var(--tone-c);
 }
 .waiting {
   min-width: 7em;

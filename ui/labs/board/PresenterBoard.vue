@@ -74,7 +74,7 @@ function editQuestion(id: string, draft: string | undefined): void {
         <button type="button" class="lab-board-link" @click="emit('close')">{{ text.back }}</button>
         <b>{{ strings.labName(titleOfLab(board.lab) ?? board.lab) }}</b>
         <p>
-          {{ text.shows[spotlight?.kind ?? (step ? 'progress' : 'slide')] }}
+          <span>{{ text.shows[spotlight?.kind ?? (step ? 'progress' : 'slide')] }}&ensp;</span>
           <button v-if="spotlight" type="button" class="lab-board-link" @click="run({ action: 'show-slide' })">
             {{ text.hide }}
           </button>
@@ -91,14 +91,14 @@ function editQuestion(id: string, draft: string | undefined): void {
       <StopSummary :stops="board.stops" />
       <BoardTimer v-if="step" v-bind="step" />
     </header>
-    <div class="lab-board-body">
+    <div class="lab-board-body" :class="{ 'has-code': sent }">
       <section class="lab-board-list">
         <h1>{{ headline }}</h1>
         <p class="lab-board-census">
-          {{ text.of(count('stuck') + count('moving') + count('offline')) }}
+          <span>{{ text.of(count('stuck') + count('moving') + count('offline')) }}&nbsp;</span>
           <template v-for="({ text: part, state }, i) of census" :key="i">
             <b v-if="state" :data-state="state">{{ part }}</b>
-            <template v-else>{{ part }}</template>
+            <span v-else>{{ part }}</span>
           </template>
         </p>
         <StuckGroups

@@ -32,20 +32,21 @@ const heading = computed(() => {
       <div>
         <h1>{{ heading }}</h1>
         <p v-if="track">
-          <b>{{ strings.labName(title) }}.</b> {{ track.dots ? text.dots : '' }} {{ text.stuck }} <b>{{ text.ask }}</b>.
+          <b>{{ strings.labName(title) }}.</b> <span>{{ track.dots ? text.dots : '' }} {{ text.stuck }}&nbsp;</span>
+          <b>{{ text.ask }}</b>.
         </p>
         <p v-else>{{ text.privacy }}</p>
       </div>
       <div v-if="time" class="time-left" role="timer">
         <strong v-if="time.secondsLeft === 0">{{ strings.timeUp }}</strong>
-        <template v-else><b>{{ Math.ceil(time.secondsLeft / 60) }}</b> {{ strings.minutesLeft }}</template>
+        <template v-else><b>{{ Math.ceil(time.secondsLeft / 60) }}</b> <span>{{ strings.minutesLeft }}</span></template>
         <i :style="{ '--left': `${(100 * time.secondsLeft) / time.totalSeconds}%` }" />
       </div>
     </header>
     <div v-if="!track" class="invitation">
       <div>
         <span>{{ text.join }}</span>
-        <a :href="link.url" target="_blank"><b>{{ link.host }}</b>/{{ link.path }}</a>
+        <a :href="link.url" target="_blank"><b>{{ link.host }}</b><span>/{{ link.path }}</span></a>
         <slot name="controls" />
       </div>
       <img v-if="link.qrCode" :src="link.qrCode" :alt="text.qrCode" />
@@ -58,7 +59,7 @@ const heading = computed(() => {
           <span v-else class="chevron is-goal">
             <svg viewBox="0 0 20 26" aria-hidden="true"><path d="M0 0h20l-5 7l5 7H3v12H0z" /></svg>
           </span>
-          {{ name }}
+          <span>{{ name }}</span>
         </div>
       </div>
     </div>
@@ -70,7 +71,7 @@ const heading = computed(() => {
     <footer>
       <template v-if="track">
         <span>{{ text.join }}</span>
-        <a :href="link.url" target="_blank"><b>{{ link.host }}</b>/{{ link.path }}</a>
+        <a :href="link.url" target="_blank"><b>{{ link.host }}</b><span>/{{ link.path }}</span></a>
       </template>
       <span>{{ text.run }}</span>
       <code>{{ link.command }}</code>
@@ -188,8 +189,8 @@ footer a {
 footer code {
   font-family: var(--font-mono);
 }
-footer span,
-.invitation span {
+footer > span,
+.invitation div > span {
   color: var(--soft);
 }
 </style>

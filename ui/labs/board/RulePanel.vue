@@ -19,6 +19,11 @@ const shown = computed(() => {
   return spotlight?.kind === 'rule' && spotlight.lab === lab && spotlight.card.id === group.id ? spotlight : undefined
 })
 const question = computed(() => draft.value ?? shown.value?.card.question ?? group.question)
+const outcome = computed(() => {
+  const count = shown.value?.count
+  if (count !== undefined) return text.fixed(count.fixed, count.people)
+  return group.people.length === 0 ? text.nobodyLeft : text.isShown
+})
 const reachable = computed(() => group.people.filter(({ offer }) => offer === 'possible').map(({ id }) => id))
 const isOffered = computed(() => reachable.value.length === 0 && group.people.some(({ offer }) => offer === 'sent'))
 const isEditing = ref(false)
@@ -63,7 +68,7 @@ function finishEditing(): void {
     <FittedFigure v-if="group.diagram" :diagram="group.diagram" />
     <p v-else class="placeholder">{{ group.isSearching ? text.searching : text.noExample }}</p>
     <div class="caption">
-      {{ text.question }}
+      <span>{{ text.question }}</span>
       <button v-if="isEditing" type="button" class="lab-board-link" @click="finishEditing">{{ text.done }}</button>
       <button v-else type="button" class="lab-board-link" @click="startEditing">{{ text.edit }}</button>
     </div>
@@ -81,9 +86,7 @@ function finishEditing(): void {
       <button type="button" class="lab-board-action" @click="emit('command', { action: 'show-slide' })">
         {{ backLabel }}
       </button>
-      <small class="is-live" role="status">{{
-        shown.count ? text.fixed(shown.count.fixed, shown.count.people) : text.isShown
-      }}</small>
+      <small class="is-live" role="status">{{ outcome }}</small>
     </template>
     <template v-else>
       <button type="button" class="lab-board-action" :disabled="group.people.length === 0" @click="show">

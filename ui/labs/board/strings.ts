@@ -75,6 +75,7 @@ export const strings = {
     asked: 'They’ve already asked for help',
     offerNote: 'Privately invites them to ask for help',
     fixed: (fixed: number, count: number) => `On the projector. ${fixed} of ${count} fixed it.`,
+    nobodyLeft: 'On the projector. Nobody is stuck on it anymore.',
     isShown: 'On the projector',
   },
   code: {
@@ -90,6 +91,7 @@ export const strings = {
   help: {
     title: (count: number) => (count === 0 ? 'Nobody has asked for help' : `${count} asked for help`),
     waiting: (minutes: number) => (minutes === 0 ? 'just now' : `waiting ${minutes} min`),
+    passed: (task: string) => `Passed “${task}” after asking`,
     helped: 'Helped',
   },
   timer: {
