@@ -163,7 +163,7 @@ test.each([
   ],
 ])('responds with "lost" and the function\'s name when the sandbox %s', async (_, message, expected) => {
   await load(contractOf({ a: calling(1) }), { sandbox: (line) => (line.startsWith('call') ? message : ok) })
-  expect(await gradeTask('a')).toEqual({ kind: 'lost', place: 'in f', ...expected })
+  expect(await gradeTask('a')).toEqual({ kind: 'lost', place: 'in f', call: 'f()', ...expected })
 })
 
 test("the shared turn counter is odd only while a sandbox call is in progress, and a check's options reach the sandbox", async () => {
