@@ -50,7 +50,7 @@ export function replayFailure(finding: Finding, recorder: SubjectRecorder, optio
     const reply = subject.deliver(node, isMarked ? { ...event, withStacks: true } : event)
     const effects = reply.ok ? reply.effects : []
     if (isMarked) handlers.set(marked, { kind: event.kind, effects })
-    if (withHandlers) timers.onHandled(trace.length, node, event, effects)
+    timers.onHandled(trace.length, node, event, effects)
     return reply
   }
   const { create, remove, call, onNodeStart } = subject
