@@ -200,9 +200,13 @@ test('the phone page follows the system color scheme, and renders once it has jo
 test('the practice site follows the system color scheme', async () => {
   document.body.innerHTML = '<div id="app"></div>'
   setColorScheme('light')
-  mockModules({ '/apps/practice/App.vue': app, '/slides/views.ts': { viewsOf: () => [] } })
+  mockModules({
+    '/apps/practice/App.vue': app,
+    '/slides/views.ts': { viewsOf: () => [] },
+    '/ui/labs/code/labs.ts': { labs: [] },
+  })
   await import('../../../../apps/practice/main.ts')
-  expect(document.body.textContent).toBe('The app')
+  await expect.poll(() => document.body.textContent).toBe('The app')
   expect(document.documentElement.className).toBe('')
   setColorScheme('dark')
   expect(document.documentElement.className).toBe('dark')
