@@ -22,7 +22,7 @@ export function encodeLine(text: string): Uint8Array {
  * Removes one multistream-select message, and returns its text without the newline. If the message is incomplete, it
  * removes nothing and returns undefined.
  *
- * @throws {@link ProtocolViolation} if the message has no newline, or has more than 1,024 bytes
+ * @throws `ProtocolViolation` if the message has no newline, or has more than 1,024 bytes
  */
 export function takeLine(input: ByteQueue): string | undefined {
   const line = input.takePrefixed()
