@@ -39,7 +39,7 @@ export function findPossibleWork(
 }
 
 function isBoilerplate({ name, folder }: CodeFile, files: readonly CodeFile[]): boolean {
-  if (!['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md'].includes(name))
+  if (!['README.md', 'tasks.md', 'CHANGELOG.md', 'CONTRIBUTING.md'].includes(name))
     return toolFiles.some((pattern) => pattern.test(name))
   // The course's own documents are in a lab's directory or at the repository's root.
   return files.some(({ path }) => path === `${folder}manifest.json` || path.startsWith(`${folder}labs/`))

@@ -5,7 +5,7 @@ import { fileId } from '../../labs/workspace/sync-files.ts'
 import { starterNames, type Manifest } from '../../grading/lab/manifest.ts'
 
 /** Matches Peerlab's own files in a lab's directory, and files that npm never packs. */
-const allowedName = /^(?:README\.md|manifest\.json|contract|node_modules|\.DS_Store)$/
+const allowedName = /^(?:README\.md|tasks\.md|manifest\.json|contract|node_modules|\.DS_Store)$/
 
 /** Throws if a lab directory contains the presenter's own work, because npm would include that work in the package. */
 export function checkStarters(root: string, manifests: readonly Manifest[]): void {

@@ -148,7 +148,7 @@ describe('Peerlab installed from the prebuilt Git branch', () => {
   let folder: string
 
   beforeAll(() => {
-    expect(statSync(packed).size).toBeLessThan(33e6)
+    expect(statSync(packed).size).toBeLessThan(36e6)
     const repository = join(tempDir, 'repository')
     run(tempDir, 'git', 'init', '--quiet', repository)
     run(

@@ -49,7 +49,10 @@ test('lists a lab and its challenge under the chapter that embeds it', async () 
       .map(({ element }) => element.hash)
       .sort(),
   )
-  expect(labs.slice(0, 2)).toEqual([['#06a-multiaddr'], ['#06b-kademlia', '#06b-kademlia-challenge']])
+  expect(labs.slice(0, 2)).toEqual([
+    ['#06a-multiaddr', '#06c-wire'],
+    ['#06b-kademlia', '#06b-kademlia-challenge'],
+  ])
 })
 
 test('lists the labs of a module that has no chapter, without a link to the book', async () => {

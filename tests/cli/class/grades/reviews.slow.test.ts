@@ -85,6 +85,11 @@ it.each(['final.ts', 'final.rs', 'final.go', 'a/final.pdf', 'README.md', '.final
   },
 )
 
+it("doesn't take the answers in a lab's tasks.md for the student's work", async () => {
+  const work = await readDraftWith({ 'manifest.json': '{}', 'tasks.md': 'class Answer {}' })
+  expect(reasonsFor(reportWith(gossip, 'passed', 'failed'), work)).toBe('')
+})
+
 it("doesn't report helpers, copies, other labs, plain notes, or tools' files", async () => {
   const code = `import './seen.ts'\n${draft}`
   const work = await readDraftWith({
