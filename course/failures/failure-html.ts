@@ -2,7 +2,7 @@
  * Draws a failure as HTML and SVG, for the lab's page, a student's report, or a printed exam. The result has no scripts,
  * IDs, or links, and all of its text is escaped. The page has to include `failureStyles`.
  */
-import type { FailureDiagram, Figure, HandlerState } from '@peerlab/engine/judging'
+import type { FailureDiagram, Figure } from '@peerlab/engine/judging'
 import { html, type Markup } from '../../shared/html.ts'
 import { splitCode } from '../labs/code-spans.ts'
 import { headlineText } from './headline.ts'
@@ -49,8 +49,8 @@ export function explanationHtml(diagram: FailureDiagram): Markup {
   const text = headline === undefined ? html`${withCode(sentence.should)}, but ${outcome}` : withCode(headline)
   return html`<div class="failure-text">
     <p class="ff-headline ${size}">${text}</p>
-    ${earlier && html`<p class="ff-earlier">${withCode(earlier.text)}</p>`}
-    ${note && html`<p class="ff-soft">${withCode(note)}</p>`} ${comparison && comparisonHtml(comparison)}
+    ${earlier && html`<p class="ff-earlier">${withCode(earlier.text)}</p>`} ${note && html`<p>${withCode(note)}</p>`}
+    ${comparison && comparisonHtml(comparison)}
   </div>`
 }
 
@@ -92,17 +92,4 @@ function fitWidth({ width }: DrawingOptions, draw: (width: number) => Markup): M
   if (width !== undefined) return draw(width)
   return html`<div class="ff-wide">${draw(wideWidth)}</div>
     <div class="ff-narrow">${draw(narrowWidth)}</div>`
-}
-
-/** Returns a table of what a handler saw and changed. */
-export function handlerStateHtml({ title, rows }: HandlerState): Markup {
-  const items = rows.map(
-    ({ name, value, change, remark }) =>
-      html`<dt><code>${name}</code></dt>
-        <dd><code>${value}</code> ${change && html`<mark>⇒ ${change}</mark>`} ${remark && html`<i>${remark}</i>`}</dd>`,
-  )
-  return html`<div class="failure-text ff-state">
-    <p>${withCode(title)}</p>
-    <dl>${items}</dl>
-  </div>`
 }

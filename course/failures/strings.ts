@@ -38,8 +38,9 @@ export function formatTime(timeMs: number): string {
   return `${formatNumber(timeMs / 3_600_000, 1)} h`
 }
 
-/** A near miss gets more digits, or it would look equal to the limit. */
+/** A large value needs no decimals. A near miss gets more digits, or it would look equal to the limit. */
 export function formatMeasurement({ value, limit }: MeasurementFigure): { value: string; limit: string } {
-  const digits = [2, 4].find((count) => value.toFixed(count) !== limit.toFixed(count)) ?? 8
+  const precisions = Math.min(value, limit) >= 100 ? [0, 2, 4] : [2, 4]
+  const digits = precisions.find((count) => value.toFixed(count) !== limit.toFixed(count)) ?? 8
   return { value: formatNumber(value, digits), limit: formatNumber(limit, digits) }
 }

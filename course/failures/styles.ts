@@ -47,15 +47,6 @@ export const failureStyles = html`
 .ff-long { font-size: 18px; }
 .ff-earlier { padding-left: 10px; border-left: 4px solid var(--ff-special); font-size: 16px; }
 
-/* A handler's state */
-.failure-text.ff-state { font-size: 14px; line-height: 1.35; }
-.ff-state p, .ff-state i { color: var(--ff-soft); }
-.ff-state dl { display: grid; margin: 0; gap: 2px 12px; grid-template-columns: fit-content(35%) minmax(0, 1fr); }
-.ff-state dt { font-weight: 700; }
-.ff-state dd { margin: 0; overflow-wrap: anywhere; }
-.ff-state i { white-space: nowrap; }
-.ff-state mark { background: none; color: var(--ff-special); font-weight: 600; }
-
 /* Sequences */
 .ff-node { font-size: 17px; font-weight: 700; }
 .ff-skipped { font-size: 14px; font-style: italic; }

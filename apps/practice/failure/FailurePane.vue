@@ -3,13 +3,14 @@
 import type { RunLink } from '@peerlab/engine'
 import { formatExcerpt } from '@peerlab/engine/judging'
 import { computed, ref, watch } from 'vue'
-import { explanationHtml, handlerStateHtml } from '../../../course/failures/failure-html.ts'
+import { explanationHtml } from '../../../course/failures/failure-html.ts'
 import { failureStyles } from '../../../course/failures/styles.ts'
 import { describeCommands } from '../../../ui/labs/code/commands.ts'
 import LabIcon from '../../../ui/labs/LabIcon.vue'
 import StatusMark from '../steps/StatusMark.vue'
 import type { Failure } from './failure.ts'
 import SequenceDebugger from './SequenceDebugger.vue'
+import StateCard from './StateCard.vue'
 import StillFigure from './StillFigure.vue'
 import { strings } from './strings.ts'
 
@@ -20,7 +21,13 @@ const explanation = computed(() => {
   const { diagram } = failure
   return diagram && explanationHtml({ ...diagram, note: describeCommands(diagram.note ?? '') })
 })
-const code = computed(() => failure.diagram?.code)
+/** The editor shows every mark. We repeat one only if it says what the line did, and there's room for it. */
+const code = computed(() => {
+  const { code: marked, earlier, comparison } = failure.diagram ?? {}
+  const isOnlyMethod = marked?.kind === 'decision' || marked?.kind === 'entry'
+  return isOnlyMethod || earlier || comparison ? undefined : marked
+})
+const state = computed(() => failure.diagram?.state)
 const figure = computed(() => failure.diagram?.figure)
 const figureKey = ref(0)
 watch(figure, () => figureKey.value++)
@@ -30,7 +37,7 @@ watch(figure, () => figureKey.value++)
   <div class="failure-pane">
     <Teleport to="head"><component :is="'style'">{{ failureStyles.text }}</component></Teleport>
     <div>
-      <div class="thumbnail"><slot /></div>
+      <div class="back"><slot /></div>
       <p class="verdict">
         <StatusMark :passed="false" />
         <b>{{ failure.heading }}</b>
@@ -38,7 +45,7 @@ watch(figure, () => figureKey.value++)
       </p>
       <div v-if="explanation" v-html="explanation.text"></div>
       <p v-else class="message">{{ failure.message }}</p>
-      <p v-if="code" class="soft">
+      <p v-if="code" class="marked soft">
         <code>{{ code.method ?? code.file }}</code>
         <span>{{ strings.marked(code.line, code.note) }}</span>
       </p>
@@ -56,11 +63,12 @@ watch(figure, () => figureKey.value++)
     </SequenceDebugger>
     <template v-else>
       <StillFigure v-if="figure" class="drawing" :figure="figure" />
-      <div v-if="failure.diagram?.state" v-html="handlerStateHtml(failure.diagram.state).text"></div>
       <pre v-if="failure.logs">{{ formatExcerpt(failure.logs).join('\n') }}</pre>
-      <button v-if="failure.link" type="button" class="quiet replay" @click="emit('debug', failure.link)">
-        <LabIcon name="play" /><span>{{ strings.replay }}</span>
-      </button>
+      <component :is="state ? StateCard : 'div'" :class="{ replay: !state }" :state>
+        <button v-if="failure.link" type="button" class="quiet" @click="emit('debug', failure.link)">
+          <LabIcon name="play" /><span>{{ strings.replay }}</span>
+        </button>
+      </component>
     </template>
   </div>
 </template>
@@ -73,9 +81,10 @@ watch(figure, () => figureKey.value++)
   font-size: 15px;
   gap: 6px;
 }
-.thumbnail {
+.back {
   margin-left: 10px;
   float: right;
+  line-height: 28px;
 }
 p,
 pre {
@@ -97,6 +106,9 @@ b {
   margin: 4px 0;
   font-size: 18px;
   line-height: 1.35;
+}
+.marked {
+  font-size: 14px;
 }
 .drawing {
   flex: 1;

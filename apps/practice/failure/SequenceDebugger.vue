@@ -3,14 +3,16 @@
 import type { RunLink } from '@peerlab/engine'
 import { ms, type SequenceFigure } from '@peerlab/engine/judging'
 import { computed, inject, ref, watch } from 'vue'
-import { handlerStateHtml, sendingLine } from '../../../course/failures/failure-html.ts'
+import { sendingLine } from '../../../course/failures/failure-html.ts'
 import ChangedValues from '../../../ui/debugger/ChangedValues.vue'
 import { sourceViewerKey } from '../../../ui/debugger/source-viewer.ts'
 import StepView from '../../../ui/debugger/StepView.vue'
 import { strings as debuggerStrings } from '../../../ui/debugger/strings.ts'
 import LabIcon from '../../../ui/labs/LabIcon.vue'
+import CodeText from '../CodeText.vue'
 import type { Failure } from './failure.ts'
 import SequenceDiagram from './SequenceDiagram.vue'
+import StateRows from './StateRows.vue'
 import { strings } from './strings.ts'
 import { useEventDetail } from './use-event-detail.ts'
 import '../../../ui/debugger/debugger.css'
@@ -34,7 +36,8 @@ const index = ref(faultRow)
 const row = computed(() => events[index.value]!)
 const { shown, notice } = useEventDetail(failure, () => row.value)
 const isExpanded = ref(false)
-const faultState = failure.diagram?.state && handlerStateHtml(failure.diagram.state)
+const faultState = failure.diagram?.state
+const showsFaultState = computed(() => faultState !== undefined && index.value === faultRow)
 
 function move(step: number): void {
   if (events[index.value + step] !== undefined) index.value += step
@@ -81,14 +84,15 @@ watch(shown, (current, _, onCleanup) => {
         tabindex="0"
         @keydown.up.down.stop
       >
-        <div
-          v-if="faultState && index === faultRow && !isExpanded"
-          :class="{ 'is-at-row': stateRow >= 0 }"
-          v-html="faultState.text"
-        ></div>
-        <p v-else-if="!shown" class="soft">{{ notice }}</p>
-        <StepView v-else-if="isExpanded" v-bind="shown" @go="debugAt($event.node, $event.time, $event.event)" />
-        <ChangedValues v-else :detail="shown.detail" />
+        <div v-if="faultState && showsFaultState" class="fault-state">
+          <p v-if="stateRow < 0" class="soft"><CodeText :text="faultState.title" /></p>
+          <StateRows :rows="faultState.rows" :is-expanded />
+        </div>
+        <template v-if="isExpanded || !showsFaultState">
+          <p v-if="!shown" class="soft">{{ notice }}</p>
+          <StepView v-else-if="isExpanded" v-bind="shown" @go="debugAt($event.node, $event.time, $event.event)" />
+          <ChangedValues v-else :detail="shown.detail" />
+        </template>
       </div>
       <div class="more">
         <button
@@ -122,7 +126,7 @@ watch(shown, (current, _, onCleanup) => {
 }
 /* The state at the fault takes a share of the spare room. */
 .event-card:has(.is-tall:not(.is-expanded)) {
-  max-height: 200px;
+  max-height: 190px;
   flex: 0.7;
 }
 .bar,
@@ -154,6 +158,7 @@ watch(shown, (current, _, onCleanup) => {
 }
 /* A height that ignores the content keeps the diagram still while the student steps through it. */
 .state {
+  position: relative;
   overflow: auto;
   height: 52px;
   flex-grow: 1;
@@ -165,13 +170,20 @@ watch(shown, (current, _, onCleanup) => {
   text-overflow: ellipsis;
   white-space: nowrap;
 }
-/* The fade shows that there's more to scroll to. */
-.is-tall:not(:focus-visible) {
-  mask-image: linear-gradient(to top, transparent, black 10px);
+.fault-state {
+  font-size: 14px;
 }
-/* The bar already names the node and the time. */
-.is-at-row :deep(.ff-state > p) {
-  display: none;
+.is-expanded > .fault-state {
+  margin-bottom: 10px;
+}
+.state:not(.is-expanded) > .fault-state {
+  position: absolute;
+  display: grid;
+  grid-template: auto minmax(38px, 1fr) / minmax(0, 1fr);
+  inset: 6px 16px 0;
+}
+.fault-state > .ff-state {
+  grid-row: 2;
 }
 .is-expanded {
   height: 32vh;

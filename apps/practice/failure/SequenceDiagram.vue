@@ -17,12 +17,16 @@ const frame = useTemplateRef('frame')
 const handle = useTemplateRef('handle')
 const size = useSize(frame as Ref<HTMLElement | undefined>)
 const width = computed(() => Math.max(narrowWidth, size.value.width))
-const layout = computed(() => layOutSequence(figure, width.value, size.value.height - 1, line))
 /** In pixels. A taller diagram scrolls, so that it doesn't push the event's state off the screen. */
-const maxReservedHeight = 270
+const maxReservedHeight = 290
 const minReservedHeight = 200
-const neededHeight = computed(() => layOutSequence(figure, width.value, minReservedHeight, line).height + 1)
-const minHeight = computed(() => Math.min(maxReservedHeight, neededHeight.value))
+const shortest = computed(() => layOutSequence(figure, width.value, minReservedHeight, line))
+const minHeight = computed(() => Math.min(maxReservedHeight, shortest.value.height + 1))
+/** Stretching can make labels collide, and the layout then outgrows the frame to separate them. */
+const layout = computed(() => {
+  const stretched = layOutSequence(figure, width.value, size.value.height - 1, line)
+  return stretched.height > size.value.height ? shortest.value : stretched
+})
 const current = computed(() => layout.value.rows[selected.value]!)
 
 function selectNearest({ clientY }: MouseEvent): void {

@@ -1,7 +1,6 @@
 <!-- The space beside the code. It shows the picture, or the slot's dashboard, until a check fails. -->
 <script setup lang="ts">
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
-import PictureView from '../../../ui/pictures/PictureView.vue'
 import type { Failure } from '../failure/failure.ts'
 import FailurePane from '../failure/FailurePane.vue'
 import { strings } from '../failure/strings.ts'
@@ -28,7 +27,7 @@ watch(
   { immediate: true },
 )
 
-const previewLabel = computed(() => {
+const pictureLabel = computed(() => {
   if (picture.scene.value === undefined) return strings.dashboard
   const run = picture.run.value
   return run !== undefined && run.spec.lab === undefined ? strings.examples : strings.picture
@@ -49,12 +48,7 @@ async function toggle(): Promise<void> {
       v-bind="{ failure, isOutdated }"
       @debug="drawer.debug($event, failure.code)"
     >
-      <div class="preview" @click="toggle">
-        <PictureView v-if="picture.run.value" :run="picture.run.value" :min-width="480" inert />
-        <button type="button" class="text-link toggle">
-          {{ previewLabel }}
-        </button>
-      </div>
+      <button type="button" class="text-link toggle" @click="toggle">{{ pictureLabel }}</button>
     </FailurePane>
     <template v-else>
       <button v-if="hasFailure" type="button" class="quiet toggle" @click="toggle">
@@ -81,16 +75,5 @@ async function toggle(): Promise<void> {
 }
 .toggle {
   font-size: 14px;
-}
-.preview {
-  cursor: pointer;
-  text-align: center;
-}
-.preview .picture-view {
-  width: 96px;
-  height: 72px;
-}
-.preview :deep(text) {
-  display: none;
 }
 </style>

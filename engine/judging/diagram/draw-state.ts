@@ -44,7 +44,8 @@ export function drawState(clues: HandlerClues, context: StateContext): HandlerSt
   const { node, event, input, fields } = clues
   if (fields.length === 0) return undefined
   const { focus, sources, className, marked } = context
-  const handlerCode = readReachableCode(sources, findHandler(sources, input, className))
+  const handler = findHandler(sources, input, className)
+  const handlerCode = readReachableCode(sources, handler)
   const markedCode = readReachableCode(sources, marked)
   const relevance = createRelevance(input, context)
   const rate = ({ name, before, after }: FieldHistory): number =>
@@ -68,7 +69,9 @@ export function drawState(clues: HandlerClues, context: StateContext): HandlerSt
   const rows = candidates.sort((a, b) => b.rating - a.rating).flatMap(({ row }) => row ?? [])
   // Many fields are unwritten for a good reason, so their row stays in view but doesn't lead.
   if (unwritten.length > 0) rows.splice(1, 0, drawUnwritten(unwritten))
-  const title = `What \`${handlerNames[input.kind]}\` saw and changed on ${who(node)} at ${formatClock(input.now)}`
+  // The student's class can inherit its handlers from the library.
+  const actor = handler === undefined ? 'your code' : `\`${handlerNames[input.kind]}\``
+  const title = `What ${actor} saw and changed on ${who(node)} at ${formatClock(input.now)}`
   return rows.length === 0 ? undefined : { event, title, rows: rows.slice(0, maxRows) }
 }
 

@@ -1,7 +1,7 @@
 import { mount } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
 import { mockModules } from '../../../ui/support/mock-modules.ts'
-import { click, settle } from '../../../ui/support/page.ts'
+import { click, settle, textsOf } from '../../../ui/support/page.ts'
 
 const sequence = {
   kind: 'sequence',
@@ -9,6 +9,7 @@ const sequence = {
   events: [1, 0, 1].map((node, i) => ({ node, event: 10 + i, time: 50 * i, kind: 'message', label: '', skipped: 0 })),
   messages: [{ from: 0, to: 1, label: '<i>m0</i>', sentAt: 1, receivedAt: 2, status: 'sent', fault: 'sent back' }],
 }
+const measurement = { kind: 'measurement', name: 'Packets', value: 6, limit: 5, bound: 'max' }
 
 /** Every event adds its own number to a field. */
 class RunClient {
@@ -22,11 +23,14 @@ class RunClient {
   dispose(): void {}
 }
 
-async function show(figure: object) {
+async function show(figure: object, state?: object) {
   mockModules({ '/apps/practice/run-place.ts': { runWith: vi.fn() }, '/ui/player/run-client.ts': { RunClient } })
   const { default: FailurePane } = await import('../../../../apps/practice/failure/FailurePane.vue')
-  const diagram = { sentence: { should: '', but: '' }, figure }
-  const pane = mount(FailurePane, { props: { failure: { diagram, link: { spec: { lab: 'alpha' } }, code: {} } } })
+  const diagram = { sentence: { should: '', but: '' }, figure, state }
+  const pane = mount(FailurePane, {
+    props: { failure: { diagram, link: { spec: { lab: 'alpha' } }, code: {} } },
+    global: { stubs: { StepView: true } },
+  })
   await settle()
   return pane
 }
@@ -52,7 +56,20 @@ test("shows markup in a student's message as text", async () => {
   expect((await show(sequence)).text()).toContain('<i>m0</i>')
 })
 
-test("doesn't round a near miss to its limit", async () => {
-  const pane = await show({ kind: 'measurement', name: 'Packets', value: 5.001, limit: 5, bound: 'max' })
-  expect(pane.get('.ff-value b').text()).toBe('5.001')
+test.each([
+  [5.001, 5, '5.001'],
+  [7.25, 5, '7.25'],
+  [20_000.25, 20_000, '20,000.25'],
+  [84_232.94, 20_000, '84,233'],
+])('shows %d against a limit of %d as %s', async (value, limit, text) => {
+  const pane = await show({ ...measurement, value, limit })
+  expect(pane.get('.ff-value b').text()).toBe(text)
+})
+
+test.each([sequence, measurement])('the state below a $kind leads with changes, and folds the rest', async (figure) => {
+  const seen = ['#a', '#b', '#c'].map((name) => ({ name, value: '0' }))
+  const pane = await show(figure, { event: 11, title: '', rows: [...seen, { name: '#d', value: '0', change: '1' }] })
+  expect(textsOf(pane, '.ff-state dt')).toEqual(['#d', '#a', '#b'])
+  await pane.get('[aria-expanded]').trigger('click')
+  expect(textsOf(pane, '.ff-state dt')).toEqual(['#d', '#a', '#b', '#c'])
 })
