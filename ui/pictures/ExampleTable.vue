@@ -8,6 +8,7 @@ const { run, examplesOf } = defineProps<{
   run: PictureRun
   examplesOf: (run: PictureRun) => readonly Example[]
   heading: string
+  /** It can set `--short-height` to the least height that it needs on a short screen. */
   figure?: Component
 }>()
 
@@ -101,5 +102,24 @@ tbody th {
 }
 .actual {
   color: var(--verdict);
+}
+@media (max-height: 800px) {
+  .examples {
+    font-size: 14px;
+    line-height: 1.25;
+  }
+  .examples > .example-figure {
+    min-height: var(--short-height, 220px);
+  }
+  th,
+  td {
+    padding: 3px 6px;
+  }
+  .mark {
+    width: 16px;
+  }
+  .value {
+    width: 26%;
+  }
 }
 </style>

@@ -50,6 +50,7 @@ const passCount = computed(() => lab.tasks.filter(({ id }) => passed.includes(id
     <PictureView
       v-else-if="run"
       :run="run"
+      :style="{ '--scene-height': `${run.scene.minHeight ?? 0}px` }"
       :class="{ 'is-dimmed': problem }"
       @node="$emit('debug', { spec: run.spec, node: $event })"
     />
@@ -126,6 +127,9 @@ h2 {
 @media (max-width: 900px) {
   .lab-results {
     grid-template: none / minmax(0, 1fr);
+  }
+  .picture-view {
+    min-height: max(340px, var(--scene-height));
   }
 }
 </style>

@@ -37,7 +37,7 @@ export const pictures: LabPictures = {
     results: { title: (run) => `The greeter hears from ${run.metric('answers')} of 5 nodes` },
   },
   '01-download': {
-    minHeight: 220,
+    minHeight: 210,
     seed: 1,
     parameters: {
       size: peers + 1,
@@ -73,8 +73,8 @@ export const pictures: LabPictures = {
         columns: [{ value: 'banned', label: 'bans' }],
       },
       retry: {
-        parameters: { loss: 0.15 },
-        settings: '15% loss',
+        parameters: { loss: 0.1 },
+        settings: '10% loss',
         caption: (run) => `With {loss} of packets lost, ${complete(run)} get the whole file.`,
       },
       failover: {

@@ -98,7 +98,8 @@ export const pictures: LabPictures = {
         parameters: { ttl: 1 },
         actions: [publish, ...chosen.map((node) => inject(101, 0, node, rumor))],
         controls: [],
-        caption: () => 'The test sends 3 nodes a rumor, and [{chosenReached} of 3 deliver it](chosenReached).',
+        caption: () =>
+          'The test passes the center node’s rumor to 3 of the waiting nodes, and [{chosenReached} of 3 deliver it](chosenReached).',
         columns: [{ value: 'chosenReached', label: 'delivered', max: chosen.length }],
       },
       once: {

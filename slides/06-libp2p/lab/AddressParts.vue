@@ -64,4 +64,16 @@ const output = computed(() => (result.value === undefined ? [] : partsOf(result.
   background: var(--tone-b);
   color: var(--paper);
 }
+@media (max-height: 800px) {
+  .address-parts {
+    --short-height: 130px;
+    gap: 6px;
+  }
+  .parts {
+    font-size: 18px;
+  }
+  .parts:not(.is-text) span {
+    padding: 2px 6px;
+  }
+}
 </style>

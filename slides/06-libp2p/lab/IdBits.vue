@@ -31,7 +31,12 @@ const layout =
 </script>
 
 <template>
-  <ViewArea v-slot="{ height, plan: x }" :label="rows.map(({ name, bits }) => `${name}: ${bits}`).join(', ')" :layout>
+  <ViewArea
+    v-slot="{ height, plan: x }"
+    style="--short-height: 190px"
+    :label="rows.map(({ name, bits }) => `${name}: ${bits}`).join(', ')"
+    :layout
+  >
     <g :transform="`translate(0 ${height / 2 - 66})`">
       <text v-for="byte of [0, 1]" :key="byte" class="soft-text" :x="x(8 * byte + 4)" y="-12" text-anchor="middle"
         >byte {{ byte }}</text

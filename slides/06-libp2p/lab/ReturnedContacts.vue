@@ -20,7 +20,11 @@ const marks = computed(() => {
 </script>
 
 <template>
-  <ViewArea v-slot="{ width, height }" label="The ID tree, with the contacts that your code returned.">
+  <ViewArea
+    v-slot="{ width, height }"
+    style="--short-height: 190px"
+    label="The ID tree, with the contacts that your code returned."
+  >
     <IdTree
       v-slot="{ x }"
       v-bind="marks"

@@ -61,7 +61,8 @@ export const multiaddr: LabPicture = {
   seed: 7,
   maxEvents: 5000,
   view: 'routes',
-  minHeight: 360,
+  viewProps: { isCompact: true },
+  minHeight: 315,
   goals: { through: atLeast((run) => routes(run).length) },
   caption: (run) => `The dialers connect on ${outOf(working(run), routes(run).length, 'usable routes')}.`,
   columns: [{ value: 'through', label: 'dials that connect' }],
@@ -94,6 +95,7 @@ export const multiaddr: LabPicture = {
       { heading: 'bytes', figure },
     ),
     dial: {
+      minHeight: 250,
       goals: { through: atLeast(1) },
       caption: (run) =>
         `Your dial plans connect on [${working(run)} of ${routes(run).length} routes](through). Secure WebSockets (WSS) and relays come in a later task.`,

@@ -30,6 +30,7 @@ function toScene({ target, steps, cuts = [], toLanes, caption, label, amount, go
   return {
     parameters,
     actions,
+    minHeight: 160,
     viewProps: { toLanes },
     caption: () => caption,
     values: { amount },
@@ -84,6 +85,7 @@ export const wirePicture: LabPicture = {
     { value: 'written', label: 'Bytes sent', note: 'before encryption' },
   ],
   results: {
+    minHeight: 400,
     caption: () =>
       'It learns [{protocols} of the peer’s 2 protocols](protocols). The lab’s README shows how to dial a real node.',
     title: (run) =>

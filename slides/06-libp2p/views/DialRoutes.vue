@@ -10,6 +10,8 @@ const { player } = defineProps<{
   active: boolean
   /** Draws bare wires, for a narrow panel. */
   hidesLabels?: boolean
+  /** Packs the rows, for a short panel. */
+  isCompact?: boolean
 }>()
 
 const dialers = computed(() => {
@@ -28,7 +30,7 @@ const dialers = computed(() => {
 </script>
 
 <template>
-  <div class="demo-view dial-routes" :class="{ 'hides-labels': hidesLabels }">
+  <div class="demo-view dial-routes" :class="{ 'hides-labels': hidesLabels, 'is-compact': isCompact }">
     <b class="target">Bob</b>
     <div class="dialers">
       <div v-for="{ name, sides } of dialers" :key="name" class="dialer">
@@ -99,6 +101,20 @@ b {
 .wire[data-result='connects'] {
   --line: 8px solid;
   color: var(--tone-a);
+}
+.is-compact {
+  line-height: 1;
+}
+.is-compact b {
+  padding: 2px 6px;
+  font-size: 1em;
+}
+.is-compact .dialers {
+  padding-block: 2px;
+  gap: 6px;
+}
+.is-compact .dialer {
+  grid-template-columns: 1fr 33% 1.2fr;
 }
 .hides-labels {
   grid-template-columns: auto 1fr auto;

@@ -94,6 +94,7 @@ export const pictures: LabPictures = {
     },
     maxEvents: 15_000,
     view: 'queues',
+    minHeight: 240,
     viewProps: { isAveraged: true },
     settings: 'Rate limit',
     controls: ['burst', 'allowedPerPeer'],
@@ -131,7 +132,7 @@ export const pictures: LabPictures = {
           'A peer exceeds its burst of {burst} every 4 s, so 40 requests should pass. Your node [serves {admitted} of 60](admitted).',
       },
       flood: {
-        parameters: { size: 20, flooders: 10, floodRate: 20, graylist: -10, burst: 4 },
+        parameters: { size: 20, flooders: 10, floodRate: 20, graylist: -10, burst: 4, duration: 5000 },
         values: { ...flood, honestServed: servedOnceSettled },
         viewProps: { isAveraged: false },
         caption: () => `After the flood’s first second, ${serves}.`,
