@@ -7,7 +7,7 @@ import { mainFileOf, type Language } from '../grading/languages/language.ts'
 import type { LabChecker } from './lab-checker.ts'
 import { translateFailure } from './languages/translate.ts'
 import { readmeToRead } from './languages/lab-language.ts'
-import { fileToEdit, isComplete, describeProgress, labsInWorkspace } from './next-step.ts'
+import { fileToEdit, isComplete, describeProgress, labsInWorkspace, liveRunLines } from './next-step.ts'
 import type { LabProgress } from './progress.ts'
 import { statusSymbol } from './show-task.ts'
 import { finishedLines } from './watch/finished.ts'
@@ -68,6 +68,7 @@ export function drawScreen(screen: Screen, out: Output, plain: boolean): string 
   const current = currentTask(screen)
   // Console output from around the failure is more useful than the first lines of the first run.
   const printed = current?.details?.explanation.console ? '' : screen.printed
+  const passed = tasks.flatMap((task) => (task?.status === 'passed' ? [task.id] : []))
   const lines = [
     `${out.bold(manifest.id)}  ${manifest.title}`,
     out.dim(progressLine(screen, plain)),
@@ -80,6 +81,7 @@ export function drawScreen(screen: Screen, out: Output, plain: boolean): string 
       : current === undefined
         ? screen.finished
         : failureLines(screen, current, out)),
+    ...liveRunLines(manifest, passed).flatMap((line) => ['', line]),
     ...typeErrorLines(screen, out),
     ...(printed === '' ? [] : ['', out.bold('Console output'), ...truncatedLines(printed)]),
   ]

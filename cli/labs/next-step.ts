@@ -71,3 +71,13 @@ export function fileToEdit(manifest: Manifest, language = labLanguage(manifest))
 export function passesCore({ tasks }: Manifest, passed: readonly string[]): boolean {
   return tasks.every(({ id, tier }) => tier !== 'core' || passed.includes(id))
 }
+
+/** The labs whose core ends with a run against a third-party implementation. */
+const finalPeers = new Map([['06c-wire', 'libp2p']])
+
+/** Returns the invitation to that run once the core passes, and otherwise no lines. */
+export function liveRunLines(manifest: Manifest, passed: readonly string[]): string[] {
+  const peer = finalPeers.get(manifest.id)
+  if (peer === undefined || !passesCore(manifest, passed)) return []
+  return [`Now talk to a real node: npx peerlab live ${manifest.id} --with ${peer}`]
+}

@@ -1,7 +1,7 @@
 /** The main screen of `lab watch`: one task, one failure, and the keys. */
 import { stripVTControlCharacters } from 'node:util'
 import type { Output } from '../../shared/output.ts'
-import { passesCore } from '../next-step.ts'
+import { liveRunLines, passesCore } from '../next-step.ts'
 import { codeLines, explanationLines, figureLines, handlerStateLines, sentenceLines } from './failure-text.ts'
 import { hintLines } from './hint-text.ts'
 import { heightOf, markdownLines, spaced, truncate, wrap } from './terminal-text.ts'
@@ -118,7 +118,7 @@ export function headerLine({ manifest, passed, current, failure, isChecking }: W
 
 /** The notices, and one line that says what else `m` has to show. */
 export function statusLines(
-  { notices, typeErrors, printed, language, text, current }: WatchView,
+  { manifest, passed, notices, typeErrors, printed, language, text, current }: WatchView,
   out: Output,
 ): string[] {
   const count = ({ length }: readonly string[], noun: string): string[] =>
@@ -128,7 +128,7 @@ export function statusLines(
     ...count(printed === '' ? [] : printed.split('\n'), 'console line'),
     ...(text.tasks[current]?.details.match(/(?<=^## ).*/gm) ?? []).map((heading) => `"${heading}"`),
   ]
-  const lines = notices.flatMap((notice) => wrap(notice, out.columns))
+  const lines = [...notices, ...liveRunLines(manifest, passed)].flatMap((notice) => wrap(notice, out.columns))
   return more.length === 0 ? lines : [...lines, out.dim(truncate(`Press m for ${more.join(', ')}`, out.columns))]
 }
 

@@ -207,3 +207,11 @@ test('a long first line is shortened before it loses the marks of the tasks', ()
   const passed = view.manifest.tasks.slice(0, 7).map(({ id }) => id)
   expect(taskScreen({ ...view, current: 7, passed }, [], 0, out)[0]).toMatch(/✓ {2}✗.*Core done\. Task 8 of 11/)
 })
+
+test('the wire lab shows its live command once the core passes', () => {
+  const view = viewOf(findManifest('06c-wire'))
+  const ids = view.manifest.tasks.map(({ id }) => id)
+  const draw = (current: number) => taskScreen({ ...view, current, passed: ids.slice(0, current) }, ['keys'], 0, out)
+  expect(draw(4).join('\n')).not.toContain('peerlab live')
+  expect(draw(5).join('\n')).toContain('peerlab live 06c-wire --with libp2p')
+})
