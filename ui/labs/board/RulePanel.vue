@@ -83,13 +83,13 @@ function finishEditing(): void {
     />
     <b v-else class="room-question">{{ question }}</b>
     <template v-if="shown">
-      <button type="button" class="lab-board-action" @click="emit('command', { action: 'show-slide' })">
+      <button type="button" class="lab-board-action is-pinned" @click="emit('command', { action: 'show-slide' })">
         {{ backLabel }}
       </button>
       <small class="is-live" role="status">{{ outcome }}</small>
     </template>
     <template v-else>
-      <button type="button" class="lab-board-action" :disabled="group.people.length === 0" @click="show">
+      <button type="button" class="lab-board-action is-pinned" :disabled="group.people.length === 0" @click="show">
         {{ text.show }}
       </button>
       <small>{{ text.showNote }}</small>
