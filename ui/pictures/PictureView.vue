@@ -10,7 +10,11 @@ import { network } from '../views/view.ts'
 import { viewsKey } from '../views/views-key.ts'
 import type { PictureRun } from './lab-picture.ts'
 
-const { run } = defineProps<{ run: PictureRun }>()
+const { run, minWidth = 0 } = defineProps<{
+  run: PictureRun
+  /** In a narrower frame, the view is laid out at this width in pixels and then scaled down. */
+  minWidth?: number
+}>()
 const emit = defineEmits<{ node: [node: number] }>()
 
 const replaySeconds = 4
@@ -54,7 +58,7 @@ const drawing = computed(() => {
 })
 
 const size = useSize(useTemplateRef('frame') as Ref<HTMLElement | undefined>)
-const scale = computed(() => Math.min(1, size.value.width / (drawing.value.leastWidth ?? 0)) || 1)
+const scale = computed(() => Math.min(1, size.value.width / Math.max(minWidth, drawing.value.leastWidth ?? 0)) || 1)
 
 defineExpose({ isPlaying: clock.isPlaying, togglePlay: clock.togglePlay })
 </script>
