@@ -156,7 +156,9 @@ const maxQuotedErrorLength = 64
 
 /** Ends a headline about an exception. A long message goes in the note. */
 export function describeThrow({ name, message }: SubjectFailure): { readonly but: string; readonly note?: string } {
-  if (message.length <= maxQuotedErrorLength) return { but: `it threw ${name}: ${message}` }
+  // Safari ends some messages with a period, and the headline adds its own.
+  const clause = message.replace(/(?<=\w)\.$/, '')
+  if (message.length <= maxQuotedErrorLength) return { but: `it threw ${name}: ${clause}` }
   return { but: `it threw ${name}`, note: asSentence(`The error was: ${message}`) }
 }
 

@@ -284,7 +284,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'never-stores-an-account',
     changes: [['this.#accounts.set(peer, account)', '']],
     task: 'bucket',
-    says: /admitted (\d+) of this peer's \1 requests[^]*Do you keep the bucket/,
+    says: /admitted (\d+) of this peer's \1 requests[^]*a bucket that you keep/,
   },
   {
     name: 'forgets-idle-honest-peers',
