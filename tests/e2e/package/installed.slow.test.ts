@@ -199,8 +199,10 @@ describe('Peerlab installed from the prebuilt Git branch', () => {
       cwd: folder,
       env,
     })
+    server.stderr.pipe(process.stderr)
+    const exited = once(server, 'exit')
     try {
-      await once(server.stdout, 'data')
+      await Promise.race([once(server.stdout, 'data'), exited])
       for (const [path, text] of [
         ['', 'Peerlab'],
         ['lab-code/03-gossip.json', 'labs/03-gossip/gossip.ts'],
@@ -213,7 +215,7 @@ describe('Peerlab installed from the prebuilt Git branch', () => {
       expect(unpack(new Uint8Array(gunzipSync(await recorded.bytes()))).events).toBeGreaterThan(0)
     } finally {
       server.kill()
-      await once(server, 'exit')
+      await exited
     }
   })
 
