@@ -3,11 +3,9 @@
  * enforces the time limits, and kills the sandbox if a call doesn't return.
  */
 import { existsSync } from 'node:fs'
-import type { SourceMapPayload } from 'node:module'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parentPort, workerData } from 'node:worker_threads'
-import type { Postmortem } from '@peerlab/engine'
 import {
   formatExplanation,
   toExplanation,
@@ -30,79 +28,18 @@ import {
   type SubjectOptions,
   type Verdict,
 } from '@peerlab/engine/judging'
-import { writeQuestions, type LabQuestions, type QuestionRequest } from '../../course/labs/exam/write-questions.ts'
-import { settlePredictions, type PredictionValues } from '../../course/labs/guesses.ts'
-import { writeQuiz, type QuizQuestion } from '../../course/labs/quiz.ts'
+import { writeQuestions } from '../../course/labs/exam/write-questions.ts'
+import { settlePredictions } from '../../course/labs/guesses.ts'
+import { writeQuiz } from '../../course/labs/quiz.ts'
+import type { GraderRequest, GraderResponse, LoadRequest, OutputMessage, ReferenceResult } from './grader-messages.ts'
 import { foldersOf } from './lab/lab-folders.ts'
 import { findManifest } from './lab/manifest.ts'
 import { fuzzerSeed } from './lab/with-fuzzer.ts'
 import { maxOutputChars } from './printable.ts'
 import type { TaskVerdict } from './report.ts'
-import { createSandboxCaller, type Connection } from './sandbox/connection.ts'
+import { createSandboxCaller } from './sandbox/connection.ts'
 import { ChannelViolation } from './sandbox/line-channel.ts'
 import { EndlessLoop, formatErrorLocation, RemoteSubject, type SandboxCaller } from './sandbox/remote-subject.ts'
-
-/** Each request gets exactly one response. A submission must be loaded before it can be graded. */
-export type GraderRequest =
-  | ({ readonly kind: 'load' } & LoadRequest)
-  /** With `sources`, a failure gets a diagram. */
-  | { readonly kind: 'judge'; readonly task: string; readonly withRun?: boolean; readonly sources?: SourceFiles }
-  /** Generates questions about a run with this seed. */
-  | { readonly kind: 'question'; readonly seed: number }
-  /** Generates the student's practice quiz. */
-  | { readonly kind: 'quiz'; readonly seed: number }
-  | { readonly kind: 'predictions'; readonly className: string }
-  | ({ readonly kind: 'exam' } & QuestionRequest)
-  /** Collects the reference solution's metrics for these tasks. */
-  | { readonly kind: 'measure'; readonly lab: string; readonly contract: string; readonly tasks: readonly string[] }
-
-export interface LoadRequest {
-  readonly lab: string
-  /** The URL of the module that contains the lab's checks. */
-  readonly contract: string
-  readonly key: Uint8Array | undefined
-  readonly assignedSeeds?: readonly number[] | undefined
-  readonly revision?: number | undefined
-  /** Lowers the limit on steps per call, for a script. */
-  readonly stepLimit?: number
-  readonly sourceMap: SourceMapPayload | undefined
-  readonly connection: Connection
-}
-
-export type GraderResponse =
-  | { readonly kind: 'loaded' }
-  /** The submission threw an error while loading. */
-  | { readonly kind: 'unloadable'; readonly message: string }
-  | { readonly kind: 'verdict'; readonly verdict: TaskVerdict; readonly run?: FailingRun }
-  | { readonly kind: 'questions'; readonly questions: readonly QuizQuestion[] }
-  | { readonly kind: 'predictions'; readonly outcomes: PredictionValues }
-  | { readonly kind: 'exam'; readonly exam: LabQuestions }
-  | { readonly kind: 'reference'; readonly reference: ReferenceResult }
-  /** The sandbox has exited, or must be killed because it violated a limit or the protocol. */
-  | {
-      readonly kind: 'lost'
-      readonly why: string | undefined
-      readonly place: string | undefined
-      readonly isInfiniteLoop?: boolean
-      readonly position?: EndlessLoop['position']
-      /** The function call that was running, unless it belongs to a hidden test. */
-      readonly call?: string | undefined
-      readonly run?: FailingRun
-    }
-
-/** Untrusted console output, which is sent before the response. */
-export interface OutputMessage {
-  readonly kind: 'printed'
-  readonly text: string
-}
-
-/** The reference solution's metrics, which we show for comparison once a student passes every task. */
-export interface ReferenceResult {
-  readonly measured: readonly Measurement[]
-  readonly hasFuzzer: boolean
-  /** Only incident labs have one. */
-  readonly postmortem?: Postmortem
-}
 
 /**
  * The limit on characters received from the sandbox per task and test set (public or hidden). No reference solution

@@ -11,7 +11,7 @@ import { detectInDirectory, workFileOf } from './languages/index.ts'
 import { describeLanguage } from './describe-language.ts'
 import packageJson from '../package.json' with { type: 'json' }
 import { Bundler } from './bundler.ts'
-import type { GraderRequest, GraderResponse, ReferenceResult } from './grader-thread.ts'
+import type { GraderRequest, GraderResponse, ReferenceResult } from './grader-messages.ts'
 import { GradingJob, describeMissingFile, expectedFile, type Submission } from './grading-job.ts'
 import type { Key } from './key.ts'
 import { TaskRunner, type RequestResult, type TimeBudget } from './task-runner.ts'

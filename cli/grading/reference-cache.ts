@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { cachedBuild } from '../shared/build-cache.ts'
 import { foldersOf } from './lab/lab-folders.ts'
 import { isInstalled, projectRoot } from '../shared/project.ts'
-import type { ReferenceResult } from './grader-thread.ts'
+import type { ReferenceResult } from './grader-messages.ts'
 import { programSources } from './programs/programs.ts'
 
 /** The reference solution's metrics are deterministic, so we cache them until the solution or the grader changes. */

@@ -1,4 +1,4 @@
-import type { GraderResponse } from './grader-thread.ts'
+import type { GraderResponse } from './grader-messages.ts'
 import { printable } from './printable.ts'
 import type { TaskVerdict } from './report.ts'
 import type { SandboxExit } from './sandbox/sandbox.ts'

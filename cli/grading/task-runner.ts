@@ -1,5 +1,5 @@
 import { Worker } from 'node:worker_threads'
-import type { GraderResponse, LoadRequest, GraderRequest, OutputMessage, ReferenceResult } from './grader-thread.ts'
+import type { GraderResponse, LoadRequest, GraderRequest, OutputMessage, ReferenceResult } from './grader-messages.ts'
 import { sandboxCodeOf, sourceMapOf, type LabProgram } from './lab-program.ts'
 import type { GraderPrograms } from './programs/programs.ts'
 import { Sandbox, type Runtime, type SandboxExit, type SandboxOptions } from './sandbox/sandbox.ts'

@@ -1,6 +1,6 @@
 import { compileRule, timeoutRule } from '../../stage/protocol/lab-board.ts'
 import type { CheckResult } from '../../stage/protocol/lab-reporter.ts'
-import type { ReferenceResult } from '../grading/grader-thread.ts'
+import type { ReferenceResult } from '../grading/grader-messages.ts'
 import { Grader } from '../grading/grader.ts'
 import { foldersOf } from '../grading/lab/lab-folders.ts'
 import type { Manifest } from '../grading/lab/manifest.ts'

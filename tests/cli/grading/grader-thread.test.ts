@@ -10,7 +10,7 @@ import {
   type SubjectFactory,
 } from '@peerlab/engine/judging'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import type { GraderResponse, LoadRequest, GraderRequest, OutputMessage } from '../../../cli/grading/grader-thread.ts'
+import type { GraderResponse, LoadRequest, GraderRequest, OutputMessage } from '../../../cli/grading/grader-messages.ts'
 import { singleRealmFlag } from '../../../cli/grading/sandbox/realms.ts'
 import { contractModule } from '../support/changing-contract.ts'
 import { replaceBuiltin } from '../support/replace-builtin.ts'

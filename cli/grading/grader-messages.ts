@@ -1,0 +1,72 @@
+/** The messages between the main thread and the grader thread. */
+import type { SourceMapPayload } from 'node:module'
+import type { Postmortem } from '@peerlab/engine'
+import type { FailingRun, Measurement, SourceFiles } from '@peerlab/engine/judging'
+import type { LabQuestions, QuestionRequest } from '../../course/labs/exam/write-questions.ts'
+import type { PredictionValues } from '../../course/labs/guesses.ts'
+import type { QuizQuestion } from '../../course/labs/quiz.ts'
+import type { TaskVerdict } from './report.ts'
+import type { Connection } from './sandbox/connection.ts'
+import type { EndlessLoop } from './sandbox/remote-subject.ts'
+
+/** Each request gets exactly one response. A submission must be loaded before it can be graded. */
+export type GraderRequest =
+  | ({ readonly kind: 'load' } & LoadRequest)
+  /** With `sources`, a failure gets a diagram. */
+  | { readonly kind: 'judge'; readonly task: string; readonly withRun?: boolean; readonly sources?: SourceFiles }
+  /** Generates questions about a run with this seed. */
+  | { readonly kind: 'question'; readonly seed: number }
+  /** Generates the student's practice quiz. */
+  | { readonly kind: 'quiz'; readonly seed: number }
+  | { readonly kind: 'predictions'; readonly className: string }
+  | ({ readonly kind: 'exam' } & QuestionRequest)
+  /** Collects the reference solution's metrics for these tasks. */
+  | { readonly kind: 'measure'; readonly lab: string; readonly contract: string; readonly tasks: readonly string[] }
+
+export interface LoadRequest {
+  readonly lab: string
+  /** The URL of the module that contains the lab's checks. */
+  readonly contract: string
+  readonly key: Uint8Array | undefined
+  readonly assignedSeeds?: readonly number[] | undefined
+  readonly revision?: number | undefined
+  /** Lowers the limit on steps per call, for a script. */
+  readonly stepLimit?: number
+  readonly sourceMap: SourceMapPayload | undefined
+  readonly connection: Connection
+}
+
+export type GraderResponse =
+  | { readonly kind: 'loaded' }
+  /** The submission threw an error while loading. */
+  | { readonly kind: 'unloadable'; readonly message: string }
+  | { readonly kind: 'verdict'; readonly verdict: TaskVerdict; readonly run?: FailingRun }
+  | { readonly kind: 'questions'; readonly questions: readonly QuizQuestion[] }
+  | { readonly kind: 'predictions'; readonly outcomes: PredictionValues }
+  | { readonly kind: 'exam'; readonly exam: LabQuestions }
+  | { readonly kind: 'reference'; readonly reference: ReferenceResult }
+  /** The sandbox has exited, or must be killed because it violated a limit or the protocol. */
+  | {
+      readonly kind: 'lost'
+      readonly why: string | undefined
+      readonly place: string | undefined
+      readonly isInfiniteLoop?: boolean
+      readonly position?: EndlessLoop['position']
+      /** The function call that was running, unless it belongs to a hidden test. */
+      readonly call?: string | undefined
+      readonly run?: FailingRun
+    }
+
+/** Untrusted console output, which is sent before the response. */
+export interface OutputMessage {
+  readonly kind: 'printed'
+  readonly text: string
+}
+
+/** The reference solution's metrics, which we show for comparison once a student passes every task. */
+export interface ReferenceResult {
+  readonly measured: readonly Measurement[]
+  readonly hasFuzzer: boolean
+  /** Only incident labs have one. */
+  readonly postmortem?: Postmortem
+}
