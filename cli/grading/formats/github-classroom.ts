@@ -23,10 +23,10 @@ export const githubClassroom: Format = {
 }
 
 /**
- * The whole course needs 440 rows. Beyond this limit, we keep the log short by writing one row per task, so only the
+ * The whole course needs 500 rows. Beyond this limit, we keep the log short by writing one row per task, so only the
  * notice reflects the points.
  */
-const maxRows = 480
+const maxRows = 500
 
 /** The JSON is base64-encoded into an environment variable, which Linux limits to 128 KiB. */
 const maxBytes = 90_000

@@ -150,8 +150,8 @@ test("a GitHub Classroom report splits each task into rows of equal points, and 
     { status: 'error' },
   ])
   expect(
-    [reportsWorth(479, 1), reportsWorth(480, 1)].map((reports) => jsonOf(githubClassroom, reports).tests.length),
-  ).toEqual([480, 2])
+    [reportsWorth(499, 1), reportsWorth(500, 1)].map((reports) => jsonOf(githubClassroom, reports).tests.length),
+  ).toEqual([500, 2])
 })
 
 test('a Gradescope report includes the console output and grading configuration, and labels failures of hidden tests', () => {
