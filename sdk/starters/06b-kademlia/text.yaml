@@ -10,6 +10,8 @@ phrases:
       retries it if necessary, and calls `onDone` exactly once, with either the reply or `ok == false` after a timeout. You
       supply `isValid`, such as `func(Nodes) bool`, whose parameter also determines the type of the reply. Replies that it
       rejects are dropped and reported. To respond to a request, call `n.requests.Reply(to, request.RequestID, reply)`.
+  - { ts: '`#requests.reply`', rust: '`self.requests.reply`', go: '`n.requests.Reply`' }
+  - { ts: '`#requests.ask`', rust: '`self.requests.ask`', go: '`peerlab.Ask`' }
   - { ts: 'a `Uint8Array`', rust: 'a `Bytes`, which works like a `&[u8]`,', go: 'a `[]byte`' }
   - { ts: xorDistance, rust: xor_distance, go: XORDistance }
   - { ts: "{ type: 'ping' }", rust: 'Request::Ping', go: Ping }
