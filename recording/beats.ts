@@ -9,7 +9,7 @@ export interface Beat {
   readonly tone?: Tone
   /**
    * One line of text. Its `**bold opening**` appears when the beat starts, and the rest when it ends. `{name}` inserts
-   * a value of this beat's run, `{name@1}` one of the first beat's, and `[words](b)` gives words a tone.
+   * a value of this beat's run, `{name@1}` one of the first beat's, and `[words](bad)` gives words a tone.
    */
   readonly caption: string
   readonly set?: { readonly [name: string]: unknown }
@@ -43,7 +43,7 @@ export interface ResultColumn {
   readonly value: string
   /** Defaults to the metric's label. */
   readonly label?: string
-  /** Defaults to `a`. */
+  /** Defaults to `good`. */
   readonly tone?: Tone
   /** `share`, `ms`, or a suffix such as `kB`. Defaults to the metric's unit if that's one of the first two. */
   readonly unit?: string

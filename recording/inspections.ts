@@ -72,7 +72,8 @@ export class InspectionLog {
     this.#snapshotCount = 0
     for (const entry of this.#nodes) {
       const isKept = (_: unknown, i: number): boolean => i % 2 === 0 || i === entry.time.length - 1
-      const [time, data] = [entry.time.filter(isKept), entry.data.filter(isKept)]
+      const time = entry.time.filter(isKept)
+      const data = entry.data.filter(isKept)
       entry.time = time
       entry.data = data
       this.#snapshotCount += time.length

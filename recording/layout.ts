@@ -37,7 +37,8 @@ function grid(size: number): Float32Array {
   const height = Math.ceil(size / width)
   return Float32Array.from({ length: 2 * size }, (_, i) => {
     const node = i >> 1
-    const [step, steps] = i % 2 === 0 ? [node % width, width] : [Math.floor(node / width), height]
+    const step = i % 2 === 0 ? node % width : Math.floor(node / width)
+    const steps = i % 2 === 0 ? width : height
     return steps === 1 ? 0.5 : 0.03 + (0.94 * step) / (steps - 1)
   })
 }
@@ -67,7 +68,8 @@ function forceDirected(topology: Topology): Float32Array {
     }
     const maxStep = 0.08 * (1 - round / rounds)
     for (let node = 0; node < size; node++) {
-      const [x, y] = [displacements[2 * node]!, displacements[2 * node + 1]!]
+      const x = displacements[2 * node]!
+      const y = displacements[2 * node + 1]!
       const length = Math.hypot(x, y) || 1
       const step = Math.min(length, maxStep) / length
       positions[2 * node]! += x * step
@@ -114,7 +116,8 @@ function spreadOut(positions: Float32Array): Float32Array {
 function fitToUnitSquare(positions: Float32Array): Float32Array {
   for (const axis of [0, 1]) {
     const values = positions.filter((_, i) => i % 2 === axis)
-    const [low, high] = [Math.min(...values), Math.max(...values)]
+    const low = Math.min(...values)
+    const high = Math.max(...values)
     for (let i = axis; i < positions.length; i += 2)
       positions[i] = high === low ? 0.5 : 0.02 + (0.96 * (positions[i]! - low)) / (high - low)
   }

@@ -24,7 +24,8 @@ export interface PictureData {
   readonly stoppedBy?: SubjectFailure | 'event-limit'
 }
 
-const eventsPerProgress = 500
+/** An event can verify dozens of signatures, and the page gives up on a run that stays silent for a few seconds. */
+const eventsPerProgress = 5
 
 class EventLimitReached extends Error {}
 

@@ -187,7 +187,8 @@ export class Recording {
     if (Number.isNaN(before)) return null
     const after = column?.[i + 1] ?? NaN
     if (Number.isNaN(after)) return before
-    const [start, end] = [samples.time[i]!, samples.time[i + 1]!]
+    const start = samples.time[i]!
+    const end = samples.time[i + 1]!
     return end === start ? after : before + ((after - before) * (time - start)) / (end - start)
   }
 

@@ -75,7 +75,8 @@ export class EventRingBuffer {
   pop(into: QueuedEvent): void {
     this.peek(into)
     this.#subjects[this.#head] = undefined
-    const head = (this.#head = (this.#head + 1) & (this.#subjects.length - 1))
+    const head = (this.#head + 1) & (this.#subjects.length - 1)
+    this.#head = head
     this.nextTime = --this.#size === 0 ? Infinity : this.#float64[head * doublesPerEntry]!
     if ((head & (batchSize - 1)) === 0 && this.#size >= batchSize) this.#prefetchUpcoming()
   }

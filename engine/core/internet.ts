@@ -221,7 +221,8 @@ function assignIp(realm: Realm, ip: string, owner: IpOwner): void {
  * 1918).
  */
 function defaultIp(realm: Realm, index: number, kind: 'host' | 'gateway'): string {
-  const [high, low] = [(index >> 8) & 255, index & 255]
+  const high = (index >> 8) & 255
+  const low = index & 255
   const upper = (index >> 16) & 255
   if (realm.gateway !== undefined) return `10.${upper}.${high}.${low}`
   return kind === 'host' ? `${20 + upper}.${high}.${low}.1` : `${120 + upper}.${high}.${low}.1`

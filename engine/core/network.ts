@@ -97,7 +97,10 @@ export class Network {
   }
 
   get counts(): PacketCounts {
-    const [sent, copied, delivered, dropped] = [this.#sent, this.#copied, this.#delivered, this.#dropped]
+    const sent = this.#sent
+    const copied = this.#copied
+    const delivered = this.#delivered
+    const dropped = this.#dropped
     return { sent, copied, delivered, dropped, inFlight: sent + copied - delivered - dropped }
   }
 
@@ -314,9 +317,10 @@ export class Network {
       if (verdict.kind === 'delay') delay += toMicros(`delay by rule ${rule.name}`, verdict.delay)
       if (verdict.kind === 'replace') current = { ...current, message: verdict.message }
       if (verdict.kind === 'duplicate') {
+        const copyDelay = delay + toMicros(`delay by rule ${rule.name}`, verdict.delay ?? 0)
         for (let copy = 0; copy < verdict.copies && this.#forkCount < maxCopies; copy++) {
           this.#copied++
-          this.#applyRules(current, rules, i + 1, this.#forkCount++, delay, now, cause)
+          this.#applyRules(current, rules, i + 1, this.#forkCount++, copyDelay, now, cause)
         }
       }
     }

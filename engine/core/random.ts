@@ -102,7 +102,7 @@ export abstract class Xoshiro implements Random {
   }
 
   pick<T>(items: ArrayLike<T>): T {
-    if (items.length === 0) throw new RangeError('pick: the list is empty. Check its length first')
+    if (items.length === 0) throw new RangeError('random.pick: the list is empty. Check its length first')
     return items[this.integer(items.length)]!
   }
 
@@ -196,7 +196,8 @@ export class StreamPool extends Xoshiro {
     // An all-zero state means that the stream hasn't been seeded, since xoshiro never reaches that state.
     if ((words[at]! | words[at + 1]! | words[at + 2]! | words[at + 3]!) === 0)
       copyState(this.#seedOf(selected), words, at)
-    return (this.at = at)
+    this.at = at
+    return at
   }
 }
 
@@ -208,6 +209,9 @@ function scramble(word: number): number {
 
 function copyState(from: ArrayLike<number>, to: Int32Array, at: number): void {
   let bits = 0
-  for (let i = 0; i < 4; i++) bits |= to[at + i] = from[i]!
+  for (let i = 0; i < 4; i++) {
+    to[at + i] = from[i]!
+    bits |= from[i]!
+  }
   if (bits === 0) throw new RangeError("a random stream's initial state can't be all zeros")
 }

@@ -23,7 +23,7 @@ export type Verdict =
   | { readonly kind: 'pass' }
   | { readonly kind: 'drop' }
   | { readonly kind: 'delay'; readonly delay: Millis }
-  | { readonly kind: 'duplicate'; readonly copies: number }
+  | { readonly kind: 'duplicate'; readonly copies: number; readonly delay?: Millis }
   | { readonly kind: 'replace'; readonly message: Message }
 
 /**
@@ -32,7 +32,8 @@ export type Verdict =
  *
  * - `drop` discards the packet and skips the remaining rules.
  * - `delay` adds to any earlier delays.
- * - `duplicate` creates copies, each of which passes through the remaining rules independently.
+ * - `duplicate` creates copies, each of which passes through the remaining rules independently. Its `delay` applies
+ *   only to the copies.
  * - `replace` changes the message that later rules and the receiver see.
  */
 export interface Rule {

@@ -20,6 +20,7 @@ export function percentile(values: ArrayLike<number>, rank: number): number | nu
   return sorted[Math.max(0, Math.ceil((rank * sorted.length) / 100) - 1)] ?? null
 }
 
+/** Returns the total, or 0 if there are no values. */
 export function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0)
 }

@@ -184,7 +184,10 @@ function pairStubs(size: number, degree: number, random: Random): Multigraph | u
     }
     if (swapsLeft-- === 0) return undefined
     const j = 2 * random.integer(stubs.length / 2)
-    const [a, b, c, d] = [stubs[i]!, stubs[i + 1]!, stubs[j]!, stubs[j + 1]!]
+    const a = stubs[i]!
+    const b = stubs[i + 1]!
+    const c = stubs[j]!
+    const d = stubs[j + 1]!
     // Swapping (a,b),(c,d) to (a,d),(c,b) must not add a self-loop or parallel edge, or the repair may not terminate.
     if (i === j || isTaken(a, d) || isTaken(c, b) || (a === c && b === d) || (a === b && c === d)) continue
     graph.removeEdge(a, b)

@@ -177,12 +177,18 @@ export class Trace implements Observer {
 
   #grow(): void {
     const capacity = Math.min(2 * this.#times.length, Math.max(this.limit, 1024))
-    const [times, kinds, nodes, peers, causes] = [this.#times, this.#kinds, this.#nodes, this.#peers, this.#causes]
-    ;(this.#times = new Float64Array(capacity)).set(times)
-    ;(this.#kinds = new Uint8Array(capacity)).set(kinds)
-    ;(this.#nodes = new Int32Array(capacity)).set(nodes)
-    ;(this.#peers = new Int32Array(capacity)).set(peers)
-    ;(this.#causes = new Float64Array(capacity)).set(causes)
+    const copyInto = <Column extends Float64Array | Int32Array | Uint8Array>(
+      larger: Column,
+      column: Column,
+    ): Column => {
+      larger.set(column)
+      return larger
+    }
+    this.#times = copyInto(new Float64Array(capacity), this.#times)
+    this.#kinds = copyInto(new Uint8Array(capacity), this.#kinds)
+    this.#nodes = copyInto(new Int32Array(capacity), this.#nodes)
+    this.#peers = copyInto(new Int32Array(capacity), this.#peers)
+    this.#causes = copyInto(new Float64Array(capacity), this.#causes)
   }
 }
 

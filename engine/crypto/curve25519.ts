@@ -57,8 +57,9 @@ function withSmallTable<T>(createScheme: () => T): T {
   return createScheme()
 }
 
-/** Each cache entry takes about 100 bytes. */
 const maxCacheEntries = 4096
+/** Longer input is hashed to keep the cache small. This fits a signature, a digest, and a key. */
+const maxKeyBytes = 128
 
 /**
  * Caches a curve operation, which is a pure function of its input and takes about a millisecond. The hit rate is high
@@ -69,7 +70,9 @@ function memoize<P extends Uint8Array[], T extends Uint8Array | boolean>(
 ): (...parts: P) => T {
   const cache = new Map<string, T>()
   return (...parts) => {
-    const key = `${parts.map(({ length }) => length).join()}:${sha256(concatBytes(...parts)).join()}`
+    const input = concatBytes(...parts)
+    const keyBytes = input.length <= maxKeyBytes ? input : sha256(input)
+    const key = `${parts.map(({ length }) => length).join()}:${String.fromCharCode(...keyBytes)}`
     let result = cache.get(key)
     if (result === undefined) {
       result = compute(...parts)

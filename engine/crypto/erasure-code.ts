@@ -99,7 +99,8 @@ export class ErasureCode {
 const expTable = new Uint8Array(510)
 const logTable = new Uint8Array(256)
 for (let exponent = 0, value = 1; exponent < 255; exponent++) {
-  expTable[exponent] = expTable[exponent + 255] = value
+  expTable[exponent] = value
+  expTable[exponent + 255] = value
   logTable[value] = exponent
   value = (value << 1) ^ (value < 128 ? 0 : 0x11d)
 }

@@ -70,7 +70,8 @@ function hybrid(first: KeyExchange, second: KeyExchange): KeyExchange {
     publicKeyBytes: publicKeyBytes + second.publicKeyBytes,
     answerBytes: answerBytes + second.answerBytes,
     begin(random) {
-      const [a, b] = [first.begin(random), second.begin(random)]
+      const a = first.begin(random)
+      const b = second.begin(random)
       return {
         publicKey: concatBytes(a.publicKey, b.publicKey),
         finish: (answer) =>

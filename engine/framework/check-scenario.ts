@@ -14,7 +14,8 @@ export class ScenarioProblem extends RangeError {
   }
 }
 
-const tones = ['idle', 'a', 'b', 'c', 'd', 'dead']
+const tones = ['good', 'bad', 'second', 'special', 'idle', 'dead']
+const toneAliases = ['a', 'b', 'c', 'd']
 
 /** Run links reserve these field names, so scenario parameters can't use them. */
 const reservedLinkFields = ['seed', 'lab', 'at', 'fingerprint', 'version', 'code', 'do']
@@ -46,7 +47,7 @@ export function checkScenario(value: unknown): Scenario {
     for (const item of items as readonly object[])
       checkRequiredStrings(item, texts, `an entry in the ${list} of ${id}`, [list])
   }
-  const invalidState = states.find(({ tone }) => !tones.includes(tone))
+  const invalidState = states.find(({ tone }) => !tones.includes(tone) && !toneAliases.includes(tone))
   if (invalidState !== undefined)
     throw new ScenarioProblem(
       `${id}: the state ${invalidState.id} has an invalid tone ${describe(invalidState.tone)}; it must be one of ${tones.join(', ')}`,

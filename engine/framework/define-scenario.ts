@@ -4,8 +4,18 @@ import type { Parameters, ValuesOf } from './parameters.ts'
 import { nodeActions } from './node-actions.ts'
 import { simulate, type Context, type SimulateOptions } from './simulate.ts'
 
-/** A theme color for a node's state. `idle` is drawn as a gray ring, and `dead` as a gray cross. */
-export type Tone = 'idle' | 'a' | 'b' | 'c' | 'd' | 'dead'
+/**
+ * A color of the theme, named for what it means:
+ *
+ * - `good` (blue): has the message, working, or honest
+ * - `bad` (orange): an attack, a duplicate, or a loss
+ * - `second` (green): a second group, or healed
+ * - `special` (magenta): a node with a special role, or a third group
+ * - `idle` and `dead`: a gray ring and a gray cross
+ *
+ * The letters `a` to `d` are aliases of the first four.
+ */
+export type Tone = 'good' | 'bad' | 'second' | 'special' | 'idle' | 'dead' | 'a' | 'b' | 'c' | 'd'
 
 export interface State {
   readonly id: string
@@ -180,7 +190,7 @@ export function defineScenario<const P extends Parameters>(definition: ScenarioD
       click,
       doubleClick: Object.hasOwn(actions, doubleClick) ? doubleClick : '',
       messages: [],
-      marks: [{ report: 'malformed', label: 'malformed', tone: 'b' }],
+      marks: [{ report: 'malformed', label: 'malformed', tone: 'bad' }],
       ...definition.presentation,
     },
     create: (context) =>

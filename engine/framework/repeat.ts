@@ -36,7 +36,8 @@ const maxLength = 20_000_000
 
 /** Replaces each `repeat` with the actions that it generates, in time order. Throws a RangeError for an invalid one. */
 export function expandRepeats(actions: readonly Recorded<ActionInput>[]): readonly Recorded<ActionInput>[] {
-  let [count, length] = [0, 0]
+  let count = 0
+  let length = 0
   const expanded = actions.flatMap((entry) => {
     if (entry.input.action !== 'repeat') return [entry]
     const { times, every, n, by, steps } = checkRepeat(entry.input.with)

@@ -9,6 +9,7 @@ import { maxMillis, type Millis } from '../core/time.ts'
 import { checkWorld } from './check-scenario.ts'
 import type { ActionInput, Scenario, World } from './define-scenario.ts'
 import { checkParameters } from './parameters.ts'
+import { checkPlannedFault, plannedFaultActions, PlannedFaults, type FaultLog } from './planned-faults.ts'
 import { expandRepeats } from './repeat.ts'
 import type { NetworkOptions } from './simulate.ts'
 
@@ -26,7 +27,7 @@ export interface RunSpec {
   readonly actions?: readonly Recorded<ActionInput>[]
   /** The lab whose code replaces the scenario's built-in protocol. */
   readonly lab?: string | undefined
-  /** Overrides for the options that the lab's constructor receives. A link doesn't include them. */
+  /** Overrides for the options that the lab's constructor receives. */
   readonly labOptions?: { readonly [name: string]: Data } | undefined
 }
 
@@ -59,7 +60,10 @@ export class ScenarioRun {
   /** The spec's actions before and after expansion, if they include a `repeat`. */
   readonly #script: { readonly [form in 'compact' | 'expanded']: readonly Recorded<ActionInput>[] } | undefined
   readonly #labOptions: RunSpec['labOptions']
-  readonly #isOver = (): boolean => this.world.isOver()
+  readonly #plannedFaults: readonly Recorded<ActionInput>[]
+  #faults: PlannedFaults | undefined
+  readonly #isOver = (): boolean =>
+    this.world.isOver() && this.session.simulation.now >= (this.#faults?.activeUntil ?? 0)
 
   constructor(spec: RunOfScenario, { substitute, observe = () => [], foldPayloads = false, adapt }: RunOptions = {}) {
     this.scenario = spec.scenario
@@ -73,7 +77,11 @@ export class ScenarioRun {
     if (spec.lab !== undefined && substitute === undefined) {
       throw new Error(`this run uses the lab ${spec.lab}; pass the lab's protocol as the "substitute" option`)
     }
-    const { actions = [] } = spec
+    const isFault = ({ input: { action } }: Recorded<ActionInput>): boolean =>
+      Object.hasOwn(plannedFaultActions, action) && !Object.hasOwn(this.scenario.actions, action)
+    this.#plannedFaults = spec.actions?.filter(isFault) ?? []
+    const faultInputs = this.#plannedFaults.map(checkPlannedFault)
+    const actions = spec.actions?.filter((action) => !isFault(action)) ?? []
     const hasRepeats =
       !Object.hasOwn(this.scenario.actions, 'repeat') && actions.some(({ input }) => input.action === 'repeat')
     const recorded = (hasRepeats ? expandRepeats(actions) : actions).map((entry) => ({
@@ -84,21 +92,30 @@ export class ScenarioRun {
     this.session = new Session({
       create: () => {
         const { parameters, seed, scenario } = this
-        return checkWorld(
+        const faults = faultInputs.length === 0 ? undefined : new PlannedFaults(faultInputs, scenario)
+        const world = checkWorld(
           scenario,
           scenario.create({
             parameters,
             seed,
-            substitute: substitute && withOptions(substitute, spec.labOptions),
+            substitute: substitute && withCrashes(withOptions(substitute, spec.labOptions), faults),
             observers: observe(),
             foldPayloads,
             adapt,
           }),
         )
+        faults?.install(world)
+        this.#faults = faults
+        return world
       },
       apply: (world, { action, with: values }) => world.perform(action, values),
       recorded,
     })
+  }
+
+  /** What the spec's planned faults, such as `delay-packet`, have done so far. Undefined if it has none. */
+  get faults(): FaultLog | undefined {
+    return this.#faults
   }
 
   get world(): World {
@@ -158,11 +175,12 @@ export class ScenarioRun {
       ([name, value]) => firstDifference(defaults[name], value) !== undefined,
     )
     const { seed, lab } = this
+    const actions = this.session.recorded === this.#script?.expanded ? this.#script.compact : this.session.recorded
     return {
       scenario: this.scenario.id,
       seed,
       parameters: Object.fromEntries(changed),
-      actions: this.session.recorded === this.#script?.expanded ? this.#script.compact : this.session.recorded,
+      actions: this.#plannedFaults.length === 0 ? actions : [...this.#plannedFaults, ...actions],
       ...(lab === undefined ? {} : { lab }),
       ...(this.#labOptions && { labOptions: this.#labOptions }),
     }
@@ -194,6 +212,11 @@ export class ScenarioRun {
     }
     return { action, with: checked }
   }
+}
+
+function withCrashes(substitute: SubstituteProtocol, faults: PlannedFaults | undefined): SubstituteProtocol {
+  if (faults === undefined) return substitute
+  return (host, setup) => faults.createNode(setup.node, host, (wrapped) => substitute(wrapped, setup))
 }
 
 function withOptions(substitute: SubstituteProtocol, overrides: RunSpec['labOptions']): SubstituteProtocol {

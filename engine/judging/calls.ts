@@ -68,6 +68,8 @@ function checkShape(name: string, result: Data, shape: Shape<unknown>): Violatio
 }
 
 const maxShownCalls = 4
+const maxSpacedBytes = 12
+const maxHexBytes = 64
 
 function toRow(
   { name, args, expected, returns, format = showResult }: Call,
@@ -75,8 +77,15 @@ function toRow(
   passed: boolean,
 ): DiagramCall {
   const actual = returns?.(result) === false ? show(result) : format(result)
-  const shown = args.map((arg) => (arg instanceof Uint8Array && arg.length <= 64 ? inCode(arg) : showResult(arg)))
+  const shown = args.map(showArgument)
   return { call: `${name}(${shown.join(', ')})`, expected, actual, passed }
+}
+
+/** Labels and separates a few bytes, which would otherwise look like a decimal number. */
+function showArgument(value: Data): string {
+  if (!(value instanceof Uint8Array) || value.length > maxHexBytes) return showResult(value)
+  if (value.length === 0 || value.length > maxSpacedBytes) return inCode(value)
+  return `hex ${Array.from(value, (byte) => byte.toString(16).padStart(2, '0')).join(' ')}`
 }
 
 export function showResult(value: Data): string {
@@ -157,8 +166,8 @@ const maxQuotedErrorLength = 64
 /** Ends a headline about an exception. A long message goes in the note. */
 export function describeThrow({ name, message }: SubjectFailure): { readonly but: string; readonly note?: string } {
   // Safari ends some messages with a period, and the headline adds its own.
-  const clause = message.replace(/(?<=\w)\.$/, '')
-  if (message.length <= maxQuotedErrorLength) return { but: `it threw ${name}: ${clause}` }
+  const clause = message.replace(/(?<=\w)\.$/, '').replace(' (cannot read property Symbol(Symbol.iterator))', '')
+  if (clause.length <= maxQuotedErrorLength) return { but: `it threw ${name}: ${clause}` }
   return { but: `it threw ${name}`, note: asSentence(`The error was: ${message}`) }
 }
 

@@ -5,6 +5,8 @@ import type { Contract, Outcome, SubjectFactory } from './contract.ts'
 import type { Draw } from './draw.ts'
 import { maxEvents, maxPackets, type Evidence, type SentPacket } from './evidence.ts'
 import { judgeCases, type Property } from './judge.ts'
+import { search } from './search/search.ts'
+import type { SearchTarget } from './search/target.ts'
 import { ms, plural } from './format.ts'
 
 type Medal = 'bronze' | 'silver' | 'gold'
@@ -23,6 +25,11 @@ export interface Challenge<E extends Evidence> {
    * types, and trust a report only if it proves something, for example by including data that the node can't guess.
    */
   readonly goal: readonly Property<E>[]
+  /**
+   * Lets `lab fuzz` drop further packets on other seeds. `safety` has the rules that hold however unlucky a run is,
+   * which leaves out deadlines and costs.
+   */
+  readonly search?: { readonly runs: number; readonly safety: readonly Property<E>[] }
   readonly cost: Cost<E>
   /** The maximum cost for each medal. The limit applies to every run, not to the mean of the runs. */
   readonly medals: Readonly<Record<Medal, number>>
@@ -77,6 +84,7 @@ export function challengeContract<E extends Evidence>(challenge: Challenge<E>): 
 
   return {
     lab,
+    ...(challenge.search && { fuzzer: createFuzzer(challenge, challenge.search) }),
     tasks: (draw) =>
       (['bronze', 'silver', 'gold'] as const).map((medal) => ({
         id: medal,
@@ -86,6 +94,21 @@ export function challengeContract<E extends Evidence>(challenge: Challenge<E>): 
         },
       })),
   }
+}
+
+function createFuzzer<E extends Evidence>(
+  challenge: Challenge<E>,
+  { runs, safety }: NonNullable<Challenge<E>['search']>,
+): NonNullable<Contract['fuzzer']> {
+  const faults = { until: Infinity, drop: true, limit: 10 }
+  const target: SearchTarget<E> = {
+    runs,
+    cases: ({ seed, draw }) => [{ spec: challenge.network(seed, draw), safety, faults }],
+  }
+  // A design that's just within the graded limits needs room for its retries.
+  const limits = { packets: 2 * maxPackets, events: 2 * maxEvents }
+  return (subject, seed, options) =>
+    search(target, { subject, class: challenge.class, interpret: challenge.interpret, limits }, { ...options, seed })
 }
 
 /** Returns the total size of the packets on the wire, including their IP and UDP headers. */

@@ -6,6 +6,7 @@ import type { FailureDiagram } from './diagram/failure-diagram.ts'
 import type { Focus } from './diagram/focus.ts'
 import type { Draw } from './draw.ts'
 import type { Question } from './questions.ts'
+import type { SearchOptions, SearchSummary } from './search/progress.ts'
 import type { Subject } from './subject/subject.ts'
 
 /** Creates a fresh instance of the code under test, with no state from earlier runs. */
@@ -38,10 +39,12 @@ export interface Contract {
    */
   questions?(subject: SubjectFactory, seed: number): Promise<readonly Question[]>
   /**
-   * Searches for messages that break the student's code. The fuzzer is ungraded, and labs whose code receives no
+   * Searches for a run that breaks the student's code. The search is ungraded, and labs whose code receives no
    * messages omit it.
    */
-  fuzzer?(subject: SubjectFactory, seed: number): Promise<Outcome>
+  fuzzer?(subject: SubjectFactory, seed: number, options?: SearchOptions): Promise<Outcome>
+  /** The built-in implementation that the checks compare the student's code with. */
+  readonly reference?: SubjectFactory
   /** For an incident lab, returns the account of the real event. It gives away the cause. */
   postmortem?(): Postmortem
   /** For `peerlab module check`. Describes what's wrong with the lab's starter, or returns undefined if nothing is. */
@@ -64,6 +67,8 @@ export interface Outcome {
   readonly finding?: Finding
   /** The efficiency metrics of a passing task, averaged over its runs. */
   readonly measured?: readonly Measurement[]
+  /** What a search tried. */
+  readonly search?: SearchSummary
 }
 
 /** An efficiency metric. Lower is better. */
@@ -87,12 +92,14 @@ export interface Finding {
   readonly thrown?: { readonly message: string; readonly file: string; readonly line: number }
   /** The title of the violated property. */
   readonly property: string
+  /** The faults that a search added, as in `If the ping from node 0 to node 1 is 400 ms late`. */
+  readonly condition?: string
   readonly expected: string
   /** The actual behavior. */
   readonly happened: string
   /** Facts that don't fit in the headline, as complete sentences. */
   readonly note?: string | undefined
-  /** A likely explanation, which is worded as a guess unless the run proves it. */
+  /** A clue to the mistake, such as a pattern in the run. */
   readonly cause?: string | undefined
   /** The chain of events that led to the failure, oldest first. */
   readonly why: readonly Step[]
@@ -115,9 +122,11 @@ export interface Finding {
 }
 
 /** The result of one task. */
-export type Verdict =
-  | { readonly task: string; readonly status: 'passed'; readonly measured: readonly Measurement[] }
-  | { readonly task: string; readonly status: Finding['kind']; readonly finding: Finding }
+export type Verdict = Pick<Outcome, 'search'> &
+  (
+    | { readonly task: string; readonly status: 'passed'; readonly measured: readonly Measurement[] }
+    | { readonly task: string; readonly status: Finding['kind']; readonly finding: Finding }
+  )
 
 /** Runs a task's checks against the code under test. */
 export async function judgeTask(
@@ -125,8 +134,8 @@ export async function judgeTask(
   subject: SubjectFactory,
   stage?: 'short' | 'soak',
 ): Promise<Verdict> {
-  const { finding, measured = [] } = await task.check(subject, stage)
+  const { finding, measured = [], search } = await task.check(subject, stage)
   return finding === undefined
-    ? { task: task.id, status: 'passed', measured }
-    : { task: task.id, status: finding.kind, finding }
+    ? { task: task.id, status: 'passed', measured, ...(search && { search }) }
+    : { task: task.id, status: finding.kind, finding, ...(search && { search }) }
 }

@@ -77,8 +77,10 @@ export function gather(spec: RunSpec, subject: Subject, className: string, limit
 export function recordRun(spec: RunSpec, create: SubstituteProtocol): Omit<RunRecord, 'changes' | 'failure'> {
   const trace = new Trace()
   const sent: SentPacket[] = []
+  // A scenario may send packets while it's being created.
+  let run: Run | undefined = undefined
   const recordPacket = (time: Millis, from: number, to: number, message: Message, cause: number): void => {
-    sent.push({ time, from, to, message, cause })
+    if (run?.faults?.isSendingCopy !== true) sent.push({ time, from, to, message, cause })
   }
   const packetRecorder = {
     onSend: (time: Millis, from: number, to: number, message: Message, _arrival: Millis, cause: number) =>
@@ -103,7 +105,7 @@ export function recordRun(spec: RunSpec, create: SubstituteProtocol): Omit<RunRe
     nodeOf = setup.nodeOf
     return create(host, setup)
   }
-  const run = new Run(spec, { substitute, observe: () => [trace, packetRecorder] })
+  run = new Run(spec, { substitute, observe: () => [trace, packetRecorder] })
   return {
     spec,
     run,

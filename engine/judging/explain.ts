@@ -1,3 +1,4 @@
+import { plannedFaultActions } from '../framework/planned-faults.ts'
 import type { Step } from '../measures/why.ts'
 import { isIncident } from '../scenarios/incidents/index.ts'
 import { toLink, type LinkNotes } from '../scenarios/link.ts'
@@ -45,6 +46,7 @@ const maxLinkLength = 500
 
 const labels = [
   'property',
+  'faults',
   'expected',
   'happened',
   'cause',
@@ -79,6 +81,7 @@ export function toExplanation(
   const { cause, why, spec, call, isChoice, isFullSize, logs } = finding
   const facts = {
     property: onOneLine(finding.property),
+    ...(finding.condition !== undefined && { faults: onOneLine(finding.condition) }),
     expected: onOneLine(finding.expected),
     happened: onOneLine(finding.happened),
     cause: cause && onOneLine(cause),
@@ -153,7 +156,9 @@ function describeNetwork({ spec: { scenario, parameters = {}, actions = [] } }: 
   if (parameters['degree'] !== undefined) parts.push(`degree ${Number(parameters['degree'])}`)
   if (definitions['size'] !== undefined && Number(parameters['loss'] ?? 0) > 0)
     parts.push(`${100 * Number(parameters['loss'])}% loss`)
-  parts.push(...actions.slice(0, 4).map(({ time, input }) => `${input.action} at ${time} ms`))
+  const describeAction = ({ time, input: { action } }: (typeof actions)[number]): string =>
+    Object.hasOwn(plannedFaultActions, action) ? action : `${action} at ${time} ms`
+  parts.push(...actions.slice(0, 4).map(describeAction))
   if (actions.length > 4) parts.push(`${actions.length - 4} more until ${actions.at(-1)!.time} ms`)
   return parts.join(', ')
 }

@@ -4,6 +4,11 @@ export function who(node: number): string {
   return node < 0 ? 'a nonexistent address' : `node ${node}`
 }
 
+/** Like {@link who}, but prefers the name that a scenario or a check gave the node. */
+export function nameNode(node: number, nodeNames: readonly string[] | undefined): string {
+  return nodeNames?.[node] ?? who(node)
+}
+
 export function names(nodes: readonly number[], word = 'node '): string {
   const shown = nodes.slice(0, 5).map((node) => (node < 0 ? 'a nonexistent address' : `${word}${node}`))
   return nodes.length > 5 ? `${shown.join(', ')} and ${nodes.length - 5} more` : shown.join(', ')

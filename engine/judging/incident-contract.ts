@@ -63,7 +63,7 @@ export function incidentContract(definition: IncidentLab): Contract {
         `the starter must behave like the original node of ${id}, but their telemetry differs: ${difference}`
       )
     },
-    fuzzer(subject, seed) {
+    fuzzer(subject, seed, options) {
       const { original, durationMs } = scenario().incident
       const spec = { scenario: id, seed, parameters: { conditions: 'normal', duration: durationMs / 8 } }
       const reference: SubjectFactory = async () => new LocalSubject({ [definition.class]: original })
@@ -71,6 +71,7 @@ export function incidentContract(definition: IncidentLab): Contract {
         seed,
         { spec, properties: [], overhear: (evidence) => captureMessages(evidence, [...(evidence.labNodes ?? [])]) },
         { subject, reference, class: definition.class, interpret: (evidence) => evidence },
+        options,
       )
     },
     tasks(draw) {

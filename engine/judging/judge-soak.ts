@@ -63,7 +63,8 @@ function limitsFor<E extends Evidence>(
   phases: readonly Phase[],
   { settle, maxIdleEvents = defaultMaxIdleEvents }: Soak<E>,
 ): RunLimits {
-  let [idleEvents, lastCount] = [0, 0]
+  let idleEvents = 0
+  let lastCount = 0
   return {
     ...soakLimits,
     endsEarly({ now, events }) {
@@ -75,13 +76,11 @@ function limitsFor<E extends Evidence>(
   }
 }
 
-/** This fits any soak test, so it comes after a check's own, more specific cause. */
-const defaultNote =
-  'The code may have a fixed size, an expiry time, a counter that wraps, or a slot that is never released'
-
 /** Drops the operations after the failure, and then as many earlier phases as the budget allows. */
 async function shrink<E extends Evidence>(original: Finding, soak: Soak<E>, harness: Harness<E>): Promise<Finding> {
-  let [finding, phases, events] = [original, soak.phases, 0]
+  let finding = original
+  let phases = soak.phases
+  let events = 0
   const attempt = async (candidate: readonly Phase[]): Promise<void> => {
     if (events >= maxShrinkEvents || candidate.length === 0) return
     const actual = runPhases(soak, candidate, await harness.subject(), harness)
@@ -94,12 +93,12 @@ async function shrink<E extends Evidence>(original: Finding, soak: Soak<E>, harn
   await attempt(phasesUntil(phases, failureTime(original)))
   for (const count of [1, 2]) if (phases.length > count) await attempt(phases.slice(-count))
   for (const phase of phases.toReversed()) await attempt(phases.filter((other) => other !== phase))
-  const { context, note } = describeContext(finding, phases, soak)
-  const causes = (note === defaultNote ? [finding.cause, note] : [note, finding.cause]).filter(
-    (text) => text !== undefined,
-  )
+  const { context, note, isLong } = describeContext(finding, phases, soak)
+  const causes = [note, finding.cause].filter((text) => text !== undefined)
   return {
     ...addNote(finding, context),
+    // The report always has the context, but a diagram only needs it if the run's length is the best clue.
+    ...((!isLong || note !== undefined) && { note: finding.note }),
     ...(causes.length > 0 && { cause: causes.map(asSentence).join(' ') }),
   }
 }
@@ -117,19 +116,19 @@ function phasesUntil(phases: readonly Phase[], end: Millis): readonly Phase[] {
     })
 }
 
+const longRun = { operations: 16, time: 60_000 }
+
 function describeContext<E extends Evidence>(
   finding: Finding,
   phases: readonly Phase[],
   { unit }: Soak<E>,
-): { readonly context: string; readonly note?: string } {
+): { readonly context: string; readonly isLong: boolean; readonly note?: string | undefined } {
   const time = failureTime(finding)
   const started = phasesUntil(phases, time).filter(({ every }) => every > 0)
   const last = started.at(-1)
-  if (last === undefined || time === Infinity) return { context: 'This happened in a soak test.' }
+  if (last === undefined || time === Infinity) return { context: 'This happened in a soak test.', isLong: false }
   const count = started.reduce((sum, { times, by }) => sum + (by > 0 ? times : 0), 0)
   const context = `This happened ${inWords(time)} into a soak test (${unit} so far: ${count}).`
-  // The default note is about bugs that take many operations to show, so it would mislead after the first one.
-  if (count === 1 && started.length === 1 && last.note === undefined) return { context }
-  const note = last.note?.(last.n + (last.times - 1) * last.by) ?? defaultNote
-  return { context, note }
+  const isLong = count >= longRun.operations || time >= longRun.time
+  return { context, isLong, note: last.note?.(last.n + (last.times - 1) * last.by) }
 }

@@ -1,4 +1,4 @@
-import type { Message } from '../core/data.ts'
+import type { InvalidData, Message } from '../core/data.ts'
 import { groupBy } from '../core/group-by.ts'
 import { mean } from '../core/statistics.ts'
 import type { Trace, TracedEvent } from '../core/trace.ts'
@@ -6,11 +6,12 @@ import { stepsTo, type Step } from '../measures/why.ts'
 import type { RunSpec } from '../scenarios/run.ts'
 import { describeThrow, missingExport } from './calls.ts'
 import type { Finding, Measurement, Outcome, SubjectFactory } from './contract.ts'
+import type { Focus } from './diagram/focus.ts'
 import { labelOf, timerLabel } from './diagram/labels.ts'
 import { defaultLimits, gather, type Evidence, type RunLimits } from './evidence.ts'
 import { ms } from './format.ts'
 import { likelyCause } from './likely-cause.ts'
-import { nameAddresses } from './name-addresses.ts'
+import { noteAddress } from './note-address.ts'
 import type { Property } from './property.ts'
 import { show } from './subject/show.ts'
 import { smallerSpecs } from './shrink.ts'
@@ -103,7 +104,7 @@ export function firstFinding<E extends Evidence>(
   properties: readonly Property<E>[],
   limits = defaultLimits,
 ): Finding | undefined {
-  if (evidence.failure !== undefined) return nameAddresses(crashFinding(evidence, evidence.failure), evidence)
+  if (evidence.failure !== undefined) return noteAddress(crashFinding(evidence, evidence.failure), evidence)
   const withinLimits = staysWithinLimits(limits)
   for (const { title, check, measure } of [...properties, withinLimits]) {
     const violation = check(evidence)
@@ -117,7 +118,7 @@ export function firstFinding<E extends Evidence>(
     const why = violation.why ?? relevantStepsTo(evidence, violation.at ?? 0)
     const columns = (nodeNames ?? nodeOrder) && { focus: { nodeNames: nodeNames ?? [], nodeOrder: nodeOrder ?? [] } }
     const finding = toFinding({ ...violation, cause, why, measured }, { property: title, spec, ...columns })
-    return nameAddresses(addNote(finding, cutShort && `Note that ${cutShort.happened}.`), evidence)
+    return noteAddress(addNote(finding, cutShort && `Note that ${cutShort.happened}.`), evidence)
   }
   return undefined
 }
@@ -196,13 +197,23 @@ async function checkCandidate<E extends Evidence>(
 }
 
 function crashFinding(evidence: Evidence, { error, event, node }: NonNullable<Evidence['failure']>): Finding {
-  const { trace, spec } = evidence
+  const { trace, spec, nodeNames } = evidence
   if (error.name === 'MissingExport') return { ...missingExport(error), spec }
   const handled = event <= trace.length ? trace.event(event) : undefined
   const during = handled === undefined ? 'an event' : describeEvent(handled) + injectionNote(trace, event)
   const cause = likelyCause(error, handled?.kind === 'message' ? (handled.subject as Message) : undefined)
   const { but, note = [] } = describeThrow(error)
-  const notes = [note, handled?.kind === 'message' ? `The message was ${show(handled.subject)}.` : []].flat()
+  const should = `Node ${node} should handle ${handled ? nameEvent(handled) : 'every event'}`
+  const focus =
+    error.invalid === undefined
+      ? { sentence: { should, but } }
+      : describeInvalidOutput(node, error.message, error.invalid)
+  // An ordinary message is rarely the reason for an exception, but one that the test made up often is.
+  const isSuspect = handled?.kind === 'message' && injectionNote(trace, event) !== ''
+  const notes = [
+    error.invalid ? [] : note,
+    isSuspect ? `The incoming message was ${show(handled.subject)}.` : [],
+  ].flat()
   const position = locateThrow(error.stack)
   return {
     kind: 'crashed',
@@ -210,7 +221,7 @@ function crashFinding(evidence: Evidence, { error, event, node }: NonNullable<Ev
     ...(position && { thrown: { ...position, message: error.message } }),
     rule: 'code/handler-throws',
     property: 'handlers never throw, regardless of their input',
-    focus: { sentence: { should: `Node ${node} should handle ${handled ? nameEvent(handled) : 'every event'}`, but } },
+    focus: { ...focus, thrownIn: event, ...(nodeNames && { nodeNames }) },
     ...(notes.length > 0 && { note: notes.join(' ') }),
     expected: `node ${node} to handle ${during}`,
     happened: `it threw ${error.name}: ${error.message}${position ? `, at ${position.file}:${position.line}` : ''}`,
@@ -229,6 +240,15 @@ function lastMessageBeforeTimer(trace: Trace, event: number, node: number): read
   const received = [...trace.events()].findLast(({ kind, ...each }) => kind === 'message' && each.node === node)
   const isInChain = trace.chain(event).some(({ number }) => number === received?.number)
   return received === undefined || isInChain ? [] : stepsTo(trace, received.number).slice(-1)
+}
+
+function describeInvalidOutput(node: number, message: string, { path }: InvalidData): Focus {
+  // A relay's envelope has the student's message in its own `message` field.
+  const but = message.replace('message.message', 'message')
+  return {
+    sentence: { should: `Node ${node} should output only valid data`, but },
+    fields: path.split('.').slice(-1),
+  }
 }
 
 function nameEvent({ kind, subject }: TracedEvent): string {

@@ -40,6 +40,8 @@ interface Output {
 interface Deviation extends Pick<Pointers, 'packet' | 'report' | 'mark' | 'comparison' | 'blamesCaller'> {
   readonly should: string
   readonly did: string
+  /** Replaces the rule in the headline if only one field is wrong, because the rest of the rule was followed. */
+  readonly correction?: string
 }
 
 /** Returns the violation at the event with this number, or undefined if its handler reacted as expected. */
@@ -60,6 +62,9 @@ export function checkEvent(evidence: Evidence, at: number, expectation: Expectat
   const quotesInput = expectation.rejects === true || output.reports.some((each) => each.event === 'malformed')
   const input = quotesInput ? `received ${show(event.subject)}` : describeInput(event)
   const isPlainRejection = expectation.rejects && goal === deviation.should
+  const namesField = comparison?.name !== undefined && expectation.should?.includes(comparison.name) === true
+  const rule = isPlainRejection ? "report this message as 'malformed' and do nothing else" : goal
+  const isFalseAlarm = quotesInput && needsValidInput(expectation)
   const found = {
     rule: expectation.rejects && 'input/reject-malformed',
     comparison,
@@ -67,10 +72,9 @@ export function checkEvent(evidence: Evidence, at: number, expectation: Expectat
     ...facts,
     expected: `node ${event.node} ${goal.startsWith('not ') ? `not to ${goal.slice(4)}` : `to ${goal}`}`,
     happened: `at ${ms(event.time)} node ${event.node} ${input} and ${did}`,
-    sentence: {
-      should: `Node ${event.node} should ${isPlainRejection ? "report this message as 'malformed' and do nothing else" : goal}`,
-      but: `it ${did}`,
-    },
+    sentence: isFalseAlarm
+      ? { should: `Node ${event.node} should accept this valid message`, but: "it reported it as 'malformed'" }
+      : { should: `Node ${event.node} should ${namesField ? rule : (deviation.correction ?? rule)}`, but: `it ${did}` },
     note: quotesInput ? `The message was ${show(event.subject)}.` : undefined,
     at,
     packet,
@@ -78,6 +82,10 @@ export function checkEvent(evidence: Evidence, at: number, expectation: Expectat
     mark,
   }
   return addNote(found, note)
+}
+
+function needsValidInput({ sends, reports }: Reaction): boolean {
+  return reports?.name !== 'malformed' && (sends ?? reports) !== undefined
 }
 
 function checkRejection({ subject }: TracedEvent, output: Output): Deviation | undefined {
@@ -111,7 +119,20 @@ function checkReports({ reports: wanted, neverReports }: Reaction, { reports }: 
       exactly !== undefined && named.length === 1
         ? { expected: show(exactly), actual: show(named[0]!.detail) }
         : undefined,
+    ...(named.length === 1 && correctReport(named[0]!, detail)),
   }
+}
+
+/** Narrows a wrong report down to its only wrong field. */
+function correctReport({ event, detail }: TracedReport, wanted: unknown): Partial<Deviation> | undefined {
+  const actual = fieldsOf(detail)
+  const expected = Array.isArray(wanted) ? {} : fieldsOf(wanted)
+  const [name, ...others] = Object.keys(expected).filter(
+    (field) => firstDifference(expected[field], actual[field]) !== undefined,
+  )
+  if (name === undefined || others.length > 0) return undefined
+  const comparison = { name, expected: show(expected[name]), actual: show(actual[name]) }
+  return { correction: `report '${event}' with ${name}: ${comparison.expected}`, mark: `wrong ${name}`, comparison }
 }
 
 function checkPackets({ sends, packets, neverSends }: Reaction, { sent, reports }: Output): Deviation | undefined {
@@ -141,7 +162,8 @@ function checkPackets({ sends, packets, neverSends }: Reaction, { sent, reports 
     const actual = show(fieldsOf(similar.message)[field])
     const did = `${describeSend(similar)} with ${field}: ${actual}`
     const comparison = { name: field, expected: show(fieldsOf(fields)[field]), actual }
-    return { should, did, packet: similar, mark: `wrong ${field}`, comparison }
+    const correction = `send ${fields.type} with ${field}: ${comparison.expected}`
+    return { should, did, correction, packet: similar, mark: `wrong ${field}`, comparison }
   }
   if (similar !== undefined) return { should, did: describeSend(similar), packet: similar, mark: 'wrong receiver' }
   if (packets !== undefined && others.length > 0)

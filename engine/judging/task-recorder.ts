@@ -9,7 +9,7 @@ import type { SourceFiles } from './diagram/search-source.ts'
 import { excerptAround, formatLogLine, nameNodes, type LogLine } from './debug/log-lines.ts'
 import { describeSharedVariables } from './debug/shared-variables.ts'
 import { SubjectRecorder, type RecordedLine, type SubjectOperation } from './debug/subject-recorder.ts'
-import { investigate, type Clues } from './history/investigate.ts'
+import { investigate, investigateCall, type Clues } from './history/investigate.ts'
 
 /** Everything that a debugger needs to repeat a failing run without the simulator. It's plain data. */
 export interface FailingRun extends FailureLocation {
@@ -116,7 +116,7 @@ export class TaskRecorder {
     const diagram = drawFailure(annotated, {
       sources,
       replay: located?.replay,
-      clues: located?.replay && (await this.#investigate(finding, located.replay)),
+      clues: located && (await this.#investigate(finding, located)),
       operation: located && recorder?.operations[located.location.index],
       error: recorder?.lastError,
       nodeOf: located?.replay?.evidence.nodeOf ?? recorder?.nodeOf,
@@ -124,11 +124,14 @@ export class TaskRecorder {
     return { ...annotated, diagram }
   }
 
-  async #investigate(finding: Finding, replay: Replay): Promise<Clues> {
-    const { recorder, options } = this.#latest!
+  async #investigate(finding: Finding, { replay, location }: LocatedFailure): Promise<Clues> {
+    if (this.#latest === undefined) return {}
+    const { recorder, options } = this.#latest
+    const createSubject = (): Promise<Subject> => this.#createSubject(options)
     this.#isReplaying = true
     try {
-      return await investigate(finding, replay, () => this.#createSubject(options), recorder.nodeOf)
+      if (replay !== undefined) return await investigate(finding, replay, createSubject, recorder.nodeOf)
+      return finding.why.length > 0 ? await investigateCall(recorder.operations, location.index, createSubject) : {}
     } finally {
       this.#isReplaying = false
     }

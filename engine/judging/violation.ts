@@ -9,7 +9,7 @@ export interface Violation extends Pointers, Pick<Finding, 'rule' | 'note'> {
   readonly expected: string
   /** Only facts from the run. Format the student's values with `show`, so that their types are visible. */
   readonly happened: string
-  /** A likely explanation. Word it as a guess unless the run proves it, because a check can't see the code. */
+  /** A pattern in the run that singles out one mistake. Don't guess, because a check can't see the code. */
   readonly cause?: string | undefined
   /**
    * The event that shows the violation. If something failed to happen, use the last related event rather than the
@@ -50,6 +50,12 @@ export function addNote<T extends Pick<Violation, 'happened' | 'note'>>(failure:
   }
 }
 
+/** Replaces the first half of a general headline, such as that of an exception, with what the check knows. */
+export function withShould(finding: Finding, should: string): Finding {
+  const but = finding.focus?.sentence?.but ?? finding.happened
+  return { ...finding, focus: { ...finding.focus, sentence: { should, but } } }
+}
+
 /** Completes a violation, for a check that calls the code itself. By default, `kind` is `failed`. */
 export function toFinding<Context extends Partial<Finding>>(
   { rule, expected, happened, note, cause, at = 0, why = [], ...pointers }: Violation,
@@ -70,10 +76,21 @@ export function toFinding<Context extends Partial<Finding>>(
 
 /** A violation may have other fields, and those might not survive being sent to another thread. */
 function pickPointers(pointers: Pointers): Pointers {
-  const { sentence, packet, report, timer, due, mark, method, nodes, neglected, related } = pointers
-  const { blamesCaller, about, forgot, comparison, measured, figure } = pointers
-  const inSequence = { blamesCaller, packet, report, timer, due, mark, nodes, neglected, related }
-  return withoutUndefined({ sentence, method, about, forgot, comparison, measured, figure, ...inSequence })
+  const { sentence, packet, report, timer, due, mark, method, nodes, nodeOrder, neglected, related } = pointers
+  const { blamesCaller, about, forgot, comparison, measured, figure, background, fields, state } = pointers
+  const inSequence = { blamesCaller, packet, report, timer, due, mark, nodes, nodeOrder, neglected, related }
+  const selection = { background, fields, state }
+  return withoutUndefined({
+    sentence,
+    method,
+    about,
+    forgot,
+    comparison,
+    measured,
+    figure,
+    ...inSequence,
+    ...selection,
+  })
 }
 
 function withoutUndefined<T extends object>(fields: T): Partial<T> {

@@ -77,7 +77,8 @@ export function wellFormed({
   rejectsOtherTypes = false,
   suspectsOtherTypes = false,
 }: OutputShapes): Property {
-  const [messageShapes, reportShapes] = [shapesByName(messages), shapesByName(reports)]
+  const messageShapes = shapesByName(messages)
+  const reportShapes = shapesByName(reports)
   const knownType = record({ type: oneOf(Object.keys(messages)) })
 
   function checkMessages(evidence: Evidence): Violation | undefined {
@@ -111,7 +112,8 @@ export function wellFormed({
   return {
     title: 'messages and reports have the documented fields and types',
     check(evidence) {
-      const [inMessage, inReport] = [checkMessages(evidence), checkReports(evidence)]
+      const inMessage = checkMessages(evidence)
+      const inReport = checkReports(evidence)
       return (inReport?.at ?? Infinity) < (inMessage?.at ?? Infinity) ? inReport : inMessage
     },
     suspect(evidence) {
@@ -141,12 +143,19 @@ function isLabHandler({ trace, labNodes }: Evidence, node: number, event: number
 function violationAt({ trace }: Evidence, at: number, action: string, mismatch: Mismatch): Violation {
   const { expected, happened, path, wanted, actual } = mismatch
   const { time, node, kind, subject } = trace.event(at)
+  const [, field = ''] = path.split(/[.[]/)
   const input = kind === 'message' ? ` It was handling ${show(subject)}.` : ''
   return {
     sentence: { should: `\`${path}\` should be ${wanted}`, but: `it's ${actual}` },
-    note: `Node ${node} ${action}.${input}`,
+    // A missing field may be there under another name.
+    note: actual === 'undefined' ? `Node ${node} ${action}.` : describeCopy(subject, field, actual),
+    fields: [field],
     expected,
     happened: `at ${ms(time)} node ${node} ${action}, where ${happened}.${input}`,
     at,
   }
+}
+
+function describeCopy(input: unknown, field: string, actual: string): string | undefined {
+  return show(fieldsOf(input)[field]) === actual ? `The handler's input had the same \`${field}\`.` : undefined
 }

@@ -30,7 +30,9 @@ interface Outgoing {
 
 /** Timers with this prefix belong to the machine. A protocol's timer that happens to have it is escaped. */
 const prefix = 'machine:'
-const [cpuTimer, linkTimer, escapedTimer] = [`${prefix}cpu`, `${prefix}link`, `${prefix}own:`]
+const cpuTimer = `${prefix}cpu`
+const linkTimer = `${prefix}link`
+const escapedTimer = `${prefix}own:`
 const maxDelay = { min: 0, max: 1e9 }
 
 /**

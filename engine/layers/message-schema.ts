@@ -144,7 +144,8 @@ export function sizedMessages<const K extends { readonly [type: string]: Fields 
 }
 
 function createFieldValidator(fields: Fields): (value: object) => boolean {
-  const [names, shapes] = [Object.keys(fields), Object.values(fields)]
+  const names = Object.keys(fields)
+  const shapes = Object.values(fields)
   return (value) => {
     for (let i = 0; i < names.length; i++) {
       if (!shapes[i]!((value as { readonly [name: string]: unknown })[names[i]!])) return false

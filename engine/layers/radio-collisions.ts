@@ -33,7 +33,10 @@ export class Air implements Rule {
     const signal = { channel: this.#channelOf(packet), until: time + this.#airtimeMs, hasCollided: false }
     for (const [sender, other] of signalsBySender) {
       if (other.until < time) signalsBySender.delete(sender)
-      else if (other.until > time && other.channel === signal.channel) signal.hasCollided = other.hasCollided = true
+      else if (other.until > time && other.channel === signal.channel) {
+        signal.hasCollided = true
+        other.hasCollided = true
+      }
     }
     signalsBySender.set(from, signal)
     return pass

@@ -26,7 +26,8 @@ export function clustering(topology: Topology): Clustering {
   const links = undirectedLinks(topology)
   const { triangles, atNode } = countTriangles(links)
   const local = new Float64Array(size)
-  let [sum, pairs] = [0, 0]
+  let sum = 0
+  let pairs = 0
   for (let node = 0; node < size; node++) {
     const degree = links.starts[node + 1]! - links.starts[node]!
     const neighborPairs = (degree * (degree - 1)) / 2

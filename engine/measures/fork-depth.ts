@@ -13,11 +13,14 @@ import { exp } from '../core/deterministic-math.ts'
 export function expectedForkDepth(one: number, other: number): number {
   checkNumber('one', one, { min: 0, max: Number.MAX_VALUE })
   checkNumber('other', other, { min: 0, max: Number.MAX_VALUE })
-  const [smallMean, largeMean] = [Math.min(one, other), Math.max(one, other)]
+  const smallMean = Math.min(one, other)
+  const largeMean = Math.max(one, other)
   if (largeMean > 500) return smallMean
   let depth = 0
-  let [smallTerm, largeTerm] = [exp(-smallMean), exp(-largeMean)]
-  let [smallTail, largeTail] = [1 - smallTerm, 1 - largeTerm]
+  let smallTerm = exp(-smallMean)
+  let largeTerm = exp(-largeMean)
+  let smallTail = 1 - smallTerm
+  let largeTail = 1 - largeTerm
   for (let k = 1; k < 10_000 && smallTail > 1e-12; k++) {
     depth += smallTail * Math.max(largeTail, 0)
     smallTerm *= smallMean / k

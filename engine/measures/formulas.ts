@@ -108,7 +108,8 @@ export function fragmentAvailability(needed: number, total: number, up: number):
   // logarithms.
   const odds = up / (1 - up)
   const mode = Math.min(Math.floor((total + 1) * up), total)
-  let [all, tail] = [0, 0]
+  let all = 0
+  let tail = 0
   for (let count = mode, term = 1; count <= total && term > 0; count++) {
     all += term
     if (count >= needed) tail += term

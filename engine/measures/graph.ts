@@ -52,7 +52,9 @@ export interface DegreeDistribution {
 /** Summarizes the output of {@link degrees} or {@link inDegrees}. Requires at least one node. */
 export function degreeDistribution(values: ArrayLike<number>): DegreeDistribution {
   checkInteger('number of nodes', values.length, { min: 1, max: 2 ** 31 - 1 })
-  let [min, max, sum] = [Infinity, 0, 0]
+  let min = Infinity
+  let max = 0
+  let sum = 0
   for (let node = 0; node < values.length; node++) {
     const degree = values[node]!
     if (!(Number.isInteger(degree) && degree >= 0)) {
@@ -111,7 +113,9 @@ export function pathLength(topology: Topology, { sources, random }: PathLengthOp
   const search = new BreadthFirstSearch(topology)
   const sums = new Float64Array(starts.length)
   const counts = new Float64Array(starts.length)
-  let [sum, count, longest] = [0, 0, 0]
+  let sum = 0
+  let count = 0
+  let longest = 0
   for (let i = 0; i < starts.length; i++) {
     counts[i] = search.run(starts[i]!) - 1
     sums[i] = search.sum

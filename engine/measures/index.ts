@@ -1,5 +1,5 @@
 /** Network metrics, and the formulas from the literature that predict them. */
-export { mean, median, percentile } from '../core/statistics.ts'
+export { mean, median, percentile, sum } from '../core/statistics.ts'
 export { cliqueTrust, type CliqueModel } from './clique-trust.ts'
 export { clustering, type Clustering } from './clustering.ts'
 export { bucketsReached, captureOdds, predictedEclipse, type EclipseModel } from './eclipse-odds.ts'
@@ -53,4 +53,4 @@ export {
 } from './why.ts'
 export * from './coded-storage.ts'
 export type * from './telemetry.ts'
-export * from './released-names.ts'
+export * from '../compat/measures.ts'

@@ -35,8 +35,10 @@ export class KleinbergGrid {
     let hops = 0
     for (; x !== 0 || y !== 0; hops++) {
       const [dx, dy] = this.#offset(this.#contacts.draw(random))
-      if (this.#distance(x - dx, y - dy) < this.#distance(x, y) - 1) [x, y] = [this.#wrap(x - dx), this.#wrap(y - dy)]
-      else if (x !== 0) x -= Math.sign(x)
+      if (this.#distance(x - dx, y - dy) < this.#distance(x, y) - 1) {
+        x = this.#wrap(x - dx)
+        y = this.#wrap(y - dy)
+      } else if (x !== 0) x -= Math.sign(x)
       else y -= Math.sign(y)
     }
     return hops
@@ -49,7 +51,8 @@ export class KleinbergGrid {
   *edges(contacts: number, random: Random): Generator<[from: number, to: number]> {
     const side = this.#side
     for (let node = 0; node < side * side; node++) {
-      const [x, y] = [node % side, Math.floor(node / side)]
+      const x = node % side
+      const y = Math.floor(node / side)
       yield [node, y * side + ((x + 1) % side)]
       yield [node, ((y + 1) % side) * side + x]
       for (let i = 0; i < contacts; i++) {

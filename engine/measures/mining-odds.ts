@@ -76,7 +76,8 @@ export function whitePaperOdds({ share, confirmations }: DoubleSpendModel): numb
 export function selfishRevenue(share: number, reach: number): number {
   checkNumber('share', share, { min: 0, max: 0.5 })
   checkNumber('reach', reach, { min: 0, max: 1 })
-  const [a, b] = [share, 1 - share]
+  const a = share
+  const b = 1 - share
   return (a * b * b * (4 * a + reach * (1 - 2 * a)) - a * a * a) / (1 - a * (1 + (2 - a) * a))
 }
 

@@ -86,7 +86,8 @@ export class PeerLinks implements Observer {
       readonly isOutgoing?: unknown
     }
     if (typeof peer !== 'number') return
-    const [links, known] = [this.#links[node]!, this.#known[node]!]
+    const links = this.#links[node]!
+    const known = this.#known[node]!
     if (event === 'connected') links.set(peer as Address, { isOutgoing: isOutgoing === true, since: time })
     else if (event === 'disconnected') links.delete(peer as Address)
     else if (event === 'forgot') known.delete(peer as Address)

@@ -11,7 +11,8 @@ import { pow } from '../core/deterministic-math.ts'
 export function expectedLargestGroup(degrees: ArrayLike<number>, isLeft: (node: number) => boolean): number {
   checkInteger('number of nodes', degrees.length, { min: 1, max: 1e7 })
   const survivorsByDegree = new Map<number, number>()
-  let [degreeSum, survivorCount] = [0, 0]
+  let degreeSum = 0
+  let survivorCount = 0
   for (let node = 0; node < degrees.length; node++) {
     const degree = degrees[node]!
     degreeSum += degree

@@ -38,7 +38,9 @@ export function runSnowball(
   const wins = [new Uint32Array(size), new Uint32Array(size)] as const
   const lastWinner = new Uint8Array(size)
   const streak = new Uint32Array(size)
-  let [round, decided, sum] = [0, 0, 0]
+  let round = 0
+  let decided = 0
+  let sum = 0
   while (decided < size) {
     round++
     const next = colors.slice()

@@ -9,7 +9,10 @@ export class WeightedChoice {
   constructor(weights: ArrayLike<number>) {
     this.upTo = new Float64Array(weights.length)
     let sum = 0
-    for (let i = 0; i < weights.length; i++) this.upTo[i] = sum += weights[i]!
+    for (let i = 0; i < weights.length; i++) {
+      sum += weights[i]!
+      this.upTo[i] = sum
+    }
     if (!(sum > 0 && sum < Infinity))
       throw new RangeError(`the weights add up to ${sum}; their sum must be finite and greater than 0`)
   }

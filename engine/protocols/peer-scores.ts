@@ -144,7 +144,10 @@ export class PeerScores<Key = number> {
     for (const [peer, record] of this.#records) {
       const { score } = this.#applyDecay(record, now)
       const priority = this.#isBlocked(record, now) ? 1e13 : Math.abs(score)
-      if (priority < lowestPriority) [candidate, lowestPriority] = [peer, priority]
+      if (priority < lowestPriority) {
+        candidate = peer
+        lowestPriority = priority
+      }
     }
     this.#records.delete(candidate as Key)
   }

@@ -26,8 +26,8 @@ export const hello = defineScenario({
   actions: { ...crashAndRestart(node), inject: nodeActions.inject },
   states: [
     { id: 'silent', label: 'no reply yet', tone: 'idle' },
-    { id: 'answered', label: 'replied', tone: 'a' },
-    { id: 'greeter', label: 'greeter', tone: 'd' },
+    { id: 'answered', label: 'replied', tone: 'good' },
+    { id: 'greeter', label: 'greeter', tone: 'special' },
     { id: 'down', label: 'crashed', tone: 'dead' },
   ],
   measures: [
@@ -38,8 +38,8 @@ export const hello = defineScenario({
     click: 'restart',
     doubleClick: 'crash',
     messages: [
-      { type: 'hello', label: 'hello', tone: 'd' },
-      { type: 'welcome', label: 'welcome', tone: 'a' },
+      { type: 'hello', label: 'hello', tone: 'special' },
+      { type: 'welcome', label: 'welcome', tone: 'good' },
     ],
     marks: [],
   },

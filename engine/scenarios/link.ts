@@ -60,7 +60,7 @@ export interface RunLink extends LinkNotes {
  */
 export function toLink(spec: RunSpec, notes: LinkNotes = {}, playground?: string): string {
   const { playhead, fingerprint, version = engineVersion, code, node, event, failure } = notes
-  const { scenario, seed, parameters = {}, actions = [], lab } = spec
+  const { scenario, seed, parameters = {}, actions = [], lab, labOptions } = spec
   const definitions = findScenario(scenario).parameters
   const fields: [string, string][] = [['seed', String(seed)]]
   if (lab !== undefined) fields.push(['lab', lab])
@@ -74,6 +74,7 @@ export function toLink(spec: RunSpec, notes: LinkNotes = {}, playground?: string
     if (!Object.hasOwn(definitions, name)) throw new UnknownParameter(name, Object.keys(definitions), scenario)
     fields.push([name, formatParameter(definitions[name]!, value)])
   }
+  if (labOptions !== undefined) fields.push(['lab-options', JSON.stringify(labOptions, replaceBytes)])
   for (const { time, after, input } of actions) {
     const position = after === undefined ? `${time}` : `${time}+${after}`
     fields.push(['do', `${input.action}@${position}~${JSON.stringify(input.with, replaceBytes)}`])
@@ -111,12 +112,14 @@ export function readLink(link: string): RunLink {
   const actions: Recorded<ActionInput>[] = []
   let seed: number | undefined
   let lab: string | undefined
+  let labOptions: RunSpec['labOptions']
   const notes: { -readonly [K in keyof LinkNotes]: LinkNotes[K] } = {}
   for (const field of query.split(/[;&]/).filter((part) => part !== '')) {
     const [name = '', raw = ''] = field.split(/=(.*)/s)
     const value = decode(name, raw)
     if (name === 'seed') seed = value === '' ? NaN : Number(value)
     else if (name === 'lab') lab = value
+    else if (name === 'lab-options') labOptions = parseObject(value, 'lab options')
     else if (name === 'at') notes.playhead = parseTime(value)
     else if (name === 'fingerprint' || name === 'version' || name === 'code') notes[name] = value
     else if (name === 'at-node') notes.node = parseIndex(name, value)
@@ -129,7 +132,17 @@ export function readLink(link: string): RunLink {
   if (seed === undefined || !Number.isSafeInteger(seed) || seed < 0) {
     throw new RangeError(`the link's seed is ${describe(seed)}; it must be a non-negative integer`)
   }
-  return { spec: { scenario: id, seed, parameters, actions, ...(lab === undefined ? {} : { lab }) }, ...notes }
+  return {
+    spec: {
+      scenario: id,
+      seed,
+      parameters,
+      actions,
+      ...(lab === undefined ? {} : { lab }),
+      ...(labOptions && { labOptions }),
+    },
+    ...notes,
+  }
 }
 
 /** Undoes common mangling: line wrapping, surrounding punctuation, tracking parameters, and unnecessary escapes. */
@@ -153,7 +166,7 @@ function parseAction(text: string): Recorded<ActionInput> {
   return {
     time: parseTime(time ?? ''),
     ...(after === undefined ? {} : { after: Number(after) }),
-    input: { action, with: parseObject(values ?? '') },
+    input: { action, with: parseObject(values ?? '', 'action arguments') },
   }
 }
 
@@ -170,14 +183,14 @@ function parseIndex(name: string, text: string): number {
   throw new RangeError(`the link's ${name} is ${describe(text)}; it must be a non-negative integer`)
 }
 
-function parseObject(text: string): { readonly [name: string]: Data } {
+function parseObject(text: string, name: string): { readonly [name: string]: Data } {
   try {
     const value: unknown = JSON.parse(text, reviveBytes)
     if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value as { [name: string]: Data }
   } catch {
     // Fall through to the error below. The parser's details wouldn't help the user.
   }
-  throw new RangeError(`the link has invalid action arguments ${describe(text)}; they must be a JSON object`)
+  throw new RangeError(`the link has invalid ${name} ${describe(text)}; they must be a JSON object`)
 }
 
 /** JSON has no byte arrays, so we encode them as objects, such as `{"$hex":"01ff"}`. */

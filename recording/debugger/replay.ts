@@ -85,7 +85,10 @@ export function replay(
   logs = []
   try {
     const run = new Run(spec, {
-      substitute: (host, setup) => ((nodeOf ??= setup.nodeOf), create(host, setup)),
+      substitute: (host, setup) => {
+        nodeOf ??= setup.nodeOf
+        return create(host, setup)
+      },
       observe: () => (observer === undefined ? [clock] : [clock, observer]),
     })
     while (run.finish({ maxEvents: eventsPerSlice }) === 'events') {

@@ -46,7 +46,7 @@ export class Tracer {
   /** @param exports The exports of code that was loaded with {@link closures}. */
   attach(exports: Record<string, unknown>, locator?: SourceLocator): LocalSubject {
     this.#locator = locator
-    return (this.#subject = new LocalSubject(exports, {
+    this.#subject = new LocalSubject(exports, {
       variablesOf: (object) => {
         if (typeof object === 'function') this.#reachable.add(object)
         return [...this.closures.variablesOf(object), ...builtInStateOf(object)]
@@ -57,7 +57,8 @@ export class Tracer {
       onEffect: (node, effect) => {
         if (node === this.tracedNode) this.#callSites.set(effect, locator?.findTopFrame(currentStack()))
       },
-    }))
+    })
+    return this.#subject
   }
 
   /** Describes the call that just ended. Returns undefined if the code isn't attached, as with WebAssembly. */

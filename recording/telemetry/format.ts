@@ -10,7 +10,8 @@ export function formatValue(value: number | null | undefined, unit: TelemetryUni
   if (unit === 'ratio') return `${round(100 * value)}%`
   if (unit === 'ms') return Math.abs(value) < 999.5 ? `${round(value)} ms` : `${round(value / 1000)} s`
   if (unit !== 'bytes' && unit !== 'bytes/s') return round(value)
-  let [scaled, prefix] = [value, 0]
+  let scaled = value
+  let prefix = 0
   for (; Math.abs(scaled) >= 999.5 && prefix < bytePrefixes.length - 1; prefix++) scaled /= 1000
   return `${round(scaled)} ${bytePrefixes[prefix]}${unit === 'bytes' ? '' : '/s'}`
 }

@@ -2,9 +2,13 @@ import type { EventLog, EventName, RawEvent } from './event-log.ts'
 import { hasAt } from './name-table.ts'
 
 const encoder = new TextEncoder()
-const [quote, backslash, brace, zero] = [0x22, 0x5c, 0x7d, 0x30]
-/** The literal text before and after the event type's number. */
-const [typePrefix, peerIdPrefix] = [encoder.encode('{"type":'), encoder.encode(',"peerID":"')]
+const quote = 0x22
+const backslash = 0x5c
+const brace = 0x7d
+const zero = 0x30
+// The literal text before and after the event type's number.
+const typePrefix = encoder.encode('{"type":')
+const peerIdPrefix = encoder.encode(',"peerID":"')
 const timestampPrefix = encoder.encode('","timestamp":')
 /** Maps the event type's digit to the literal text that precedes the payload's first value. */
 const payloadPrefixes: { readonly [digit: number]: { readonly field: EventName; readonly text: Uint8Array } } = {
@@ -14,7 +18,8 @@ const payloadPrefixes: { readonly [digit: number]: { readonly field: EventName; 
   [zero + 7]: payloadPrefix('sendRPC', 'sendTo'),
   [zero + 8]: payloadPrefix('dropRPC', 'sendTo'),
 }
-const [receivedFromPrefix, topicPrefix] = [encoder.encode(',"receivedFrom":"'), encoder.encode(',"topic":"')]
+const receivedFromPrefix = encoder.encode(',"receivedFrom":"')
+const topicPrefix = encoder.encode(',"topic":"')
 
 /**
  * A fast path for the most frequent lines, if they're formatted exactly as go-libp2p-pubsub writes them. It works on
@@ -48,7 +53,10 @@ export function readEventLine(line: Uint8Array, { peers, messages, topics }: Eve
     const end = endOfString(line, start)
     if (end < 0) return undefined
     if (!isPeer) topics.ofText(line, start, end)
-    else [peerStart, peerEnd] = [start, end]
+    else {
+      peerStart = start
+      peerEnd = end
+    }
     at = end + 1
   }
   if (!isRpc && at !== line.length - 2) return undefined

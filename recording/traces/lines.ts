@@ -1,7 +1,8 @@
 import { detectUtf16 } from '../../shared/decode-text.ts'
 
 const encoder = new TextEncoder()
-const [lineFeed, carriageReturn] = [0x0a, 0x0d]
+const lineFeed = 0x0a
+const carriageReturn = 0x0d
 
 /** Splits a stream of chunks into UTF-8 lines. */
 export class LineSplitter {

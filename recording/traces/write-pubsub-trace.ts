@@ -102,7 +102,8 @@ export class PubsubTraceWriter implements Observer {
     // The simulator has microsecond resolution. We build a string because nanoseconds since 1970 don't fit in a double.
     const micros = Math.round(time * 1000)
     const timestamp = `${epochSeconds + Math.floor(micros / 1e6)}${String(micros % 1e6).padStart(6, '0')}000`
-    const [type, id] = [types[field], this.#peerIdOf(node)]
+    const type = types[field]
+    const id = this.#peerIdOf(node)
     this.#write(`{"type":${type},"peerID":"${id}","timestamp":${timestamp},"${field}":${JSON.stringify(detail)}}`)
   }
 

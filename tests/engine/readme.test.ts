@@ -36,7 +36,8 @@ describe('README heartbeat protocol', () => {
     for (let seed = 0; seed < 20; seed++) {
       const missed = missedUntilItJoins(seed)
       expect(new Set(missed.map(({ node }) => node))).toEqual(new Set([0, 18]))
-      const [first, last] = [missed[0]!.time, missed.at(-1)!.time]
+      const first = missed[0]!.time
+      const last = missed.at(-1)!.time
       expect(first).toBeGreaterThan(3000)
       expect(last).toBeLessThan(5000 + 1000 + 50) // The join time, plus one heartbeat period and the latency.
     }
@@ -82,7 +83,8 @@ describe('README heartbeat scenario', () => {
   })
 
   test('a node that joins late is suspected only until it joins', () => {
-    const [none, some] = [createWorld({}), createWorld({ late: 2 })]
+    const none = createWorld({})
+    const some = createWorld({ late: 2 })
     for (const world of [none, some]) world.simulation.runUntil(15_000)
     expect(none.measures()['suspicions']).toBe(0)
     expect(some.measures()['suspicions']).toBeGreaterThan(0)

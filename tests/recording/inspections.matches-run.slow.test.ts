@@ -25,9 +25,12 @@ const parameters: { readonly [scenario: string]: RunSpec['parameters'] } = {
 /** Overrides for actions whose default node is invalid in these small networks. */
 const actionOverrides: { readonly [action: string]: ActionInput['with'] } = { rent: { node: 28 } }
 
+/** These actions are errors in their scenario's default stage. */
+const stageActions = ['forge', 'fork']
+
 /** Schedules each action once with its defaults, evenly spaced over the first `end` ms. */
-function scheduleActions({ actions }: Scenario, end: number): Recorded<ActionInput>[] {
-  const names = Object.keys(actions)
+function scheduleActions({ id, actions }: Scenario, end: number): Recorded<ActionInput>[] {
+  const names = Object.keys(actions).filter((action) => id !== 'full-node' || !stageActions.includes(action))
   return names.map((action, i) => ({
     time: Math.round((end * (i + 1)) / (names.length + 1)),
     input: { action, with: actionOverrides[action] ?? {} },

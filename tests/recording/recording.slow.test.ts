@@ -194,7 +194,8 @@ describe('Recording', () => {
 test('loadLab() evaluates a lab file afresh each time and explains load failures', async () => {
   const code = 'var count = 0, lab = { Gossip: class {}, next: () => ++count }'
   const file = { name: 'gossip.ts', className: 'Gossip', source: '// import "./comment"', code }
-  const [one, other] = [await loadLab(file), await loadLab(file)]
+  const one = await loadLab(file)
+  const other = await loadLab(file)
   const next = ({ subject }: typeof one) => subject.call('next', [])
   expect(next(one)).toEqual({ ok: true, value: 1 })
   expect(next(one)).toEqual({ ok: true, value: 2 })
@@ -211,14 +212,16 @@ test("firstDivergence() returns the time at which two runs' node states first di
   const [forgiving, strict] = [0.9, 0.999].map((decay) =>
     recordRun({ scenario: 'peer-scoring', seed: 3, parameters: { rests: 8, decay } }),
   ) as [ReturnType<typeof recordRun>, ReturnType<typeof recordRun>]
-  const [one, other] = [new Recording(forgiving.data), new Recording(strict.data)]
+  const one = new Recording(forgiving.data)
+  const other = new Recording(strict.data)
   const first = firstDivergence(one.data, other.data)!
   expect([...one.statesAt(first - 0.001)]).toEqual([...other.statesAt(first - 0.001)])
   expect([...one.statesAt(first)]).not.toEqual([...other.statesAt(first)])
   expect(firstDivergence(one.data, one.data)).toBeUndefined()
   // One run continues after the other has ended.
   const { log } = one.data
-  const [time, node] = [log.time.slice(0, -1), log.node.slice(0, -1)]
+  const time = log.time.slice(0, -1)
+  const node = log.node.slice(0, -1)
   const shorter = { ...log, time, node, peer: log.peer.slice(0, -1), text: log.text.slice(0, -1) }
   const ended: RecordingData = { ...one.data, log: shorter }
   for (const [a, b] of [[one.data, ended] as const, [ended, one.data] as const])

@@ -101,7 +101,8 @@ export class Connection {
    * message that fits in the window leave one after another, whereas copies of a much larger one leave side by side.
    */
   #sendFlight(transfer: Transfer, bytes: number): void {
-    const [sender, environment] = [this.#sender, this.#environment]
+    const sender = this.#sender
+    const environment = this.#environment
     const turn = Math.max(environment.now(), sender.nextTurn)
     sender.nextTurn = turn + Math.min(bytes, this.#window.bytes) / sender.uplink.capacity
     this.#window.use(bytes, Math.ceil(turn))

@@ -86,7 +86,8 @@ export class Connections {
   }
 
   #open(from: number, to: number): Connection {
-    const [sender, receiver] = [this.#nodes[from]!, this.#nodes[to]!]
+    const sender = this.#nodes[from]!
+    const receiver = this.#nodes[to]!
     const median = (): number => 0.5
     const roundTrip = this.#latency.micros(from, to, median) + this.#latency.micros(to, from, median)
     const rate = Math.min(sender.uplink.capacity, receiver.downlink.capacity)

@@ -34,11 +34,13 @@ export interface Rank {
 /** @param sorted each player's values per seed, sorted by their mean from highest to lowest */
 export function toRanks(sorted: readonly (readonly number[])[]): readonly Rank[] {
   const wins = sorted.map((own) => sorted.map((other) => isClearlyHigher(own, other)))
-  let [place, lastTied] = [1, 0]
+  let place = 1
+  let lastTied = 0
   return wins.map((own, i) => {
     if (i > lastTied) place = i + 1
     lastTied = Math.max(lastTied, own.lastIndexOf(false))
-    const [better, worse] = [wins.filter((other) => other[i]).length, own.filter(Boolean).length]
+    const better = wins.filter((other) => other[i]).length
+    const worse = own.filter(Boolean).length
     return { place, places: [1 + better, sorted.length - worse] }
   })
 }

@@ -31,7 +31,8 @@ export function nameNodes(text: string, nodeOf: NodeLookup): string {
 
 /** Returns a name such as `node 5` or `node 5 (203.0.113.7:4001)`, or undefined if the address is unknown. */
 export function nameOf(address: number, nodeOf: NodeLookup): string | undefined {
-  const [node, endpoint] = [nodeOf(address), nodeOf.endpointOf?.(address)]
+  const node = nodeOf(address)
+  const endpoint = nodeOf.endpointOf?.(address)
   if (node < 0) return endpoint
   return endpoint === undefined ? `node ${node}` : `node ${node} (${endpoint})`
 }

@@ -2,9 +2,15 @@ import type { Finding } from '../contract.ts'
 import { evidenceOf, failureIn, recordRun, type Evidence } from '../evidence.ts'
 import { TimerLog, type TimerRecord } from '../history/timer-log.ts'
 import { substituteWith } from '../subject/subject-protocol.ts'
-import type { Effect, NodeEvent, NodeSetup, Subject } from '../subject/subject.ts'
+import type { Effect, FieldLookup, NodeEvent, NodeSetup, Subject } from '../subject/subject.ts'
 import { locateHandler, type FailureLocation } from './locate-failure.ts'
 import type { SubjectOperation, SubjectRecorder } from './subject-recorder.ts'
+
+interface TracedHandler {
+  readonly kind: NodeEvent['kind']
+  readonly effects: readonly Effect[]
+  readonly lookups: readonly FieldLookup[]
+}
 
 /** A failing run, repeated until shortly after the failure. */
 export interface Replay {
@@ -15,7 +21,7 @@ export interface Replay {
   /** The number of the event at `location`, or of the code's last event if the failure is about the whole run. */
   readonly event: number | undefined
   /** The handlers that the finding points at, by event number. Their effects have stack traces. */
-  readonly handlers: ReadonlyMap<number, { readonly kind: NodeEvent['kind']; readonly effects: readonly Effect[] }>
+  readonly handlers: ReadonlyMap<number, TracedHandler>
   readonly operations: readonly SubjectOperation[]
   /** The number of the event during which each operation ran. */
   readonly events: readonly number[]
@@ -42,14 +48,14 @@ export function replayFailure(finding: Finding, recorder: SubjectRecorder, optio
   const { setups, maxOperations, withHandlers } = options
   const { operations, subject } = recorder
   const packet = finding.focus?.packet
-  const marked = (typeof packet === 'object' ? packet.cause : undefined) ?? finding.event
-  const handlers = new Map<number, { kind: NodeEvent['kind']; effects: readonly Effect[] }>()
+  const marked = (typeof packet === 'object' ? packet.cause : undefined) ?? finding.event ?? finding.focus?.thrownIn
+  const handlers = new Map<number, TracedHandler>()
   const timers = new TimerLog()
   const deliver: Subject['deliver'] = (node, event) => {
     const isMarked = withHandlers && trace.length === marked
     const reply = subject.deliver(node, isMarked ? { ...event, withStacks: true } : event)
-    const effects = reply.ok ? reply.effects : []
-    if (isMarked) handlers.set(marked, { kind: event.kind, effects })
+    const { effects = [], lookups = [] } = reply
+    if (isMarked) handlers.set(marked, { kind: event.kind, effects, lookups })
     timers.onHandled(trace.length, node, event, effects)
     return reply
   }

@@ -1,21 +1,45 @@
 /** Puts an earlier change of state, or a timer, into words. */
-import { ms } from '../format.ts'
-import type { Clues } from '../history/investigate.ts'
+import type { Clues, HandlerClues } from '../history/investigate.ts'
 import type { HandlerCall } from '../history/node-history.ts'
 import { handlerNames } from '../subject/subject.ts'
-import { formatState, listChanges } from './format-state.ts'
-import { formatClock, timerLabel } from './labels.ts'
+import { describeOrigin } from './describe-origin.ts'
+import { describeChanges } from './format-state.ts'
+import { formatClock, formatTimerTime, timerLabel, unwrap } from './labels.ts'
 
 type Change = NonNullable<Clues['change']>
 
 /** Returns a sentence such as "At 3000 ms, `onTimer` removed piece 14 from `#pending`." */
-export function describeClues({ change, timer }: Clues): string | undefined {
+export function describeClues({ change, timer, handler }: Clues): string | undefined {
   if (timer !== undefined) {
     const { call, name, delay, replacedDueTime } = timer
-    const replaced = replacedDueTime === undefined ? '' : `, replacing the one due at ${ms(replacedDueTime)}`
-    return `${describeCall(call)} set ${timerLabel(name)} with a delay of ${ms(delay)}${replaced}.`
+    const skipped = handler && findCallWithoutTimer(handler)
+    if (skipped !== undefined)
+      return `${describeCall(skipped)} set no timer, and none ran until ${formatClock(call.input.now)}.`
+    const replaced =
+      replacedDueTime === undefined ? '' : `, replacing the one due at ${formatTimerTime(replacedDueTime)}`
+    const origin = inParentheses(handler && describeOrigin(delay, handler))
+    return `${describeCall(call)} set ${timerLabel(name)} with a delay of ${formatTimerTime(delay)}${origin}${replaced}.`
   }
-  return change && `${describeChange(change)}.`
+  if (change === undefined) return undefined
+  const isStale = change.kind === 'removed' && handler !== undefined && wasTimerPending(handler, change.call)
+  return `${describeChange(change)}.${isStale ? ' The timer stayed set.' : ''}`
+}
+
+/** Returns the related call if it handled the same type of message, but left the node without a timer. */
+function findCallWithoutTimer({ input, related, timers }: HandlerClues): HandlerCall | undefined {
+  if (input.kind !== 'message' || related?.input.kind !== 'message') return undefined
+  const hadTimer = timers.some(({ setIn, endedIn }) => setIn <= related.event && endedIn >= related.event)
+  const isSameType = unwrap(input.message).type === unwrap(related.input.message).type
+  return isSameType && !hadTimer ? related : undefined
+}
+
+/** Whether a handler ran for a one-time timer that was set before an earlier call. */
+function wasTimerPending({ input, event, timers }: HandlerClues, earlier: HandlerCall): boolean {
+  const own = timers.filter(({ name }) => input.kind === 'timer' && name === input.name)
+  const isPeriodic = own.some(({ setIn }) => setIn === event)
+  return (
+    !isPeriodic && earlier.event < event && own.some(({ setIn, endedIn }) => setIn < earlier.event && endedIn === event)
+  )
 }
 
 /** Returns a few words for the change's row in a diagram. */
@@ -28,17 +52,16 @@ function describeCall({ input }: HandlerCall): string {
   return `At ${formatClock(input.now)}, \`${handlerNames[input.kind]}\``
 }
 
-function describeChange({ kind, item, field, call, keptIn, before, after }: Change): string {
+function describeChange({ kind, item, field, call, keptIn, isForgotten, before, after }: Change): string {
   if (kind === 'updated')
-    return `${describeCall(call)} updated ${item} in \`${field}\`${inParentheses(listChanges(before ?? null, after ?? null)[0])}`
-  if (kind === 'added')
-    return `${describeCall(call)} added ${item} to \`${field}\`${keptIn === field ? ', and it was still there' : ''}`
+    return `${describeCall(call)} updated ${item} in \`${field}\`${inParentheses(describeChanges(before ?? null, after ?? null))}`
+  const kept = isForgotten ? ', which still has it' : ', and nothing removed it'
+  if (kind === 'added') return `${describeCall(call)} added ${item} to \`${field}\`${keptIn === field ? kept : ''}`
   const actor = call.input.kind === 'start' ? `At ${formatClock(call.input.now)}, the restart` : describeCall(call)
-  const entry = inParentheses(before === undefined ? undefined : `it held ${formatState(before)}`)
-  return `${actor} removed ${item} from \`${field}\`${entry}${keptIn === undefined ? '' : `, but \`${keptIn}\` still had it`}`
+  return `${actor} removed ${item} from \`${field}\`${keptIn === undefined ? '' : `, but \`${keptIn}\` still had it`}`
 }
 
-const maxDetailLength = 80
+const maxDetailLength = 60
 
 function inParentheses(detail: string | undefined): string {
   return detail === undefined || detail.length > maxDetailLength ? '' : ` (${detail})`

@@ -2,17 +2,17 @@ import type { Finding } from '../contract.ts'
 import { nameNodes, type NodeLookup } from '../debug/log-lines.ts'
 import type { Replay } from '../debug/replay-failure.ts'
 import type { SubjectOperation } from '../debug/subject-recorder.ts'
-import { plural } from '../format.ts'
-import { nameAddressFields } from '../name-addresses.ts'
+import { plural, who } from '../format.ts'
 import { handlerNames, type SubjectFailure } from '../subject/subject.ts'
 import type { Clues } from '../history/investigate.ts'
 import { describeClues } from './describe-clues.ts'
-import { drawState } from './draw-state.ts'
+import { drawState, isOwnState } from './draw-state.ts'
 import type { FailureDiagram, ResponsibleCode } from './failure-diagram.ts'
-import { findFault } from './find-fault.ts'
-import { shortenIds, shortenNonces, truncate } from './labels.ts'
-import { decidingCode, earlierCode, markEntry, responsibleCode, withNote } from './responsible-code.ts'
-import { contains, findDefinition, findEnclosing, findField, topFrame, type SourceFiles } from './search-source.ts'
+import { findFault, type Fault } from './find-fault.ts'
+import type { Focus } from './focus.ts'
+import { labelOf, shortenIds, shortenNonces, truncate } from './labels.ts'
+import { decidingCode, earlierCode, markEntry, responsibleCode, throwingCode, withNote } from './responsible-code.ts'
+import { contains, findDefinition, findEnclosing, findField, type SourceFiles } from './search-source.ts'
 import { writeHeadline } from './headline.ts'
 import { drawSequence, drawSteps } from './sequence.ts'
 
@@ -30,37 +30,68 @@ export interface FailureContext {
 }
 
 const maxHeadlineLines = 20
+const maxReturnedLength = 40
+const maxShortValueLength = 10
 
-export function drawFailure(finding: Finding, context: FailureContext): FailureDiagram {
-  const { sources, replay, clues = {}, nodeOf = () => -1 } = context
+export function drawFailure(finding: Finding, known: FailureContext): FailureDiagram {
+  const context = { ...known, clues: omitLibraryChange(known) }
+  const { sources, replay, clues, nodeOf = () => -1 } = context
   const drawn = drawMeasurement(finding, replay) ?? drawRun(finding, context) ?? drawDirectCheck(finding, context)
   const { focus = {} } = finding
-  const { figure = drawn.figure, comparison } = focus
+  const { figure = drawn.figure, setting = drawn.setting, comparison } = focus
   const earlier = describeClues(clues)
   const code = chooseMark(finding, context, drawn.code)
   const marked = code && findEnclosing(sources, code)
+  const step = replay === undefined ? finding.why.at(-1)?.text : undefined
   const diagram = {
     ...drawn,
     figure,
-    comparison: figure?.kind === 'calls' ? undefined : comparison,
+    setting,
+    comparison: figure?.kind === 'calls' || isComparedInHeadline(focus) ? undefined : comparison,
     earlier: earlier && { text: earlier },
     state:
-      replay && clues.handler && drawState(clues.handler, { focus, sources, className: replay.class, marked, nodeOf }),
+      clues.handler &&
+      drawState(clues.handler, {
+        focus,
+        sources,
+        className: replay?.class ?? '',
+        step,
+        nodeOf,
+        hasThrown: finding.kind === 'crashed',
+        errorName: context.error?.name,
+        origin: clues.timer ? 'timer' : clues.change && 'change',
+      }),
     code: code && { ...code, method: marked?.method },
   }
-  // Name both compared values, so that two tokens are shortened alike.
-  const compared =
-    comparison && [comparison.expected, comparison.actual].map((value) => `${comparison.name ?? ''} ${value}`)
-  const allText = JSON.stringify([diagram, compared])
+  const allText = JSON.stringify([diagram, comparison])
+  const names = Object.assign((address: number) => nodeOf(address), {
+    endpointOf: (address: number) => focus.addressNames?.[address] ?? context.nodeOf?.endpointOf?.(address),
+  })
   const tidy = (text: string): string => {
-    const named = nameNodes(nameAddressFields(text, nodeOf), nodeOf)
+    const named = shortenIds(nameNodes(text, names), allText)
+    // In a run, long numbers are nonces. In a direct call, every digit may matter.
+    const short = replay === undefined ? named : shortenNonces(named)
     // The student's strings can contain control characters, which a terminal would obey.
-    return truncate(shortenNonces(shortenIds(named, allText), allText), 1000).replace(/\p{Cc}/gu, ' ')
+    return truncate(short, 1000).replace(/\p{Cc}/gu, ' ')
   }
   return JSON.parse(JSON.stringify(diagram), (key, value: unknown) => {
     if (typeof value !== 'string' || key === 'file' || key === 'bits') return value
     return key === 'headline' ? value.split('\n', maxHeadlineLines).map(tidy).join('\n') : tidy(value)
   }) as FailureDiagram
+}
+
+/** Two short values need no highlighting. */
+function isComparedInHeadline({ comparison, sentence }: Focus): boolean {
+  if (comparison?.name === undefined || sentence === undefined) return false
+  const quotes = (text: string, value: string): boolean =>
+    value.length <= maxShortValueLength && text.includes(`${comparison.name}: ${value}`)
+  return quotes(sentence.should, comparison.expected) && quotes(sentence.but, comparison.actual)
+}
+
+/** The bookkeeping of a library object, such as the request layer, isn't the student's doing. */
+function omitLibraryChange({ clues = {}, sources }: FailureContext): Clues {
+  const field = clues.handler?.fields.find(({ name }) => name === clues.change?.field)
+  return field === undefined || isOwnState(field, sources) ? clues : { ...clues, change: undefined }
 }
 
 /** What the run proves comes first, then what the check knows, and then the place where the symptom appeared. */
@@ -71,8 +102,8 @@ function chooseMark(
 ): ResponsibleCode | undefined {
   const { sources, replay, error, clues = {} } = context
   const { field, method } = focus
-  const thrownAt = kind === 'crashed' ? topFrame(error?.stack, sources) : undefined
-  if (thrownAt !== undefined) return { ...thrownAt, note: `Threw ${error?.name}`, kind: 'exception' }
+  const thrown = kind === 'crashed' && error !== undefined ? throwingCode(error, sources) : undefined
+  if (thrown !== undefined) return thrown
   if (field !== undefined) return withNote(findField(sources, field.name), field.note)
   const earlier = replay && earlierCode(focus, clues, replay, sources)
   if (earlier !== undefined || method === null) return earlier
@@ -94,17 +125,26 @@ function drawRun(finding: Finding, { replay, sources, clues = {} }: FailureConte
   if (replay === undefined) return undefined
   const fault = findFault(finding, replay.evidence, replay.event)
   if (fault === undefined) return undefined
-  const figure = drawSequence(finding, fault, replay.evidence, clues)
-  const setup = finding.call === undefined ? [] : `This run used ${finding.call}.`
-  const cause = [setup, finding.cause ?? []].flat().join(' ')
-  const code = responsibleCode(finding.focus ?? {}, fault, replay, sources)
+  const effects = replay.handlers.get(fault.event.number)?.effects
+  const figure = drawSequence(finding, fault, replay.evidence, clues, effects)
+  const code = finding.kind === 'crashed' ? undefined : responsibleCode(finding.focus ?? {}, fault, replay, sources)
   const shown = finding.focus?.figure ? Infinity : figure.nodes.filter(({ node }) => node >= 0).length
   return {
-    ...writeHeadline({ ...finding, cause }),
+    ...writeHeadline(nameWrongReceiver(finding, fault)),
     setting: describeNetwork(replay, shown),
     figure,
     ...(code && { code }),
   }
+}
+
+/** A check that waits for a packet only knows that it never came, but the run may show where it went. */
+function nameWrongReceiver(finding: Finding, fault: Fault): Finding {
+  const { focus } = finding
+  if (fault.kind !== 'packet' || !fault.isMisaddressed || focus?.sentence === undefined) return finding
+  const { from, to, message } = fault.packet
+  const but = `it sent ${labelOf(message).label} to ${to === from ? 'itself' : who(to)}`
+  const { note: _, ...facts } = finding
+  return { ...facts, focus: { ...focus, sentence: { ...focus.sentence, but } } }
 }
 
 function describeNetwork({ evidence }: Replay, shown = Infinity): string {
@@ -128,12 +168,15 @@ function drawDirectCheck(finding: Finding, { operation, sources }: FailureContex
   if (call === undefined) return text
   if (focus?.calls !== undefined) {
     const { position, total, ...figure } = focus.calls
-    const code = withNote(definition, truncate(`Returned ${figure.calls.at(-1)!.actual}`, 80))
+    const { actual } = figure.calls.at(-1)!
+    // If the check draws the result itself, the raw value adds nothing.
+    const isQuoted = actual.length <= maxReturnedLength && focus.figure === undefined
+    const code = withNote(definition, `Returned ${isQuoted ? actual : 'the wrong result'}`)
     return { ...text, setting: total > 1 ? `on call ${position} of ${total}` : '', figure, ...(code && { code }) }
   }
   const code = markEntry(definition, lastCall)
   if (focus?.comparison === undefined) {
-    const note = [text.note ?? [], finding.isChoice ? [] : `The call was ${call}.`].flat().join(' ')
+    const note = [text.note ?? [], finding.isChoice || focus?.figure ? [] : `The call was ${call}.`].flat().join(' ')
     return { ...text, ...(note !== '' && { note }), ...(code && { code }) }
   }
   const { expected, actual } = focus.comparison

@@ -14,7 +14,7 @@ export interface FailureDiagram {
   readonly figure?: Figure
   readonly comparison?: Comparison
   readonly earlier?: EarlierChange
-  /** Omitted if the failure isn't about one handler call, or if the node's state is unreadable. */
+  /** Omitted if the failure isn't about one handler call, or if no readable state bears on it. */
   readonly state?: HandlerState
   /** Omitted if no single place in the code is responsible. */
   readonly code?: ResponsibleCode
@@ -41,21 +41,21 @@ export interface EarlierChange {
 
 /** What the handler at fault saw, and what it changed. */
 export interface HandlerState {
-  /** The call's position in the trace. */
+  /** The call's position in the trace, or among the calls of a check that has no simulation. */
   readonly event: number
   readonly title: string
-  /** One to six rows, most relevant first. */
+  /** One or two short rows, most relevant first. */
   readonly rows: readonly StateRow[]
 }
 
 export interface StateRow {
-  /** A field such as `#pending`, the handler's input, `timers`, or `unchanged` for several fields. */
+  /** A field such as `#pending`, a field of the wrong output, or `timers`. */
   readonly name: string
-  /** The value before the call. For `onStart`, fields have the value that it left. */
+  /** The value before the call or the crash, its size, or one entry, as in `includes "m0"`. It's empty if `change` says it all. */
   readonly value: string
   /** What the call did to it, such as `added "m0"`. */
   readonly change?: string
-  /** Takes the place of `change`, as in `unchanged since 300 ms`. */
+  /** Takes the place of `change`, as in `equal to message.ttl`. */
   readonly remark?: string
 }
 
@@ -73,6 +73,8 @@ export interface ResponsibleCode {
    * `exception` that the line threw or never finished.
    */
   readonly kind?: 'entry' | 'decision' | 'exception'
+  /** For an exception, the nearest calls in the same file that led to the line, innermost first. */
+  readonly callers?: readonly { readonly method: string; readonly line: number }[]
 }
 
 /** A message sequence diagram. At most one of its events, messages, and timers has a `fault`. */

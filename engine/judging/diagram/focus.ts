@@ -14,7 +14,7 @@ export interface PacketPattern {
 
 /**
  * A value to look for in a node's state, under the noun that describes it: `{ piece: 14 }` or `{ rumor: 'm0' }`.
- * `{ node: 3 }` looks for that node's address.
+ * `{ node: 3 }` looks for that node's address, and `{ node: 3, piece: 14 }` for the piece in that node's entry.
  */
 export type Item = { readonly [noun: string]: string | number }
 
@@ -39,10 +39,21 @@ export interface Pointers {
   readonly blamesCaller?: boolean | undefined
   /** Other nodes to draw, most important first. The marked event's node and the packet's receiver are always drawn. */
   readonly nodes?: readonly number[] | undefined
+  /** The order of the columns, such as a message's path. Nodes that aren't listed follow, by index. */
+  readonly nodeOrder?: readonly number[] | undefined
   /** A node that was left out, and a few words for it, such as `never dialed`. */
   readonly neglected?: { readonly node: number; readonly mark: string } | undefined
   /** Earlier events that explain the failure, most important first. */
   readonly related?: readonly (number | undefined)[] | undefined
+  /** Use false to draw only the marked event, its sender, and the events that the other pointers name. */
+  readonly background?: boolean | undefined
+  /** The only fields that labels show after an item's name, such as `['ttl']`. A name also finds a nested field. */
+  readonly fields?: readonly string[] | undefined
+  /**
+   * The state to show, as parts of its names: `['attempt']` selects `#attempts`, and `timers` and `storage` select the
+   * host's. Use `[]` for none. If the student has no such field, the default selection applies.
+   */
+  readonly state?: readonly string[] | undefined
   /** Shows the last change to this item in the node's state before the marked event. */
   readonly about?: Item | undefined
   /** The node acts as if it had forgotten this item. If it removed the item from its state, that gets the mark. */
@@ -59,8 +70,13 @@ export interface Pointers {
 
 /** Everything that a check knows about a failure's diagram. The rest comes from repeating the run. */
 export interface Focus extends Pointers {
+  /** Replaces `on a network of 6 nodes`. */
+  readonly setting?: string
+  /** For a check that calls the code directly, what to show in place of each address in the code's state. */
+  readonly addressNames?: { readonly [address: number]: string }
+  /** The event whose handler threw. */
+  readonly thrownIn?: number
   readonly nodeNames?: readonly string[]
-  readonly nodeOrder?: readonly number[]
   /** A field whose declaration gets the mark, and the mark's text. */
   readonly field?: { readonly name: string; readonly note: string }
   readonly calls?: CallsFigure & { readonly position: number; readonly total: number }

@@ -2,24 +2,33 @@
 import type { Message } from '../../core/data.ts'
 import type { TracedEvent } from '../../core/trace.ts'
 import type { Replay } from '../debug/replay-failure.ts'
-import { ms, who } from '../format.ts'
+import { nameNode } from '../format.ts'
 import type { Clues } from '../history/investigate.ts'
-import { handlerNames, type Effect } from '../subject/subject.ts'
+import { handlerNames, type SubjectFailure } from '../subject/subject.ts'
 import type { ResponsibleCode } from './failure-diagram.ts'
-import type { Fault } from './find-fault.ts'
-import { formatClock, labelOf, summaryOf, timerLabel } from './labels.ts'
+import { findEffect, type Fault } from './find-fault.ts'
+import { formatClock, formatTimerTime, labelOf, summaryOf, timerLabel } from './labels.ts'
 import type { Focus } from './focus.ts'
 import {
   callSite,
   decisionSite,
+  findCallers,
   findDefinition,
+  findEnclosing,
+  findFramesUsing,
   findHandler,
+  findHelperCall,
+  findOwnFrame,
   findRemoval,
   followDispatch,
+  isProvided,
+  readReachableCode,
   topFrame,
   type Position,
   type SourceFiles,
 } from './search-source.ts'
+
+const maxCallers = 2
 
 /** Returns the earlier line that caused the failure: the one that removed a forgotten item, or that set a timer. */
 export function earlierCode(
@@ -29,7 +38,7 @@ export function earlierCode(
   sources: SourceFiles,
 ): ResponsibleCode | undefined {
   if (timer !== undefined) {
-    const note = `Set ${timerLabel(timer.name)} to fire at ${ms(timer.dueTime)}`
+    const note = `Set ${timerLabel(timer.name)} to fire at ${formatTimerTime(timer.dueTime)}`
     return withNote(topFrame(timer.stack, sources), note)
   }
   if (forgot === undefined || change?.kind !== 'removed' || change.keptIn !== undefined) return undefined
@@ -47,6 +56,22 @@ export function earlierCode(
   )
 }
 
+/** Returns the line that threw or, if that's in provided code, the student's call to it. */
+export function throwingCode(
+  { name, stack, invalid }: SubjectFailure,
+  sources: SourceFiles,
+): ResponsibleCode | undefined {
+  // Invalid data is the fault of the code that built it, not of a helper that passed it on.
+  const site = invalid === undefined ? topFrame(stack, sources) : callSite(stack, sources)
+  if (site === undefined) return undefined
+  const own = isProvided(sources, site) ? findOwnFrame(stack, sources) : undefined
+  const helper = findEnclosing(sources, site)?.method ?? 'a helper'
+  const note = own === undefined ? `Threw ${name}` : `Threw ${name} (from ${helper}, line ${site.line})`
+  const marked = own ?? site
+  const callers = findCallers(stack, sources, marked).slice(0, maxCallers)
+  return { ...marked, note, kind: 'exception', ...(callers.length > 0 && { callers }) }
+}
+
 /** @param name A method, with or without its class: `#pick` or `TokenBucket.take`. */
 export function decidingCode(name: string, sources: SourceFiles, className?: string): ResponsibleCode | undefined {
   const [method = '', owner = className] = name.split('.').reverse()
@@ -56,7 +81,7 @@ export function decidingCode(name: string, sources: SourceFiles, className?: str
 
 /** Returns the call that produced a wrong output, or else the handler that should have reacted differently. */
 export function responsibleCode(
-  { due, timer, blamesCaller }: Focus,
+  { due, timer, blamesCaller, comparison, fields, nodeNames, neglected, related = [], report: wanted }: Focus,
   fault: Fault,
   replay: Replay,
   sources: SourceFiles,
@@ -67,37 +92,50 @@ export function responsibleCode(
   const sent = replay.evidence.sentBy(event.number)
   const reports = replay.evidence.reportedBy(event.number)
   const entry = findDefinition(sources, handlerNames[handler.kind], replay.class)
-  const isDispatched =
-    entry !== undefined && event.kind === 'message' && reports.every((each) => each.event !== 'malformed')
+  // A message is validated before it's dispatched.
+  const isRejected = reports.some((each) => each.event === 'malformed')
+  const handled = `Handled ${describeInput(event)} at ${nameNode(event.node, nodeNames)}`
+  if (wanted === 'malformed' && !isRejected) return markEntry(entry, `${handled} without reporting 'malformed'`)
+  const isDispatched = entry !== undefined && event.kind === 'message' && !isRejected
   const definition = isDispatched ? followDispatch(sources, entry, (event.subject as Message).type) : entry
   const findSite = blamesCaller ? decisionSite : callSite
-  const callOf = (effect: Effect | undefined): Position | undefined => findSite(effect?.stack, sources) ?? definition
+  const findCall = (output: Fault): Position | undefined =>
+    findSite(findEffect(output, replay.evidence, handler.effects)?.stack, sources) ?? definition
 
   if (fault.kind === 'packet') {
     const { message, to } = fault.packet
-    const index = sent.filter((each) => each.message.type === message.type).indexOf(fault.packet)
-    const sends = handler.effects.filter((each) => each.do === 'send' && each.message.type === message.type)
-    return withNote(callOf(sends[index]), `Sent ${labelOf(message).label} to ${who(to)}`)
+    const call = findCall(fault)
+    if (call === undefined) return undefined
+    const stack = findEffect(fault, replay.evidence, handler.effects)?.stack
+    const note = `Sent ${labelOf(message).label} to ${nameNode(to, nodeNames)}`
+    const field = comparison?.name ?? (fields?.length === 1 && !blamesCaller ? fields[0] : undefined)
+    const caller = comparison && findHelperCall(stack, sources, call)
+    // If a shared helper sets the wrong field itself, either it or its caller may be at fault.
+    if (field === undefined || readReachableCode(sources, findEnclosing(sources, call)).includes(field))
+      return caller ? undefined : withNote(call, note)
+    // The sender only passed the value on. If several callers handle it, we can't tell which one is wrong.
+    const users = findFramesUsing(stack, sources, field)
+    return users.length > 1 ? undefined : withNote(users[0] ?? caller ?? call, note)
   }
-  // If the handler rejected its input, that call shows which branch it took instead of reacting.
-  const rejection = fault.kind === 'event' ? undefined : reports.find((each) => each.event === 'malformed')
-  const report = fault.kind === 'report' ? fault.report : rejection
-  if (report !== undefined) {
-    const index = reports.filter((each) => each.event === report.event).indexOf(report)
-    const effect = handler.effects.filter((each) => each.do === 'report' && each.event === report.event)[index]
-    return withNote(callOf(effect), `Reported ${summaryOf(report.event, report.detail)} at ${who(event.node)}`)
+  if (fault.kind === 'report') {
+    const { report } = fault
+    return withNote(
+      findCall(fault),
+      `Reported ${summaryOf(report.event, report.detail)} at ${nameNode(event.node, nodeNames)}`,
+    )
   }
-  const handled = `Handled ${describeInput(event)} at ${who(event.node)}`
   const needsTimer = timer === true && (due !== undefined || event.kind !== 'timer')
   if (needsTimer && handler.effects.every((each) => each.do !== 'set-timer'))
     return markEntry(definition, `${handled} without setting a timer`)
   // This handler was right not to act yet, and we can't tell which one should have.
   if (due !== undefined && due > event.time) return undefined
   if (fault.kind === 'missing-report') return markEntry(definition, `${handled} without reporting '${fault.name}'`)
-  if (fault.kind !== 'missing-packet') return markEntry(definition, handled)
+  // Without a wrong or missing output, a failure that spans several events may be the fault of any of them.
+  const spansEvents = neglected !== undefined || related.some((each) => each !== undefined && each !== event.number)
+  if (fault.kind !== 'missing-packet') return spansEvents ? undefined : markEntry(definition, handled)
   if (sent.length === 0) return markEntry(definition, `${handled} and returned without sending anything`)
   const { message, to } = fault.packet
-  const receiver = to === undefined ? '' : ` to ${who(to)}`
+  const receiver = to === undefined ? '' : ` to ${nameNode(to, nodeNames)}`
   return markEntry(definition, `${handled} without sending ${labelOf(message).label}${receiver}`)
 }
 

@@ -24,10 +24,54 @@ export function callSite(stack: string | undefined, sources: SourceFiles): Posit
 
 /** Like {@link topFrame}, but skips methods with several callers, because it's the caller that decided to act. */
 export function decisionSite(stack: string | undefined, sources: SourceFiles): Position | undefined {
-  return framesOf(stack, sources).find((frame) => {
-    const method = findEnclosing(sources, frame)?.method
-    return readLines(sources, frame.file).filter(({ text }) => text.includes(`this.${method}(`)).length < 2
-  })
+  return framesOf(stack, sources).find((frame) => !hasSeveralCallers(sources, frame))
+}
+
+/** If a frame is in a method with several callers, returns the call to that method in the same file. */
+export function findHelperCall(stack: string | undefined, sources: SourceFiles, frame: Position): Position | undefined {
+  const frames = framesOf(stack, sources).filter(({ file }) => file === frame.file)
+  const index = frames.findLastIndex(({ line }) => line === frame.line)
+  return index >= 0 && hasSeveralCallers(sources, frame) ? frames[index + 1] : undefined
+}
+
+/** Returns the calls in the same file that led to a frame, innermost first. Callbacks and recursion don't repeat a method. */
+export function findCallers(
+  stack: string | undefined,
+  sources: SourceFiles,
+  frame: Position,
+): NonNullable<ResponsibleCode['callers']> {
+  const frames = framesOf(stack, sources).filter(({ file }) => file === frame.file)
+  const calls = frames
+    .slice(frames.findIndex(({ line }) => line === frame.line))
+    .map((each) => ({ method: findEnclosing(sources, each)?.method ?? 'a function', line: each.line }))
+  return calls.filter(({ method }, i) => i > 0 && method !== calls[i - 1]!.method)
+}
+
+/** Like {@link topFrame}, but skips the sections of a lab file whose heading says that we provided them. */
+export function findOwnFrame(stack: string | undefined, sources: SourceFiles): Position | undefined {
+  return framesOf(stack, sources).find((frame) => !isProvided(sources, frame))
+}
+
+export function isProvided(sources: SourceFiles, { file, line }: Position): boolean {
+  const heading = sources[file]!.split('\n', line).findLast((text) => text.includes('// ── '))
+  return /── (?:Provided|Given)\b/.test(heading ?? '')
+}
+
+/** Returns the innermost frame of each method on a stack whose own code mentions a name. */
+export function findFramesUsing(stack: string | undefined, sources: SourceFiles, name: string): Position[] {
+  const pattern = new RegExp(`\\b${toPattern(name)}\\b`)
+  const found: Position[] = []
+  for (const frame of framesOf(stack, sources)) {
+    const method = findEnclosing(sources, frame)
+    if (method === undefined || found.some((other) => contains(sources, method, other))) continue
+    if (readBody(sources, method).some(({ text }) => pattern.test(text))) found.push(frame)
+  }
+  return found
+}
+
+function hasSeveralCallers(sources: SourceFiles, frame: Position): boolean {
+  const method = findEnclosing(sources, frame)?.method
+  return readLines(sources, frame.file).filter(({ text }) => text.includes(`this.${method}(`)).length > 1
 }
 
 function framesOf(stack: string | undefined, sources: SourceFiles): Position[] {
@@ -92,6 +136,15 @@ export function findRemoval(sources: SourceFiles, method: Position, field: strin
   const pattern = new RegExp(`[\\s.]${name}(?:\\.(?:delete|clear|shift|pop|splice)\\(| = )|delete \\S*${name}\\[`)
   const removals = readWithCallees(sources, method).filter(({ text }) => pattern.test(text))
   return removals.length === 1 ? removals[0]!.position : method
+}
+
+/** Whether the handlers use a field's collection, but none adds to it after startup. Writes through an alias aren't found. */
+export function isOnlyRead(sources: SourceFiles, field: string, className: string): boolean {
+  const code = [handlerNames.message, handlerNames.timer, handlerNames.command]
+    .map((name) => readReachableCode(sources, findDefinition(sources, name, className)))
+    .join('\n')
+  const write = new RegExp(`\\.${toPattern(field)}(?:\\.(?:add|set|push|unshift|splice)\\(|(?:\\[.*\\])? \\S*= )`)
+  return code.includes(`this.${field}`) && !write.test(code)
 }
 
 /** Returns the text of a method and of the methods that it calls. */

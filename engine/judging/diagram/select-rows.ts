@@ -6,7 +6,8 @@ import type { Evidence, SentPacket } from '../evidence.ts'
 import type { Clues } from '../history/investigate.ts'
 import { fieldsOf } from '../queries.ts'
 import type { Fault } from './find-fault.ts'
-import { unwrap } from './labels.ts'
+import type { Focus } from './focus.ts'
+import { findIdField, unwrap } from './labels.ts'
 
 const maxNodes = 3
 export const maxRows = 8
@@ -20,12 +21,20 @@ export interface Selection {
   readonly rows: readonly TracedEvent[]
   /** The events that the check named. Their packets are drawn even if no row shows them arriving. */
   readonly related: readonly number[]
+  /** The rows in which a node received the item that it later forgot. Where it forwarded the item doesn't matter. */
+  readonly itemReceipts: readonly number[]
+  /** The event that added the failure's item, if its input and reports are about another item. */
+  readonly incidentalEvent: number | undefined
+  /** The fields at issue, if they're known. */
+  readonly fields: readonly string[] | undefined
+  /** Whether the marked event's other packets are worth drawing. */
+  readonly showsSiblings: boolean
 }
 
 export function selectRows(finding: Finding, fault: Fault, evidence: Evidence, { change, timer }: Clues): Selection {
   const { trace, sentBy } = evidence
   const { event: marked } = fault
-  const { nodes: named = [], neglected, nodeOrder = [], due } = finding.focus ?? {}
+  const { nodes: named = [], neglected, nodeOrder = [], due, background = true } = finding.focus ?? {}
   const related = (finding.focus?.related ?? []).filter((number) => number !== undefined)
   const rowLimit = due === undefined ? maxRows : maxRows - 1
 
@@ -50,23 +59,26 @@ export function selectRows(finding: Finding, fault: Fault, evidence: Evidence, {
   for (const node of ['packet' in fault ? fault.packet.to : undefined, neglected?.node, ...named]) addNode(node)
   const firedEarly = due !== undefined && timer !== undefined && timer.dueTime <= due ? timer.endedIn : undefined
   for (const number of [timer?.setIn ?? change?.call.event, firedEarly, ...related]) addRow(findEvent(number))
-  const isExplained = rows.size > 1
+  const isExplained = rows.size > 1 || due !== undefined
   addSender(marked)
-  addRow(
-    [...trace.events()].findLast(
-      ({ kind, node, number }) => kind === 'restart' && node === marked.node && number < marked.number,
-    ),
-  )
-  // If a related event sent something, that's why it matters, and what prompted it doesn't.
-  const receipts = related.filter((number) => sentBy(number).every(({ to }) => !nodes.has(to)))
-  for (const event of isExplained ? receipts.map(findEvent) : findBackground(finding, fault, evidence)) {
-    if (event === undefined || rows.size >= comfortableRows) continue
-    addRow(event)
-    addSender(event)
+  if (background) {
+    addRow(findRestart(marked, evidence))
+    // If a related event sent something, that's why it matters, and what prompted it doesn't.
+    const receipts = related.filter((number) => sentBy(number).every(({ to }) => !nodes.has(to)))
+    for (const event of isExplained ? receipts.map(findEvent) : findBackground(finding, fault, evidence)) {
+      if (event === undefined || rows.size >= comfortableRows) continue
+      addRow(event)
+      addSender(event)
+    }
+    for (const packet of isAboutContents(finding, fault) || due !== undefined ? [] : sentBy(marked.number))
+      if (isLikeFault(packet, fault) || (!isExplained && fault.kind !== 'packet' && fault.kind !== 'report'))
+        addNode(packet.to)
   }
-  for (const packet of sentBy(marked.number))
-    if (isLikeFault(packet, fault) || (!isExplained && fault.kind !== 'packet' && fault.kind !== 'report'))
-      addNode(packet.to)
+  const origin = timer === undefined ? findEvent(change?.call.event) : undefined
+  // A message about another item can explain why this one was removed or overwritten, but not why it was added.
+  const isIncidental = origin !== undefined && change?.kind === 'added' && matchItem(origin, finding.focus) === 'other'
+  if (origin !== undefined && nodes.has(origin.peer) && !isIncidental) addSender(origin)
+  if (nodes.size === 1) for (const number of related) addNode(sentBy(number)[0]?.to)
 
   const rank = (node: number): number => {
     if (nodeOrder.includes(node)) return nodeOrder.indexOf(node) - nodeOrder.length
@@ -76,26 +88,72 @@ export function selectRows(finding: Finding, fault: Fault, evidence: Evidence, {
     nodes: [...nodes].sort((a, b) => rank(a) - rank(b)),
     rows: [...rows.values()].sort((a, b) => a.number - b.number),
     related: firedEarly === undefined ? related : [...related, firedEarly],
+    itemReceipts: [...rows.values()]
+      .filter(
+        (row) =>
+          finding.focus?.forgot !== undefined && row.number < marked.number && matchItem(row, finding.focus) === 'same',
+      )
+      .map(({ number }) => number),
+    incidentalEvent: isIncidental ? origin.number : undefined,
+    fields: finding.focus?.fields ?? findComparedField(finding, fault),
+    showsSiblings: fault.kind !== 'report' && !isAboutContents(finding, fault),
   }
+}
+
+/** Compares the item in a received message with the failure's. Returns undefined unless they're of the same kind. */
+function matchItem({ kind, subject }: TracedEvent, focus: Focus = {}): 'same' | 'other' | undefined {
+  if (kind !== 'message') return undefined
+  const fields = fieldsOf(subject)
+  const name = findIdField(fields)
+  if (name === undefined) return undefined
+  const item = focus.forgot ?? focus.about ?? {}
+  const { type } = fields
+  const wanted = item[name] ?? (typeof type === 'string' ? item[type] : undefined)
+  if (wanted === undefined) return undefined
+  return fields[name] === wanted ? 'same' : 'other'
+}
+
+function findRestart(marked: TracedEvent, { trace }: Evidence): TracedEvent | undefined {
+  return [...trace.events()].findLast(
+    ({ kind, node, number }) => kind === 'restart' && node === marked.node && number < marked.number,
+  )
+}
+
+function findComparedField({ focus }: Finding, fault: Fault): string[] | undefined {
+  const name = focus?.comparison?.name
+  const output = fault.kind === 'packet' ? unwrap(fault.packet.message) : fault.kind === 'report' && fault.report.detail
+  return name !== undefined && name in fieldsOf(output) ? [name] : undefined
 }
 
 /** Returns events that give some context when the check names none, most useful first. */
 function findBackground(
-  { why }: Finding,
+  { why, kind: outcome, focus }: Finding,
   fault: Fault,
   { trace, reportedBy, labNodes }: Evidence,
 ): (TracedEvent | undefined)[] {
   const { event: marked } = fault
+  // An exception has its own line and message, and the traffic that led up to it adds nothing.
+  if (outcome === 'crashed' && marked.kind === 'message') return []
+  // Nor does it explain a wrong value.
+  if (focus?.comparison !== undefined) return []
   const events = [...trace.events()]
   const chain = trace.chain(marked.number).reverse()
   const { id } = fieldsOf(marked.subject)
   const steps = fault.kind === 'unknown' ? why.slice(-maxRows).reverse() : []
-  const hasEffect = fault.kind === 'packet' && labNodes?.has(fault.packet.to) === true
+  // If the test spoke for a node, that node never asked for the reply, so its reaction means nothing.
+  // Nor does a report that follows a message about no particular item.
+  const impersonated = chain[1]?.kind === 'control' ? marked.peer : undefined
+  const hasEffect =
+    fault.kind === 'packet' &&
+    fault.packet.to !== impersonated &&
+    findIdField(fieldsOf(fault.packet.message)) !== undefined &&
+    labNodes?.has(fault.packet.to) === true
+  // A wrong or missing output is a reaction to one input. For a timer, that's the message or command that set it.
+  const isReaction = fault.kind !== 'event' && fault.kind !== 'unknown'
+  const setter = chain.slice(1, 2).filter(({ kind }) => kind !== 'timer' && kind !== 'start')
   // What came before a timer is usually its own earlier rounds, which explain nothing.
   const firstTimer = chain.findIndex(({ kind }) => kind === 'timer')
-  const causes = chain.filter(
-    ({ kind }, i) => firstTimer < 0 || i <= firstTimer || (i === 1 && kind !== 'timer' && kind !== 'start'),
-  )
+  const causes = firstTimer === 0 ? setter : chain.filter((_, i) => !isReaction && (firstTimer < 0 || i <= firstTimer))
   return [
     hasEffect
       ? events.find((event) => isArrivalOf(fault.packet, event) && reportedBy(event.number).length > 0)
@@ -106,6 +164,11 @@ function findBackground(
       : events.find(({ node, subject }) => node === marked.node && fieldsOf(subject)['id'] === id),
     ...causes,
   ]
+}
+
+/** If a packet has a wrong field, it doesn't matter who else got one. */
+function isAboutContents({ focus }: Finding, fault: Fault): boolean {
+  return fault.kind === 'packet' && focus?.comparison?.name !== undefined
 }
 
 /** Whether a packet has the same type as the wrong or missing one. */

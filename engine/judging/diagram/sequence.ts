@@ -1,13 +1,15 @@
 /** Builds message sequence diagrams. */
 import type { Message } from '../../core/data.ts'
-import type { TracedEvent } from '../../core/trace.ts'
+import type { TracedEvent, TracedReport } from '../../core/trace.ts'
 import type { Finding } from '../contract.ts'
 import type { Evidence, SentPacket } from '../evidence.ts'
-import { plural, who } from '../format.ts'
+import { nameNode, plural, who } from '../format.ts'
 import type { Clues } from '../history/investigate.ts'
+import { isRequestTimer } from '../history/timer-log.ts'
 import { scriptedNodes } from '../soak/schedule.ts'
+import type { Effect } from '../subject/subject.ts'
 import type { DiagramEvent, DiagramMessage, DiagramNode, PendingTimer, SequenceFigure } from './failure-diagram.ts'
-import type { Fault } from './find-fault.ts'
+import { findEffect, type Fault } from './find-fault.ts'
 import { labelOf, summaryOf, timerLabel } from './labels.ts'
 import { isArrivalOf, isLikeFault, isSame, maxRows, selectRows, type Selection } from './select-rows.ts'
 import { labelChange } from './describe-clues.ts'
@@ -16,10 +18,17 @@ import { labelChange } from './describe-clues.ts'
 const maxExtraArrows = 2
 const maxTimers = 2
 
-export function drawSequence(finding: Finding, fault: Fault, evidence: Evidence, clues: Clues): SequenceFigure {
+/** @param effects What the marked event's handler did, in order. */
+export function drawSequence(
+  finding: Finding,
+  fault: Fault,
+  evidence: Evidence,
+  clues: Clues,
+  effects: readonly Effect[] = [],
+): SequenceFigure {
   const selection = selectRows(finding, fault, evidence, clues)
-  const { nodeNames: names = [], neglected, due } = finding.focus ?? {}
-  const { nodes, rows } = selection
+  const { nodeNames: names = [], neglected, due, background = true } = finding.focus ?? {}
+  const { nodes, rows, fields } = selection
   const scripted = scriptedNodes(evidence.spec)
   const messages = rows.flatMap((_, index) => arrowsFrom(index, selection, fault, evidence))
   const isArrowMarked = messages.some((message) => message.fault !== undefined)
@@ -30,16 +39,31 @@ export function drawSequence(finding: Finding, fault: Fault, evidence: Evidence,
     const { number, time, node, kind } = row
     const isMarked = number === fault.event.number
     const drawn = messages.filter(({ sentAt, status }) => sentAt === index && status !== 'missing').length
-    const undrawn = isMarked ? evidence.sentBy(number).length - drawn : 0
+    // Next to a wrong packet or report, other types of packets are noise.
+    const counted = evidence.sentBy(number).filter((packet) => fault.kind === 'event' || isLikeFault(packet, fault))
+    const undrawn = isMarked && selection.showsSiblings && background && due === undefined ? counted.length - drawn : 0
     const change = labelClue(number, clues)
-    const [report] = isMarked && fault.kind === 'report' ? [fault.report] : evidence.reportedBy(number)
+    const reports = isMarked && fault.kind === 'report' ? [fault.report] : evidence.reportedBy(number)
+    // Next to a wrong packet, a report is only context.
+    const reportFields = fields ?? (isMarked && 'packet' in fault ? ['peer'] : undefined)
+    const isAboutOtherItem = number === selection.incidentalEvent
     const showsReport =
       number >= fault.event.number ||
-      selection.related.includes(number) ||
+      (selection.related.includes(number) && !isAboutOtherItem) ||
       (node === fault.event.node && change === undefined)
+    // If a peer's row is only there for the packet that it sent, what prompted that packet doesn't matter.
+    const isOnlySender =
+      (kind === 'message' || kind === 'timer') &&
+      drawn > 0 &&
+      node !== fault.event.node &&
+      !selection.related.includes(number)
+    // A row's text is drawn above its arrows, so it reads as if it came first.
+    const order = isMarked && isSentBeforeReports(fault, evidence, effects) ? ' after sending' : ''
     const parts = [
-      messages.some(({ receivedAt }) => receivedAt === index) ? [] : describeRow(row),
-      report === undefined || !showsReport ? [] : `reports ${summaryOf(report.event, report.detail)}`,
+      isOnlySender || isAboutOtherItem || messages.some(({ receivedAt }) => receivedAt === index)
+        ? []
+        : describeRow(row, fields, names),
+      showsReport ? describeReports(reports, reportFields).map((text) => text + order) : [],
       undrawn > 0 ? `sends ${plural(undrawn, drawn > 0 ? 'more packet' : 'packet')}` : [],
     ]
     const mark = fault.kind === 'missing-packet' ? `no ${labelOf(fault.packet.message).label} sent` : fault.mark
@@ -68,6 +92,22 @@ export function drawSequence(finding: Finding, fault: Fault, evidence: Evidence,
   const figure: SequenceFigure = { kind: 'sequence', nodes: lifelines, events, messages }
   const isOverdue = due !== undefined && due > fault.event.time && fault.kind !== 'packet' && fault.kind !== 'report'
   return addTimers(isOverdue ? moveFaultToDeadline(figure, fault.event.node, due) : figure, clues)
+}
+
+function isSentBeforeReports(fault: Fault, evidence: Evidence, effects: readonly Effect[]): boolean {
+  const send = fault.kind === 'packet' ? findEffect(fault, evidence, effects) : undefined
+  return send !== undefined && effects.indexOf(send) < effects.findIndex((effect) => effect.do === 'report')
+}
+
+function describeReports(reports: readonly TracedReport[], fields: Selection['fields']): string[] {
+  const [first] = reports
+  if (first === undefined) return []
+  const count = reports.filter(({ event }) => event === first.event).length
+  return [
+    count > 1
+      ? `reports '${first.event}' ${count === 2 ? 'twice' : `${count} times`}`
+      : `reports ${summaryOf(first.event, first.detail, fields)}`,
+  ]
 }
 
 function labelClue(event: number, { change, timer }: Clues): string | undefined {
@@ -120,18 +160,20 @@ function addTimers(figure: SequenceFigure, { timer, pendingTimers = [] }: Clues)
 }
 
 function arrowsFrom(sentAt: number, selection: Selection, fault: Fault, evidence: Evidence): DiagramMessage[] {
-  const { nodes, rows, related } = selection
-  const { number, node: from } = rows[sentAt]!
+  const { nodes, rows, related, fields } = selection
+  const { number, node: from, peer } = rows[sentAt]!
   const isMarked = number === fault.event.number
   const arrows: DiagramMessage[] = []
   const packets = evidence.sentBy(number).filter((packet) => packet.from === from && nodes.includes(packet.to))
   const similar = packets.filter((packet) => isLikeFault(packet, fault))
-  const relevant = isMarked || related.includes(number) ? (similar.length > 0 ? similar : packets) : []
+  const hasExtras = isMarked ? selection.showsSiblings : related.includes(number)
+  const others = selection.itemReceipts.includes(number) ? packets.filter(({ to }) => to === peer) : packets
+  const relevant = hasExtras ? (similar.length > 0 ? similar : others) : []
   const extras = relevant
     .filter((packet) => fault.kind !== 'packet' || packet !== fault.packet)
     .slice(0, maxExtraArrows)
   for (const packet of packets) {
-    const { to, message } = packet
+    const { to } = packet
     const isFault = fault.kind === 'packet' && packet === fault.packet
     const receivedAt = rows.findIndex(
       (row, index) => isArrivalOf(packet, row) && arrows.every((arrow) => arrow.receivedAt !== index),
@@ -140,7 +182,7 @@ function arrowsFrom(sentAt: number, selection: Selection, fault: Fault, evidence
     arrows.push({
       from,
       to,
-      ...labelOf(message),
+      ...labelPacket(packet, evidence, fields),
       sentAt,
       ...(receivedAt >= 0 && { receivedAt }),
       status: receivedAt < 0 && !isPlayed(to, rows, evidence) && isLost(packet, evidence) ? 'lost' : 'sent',
@@ -149,26 +191,52 @@ function arrowsFrom(sentAt: number, selection: Selection, fault: Fault, evidence
   }
   if (isMarked && fault.kind === 'missing-packet' && fault.packet.to !== undefined) {
     const { to, message } = fault.packet
-    arrows.push({ from, to, ...labelOf(message), sentAt, status: 'missing', fault: fault.mark })
+    arrows.push({ from, to, ...labelOf(message, fields), sentAt, status: 'missing', fault: fault.mark })
   }
   return arrows
 }
 
+/** If the search delayed or duplicated a packet, that matters more than its fields. */
+function labelPacket(
+  { message, to }: SentPacket,
+  { run }: Evidence,
+  fields: Selection['fields'],
+): Pick<DiagramMessage, 'label' | 'detail'> {
+  const plain = labelOf(message, fields)
+  const hit = run.faults?.hits.find(({ packet }) => packet?.message === message && packet.to === to)
+  if (hit?.fault.action === 'delay-packet') return { label: `late ${plain.label}` }
+  return hit?.fault.action === 'duplicate-packet' ? { label: `${plain.label} ×2` } : plain
+}
+
 /** The simulator treats a scripted peer as down and drops its packets, but the test that plays the peer sees them. */
-function isPlayed(peer: number, rows: Selection['rows'], { spec }: Evidence): boolean {
-  const isSoak = spec.actions?.some(({ input }) => input.action === 'repeat') === true
-  const speaks = rows.some((row) => (row.kind === 'control' ? row.node : row.peer) === peer)
-  return (isSoak && speaks) || scriptedNodes(spec).has(peer)
+function isPlayed(peer: number, rows: Selection['rows'], evidence: Evidence): boolean {
+  const { trace, spec } = evidence
+  const injections = rows.flatMap((row) => {
+    if (row.kind === 'control') return row.node === peer ? row : []
+    const cause = row.kind === 'message' && row.peer === peer && trace.has(row.cause) && trace.event(row.cause)
+    return cause && cause.kind === 'control' ? cause : []
+  })
+  const speaksWhileDown = findDowntime(peer, rows, evidence).some(({ from, until = Infinity }) =>
+    injections.some(({ time }) => time >= from && time < until),
+  )
+  return speaksWhileDown || scriptedNodes(spec).has(peer)
 }
 
 function isLost({ cause, to, message }: SentPacket, { trace }: Evidence): boolean {
   return trace.drops.some((drop) => drop.cause === cause && drop.to === to && isSame(drop.message, message))
 }
 
-function describeRow({ kind, subject, peer }: TracedEvent): string {
-  if (kind === 'message') return `gets ${labelOf(subject as Message).label} from ${who(peer)}`
-  if (kind === 'command') return summaryOf((subject as Message).type, subject)
-  if (kind === 'timer') return timerLabel(subject)
+function describeRow(
+  { kind, subject, peer }: TracedEvent,
+  fields: Selection['fields'],
+  names: readonly string[],
+): string {
+  if (kind === 'message') {
+    const { label, detail } = labelOf(subject as Message, fields ?? [])
+    return `gets ${label}${detail === undefined ? '' : ` (${detail})`} from ${nameNode(peer, names)}`
+  }
+  if (kind === 'command') return summaryOf((subject as Message).type, subject, fields)
+  if (kind === 'timer') return isRequestTimer(String(subject)) ? 'request times out' : timerLabel(subject)
   return { start: 'starts', restart: 'restarts', crash: 'crashes', control: 'sent by the test' }[kind]
 }
 

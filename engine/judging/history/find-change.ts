@@ -6,6 +6,8 @@ import type { HandlerCall, NodeHistory } from './node-history.ts'
 interface FieldChange {
   readonly kind: 'added' | 'removed' | 'updated'
   readonly field: string
+  /** Whether the item was one of the field's own keys or members before the change. */
+  readonly wasDirect: boolean
   /** What was stored with the item. */
   readonly before: StateValue | undefined
   readonly after: StateValue | undefined
@@ -15,6 +17,8 @@ export interface StateChange extends FieldChange {
   readonly call: HandlerCall
   /** A field that had the item when the failure happened. It's `field` itself if possible. */
   readonly keptIn: string | undefined
+  /** Whether the node acted as if it didn't have the item, so that keeping it was right. */
+  readonly isForgotten: boolean
 }
 
 export interface ChangeQuery {
@@ -47,14 +51,15 @@ export async function findChange(query: ChangeQuery): Promise<StateChange | unde
   const stored = storedAt > 0 ? compare(holdings[0]!, holdings[1]!).filter(({ kind }) => kind !== 'removed') : []
   const isFollowed = (field: string): boolean => stored.length === 0 || stored.some((each) => each.field === field)
   const final = holdings.at(-1)!
-  const isLoss = ({ kind, field }: FieldChange): boolean =>
-    kind === 'removed' && isFollowed(field) && final.get(field)?.count === 0
+  // Another item's entry can mention this one, so a nested value only counts if we saw the node store it.
+  const isLoss = ({ kind, field, wasDirect }: FieldChange): boolean =>
+    kind === 'removed' && (wasDirect || stored.length > 0) && isFollowed(field) && final.get(field)?.count === 0
 
   /** Samples the range, and then narrows it to the last interval that has a wanted change. */
   async function findLast(
     range: readonly HandlerCall[],
     isWanted: typeof isLoss,
-  ): Promise<Omit<StateChange, 'keptIn'> | undefined> {
+  ): Promise<Omit<StateChange, 'keptIn' | 'isForgotten'> | undefined> {
     const stride = Math.ceil(range.length / snapshots)
     const sampled = range.filter((_, i) => i % stride === 0 || i === range.length - 1)
     const samples = (await history.statesAfter(sampled))?.map(search) ?? []
@@ -75,7 +80,7 @@ export async function findChange(query: ChangeQuery): Promise<StateChange | unde
   const change = found ?? (kept && { ...kept, call: calls[storedAt]! })
   if (change === undefined) return undefined
   const keeper = [...final].find(([field, { isDirect }]) => isDirect && isFollowed(field))?.[0]
-  return { ...change, keptIn: final.get(change.field)?.count ? change.field : keeper }
+  return { ...change, isForgotten, keptIn: final.get(change.field)?.count ? change.field : keeper }
 }
 
 /** Lists the changes with the most telling one first: an entry with data says more than a member of a set. */
@@ -83,7 +88,7 @@ function compare(earlier: Holdings, later: Holdings): FieldChange[] {
   const changes = [...later].flatMap(([field, after]): FieldChange[] => {
     const before = earlier.get(field)
     if (before === undefined) return []
-    const change = { field, before: before.value, after: after.value }
+    const change = { field, wasDirect: before.isDirect, before: before.value, after: after.value }
     if (after.count > before.count) return before.isPartial ? [] : [{ ...change, kind: 'added' }]
     if (after.count < before.count) return after.isPartial ? [] : [{ ...change, kind: 'removed' }]
     const isUpdated =

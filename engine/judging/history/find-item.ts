@@ -22,15 +22,22 @@ type Matcher = (value: StateValue, role: string) => boolean
 
 /** Returns a holding for each field and module-level variable, and one for the node's storage. */
 export function findItem({ fields, variables, storage }: NodeState, item: Item, nodeOf: NodeLookup): Holdings {
-  const matches = createMatcher(item, nodeOf)
+  const path = Object.entries(item).map(([noun, wanted]) => createMatcher(noun, wanted, nodeOf))
   const holdings = new Map<string, Holding>()
   for (const [name, value] of [...fields.entries, ...variables.entries, [storageName, storage] as const])
-    if (typeof name === 'string') holdings.set(name, searchField(name, value, matches))
+    if (typeof name === 'string') holdings.set(name, searchPath(name, value, path))
   return holdings
 }
 
-function createMatcher(item: Item, nodeOf: NodeLookup): Matcher {
-  const [noun, wanted] = Object.entries(item)[0]!
+/** Each matcher searches what's stored with the previous one's match. */
+function searchPath(name: string, root: StateValue, [matches, ...rest]: readonly Matcher[]): Holding {
+  const outer = searchField(name, root, matches!)
+  if (rest.length === 0) return outer
+  const inner = searchPath('', outer.value ?? null, rest)
+  return { ...inner, isPartial: outer.isPartial || outer.count > 1 }
+}
+
+export function createMatcher(noun: string, wanted: string | number, nodeOf: NodeLookup): Matcher {
   if (noun === 'node')
     return (value) => splitKey(value).some((part) => /^\d{8,}$/.test(part) && nodeOf(Number(part)) === wanted)
   if (typeof wanted === 'string') return (value) => value === wanted || splitKey(value).includes(wanted)

@@ -3,14 +3,17 @@ import type { NodeLookup } from '../../core/substitute.ts'
 import type { TracedEvent } from '../../core/trace.ts'
 import type { Finding } from '../contract.ts'
 import type { Replay } from '../debug/replay-failure.ts'
-import { findFault } from '../diagram/find-fault.ts'
-import type { Focus } from '../diagram/focus.ts'
-import type { NodeEvent, Subject } from '../subject/subject.ts'
+import type { SubjectOperation } from '../debug/subject-recorder.ts'
+import { findEffect, findFault } from '../diagram/find-fault.ts'
+import type { Focus, Item } from '../diagram/focus.ts'
+import { identifyFields, shortenIds, truncate, unwrap } from '../diagram/labels.ts'
+import { fieldsOf } from '../queries.ts'
+import type { Effect, FieldLookup, NodeEvent, Subject } from '../subject/subject.ts'
 import { findChange, type ChangeQuery, type StateChange } from './find-change.ts'
 import { findItem } from './find-item.ts'
 import { NodeHistory, type HandlerCall } from './node-history.ts'
 import { readFields, type FieldHistory } from './read-fields.ts'
-import type { TimerRecord } from './timer-log.ts'
+import { isLibraryTimer, type TimerRecord } from './timer-log.ts'
 
 /** The handler call at fault: the one that set a wrong timer or lost an item, or else the one at the marked event. */
 export interface HandlerClues {
@@ -18,6 +21,14 @@ export interface HandlerClues {
   readonly event: number
   readonly input: NodeEvent
   readonly fields: readonly FieldHistory[]
+  readonly effects: readonly Effect[]
+  readonly lookups: readonly FieldLookup[]
+  /** The packet or report that broke the rule, if this call produced it. */
+  readonly wrongEffect?: Effect | undefined
+  /** An earlier call on the same node that the check named. */
+  readonly related?: HandlerCall | undefined
+  /** The fields before the crash and after the restart, if this call or a related one is a restart. */
+  readonly restart?: readonly FieldHistory[] | undefined
   /** Every timer that the node set in the run. */
   readonly timers: readonly TimerRecord[]
 }
@@ -32,6 +43,8 @@ export interface Clues {
   readonly pendingTimers?: readonly TimerRecord[]
 }
 
+const maxItemLength = 24
+
 /** Reads the marked node's state, and follows `about`, `forgot`, and `timer`. Each repeats that node's events. */
 export async function investigate(
   finding: Finding,
@@ -41,34 +54,70 @@ export async function investigate(
 ): Promise<Clues> {
   const { focus = {} } = finding
   const fault = findFault(finding, replay.evidence, replay.event)
-  if (fault === undefined || fault.kind === 'unknown') return {}
+  // A measurement is about the whole run, so no single call explains it.
+  if (fault === undefined || fault.kind === 'unknown' || focus.measured !== undefined) return {}
   const history = new NodeHistory(replay, fault.event.node, createSubject)
   const timing = focus.timer ? await findTimers(focus, fault.event, replay, history) : {}
-  const item = focus.forgot ?? focus.about ?? {}
-  const name = Object.entries(item)[0]?.join(' ')
+  const markedCall = history.calls.find(({ event }) => event === fault.event.number)
+  // A handler often throws because the entry that it looks up has been removed.
+  const lookedUp = finding.kind === 'crashed' && markedCall ? identifyItem(markedCall.input) : undefined
+  const item = focus.forgot ?? focus.about ?? lookedUp ?? {}
+  const name = Object.entries(item)
+    .map(([noun, value]) => `${noun} ${truncate(shortenIds(String(value)), maxItemLength)}`)
+    .join("'s ")
   const query: ChangeQuery = {
     history,
     search: (state) => findItem(state, item, nodeOf),
     until: fault.event.number,
-    isForgotten: focus.forgot !== undefined,
+    isForgotten: item === focus.forgot || item === lookedUp,
     since: (focus.forgot && focus.related?.[0]) ?? 0,
   }
-  const change = name === undefined ? undefined : await findChange(query)
-  const isLoss = query.isForgotten && change?.kind === 'removed' && change.keptIn === undefined
+  const lastChange = name === '' ? undefined : await findChange(query)
+  // If only one field is wrong, it's no news that the node remembered the item.
+  const isRemembered = lastChange?.kind === 'added' && focus.comparison?.name !== undefined
+  const change = isRemembered ? undefined : lastChange
+  const isLoss = focus.forgot !== undefined && change?.kind === 'removed' && change.keptIn === undefined
   const earlierCall = timing.timer?.call ?? (isLoss ? change.call : undefined)
-  const call = earlierCall ?? history.calls.find(({ event }) => event === fault.event.number)
-  const handler = call && (await readHandler(call, fault.event.node, replay, history))
-  return { ...timing, handler, change: change && { ...change, item: name! } }
+  const call = earlierCall ?? markedCall
+  const clues = { ...timing, change: change && { ...change, item: name } }
+  if (call === undefined) return clues
+  const { node } = fault.event
+  const { effects = [], lookups = [] } = replay.handlers.get(call.event) ?? {}
+  const related = history.calls.filter(({ event }) => event < call.event && focus.related?.includes(event))
+  const restart = [...related, call].findLast((each) => each.input.kind === 'start' && each !== history.calls[0])
+  const handler = {
+    ...call,
+    node,
+    effects,
+    lookups,
+    wrongEffect: findEffect(fault, replay.evidence, effects),
+    fields: await readFields(history, call),
+    related: related.at(-1),
+    restart: restart && (await readFields(history, restart, 2)),
+    timers: replay.timers.filter((timer) => timer.node === node),
+  }
+  return { ...clues, handler }
 }
 
-async function readHandler(
-  call: HandlerCall,
-  node: number,
-  { timers }: Replay,
-  history: NodeHistory,
-): Promise<HandlerClues> {
-  const fields = await readFields(history, call)
-  return { ...call, node, fields, timers: timers.filter((timer) => timer.node === node) }
+export function identifyItem(input: NodeEvent): Item | undefined {
+  if (input.kind === 'timer') return { entry: input.name }
+  if (input.kind === 'start') return undefined
+  return identifyFields(fieldsOf(input.kind === 'message' ? unwrap(input.message) : input.command))
+}
+
+/** Reads the state around one operation of a check that drives a node directly. */
+export async function investigateCall(
+  operations: readonly SubjectOperation[],
+  index: number,
+  createSubject: () => Promise<Subject>,
+): Promise<Clues> {
+  const operation = operations[index]
+  if (operation?.kind !== 'deliver') return {}
+  const { node } = operation
+  const history = new NodeHistory({ operations, events: [...operations.keys()] }, node, createSubject)
+  const call = history.calls.find(({ event }) => event === index)!
+  const effects = await history.traceEffects(call)
+  return { handler: { ...call, node, effects, lookups: [], fields: await readFields(history, call, 2), timers: [] } }
 }
 
 async function findTimers(
@@ -79,9 +128,10 @@ async function findTimers(
 ): Promise<Clues> {
   const own = timers.filter(({ node, setIn }) => node === event.node && setIn <= event.number)
   const hasFired = event.kind === 'timer' && due === undefined
+  const isUnrelated = (timer: TimerRecord): boolean => due !== undefined && isLibraryTimer(timer)
   const pendingTimers = hasFired
     ? []
-    : own.filter(({ endedIn }) => endedIn > event.number).sort((a, b) => a.dueTime - b.dueTime)
+    : own.filter((each) => each.endedIn > event.number && !isUnrelated(each)).sort((a, b) => a.dueTime - b.dueTime)
   const distance = ({ dueTime }: TimerRecord): number => Math.abs(dueTime - (due ?? event.time))
   const timer = hasFired
     ? own.find(({ name, endedIn }) => name === event.subject && endedIn === event.number)

@@ -21,7 +21,11 @@ export class NodeHistory {
   readonly #steps: readonly { readonly event: number; readonly operation: SubjectOperation }[]
   readonly #createSubject: () => Promise<Subject>
 
-  constructor({ operations, events }: Replay, node: number, createSubject: () => Promise<Subject>) {
+  constructor(
+    { operations, events }: Pick<Replay, 'operations' | 'events'>,
+    node: number,
+    createSubject: () => Promise<Subject>,
+  ) {
     this.#node = node
     this.#createSubject = createSubject
     this.#steps = operations.flatMap((operation, i) =>

@@ -14,15 +14,24 @@ export interface FieldHistory {
 const maxSnapshots = 300
 const maxSnapshotChars = 5e5
 
-/** Returns no fields if the state is unreadable, or if other nodes may have had a part in it. */
-export async function readFields(history: NodeHistory, call: HandlerCall): Promise<FieldHistory[]> {
+/**
+ * Returns no fields if the state is unreadable, or if other nodes may have had a part in it.
+ *
+ * @param limit The most snapshots to take. Two are enough if `lastChange` isn't needed.
+ */
+export async function readFields(
+  history: NodeHistory,
+  call: HandlerCall,
+  limit = maxSnapshots,
+): Promise<FieldHistory[]> {
   const calls = history.calls.slice(0, history.calls.indexOf(call) + 1)
-  const startedAt = calls.findLastIndex(({ input }) => input.kind === 'start')
+  // A restart is compared with the state before the crash, which shows what the node lost.
+  const startedAt = calls.slice(0, -1).findLastIndex(({ input }) => input.kind === 'start')
   const lifetime = calls.slice(Math.max(0, startedAt))
   const [latest] = (await history.statesAfter([call])) ?? []
   if (latest === undefined) return []
   const affordable = Math.floor(maxSnapshotChars / JSON.stringify(latest).length)
-  const recent = lifetime.slice(-Math.max(2, Math.min(maxSnapshots, affordable)))
+  const recent = lifetime.slice(-Math.max(2, Math.min(limit, affordable)))
   const states = await history.statesAfter(recent)
   // Nodes can share module-level variables, and then repeating one node's events doesn't reproduce its state.
   if (states?.every(({ variables }) => isSameState(variables, latest.variables)) !== true) return []

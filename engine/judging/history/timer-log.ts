@@ -15,6 +15,16 @@ export interface TimerRecord {
   endedIn: number
 }
 
+/** The request layer names each timeout after the request's random ID. */
+export function isRequestTimer(name: string): boolean {
+  return /^request\/\d{8,}$/.test(name)
+}
+
+/** The timers of the request and relay layers don't schedule the student's next action. */
+export function isLibraryTimer({ name }: TimerRecord): boolean {
+  return isRequestTimer(name) || name.startsWith('relay/')
+}
+
 /** Follows the timers of the code under test. A trace has only those that fired. */
 export class TimerLog {
   /** Oldest first. */

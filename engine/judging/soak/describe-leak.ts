@@ -3,6 +3,7 @@ import type { Finding } from '../contract.ts'
 import { timerLabel } from '../diagram/labels.ts'
 import type { Evidence } from '../evidence.ts'
 import { capitalize } from '../format.ts'
+import { isRequestTimer } from '../history/timer-log.ts'
 import type { StateSize } from '../subject/node-state.ts'
 import { toFinding, type Violation } from '../violation.ts'
 import type { Soak } from './workloads.ts'
@@ -49,7 +50,7 @@ export function describeLeak<E extends Evidence>(
     happened: `in a soak test, the number of ${resourceNames[resource]} kept growing: ${history} ${unit}`,
     cause:
       resource === 'timers'
-        ? `Do you ever cancel ${timerLabel(samples.at(-1)!.typicalTimer)}?`
+        ? askAboutTimer(String(samples.at(-1)!.typicalTimer))
         : `What do you add${field ? ` to \`${field.name}\`` : ''} and never remove?`,
     measured: { name: `Number of ${resourceNames[resource]}`, value: totals.at(-1)!, limit },
     figure: {
@@ -74,4 +75,9 @@ export function findGrowingField(
     return { name, sizes, gain: sizes.at(-1)! - sizes.at(-2)! }
   })
   return fields.sort((a, b) => b.gain - a.gain).find(({ gain }) => gain > 0)
+}
+
+/** The request layer cancels its own timers, so there the question is why the requests pile up. */
+function askAboutTimer(name: string): string {
+  return isRequestTimer(name) ? 'Why do pending requests pile up?' : `Do you ever cancel ${timerLabel(name)}?`
 }

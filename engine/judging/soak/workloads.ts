@@ -107,12 +107,12 @@ const operationsPerWindow = 3
 export function retentionSoak<E extends Evidence>(workload: Workload<E> & RetentionOptions): Soak<E> {
   const { operation, every, remembers, uptime, unit } = workload
   const { time, probe = operation } = remembers
-  const note = (): string =>
-    `Do you expire or clear ${unit} too soon? A node must remember each one for ${inWords(time)}`
+  const note = (): string => `This test repeats old ${unit}. A node must remember each one for ${inWords(time)}`
   const gap = (0.99 * time - every) / operationsPerWindow
   const schedule = new Schedule()
   while (schedule.now < uptime) {
-    const [n, nextAt] = [schedule.next - operationsPerWindow, schedule.now + gap]
+    const n = schedule.next - operationsPerWindow
+    const nextAt = schedule.now + gap
     schedule.run(operation, 1, every)
     if (n >= 0) schedule.add({ operation: probe, times: 1, every, n, by: -1, note })
     schedule.wait(nextAt - schedule.now)
@@ -130,7 +130,8 @@ export interface ClockOptions {
   readonly maxIdle?: Millis
 }
 
-const [minute, day] = [60_000, 86_400_000]
+const minute = 60_000
+const day = 86_400_000
 
 const overflows = [
   [2 ** 31 / 1000, '2^31 microseconds'],
@@ -149,7 +150,7 @@ export function clockSoak<E extends Evidence>(workload: Workload<E> & ClockOptio
   const control = new Schedule().run(operation, burst, every).wait(settle)
   const restarted = 'The node had just restarted'
   for (const [time, name] of overflows) {
-    const note = `${restarted}. The clock was near ${name}. Do you store a time in 32 bits, or assume that a node starts at time 0?`
+    const note = `${restarted}. The clock was near ${name}, where a time in 32 bits overflows.`
     control
       .restartAt(control.now + 1000, nodes)
       .run(operation, burst, every, () => restarted)

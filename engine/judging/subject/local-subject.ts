@@ -10,12 +10,17 @@ import {
   handlerNames,
   type CallReply,
   type Effect,
+  type FieldLookup,
   type NodeEvent,
   type NodeSetup,
   type Reply,
   type Subject,
   type SubjectFailure,
 } from './subject.ts'
+import { watchLookups } from './watch-lookups.ts'
+
+/** A handler may have thrown because it was sending in an infinite loop. */
+const maxEffectsBeforeThrow = 8
 
 class MissingExport extends Error {
   override readonly name = 'MissingExport'
@@ -61,16 +66,23 @@ export class LocalSubject implements Subject {
 
   deliver(node: number, event: NodeEvent): Reply {
     const received = event.kind === 'message' ? event.message : undefined
-    return catchFailure(() => {
+    const effects: Effect[] = []
+    const lookups: FieldLookup[] = []
+    const reply = catchFailure((): Reply => {
       const { host, protocol } = this.#nodes.get(node)!
       // Give the handler a copy, so that mutations can't affect other nodes and we can detect them.
       const copy = received === undefined ? undefined : copyData(received, 'message')
       const handler = this.#probe && protocol[handlerNames[event.kind]]
       if (typeof handler === 'function') this.#probe?.onHandler(node, handler)
-      const effects = host.collect(event.now, () => dispatch(protocol, event, copy), event.withStacks && captureStack)
+      const handle = (): unknown => dispatch(protocol, event, copy)
+      if (event.withStacks)
+        host.collect(event.now, () => watchLookups(protocol, lookups, handle), captureStack, effects)
+      else host.collect(event.now, handle, undefined, effects)
       const changed = findMutation(received, copy)
       return changed === undefined ? { ok: true, effects } : { ok: true, effects, changed }
     })
+    if (!event.withStacks) return reply
+    return { ...reply, lookups, effects: reply.ok ? effects : effects.slice(0, maxEffectsBeforeThrow) }
   }
 
   remove(node: number): void {

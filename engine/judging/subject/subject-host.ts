@@ -64,11 +64,14 @@ export class SubjectHost implements Host {
     return contents
   }
 
-  /** Runs a handler and returns its effects, with a `stack` if `captureStack` is given. */
-  collect(now: Millis, handler: () => unknown, captureStack?: () => string): Effect[] {
+  /**
+   * Runs a handler and returns its effects, with a `stack` if `captureStack` is given.
+   *
+   * @param effects The array to fill, for a caller that needs the effects even if the handler throws.
+   */
+  collect(now: Millis, handler: () => unknown, captureStack?: () => string, effects: Effect[] = []): Effect[] {
     this.#captureStack = captureStack
     this.#now = now
-    const effects: Effect[] = []
     this.#effects = effects
     this.#callCount = 0
     this.#pendingWrites = undefined

@@ -94,8 +94,8 @@ class SubjectProtocol implements Protocol<Message, Command> {
   }
 
   #applyReply(reply: Reply): void {
+    for (const effect of reply.effects ?? []) this.#applyEffect(effect)
     if (!reply.ok) throw new SubjectError(reply.error)
-    for (const effect of reply.effects) this.#applyEffect(effect)
     if (reply.changed !== undefined) this.#options.onChanged?.(this.#setup.node, reply.changed)
   }
 

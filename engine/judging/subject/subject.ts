@@ -48,7 +48,7 @@ export interface NodeSetup {
 }
 
 export type NodeEvent = {
-  /** Asks for a `stack` on the handler's effects. */
+  /** Asks for a `stack` on the handler's effects, for its `lookups`, and for its effects even if it throws. */
   readonly withStacks?: true
 } & (
   | { readonly kind: 'start'; readonly now: Millis }
@@ -81,14 +81,26 @@ export interface SubjectFailure {
   readonly stack?: string
 }
 
-export type Reply =
+/** A call to `has` or `get` on a Map or a Set in one of a node's fields. */
+export interface FieldLookup {
+  readonly field: string
+  readonly key: string | number
+}
+
+export const maxLookups = 50
+
+export type Reply = {
+  /** The handler's latest lookups, oldest first, if the event asked for them. */
+  readonly lookups?: readonly FieldLookup[]
+} & (
   | {
       readonly ok: true
       readonly effects: readonly Effect[]
       /** Set if the handler mutated the message it received, as in `.ttl: 4 → 3`. */
       readonly changed?: string
     }
-  | { readonly ok: false; readonly error: SubjectFailure }
+  | { readonly ok: false; readonly error: SubjectFailure; readonly effects?: readonly Effect[] }
+)
 
 export type CallReply =
   | { readonly ok: true; readonly value: Data }
@@ -99,7 +111,7 @@ export const maxEffects = 10_000
 
 /** Rewrites the stack traces of a reply's effects, for example to apply a source map. */
 export function mapEffectStacks(reply: Reply, map: (stack: string) => string): Reply {
-  if (!reply.ok) return reply
+  if (reply.effects === undefined) return reply
   const effects = reply.effects.map((effect) => ({
     ...effect,
     stack: typeof effect?.stack === 'string' ? map(effect.stack) : '',

@@ -25,7 +25,8 @@ export function ownFunction(frames: readonly string[]): string | undefined {
 function readNames(section: Uint8Array | undefined): ReadonlyMap<number, string> {
   try {
     for (const reader = new Reader(section ?? new Uint8Array()); !reader.isDone;) {
-      const [id, contents] = [reader.byte(), new Reader(reader.block())]
+      const id = reader.byte()
+      const contents = new Reader(reader.block())
       if (id === functionNamesId) return new Map(contents.list(() => [contents.integer(), contents.name()] as const))
     }
   } catch {

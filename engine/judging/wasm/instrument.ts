@@ -68,7 +68,8 @@ export function instrument(module: ModuleInfo): Uint8Array {
   )
   out.write(header)
   for (const id of Object.values(sectionIds)) {
-    const [contents, added] = [sections.get(id), additions.get(id)]
+    const contents = sections.get(id)
+    const added = additions.get(id)
     if (id === sectionIds.start || (contents === undefined && added === undefined)) continue
     out.write([id]).block(() => {
       if (id === sectionIds.memory)

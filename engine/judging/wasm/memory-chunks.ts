@@ -37,7 +37,8 @@ function isSame(a: Int32Array, b: Int32Array, offset: number): boolean {
  * @param zeroRanges The parts of `base` that are known to be zero.
  */
 export function changedChunks(memory: Uint8Array, base: Uint8Array, zeroRanges: Ranges): Chunks {
-  const [words, baseWords] = [wordsOf(memory), wordsOf(base)]
+  const words = wordsOf(memory)
+  const baseWords = wordsOf(base)
   const offsets: number[] = []
   let offset = 0
   for (const [start, end] of [...zeroRanges, [base.length, memory.length] as const]) {

@@ -103,7 +103,9 @@ function readType(reader: Reader): void {
 }
 
 function readImport(reader: Reader): readonly [module: string, name: string] {
-  const [module, name, kind] = [reader.name(), reader.name(), reader.byte()]
+  const module = reader.name()
+  const name = reader.name()
+  const kind = reader.byte()
   const isKnown = module === 'peerlab' ? hostFunctions.includes(name) : module === wasiModule && isWasiFunction(name)
   if (!isKnown || kind !== exportKinds.function) {
     throw new InvalidModule(

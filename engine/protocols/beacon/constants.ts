@@ -14,6 +14,9 @@ export const ethereumSlot = {
 
 /** Returns the size of a `DataColumnSidecar`, which has a cell, a commitment, and a proof for each blob. */
 export function columnBytes(blobs: number): number {
-  const [index, listOffsets, signedHeader, inclusionProof] = [8, 3 * 4, 208, 4 * 32]
+  const index = 8
+  const listOffsets = 3 * 4
+  const signedHeader = 208
+  const inclusionProof = 4 * 32
   return index + listOffsets + signedHeader + inclusionProof + blobs * (2048 + 48 + 48)
 }

@@ -13,8 +13,9 @@ import { isName, reportMalformed } from '../rumor.ts'
 
 export type NodeRecord = { readonly address: Address; readonly subnets: readonly string[] }
 
-/** discv5's limit on the records in a response, and its lookup concurrency. */
-const [maxRecords, concurrency] = [16, 3]
+// discv5's limit on the records in a response, and its lookup concurrency.
+const maxRecords = 16
+const concurrency = 3
 
 const schema = messages({
   nodes: { records: listOf(record({ address: isAddress, subnets: listOf(isName, 0, 256) }), 0, maxRecords) },

@@ -11,7 +11,8 @@ export class Announcements {
   record(peer: Address, id: string): boolean {
     let peers = this.#peersByBlock.get(id)
     if (peers === undefined) {
-      this.#peersByBlock.set(id, (peers = new Set<Address>()))
+      peers = new Set<Address>()
+      this.#peersByBlock.set(id, peers)
       if (this.#peersByBlock.size > maxTrackedBlocks) this.#peersByBlock.delete(this.#peersByBlock.keys().next().value!)
     }
     if (peers.has(peer)) return false

@@ -71,7 +71,8 @@ export class BlockTree {
 
 /** Returns the most recent common ancestor of two blocks. */
 export function commonAncestor(one: Block, other: Block): Block {
-  let [a, b] = [one, other]
+  let a = one
+  let b = other
   while (a !== b) {
     if (a.header.height >= b.header.height) a = a.parent!
     else b = b.parent!

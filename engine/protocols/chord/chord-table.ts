@@ -90,7 +90,8 @@ export class ChordTable {
    */
   fill(ring: readonly Contact[]): void {
     const ownIndex = indexOfOwner(ring, this.self.id)
-    const [owner, successor] = [ring[ownIndex], ring[(ownIndex + 1) % ring.length]!]
+    const owner = ring[ownIndex]
+    const successor = ring[(ownIndex + 1) % ring.length]!
     if (owner === undefined || !sameId(owner.id, this.self.id)) {
       throw new RangeError('the ring does not contain the node itself; add its contact to the list')
     }

@@ -107,7 +107,10 @@ class Transcript {
 
   send(by: UpgradeSide, layer: UpgradeLayer, text: string, hasKey = false): void {
     let flight = this.flights.at(-1)
-    if (flight?.by !== by) this.flights.push((flight = { by, says: [] }))
+    if (flight?.by !== by) {
+      flight = { by, says: [] }
+      this.flights.push(flight)
+    }
     flight.says.push({ layer, text, isSealed: this.#isEncrypted, hasKey })
   }
 

@@ -57,7 +57,8 @@ export class LightClient implements Protocol<SamplingMessage> {
     if (this.#requests.onTimer(name)) return
     const { block, hashes } = this.#headers.get(name)!
     const columns = this.#host.random.sample([...hashes.keys()], this.#samples)
-    let [pending, found] = [columns.length, 0]
+    let pending = columns.length
+    let found = 0
     for (const index of columns) {
       this.#requestColumn({ block, index, hash: hashes[index]! }, this.#custodiansOf(index), (isFound) => {
         this.#host.report('sampled', { block, index, isFound })

@@ -27,8 +27,9 @@ export interface BeaconBlock {
   readonly votes: readonly CheckpointVote[]
 }
 
-/** Both limits are higher than any simulation reaches. */
-const [maxVotes, maxBlocks] = [10_000, 1_000_000]
+// Both limits are higher than any simulation reaches.
+const maxVotes = 10_000
+const maxBlocks = 1_000_000
 
 const blockId = text(64)
 const vote: Shape<CheckpointVote> = record({ validator: whole(), epoch: whole(), root: blockId })

@@ -89,13 +89,17 @@ export class StakeLedger {
   #justify(): void {
     const total = this.#stakeOf()
     const hasSupermajority = (voters: Uint8Array): boolean => 3 * this.#stakeOf(voters) >= 2 * total
-    const [before, last, epoch] = [this.#previousJustified, this.#lastJustified, this.#epoch]
+    const before = this.#previousJustified
+    const last = this.#lastJustified
+    const epoch = this.#epoch
     this.#previousJustified = last
     const isCurrent = hasSupermajority(this.#currentVotes)
     const isPrevious = hasSupermajority(this.#previousVotes)
     if (isPrevious) this.#lastJustified = epoch - 1
     if (isCurrent) this.#lastJustified = epoch
-    const [first, second, third] = [isCurrent, isPrevious || this.#justified[0], this.#justified[1]]
+    const first = isCurrent
+    const second = isPrevious || this.#justified[0]
+    const third = this.#justified[1]
     if (second && third && this.#justified[2] && before + 3 === epoch) this.#final = before
     if (second && third && before + 2 === epoch) this.#final = before
     if (first && second && third && last + 2 === epoch) this.#final = last
@@ -113,7 +117,8 @@ export class StakeLedger {
       const hasVoted = this.#previousVotes[i] === 1
       let score = this.#inactivityScores[i]! + (hasVoted ? -1 : scoreBias)
       if (!isLeaking) score -= scoreRecovery
-      this.#inactivityScores[i] = score = Math.max(score, 0)
+      score = Math.max(score, 0)
+      this.#inactivityScores[i] = score
       if (!hasVoted) balances[i]! -= Math.floor((effective[i]! * score) / (scoreBias * inactivityQuotient))
       if (balances[i]! + ether / 4 < effective[i]!) effective[i] = Math.floor(balances[i]! / ether) * ether
     }

@@ -144,7 +144,8 @@ export class Freenet implements Protocol<FreenetMessage, KeyCommand> {
 
   /** Returns the untried peer that's associated with the closest key. */
   #pickNext({ key, from, asked }: Search): Address | undefined {
-    let [next, minDistance]: [Address | undefined, number] = [undefined, Infinity]
+    let next: Address | undefined = undefined
+    let minDistance: number = Infinity
     for (const [routeKey, peer] of this.#routes) {
       const distance = Math.abs(routeKey - key)
       if (distance >= minDistance || peer === from || asked.includes(peer)) continue

@@ -94,7 +94,10 @@ export class Blockchain {
   blocksAfter(locator: readonly string[]): Block[] {
     const start = this.#heightOf(locator.find((id) => this.isOnBest(id)) ?? this.#rules.genesisId) + 1
     let bytes = 0
-    return this.range(start, maxBlocksPerReply).filter((block) => (bytes += wireSize(block)) <= maxReplyBytes)
+    return this.range(start, maxBlocksPerReply).filter((block) => {
+      bytes += wireSize(block)
+      return bytes <= maxReplyBytes
+    })
   }
 
   /** Returns the latest `limit` posts whose block has another on top of it, oldest first. A reorg can still undo them. */

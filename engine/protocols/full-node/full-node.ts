@@ -162,7 +162,10 @@ export class FullNode implements Protocol<Message, PostCommand> {
 
   #onBlocks(from: Address, blocks: readonly Block[]): void {
     for (const block of blocks) if (!this.#accepts(from, block) || !this.#addBlock(block, from)) return
-    if (blocks.length === 0) return void this.#cursors.delete(from)
+    if (blocks.length === 0) {
+      this.#cursors.delete(from)
+      return
+    }
     const last = this.rules.idOf(blocks.at(-1)!)
     if (last === this.#cursors.get(from)) return
     if (this.#cursors.size >= maxCursors) this.#cursors.clear()

@@ -41,8 +41,20 @@ export function genesisId({ name, validators, accounts }: Genesis): string {
   return hashFields('genesis', [validators.length, ...validators, accounts.length, ...accounts], name)
 }
 
+/** A node computes the same ID for every copy of a rumor, and so does every other node in a run. */
+const recentHashes = new Map<string, string>()
+const maxRecentHashes = 1024
+
 /** Hashes a tag, fields, and a text. A numeric field takes four big-endian bytes, and a string field is hex. */
 export function hashFields(tag: string, fields: readonly (number | string)[], text = ''): string {
   const hex = fields.map((field) => (typeof field === 'string' ? field : field.toString(16).padStart(8, '0'))).join('')
-  return bytesToHex(sha256.create().update(utf8ToBytes(tag)).update(hexToBytes(hex)).update(utf8ToBytes(text)).digest())
+  const key = `${tag} ${hex} ${text}`
+  const known = recentHashes.get(key)
+  if (known !== undefined) return known
+  const hash = bytesToHex(
+    sha256.create().update(utf8ToBytes(tag)).update(hexToBytes(hex)).update(utf8ToBytes(text)).digest(),
+  )
+  if (recentHashes.size === maxRecentHashes) recentHashes.clear()
+  recentHashes.set(key, hash)
+  return hash
 }

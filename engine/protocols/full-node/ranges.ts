@@ -50,7 +50,10 @@ export function unpackRange(range: BlockRange, rules: ChainRules): Block[] {
 export function packRange(start: number, blocks: readonly Block[]): BlockRange {
   const packed = blocks.map(({ slot, signature, posts }): PackedBlock => [slot, signature, posts])
   let bytes = 0
-  const fitting = packed.filter((block) => (bytes += wireSize(block)) <= maxReplyBytes)
+  const fitting = packed.filter((block) => {
+    bytes += wireSize(block)
+    return bytes <= maxReplyBytes
+  })
   return { type: 'sync/range', start, parent: blocks[0]?.parent ?? noParent, blocks: fitting }
 }
 

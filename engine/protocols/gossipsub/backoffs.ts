@@ -19,7 +19,10 @@ export class Backoffs {
   /** Restarts the backoff at `now`. This never shortens an existing backoff. */
   add(topic: string, peer: Address, now: Millis, duration: Millis): void {
     let peers = this.#topics.get(topic)
-    if (peers === undefined) this.#topics.set(topic, (peers = new Map<Address, Backoff>()))
+    if (peers === undefined) {
+      peers = new Map<Address, Backoff>()
+      this.#topics.set(topic, peers)
+    }
     const until = Math.max(now + duration, peers.get(peer)?.until ?? 0)
     peers.set(peer, { since: now, until })
   }

@@ -145,6 +145,9 @@ function meshSubject(topic: string): string {
 
 function getOrCreate<V>(map: Map<Address, Map<string, V>>, peer: Address): Map<string, V> {
   let inner = map.get(peer)
-  if (inner === undefined) map.set(peer, (inner = new Map<string, V>()))
+  if (inner === undefined) {
+    inner = new Map<string, V>()
+    map.set(peer, inner)
+  }
   return inner
 }

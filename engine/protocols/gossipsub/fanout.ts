@@ -36,7 +36,10 @@ export class Fanout {
   /** Returns the peers to publish to, and resets the topic's fanout TTL. */
   publish(topic: string): ReadonlySet<Address> {
     let entry = this.#entries.get(topic)
-    if (entry === undefined) this.#entries.set(topic, (entry = { peers: new Set(), lastPublished: 0 }))
+    if (entry === undefined) {
+      entry = { peers: new Set(), lastPublished: 0 }
+      this.#entries.set(topic, entry)
+    }
     entry.lastPublished = this.#host.now
     if (entry.peers.size === 0) this.#fill(topic, entry.peers)
     return entry.peers

@@ -5,7 +5,6 @@
  * This follows v1.0 and v1.1 of https://github.com/libp2p/specs/tree/master/pubsub/gossipsub, and go-libp2p-pubsub
  * where the spec is silent. See also Vyzovitis et al.: "GossipSub: attack-resilient message propagation in the Filecoin
  * and ETH2.0 networks", 2020. The `idontwant` option adds v1.2.
- *
  * Simplifications: each control message is its own datagram, with no protobuf or streams (see ControlChannel). Topology
  * neighbors count as outbound peers, and any other node that sends SUBSCRIBE becomes an inbound peer. Messages aren't
  * signed, and there are no explicit peering agreements.
@@ -50,19 +49,20 @@ export class GossipSub implements Protocol<GossipSubMessage, GossipSubCommand> {
 
   constructor(host: Host<GossipSubMessage>, options: GossipSubOptions = {}) {
     const { topics = [defaultTopic], timing = 'periodic', scoring } = options
-    const parameters = (this.#parameters = completeParameters(options))
+    this.#parameters = completeParameters(options)
     this.#host = host
     this.#initialTopics = topics
-    const score = (this.#score = new PeerScore(host, scoring))
-    const channel = (this.#channel = new ControlChannel(host))
-    const peers = (this.#peers = new Peers(host, channel, (peer) => score.connect(peer), this.#onClose.bind(this)))
-    const mesh = (this.#mesh = new Mesh(host, parameters, channel, peers, score))
-    const fanout = (this.#fanout = new Fanout(host, parameters, peers, score))
-    const cache = (this.#cache = new MessageCache(parameters.historyLength, parameters.historyGossip))
-    const outbox = (this.#outbox = new Outbox(host, options))
-    this.#gossip = new LazyGossip(outbox.host, parameters, peers, score, cache)
-    this.#router = new Router(outbox, parameters, { cache, peers, mesh, fanout, score }, options)
-    this.#heartbeat = new RepeatingTimer(host, 'heartbeat', { period: parameters.heartbeatInterval, timing })
+    this.#score = new PeerScore(host, scoring)
+    this.#channel = new ControlChannel(host)
+    this.#peers = new Peers(host, this.#channel, (peer) => this.#score.connect(peer), this.#onClose.bind(this))
+    this.#mesh = new Mesh(host, this.#parameters, this.#channel, this.#peers, this.#score)
+    this.#fanout = new Fanout(host, this.#parameters, this.#peers, this.#score)
+    this.#cache = new MessageCache(this.#parameters.historyLength, this.#parameters.historyGossip)
+    this.#outbox = new Outbox(host, options)
+    this.#gossip = new LazyGossip(this.#outbox.host, this.#parameters, this.#peers, this.#score, this.#cache)
+    const parts = { cache: this.#cache, peers: this.#peers, mesh: this.#mesh, fanout: this.#fanout, score: this.#score }
+    this.#router = new Router(this.#outbox, this.#parameters, parts, options)
+    this.#heartbeat = new RepeatingTimer(host, 'heartbeat', { period: this.#parameters.heartbeatInterval, timing })
     if (scoring) this.#decay = new RepeatingTimer(host, 'decay', { period: scoring.decayInterval, timing })
   }
 

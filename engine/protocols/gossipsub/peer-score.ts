@@ -92,8 +92,10 @@ export class PeerScore {
     // Topic names are untrusted input, so don't match inherited properties such as `constructor`.
     if (scoring === undefined || topics === undefined || !Object.hasOwn(scoring.topics, topic)) return undefined
     let counters = topics.get(topic)
-    if (counters === undefined)
-      topics.set(topic, (counters = new TopicCounters(scoring.topics[topic]!, scoring.keepsDeficitAfterPrune)))
+    if (counters === undefined) {
+      counters = new TopicCounters(scoring.topics[topic]!, scoring.keepsDeficitAfterPrune)
+      topics.set(topic, counters)
+    }
     return counters
   }
 

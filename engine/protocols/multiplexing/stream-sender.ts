@@ -67,7 +67,10 @@ export class StreamSender implements Protocol<StreamFrame> {
 
   onStart(): void {
     this.#connection = this.#host.random.next() * 2 ** 53
-    this.#framesSent = this.#nextNumber = this.#order = this.#timeouts = 0
+    this.#framesSent = 0
+    this.#nextNumber = 0
+    this.#order = 0
+    this.#timeouts = 0
     this.#outstanding.clear()
     this.#host.setTimer('frame', 0)
   }
@@ -97,7 +100,8 @@ export class StreamSender implements Protocol<StreamFrame> {
 
   #sendNextFrame(): void {
     const { streams, frames, interval, type } = this.#options
-    const [stream, index] = [this.#framesSent % streams, Math.floor(this.#framesSent / streams)]
+    const stream = this.#framesSent % streams
+    const index = Math.floor(this.#framesSent / streams)
     const isLast = index === frames - 1
     const flag = index === 0 ? (isLast ? 'SYN FIN' : 'SYN') : isLast ? 'FIN' : ''
     this.#framesSent++

@@ -46,7 +46,8 @@ export class Upgrade {
   #phase: 'idle' | 'connecting' | 'synchronizing' | 'waiting' | 'punching' | 'over' = 'idle'
   #isInitiator = false
   #attempt = 0
-  #punches = 0
+  /** The nonce of each punch so far, so that a duplicate CONNECT or SYNC can't use up another attempt. */
+  readonly #punches = new Set<number>()
   #tries = 0
   #nonce = -1 // Never matches a valid nonce.
   #sentAt = 0
@@ -147,7 +148,7 @@ export class Upgrade {
   }
 
   #onConnect({ attempt, nonce, token, addresses }: PunchConnect): void {
-    if (this.#phase === 'over' || this.#punches >= this.#options.attempts) return
+    if (this.#phase === 'over' || this.#punches.has(nonce) || this.#punches.size >= this.#options.attempts) return
     this.#attempt = attempt
     this.#nonce = nonce
     this.#prober.setRemote(token, addresses)
@@ -156,12 +157,12 @@ export class Upgrade {
   }
 
   #onSync({ nonce }: PunchSync): void {
-    if (this.#phase === 'waiting' && nonce === this.#nonce) this.#punch()
+    if (this.#phase === 'waiting' && nonce === this.#nonce && !this.#punches.has(nonce)) this.#punch()
   }
 
   #punch(): void {
     this.#phase = 'punching'
-    this.#punches++
+    this.#punches.add(this.#nonce)
     this.#prober.start()
     this.#host.setTimer(this.#channel.timer, this.#options.attemptDuration)
   }
@@ -169,11 +170,12 @@ export class Upgrade {
   #fail(): void {
     this.#prober.pause()
     this.end()
-    this.#channel.onFailed(this.#punches > 0 ? 'no probe was answered' : 'no answer over the circuit')
+    this.#channel.onFailed(this.#punches.size > 0 ? 'no probe was answered' : 'no answer over the circuit')
   }
 
   #sendConnect(): void {
-    const [attempt, nonce] = [this.#attempt, this.#nonce]
+    const attempt = this.#attempt
+    const nonce = this.#nonce
     this.#channel.send({
       type: 'punch-connect',
       attempt,

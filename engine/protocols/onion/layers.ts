@@ -14,7 +14,8 @@ export const cellBytes = 514
  * Overhead per layer: public key (32), nonce (12), command (1), address (6, the size of IPv4 and a port), and tag (16).
  */
 export const layerBytes = 67
-const [keyEnd, nonceEnd] = [32, 44]
+const keyEnd = 32
+const nonceEnd = 44
 
 /**
  * `pass` forwards the inner layer to the next relay, `ask` sends a request to a site, and `answer` marks a response.

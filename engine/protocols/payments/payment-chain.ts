@@ -79,7 +79,8 @@ export class PaymentChain {
     if (block.block.height <= this.height) return { left: [], joined: [] }
     const left: LinkedBlock[] = []
     const joined: LinkedBlock[] = []
-    let [old, candidate]: [LinkedBlock | undefined, LinkedBlock | undefined] = [this.#tip, block]
+    let old: LinkedBlock | undefined = this.#tip
+    let candidate: LinkedBlock | undefined = block
     while (old !== candidate) {
       if ((old?.block.height ?? 0) > (candidate?.block.height ?? 0)) {
         left.push(old!)

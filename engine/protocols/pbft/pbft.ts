@@ -76,7 +76,8 @@ export class Pbft implements Protocol<PbftMessage> {
   /** A request timed out, either because the leader is faulty or because a replica was down and missed messages. */
   onTimer(): void {
     this.#resetTimer(2 * this.#currentTimeout!)
-    const [accepted, prepared] = [this.#state.accepted.at(-1), this.#state.prepared.at(-1)]
+    const accepted = this.#state.accepted.at(-1)
+    const prepared = this.#state.prepared.at(-1)
     if (this.#isCurrent(accepted)) this.#voteFor(accepted.request)
     if (this.#isCurrent(prepared)) this.#vote('commit', prepared.request)
     this.#broadcast({ type: 'fetch', after: this.#sequence - 1 })

@@ -80,7 +80,8 @@ export class Peers {
 
   /** Applies the choke and interest flags that a peer sent. */
   onFlags(peer: Peer, { interested, choking }: Pick<KeepAlive, 'interested' | 'choking'>): void {
-    const [wasInterested, wasChoking] = [peer.isInterested, peer.isChoking]
+    const wasInterested = peer.isInterested
+    const wasChoking = peer.isChoking
     peer.isInterested = interested
     peer.isChoking = choking
     // Rechoke early, because a change of interest can free a slot or exceed the slot limit.
@@ -126,7 +127,8 @@ export class Peers {
     const { now, neighbors } = this.#host
     for (const peer of this.list) if (now - peer.lastHeard >= this.#options.silence) this.#remove(peer)
     for (const { address, amInterested, amChoking } of this.#peers.values()) {
-      const [interested, choking] = [amInterested, amChoking]
+      const interested = amInterested
+      const choking = amChoking
       this.#send(address, { type: 'keep-alive', count: this.#owned.count, interested, choking })
     }
     for (const neighbor of Array.from(neighbors)) {

@@ -40,7 +40,8 @@ export function combineShares(shares: ReadonlyMap<number, number>, sharing: Shar
   if (needed === count) return used.reduce((sum, [, share]) => (sum + share) % modulus, 0)
   // Lagrange interpolation at 0.
   return used.reduce((sum, [index, share]) => {
-    let [numerator, denominator] = [1, 1]
+    let numerator = 1
+    let denominator = 1
     for (const [other] of used) {
       if (other === index) continue
       numerator = (numerator * (other + 1)) % modulus

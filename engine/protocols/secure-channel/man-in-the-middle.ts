@@ -67,7 +67,8 @@ export class ManInTheMiddle implements Protocol<ChannelMessage, AlterText> {
       return { ...message, ...this.#handshake.hello }
     }
     if (!isSealedText(message)) return message
-    const [sender, receiver] = [this.#channels.get(from), this.#channels.get(to)]
+    const sender = this.#channels.get(from)
+    const receiver = this.#channels.get(to)
     const text = sender && unsealText(message.bytes, sender, message.count)
     if (text === undefined || receiver === undefined) {
       this.#host.report('sealed', { from, bytes: message.bytes.length })

@@ -18,7 +18,9 @@ export interface Certificates {
  * omit names, dates, and headers, and sign the receipts with the root key.
  */
 export function drawCertificates(scheme: SignatureScheme, random: Random): Certificates {
-  const [authority, intermediate, server] = [scheme.drawKeys(random), scheme.drawKeys(random), scheme.drawKeys(random)]
+  const authority = scheme.drawKeys(random)
+  const intermediate = scheme.drawKeys(random)
+  const server = scheme.drawKeys(random)
   const parts = [
     intermediate.publicKey,
     scheme.sign(intermediate.publicKey, authority.secretKey),
@@ -37,10 +39,16 @@ export function certificateBytes({ publicKeyBytes, signatureBytes }: SignatureSc
 /** Verifies the chain and returns the server's public key, or undefined if any signature is invalid. */
 export function verifyChain(scheme: SignatureScheme, bytes: Uint8Array, authority: Uint8Array): Uint8Array | undefined {
   let offset = 0
-  const take = (length: number): Uint8Array => bytes.subarray(offset, (offset += length))
+  const take = (length: number): Uint8Array => {
+    const start = offset
+    offset += length
+    return bytes.subarray(start, offset)
+  }
   const { publicKeyBytes, signatureBytes } = scheme
-  const [intermediate, byAuthority] = [take(publicKeyBytes), take(signatureBytes)]
-  const [server, byIntermediate] = [take(publicKeyBytes), take(signatureBytes)]
+  const intermediate = take(publicKeyBytes)
+  const byAuthority = take(signatureBytes)
+  const server = take(publicKeyBytes)
+  const byIntermediate = take(signatureBytes)
   const isValid =
     scheme.verify(byAuthority, intermediate, authority) &&
     scheme.verify(byIntermediate, server, intermediate) &&

@@ -45,14 +45,16 @@ export class TlsClient implements Protocol<TcpMessage, Connect> {
   }
 
   onCommand(): void {
-    const [exchange, scheme] = [keyExchanges[this.#options.exchange], signatureSchemes[this.#options.scheme]]
+    const exchange = keyExchanges[this.#options.exchange]
+    const scheme = signatureSchemes[this.#options.scheme]
     const { publicKey, finish } = exchange.begin(this.#host.random)
     const stream = new TcpStream(this.#host, this.#host.neighbors[0]!, this.#options)
     this.#stream = stream
     this.#host.report('connecting')
     stream.open()
     stream.write(publicKey)
-    const [answerEnd, keysEnd] = [exchange.answerBytes, exchange.answerBytes + certificateBytes(scheme)]
+    const answerEnd = exchange.answerBytes
+    const keysEnd = exchange.answerBytes + certificateBytes(scheme)
     stream.read(keysEnd + scheme.signatureBytes, (flight) => {
       const answer = flight.subarray(0, answerEnd)
       const server = verifyChain(scheme, flight.subarray(answerEnd, keysEnd), this.#options.authority)

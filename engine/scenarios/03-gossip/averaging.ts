@@ -56,8 +56,8 @@ export const averaging = defineScenario({
   parameters,
   states: [
     { id: 'apart', label: 'not converged', tone: 'idle' },
-    { id: 'right', label: 'correct to within 5%', tone: 'a' },
-    { id: 'misled', label: 'converged on a wrong value', tone: 'b' },
+    { id: 'right', label: 'correct to within 5%', tone: 'good' },
+    { id: 'misled', label: 'converged on a wrong value', tone: 'bad' },
     { id: 'down', label: 'down', tone: 'dead' },
   ],
   measures: [
@@ -73,8 +73,8 @@ export const averaging = defineScenario({
     costs: ['estimate', 'truth', 'messages'],
     controls: ['wanted', 'crash'],
     messages: [
-      { type: 'offer', label: 'offer: current value', tone: 'd' },
-      { type: 'settle', label: 'settle: adjustment to the mean', tone: 'a' },
+      { type: 'offer', label: 'offer: current value', tone: 'special' },
+      { type: 'settle', label: 'settle: adjustment to the mean', tone: 'good' },
     ],
   },
   create({ parameters: values, seed, simulate }) {
@@ -101,7 +101,8 @@ export const averaging = defineScenario({
       const held = up.map(currentValue)
       const truth = wanted === 'size' ? 1 / up.length : mean(up.map((node) => inputs[node]!))
       const variance = up.length === 0 ? 0 : varianceOf(held) / varianceOf(inputs)
-      return (cachedSnapshot = { events: simulation.events, up, mean: mean(held), truth, variance })
+      cachedSnapshot = { events: simulation.events, up, mean: mean(held), truth, variance }
+      return cachedSnapshot
     }
     const state = (node: number): string => {
       const { mean, truth } = snapshot()

@@ -53,9 +53,9 @@ export const failureDetection = defineScenario({
     slow: { label: 'toggle slowdown', parameters: { node: nodeParameter('node') } },
   },
   states: [
-    { id: 'alive', label: 'is up and not suspected', tone: 'a' },
-    { id: 'suspected', label: 'is up but suspected', tone: 'd' },
-    { id: 'false-alarm', label: 'is up but declared dead', tone: 'b' },
+    { id: 'alive', label: 'is up and not suspected', tone: 'good' },
+    { id: 'suspected', label: 'is up but suspected', tone: 'special' },
+    { id: 'false-alarm', label: 'is up but declared dead', tone: 'bad' },
     { id: 'down', label: 'is down', tone: 'dead' },
   ],
   measures: [
@@ -76,9 +76,9 @@ export const failureDetection = defineScenario({
     controls: ['failure', 'suspicion'],
     doubleClick: 'slow',
     messages: [
-      { type: 'ping', label: 'ping: direct probe', tone: 'c' },
-      { type: 'ack', label: 'ack: probe response', tone: 'a' },
-      { type: 'ping-req', label: 'ping-req: indirect probe', tone: 'd' },
+      { type: 'ping', label: 'ping: direct probe', tone: 'second' },
+      { type: 'ack', label: 'ack: probe response', tone: 'good' },
+      { type: 'ping-req', label: 'ping-req: indirect probe', tone: 'special' },
     ],
   },
   create({ parameters: values, seed, simulate }) {

@@ -54,8 +54,8 @@ export const lastCopy = defineScenario({
   summary: 'The original seeder is gone, and every peer has 97% of the file. Can they get the rest from each other?',
   parameters,
   states: [
-    { id: 'incomplete', label: 'is missing pieces', tone: 'c' },
-    { id: 'complete', label: 'has the whole file', tone: 'a' },
+    { id: 'incomplete', label: 'is missing pieces', tone: 'second' },
+    { id: 'complete', label: 'has the whole file', tone: 'good' },
     { id: 'down', label: 'is down', tone: 'dead' },
   ],
   measures: [
@@ -99,7 +99,8 @@ export const lastCopy = defineScenario({
         // The original seeder starts as an inert stub. If that node is restarted, it rejoins as a seeder.
         if (node === origin && incarnation === 0) return inertProtocol
         const given = file.map((data, piece) => (gaps[node]!.has(piece) ? undefined : data))
-        return (nodes[node] = new PieceExchange(host, { metainfo, pieces: given, uploadRate }))
+        nodes[node] = new PieceExchange(host, { metainfo, pieces: given, uploadRate })
+        return nodes[node]
       },
       bandwidth: () => ({ up: uploadRate, down: Infinity }),
       latency: uniformLatency(latency / 2, latency * 1.5),

@@ -56,9 +56,9 @@ export const chord = defineScenario({
   },
   states: [
     { id: 'idle', label: 'not queried', tone: 'idle' },
-    { id: 'asker', label: 'requester', tone: 'd' },
-    { id: 'asked', label: 'queried', tone: 'c' },
-    { id: 'owner', label: 'owner of the key', tone: 'a' },
+    { id: 'asker', label: 'requester', tone: 'special' },
+    { id: 'asked', label: 'queried', tone: 'second' },
+    { id: 'owner', label: 'owner of the key', tone: 'good' },
     { id: 'down', label: 'down', tone: 'dead' },
   ],
   measures: [
@@ -76,10 +76,10 @@ export const chord = defineScenario({
   presentation: {
     controls: ['size', 'successors'],
     messages: [
-      { type: 'find-successor', label: 'find-successor request', tone: 'd' },
-      { type: 'route', label: 'route: closer nodes', tone: 'a' },
-      { type: 'ping', label: 'ping', tone: 'c' },
-      { type: 'pong', label: 'pong', tone: 'c' },
+      { type: 'find-successor', label: 'find-successor request', tone: 'special' },
+      { type: 'route', label: 'route: closer nodes', tone: 'good' },
+      { type: 'ping', label: 'ping', tone: 'second' },
+      { type: 'pong', label: 'pong', tone: 'second' },
     ],
   },
   create({ parameters: values, seed, simulate }) {
@@ -91,7 +91,8 @@ export const chord = defineScenario({
       latency: uniformLatency(latency / 2, latency * 1.5),
       protocol(host, node, incarnation) {
         const options = { id: contacts[node]!.id, successors, stabilizeInterval: upkeep, timeout: 4 * latency }
-        return (nodes[node] = new Chord(host, incarnation > 0 ? options : { ...options, ring: contacts }))
+        nodes[node] = new Chord(host, incarnation > 0 ? options : { ...options, ring: contacts })
+        return nodes[node]
       },
     })
     const lookUp = (node: number, key: number): void => {

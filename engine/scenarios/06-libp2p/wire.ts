@@ -57,9 +57,9 @@ export const wire = defineScenario({
     },
   },
   states: [
-    { id: 'peer', label: 'scripted peer', tone: 'd' },
+    { id: 'peer', label: 'scripted peer', tone: 'special' },
     { id: 'waiting', label: 'empty peer store', tone: 'idle' },
-    { id: 'identified', label: 'identified the peer', tone: 'a' },
+    { id: 'identified', label: 'identified the peer', tone: 'good' },
     { id: 'down', label: 'crashed', tone: 'dead' },
   ],
   measures: [
@@ -67,7 +67,7 @@ export const wire = defineScenario({
     { name: 'pongs', unit: 'pings', label: 'successful pings' },
     { name: 'written', unit: 'bytes', label: 'sent to the peer' },
   ],
-  presentation: { controls: ['cuts'], messages: [{ type: 'bytes', label: 'chunk', tone: 'a' }], marks: [] },
+  presentation: { controls: ['cuts'], messages: [{ type: 'bytes', label: 'chunk', tone: 'good' }], marks: [] },
   create({ parameters: { cuts, size, mode }, seed, simulate }) {
     const options = { layer: layers[mode], local: sampleLocal }
     const simulation = simulate({

@@ -81,10 +81,10 @@ export const punchingOdds = defineScenario({
     ...crashAndRestart(node),
   },
   states: [
-    { id: 'hard', label: 'has opened its ports', tone: 'd' },
-    { id: 'easy', label: 'is probing', tone: 'c' },
-    { id: 'connected', label: 'is connected', tone: 'a' },
-    { id: 'gave-up', label: 'has given up', tone: 'b' },
+    { id: 'hard', label: 'has opened its ports', tone: 'special' },
+    { id: 'easy', label: 'is probing', tone: 'second' },
+    { id: 'connected', label: 'is connected', tone: 'good' },
+    { id: 'gave-up', label: 'has given up', tone: 'bad' },
     { id: 'down', label: 'crashed', tone: 'dead' },
   ],
   measures: [
@@ -102,11 +102,11 @@ export const punchingOdds = defineScenario({
     click: 'restart',
     doubleClick: 'crash',
     messages: [
-      { type: 'birthday-open', label: 'opens a port', tone: 'd' },
-      { type: 'birthday-probe', label: 'random port probe', tone: 'c' },
-      { type: 'birthday-answer', label: 'reply', tone: 'a' },
+      { type: 'birthday-open', label: 'opens a port', tone: 'special' },
+      { type: 'birthday-probe', label: 'random port probe', tone: 'second' },
+      { type: 'birthday-answer', label: 'reply', tone: 'good' },
     ],
-    marks: [{ report: 'found', label: 'probe hit', tone: 'a' }],
+    marks: [{ report: 'found', label: 'probe hit', tone: 'good' }],
   },
   create({ parameters: values, seed, simulate }) {
     const { pairs, openPorts, probes, interval, easyMoves, latency } = values

@@ -53,11 +53,11 @@ export const peerScoring = defineScenario({
     ...nodeActions,
   },
   states: [
-    { id: 'trusted', label: 'is trusted', tone: 'a' },
-    { id: 'judge', label: 'scores its peers', tone: 'c' },
-    { id: 'traitor', label: 'is attacking undetected', tone: 'b' },
+    { id: 'trusted', label: 'is trusted', tone: 'good' },
+    { id: 'judge', label: 'scores its peers', tone: 'second' },
+    { id: 'traitor', label: 'is attacking undetected', tone: 'bad' },
     { id: 'caught', label: 'is attacking and graylisted', tone: 'idle' },
-    { id: 'wronged', label: 'is honest but graylisted', tone: 'd' },
+    { id: 'wronged', label: 'is honest but graylisted', tone: 'special' },
     { id: 'down', label: 'is down', tone: 'dead' },
   ],
   measures: [
@@ -73,9 +73,9 @@ export const peerScoring = defineScenario({
   presentation: {
     costs: ['harm', 'caught', 'lost'],
     controls: ['decay', 'rests'],
-    messages: [{ type: 'share', label: 'message', tone: 'a' }],
+    messages: [{ type: 'share', label: 'message', tone: 'good' }],
     marks: [
-      { report: 'bad', label: 'invalid', tone: 'b' },
+      { report: 'bad', label: 'invalid', tone: 'bad' },
       { report: 'ignored', label: 'ignored', tone: 'idle' },
     ],
   },
@@ -94,7 +94,8 @@ export const peerScoring = defineScenario({
       protocol(host, node) {
         if (node !== scorer) return new ScoredPeer(host, { to: scorer as Address, period, accidents })
         const scores = { decay, cap, graylistAt: threshold, decayInterval }
-        return (scoringNode = new ScoringNode(host, { scores, reward, penalty }))
+        scoringNode = new ScoringNode(host, { scores, reward, penalty })
+        return scoringNode
       },
     })
 
@@ -162,7 +163,9 @@ export const peerScoring = defineScenario({
         },
       },
       on: {
-        good: (_scorer, { peer }: PeerReport) => void (ignored[peer] = false),
+        good: (_scorer, { peer }: PeerReport) => {
+          ignored[peer] = false
+        },
         bad(_scorer, { peer }: PeerReport) {
           ignored[peer] = false
           if (attackStarts.has(peer)) count.harm++

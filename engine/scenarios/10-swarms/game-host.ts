@@ -52,10 +52,10 @@ export const gameHost = defineScenario({
   parameters,
   actions: faultActions,
   states: [
-    { id: 'playing', label: 'playing', tone: 'a' },
-    { id: 'host', label: 'host', tone: 'c' },
-    { id: 'waiting', label: 'waiting for a new host', tone: 'd' },
-    { id: 'over', label: 'disconnected', tone: 'b' },
+    { id: 'playing', label: 'playing', tone: 'good' },
+    { id: 'host', label: 'host', tone: 'second' },
+    { id: 'waiting', label: 'waiting for a new host', tone: 'special' },
+    { id: 'over', label: 'disconnected', tone: 'bad' },
     { id: 'down', label: 'left the game', tone: 'dead' },
   ],
   measures: [
@@ -71,13 +71,13 @@ export const gameHost = defineScenario({
     costs: ['frozen', 'lost', 'migrations'],
     controls: ['migrates', 'patience', 'stateInterval'],
     messages: [
-      { type: 'step', label: 'step: a player’s move', tone: 'a' },
-      { type: 'state', label: 'state: the host’s snapshot', tone: 'c' },
+      { type: 'step', label: 'step: a player’s move', tone: 'good' },
+      { type: 'state', label: 'state: the host’s snapshot', tone: 'second' },
     ],
     marks: [
-      { report: 'lost-step', label: 'sent to a non-host', tone: 'b' },
-      { report: 'false-host', label: 'not from the host', tone: 'b' },
-      { report: 'malformed', label: 'malformed', tone: 'b' },
+      { report: 'lost-step', label: 'sent to a non-host', tone: 'bad' },
+      { report: 'false-host', label: 'not from the host', tone: 'bad' },
+      { report: 'malformed', label: 'malformed', tone: 'bad' },
     ],
   },
   create({ parameters: values, seed, simulate }) {
@@ -120,10 +120,18 @@ export const gameHost = defineScenario({
     return worldOf(simulation, 'match progress kept', {
       actions: new Faults(simulation).actions,
       on: {
-        silence: (node) => void (states[node] = 'waiting'),
-        over: (node) => void (states[node] = 'over'),
-        state: (node) => void (states[node] = 'playing'),
-        'stepped-down': (node) => void (states[node] = 'playing'),
+        silence: (node) => {
+          states[node] = 'waiting'
+        },
+        over: (node) => {
+          states[node] = 'over'
+        },
+        state: (node) => {
+          states[node] = 'playing'
+        },
+        'stepped-down': (node) => {
+          states[node] = 'playing'
+        },
         'took-over'(node) {
           states[node] = 'host'
           count.migrations++

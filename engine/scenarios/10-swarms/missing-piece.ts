@@ -76,10 +76,10 @@ export const missingPiece = defineScenario({
   },
   states: [
     { id: 'away', label: 'not in the swarm', tone: 'idle' },
-    { id: 'newcomer', label: 'missing several pieces', tone: 'c' },
-    { id: 'waiting', label: 'missing only the rarest piece', tone: 'b' },
-    { id: 'complete', label: 'complete and uploading', tone: 'a' },
-    { id: 'seed', label: 'seed', tone: 'd' },
+    { id: 'newcomer', label: 'missing several pieces', tone: 'second' },
+    { id: 'waiting', label: 'missing only the rarest piece', tone: 'bad' },
+    { id: 'complete', label: 'complete and uploading', tone: 'good' },
+    { id: 'seed', label: 'seed', tone: 'special' },
   ],
   measures: [
     { name: 'peers', unit: 'nodes', label: 'peers in the swarm' },
@@ -93,8 +93,8 @@ export const missingPiece = defineScenario({
     costs: ['lacking', 'finished'],
     controls: ['stays', 'arrivals', 'seedRate'],
     messages: [
-      { type: 'piece', label: 'piece', tone: 'a' },
-      { type: 'request', label: 'request: a missing piece', tone: 'd' },
+      { type: 'piece', label: 'piece', tone: 'good' },
+      { type: 'request', label: 'request: a missing piece', tone: 'special' },
       { type: 'offer', label: 'offer: available pieces', tone: 'idle' },
     ],
   },
@@ -122,13 +122,14 @@ export const missingPiece = defineScenario({
       protocol(host, node, incarnation) {
         const isSeed = node === seedNode
         const isWaiting = !isSeed && node <= waiting && incarnation === 0
-        return (nodes[node] = new RandomUploads(host, {
+        nodes[node] = new RandomUploads(host, {
           pieces,
           has: isSeed ? all : isWaiting ? all.filter((piece) => piece !== missing) : [],
           period: 1000 / (isSeed ? seedRate : peerRate),
           drawPeer: () => drawPeer(node, host.random),
           stays: isSeed ? Infinity : stays,
-        }))
+        })
+        return nodes[node]
       },
     })
     const events: number[] = []

@@ -51,9 +51,9 @@ export const offload = defineScenario({
   parameters,
   states: [
     { id: 'coming', label: 'not joined yet', tone: 'idle' },
-    { id: 'cdn', label: 'CDN', tone: 'c' },
-    { id: 'loading', label: 'downloading', tone: 'd' },
-    { id: 'helping', label: 'serving other viewers', tone: 'a' },
+    { id: 'cdn', label: 'CDN', tone: 'second' },
+    { id: 'loading', label: 'downloading', tone: 'special' },
+    { id: 'helping', label: 'serving other viewers', tone: 'good' },
     { id: 'gone', label: 'left', tone: 'dead' },
   ],
   measures: [
@@ -76,9 +76,9 @@ export const offload = defineScenario({
     messages: [
       { type: 'who-has', label: 'who-has: request a helper', tone: 'idle' },
       { type: 'helper', label: 'helper: a peer to try', tone: 'idle' },
-      { type: 'get', label: 'get: request the file', tone: 'd' },
-      { type: 'file', label: 'file', tone: 'a' },
-      { type: 'helping', label: 'helping: ready to serve', tone: 'c' },
+      { type: 'get', label: 'get: request the file', tone: 'special' },
+      { type: 'file', label: 'file', tone: 'good' },
+      { type: 'helping', label: 'helping: ready to serve', tone: 'second' },
       { type: 'leaving', label: 'leaving: done serving', tone: 'idle' },
     ],
   },

@@ -49,10 +49,10 @@ export const pollution = defineScenario({
   },
   states: [
     { id: 'empty', label: 'no copy yet', tone: 'idle' },
-    { id: 'index', label: 'index server', tone: 'c' },
-    { id: 'real', label: 'sharing the real song', tone: 'a' },
-    { id: 'decoy', label: 'sharing a decoy', tone: 'b' },
-    { id: 'wary', label: 'deleted a decoy, retrying', tone: 'd' },
+    { id: 'index', label: 'index server', tone: 'second' },
+    { id: 'real', label: 'sharing the real song', tone: 'good' },
+    { id: 'decoy', label: 'sharing a decoy', tone: 'bad' },
+    { id: 'wary', label: 'deleted a decoy, retrying', tone: 'special' },
     { id: 'down', label: 'down', tone: 'dead' },
   ],
   measures: [
@@ -72,11 +72,11 @@ export const pollution = defineScenario({
     messages: [
       { type: 'search', label: 'search: find the song', tone: 'idle' },
       { type: 'found', label: 'found: a peer that has it', tone: 'idle' },
-      { type: 'get', label: 'get: request the file', tone: 'd' },
-      { type: 'file', label: 'file', tone: 'a' },
-      { type: 'share', label: 'share: announce a copy', tone: 'c' },
+      { type: 'get', label: 'get: request the file', tone: 'special' },
+      { type: 'file', label: 'file', tone: 'good' },
+      { type: 'share', label: 'share: announce a copy', tone: 'second' },
     ],
-    marks: [{ report: 'noticed', label: 'decoy detected', tone: 'b' }],
+    marks: [{ report: 'noticed', label: 'decoy detected', tone: 'bad' }],
   },
   create({ parameters: values, seed, simulate }) {
     const { size, copies: initialCopies, latency, notices } = values
@@ -128,7 +128,9 @@ export const pollution = defineScenario({
           recordDownload(node, isDecoy ? 'decoy' : 'real', isDecoy ? 'd' : 'r'),
       },
       // A downloaded copy survives a crash, but a search in progress doesn't.
-      onCrash: (node) => void (states[node] === 'wary' && (states[node] = 'empty')),
+      onCrash: (node) => {
+        if (states[node] === 'wary') states[node] = 'empty'
+      },
       measures: {
         polluted: () => ratio(count.d, count.r + count.d),
         fooled: () => ratio(count.d - decoys, count.r + count.d - initialCopies),

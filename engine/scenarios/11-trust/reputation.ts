@@ -43,10 +43,10 @@ export const reputation = defineScenario({
     ...nodeActions,
   },
   states: [
-    { id: 'honest', label: 'honest', tone: 'a' },
-    { id: 'wary', label: 'honest, doesn’t trust the clique', tone: 'd' },
-    { id: 'founder', label: 'pre-trusted', tone: 'c' },
-    { id: 'clique', label: 'clique member', tone: 'b' },
+    { id: 'honest', label: 'honest', tone: 'good' },
+    { id: 'wary', label: 'honest, doesn’t trust the clique', tone: 'special' },
+    { id: 'founder', label: 'pre-trusted', tone: 'second' },
+    { id: 'clique', label: 'clique member', tone: 'bad' },
     { id: 'down', label: 'down', tone: 'dead' },
   ],
   measures: [
@@ -60,7 +60,7 @@ export const reputation = defineScenario({
   presentation: {
     costs: ['founders', 'rounds', 'messages'],
     controls: ['restart', 'misplaced'],
-    messages: [{ type: 'trust', label: 'trust share', tone: 'a' }],
+    messages: [{ type: 'trust', label: 'trust share', tone: 'good' }],
   },
   /** Nodes are numbered with the pre-trusted peers first, then the other honest peers, and then the clique. */
   create({ parameters: values, seed, simulate }) {
@@ -87,7 +87,8 @@ export const reputation = defineScenario({
       protocol(host, node) {
         const ratings = Array.from(topology.neighbors(node), (peer) => [peer as Address, ratingOf(node, peer)] as const)
         const options = { ratings, initial: 1 / size, preTrusted: nodes.slice(0, preTrusted), restart, period }
-        return (peers[node] = new EigenTrust(host, options))
+        peers[node] = new EigenTrust(host, options)
+        return peers[node]
       },
     })
     const trustOf = (node: number): number => (simulation.isUp(node) ? peers[node]!.trust : 0)

@@ -24,8 +24,10 @@ type Values = ValuesOf<typeof parameters>
 const verifier = 0
 /** The mean degree of an honest node. */
 const degree = 8
-/** All routes start before the first of these times. Suspects contact the verifier between the second and the third. */
-const [routingEndMs, admissionStartMs, admissionEndMs] = [4000, 5000, 9000]
+// All routes start before the first of these times. Suspects contact the verifier between the second and the third.
+const routingEndMs = 4000
+const admissionStartMs = 5000
+const admissionEndMs = 9000
 
 /** The accepted Sybil identities, and the honest nodes that have an attack edge. */
 export type SocialSybilsOverview = {
@@ -45,9 +47,9 @@ export const socialSybils = defineScenario({
   },
   states: [
     { id: 'stranger', label: 'honest, not yet accepted', tone: 'idle' },
-    { id: 'accepted', label: 'honest, accepted', tone: 'a' },
-    { id: 'verifier', label: 'verifier', tone: 'c' },
-    { id: 'attacker', label: 'attacker (all Sybil identities)', tone: 'b' },
+    { id: 'accepted', label: 'honest, accepted', tone: 'good' },
+    { id: 'verifier', label: 'verifier', tone: 'second' },
+    { id: 'attacker', label: 'attacker (all Sybil identities)', tone: 'bad' },
     { id: 'down', label: 'down', tone: 'dead' },
   ],
   measures: [
@@ -61,13 +63,13 @@ export const socialSybils = defineScenario({
     costs: ['perFriend', 'honest'],
     controls: ['sybils', 'friendships'],
     messages: [
-      { type: 'route', label: 'route: a key on a random route', tone: 'a' },
+      { type: 'route', label: 'route: a key on a random route', tone: 'good' },
       { type: 'tail', label: 'tail: the route’s last edge', tone: 'idle' },
-      { type: 'suspect', label: 'suspect: request acceptance', tone: 'd' },
-      { type: 'ask', label: 'ask: is this key registered?', tone: 'c' },
-      { type: 'registered', label: 'registered: key confirmed', tone: 'c' },
+      { type: 'suspect', label: 'suspect: request acceptance', tone: 'special' },
+      { type: 'ask', label: 'ask: is this key registered?', tone: 'second' },
+      { type: 'registered', label: 'registered: key confirmed', tone: 'second' },
     ],
-    marks: [{ report: 'rejected', label: 'rejected', tone: 'b' }],
+    marks: [{ report: 'rejected', label: 'rejected', tone: 'bad' }],
   },
   create({ parameters: values, seed, simulate }) {
     const { size, sybils, friendships, hops, latency } = values

@@ -88,10 +88,10 @@ export const firstSpy = defineScenario({
   actions: { send: { label: 'send from here', parameters: { node: nodeParameter('node') } }, ...nodeActions },
   states: [
     { id: 'quiet', label: 'no messages sent', tone: 'idle' },
-    { id: 'author', label: 'source, still anonymous', tone: 'a' },
-    { id: 'named', label: 'source, identified', tone: 'b' },
-    { id: 'blamed', label: 'wrongly identified as a source', tone: 'd' },
-    { id: 'spy', label: 'spy', tone: 'c' },
+    { id: 'author', label: 'source, still anonymous', tone: 'good' },
+    { id: 'named', label: 'source, identified', tone: 'bad' },
+    { id: 'blamed', label: 'wrongly identified as a source', tone: 'special' },
+    { id: 'spy', label: 'spy', tone: 'second' },
     { id: 'down', label: 'down', tone: 'dead' },
   ],
   measures: [
@@ -106,13 +106,13 @@ export const firstSpy = defineScenario({
     costs: ['expected', 'stem', 'packets'],
     controls: ['spreading', 'spies'],
     messages: [
-      { type: 'rumor', label: 'flooded message', tone: 'a' },
-      { type: 'stem', label: 'stem-phase message', tone: 'd' },
+      { type: 'rumor', label: 'flooded message', tone: 'good' },
+      { type: 'stem', label: 'stem-phase message', tone: 'special' },
     ],
     marks: [
-      { report: 'blames', label: 'first copy seen by a spy', tone: 'b' },
-      { report: 'embargo-over', label: 'embargo expired', tone: 'c' },
-      { report: 'malformed', label: 'malformed', tone: 'b' },
+      { report: 'blames', label: 'first copy seen by a spy', tone: 'bad' },
+      { report: 'embargo-over', label: 'embargo expired', tone: 'second' },
+      { report: 'malformed', label: 'malformed', tone: 'bad' },
     ],
   },
   create({ parameters: values, seed, simulate }) {

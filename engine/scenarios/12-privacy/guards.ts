@@ -35,10 +35,10 @@ export const guards = defineScenario({
   },
   states: [
     { id: 'changing', label: 'rotates its entry relay', tone: 'idle' },
-    { id: 'keeping', label: 'keeps its entry guard', tone: 'a' },
-    { id: 'caught', label: 'compromised: attacker held both ends', tone: 'b' },
-    { id: 'relay', label: 'relay', tone: 'd' },
-    { id: 'owned', label: 'malicious relay', tone: 'c' },
+    { id: 'keeping', label: 'keeps its entry guard', tone: 'good' },
+    { id: 'caught', label: 'compromised: attacker held both ends', tone: 'bad' },
+    { id: 'relay', label: 'relay', tone: 'special' },
+    { id: 'owned', label: 'malicious relay', tone: 'second' },
     { id: 'down', label: 'crashed', tone: 'dead' },
   ],
   measures: [
@@ -65,7 +65,7 @@ export const guards = defineScenario({
     controls: ['owned', 'keeps'],
     messages: [
       { type: 'extend', label: 'extend the circuit', tone: 'idle' },
-      { type: 'built', label: 'circuit built', tone: 'a' },
+      { type: 'built', label: 'circuit built', tone: 'good' },
     ],
   },
   /** Clients come before relays. Even-numbered clients rotate their entry relay, and odd-numbered ones keep a guard. */

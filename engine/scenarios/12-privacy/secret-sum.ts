@@ -52,8 +52,8 @@ export const secretSum = defineScenario({
   parameters,
   states: [
     { id: 'waiting', label: 'waiting for the sum', tone: 'idle' },
-    { id: 'knows', label: 'has the sum', tone: 'a' },
-    { id: 'lost', label: 'no sum this round', tone: 'b' },
+    { id: 'knows', label: 'has the sum', tone: 'good' },
+    { id: 'lost', label: 'no sum this round', tone: 'bad' },
     { id: 'down', label: 'down (dead battery)', tone: 'dead' },
   ],
   measures: [
@@ -68,12 +68,12 @@ export const secretSum = defineScenario({
     costs: ['sum', 'expected', 'messages'],
     controls: ['dropout', 'needed'],
     messages: [
-      { type: 'share', label: 'secret share', tone: 'd' },
-      { type: 'partial-sum', label: 'partial sum', tone: 'a' },
+      { type: 'share', label: 'secret share', tone: 'special' },
+      { type: 'partial-sum', label: 'partial sum', tone: 'good' },
     ],
     marks: [
-      { report: 'no-sum', label: 'no sum', tone: 'b' },
-      { report: 'malformed', label: 'malformed', tone: 'b' },
+      { report: 'no-sum', label: 'no sum', tone: 'bad' },
+      { report: 'malformed', label: 'malformed', tone: 'bad' },
     ],
   },
   create({ parameters: { size, needed: share, dropout, rounds, period }, seed, simulate }) {

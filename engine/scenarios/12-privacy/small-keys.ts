@@ -49,7 +49,7 @@ export const smallKeys = defineScenario({
   },
   states: [
     { id: 'few', label: 'caches under 20% of the files', tone: 'idle' },
-    { id: 'some', label: 'caches 20% or more', tone: 'a' },
+    { id: 'some', label: 'caches 20% or more', tone: 'good' },
     { id: 'down', label: 'down', tone: 'dead' },
   ],
   measures: [
@@ -62,15 +62,15 @@ export const smallKeys = defineScenario({
   presentation: {
     controls: ['items', 'hopsToLive'],
     messages: [
-      { type: 'request', label: 'request: look up a key', tone: 'd' },
-      { type: 'data', label: 'data: reply with the file', tone: 'a' },
-      { type: 'insert', label: 'insert: a new file', tone: 'c' },
-      { type: 'continue', label: 'continue: dead end', tone: 'b' },
+      { type: 'request', label: 'request: look up a key', tone: 'special' },
+      { type: 'data', label: 'data: reply with the file', tone: 'good' },
+      { type: 'insert', label: 'insert: a new file', tone: 'second' },
+      { type: 'continue', label: 'continue: dead end', tone: 'bad' },
       { type: 'accepted', label: 'accepted: request in progress', tone: 'idle' },
     ],
     marks: [
-      { report: 'not-found', label: 'not found', tone: 'b' },
-      { report: 'malformed', label: 'malformed', tone: 'b' },
+      { report: 'not-found', label: 'not found', tone: 'bad' },
+      { report: 'malformed', label: 'malformed', tone: 'bad' },
     ],
   },
   create({ parameters: values, seed, simulate }) {
@@ -85,7 +85,8 @@ export const smallKeys = defineScenario({
       latency: constantLatency(latency),
       protocol(host, node) {
         const contacts = topology.neighborList(node).map((peer) => [initialKeys[peer]!, peer as Address] as const)
-        return (nodes[node] = new Freenet(host, { contacts, files, routes, patience: 4 * latency }))
+        nodes[node] = new Freenet(host, { contacts, files, routes, patience: 4 * latency })
+        return nodes[node]
       },
     })
     const random = deriveStream(seed, 'requests')

@@ -40,10 +40,10 @@ export const doubleSpend = defineScenario({
   parameters,
   states: [
     { id: 'waiting', label: 'no blocks yet', tone: 'idle' },
-    { id: 'honest', label: 'mining on the public chain', tone: 'a' },
-    { id: 'reversed', label: 'switched to the attacker’s branch', tone: 'c' },
-    { id: 'shop', label: 'merchant', tone: 'd' },
-    { id: 'attacker', label: 'attacker, mining privately', tone: 'b' },
+    { id: 'honest', label: 'mining on the public chain', tone: 'good' },
+    { id: 'reversed', label: 'switched to the attacker’s branch', tone: 'second' },
+    { id: 'shop', label: 'merchant', tone: 'special' },
+    { id: 'attacker', label: 'attacker, mining privately', tone: 'bad' },
     { id: 'down', label: 'offline', tone: 'dead' },
   ],
   measures: [
@@ -59,19 +59,20 @@ export const doubleSpend = defineScenario({
     costs: ['expected', 'attempts', 'undone'],
     controls: ['confirmations', 'share'],
     messages: [
-      { type: 'order', label: 'order with payment', tone: 'b' },
-      { type: 'goods', label: 'goods', tone: 'd' },
-      { type: 'payment', label: 'relayed transaction', tone: 'c' },
-      { type: 'tip', label: 'tip announcement', tone: 'a' },
+      { type: 'order', label: 'order with payment', tone: 'bad' },
+      { type: 'goods', label: 'goods', tone: 'special' },
+      { type: 'payment', label: 'relayed transaction', tone: 'second' },
+      { type: 'tip', label: 'tip announcement', tone: 'good' },
       { type: 'get-block', label: 'block request', tone: 'idle' },
-      { type: 'block', label: 'block', tone: 'a' },
+      { type: 'block', label: 'block', tone: 'good' },
     ],
-    marks: [{ report: 'reorganized', label: 'reorg', tone: 'b' }],
+    marks: [{ report: 'reorganized', label: 'reorg', tone: 'bad' }],
   },
   create: doubleSpendWorld,
 })
 
-const [shop, attacker] = [0, 1]
+const shop = 0
+const attacker = 1
 
 /** A double-spend attempt. Each timestamp is null until the attempt reaches that stage. */
 interface Purchase {
@@ -94,12 +95,17 @@ function doubleSpendWorld({ parameters: values, simulate }: ScenarioContext<Valu
     topology: complete(size),
     latency: constantLatency(latency),
     protocol(host, node) {
-      if (node === shop) return (nodes[node] = new Shop(host, { confirmations, interval }))
+      if (node === shop) {
+        nodes[node] = new Shop(host, { confirmations, interval })
+        return nodes[node]
+      }
       if (node === attacker) {
         const address = simulation.addresses.addressOf(shop)
-        return (spender = new DoubleSpender(host, { share, interval, headStart, patience, shop: address }))
+        spender = new DoubleSpender(host, { share, interval, headStart, patience, shop: address })
+        return spender
       }
-      return (nodes[node] = new LongestChain(host, { share: (1 - share) / (size - 2), interval }))
+      nodes[node] = new LongestChain(host, { share: (1 - share) / (size - 2), interval })
+      return nodes[node]
     },
   })
   const blocks = new MinedBlocks()

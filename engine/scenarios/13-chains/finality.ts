@@ -42,9 +42,9 @@ export const finality = defineScenario({
   parameters,
   actions: { recover: { label: 'restart all nodes and heal the partition', parameters: {} }, ...faultActions },
   states: [
-    { id: 'final', label: 'finalizing', tone: 'a' },
-    { id: 'leaking', label: 'inactivity leak: no finality for over four epochs', tone: 'c' },
-    { id: 'rival', label: 'finalized a conflicting chain', tone: 'b' },
+    { id: 'final', label: 'finalizing', tone: 'good' },
+    { id: 'leaking', label: 'inactivity leak: no finality for over four epochs', tone: 'second' },
+    { id: 'rival', label: 'finalized a conflicting chain', tone: 'bad' },
     { id: 'down', label: 'offline', tone: 'dead' },
   ],
   measures: [
@@ -63,12 +63,12 @@ export const finality = defineScenario({
     click: 'crash',
     doubleClick: 'restart',
     messages: [
-      { type: 'block', label: 'block', tone: 'a' },
-      { type: 'vote', label: 'checkpoint vote', tone: 'd' },
+      { type: 'block', label: 'block', tone: 'good' },
+      { type: 'vote', label: 'checkpoint vote', tone: 'special' },
       { type: 'get-chain', label: 'chain request', tone: 'idle' },
-      { type: 'chain', label: 'chain', tone: 'a' },
+      { type: 'chain', label: 'chain', tone: 'good' },
     ],
-    marks: [{ report: 'conflict', label: 'conflicting finalized checkpoint', tone: 'b' }],
+    marks: [{ report: 'conflict', label: 'conflicting finalized checkpoint', tone: 'bad' }],
   },
   create: finalityWorld,
 })
@@ -102,7 +102,8 @@ function finalityWorld({ parameters: values, simulate }: ScenarioContext<Values>
     latency: constantLatency(latency),
     protocol(host, index) {
       if (registry.length === 0) for (let i = 0; i < size; i++) registry.push(simulation.addresses.addressOf(i))
-      return (validators[index] = new Validator(host, { registry, index, slotsPerEpoch: slots, slot }))
+      validators[index] = new Validator(host, { registry, index, slotsPerEpoch: slots, slot })
+      return validators[index]
     },
   })
   const faults = new Faults(simulation)
@@ -131,7 +132,8 @@ function finalityWorld({ parameters: values, simulate }: ScenarioContext<Values>
   let nextSnapshotAt = 0
   function takeSnapshot(): StakeHistory[number] {
     const last = size - 1
-    const [one, other] = [validators[0]!.chain, validators[last]!.chain]
+    const one = validators[0]!.chain
+    const other = validators[last]!.chain
     const epoch = Math.min(one.ledger.epoch, other.ledger.epoch)
     const isSameChain = !simulation.isUp(last) || one.rootOf(epoch) === other.rootOf(epoch)
     return { time: simulation.now, sides: (isSameChain ? [0] : [0, last]).map(sideOf) }

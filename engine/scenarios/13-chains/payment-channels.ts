@@ -48,10 +48,10 @@ export const paymentChannels = defineScenario({
   },
   states: [
     { id: 'idle', label: 'idle', tone: 'idle' },
-    { id: 'pays', label: 'sending a payment', tone: 'd' },
-    { id: 'offers', label: 'forwarding an HTLC', tone: 'c' },
-    { id: 'paid', label: 'latest payee', tone: 'a' },
-    { id: 'frozen', label: 'unresponsive', tone: 'b' },
+    { id: 'pays', label: 'sending a payment', tone: 'special' },
+    { id: 'offers', label: 'forwarding an HTLC', tone: 'second' },
+    { id: 'paid', label: 'latest payee', tone: 'good' },
+    { id: 'frozen', label: 'unresponsive', tone: 'bad' },
   ],
   measures: [
     { name: 'first', unit: 'share', of: 'payments', label: 'paid on the first attempt' },
@@ -73,13 +73,13 @@ export const paymentChannels = defineScenario({
     click: 'freeze',
     doubleClick: 'thaw',
     messages: [
-      { type: 'update-add-htlc', label: 'add: offer an HTLC', tone: 'd' },
-      { type: 'update-fulfill-htlc', label: 'fulfill: reveal the preimage', tone: 'a' },
-      { type: 'update-fail-htlc', label: 'fail: can’t forward', tone: 'b' },
+      { type: 'update-add-htlc', label: 'add: offer an HTLC', tone: 'special' },
+      { type: 'update-fulfill-htlc', label: 'fulfill: reveal the preimage', tone: 'good' },
+      { type: 'update-fail-htlc', label: 'fail: can’t forward', tone: 'bad' },
     ],
     marks: [
-      { report: 'expired', label: 'HTLC expired', tone: 'b' },
-      { report: 'malformed', label: 'malformed', tone: 'b' },
+      { report: 'expired', label: 'HTLC expired', tone: 'bad' },
+      { report: 'malformed', label: 'malformed', tone: 'bad' },
     ],
   },
   create: paymentChannelsWorld,

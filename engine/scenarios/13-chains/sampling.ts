@@ -51,12 +51,12 @@ export const sampling = defineScenario({
     ...nodeActions,
   },
   states: [
-    { id: 'sure', label: 'got all samples: accepts the block', tone: 'a' },
-    { id: 'warned', label: 'missing a sample: rejects the block', tone: 'c' },
-    { id: 'fooled', label: 'accepts an unavailable block', tone: 'b' },
+    { id: 'sure', label: 'got all samples: accepts the block', tone: 'good' },
+    { id: 'warned', label: 'missing a sample: rejects the block', tone: 'second' },
+    { id: 'fooled', label: 'accepts an unavailable block', tone: 'bad' },
     { id: 'asks', label: 'not sampled yet', tone: 'idle' },
-    { id: 'keeper', label: 'custody node', tone: 'd' },
-    { id: 'author', label: 'block producer', tone: 'd' },
+    { id: 'keeper', label: 'custody node', tone: 'special' },
+    { id: 'author', label: 'block producer', tone: 'special' },
     { id: 'down', label: 'crashed', tone: 'dead' },
   ],
   measures: [
@@ -73,11 +73,11 @@ export const sampling = defineScenario({
     doubleClick: 'restart',
     messages: [
       { type: 'header', label: 'header: announces a block', tone: 'idle' },
-      { type: 'column', label: 'column: sent to a custody node', tone: 'd' },
+      { type: 'column', label: 'column: sent to a custody node', tone: 'special' },
       { type: 'get-column', label: 'get-column: requests a sample', tone: 'idle' },
-      { type: 'sample', label: 'sample: the column, if available', tone: 'a' },
+      { type: 'sample', label: 'sample: the column, if available', tone: 'good' },
     ],
-    marks: [{ report: 'rebuilt', label: 'reconstructs missing columns', tone: 'a' }],
+    marks: [{ report: 'rebuilt', label: 'reconstructs missing columns', tone: 'good' }],
   },
   create: samplingWorld,
 })

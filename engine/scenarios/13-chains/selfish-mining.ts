@@ -34,9 +34,9 @@ export const selfishMining = defineScenario({
   parameters,
   states: [
     { id: 'waiting', label: 'has no block yet', tone: 'idle' },
-    { id: 'honest', label: 'mines on an honest block', tone: 'a' },
-    { id: 'follows', label: 'mines on a pool block', tone: 'c' },
-    { id: 'pool', label: 'is the pool', tone: 'b' },
+    { id: 'honest', label: 'mines on an honest block', tone: 'good' },
+    { id: 'follows', label: 'mines on a pool block', tone: 'second' },
+    { id: 'pool', label: 'is the pool', tone: 'bad' },
     { id: 'down', label: 'is down', tone: 'dead' },
   ],
   measures: [
@@ -52,11 +52,11 @@ export const selfishMining = defineScenario({
     costs: ['expected', 'poolLost', 'othersLost'],
     controls: ['share', 'reach'],
     messages: [
-      { type: 'tip', label: 'tip: announce the chain tip', tone: 'a' },
+      { type: 'tip', label: 'tip: announce the chain tip', tone: 'good' },
       { type: 'get-block', label: 'get-block: request a block', tone: 'idle' },
-      { type: 'block', label: 'block', tone: 'a' },
+      { type: 'block', label: 'block', tone: 'good' },
     ],
-    marks: [{ report: 'reorganized', label: 'reorg', tone: 'b' }],
+    marks: [{ report: 'reorganized', label: 'reorg', tone: 'bad' }],
   },
   create: selfishMiningWorld,
 })
@@ -77,9 +77,13 @@ function selfishMiningWorld({ parameters: values, simulate }: ScenarioContext<Va
     topology: complete(size),
     latency: poolLatency(latency, reached),
     protocol(host, node) {
-      if (node === pool && selfish) return (selfishMiner = new SelfishMiner(host, { share, interval }))
+      if (node === pool && selfish) {
+        selfishMiner = new SelfishMiner(host, { share, interval })
+        return selfishMiner
+      }
       const hashShare = node === pool ? share : (1 - share) / others
-      return (miners[node] = new LongestChain(host, { share: hashShare, interval }))
+      miners[node] = new LongestChain(host, { share: hashShare, interval })
+      return miners[node]
     },
   })
   const blocks = new MinedBlocks()
@@ -132,11 +136,9 @@ function selfishMiningWorld({ parameters: values, simulate }: ScenarioContext<Va
  * competing block does, and reach the remaining miners afterward.
  */
 function poolLatency(latency: number, reached: number): LatencyModel {
-  const [between, near, far] = [
-    toMicros('latency', latency),
-    toMicros('latency', latency / 100),
-    2 * toMicros('latency', latency),
-  ]
+  const between = toMicros('latency', latency)
+  const near = toMicros('latency', latency / 100)
+  const far = 2 * toMicros('latency', latency)
   return {
     micros: (from, to) => {
       if (to === pool) return near

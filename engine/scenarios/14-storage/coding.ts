@@ -41,10 +41,10 @@ export const coding = defineScenario({
   summary: 'Two replicas use as much space as an 8-of-16 erasure code. Which is still readable when disks go offline?',
   parameters,
   states: [
-    { id: 'disk', label: 'disk online', tone: 'a' },
+    { id: 'disk', label: 'disk online', tone: 'good' },
     { id: 'away', label: 'disk offline', tone: 'dead' },
-    { id: 'read', label: 'owner: read succeeded', tone: 'c' },
-    { id: 'failed', label: 'owner: read failed', tone: 'b' },
+    { id: 'read', label: 'owner: read succeeded', tone: 'second' },
+    { id: 'failed', label: 'owner: read failed', tone: 'bad' },
   ],
   measures: [
     { name: 'pieces', unit: 'share', of: 'reads', label: 'failed reads, erasure coded' },
@@ -59,10 +59,10 @@ export const coding = defineScenario({
     controls: ['away', 'copies'],
     messages: [
       { type: 'roll-call', label: 'inventory request', tone: 'idle' },
-      { type: 'here', label: 'list of stored pieces', tone: 'a' },
-      { type: 'store', label: 'piece upload', tone: 'c' },
+      { type: 'here', label: 'list of stored pieces', tone: 'good' },
+      { type: 'store', label: 'piece upload', tone: 'second' },
       { type: 'fetch', label: 'piece request', tone: 'idle' },
-      { type: 'piece', label: 'piece data', tone: 'd' },
+      { type: 'piece', label: 'piece data', tone: 'special' },
     ],
   },
   create: codingWorld,

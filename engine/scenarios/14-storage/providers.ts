@@ -51,8 +51,8 @@ export const providers = defineScenario({
   },
   states: [
     { id: 'none', label: 'no page or provider record', tone: 'idle' },
-    { id: 'record', label: 'has a provider record', tone: 'c' },
-    { id: 'page', label: 'has the page', tone: 'a' },
+    { id: 'record', label: 'has a provider record', tone: 'second' },
+    { id: 'page', label: 'has the page', tone: 'good' },
     { id: 'down', label: 'offline', tone: 'dead' },
   ],
   measures: [
@@ -69,10 +69,10 @@ export const providers = defineScenario({
     messages: [
       { type: 'find-node', label: 'find the nodes closest to a CID', tone: 'idle' },
       { type: 'nodes', label: 'closest nodes', tone: 'idle' },
-      { type: 'add-provider', label: 'announce a provider', tone: 'c' },
-      { type: 'get-providers', label: 'find providers', tone: 'd' },
-      { type: 'want', label: 'page request', tone: 'a' },
-      { type: 'block', label: 'page data', tone: 'a' },
+      { type: 'add-provider', label: 'announce a provider', tone: 'second' },
+      { type: 'get-providers', label: 'find providers', tone: 'special' },
+      { type: 'want', label: 'page request', tone: 'good' },
+      { type: 'block', label: 'page data', tone: 'good' },
     ],
   },
   create: providersWorld,
@@ -134,7 +134,8 @@ function providersWorld({ parameters: values, seed, simulate }: ScenarioContext<
         republishInterval: republish === 0 ? never : republish * hour,
         expiry: expiry * hour,
       }
-      return (nodes[node] = new ContentNode(host, { dht, cache: cache * hour, timeout: 1000 }))
+      nodes[node] = new ContentNode(host, { dht, cache: cache * hour, timeout: 1000 })
+      return nodes[node]
     },
   })
   startChurn(simulation, {

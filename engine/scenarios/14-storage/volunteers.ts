@@ -57,9 +57,9 @@ export const volunteers = defineScenario({
     ...nodeActions,
   },
   states: [
-    { id: 'server', label: 'project server', tone: 'c' },
-    { id: 'right', label: 'correct program', tone: 'a' },
-    { id: 'faulty', label: 'buggy program', tone: 'b' },
+    { id: 'server', label: 'project server', tone: 'second' },
+    { id: 'right', label: 'correct program', tone: 'good' },
+    { id: 'faulty', label: 'buggy program', tone: 'bad' },
     { id: 'down', label: 'offline', tone: 'dead' },
   ],
   measures: [
@@ -75,13 +75,13 @@ export const volunteers = defineScenario({
     controls: ['quorum', 'faulty', 'errors'],
     messages: [
       { type: 'ask', label: 'work request', tone: 'idle' },
-      { type: 'work', label: 'work unit', tone: 'c' },
-      { type: 'result', label: 'result', tone: 'a' },
+      { type: 'work', label: 'work unit', tone: 'second' },
+      { type: 'result', label: 'result', tone: 'good' },
       { type: 'no-work', label: 'no work available', tone: 'idle' },
     ],
     marks: [
       { report: 'unwanted', label: 'late result', tone: 'idle' },
-      { report: 'malformed', label: 'malformed', tone: 'b' },
+      { report: 'malformed', label: 'malformed', tone: 'bad' },
     ],
   },
   create: volunteersWorld,

@@ -39,10 +39,10 @@ export const radio = defineScenario({
   parameters,
   states: [
     { id: 'quiet', label: 'no frames sent yet', tone: 'idle' },
-    { id: 'gateway', label: 'gateway', tone: 'c' },
-    { id: 'on-air', label: 'transmitting', tone: 'd' },
-    { id: 'heard', label: 'last frame received', tone: 'a' },
-    { id: 'lost', label: 'last frame lost', tone: 'b' },
+    { id: 'gateway', label: 'gateway', tone: 'second' },
+    { id: 'on-air', label: 'transmitting', tone: 'special' },
+    { id: 'heard', label: 'last frame received', tone: 'good' },
+    { id: 'lost', label: 'last frame lost', tone: 'bad' },
     { id: 'down', label: 'down', tone: 'dead' },
   ],
   measures: [
@@ -57,10 +57,10 @@ export const radio = defineScenario({
   presentation: {
     costs: ['received', 'timeOnAir', 'hourly'],
     controls: ['sensors', 'channels', 'spreading'],
-    messages: [{ type: 'frame', label: 'frame', tone: 'd' }],
+    messages: [{ type: 'frame', label: 'frame', tone: 'special' }],
     marks: [
-      { report: 'collision', label: 'collision', tone: 'b' },
-      { report: 'malformed', label: 'malformed', tone: 'b' },
+      { report: 'collision', label: 'collision', tone: 'bad' },
+      { report: 'malformed', label: 'malformed', tone: 'bad' },
     ],
   },
   create: radioWorld,
@@ -165,9 +165,11 @@ function radioTopology({ sensors, gateways, range }: Values, seed: number): Topo
   const edges: [number, number][] = []
   for (let sensor = gateways; sensor < gateways + sensors; sensor++) {
     const random = deriveStream(seed, 'place', sensor - gateways)
-    const [x, y] = [random.next(), random.next()]
+    const x = random.next()
+    const y = random.next()
     for (const [gateway, position] of positions.entries()) {
-      const [dx, dy] = [position.x - x, position.y - y]
+      const dx = position.x - x
+      const dy = position.y - y
       if (dx * dx + dy * dy <= range * range) edges.push([gateway, sensor])
     }
   }

@@ -33,6 +33,7 @@ export function meshParameters(
   dLow = Math.round(0.75 * d),
   dHigh = Math.round(1.5 * d),
 ): GossipSubParameters {
-  const [dScore, dOut] = [Math.floor(d / 2), Math.min(dLow - 1, Math.floor(d / 4))]
+  const dScore = Math.floor(d / 2)
+  const dOut = Math.min(dLow - 1, Math.floor(d / 4))
   return { ...ethereumGossipSub, d, dLow, dHigh, dScore, dOut, floodPublish: false }
 }

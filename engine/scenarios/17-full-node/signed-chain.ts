@@ -11,7 +11,10 @@ export class SignedChain {
   readonly #rules: ChainRules
   readonly #keys: ChainKeys
   readonly #options: SignedChainOptions
-  readonly #blocks: Block[] = []
+  /** An ID doesn't cover the signature, so announcing a head signs nothing. */
+  readonly #blocks: Omit<Block, 'signature'>[] = []
+  /** By height. */
+  readonly #signed = new Map<number, Block>()
   /** Indexed by height. */
   readonly #ids: string[]
 
@@ -30,7 +33,11 @@ export class SignedChain {
   /** Returns the blocks from height `first` to `last`, inclusive. */
   between(first: number, last: number): Block[] {
     this.#growTo(last)
-    return this.#blocks.slice(first - 1, last)
+    return this.#blocks.slice(first - 1, last).map((block) => {
+      const signed = this.#signed.get(block.height) ?? this.sign(block)
+      this.#signed.set(block.height, signed)
+      return signed
+    })
   }
 
   /** Returns -1 for an ID that this chain hasn't produced. */
@@ -47,12 +54,12 @@ export class SignedChain {
   #growTo(last: number): void {
     const { slotOf, postsOf } = this.#options
     for (let height = this.#ids.length; height <= last; height++) {
-      const block = this.sign({
+      const block = {
         parent: this.#ids.at(-1)!,
         height,
         slot: slotOf(height),
         posts: postsOf?.(height) ?? [],
-      })
+      }
       this.#blocks.push(block)
       this.#ids.push(this.#rules.idOf(block))
     }

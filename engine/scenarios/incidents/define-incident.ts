@@ -50,7 +50,7 @@ export function defineIncident(incident: IncidentDefinition): Incident {
     substituteParameters: {},
     nodeCount: ({ conditions }) => countNodes(conditions),
     states: [
-      { id: 'fleet', label: 'your node', tone: 'a' },
+      { id: 'fleet', label: 'your node', tone: 'good' },
       { id: 'peer', label: 'peer', tone: 'idle' },
       { id: 'down', label: 'down', tone: 'dead' },
     ],

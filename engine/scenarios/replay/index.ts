@@ -118,9 +118,9 @@ export function replayOf(trace: TracedRun, id = 'replay'): Scenario {
     },
     states: [
       { id: 'unaware', label: "hasn't received the latest message", tone: 'idle' },
-      { id: 'informed', label: 'received it', tone: 'a' },
-      { id: 'late', label: `received it late (over ${lateFactor} times the median)`, tone: 'b' },
-      { id: 'publisher', label: 'published it', tone: 'd' },
+      { id: 'informed', label: 'received it', tone: 'good' },
+      { id: 'late', label: `received it late (over ${lateFactor} times the median)`, tone: 'bad' },
+      { id: 'publisher', label: 'published it', tone: 'special' },
       { id: 'down', label: 'crashed', tone: 'dead' },
     ],
     measures: [
@@ -134,8 +134,8 @@ export function replayOf(trace: TracedRun, id = 'replay'): Scenario {
     ],
     presentation: {
       controls: [],
-      messages: [{ type: 'rumor', label: 'message', tone: 'a' }],
-      marks: [{ report: 'duplicate', label: 'duplicate', tone: 'b' }],
+      messages: [{ type: 'rumor', label: 'message', tone: 'good' }],
+      marks: [{ report: 'duplicate', label: 'duplicate', tone: 'bad' }],
     },
     create({ simulate }) {
       const { transfers, meshChanges, links } = (network ??= networkOf(trace))

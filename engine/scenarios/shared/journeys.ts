@@ -44,7 +44,8 @@ export class Journeys implements Observer {
     _cause: number,
     sequence: number,
   ): void {
-    this.#forwarding = this.latest = undefined
+    this.#forwarding = undefined
+    this.latest = undefined
     const journey = kind === 'message' ? this.#legs.get(sequence) : undefined
     if (journey === undefined) return
     this.#legs.delete(sequence)

@@ -35,7 +35,9 @@ export function fullTable(contacts: readonly Contact[], node: number, k: number,
   const known: Contact[] = []
   // The nodes that share an ID prefix with this node form a contiguous range. The next bit splits that range into the
   // nodes that still match and the nodes that belong in this bit's bucket.
-  for (let [low, high, bit] = [0, contacts.length, 0]; high - low > 1; bit++) {
+  let low = 0
+  let high = contacts.length
+  for (let bit = 0; high - low > 1; bit++) {
     const split = splitIndex(contacts, low, high, bit)
     const isSet = isBitSet(self, bit)
     known.push(...random.sample(isSet ? contacts.slice(low, split) : contacts.slice(split, high), k))

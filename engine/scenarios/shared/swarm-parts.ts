@@ -28,23 +28,23 @@ export function swarmTopology(size: number, degree: number, random: Random): Top
 }
 
 export const swarmMessages: readonly MessageKind[] = [
-  { type: 'piece', label: 'piece', tone: 'a' },
-  { type: 'request', label: 'request: ask for a piece', tone: 'd' },
-  { type: 'have', label: 'have: announce a piece', tone: 'c' },
-  { type: 'bitfield', label: 'bitfield: list all pieces', tone: 'c' },
+  { type: 'piece', label: 'piece', tone: 'good' },
+  { type: 'request', label: 'request: ask for a piece', tone: 'special' },
+  { type: 'have', label: 'have: announce a piece', tone: 'second' },
+  { type: 'bitfield', label: 'bitfield: list all pieces', tone: 'second' },
   { type: 'interested', label: 'interested', tone: 'idle' },
   { type: 'not-interested', label: 'not interested', tone: 'idle' },
   { type: 'unchoke', label: 'unchoke: requests allowed', tone: 'idle' },
-  { type: 'choke', label: 'choke: requests refused', tone: 'b' },
+  { type: 'choke', label: 'choke: requests refused', tone: 'bad' },
   { type: 'cancel', label: 'cancel', tone: 'idle' },
   { type: 'keep-alive', label: 'keep-alive', tone: 'idle' },
 ]
 
 export const swarmMarks = [
-  { report: 'duplicate', label: 'duplicate', tone: 'b' },
-  { report: 'unrequested', label: 'not requested', tone: 'b' },
-  { report: 'banned', label: 'corrupt piece', tone: 'b' },
-  { report: 'malformed', label: 'malformed', tone: 'b' },
+  { report: 'duplicate', label: 'duplicate', tone: 'bad' },
+  { report: 'unrequested', label: 'not requested', tone: 'bad' },
+  { report: 'banned', label: 'corrupt piece', tone: 'bad' },
+  { report: 'malformed', label: 'malformed', tone: 'bad' },
 ] as const
 
 /** Returns the indexes of the missing pieces. */

@@ -66,7 +66,8 @@ function onlineFraction(simulation: Simulation): number {
 
 describe.each(Object.entries(distributions))('%s churn periods', (name, { spans, tail, deviation }) => {
   test('the durations of online and offline periods have the expected mean and tail probability', () => {
-    const [size, count] = [100, 60]
+    const size = 100
+    const count = 60
     const { simulation, changes } = churningRing(size, { up: spans, down: exponentialSpans(50) })
     simulation.runUntil(count * 8000)
     const { up, down } = firstSpans(changes, size, count)
@@ -174,7 +175,9 @@ describe('startChurn', () => {
   test('the event queue holds at most one pending crash or restart per node', () => {
     const simulation = startedSimulation({ topology: ring(20) })
     const schedule = simulation.schedule.bind(simulation)
-    let [pending, maxPending, total] = [0, 0, 0]
+    let pending = 0
+    let maxPending = 0
+    let total = 0
     simulation.schedule = (time, label, action) => {
       maxPending = Math.max(maxPending, ++pending)
       total++
@@ -194,7 +197,8 @@ describe('startChurn', () => {
     const changes = changesOf(simulation)
     const stop = startChurn(simulation, options)
     simulation.runUntil(500)
-    const [count, up] = [changes.length, onlineFraction(simulation)]
+    const count = changes.length
+    const up = onlineFraction(simulation)
     stop()
     stop()
     expect(simulation.run({ until: 100_000 })).toBe('idle')

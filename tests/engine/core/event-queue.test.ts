@@ -111,7 +111,8 @@ describe('EventQueue', () => {
 
   test("events with a constant delay stay in order when the queue's buffer grows, and are prefetched before they're due", () => {
     const prefetched = new Set<number>()
-    let [pushed, popped] = [0, 0]
+    let pushed = 0
+    let popped = 0
     const queue = new EventQueue((nodes, count) => {
       for (const node of nodes.subarray(0, count)) {
         expect(node >= popped && node < pushed, `node ${node} should be in the queue`).toBe(true)

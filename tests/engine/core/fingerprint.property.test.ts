@@ -16,8 +16,10 @@ describe('fingerprints of random runs', () => {
   test('the same seed produces the same fingerprint and transcript', () => {
     fc.assert(
       fc.property(script, (plan) => {
-        const [first, second] = [new ScriptedRun(plan), new ScriptedRun(plan)]
-        const [once, again] = [transcript(first.simulation), transcript(second.simulation)]
+        const first = new ScriptedRun(plan)
+        const second = new ScriptedRun(plan)
+        const once = transcript(first.simulation)
+        const again = transcript(second.simulation)
         expect(snapshot(second.finish().simulation)).toEqual(snapshot(first.finish().simulation))
         expect(again).toEqual(once)
       }),
@@ -30,7 +32,8 @@ describe('fingerprints of random runs', () => {
       fc.property(script, fc.nat(), (plan, seed) => {
         const run = new ScriptedRun({ ...plan, size: 8 })
         const other = new ScriptedRun({ ...plan, size: 8, seed })
-        const [once, again] = [transcript(run.simulation), transcript(other.simulation)]
+        const once = transcript(run.simulation)
+        const again = transcript(other.simulation)
         run.finish()
         other.finish()
         fc.pre(once.join('\n') !== again.join('\n'))
@@ -45,7 +48,8 @@ describe('fingerprints of random runs', () => {
       fc.property(script, (plan) => {
         const plain = new ScriptedRun(plan)
         const folded = new ScriptedRun(plan, { foldPayloads: true })
-        const [once, again] = [transcript(plain.simulation), transcript(folded.simulation)]
+        const once = transcript(plain.simulation)
+        const again = transcript(folded.simulation)
         const { fingerprint: _plain, ...rest } = snapshot(plain.finish().simulation)
         const { fingerprint: _folded, ...same } = snapshot(folded.finish().simulation)
         expect(again).toEqual(once)

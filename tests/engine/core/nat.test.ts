@@ -6,7 +6,9 @@ import { cases, fc } from '../../support/fast-check.ts'
 const createNat = (options: NatOptions = {}, seed = 1): NatBox => new NatBox(options, deriveStream(seed, 'nat'))
 const endpoint = (ip: string, port: number): Endpoint => ({ ip, port })
 const inside = endpoint('10.0.0.2', 4001)
-const [alice, aliceOtherPort, bob] = [endpoint('1.0.0.1', 80), endpoint('1.0.0.1', 81), endpoint('2.0.0.1', 80)]
+const alice = endpoint('1.0.0.1', 80)
+const aliceOtherPort = endpoint('1.0.0.1', 81)
+const bob = endpoint('2.0.0.1', 80)
 const second = 1e6
 const behaviors: NatBehavior[] = ['endpoint-independent', 'address-dependent', 'address-and-port-dependent']
 

@@ -37,7 +37,10 @@ test('the Spread observer matches a reference model for any sequence of publishe
       const down = new Set<number>()
       /** Hop counts, keyed by message ID and then by node. */
       const rumors = new Map<string, Map<number, number>>()
-      let [latest, published, falseClaims, duplicates] = ['', 0, 0, 0]
+      let latest = ''
+      let published = 0
+      let falseClaims = 0
+      let duplicates = 0
       const reached = new Map<number, number>()
       for (const [time, each] of steps.entries()) {
         if (!('id' in each)) {

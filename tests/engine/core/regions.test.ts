@@ -83,7 +83,8 @@ describe('regionalLatency', () => {
       const values = Array.from({ length: count }, (_, packet) =>
         model.micros(from, to, () => draws.uniform(from, packet)),
       ).map((micros) => micros / 1000)
-      const [minimum, shape] = [mean - 3, mean / 3]
+      const minimum = mean - 3
+      const shape = mean / 3
       expect(Math.min(...values)).toBeGreaterThanOrEqual(minimum)
       const deviation = (minimum / (shape - 1)) * Math.sqrt(shape / (shape - 2))
       const average = values.reduce((sum, value) => sum + value, 0) / count

@@ -71,7 +71,8 @@ describe('drop verdict', () => {
   test("dropping a packet skips the remaining rules and reports the dropping rule's name as the reason", () => {
     const network = simulation()
     const lines = journal(network)
-    const [first, last] = [always('first', pass), always('last', pass)]
+    const first = always('first', pass)
+    const last = always('last', pass)
     network.addRule(first)
     network.addRule({ name: 'censor', judge: () => drop })
     network.addRule(last)
@@ -110,7 +111,8 @@ describe('delay verdict', () => {
 describe('duplicate verdict', () => {
   test('each copy of a duplicated packet passes through the later rules, but not the earlier rules', () => {
     const network = simulation()
-    const [before, behind] = [always('before', pass), always('behind', pass)]
+    const before = always('before', pass)
+    const behind = always('behind', pass)
     network.addRule(before)
     network.addRule(always('echo', duplicate(2)))
     network.addRule(behind)
@@ -181,7 +183,8 @@ describe('replace verdict', () => {
   test('later rules and the receiver see a replaced message, but earlier rules see the original', () => {
     const network = simulation()
     const got = received(network)
-    const [before, behind] = [always('before', pass), always('behind', pass)]
+    const before = always('before', pass)
+    const behind = always('behind', pass)
     network.addRule(before)
     network.addRule({ name: 'forge', judge: ({ message }) => replace({ type: `not ${message.type}` }) })
     network.addRule(behind)

@@ -37,7 +37,8 @@ describe('a temporary rule', () => {
         baseline.simulation.runUntil(horizon)
         const times = [...sendTimes, horizon]
         const gap = pick % (times.length - 1)
-        const [from, to] = [times[gap]!, times[gap + 1]! - 0.001]
+        const from = times[gap]!
+        const to = times[gap + 1]! - 0.001
         fc.pre(to >= from)
         let undo = (): void => undefined
         const touched = playWithBreaks(new ScriptedRun({ ...plan, inputs: [] }), [

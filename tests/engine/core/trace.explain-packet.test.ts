@@ -68,7 +68,8 @@ test('explainRumor() explains how each node received a message, or why the messa
 test('stepsAround returns the steps before and after a given time, in order', () => {
   const { trace } = lossyRun()
   const times = [...trace.events()].map(({ time }) => time)
-  const [middle, end] = [times[times.length >> 1]!, times.at(-1)!]
+  const middle = times[times.length >> 1]!
+  const end = times.at(-1)!
   for (const [time, after] of [
     [middle, 3],
     [end, 0],

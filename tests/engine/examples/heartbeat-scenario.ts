@@ -15,7 +15,7 @@ export const heartbeat = defineScenario({
   },
   actions: { crash: { label: 'crash', parameters: { node } }, restart: { label: 'restart', parameters: { node } } },
   states: [
-    { id: 'up', label: 'online', tone: 'a' },
+    { id: 'up', label: 'online', tone: 'good' },
     { id: 'down', label: 'crashed', tone: 'dead' },
   ],
   measures: [
@@ -28,7 +28,7 @@ export const heartbeat = defineScenario({
     controls: ['size', 'loss'],
     click: 'crash',
     doubleClick: 'restart',
-    messages: [{ type: 'alive', label: 'alive', tone: 'a' }],
+    messages: [{ type: 'alive', label: 'alive', tone: 'good' }],
     marks: [],
   },
   create({ parameters, simulate }) {

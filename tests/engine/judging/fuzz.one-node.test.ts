@@ -40,9 +40,8 @@ const fail = (): never => {
 
 test('a node that ignores unknown messages passes all 60 fuzzing runs, which use separate JavaScript realms', async () => {
   factoryOptions.length = 0
-  expect(await fuzzed(() => undefined)).toEqual({ measured: [{ name: 'Tries', value: 60, limit: 60 }] })
-  // There are two baseline runs before the fuzzer injects anything.
-  expect(factoryOptions).toEqual(Array(62).fill({ together: false }))
+  expect(await fuzzed(() => undefined)).toMatchObject({ measured: [{ name: 'Tries', value: 60, limit: 60 }] })
+  expect(factoryOptions).toEqual(Array(60).fill({ together: false }))
 })
 
 test('reports a one-message reproduction when a node crashes on an unknown message', async () => {

@@ -1,12 +1,13 @@
-import { explain, LocalSubject } from '@peerlab/engine/judging'
+import { explain } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
-import { contracts } from '../../support/contracts.ts'
-import { solutionOf } from '../../support/solutions.ts'
+import { listCorrectCode } from '../../../tools/labs/correct-code.ts'
 
-test.each(contracts.filter(({ fuzzer }) => fuzzer !== undefined).map((contract) => [contract.lab, contract]))(
-  'the fuzzer finds no failure in the reference solution of %s',
-  async (lab, { fuzzer }) => {
-    const { finding } = await fuzzer!(async () => new LocalSubject(await solutionOf(lab)), 1)
-    if (finding !== undefined) expect.fail(explain(finding, lab))
-  },
-)
+/** These labs have much larger networks. For a long search, run `node tools/search-solutions.ts`. */
+const largeLabs = /^1[67]|-challenge$/
+
+test.each(await listCorrectCode())('a brief search of $lab finds nothing in $name', async ({ lab, search }) => {
+  const runs = largeLabs.test(lab) ? 2 : 20
+  const outcome = await search(1, runs)
+  if (outcome.finding !== undefined) expect.fail(explain(outcome.finding, lab))
+  expect(outcome.search?.runs).toBe(runs)
+})

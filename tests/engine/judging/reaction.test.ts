@@ -53,3 +53,12 @@ test.each<[string, Reaction, Handler[]]>([
 ])('fails a handler that %s', (did, reaction, steps) => {
   expect(check(reaction, ...steps)?.happened.replace(/.*? and /, '')).toBe(did)
 })
+
+test.each<[string, Reaction, Handler]>([
+  ['send welcome with n: 1', { sends }, reply('welcome', 2)],
+  ["report 'met' with n: 1", { reports: { name: 'met', fields: { m: 1, n: 1 } } }, report('met', { m: 1, n: 2 })],
+  ['accept this valid message', { sends }, report('malformed')],
+  ['greet the peer', { sends }, reply('bye')],
+])('the headline asks only for what went wrong: %s', (should, reaction, step) => {
+  expect(check({ ...reaction, should: 'greet the peer' }, step)?.sentence?.should).toBe(`Node 1 should ${should}`)
+})

@@ -122,7 +122,8 @@ describe('Connections', () => {
       command(0, 'dial', 1)
       command(1, 'dial', 0)
       simulation.runUntil(1000)
-      const [a, b] = [nodes[0]!.connections.open, nodes[1]!.connections.open]
+      const a = nodes[0]!.connections.open
+      const b = nodes[1]!.connections.open
       expect(a).toHaveLength(1)
       expect(b).toHaveLength(1)
       expect(new Set([a[0]!.direction, b[0]!.direction])).toEqual(new Set(['inbound', 'outbound']))

@@ -152,7 +152,8 @@ test.each([
 })
 
 test('the hooks get the size of a received message, and its delay including the wait for the CPU', () => {
-  const [onReceive, onHandle] = [vi.fn(), vi.fn()]
+  const onReceive = vi.fn()
+  const onHandle = vi.fn()
   const { simulation, receive } = setUp({ ...kilobyte, cost: () => 100, onReceive, onHandle })
   simulation.runUntil(30)
   receive('a', 'b')
@@ -162,7 +163,8 @@ test('the hooks get the size of a received message, and its delay including the 
 })
 
 test('the hooks get the size of a sent message, and its delay including the wait for the link', () => {
-  const [onSend, onWrite] = [vi.fn(), vi.fn()]
+  const onSend = vi.fn()
+  const onWrite = vi.fn()
   const { simulation, act } = setUp({ ...kilobyte, linkRate: () => 10_000, onSend, onWrite })
   simulation.runUntil(30)
   act((host) => ['a', 'b'].forEach((type) => host.send(second, { type })))

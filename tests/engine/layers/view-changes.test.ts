@@ -19,7 +19,10 @@ const prepared = (...entries: LogEntry[]): Votings => ({ accepted: entries, prep
 const none = accepted()
 
 describe('chooseLog', () => {
-  const [a, b, laterB, second] = [entry('a'), entry('b'), entry('b', 1), entry('c', 0, 2)]
+  const a = entry('a')
+  const b = entry('b')
+  const laterB = entry('b', 1)
+  const second = entry('c', 0, 2)
   const checkpoint = { sequence: 1, digest: '', signatures: [] }
 
   test.each<[string, Votings[], string[] | undefined]>([

@@ -20,10 +20,12 @@ import { someGraph } from '../../support/small-graphs.ts'
 function bruteForce(topology: Topology): { local: number[]; global: number; triangles: number } {
   const rows = adjacencyLists(topology)
   const linked = (a: number, b: number): boolean => rows[a]!.includes(b) || rows[b]!.includes(a)
-  let [closed, chains] = [0, 0]
+  let closed = 0
+  let chains = 0
   const local = rows.map((_, node) => {
     const peers = rows.map((_row, peer) => peer).filter((peer) => peer !== node && linked(node, peer))
-    let [pairs, found] = [0, 0]
+    let pairs = 0
+    let found = 0
     for (const a of peers) {
       for (const b of peers) {
         if (a >= b) continue

@@ -109,7 +109,8 @@ test('flashCrowdTime(), steadySwarmTime(), and framesPerHour() match worked exam
 
 test("the first-spy estimator's success probability matches the series formula for degree 2, and the limiting cases of no spies and all spies", () => {
   // On a line, two links lead to uninformed nodes and k lead to the spy: 1/3 + 2/3 · 1/4 + 2/3 · 2/4 · 1/5 + …
-  let [odds, unheard] = [0, 1]
+  let odds = 0
+  let unheard = 1
   for (let k = 1; k < 60; k++) [odds, unheard] = [odds + unheard / (2 + k), (unheard * 2) / (2 + k)]
   expect(firstSpyOdds(2)).toBeCloseTo(odds, 10)
   expect(memberSpyOdds(0)).toBe(0)
@@ -157,7 +158,9 @@ test('WeightedChoice samples in proportion to weight and never picks a zero-weig
 
 test('TimingCorrelation guesses a sender whose delay is plausible, preferring one that it has matched to the same exit before', () => {
   const spy = new TimingCorrelation({ min: 10, max: 30 })
-  const [ann, bob, cem] = [1, 2, 3]
+  const ann = 1
+  const bob = 2
+  const cem = 3
   spy.enters(ann, 0)
   expect(spy.leaves(7, 9)).toBeUndefined()
   expect(spy.leaves(7, 10)).toEqual(ann)

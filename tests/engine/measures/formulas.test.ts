@@ -49,7 +49,8 @@ describe('fragmentAvailability', () => {
   function enumerate(needed: number, total: number, up: number): number {
     let sum = 0
     for (let set = 0; set < 2 ** total; set++) {
-      let [count, probability] = [0, 1]
+      let count = 0
+      let probability = 1
       for (let i = 0; i < total; i++) {
         const isUp = ((set >> i) & 1) === 1
         if (isUp) count++

@@ -45,7 +45,8 @@ test('the last edge of every attacker-controlled route ends at an honest node', 
   const { size } = graph.friends
   for (let instance = 0; instance < 20; instance++) {
     for (const tail of limit.taintedTails(instance, attacker, attacked[0]!)) {
-      const [from, to] = [Math.floor(tail / size), tail % size]
+      const from = Math.floor(tail / size)
+      const to = tail % size
       expect(to).toBeLessThan(graph.honest)
       expect(Array.from(graph.friends.neighbors(from))).toContain(to)
     }

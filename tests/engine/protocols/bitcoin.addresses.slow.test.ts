@@ -223,7 +223,9 @@ describe('address relay', () => {
   })
 
   test("Bitcoin Core doesn't relay an address to its sender or to peers that have never sent addr or getaddr", () => {
-    const [sender, silent, requester] = [0, 1, 2]
+    const sender = 0
+    const silent = 1
+    const requester = 2
     const receivedRelay = (parameters: BitcoinParameters): boolean[] => {
       const run = networkWithScriptedPeers({ strangers: strangers(3), parameters, honest: 1, seeds: 0 })
       deliver(run, { type: 'getaddr' }, requester)
@@ -280,7 +282,9 @@ describe('large unsolicited addr messages', () => {
     run.nodes[0]!.table.add(guests[1]!, guests[1]!, 0)
     run.tell(0, { type: 'dial', to: run.endpoints[0]! })
     run.simulation.runUntil(2 * minute)
-    const [large, small, response] = [deadAddresses(11), deadAddresses(10), deadAddresses(500)]
+    const large = deadAddresses(11)
+    const small = deadAddresses(10)
+    const response = deadAddresses(500)
     deliver(run, addr(large), 0)
     deliver(run, addr(small), 0)
     deliver(run, addr(response), 1) // this is an outbound peer, so the node sent it getaddr

@@ -83,7 +83,8 @@ describe('FileClient', () => {
   test('never has more outstanding requests than its pipeline size', () => {
     for (const pipeline of [1, 3, 20]) {
       const { simulation } = download({ servers: ['server'], client: { pipeline } })
-      let [open, maxOpen] = [0, 0]
+      let open = 0
+      let maxOpen = 0
       simulation.observe({
         onSend: (_time, _from, _to, { type }) => {
           if (type === 'request') maxOpen = Math.max(maxOpen, ++open)

@@ -5,7 +5,8 @@ import { expect, test } from 'vitest'
 import { recordReports } from '../../support/reports.ts'
 
 const data = Uint8Array.from({ length: 100 }, (_, i) => i * i)
-const [needed, total] = [3, 8]
+const needed = 3
+const total = 8
 
 /** Node 0 stores the file on 12 disks across 4 sites. */
 function storage(repairAt: number) {

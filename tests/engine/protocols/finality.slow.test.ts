@@ -5,7 +5,8 @@ import { StakeLedger } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
 import { act, finished, measured, statesOf } from '../../support/scenario-runs.ts'
 
-const [epoch, day] = [384_000, 86_400_000]
+const epoch = 384_000
+const day = 86_400_000
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = []) =>
   finished('finality', 1, { size: 8, duration: 30 * epoch, ...parameters }, actions)
 

@@ -109,7 +109,8 @@ describe('multiaddr compatibility with js-libp2p', () => {
 })
 
 test('closestContacts() returns the same peers in the same order as kad-dht', async () => {
-  const [count, k] = [7, 3]
+  const count = 7
+  const k = 3
   const services = () => ({
     identify: identify(),
     ping: ping(),

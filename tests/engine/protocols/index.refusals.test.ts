@@ -162,11 +162,10 @@ describe('payment channels', () => {
   })
 
   test('only the next hop can fulfill or fail an HTLC, and only once', () => {
-    const [take, giveBack] = [
-      { type: 'update-fulfill-htlc', secret },
-      { type: 'update-fail-htlc', hash, channel: [2, 4] },
-    ]
-    const [paid, failed] = [node(), node()]
+    const take = { type: 'update-fulfill-htlc', secret }
+    const giveBack = { type: 'update-fail-htlc', hash, channel: [2, 4] }
+    const paid = node()
+    const failed = node()
     for (const hop of [paid, failed]) {
       hop.after(1, offer(10))
       for (const from of [1, 3]) {
@@ -218,7 +217,8 @@ test.each<[string, (host: Host) => unknown]>([
   ['Dandelion', (host) => new Dandelion(host as never, { outgoing: [] })],
 ])('%s limits message IDs to 256 characters, both when receiving and when publishing', (_, make) => {
   const node = new IsolatedNode(make)
-  const [name, tooLong] = ['x'.repeat(256), 'x'.repeat(257)]
+  const name = 'x'.repeat(256)
+  const tooLong = 'x'.repeat(257)
   expect(node.after(1, { type: 'rumor', id: tooLong, payload: 1, ttl: 1 })).toEqual(['malformed {"type":"rumor"}'])
   expect(node.after(1, { type: 'rumor', id: name, payload: 1, ttl: 1 })[0]).toMatch(/^(?:delivered|feedback)/)
   const publish = (id: string): void => {

@@ -42,10 +42,8 @@ function fakeHost() {
 }
 
 test('PaymentChain keeps at most 200 orphan blocks, evicts the oldest, and never adds the evicted block to the chain', () => {
-  const [chain, first]: [PaymentChain, PaymentBlock] = [
-    new PaymentChain(),
-    { parent: '', height: 1, miner: 0, nonce: 0, payments: [] },
-  ]
+  const chain: PaymentChain = new PaymentChain()
+  const first: PaymentBlock = { parent: '', height: 1, miner: 0, nonce: 0, payments: [] }
   const orphans = range(201).map((nonce) => ({ ...first, parent: paymentBlockId(first), height: 2, nonce }))
   for (const orphan of orphans.slice(0, 200)) chain.add(orphan)
   expect(chain.has(paymentBlockId(orphans[0]!))).toBe(true)

@@ -89,7 +89,7 @@ describe('chooseLog() in a view change', () => {
   const size = quorumOf(4)
 
   test('keeps a request that one replica prepared, since another replica may have executed the request', () => {
-    const [a] = [entry('a')]
+    const a = entry('a')
     expect(chooseLog([voted([a], [a]), voted([a]), voted([])], size)).toEqual(['a'])
   })
 
@@ -104,13 +104,15 @@ describe('chooseLog() in a view change', () => {
   })
 
   test('resumes after the latest checkpoint when some replicas have pruned their earlier votes', () => {
-    const [a, b] = [entry('a', 0, 100), entry('b', 0, 101)]
+    const a = entry('a', 0, 100)
+    const b = entry('b', 0, 101)
     const settled = { ...voted([b], [b]), checkpoint: { sequence: 100, digest: '', signatures: [] } }
     expect(chooseLog([settled, voted([a, b], [a, b]), voted([a, b])], size)).toEqual(['b'])
   })
 
   test('prefers the request that was prepared in the later view', () => {
-    const [a, b] = [entry('a'), entry('b', 1)]
+    const a = entry('a')
+    const b = entry('b', 1)
     expect(chooseLog([voted([a], [a]), voted([b], [b]), voted([a, b])], size)).toEqual(['b'])
   })
 })

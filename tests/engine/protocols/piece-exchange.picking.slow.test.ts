@@ -95,7 +95,8 @@ describe('Picker', () => {
   test('lowers availability counts when a peer disconnects', () => {
     const own = setOf([true, false, false])
     const picker = new Picker(deriveStream(1, 'picker'), own, rarestFirst)
-    const [all, first] = [setOf([true, true, true]), setOf([false, true, false])]
+    const all = setOf([true, true, true])
+    const first = setOf([false, true, false])
     picker.countPeer(all, 1)
     picker.countPeer(first, 1)
     picker.addCopy(2)

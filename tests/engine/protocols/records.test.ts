@@ -49,7 +49,8 @@ describe('RecordStore', () => {
 
   test('rejects stale, forged, and oversized records, and a different value with the same sequence number', () => {
     const store = new RecordStore(bep44Records)
-    const [second, third] = [version(2), version(3)]
+    const second = version(2)
+    const third = version(3)
     expect(store.put(second, 0)).toBe('stored')
     expect(store.put(version(1), 0)).toBe(recordRefusals.outdated)
     expect(store.put(version(2, '5:other'), 0)).toBe(recordRefusals.outdated)

@@ -37,7 +37,9 @@ describe('TokenBucket', () => {
           for (const { time: end, count } of passed.slice(first)) {
             sum += count
             // Checks sum <= burst + (tokens / per) · window, rearranged to avoid division.
-            const [burst, tokens, per] = [BigInt(options.burst), BigInt(options.tokens), micros(options.per)]
+            const burst = BigInt(options.burst)
+            const tokens = BigInt(options.tokens)
+            const per = micros(options.per)
             expect(sum * per <= burst * per + tokens * (end - begin)).toBe(true)
           }
         }

@@ -126,7 +126,8 @@ test.each(scenarios)('nodes in $id ignore corrupted messages and messages from t
       shownWith(extra.map((packet) => ({ ...packet, message: unknown(packet.message) })))
 
     const extra = packets.flatMap((packet) => [...withWrongFields(packet), ...fromOthers(packet)])
-    const [shown, expected] = [shownWith(extra), shownWithout(extra)]
+    const shown = shownWith(extra)
+    const expected = shownWithout(extra)
     const culprit = isDeepStrictEqual(shown, expected)
       ? undefined
       : extra.find((packet) => !isDeepStrictEqual(shownWith([packet]), shownWithout([packet])))

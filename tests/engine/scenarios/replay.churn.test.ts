@@ -73,7 +73,8 @@ describe('replayChurn', () => {
   test('replayChurn() keeps only one event in the queue at a time, regardless of how many changes are listed', () => {
     const simulation = startedSimulation({ topology: ring(size) })
     const schedule = simulation.schedule.bind(simulation)
-    let [waiting, maxWaiting] = [0, 0]
+    let waiting = 0
+    let maxWaiting = 0
     simulation.schedule = (time, label, action) => {
       maxWaiting = Math.max(maxWaiting, ++waiting)
       schedule(time, label, () => {

@@ -25,13 +25,15 @@ beforeAll(async () => {
 test("a replay reproduces the original run's deliveries, timings, and meshes", () => {
   const run = replay()
   run.finish()
-  const [found, real] = [run.world.measures(), original.world.measures()]
+  const found = run.world.measures()
+  const real = original.world.measures()
   for (const name of ['coverage', 'duplicates', 'meshDegree']) expect(found[name], name).toBe(real[name])
   for (const name of ['time95', 'time100']) expect(found[name], name).toBeCloseTo(real[name]!, 2)
 })
 
 test('crashing a node in a replay reduces duplicates, and the other nodes still receive the message', () => {
-  const [baseline, run] = [replay(), replay()]
+  const baseline = replay()
+  const run = replay()
   baseline.finish()
   const relay = 5
   run.perform('crash', { node: relay })

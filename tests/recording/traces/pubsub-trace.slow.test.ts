@@ -105,8 +105,11 @@ test('every recvRPC event matches a sendRPC event from its peer', () => {
 })
 
 test('RPC metadata lists messages, subscriptions, and each kind of control message', () => {
-  const [topic, id, ids] = ['t', 'm0', ['m1', 'm2']]
-  const [messageID, messageIDs] = [btoa(id), ids.map(btoa)]
+  const topic = 't'
+  const id = 'm0'
+  const ids = ['m1', 'm2']
+  const messageID = btoa(id)
+  const messageIDs = ids.map(btoa)
   const cases: readonly (readonly [message: Message & Record<string, unknown>, meta: object])[] = [
     [{ type: 'publish', id, topic }, { messages: [{ messageID, topic }] }],
     [{ type: 'subscribe', topics: [topic] }, { subscription: [{ subscribe: true, topic }] }],
@@ -189,7 +192,8 @@ test('corrects clock skew so that the delays are close to the true values', asyn
   })
   const trace = await read(skewed)
   expect(trace.remarks).toEqual([expect.stringMatching(/^Corrected a clock skew of up to \d+\.\d ms, because/)])
-  const [found, real] = [summarizeTrace(trace).delay!, summarizeTrace(await read(files)).delay!]
+  const found = summarizeTrace(trace).delay!
+  const real = summarizeTrace(await read(files)).delay!
   expect(Math.abs(found.p50 - real.p50)).toBeLessThan(15)
   expect(Math.abs(found.p99 - real.p99)).toBeLessThan(30)
 })
@@ -201,7 +205,8 @@ test('reads the same trace regardless of whitespace, encoding, and escaping', as
   expect(await read(spaced)).toEqual(trace)
   expect(await read([Buffer.from(`\ufeff${files.join('\n')}`, 'utf16le')])).toEqual(await read([files.join('\n')]))
   // Go's JSON encoder escapes &, <, and > in strings.
-  const [topic, escaped] = [`"topic":"${defaultTopic} & more"`, `"topic":"${defaultTopic} \\u0026 more"`]
+  const topic = `"topic":"${defaultTopic} & more"`
+  const escaped = `"topic":"${defaultTopic} \\u0026 more"`
   const named = files.map((text) => text.replaceAll(`"topic":"${defaultTopic}"`, topic))
   expect(await read(named.map((text) => text.replaceAll(topic, escaped)))).toEqual(await read(named))
   expect((await read(named)).topics).toEqual([`${defaultTopic} & more`])

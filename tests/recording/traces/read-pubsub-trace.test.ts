@@ -104,7 +104,8 @@ test.each([
 })
 
 test('reading resumes at the next event when a restarted node appended to a half-written event', async () => {
-  const [before, half] = [delimited(events.slice(0, 3)), delimited([events[3]!]).subarray(0, 30)]
+  const before = delimited(events.slice(0, 3))
+  const half = delimited([events[3]!]).subarray(0, 30)
   expect(await read([Buffer.concat([before, half, delimited(events.slice(4))])])).toMatchObject({
     source: 'Read 12 events from 1 protobuf file',
     remarks: [`Skipped part of node0, which has corrupt data from byte ${before.length} to byte ${before.length + 30}`],

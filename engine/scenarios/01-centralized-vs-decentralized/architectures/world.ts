@@ -34,7 +34,10 @@ export function architecturesWorld({ parameters: values, seed, simulate }: Scena
   const nodes: (IndexSearch | Kademlia)[] = []
   const simulation = simulate({
     topology,
-    protocol: (host, node) => asProtocol((nodes[node] = makeNode(host, node, values, network, seed))),
+    protocol: (host, node) => {
+      nodes[node] = makeNode(host, node, values, network, seed)
+      return asProtocol(nodes[node])
+    },
     latency: uniformLatency(latency / 2, latency * 1.5),
   })
   const searches = new SearchTracker((node, item) => holders[item]!.includes(node) && simulation.isUp(node))

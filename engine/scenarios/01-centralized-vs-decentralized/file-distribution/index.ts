@@ -22,10 +22,10 @@ export const fileDistribution = defineScenario({
   },
   states: [
     { id: 'waiting', label: 'no pieces yet', tone: 'idle' },
-    { id: 'loading', label: 'downloading', tone: 'c' },
-    { id: 'complete', label: 'complete', tone: 'a' },
-    { id: 'server', label: 'server', tone: 'd' },
-    { id: 'liar', label: 'malicious', tone: 'b' },
+    { id: 'loading', label: 'downloading', tone: 'second' },
+    { id: 'complete', label: 'complete', tone: 'good' },
+    { id: 'server', label: 'server', tone: 'special' },
+    { id: 'liar', label: 'malicious', tone: 'bad' },
     { id: 'down', label: 'down', tone: 'dead' },
   ],
   measures: [

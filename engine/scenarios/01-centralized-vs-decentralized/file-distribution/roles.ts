@@ -34,7 +34,10 @@ function corruptMessage(message: Message): Message {
   const { data } = message as { readonly data?: unknown }
   if (message.type !== 'piece' || !(data instanceof Uint8Array)) return message
   let corrupted = corruptedCache.get(data)
-  if (corrupted === undefined) corruptedCache.set(data, (corrupted = corruptData(data)))
+  if (corrupted === undefined) {
+    corrupted = corruptData(data)
+    corruptedCache.set(data, corrupted)
+  }
   return { ...message, data: corrupted } as Message
 }
 

@@ -53,7 +53,12 @@ export function fileDistributionWorld({ parameters: values, seed, simulate }: Sc
   const simulation = simulate({
     topology: withSilentPeers(topology, size, values.silentPeers),
     protocol(host, node, _incarnation, lab) {
-      if (node < size) return way === 'download' ? makeDownload(host, node, lab) : (nodes[node] = makeNode(host, node))
+      if (node < size) {
+        if (way === 'download') return makeDownload(host, node, lab)
+        const protocol = makeNode(host, node)
+        nodes[node] = protocol
+        return protocol
+      }
       nodes[node] = { pieces: new PieceSet(pieces) }
       return { onMessage: () => undefined }
     },

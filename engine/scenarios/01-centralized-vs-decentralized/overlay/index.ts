@@ -19,10 +19,10 @@ export const overlay = defineScenario({
   },
   states: [
     { id: 'unaware', label: 'not reached yet', tone: 'idle' },
-    { id: 'direct', label: 'in the sender’s region, reached locally', tone: 'a' },
-    { id: 'detour', label: 'in the sender’s region, reached via another continent', tone: 'b' },
-    { id: 'abroad', label: 'reached, in another region', tone: 'c' },
-    { id: 'origin', label: 'sender', tone: 'd' },
+    { id: 'direct', label: 'in the sender’s region, reached locally', tone: 'good' },
+    { id: 'detour', label: 'in the sender’s region, reached via another continent', tone: 'bad' },
+    { id: 'abroad', label: 'reached, in another region', tone: 'second' },
+    { id: 'origin', label: 'sender', tone: 'special' },
     { id: 'down', label: 'down', tone: 'dead' },
   ],
   measures: [
@@ -39,10 +39,10 @@ export const overlay = defineScenario({
   presentation: {
     costs: ['stretch', 'detours'],
     controls: ['links', 'nearest'],
-    messages: [{ type: 'rumor', label: 'message', tone: 'a' }],
+    messages: [{ type: 'rumor', label: 'message', tone: 'good' }],
     marks: [
       { report: 'duplicate', label: 'duplicate', tone: 'idle' },
-      { report: 'malformed', label: 'malformed', tone: 'b' },
+      { report: 'malformed', label: 'malformed', tone: 'bad' },
     ],
   },
   create: overlayWorld,

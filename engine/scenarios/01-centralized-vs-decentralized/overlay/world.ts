@@ -43,7 +43,11 @@ export function overlayWorld({ parameters: values, seed, simulate }: ScenarioCon
   if (values.loss > 0) simulation.addRule(loss(values.loss))
   /** The sender of the message being handled, or -1 for any other kind of event. */
   let sender = -1
-  simulation.observe({ onEvent: (_number, _time, kind, _node, peer) => void (sender = kind === 'message' ? peer : -1) })
+  simulation.observe({
+    onEvent: (_number, _time, kind, _node, peer) => {
+      sender = kind === 'message' ? peer : -1
+    },
+  })
 
   /** Keyed by message ID. */
   const trees = new Map<string, DeliveryTree>()

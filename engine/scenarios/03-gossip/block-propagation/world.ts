@@ -52,12 +52,13 @@ export function blockPropagationWorld({ parameters: values, seed, simulate }: Sc
     protocol(host, node) {
       const share = shares[node]!
       const mining = share > 0 ? { mining: { share, interval } } : {}
-      return (nodes[node] = new BlockPropagation(host, {
+      nodes[node] = new BlockPropagation(host, {
         relay,
         blockSize,
         validationPerMegabyte: validation,
         ...mining,
-      }))
+      })
+      return nodes[node]
     },
   })
   const faults = new Faults(simulation)
@@ -72,8 +73,13 @@ export function blockPropagationWorld({ parameters: values, seed, simulate }: Sc
       const { id } = nodes[node]!.tip
       power.set(id, (power.get(id) ?? 0) + shares[node]!)
     }
-    let [best, maxShare] = ['', -1]
-    for (const [id, share] of power) if (share > maxShare + 1e-9) [best, maxShare] = [id, share]
+    let best = ''
+    let maxShare = -1
+    for (const [id, share] of power)
+      if (share > maxShare + 1e-9) {
+        best = id
+        maxShare = share
+      }
     return best
   }
   const settle = (): Settled => {

@@ -27,8 +27,8 @@ export const churn = defineScenario({
   },
   states: [
     { id: 'empty', label: 'has no replicas', tone: 'idle' },
-    { id: 'first', label: 'has original replicas', tone: 'a' },
-    { id: 'repaired', label: 'has only repaired replicas', tone: 'c' },
+    { id: 'first', label: 'has original replicas', tone: 'good' },
+    { id: 'repaired', label: 'has only repaired replicas', tone: 'second' },
     { id: 'down', label: 'is offline', tone: 'dead' },
   ],
   measures: [
@@ -55,9 +55,9 @@ export const churn = defineScenario({
     controls: ['repairInterval', 'tail'],
     click: 'restart',
     messages: [
-      { type: 'check', label: 'check: verify replicas', tone: 'd' },
+      { type: 'check', label: 'check: verify replicas', tone: 'special' },
       { type: 'held', label: 'held: confirm replicas', tone: 'idle' },
-      { type: 'store', label: 'store: create a replica', tone: 'c' },
+      { type: 'store', label: 'store: create a replica', tone: 'second' },
     ],
   },
   create: churnWorld,

@@ -34,7 +34,7 @@ export const reconciliation = defineScenario({
   actions: { ...crashAndRestart(nodeParameter('replica', { max: 1 })), inject: nodeActions.inject },
   states: [
     { id: 'stale', label: 'is missing writes', tone: 'idle' },
-    { id: 'current', label: 'has every write', tone: 'a' },
+    { id: 'current', label: 'has every write', tone: 'good' },
     { id: 'down', label: 'is down', tone: 'dead' },
   ],
   measures: [
@@ -45,8 +45,8 @@ export const reconciliation = defineScenario({
   presentation: {
     messages: [
       { type: 'compare', label: 'compare: range digests', tone: 'idle' },
-      { type: 'range', label: 'range: all entries in a range', tone: 'c' },
-      { type: 'entries', label: 'entries: missing entries', tone: 'a' },
+      { type: 'range', label: 'range: all entries in a range', tone: 'second' },
+      { type: 'entries', label: 'entries: missing entries', tone: 'good' },
     ],
   },
   create({ parameters: values, seed, simulate }) {
@@ -73,7 +73,9 @@ export const reconciliation = defineScenario({
     if (values.loss > 0) simulation.addRule(loss(values.loss))
 
     let bytes = 0
-    const count = (message: Message): void => void (bytes += datagramHeader + encodedSize(message))
+    const count = (message: Message): void => {
+      bytes += datagramHeader + encodedSize(message)
+    }
     simulation.observe({
       onSend: (_time, _from, _to, message) => count(message),
       onDrop(_time, _from, _to, message, _reason, _cause, sequence) {

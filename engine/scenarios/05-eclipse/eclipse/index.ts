@@ -17,10 +17,10 @@ export const eclipse = defineScenario({
   },
   states: [
     { id: 'peer', label: 'is an ordinary node', tone: 'idle' },
-    { id: 'alone', label: 'is the victim, not yet connected', tone: 'c' },
-    { id: 'healthy', label: 'is the victim, apparently healthy', tone: 'a' },
-    { id: 'eclipsed', label: 'is the victim, eclipsed by the attacker', tone: 'd' },
-    { id: 'attacker', label: 'is the attacker', tone: 'b' },
+    { id: 'alone', label: 'is the victim, not yet connected', tone: 'second' },
+    { id: 'healthy', label: 'is the victim, apparently healthy', tone: 'good' },
+    { id: 'eclipsed', label: 'is the victim, eclipsed by the attacker', tone: 'special' },
+    { id: 'attacker', label: 'is the attacker', tone: 'bad' },
     { id: 'down', label: 'is down', tone: 'dead' },
   ],
   measures: [
@@ -40,11 +40,11 @@ export const eclipse = defineScenario({
     costs: ['outgoing', 'captured', 'tried'],
     controls: ['honest', 'anchors'],
     messages: [
-      { type: 'getaddr', label: 'getaddr: request addresses', tone: 'd' },
-      { type: 'addr', label: 'addr: advertise addresses', tone: 'c' },
+      { type: 'getaddr', label: 'getaddr: request addresses', tone: 'special' },
+      { type: 'addr', label: 'addr: advertise addresses', tone: 'second' },
     ],
     marks: [
-      { report: 'captured', label: 'connected to the attacker', tone: 'b' },
+      { report: 'captured', label: 'connected to the attacker', tone: 'bad' },
       { report: 'addresses-ignored', label: 'ignored', tone: 'idle' },
     ],
   },

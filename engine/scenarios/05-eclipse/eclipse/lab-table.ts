@@ -188,8 +188,10 @@ export class LabTable implements NodeTable {
 
   #timestampsOf(endpoint: Ipv4Endpoint): { time: Millis; lastTry: Millis | undefined } {
     let timestamps = this.#timestamps.get(endpoint)
-    if (timestamps === undefined)
-      this.#timestamps.set(endpoint, (timestamps = { time: this.#host.now, lastTry: undefined }))
+    if (timestamps === undefined) {
+      timestamps = { time: this.#host.now, lastTry: undefined }
+      this.#timestamps.set(endpoint, timestamps)
+    }
     return timestamps
   }
 

@@ -127,12 +127,18 @@ export class EclipseWorld implements World, Observer {
     this.simulation = simulation
     simulation.observe(this)
     if (strike > 0 && strike < duration) simulation.schedule(strike, 'strike', () => this.#restart(victim))
-    if (reveal > 0 && reveal < duration) simulation.schedule(reveal, 'reveal', () => void (this.#isRevealed = true))
+    if (reveal > 0 && reveal < duration)
+      simulation.schedule(reveal, 'reveal', () => {
+        this.#isRevealed = true
+      })
   }
 
   perform(action: string, values: { readonly [name: string]: unknown }): void {
     if (action === 'strike') this.#restart(values['node'] as number)
-    if (action === 'reveal') this.simulation.control('reveal', () => void (this.#isRevealed = true))
+    if (action === 'reveal')
+      this.simulation.control('reveal', () => {
+        this.#isRevealed = true
+      })
     performNodeAction(this.simulation, action, values)
     if (action === 'restart' && values['node'] === victim) this.#pauseAttack()
   }

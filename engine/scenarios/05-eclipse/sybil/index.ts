@@ -13,10 +13,10 @@ export const sybil = defineScenario({
     ...nodeActions,
   },
   states: [
-    { id: 'honest', label: 'is honest, with one key', tone: 'a' },
-    { id: 'victim', label: 'is the victim', tone: 'c' },
+    { id: 'honest', label: 'is honest, with one key', tone: 'good' },
+    { id: 'victim', label: 'is the victim', tone: 'second' },
     { id: 'offered', label: 'is for rent', tone: 'idle' },
-    { id: 'sybil', label: 'is the attacker, with many keys', tone: 'b' },
+    { id: 'sybil', label: 'is the attacker, with many keys', tone: 'bad' },
     { id: 'down', label: 'is down', tone: 'dead' },
   ],
   measures: [
@@ -34,8 +34,8 @@ export const sybil = defineScenario({
     costs: ['bill', 'keys', 'places'],
     controls: ['keys', 'limits'],
     messages: [
-      { type: 'ping', label: 'ping: liveness check', tone: 'd' },
-      { type: 'pong', label: 'pong: respond with a node ID', tone: 'a' },
+      { type: 'ping', label: 'ping: liveness check', tone: 'special' },
+      { type: 'pong', label: 'pong: respond with a node ID', tone: 'good' },
     ],
   },
   create: sybilWorld,

@@ -54,7 +54,10 @@ export function sybilWorld({ parameters: values, seed, simulate }: ScenarioConte
     topology: topologyFromEdges(size, []),
     addresses: endpointBook(endpoints),
     protocol(host: Host<GethMessage>, node): Protocol {
-      if (node >= honest) return (hosts[node] = new SybilHost(host, { victim: target, keys }))
+      if (node >= honest) {
+        hosts[node] = new SybilHost(host, { victim: target, keys })
+        return hosts[node]
+      }
       const discovery = new GethDiscovery(host, {
         id: ids[node]!,
         peers: node === victim ? [] : [target],

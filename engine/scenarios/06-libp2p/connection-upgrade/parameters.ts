@@ -13,4 +13,6 @@ export type Values = ValuesOf<typeof parameters>
 /** Two dialer-listener pairs that connect through one router. */
 export const names = ['router', 'TCP dialer', 'TCP listener', 'QUIC dialer', 'QUIC listener'] as const
 
-export const [router, tcpDialer, , quicDialer] = [0, 1, 2, 3]
+export const router = 0
+export const tcpDialer = 1
+export const quicDialer = 3

@@ -114,7 +114,8 @@ export function connectionUpgradeWorld({ parameters: values, simulate }: Scenari
     },
     onCrash: (node) => void (progressByDialer.has(node) && progressByDialer.set(node, newProgress(simulation.now))),
     measures() {
-      const [tcp, quic] = [progressByDialer.get(tcpDialer)!, progressByDialer.get(quicDialer)!]
+      const tcp = progressByDialer.get(tcpDialer)!
+      const quic = progressByDialer.get(quicDialer)!
       return {
         tcpRoundTrips: tcp.roundTrips,
         quicRoundTrips: quic.roundTrips,

@@ -26,10 +26,10 @@ export const kademlia = defineScenario({
   },
   states: [
     { id: 'aside', label: 'not queried', tone: 'idle' },
-    { id: 'goal', label: 'among the k closest to the key', tone: 'b' },
-    { id: 'asker', label: 'requester', tone: 'd' },
-    { id: 'asked', label: 'queried', tone: 'c' },
-    { id: 'found', label: 'among the k closest, and queried', tone: 'a' },
+    { id: 'goal', label: 'among the k closest to the key', tone: 'bad' },
+    { id: 'asker', label: 'requester', tone: 'special' },
+    { id: 'asked', label: 'queried', tone: 'second' },
+    { id: 'found', label: 'among the k closest, and queried', tone: 'good' },
     { id: 'down', label: 'down', tone: 'dead' },
   ],
   measures: [
@@ -50,14 +50,14 @@ export const kademlia = defineScenario({
     click: 'lookup',
     doubleClick: 'crash',
     messages: [
-      { type: 'find-node', label: 'find-node request', tone: 'd' },
-      { type: 'nodes', label: 'nodes: closer contacts', tone: 'a' },
-      { type: 'ping', label: 'ping', tone: 'c' },
-      { type: 'pong', label: 'pong', tone: 'c' },
+      { type: 'find-node', label: 'find-node request', tone: 'special' },
+      { type: 'nodes', label: 'nodes: closer contacts', tone: 'good' },
+      { type: 'ping', label: 'ping', tone: 'second' },
+      { type: 'pong', label: 'pong', tone: 'second' },
     ],
     marks: [
-      { report: 'wrong-id', label: 'responded with the wrong ID', tone: 'b' },
-      { report: 'malformed', label: 'malformed', tone: 'b' },
+      { report: 'wrong-id', label: 'responded with the wrong ID', tone: 'bad' },
+      { report: 'malformed', label: 'malformed', tone: 'bad' },
     ],
   },
   create(context) {

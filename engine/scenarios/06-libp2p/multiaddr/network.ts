@@ -27,7 +27,10 @@ export const dialers: readonly DialerKind[] = [
   { name: 'sensor', transports: ['tcp'], asksNames: true, circuits: false, udp: true },
 ]
 
-export const [nameServer, relay, bob, dave] = [5, 6, 7, 8]
+export const nameServer = 5
+export const relay = 6
+export const bob = 7
+export const dave = 8
 export const nodeNames = [...dialers.map(({ name }) => name), 'name server', 'relay', 'bob', 'dave'] as const
 
 /** Documentation addresses from RFC 5737, plus one private address. */

@@ -16,11 +16,11 @@ export const multiplexing = defineScenario({
     ...crashAndRestart(node),
   },
   states: [
-    { id: 'sends', label: 'sender', tone: 'd' },
+    { id: 'sends', label: 'sender', tone: 'special' },
     { id: 'router', label: 'router', tone: 'idle' },
-    { id: 'flows', label: 'no stream blocked', tone: 'a' },
-    { id: 'one', label: 'one stream blocked', tone: 'c' },
-    { id: 'stalled', label: 'several streams blocked', tone: 'b' },
+    { id: 'flows', label: 'no stream blocked', tone: 'good' },
+    { id: 'one', label: 'one stream blocked', tone: 'second' },
+    { id: 'stalled', label: 'several streams blocked', tone: 'bad' },
     { id: 'down', label: 'crashed', tone: 'dead' },
   ],
   measures: [
@@ -41,11 +41,11 @@ export const multiplexing = defineScenario({
     costs: ['tcpStalled', 'quicStalled', 'tcpWait'],
     controls: ['streams', 'lostFrame'],
     messages: [
-      { type: 'segment', label: 'yamux frame over TCP', tone: 'a' },
-      { type: 'packet', label: 'QUIC frame', tone: 'c' },
+      { type: 'segment', label: 'yamux frame over TCP', tone: 'good' },
+      { type: 'packet', label: 'QUIC frame', tone: 'second' },
       { type: 'ack', label: 'acknowledgment', tone: 'idle' },
     ],
-    marks: [{ report: 'duplicate', label: 'duplicate', tone: 'b' }],
+    marks: [{ report: 'duplicate', label: 'duplicate', tone: 'bad' }],
   },
   create: multiplexingWorld,
 })

@@ -14,4 +14,8 @@ export type Values = ValuesOf<typeof parameters>
 /** Two sender-receiver pairs that connect through one router. */
 export const names = ['router', 'TCP sender', 'TCP receiver', 'QUIC sender', 'QUIC receiver'] as const
 
-export const [router, tcpSender, tcpReceiver, quicSender, quicReceiver] = [0, 1, 2, 3, 4]
+export const router = 0
+export const tcpSender = 1
+export const tcpReceiver = 2
+export const quicSender = 3
+export const quicReceiver = 4

@@ -96,7 +96,8 @@ export function multiplexingWorld({ parameters: values, seed, simulate }: Scenar
     },
     onCrash: resetLog,
     measures() {
-      const [tcp, quic] = [logs.get(tcpReceiver)!, logs.get(quicReceiver)!]
+      const tcp = logs.get(tcpReceiver)!
+      const quic = logs.get(quicReceiver)!
       return {
         tcpDelivered: tcp.delivered / totalFrames,
         quicDelivered: quic.delivered / totalFrames,

@@ -5,7 +5,12 @@ import type { NatPair } from '../../../measures/nat-pairs.ts'
 
 /** Node names, by index. */
 export const names = ['relay', 'alice', 'bob', 'STUN 1', 'STUN 2', 'stranger'] as const
-export const [relay, alice, bob, stun, partner, stranger] = [0, 1, 2, 3, 4, 5]
+export const relay = 0
+export const alice = 1
+export const bob = 2
+export const stun = 3
+export const partner = 4
+export const stranger = 5
 /** Addresses from the ranges reserved for documentation (RFC 5737). */
 export const outsideIps = [
   '192.0.2.1',

@@ -102,8 +102,12 @@ export function natTraversalWorld({ parameters: values, seed, simulate, substitu
   const count = { refused: 0, carried: 0, knocks: 0 }
   simulation.observe(log)
   simulation.observe({
-    onSend: (_time, from, _to, { type }) => void (count.carried += Number(from === relay && type === 'circuit-data')),
-    onDrop: (_time, _from, _to, _message, reason) => void (count.refused += Number(reason.includes('NAT'))),
+    onSend: (_time, from, _to, { type }) => {
+      if (from === relay && type === 'circuit-data') count.carried++
+    },
+    onDrop: (_time, _from, _to, _message, reason) => {
+      if (reason.includes('NAT')) count.refused++
+    },
   })
   const tableOf = (node: number): NatTableEntry[] => log.table(node, outsideIps[node]!, simulation.now)
   const findings = new Map<number, Data>()

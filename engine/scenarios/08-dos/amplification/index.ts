@@ -18,12 +18,12 @@ export const amplification = defineScenario({
     ...nodeActions,
   },
   states: [
-    { id: 'reflector', label: 'is a reflector', tone: 'c' },
-    { id: 'fine', label: 'has spare bandwidth', tone: 'a' },
-    { id: 'drowned', label: 'is flooded with unsolicited responses', tone: 'd' },
+    { id: 'reflector', label: 'is a reflector', tone: 'second' },
+    { id: 'fine', label: 'has spare bandwidth', tone: 'good' },
+    { id: 'drowned', label: 'is flooded with unsolicited responses', tone: 'special' },
     { id: 'friend', label: 'is a peer of the victim', tone: 'idle' },
     { id: 'customer', label: 'is an honest client', tone: 'idle' },
-    { id: 'attacker', label: "spoofs the victim's address", tone: 'b' },
+    { id: 'attacker', label: "spoofs the victim's address", tone: 'bad' },
     { id: 'down', label: 'is down', tone: 'dead' },
   ],
   measures: [
@@ -39,12 +39,12 @@ export const amplification = defineScenario({
     costs: ['attackerBytes', 'victimBytes', 'delay'],
     controls: ['service', 'proof'],
     messages: [
-      { type: 'query', label: 'query', tone: 'd' },
-      { type: 'answer', label: 'amplified response', tone: 'b' },
+      { type: 'query', label: 'query', tone: 'special' },
+      { type: 'answer', label: 'amplified response', tone: 'bad' },
       { type: 'ping', label: 'ping', tone: 'idle' },
       { type: 'pong', label: 'pong', tone: 'idle' },
     ],
-    marks: [{ report: 'unasked', label: 'unsolicited', tone: 'b' }],
+    marks: [{ report: 'unasked', label: 'unsolicited', tone: 'bad' }],
   },
   create: amplificationWorld,
 })

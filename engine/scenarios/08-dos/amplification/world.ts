@@ -39,8 +39,9 @@ const period = 250
 
 export function amplificationWorld({ parameters: values, simulate }: ScenarioContext<Values>): World {
   const { size, friends, customers, service, proof, attackerUp, victimDown, questions, payload, latency } = values
-  /** Node order: attacker, victim, the victim's peers, honest clients, reflectors. */
-  const [firstCustomer, firstReflector] = [2 + friends, 2 + friends + customers]
+  // Node order: attacker, victim, the victim's peers, honest clients, reflectors.
+  const firstCustomer = 2 + friends
+  const firstReflector = 2 + friends + customers
   if (firstReflector >= size) {
     throw new RangeError(
       `friends=${friends} and customers=${customers} are too many for size=${size}. Leave three nodes for the attacker, the victim, and a reflector.`,

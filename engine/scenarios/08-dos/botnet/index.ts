@@ -30,10 +30,10 @@ export const botnet = defineScenario({
   substituteParameters: {},
   actions: nodeActions,
   states: [
-    { id: 'honest', label: 'is an honest client', tone: 'a' },
-    { id: 'bot', label: 'is flooding', tone: 'b' },
-    { id: 'spoofer', label: 'spoofs its address', tone: 'd' },
-    { id: 'server', label: 'is the server', tone: 'c' },
+    { id: 'honest', label: 'is an honest client', tone: 'good' },
+    { id: 'bot', label: 'is flooding', tone: 'bad' },
+    { id: 'spoofer', label: 'spoofs its address', tone: 'special' },
+    { id: 'server', label: 'is the server', tone: 'second' },
     { id: 'down', label: 'is down', tone: 'dead' },
   ],
   measures: [
@@ -43,8 +43,8 @@ export const botnet = defineScenario({
   ],
   presentation: {
     messages: [
-      { type: 'get', label: 'request', tone: 'd' },
-      { type: 'value', label: 'response', tone: 'a' },
+      { type: 'get', label: 'request', tone: 'special' },
+      { type: 'value', label: 'response', tone: 'good' },
     ],
   },
   create({ parameters: values, seed, simulate }) {

@@ -16,10 +16,10 @@ export const flood = defineScenario({
   },
   states: [
     { id: 'waiting', label: 'is waiting for a response', tone: 'idle' },
-    { id: 'served', label: 'was served', tone: 'a' },
-    { id: 'starved', label: 'was not served', tone: 'd' },
-    { id: 'flooder', label: 'is flooding', tone: 'b' },
-    { id: 'server', label: 'is the server', tone: 'c' },
+    { id: 'served', label: 'was served', tone: 'good' },
+    { id: 'starved', label: 'was not served', tone: 'special' },
+    { id: 'flooder', label: 'is flooding', tone: 'bad' },
+    { id: 'server', label: 'is the server', tone: 'second' },
     { id: 'down', label: 'is down', tone: 'dead' },
   ],
   measures: [
@@ -35,15 +35,15 @@ export const flood = defineScenario({
   presentation: {
     controls: ['limit', 'source'],
     messages: [
-      { type: 'request', label: 'request', tone: 'd' },
-      { type: 'part', label: 'request part', tone: 'd' },
-      { type: 'response', label: 'response', tone: 'a' },
+      { type: 'request', label: 'request', tone: 'special' },
+      { type: 'part', label: 'request part', tone: 'special' },
+      { type: 'response', label: 'response', tone: 'good' },
     ],
     marks: [
-      { report: 'refused', label: 'rejected', tone: 'b' },
-      { report: 'overload', label: 'dropped (queue full)', tone: 'b' },
-      { report: 'given-up', label: 'timed out', tone: 'b' },
-      { report: 'malformed', label: 'malformed', tone: 'b' },
+      { report: 'refused', label: 'rejected', tone: 'bad' },
+      { report: 'overload', label: 'dropped (queue full)', tone: 'bad' },
+      { report: 'given-up', label: 'timed out', tone: 'bad' },
+      { report: 'malformed', label: 'malformed', tone: 'bad' },
     ],
   },
   create(context) {

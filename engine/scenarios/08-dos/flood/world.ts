@@ -52,7 +52,8 @@ export function floodWorld({ parameters: values, simulate }: ScenarioContext<Val
     protocol(host, node, _incarnation, lab) {
       if (node === server) {
         if (lab !== undefined) return lab(labOptions(values), withoutNeighbors(host))
-        return (builtInServer = new GuardedServer(host, serverOptions(values)))
+        builtInServer = new GuardedServer(host, serverOptions(values))
+        return builtInServer
       }
       measures.served[node] = undefined
       const load = { server: host.neighbors[0]!, period: 1000 / honestRate, patience, parts, gap: gaps.honest }

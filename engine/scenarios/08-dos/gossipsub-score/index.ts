@@ -9,10 +9,10 @@ export const gossipsubScore = defineScenario({
   summary: 'Nodes expect their mesh peers to deliver messages on every scored topic. What happens if a topic is idle?',
   parameters,
   states: [
-    { id: 'meshed', label: 'has mesh peers', tone: 'a' },
+    { id: 'meshed', label: 'has mesh peers', tone: 'good' },
     { id: 'alone', label: 'has no mesh peers', tone: 'idle' },
-    { id: 'slow', label: 'is honest but slow', tone: 'd' },
-    { id: 'attacker', label: 'withholds or spams', tone: 'b' },
+    { id: 'slow', label: 'is honest but slow', tone: 'special' },
+    { id: 'attacker', label: 'withholds or spams', tone: 'bad' },
     { id: 'down', label: 'is down', tone: 'dead' },
   ],
   measures: [
@@ -29,11 +29,11 @@ export const gossipsubScore = defineScenario({
   presentation: {
     costs: ['delivery', 'belowZero'],
     messages: [
-      { type: 'publish', label: 'message', tone: 'a' },
-      { type: 'ihave', label: 'IHAVE', tone: 'c' },
-      { type: 'iwant', label: 'IWANT', tone: 'd' },
-      { type: 'graft', label: 'GRAFT', tone: 'd' },
-      { type: 'prune', label: 'PRUNE', tone: 'b' },
+      { type: 'publish', label: 'message', tone: 'good' },
+      { type: 'ihave', label: 'IHAVE', tone: 'second' },
+      { type: 'iwant', label: 'IWANT', tone: 'special' },
+      { type: 'graft', label: 'GRAFT', tone: 'special' },
+      { type: 'prune', label: 'PRUNE', tone: 'bad' },
       { type: 'subscribe', label: 'SUBSCRIBE', tone: 'idle' },
       { type: 'ack', label: 'acknowledgment', tone: 'idle' },
     ],

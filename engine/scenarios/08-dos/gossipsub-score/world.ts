@@ -135,7 +135,8 @@ export function scoreWorld({
         .map((peer) => [node, peer] as const),
     )
     const mesh = { time: now, size, links, reached: traffic.reached.get(mainTopic) ?? [] }
-    const [lowest, attacker] = [honest[0], pairs.findLast(({ peer }) => !isHonest(peer))]
+    const lowest = honest[0]
+    const attacker = pairs.findLast(({ peer }) => !isHonest(peer))
     const isCalm = watch.firstNegative === null && (trial === 'steady' || now < troubleAt)
     overview = {
       thresholds,

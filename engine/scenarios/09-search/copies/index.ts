@@ -21,8 +21,8 @@ export const copies = defineScenario({
   },
   states: [
     { id: 'empty', label: 'no replica', tone: 'idle' },
-    { id: 'popular', label: 'popular item (top half of queries)', tone: 'a' },
-    { id: 'rare', label: 'less popular item', tone: 'c' },
+    { id: 'popular', label: 'popular item (top half of queries)', tone: 'good' },
+    { id: 'rare', label: 'less popular item', tone: 'second' },
     { id: 'down', label: 'offline', tone: 'dead' },
   ],
   measures: [
@@ -37,8 +37,8 @@ export const copies = defineScenario({
   presentation: {
     controls: ['rule', 'popularity'],
     messages: [
-      { type: 'walk', label: 'walk: probe a node', tone: 'd' },
-      { type: 'hit', label: 'hit: item found', tone: 'a' },
+      { type: 'walk', label: 'walk: probe a node', tone: 'special' },
+      { type: 'hit', label: 'hit: item found', tone: 'good' },
       { type: 'check', label: 'check: continue?', tone: 'idle' },
       { type: 'go-on', label: 'go-on: continue', tone: 'idle' },
     ],

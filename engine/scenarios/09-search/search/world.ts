@@ -62,7 +62,10 @@ export function searchWorld({ parameters: values, seed, simulate }: ScenarioCont
       count.asked++
     },
     onSend(_time, from, _to, message) {
-      if (isUpkeep(message)) return void count.upkeep++
+      if (isUpkeep(message)) {
+        count.upkeep++
+        return
+      }
       count.messages++
       handle(from)
     },

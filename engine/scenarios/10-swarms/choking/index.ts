@@ -14,10 +14,10 @@ export const choking = defineScenario({
   parameters,
   substituteParameters: { way: 'barter', size: 10, pieces: 24, seedUpload: 64, slots: 3 },
   states: [
-    { id: 'giver', label: 'contributor', tone: 'a' },
-    { id: 'rider', label: 'free rider', tone: 'b' },
-    { id: 'complete', label: 'complete', tone: 'd' },
-    { id: 'tracker', label: 'tracker', tone: 'c' },
+    { id: 'giver', label: 'contributor', tone: 'good' },
+    { id: 'rider', label: 'free rider', tone: 'bad' },
+    { id: 'complete', label: 'complete', tone: 'special' },
+    { id: 'tracker', label: 'tracker', tone: 'second' },
     { id: 'left', label: 'finished and left', tone: 'idle' },
     { id: 'down', label: 'offline', tone: 'dead' },
   ],
@@ -39,8 +39,8 @@ export const choking = defineScenario({
       { type: 'close', label: 'close: disconnect', tone: 'idle' },
     ],
     marks: [
-      { report: 'duplicate', label: 'duplicate', tone: 'b' },
-      { report: 'malformed', label: 'malformed', tone: 'b' },
+      { report: 'duplicate', label: 'duplicate', tone: 'bad' },
+      { report: 'malformed', label: 'malformed', tone: 'bad' },
     ],
   },
   create(context) {

@@ -116,7 +116,8 @@ export function chokingWorld({ parameters: values, seed, simulate }: ScenarioCon
         nodes[node] = new ReportedPeer(pieces, role.isSeed)
         return barterPeer(host, lab, values, role)
       }
-      return (nodes[node] = new SwarmPeer(host, swarmOptions(values, role, simulation.addresses.addressOf(tracker))))
+      nodes[node] = new SwarmPeer(host, swarmOptions(values, role, simulation.addresses.addressOf(tracker)))
+      return nodes[node]
     },
   })
   simulation.observe({

@@ -18,10 +18,10 @@ export const liveStream = defineScenario({
   },
   states: [
     { id: 'waiting', label: 'buffering', tone: 'idle' },
-    { id: 'source', label: 'source', tone: 'c' },
-    { id: 'whole', label: 'complete frame', tone: 'a' },
-    { id: 'torn', label: 'partial frame', tone: 'd' },
-    { id: 'dark', label: 'no video', tone: 'b' },
+    { id: 'source', label: 'source', tone: 'second' },
+    { id: 'whole', label: 'complete frame', tone: 'good' },
+    { id: 'torn', label: 'partial frame', tone: 'special' },
+    { id: 'dark', label: 'no video', tone: 'bad' },
     { id: 'down', label: 'failed', tone: 'dead' },
   ],
   measures: [
@@ -39,13 +39,13 @@ export const liveStream = defineScenario({
     click: 'crash',
     doubleClick: 'restart',
     messages: [
-      { type: 'chunk', label: 'chunk: video data', tone: 'a' },
+      { type: 'chunk', label: 'chunk: video data', tone: 'good' },
       { type: 'buffer-map', label: 'buffer map: available chunks', tone: 'idle' },
-      { type: 'request', label: 'request: missing chunks', tone: 'd' },
+      { type: 'request', label: 'request: missing chunks', tone: 'special' },
     ],
     marks: [
-      { report: 'useless', label: 'late or duplicate', tone: 'b' },
-      { report: 'malformed', label: 'malformed', tone: 'b' },
+      { report: 'useless', label: 'late or duplicate', tone: 'bad' },
+      { report: 'malformed', label: 'malformed', tone: 'bad' },
     ],
   },
   create: liveStreamWorld,

@@ -17,11 +17,11 @@ export const impostor = defineScenario({
     inject: nodeActions.inject,
   },
   states: [
-    { id: 'router', label: 'router', tone: 'd' },
+    { id: 'router', label: 'router', tone: 'special' },
     { id: 'none', label: 'no channel', tone: 'idle' },
-    { id: 'private', label: 'connected to the intended peer', tone: 'a' },
-    { id: 'tapped', label: 'connected to the attacker', tone: 'b' },
-    { id: 'noticed', label: 'detected the attack and disconnected', tone: 'c' },
+    { id: 'private', label: 'connected to the intended peer', tone: 'good' },
+    { id: 'tapped', label: 'connected to the attacker', tone: 'bad' },
+    { id: 'noticed', label: 'detected the attack and disconnected', tone: 'second' },
     { id: 'down', label: 'crashed', tone: 'dead' },
   ],
   measures: [
@@ -37,11 +37,11 @@ export const impostor = defineScenario({
     click: 'compare',
     doubleClick: 'crash',
     messages: [
-      { type: 'hello', label: 'hello: key exchange', tone: 'd' },
-      { type: 'sealed', label: 'encrypted', tone: 'a' },
-      { type: 'close', label: 'close', tone: 'c' },
+      { type: 'hello', label: 'hello: key exchange', tone: 'special' },
+      { type: 'sealed', label: 'encrypted', tone: 'good' },
+      { type: 'close', label: 'close', tone: 'second' },
     ],
-    marks: [{ report: 'read', label: 'read by the router', tone: 'b' }],
+    marks: [{ report: 'read', label: 'read by the router', tone: 'bad' }],
   },
   create: impostorWorld,
 })

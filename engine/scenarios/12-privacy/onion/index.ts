@@ -33,10 +33,10 @@ export const onion = defineScenario({
   },
   states: [
     { id: 'client', label: 'client', tone: 'idle' },
-    { id: 'known', label: 'deanonymized client', tone: 'b' },
-    { id: 'relay', label: 'relay', tone: 'a' },
-    { id: 'owned', label: 'malicious relay', tone: 'c' },
-    { id: 'site', label: 'site', tone: 'd' },
+    { id: 'known', label: 'deanonymized client', tone: 'bad' },
+    { id: 'relay', label: 'relay', tone: 'good' },
+    { id: 'owned', label: 'malicious relay', tone: 'second' },
+    { id: 'site', label: 'site', tone: 'special' },
     { id: 'down', label: 'crashed', tone: 'dead' },
   ],
   measures: [
@@ -59,11 +59,11 @@ export const onion = defineScenario({
     click: 'own',
     doubleClick: 'crash',
     messages: [
-      { type: 'cell', label: 'encrypted cell', tone: 'a' },
-      { type: 'question', label: 'plaintext request', tone: 'b' },
-      { type: 'answer', label: 'plaintext response', tone: 'c' },
+      { type: 'cell', label: 'encrypted cell', tone: 'good' },
+      { type: 'question', label: 'plaintext request', tone: 'bad' },
+      { type: 'answer', label: 'plaintext response', tone: 'second' },
     ],
-    marks: [{ report: 'refused', label: 'replayed or corrupted', tone: 'b' }],
+    marks: [{ report: 'refused', label: 'replayed or corrupted', tone: 'bad' }],
   },
   create: onionWorld,
 })

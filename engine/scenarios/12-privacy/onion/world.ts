@@ -134,7 +134,8 @@ export function onionWorld({ parameters: values, seed, simulate }: ScenarioConte
       },
       ask({ node, request }) {
         if (node! >= clients) return
-        const [site, text] = [addresses.addressOf(clients + relays + (request! % sites)), requestText(request!)]
+        const site = addresses.addressOf(clients + relays + (request! % sites))
+        const text = requestText(request!)
         manualClients.add(node!)
         cellsByRequest.set(text, [])
         simulation.command(node!, { type: 'ask', site, text } as { type: 'ask' })

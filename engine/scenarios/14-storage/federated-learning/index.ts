@@ -16,10 +16,10 @@ export const federatedLearning = defineScenario({
     ...nodeActions,
   },
   states: [
-    { id: 'aggregator', label: 'aggregator', tone: 'c' },
-    { id: 'waiting', label: 'update sent', tone: 'a' },
-    { id: 'training', label: 'training locally', tone: 'd' },
-    { id: 'liar', label: 'malicious', tone: 'b' },
+    { id: 'aggregator', label: 'aggregator', tone: 'second' },
+    { id: 'waiting', label: 'update sent', tone: 'good' },
+    { id: 'training', label: 'training locally', tone: 'special' },
+    { id: 'liar', label: 'malicious', tone: 'bad' },
     { id: 'down', label: 'offline', tone: 'dead' },
   ],
   measures: [
@@ -31,12 +31,12 @@ export const federatedLearning = defineScenario({
   presentation: {
     controls: ['rule', 'liars', 'skew'],
     messages: [
-      { type: 'model', label: 'global model', tone: 'c' },
-      { type: 'update', label: 'model update', tone: 'a' },
+      { type: 'model', label: 'global model', tone: 'second' },
+      { type: 'update', label: 'model update', tone: 'good' },
     ],
     marks: [
       { report: 'late', label: 'late update', tone: 'idle' },
-      { report: 'malformed', label: 'malformed', tone: 'b' },
+      { report: 'malformed', label: 'malformed', tone: 'bad' },
     ],
   },
   create: federatedLearningWorld,

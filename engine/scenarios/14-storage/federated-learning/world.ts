@@ -59,8 +59,10 @@ export function federatedLearningWorld({ parameters: values, seed, simulate }: S
     topology: star(size),
     latency: uniformLatency(latency / 2, latency * 1.5),
     protocol(host, node) {
-      if (node === aggregator)
-        return (server = new Aggregator(host, { weights: firstModel, rule, participation, period }))
+      if (node === aggregator) {
+        server = new Aggregator(host, { weights: firstModel, rule, participation, period })
+        return server
+      }
       const options: LearnerOptions = {
         aggregator: aggregator as Address,
         examples: data[node]!,
@@ -69,9 +71,10 @@ export function federatedLearningWorld({ parameters: values, seed, simulate }: S
         duration: durations[node]!,
       }
       const devices = Math.max(1, Math.round(participation * (size - 1)))
-      return (learners[node] = poisoners.has(node)
+      learners[node] = poisoners.has(node)
         ? new ModelPoisoner(host, { ...options, devices })
-        : new Learner(host, options))
+        : new Learner(host, options)
+      return learners[node]
     },
   })
 
@@ -185,14 +188,16 @@ const noise = 0.15
 /** Samples from the "two moons" dataset: two interleaved half circles that aren't linearly separable. */
 function drawExample(random: Random, label: 0 | 1): Example {
   const [along, across] = onHalfCircle(random)
-  const [x, y] = label === 0 ? [along - 0.5, across - 0.25] : [along + 0.5, 0.25 - across]
+  const x = label === 0 ? along - 0.5 : along + 0.5
+  const y = label === 0 ? across - 0.25 : 0.25 - across
   return { x: x + noise * normal(random), y: y + noise * normal(random), label }
 }
 
 /** Uses rejection sampling, because sine and cosine aren't bit-identical across JavaScript engines. */
 function onHalfCircle(random: Random): [x: number, y: number] {
   for (;;) {
-    const [x, y] = [2 * random.next() - 1, random.next()]
+    const x = 2 * random.next() - 1
+    const y = random.next()
     const square = x * x + y * y
     if (square > 0.01 && square <= 1) return [x / Math.sqrt(square), y / Math.sqrt(square)]
   }

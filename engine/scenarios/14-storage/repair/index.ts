@@ -26,11 +26,11 @@ export const repair = defineScenario({
   },
   states: [
     { id: 'empty', label: 'empty disk', tone: 'idle' },
-    { id: 'first', label: 'disk with an original piece', tone: 'a' },
-    { id: 'mended', label: 'disk with a repaired piece', tone: 'c' },
+    { id: 'first', label: 'disk with an original piece', tone: 'good' },
+    { id: 'mended', label: 'disk with a repaired piece', tone: 'second' },
     { id: 'gone', label: 'failed disk', tone: 'dead' },
-    { id: 'safe', label: 'file owner', tone: 'd' },
-    { id: 'lost', label: 'owner of a lost file', tone: 'b' },
+    { id: 'safe', label: 'file owner', tone: 'special' },
+    { id: 'lost', label: 'owner of a lost file', tone: 'bad' },
   ],
   measures: [
     { name: 'moved', unit: 'files', label: 'repair traffic (× file size)' },
@@ -49,13 +49,13 @@ export const repair = defineScenario({
     messages: [
       { type: 'roll-call', label: 'inventory request', tone: 'idle' },
       { type: 'here', label: 'list of stored pieces', tone: 'idle' },
-      { type: 'store', label: 'piece upload', tone: 'c' },
+      { type: 'store', label: 'piece upload', tone: 'second' },
       { type: 'fetch', label: 'piece request', tone: 'idle' },
-      { type: 'piece', label: 'piece data', tone: 'd' },
+      { type: 'piece', label: 'piece data', tone: 'special' },
     ],
     marks: [
-      { report: 'corrupt', label: 'corrupt piece', tone: 'b' },
-      { report: 'malformed', label: 'malformed', tone: 'b' },
+      { report: 'corrupt', label: 'corrupt piece', tone: 'bad' },
+      { report: 'malformed', label: 'malformed', tone: 'bad' },
     ],
   },
   create: repairWorld,

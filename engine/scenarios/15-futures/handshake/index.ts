@@ -18,9 +18,9 @@ export const handshake = defineScenario({
   },
   states: [
     { id: 'idle', label: 'not connected', tone: 'idle' },
-    { id: 'connecting', label: 'handshake in progress', tone: 'c' },
-    { id: 'secured', label: 'secure connection established', tone: 'a' },
-    { id: 'refused', label: 'handshake rejected', tone: 'b' },
+    { id: 'connecting', label: 'handshake in progress', tone: 'second' },
+    { id: 'secured', label: 'secure connection established', tone: 'good' },
+    { id: 'refused', label: 'handshake rejected', tone: 'bad' },
     { id: 'down', label: 'crashed', tone: 'dead' },
   ],
   measures: [
@@ -40,10 +40,10 @@ export const handshake = defineScenario({
     messages: [
       { type: 'syn', label: 'TCP SYN', tone: 'idle' },
       { type: 'syn-ack', label: 'TCP SYN-ACK', tone: 'idle' },
-      { type: 'segment', label: 'keys and signatures', tone: 'a' },
-      { type: 'ack', label: 'TCP ACK', tone: 'd' },
+      { type: 'segment', label: 'keys and signatures', tone: 'good' },
+      { type: 'ack', label: 'TCP ACK', tone: 'special' },
     ],
-    marks: [{ report: 'refused', label: 'rejected', tone: 'b' }],
+    marks: [{ report: 'refused', label: 'rejected', tone: 'bad' }],
   },
   create: handshakeWorld,
 })

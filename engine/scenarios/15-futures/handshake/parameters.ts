@@ -22,6 +22,7 @@ export const parameters = {
 
 export type Values = ValuesOf<typeof parameters>
 
-/** The first client-server pair uses classical keys, and the second uses the algorithms set in the parameters. */
-export const [todaysClient, newClient] = [0, 2]
+// The first client-server pair uses classical keys, and the second uses the algorithms set in the parameters.
+export const todaysClient = 0
+export const newClient = 2
 export const nodes = 4

@@ -144,7 +144,8 @@ export function handshakeWorld({ parameters: values, seed, simulate }: ScenarioC
     },
     measured: (points) => progress.points(points, Math.max(simulation.lastEventTime, 2 * rtt)),
     formula() {
-      const [answer, end] = [2 * rtt, Math.max(simulation.lastEventTime, 2 * rtt)]
+      const answer = 2 * rtt
+      const end = Math.max(simulation.lastEventTime, 2 * rtt)
       return {
         label: 'if they fit in the initial window',
         points: [

@@ -18,9 +18,9 @@ export const takedown = defineScenario({
   actions: { 'remove-best': { label: 'remove the largest hub', parameters: {} }, ...nodeActions },
   states: [
     { id: 'unaware', label: 'not reached yet', tone: 'idle' },
-    { id: 'reached', label: 'has the latest message', tone: 'a' },
-    { id: 'cut-off', label: 'online but cut off', tone: 'b' },
-    { id: 'registry', label: 'domain registry', tone: 'c' },
+    { id: 'reached', label: 'has the latest message', tone: 'good' },
+    { id: 'cut-off', label: 'online but cut off', tone: 'bad' },
+    { id: 'registry', label: 'domain registry', tone: 'second' },
     { id: 'down', label: 'removed', tone: 'dead' },
   ],
   measures: [
@@ -44,14 +44,14 @@ export const takedown = defineScenario({
     click: 'crash',
     doubleClick: 'restart',
     messages: [
-      { type: 'rumor', label: 'message', tone: 'a' },
-      { type: 'query', label: 'query: look up a domain', tone: 'd' },
+      { type: 'rumor', label: 'message', tone: 'good' },
+      { type: 'query', label: 'query: look up a domain', tone: 'special' },
       { type: 'answer', label: 'answer: the domain’s owner', tone: 'idle' },
     ],
     marks: [
       { report: 'duplicate', label: 'duplicate', tone: 'idle' },
-      { report: 'counted', label: 'sinkhole hit', tone: 'c' },
-      { report: 'malformed', label: 'malformed', tone: 'b' },
+      { report: 'counted', label: 'sinkhole hit', tone: 'second' },
+      { report: 'malformed', label: 'malformed', tone: 'bad' },
     ],
   },
   create: (context) => (context.parameters.way === 'links' ? linksWorld(context) : domainsWorld(context)),

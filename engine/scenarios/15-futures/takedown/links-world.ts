@@ -35,10 +35,14 @@ export function linksWorld({ parameters: values, seed, simulate }: ScenarioConte
   }
   /** Returns the live node with the most live neighbors. */
   function bestConnected(): number {
-    let [best, maxLinks] = [0, -1]
+    let best = 0
+    let maxLinks = -1
     for (let node = 0; node < size; node++) {
       const links = isUp(node) ? linksLeft(node) : -1
-      if (links > maxLinks) [best, maxLinks] = [node, links]
+      if (links > maxLinks) {
+        best = node
+        maxLinks = links
+      }
     }
     return best
   }
@@ -58,7 +62,8 @@ export function linksWorld({ parameters: values, seed, simulate }: ScenarioConte
   const expected = new History()
   let brokeAt: number | null = null
   function countReached(): void {
-    let [liveCount, count] = [0, 0]
+    let liveCount = 0
+    let count = 0
     for (let node = 0; node < size; node++) {
       const isReached = lastReceived[node] === messages
       states[node] = isReached ? 'reached' : 'cut-off'
@@ -87,7 +92,11 @@ export function linksWorld({ parameters: values, seed, simulate }: ScenarioConte
 
   return worldOf(simulation, 'surviving nodes reached', {
     actions: { 'remove-best': () => void simulation.crash(bestConnected()) },
-    on: { delivered: (node) => void (lastReceived[node] = messages) },
+    on: {
+      delivered: (node) => {
+        lastReceived[node] = messages
+      },
+    },
     measures: () => ({
       reached: reached.latest ?? null,
       removed: removalOrder.filter((node) => !isUp(node)).length / size,

@@ -20,9 +20,9 @@ export const ethereumSlot = defineScenario({
   parameters,
   states: [
     { id: 'waiting', label: 'no block yet', tone: 'idle' },
-    { id: 'has-block', label: 'has the block', tone: 'c' },
-    { id: 'attested', label: 'voted for the block', tone: 'a' },
-    { id: 'missed', label: 'missed the deadline', tone: 'b' },
+    { id: 'has-block', label: 'has the block', tone: 'second' },
+    { id: 'attested', label: 'voted for the block', tone: 'good' },
+    { id: 'missed', label: 'missed the deadline', tone: 'bad' },
     { id: 'down', label: 'crashed', tone: 'dead' },
   ],
   measures: [
@@ -39,14 +39,14 @@ export const ethereumSlot = defineScenario({
     costs: ['time95', 'duplicates', 'traffic'],
     controls: ['blockSize', 'homeStakers'],
     messages: [
-      { type: 'publish', label: 'block, columns, or votes', tone: 'a' },
-      { type: 'idontwant', label: 'IDONTWANT', tone: 'c' },
+      { type: 'publish', label: 'block, columns, or votes', tone: 'good' },
+      { type: 'idontwant', label: 'IDONTWANT', tone: 'second' },
       { type: 'ihave', label: 'IHAVE', tone: 'idle' },
-      { type: 'iwant', label: 'IWANT', tone: 'd' },
+      { type: 'iwant', label: 'IWANT', tone: 'special' },
     ],
     marks: [
-      { report: 'duplicate', label: 'duplicate', tone: 'b' },
-      { report: 'malformed', label: 'malformed', tone: 'b' },
+      { report: 'duplicate', label: 'duplicate', tone: 'bad' },
+      { report: 'malformed', label: 'malformed', tone: 'bad' },
     ],
   },
   create: slotWorld,

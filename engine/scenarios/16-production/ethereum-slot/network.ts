@@ -8,13 +8,15 @@ import type { Values } from './parameters.ts'
 
 /** Mainnet has 128 column subnets. We bundle the eight columns that a node samples into one message on one subnet. */
 export const columnSubnetCount = ethereumSlot.columns / ethereumSlot.sampledColumns
-/** Mainnet has 64 committees per slot, each with its own subnet and about 16 aggregators. */
-const [committeeCount, aggregatorsPerCommittee] = [8, 2]
+// Mainnet has 64 committees per slot, each with its own subnet and about 16 aggregators.
+const committeeCount = 8
+const aggregatorsPerCommittee = 2
 /** The share of nodes that receive every column, as a node with at least 4,096 ETH at stake must. An assumption. */
 const supernodeShare = 0.1
 
-/** Both are supernodes in a data center, like the relays that publish most of mainnet's blocks. */
-export const [proposer, nextProposer] = [0, 1]
+// Both are supernodes in a data center, like the relays that publish most of mainnet's blocks.
+export const proposer = 0
+export const nextProposer = 1
 
 /**
  * The five largest regions of the network model in https://github.com/libp2p/test-plans (gossipsub-interop), which
@@ -59,7 +61,8 @@ export function slotNetwork(values: Values, seed: number): { nodes: SlotNode[]; 
   const allColumns = Array.from({ length: columnSubnetCount }, (_, subnet) => `data_column_sidecar_${subnet}`)
   const nodes = indexes.map((node): SlotNode => {
     const isHome = node >= firstHome
-    const [up, down] = isHome ? [homeUpload, homeDownload] : [dataCenterMbps, dataCenterMbps]
+    const up = isHome ? homeUpload : dataCenterMbps
+    const down = isHome ? homeDownload : dataCenterMbps
     return {
       isHome,
       location: regions.names[located[node]!]!,

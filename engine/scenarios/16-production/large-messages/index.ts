@@ -15,7 +15,7 @@ export const largeMessages = defineScenario({
   parameters,
   states: [
     { id: 'waiting', label: 'waiting', tone: 'idle' },
-    { id: 'done', label: 'has every message', tone: 'a' },
+    { id: 'done', label: 'has every message', tone: 'good' },
     { id: 'down', label: 'crashed', tone: 'dead' },
   ],
   measures: [
@@ -31,14 +31,14 @@ export const largeMessages = defineScenario({
   presentation: {
     costs: ['delay95', 'duplicates', 'traffic'],
     messages: [
-      { type: 'publish', label: 'message', tone: 'a' },
-      { type: 'idontwant', label: 'IDONTWANT', tone: 'c' },
+      { type: 'publish', label: 'message', tone: 'good' },
+      { type: 'idontwant', label: 'IDONTWANT', tone: 'second' },
       { type: 'ihave', label: 'IHAVE', tone: 'idle' },
-      { type: 'iwant', label: 'IWANT', tone: 'd' },
+      { type: 'iwant', label: 'IWANT', tone: 'special' },
     ],
     marks: [
-      { report: 'duplicate', label: 'duplicate', tone: 'b' },
-      { report: 'malformed', label: 'malformed', tone: 'b' },
+      { report: 'duplicate', label: 'duplicate', tone: 'bad' },
+      { report: 'malformed', label: 'malformed', tone: 'bad' },
     ],
   },
   create: largeMessagesWorld,

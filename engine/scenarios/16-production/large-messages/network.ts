@@ -40,7 +40,8 @@ export function latencyOf({ size, regions, latency }: Values, seed: number): Lat
 }
 
 export function bandwidthOf({ size, fastNodes, fastBandwidth, upload, download }: Values, node: number): Bandwidth {
-  const [up, down] = node / size < fastNodes ? [fastBandwidth, fastBandwidth] : [upload, download]
+  const up = node / size < fastNodes ? fastBandwidth : upload
+  const down = node / size < fastNodes ? fastBandwidth : download
   return { up: (up * 1e6) / 8, down: (down * 1e6) / 8 }
 }
 

@@ -1,13 +1,19 @@
 import type { Message } from '../../../core/data.ts'
 import type { Millis } from '../../../core/time.ts'
 import { isBlock, rangeMessages, type BlockRange } from '../../../protocols/full-node/index.ts'
-import type { SyncCast, SyncRole } from './peers.ts'
+import { servesFork, type SyncCast, type SyncRole } from './peers.ts'
 
 export type RangeRequest = {
   readonly start: number
   readonly count: number
   readonly sentAt: Millis
-  reply?: { readonly time: Millis; readonly count: number; readonly kind: 'best' | 'fork' | 'forged' | 'busy' }
+  reply?: {
+    readonly time: Millis
+    readonly count: number
+    readonly kind: 'best' | 'fork' | 'forged' | 'busy'
+    /** How long a busy peer asked the node to wait. */
+    readonly retryMs?: Millis
+  }
 }
 
 export type ChainSyncHistory = {
@@ -50,7 +56,7 @@ export class DownloadLog {
     if (request === undefined) return
     request.reply =
       message.type === 'sync/busy'
-        ? { time, count: 0, kind: 'busy' }
+        ? { time, count: 0, kind: 'busy', retryMs: message.retryMs }
         : { time, count: message.blocks.length, kind: this.#classify(from, message) }
   }
 
@@ -67,7 +73,7 @@ export class DownloadLog {
 
   #classify(from: number, { start, blocks }: BlockRange): 'best' | 'fork' | 'forged' {
     if (blocks.every(([, signature], i) => this.#isBest(start + i, signature))) return 'best'
-    return this.#cast.peers[from - 1]!.role === 'fork' ? 'fork' : 'forged'
+    return servesFork(this.#cast.peers[from - 1]!.role) ? 'fork' : 'forged'
   }
 
   #isBest(height: number, signature: string): boolean {

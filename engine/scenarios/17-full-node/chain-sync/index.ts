@@ -6,7 +6,7 @@ import { defineScenario } from '../../../framework/define-scenario.ts'
 import { worldOf } from '../../../framework/world-of.ts'
 import { SyncClient } from './client.ts'
 import { DownloadLog } from './download-log.ts'
-import { castOf, peerCount, RangeServer } from './peers.ts'
+import { castOf, RangeServer } from './peers.ts'
 
 const strategies = { serial: { parallel: 1 }, parallel: { hedgeMs: Infinity }, hedged: {} }
 
@@ -33,15 +33,24 @@ export const chainSync = defineScenario({
     },
     batch: { type: 'integer', min: 1, max: 64, default: 16, label: 'range size', unit: 'blocks' },
     blocks: { type: 'integer', min: 32, max: 5400, default: 512, label: 'chain length', unit: 'blocks' },
+    peerCount: {
+      type: 'integer',
+      min: 8,
+      max: 10,
+      default: 8,
+      label: 'peers',
+      description: 'The ninth peer never answers, and the tenth announces the best head but serves a fork.',
+      unit: 'nodes',
+    },
     duration: { type: 'number', min: 1, max: 3_600_000, default: 60_000, label: 'duration', unit: 'ms' },
   },
   substituteParameters: {},
-  nodeCount: () => 1 + peerCount,
+  nodeCount: ({ peerCount }) => 1 + peerCount,
   states: [
     { id: 'behind', label: 'catching up', tone: 'idle' },
-    { id: 'honest', label: 'on the best chain', tone: 'a' },
-    { id: 'fork', label: 'on a fork', tone: 'd' },
-    { id: 'attacker', label: 'attacker', tone: 'b' },
+    { id: 'honest', label: 'on the best chain', tone: 'good' },
+    { id: 'fork', label: 'on a fork', tone: 'special' },
+    { id: 'attacker', label: 'attacker', tone: 'bad' },
     { id: 'down', label: 'down', tone: 'dead' },
   ],
   measures: [
@@ -52,13 +61,13 @@ export const chainSync = defineScenario({
   presentation: {
     messages: [
       { type: 'sync/get-range', label: 'request', tone: 'idle' },
-      { type: 'sync/range', label: 'blocks', tone: 'a' },
-      { type: 'sync/busy', label: 'rate limited', tone: 'c' },
+      { type: 'sync/range', label: 'blocks', tone: 'good' },
+      { type: 'sync/busy', label: 'rate limited', tone: 'second' },
     ],
-    marks: [{ report: 'blamed', label: 'sender blamed', tone: 'b' }],
+    marks: [{ report: 'blamed', label: 'sender blamed', tone: 'bad' }],
   },
-  create({ parameters: { strategy, window, batch, blocks }, seed, simulate }) {
-    const cast = castOf(seed, blocks)
+  create({ parameters: { strategy, window, batch, blocks, peerCount }, seed, simulate }) {
+    const cast = castOf(seed, blocks, peerCount)
     const options = { ...cast.options, window }
     const log = new DownloadLog(cast, blocks)
     const { peers, progress } = log.history

@@ -13,7 +13,8 @@ import {
 import { TokenBucket } from '../../../protocols/token-bucket.ts'
 import { forged, SignedChain } from '../signed-chain.ts'
 
-export type SyncRole = 'honest' | 'fork' | 'staller' | 'boaster' | 'forger'
+/** An impostor announces the best head, but serves the fork. */
+export type SyncRole = 'honest' | 'fork' | 'staller' | 'boaster' | 'forger' | 'silent' | 'impostor'
 
 export interface SyncPeer {
   readonly role: SyncRole
@@ -21,6 +22,8 @@ export interface SyncPeer {
   readonly rate: number
   readonly chain: SignedChain
   readonly height: number
+  /** The ID of the block that its status names. */
+  readonly claimedHead: () => string
   readonly claimedHeight: number
   /** How many blocks a staller or forger serves before it turns. */
   readonly patience: number
@@ -42,12 +45,13 @@ const lineup: readonly (readonly [SyncRole, rate: number])[] = [
   ['staller', 8000],
   ['boaster', 8000],
   ['forger', 8000],
+  ['silent', 8000],
+  ['impostor', 8000],
 ]
 const burstBytes = 14_000
 
-export const peerCount = lineup.length
-
-export function castOf(seed: number, blocks: number): SyncCast {
+/** @param peerCount From 8 to 10. The ninth peer is silent, and the tenth is an impostor. */
+export function castOf(seed: number, blocks: number, peerCount = 8): SyncCast {
   // Every seed has the same best chain, so that runs share the cached work of signing and verifying it.
   const keys = createChain(deriveStream(0, 'keys'), { name: 'peerlab', validators: 3, accounts: 1 })
   const options = { genesis: keys.genesis, clockOffset: (blocks + 1) * slotMs }
@@ -57,12 +61,18 @@ export function castOf(seed: number, blocks: number): SyncCast {
   const forksAt = share(0.15, 0.3)
   const best = new SignedChain(rules, keys, { slotOf: (height) => height })
   const fork = new SignedChain(rules, keys, { slotOf: (height) => (height < forksAt ? height : height + 1) })
-  const peers = random.sample(lineup, peerCount).map(([role, rate]) => {
-    const height = role === 'fork' ? share(0.55, 0.65) : role === 'boaster' ? share(0.25, 0.4) : blocks
-    const claimedHeight = role === 'boaster' ? share(1.2, 3) : height
-    return { role, rate, chain: role === 'fork' ? fork : best, height, claimedHeight, patience: share(0.04, 0.07) }
+  const peers = random.sample(lineup.slice(0, peerCount), peerCount).map(([role, rate]): SyncPeer => {
+    const chain = servesFork(role) ? fork : best
+    const height = servesFork(role) ? share(0.55, 0.65) : role === 'boaster' ? share(0.25, 0.4) : blocks
+    const claimedHeight = role === 'boaster' ? share(1.2, 3) : role === 'impostor' ? blocks : height
+    const claimedHead = (): string => (role === 'impostor' ? best.idAt(blocks) : chain.idAt(height))
+    return { role, rate, chain, height, claimedHead, claimedHeight, patience: share(0.04, 0.07) }
   })
   return { options, best, peers }
+}
+
+export function servesFork(role: SyncRole): boolean {
+  return role === 'fork' || role === 'impostor'
 }
 
 /** Serves one client, within a rate limit. */
@@ -79,12 +89,13 @@ export class RangeServer implements Protocol {
   }
 
   onMessage(from: Address, message: Message): void {
-    const { role, chain, height, claimedHeight, patience } = this.#peer
+    const { role, chain, height, claimedHead, claimedHeight, patience } = this.#peer
+    if (role === 'silent') return
     if (message.type === 'sync/get-status')
       this.#host.send(from, {
         type: 'sync/status',
         genesis: chain.idAt(0),
-        head: chain.idAt(height),
+        head: claimedHead(),
         height: claimedHeight,
       })
     if (!rangeMessages.only('sync/get-range')(message) || (role === 'staller' && this.#servedBlocks >= patience)) return

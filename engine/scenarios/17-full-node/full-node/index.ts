@@ -1,6 +1,8 @@
 import { defineScenario } from '../../../framework/define-scenario.ts'
 import { faultActions } from '../../../framework/fault-actions.ts'
 import { nodeParameter } from '../../../framework/node-actions.ts'
+import { forgeParameters } from './audits/forgery.ts'
+import { forkParameters } from './audits/fork.ts'
 import { parameters } from './parameters.ts'
 import { rolesOf } from './stages.ts'
 import { createWorld } from './world.ts'
@@ -15,14 +17,16 @@ export const fullNode = defineScenario({
   actions: {
     post: { label: 'post here', parameters: { node: nodeParameter('node') } },
     release: { label: 'release the attackers', parameters: {} },
+    forge: { label: 'send a forgery (in forgery-audit)', parameters: forgeParameters },
+    fork: { label: 'reveal a fork (in fork-audit)', parameters: forkParameters },
     ...faultActions,
   },
   states: [
-    { id: 'synced', label: 'on the best chain', tone: 'a' },
+    { id: 'synced', label: 'on the best chain', tone: 'good' },
     { id: 'behind', label: 'behind', tone: 'idle' },
-    { id: 'forked', label: 'on a fork', tone: 'd' },
-    { id: 'service', label: 'bootnode or probe', tone: 'c' },
-    { id: 'attacker', label: 'attacker', tone: 'b' },
+    { id: 'forked', label: 'on a fork', tone: 'special' },
+    { id: 'service', label: 'bootnode or probe', tone: 'second' },
+    { id: 'attacker', label: 'attacker', tone: 'bad' },
     { id: 'down', label: 'down', tone: 'dead' },
   ],
   measures: [
@@ -36,12 +40,12 @@ export const fullNode = defineScenario({
   watched: ['overview'],
   presentation: {
     messages: [
-      { type: 'gossip/rumor', label: 'block or post', tone: 'a' },
+      { type: 'gossip/rumor', label: 'block or post', tone: 'good' },
       { type: 'sync/hello', label: 'handshake', tone: 'idle' },
-      { type: 'sync/get-status', label: 'feeler', tone: 'c' },
-      { type: 'sync/blocks', label: 'chain download', tone: 'd' },
+      { type: 'sync/get-status', label: 'feeler', tone: 'second' },
+      { type: 'sync/blocks', label: 'chain download', tone: 'special' },
     ],
-    marks: [{ report: 'banned', label: 'sender banned', tone: 'b' }],
+    marks: [{ report: 'banned', label: 'sender banned', tone: 'bad' }],
   },
   create: createWorld,
 })

@@ -11,7 +11,7 @@ import { ChainRules, isBlock, slotMs, type Block, type ChainAttack } from '../..
 import type { ScenarioContext } from '../../../framework/define-scenario.ts'
 import { Faults } from '../../../framework/fault-actions.ts'
 import { Ledger } from './audits/ledger.ts'
-import { ScriptedPeer } from './audits/scripted-peer.ts'
+import { ScriptedPeer, type PeerScript } from './audits/scripted-peer.ts'
 import { createCrowd } from './crowd.ts'
 import type { Values } from './parameters.ts'
 import { castOf, fullNodeStages, type FullNodeCast, type FullNodeRole, type FullNodeScript } from './stages.ts'
@@ -32,6 +32,7 @@ export class ChainNetwork {
   readonly faults: Faults
   readonly fullNodes: readonly number[]
   readonly attackers: readonly number[]
+  readonly #scripts: readonly PeerScript[]
 
   constructor({ parameters: values, seed, simulate }: ScenarioContext<Values>) {
     const { stage, level, latency, builtInParts } = values
@@ -48,6 +49,7 @@ export class ChainNetwork {
       audit,
       clockOffset = 0,
     } = fullNodeStages[stage]
+    this.#scripts = audit?.peers ?? []
     const firstSlot = (sybilsRelay?.[0] ?? firstBlockAt) / slotMs
     let ledger: Ledger | undefined
     const addresses = unguessableAddresses(roles.length, seed)
@@ -75,7 +77,7 @@ export class ChainNetwork {
         if (role === 'bootnode') return new ChainBootnode(host)
         if (role === 'probe') return new ChainProbe(host, { ...options, target })
         if (audit !== undefined) {
-          ledger ??= new Ledger(this.simulation, this.cast, audit.startHeight)
+          ledger ??= new Ledger(this.simulation, this.cast, audit)
           return new ScriptedPeer(host as AttackerHost, audit.peers[node - firstPeer]!, {
             ledger,
             account: node,
@@ -106,6 +108,18 @@ export class ChainNetwork {
     if (!this.fullNodes.includes(node)) return
     const text = `Hello from node ${node} at ${Math.floor(this.simulation.now / 1000)} s`
     this.simulation.command(node, { type: 'post', text })
+  }
+
+  /** Hands an action to a scripted peer, which joins the network if it hasn't yet. */
+  instruct(action: string, values: { readonly [name: string]: number }): void {
+    const node = values['node']!
+    const able = this.#scripts.flatMap(({ actions = {} }, i) => (action in actions ? firstPeer + i : []))
+    if (!able.includes(node)) {
+      const fix = able.length > 0 ? `choose a node from ${able[0]} to ${able.at(-1)}` : 'choose a different stage'
+      throw new RangeError(`node ${node} can't ${action} in this stage; ${fix}`)
+    }
+    this.simulation.restart(node)
+    this.simulation.command(node, { ...values, type: action })
   }
 
   /** Splits off node 0, the probe, the attackers, and a share of the validators and of the relays. */

@@ -19,6 +19,8 @@ export const parameters = {
       'heal-audit',
       'flood-audit',
       'churn-audit',
+      'forgery-audit',
+      'fork-audit',
       'soak',
       'eclipse-basic',
     ],

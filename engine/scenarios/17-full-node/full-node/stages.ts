@@ -5,6 +5,8 @@ import { createChain, type ChainKeys } from '../../../protocols/full-node/genesi
 import type { Audit } from './audits/audit.ts'
 import { churnAudit } from './audits/churn.ts'
 import { floodAudit } from './audits/flood.ts'
+import { forgeryAudit } from './audits/forgery.ts'
+import { forkAudit } from './audits/fork.ts'
 import { joinAudit } from './audits/join.ts'
 import { auditClockOffset } from './audits/ledger.ts'
 import { relayAudit } from './audits/relay.ts'
@@ -64,7 +66,7 @@ export interface FullNodeScript {
 const copies = <T>(count: number, item: T): T[] => Array.from({ length: count }, () => item)
 
 function scriptOf(audit: Audit): FullNodeScript {
-  return { ...audit, audit, joinsAt: 0, attackers: [], clockOffset: auditClockOffset }
+  return { ...audit, audit, joinsAt: 0, attackers: [], clockOffset: auditClockOffset(audit) }
 }
 
 export const fullNodeStages: { readonly [stage in FullNodeStage]: FullNodeScript } = {
@@ -132,6 +134,8 @@ export const fullNodeStages: { readonly [stage in FullNodeStage]: FullNodeScript
   'heal-audit': scriptOf(healAudit),
   'flood-audit': scriptOf(floodAudit),
   'churn-audit': scriptOf(churnAudit),
+  'forgery-audit': scriptOf(forgeryAudit),
+  'fork-audit': scriptOf(forkAudit),
   soak: scriptOf(soakAudit),
   // The eclipse in revision 1 of the lab, which has no botnet, and whose Sybils never deliver a block.
   'eclipse-basic': {

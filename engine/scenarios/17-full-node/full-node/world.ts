@@ -6,6 +6,7 @@ import type { ConfirmedPost } from '../../../protocols/full-node/index.ts'
 import type { ScenarioContext, World } from '../../../framework/define-scenario.ts'
 import { ratio } from '../../shared/ratio.ts'
 import { worldOf } from '../../../framework/world-of.ts'
+import { checkForgedFields } from './audits/forgery.ts'
 import { ChainNetwork, subject } from './network.ts'
 import type { Values } from './parameters.ts'
 import { fullNodeStages, type FullNodeRole } from './stages.ts'
@@ -72,6 +73,11 @@ export function createWorld(context: ScenarioContext<Values>): World {
     actions: {
       post: ({ node }) => network.post(node!),
       release: () => attackers.forEach((node) => simulation.restart(node)),
+      forge(values) {
+        checkForgedFields(values['fields'])
+        network.instruct('forge', values)
+      },
+      fork: (values) => network.instruct('fork', values),
       cut: ({ share }) => simulation.control('cut', () => network.split(share!)),
       heal: faults.actions.heal,
     },

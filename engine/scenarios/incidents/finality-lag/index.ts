@@ -14,8 +14,8 @@ export const finalityLag = defineIncident({
   accepts: wire.has,
   payloadBytes: ({ type }) => (type === 'block' ? 200_000 : 40_000),
   messages: [
-    { type: 'block', label: 'block', tone: 'a' },
-    { type: 'vote', label: 'vote', tone: 'c' },
+    { type: 'block', label: 'block', tone: 'good' },
+    { type: 'vote', label: 'vote', tone: 'second' },
   ],
   measures: [
     { name: 'recentLag', unit: 'blocks', label: 'largest finality lag in the last 20 s' },

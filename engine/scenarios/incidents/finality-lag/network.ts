@@ -81,7 +81,9 @@ export function buildNetwork(context: IncidentContext): IncidentNetwork {
     },
     onHandle(from, message) {
       if (!wire.has(message)) return
-      const [sender, height, before] = [nameOf(from), message.height, ledger.finalized]
+      const sender = nameOf(from)
+      const height = message.height
+      const before = ledger.finalized
       if (sender === 'relay-chain' && blockOf(message) !== undefined) {
         ledger.checked.add(height)
         ledger.count(node, height)

@@ -16,9 +16,9 @@ export const lateBlocks = defineIncident({
   payloadBytes: ({ type }) => (type === 'block' ? blockBytes : type === 'transactions' ? 100_000 : 0),
   messages: [
     { type: 'announce', label: 'announce', tone: 'idle' },
-    { type: 'get-block', label: 'get-block', tone: 'd' },
-    { type: 'block', label: 'block', tone: 'a' },
-    { type: 'transactions', label: 'transactions', tone: 'c' },
+    { type: 'get-block', label: 'get-block', tone: 'special' },
+    { type: 'block', label: 'block', tone: 'good' },
+    { type: 'transactions', label: 'transactions', tone: 'second' },
   ],
   measures: [
     { name: 'worstDelay', unit: 'ms', label: 'longest block delay' },

@@ -102,7 +102,8 @@ export function buildNetwork(context: IncidentContext): IncidentNetwork {
     },
     onReceive(from, message) {
       if (!wire.has(message) || (message.type !== 'announce' && message.type !== 'block')) return
-      const [key, labels] = [`${node} ${message.height}`, { node, series: nameOf(from) }]
+      const key = `${node} ${message.height}`
+      const labels = { node, series: nameOf(from) }
       if (message.type === 'announce') {
         if (!announced.has(key)) monitor.record('first-announcements', 1, labels)
         announced.add(key)

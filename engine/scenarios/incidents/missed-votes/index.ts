@@ -16,9 +16,9 @@ export const missedVotes = defineIncident({
   accepts: wire.has,
   payloadBytes: ({ type }) => (type === 'block' ? 2000 : 200),
   messages: [
-    { type: 'block', label: 'block', tone: 'a' },
-    { type: 'vote', label: 'vote', tone: 'd' },
-    { type: 'attestation', label: 'attestation', tone: 'c' },
+    { type: 'block', label: 'block', tone: 'good' },
+    { type: 'vote', label: 'vote', tone: 'special' },
+    { type: 'attestation', label: 'attestation', tone: 'second' },
     { type: 'exit', label: 'exit', tone: 'idle' },
   ],
   measures: [

@@ -52,12 +52,14 @@ export function planWorkload(random: Random, conditions: string): Workload {
     void scripts.get(peer)!.push({ time, to, message })
 
   for (let index = 0; index < slotCount; index++) {
-    const [slot, start] = [firstSlot + index, index * slotMs]
+    const slot = firstSlot + index
+    const start = index * slotMs
     const epochStart = slot - (slot % slotsPerEpoch)
     const isTrouble = index >= onsetIndex && conditions !== 'normal'
     for (const node of fleet) {
       const attest = (peer: string, time: Millis, target: number, branch?: string): void => {
-        const [id, root] = [`${token()}${attestations.size}`, rootOf(target, branch)]
+        const id = `${token()}${attestations.size}`
+        const root = rootOf(target, branch)
         attestations.set(id, { node, time, root, isTimely: target >= epochStart - slotsPerEpoch })
         send(peer, node, time, { type: 'attestation', id, root, slot: target })
       }

@@ -15,8 +15,8 @@ export const nodeRestarts = defineIncident({
   payloadBytes: (message) =>
     wire.has(message) && message.type !== 'subscribe' ? message.data.length * bytesPerCharacter : 0,
   messages: [
-    { type: 'gossip', label: 'gossip', tone: 'c' },
-    { type: 'block', label: 'block', tone: 'a' },
+    { type: 'gossip', label: 'gossip', tone: 'second' },
+    { type: 'block', label: 'block', tone: 'good' },
     { type: 'subscribe', label: 'subscribe', tone: 'idle' },
   ],
   measures: [

@@ -12,8 +12,10 @@ export const stepMs = 5000
 export const memoryLimit = 256e6
 /** Each character of `data` stands for this many bytes, so that a node's own state is measured on the same scale. */
 export const bytesPerCharacter = 8000
-const [gossipLength, blockLength] = [250, 50]
-const [healthyRate, slowRate] = [10e6, 400_000]
+const gossipLength = 250
+const blockLength = 50
+const healthyRate = 10e6
+const slowRate = 400_000
 const gossipDeadlineMs = 5000
 const fleet = ['gateway-a', 'gateway-b', 'gateway-c']
 const peers = peerNames(8)
@@ -102,7 +104,8 @@ export function buildNetwork(context: IncidentContext): IncidentNetwork {
 
   function measures() {
     const gossipDelays: Millis[] = []
-    let [dueCount, blockDelay] = [0, 0]
+    let dueCount = 0
+    let blockDelay = 0
     for (const item of items) {
       const { node, time, source, message } = item
       for (const peer of time > now() ? [] : meshes.get(node)!) {

@@ -44,7 +44,8 @@ export function startDecoys(context: IncidentContext, simulation: Simulation, vi
   if (context.conditions !== 'incident' || context.seed <= maxWorkshopSeed) return []
   const random = deriveStream(context.seed, 'decoys')
   return random.sample(decoys, decoysPerRun).map(({ suspects, text, start }) => {
-    const [suspect, from] = [random.pick(suspects), 1000 * between(random, 26, 42)]
+    const suspect = random.pick(suspects)
+    const from = 1000 * between(random, 26, 42)
     start({ context, simulation, victim, suspect, from })
     return { time: from, text: `${suspect} ${text}, which does no harm.` }
   })

@@ -21,10 +21,10 @@ export const onCall = defineIncident({
   payloadBytes: ({ type }) => (type === 'block' || type === 'push' ? blockBytes : 0),
   messages: [
     { type: 'announce', label: 'announce', tone: 'idle' },
-    { type: 'get-block', label: 'get-block', tone: 'd' },
-    { type: 'block', label: 'block', tone: 'a' },
-    { type: 'push', label: 'push', tone: 'c' },
-    { type: 'query', label: 'query', tone: 'b' },
+    { type: 'get-block', label: 'get-block', tone: 'special' },
+    { type: 'block', label: 'block', tone: 'good' },
+    { type: 'push', label: 'push', tone: 'second' },
+    { type: 'query', label: 'query', tone: 'bad' },
     { type: 'ping', label: 'ping', tone: 'idle' },
   ],
   measures: [

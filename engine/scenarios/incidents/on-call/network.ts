@@ -33,7 +33,9 @@ export function buildNetwork(context: IncidentContext): IncidentNetwork {
       `Rollout of ${component} started`,
       `${component} deploy`,
     )
-  const [distantPeer, distantClient, poller] = [random.pick(peers), random.pick(clients), random.pick(clients)]
+  const distantPeer = random.pick(peers)
+  const distantClient = random.pick(clients)
+  const poller = random.pick(clients)
   const polling: Annotation = {
     time: 1000 * between(random, 24, 48),
     text: `${poller} starts sending a cheap query every second, which does no harm.`,
@@ -118,7 +120,8 @@ function createLinkRule({ context, outage, operations, penaltyMs }: Environment,
   return {
     name: 'ban',
     judge({ fromAddress, toAddress, message }) {
-      const [from, to] = [context.nameOf(fromAddress), context.nameOf(toAddress)]
+      const from = context.nameOf(fromAddress)
+      const to = context.nameOf(toAddress)
       if (operations.banned.has(from) || operations.banned.has(to)) return drop
       return message.type === 'block' ? delay(downloadMs(from) + penaltyMs('ingress', to)) : pass
     },

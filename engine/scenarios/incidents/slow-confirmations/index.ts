@@ -14,7 +14,7 @@ export const slowConfirmations = defineIncident({
   original: ShredRelay,
   accepts: wire.has,
   payloadBytes: () => shredBytes,
-  messages: [{ type: 'shred', label: 'shred', tone: 'a' }],
+  messages: [{ type: 'shred', label: 'shred', tone: 'good' }],
   measures: [
     { name: 'recentDelay', unit: 'ms', label: 'slowest of the last 15 confirmations' },
     { name: 'meanDelay', unit: 'ms', label: 'mean confirmation time' },

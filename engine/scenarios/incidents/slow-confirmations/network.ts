@@ -53,8 +53,10 @@ export function buildNetwork(context: IncidentContext): IncidentNetwork {
   const onset = trigger.producedAt
   // One leader can only reach the tree through a service, so ignoring the services loses its blocks.
   const remoteLeader = random.pick(leaders.filter((leader) => leader !== trigger.leader))
-  const [carrier, carrierDelayMs] = conditions === 'drill-2' ? [echoer, 2200] : [otherService, 250]
-  const [snapshotNode, snapshotAt] = [random.pick(fleet), onset - between(random, 2000, 6000)]
+  const carrier = conditions === 'drill-2' ? echoer : otherService
+  const carrierDelayMs = conditions === 'drill-2' ? 2200 : 250
+  const snapshotNode = random.pick(fleet)
+  const snapshotAt = onset - between(random, 2000, 6000)
 
   addRedHerrings(context, { fleet, durationMs, onset, decoys: decoys['slow-confirmations'] })
   if (conditions !== 'normal') monitor.annotate(onset + 25_000, 'Config rolled back')
@@ -67,7 +69,8 @@ export function buildNetwork(context: IncidentContext): IncidentNetwork {
   function produce({ leader, producedAt }: Block, slot: number, index: number, block?: Block): void {
     const signature = random.integer(2 ** 30) * 1024 + shreds.size
     shreds.set(signature, { leader, producedAt, ...(block && { block }) })
-    const [sender, delay] = leader === remoteLeader ? [carrier, carrierDelayMs] : [leader, 0]
+    const sender = leader === remoteLeader ? carrier : leader
+    const delay = leader === remoteLeader ? carrierDelayMs : 0
     const message = { type: 'shred', slot, index, signature }
     scripts.get(sender)!.push({ time: producedAt + delay, to: root, message })
   }

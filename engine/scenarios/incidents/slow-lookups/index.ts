@@ -14,9 +14,9 @@ export const slowLookups = defineIncident({
   accepts: wire.has,
   payloadBytes: ({ type }) => (type === 'found' ? 1500 : 0),
   messages: [
-    { type: 'get', label: 'get', tone: 'd' },
-    { type: 'find', label: 'find', tone: 'a' },
-    { type: 'found', label: 'found', tone: 'c' },
+    { type: 'get', label: 'get', tone: 'special' },
+    { type: 'find', label: 'find', tone: 'good' },
+    { type: 'found', label: 'found', tone: 'second' },
     { type: 'ping', label: 'ping', tone: 'idle' },
   ],
   measures: [

@@ -97,8 +97,10 @@ export function buildNetwork(context: IncidentContext): IncidentNetwork {
     heldMemory: () => 250_000 * openRequests.size,
     cost: ({ type }) => (type === 'get' ? 25 : 0),
     onSend(to, message) {
-      const [type, key] = [message.type, keyOf(message)]
-      const [peer, lookup] = [nameOf(to), lookups.get(key)]
+      const type = message.type
+      const key = keyOf(message)
+      const peer = nameOf(to)
+      const lookup = lookups.get(key)
       if (isResult(message) && peer === 'users' && lookup?.gateway === node) onResult(node, lookup, message.provider)
       if (!servers.includes(peer)) return
       requestCount++
@@ -107,7 +109,8 @@ export function buildNetwork(context: IncidentContext): IncidentNetwork {
       openRequests.set(`${node} ${peer} ${type} ${key}`, { node, server: peer, type, since: now() })
     },
     onReceive(from, message) {
-      const [type, key] = [message.type, keyOf(message)]
+      const type = message.type
+      const key = keyOf(message)
       if (type === 'get') return monitor.record('lookups', 1, { node })
       const id = `${node} ${nameOf(from)} ${type === 'pong' ? 'ping' : 'find'} ${key}`
       const request = openRequests.get(id)

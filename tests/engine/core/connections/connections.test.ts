@@ -288,7 +288,9 @@ describe('faults', () => {
     })
     for (const rule of [duplication(0.1), extraDelay(0, 200)]) simulation.addRule(rule)
     const pairs = Array.from({ length: 600 }, (_, index) => {
-      const [from, to, fault] = [random.integer(5), random.integer(5), random.integer(50)]
+      const from = random.integer(5)
+      const to = random.integer(5)
+      const fault = random.integer(50)
       simulation.runUntil(5 * index)
       simulation.restart(from)
       send(fault === 0 ? 'cancel' : String(index), from, to, random.pick([1, 1, 2, 15, 120]))

@@ -10,7 +10,8 @@ import { journal, startedSimulation } from '../../../support/nodes.ts'
  * event log.
  */
 function startContainedNode(act: (host: Host) => void) {
-  const [stops, starts]: [string[], number[]] = [[], []]
+  const stops: string[] = []
+  const starts: number[] = []
   const simulation = startedSimulation({
     protocol: (host, node) =>
       node > 0

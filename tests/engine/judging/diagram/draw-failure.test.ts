@@ -85,11 +85,38 @@ test('draws a message that was never sent, and marks the handler', async () => {
 })
 
 test.each([
-  ['crashed', 'lost', { time: 1, input: { action: 'crash', with: { node: 3 } } }],
-  ['scripted', 'sent', offline(3, 3)],
-])('a message to a %s peer is drawn as %s', async (_, status, action) => {
-  const { figure } = await draw([send(1)], { packets: 0 }, [action, hello])
+  ['crashed after it sent', 'lost', [hello, { time: 11, input: { action: 'crash', with: { node: 3 } } }]],
+  ['sends after its crash', 'sent', [{ time: 1, input: { action: 'crash', with: { node: 3 } } }, hello]],
+  ['is scripted', 'sent', [offline(3, 3), hello]],
+])('a message to a peer that %s is drawn as %s', async (_, status, actions) => {
+  const { figure } = await draw([send(1)], { packets: 0 }, actions)
   expect(figure.messages.at(-1)?.status).toBe(status)
+  expect(figure.nodes.some(({ downtime }) => downtime)).toBe(status === 'lost')
+})
+
+test('marks the rejection of a valid message, rather than the missing reply', async () => {
+  const { figure, code } = await draw(["this.host.report('malformed')"], { sends: { to: 3, message: 'welcome' } })
+  expect(figure.events.at(-1)?.fault).toBe('wrongly rejected')
+  expect(code?.line).toBe(5)
+})
+
+test('an exception keeps what the handler reported and sent before it', async () => {
+  const { figure } = await draw(["this.host.report('malformed')", send(1), 'throw new TypeError()'], undefined)
+  expect(figure.events.at(-1)).toMatchObject({ label: 'reports malformed', fault: 'throws TypeError' })
+  expect(figure.messages.at(-1)).toMatchObject({ label: 'welcome', to: 3 })
+})
+
+test.each([
+  ['this.host.address', 'it sent welcome to itself', 'wrong receiver'],
+  ['from', 'it never came', 'never sent'],
+])('if an awaited message went to %s, the headline says "%s"', async (receiver, but, mark) => {
+  const { sentence, figure } = await draw([`this.host.send(${receiver}, { type: 'welcome' })`], {
+    ...prose,
+    sentence: { should: 'Node 1 should welcome node 5', but: 'it never came' },
+    packet: { to: 5, message: 'welcome' },
+  })
+  expect(sentence.but).toBe(but)
+  expect(figure.messages.flatMap(({ fault }) => fault ?? [])).toEqual([mark])
 })
 
 test('a finding in plain text is shown as written, with its causal chain', async () => {
@@ -124,6 +151,33 @@ test.each([
   expect((await draw([send(1)], { ...prose, packet: 'welcome', method })).code?.line).toBe(line)
 })
 
+test.each([
+  ['Provided: helpers', 5],
+  ['Your code', 9],
+])('an exception in a helper under "%s" marks line %i', async (heading, line) => {
+  const body = ['parse()', `// ── ${heading} ──`, '', 'function parse() {', '  throw new TypeError()', '}']
+  expect((await draw(body, undefined)).code?.line).toBe(line)
+})
+
+test.each([
+  ['TypeError', 'absent', 'is empty, so it has no entry for "absent"'],
+  ['TypeError', 'present', undefined],
+  ['RangeError', 'absent', undefined],
+])('after a %s, the lookup of a key that is %s appears as %s', async (error, key, value) => {
+  const { state } = await draw(
+    ["this.seen.add('present')", `this.seen.has('${key}')`, `throw new ${error}()`],
+    undefined,
+  )
+  expect(state?.rows[0]?.value).toBe(value)
+})
+
+test.each([
+  ['reports ready', ["this.host.report('ready')", send(1)]],
+  ['reports ready after sending', [send(1), "this.host.report('ready')"]],
+])('the row of a wrong packet says "%s"', async (label, body) => {
+  expect((await draw(body, { packets: 0 })).figure.events.at(-1)?.label).toBe(label)
+})
+
 test('a check can ask for no mark', async () => {
   expect((await draw([send(1)], { ...prose, packet: 'welcome', method: null })).code).toBeUndefined()
 })
@@ -146,6 +200,11 @@ test('a late message is missing at its deadline, and the timer that delays it ge
   expect(code?.line).toBe(5)
 })
 
+test("a message that's due later isn't confused with one that the handler sent", async () => {
+  const { figure } = await draw([send(1)], { ...prose, packet: { to: 3, message: 'welcome' }, due: 400 })
+  expect(figure.messages.filter(({ fault }) => fault)).toMatchObject([{ status: 'missing' }])
+})
+
 describe('the earlier change of state', () => {
   const hellos = (count: number) =>
     Array.from({ length: count }, (_, i) => inject(200 * i + 1, 3, 1, { type: 'hello', id: `h${i}` }))
@@ -159,43 +218,105 @@ describe('the earlier change of state', () => {
   test('names the event that removed a forgotten item, and marks its line', async () => {
     const { earlier, code, figure } = await draw(forgetful, forgot, hellos(6))
     expect(earlier?.text).toMatch(/^At [45]\d\d(\.\d)? ms, `onMessage` removed hello h0 from `seen`\.$/)
-    expect(figure.events[0]).toMatchObject({ label: 'gets hello h2 from node 3', change: 'removes hello h0 from seen' })
+    expect(figure.events[1]?.change).toBe('removes hello h0 from seen')
+    expect(figure.messages[0]).toMatchObject({ label: 'hello h2', from: 3, receivedAt: 1 })
     expect(code?.line).toBe(6)
   })
 
-  test('shows the state at the removal, rather than at the symptom', async () => {
-    const { state } = await draw(forgetful, forgot, hellos(6))
-    expect(state?.rows[0]).toEqual({ name: 'seen', value: '{"h0", "h1"}', change: 'added "h2", removed "h0"' })
+  test('shows requested state at the removal, rather than at the symptom', async () => {
+    const { state } = await draw(forgetful, { ...forgot, state: ['seen'] }, hellos(6))
+    expect(state?.rows).toEqual([{ name: 'seen', value: '', change: 'removed "h0"' }])
   })
 
-  test('tells a stale field from one that was never written', async () => {
-    const { state } = await draw(["if (id === 'h1' && !this.seen.has(id)) this.all.push(7)"], prose, hellos(4))
-    expect(state?.rows).toMatchObject([
-      { name: 'message', value: '{ type: "hello", id: "h3" }' },
-      { name: 'unchanged', value: 'seen = {}', remark: 'since startup' },
-      { name: 'all', value: '[7]', remark: expect.stringMatching(/^unchanged since [23]\d\d\b/) },
+  test('an exception shows the removal of the item that the message is about', async () => {
+    const body = ["if (id === 'h0' && this.seen.size > 0) throw new TypeError('no entry')", ...forgetful]
+    const { earlier, code } = await draw(body, undefined, [
+      ...hellos(4),
+      inject(900, 3, 1, { type: 'hello', id: 'h0' }),
     ])
+    expect(earlier?.text).toContain('removed id h0 from `seen`')
+    expect(code?.line).toBe(5)
   })
 
-  test("keeps the input's entry when it shortens a collection", async () => {
-    const { state } = await draw(['for (let i = 50; i > 0; i--) this.seen.add(`h${i}`)'], prose, hellos(3))
-    expect(state?.rows[0]?.value).toMatch(/^\{"h50", .*"h2", … 4\d more\}$/)
+  test('shows that an update left the field at issue alone', async () => {
+    const { state } = await draw(
+      ['this.peers ??= { a: { count: 0, since: 7 }, b: { since: 9 } }', 'this.peers.a.count++'],
+      { ...prose, state: ['peer'], fields: ['since'] },
+      hellos(2),
+    )
+    expect(state?.rows[0]?.change).toBe('a: since still 7')
   })
 
-  test('lists the timers that the handler set and canceled', async () => {
-    const { state } = await draw(["this.host.cancelTimer('h0')", 'this.host.setTimer(id, 900)'], prose, hellos(2))
-    expect(state?.rows.find(({ name }) => name === 'timers')?.change).toBe('set "h1" to fire in 900 ms, canceled "h0"')
+  test('shows no state for a message that should have been rejected', async () => {
+    const { note, state } = await draw(['this.seen.has(id)'], { rejects: true })
+    expect(note).toContain('id: "h1"')
+    expect(state).toBeUndefined()
+  })
+
+  test('shows a collection that the code reads but never fills', async () => {
+    const { state } = await draw(['if (!this.seen.has(id)) this.all.push(7)'], prose, hellos(4))
+    expect(state?.rows).toEqual([{ name: 'seen', value: '{}', remark: 'read, but never added to' }])
+  })
+
+  test.each([
+    ['k7', 'includes "k7"'],
+    ['k70', 'has no entry for "k70"'],
+  ])('shows only the last lookup of a handler that gave up at %s', async (key, value) => {
+    const fill = 'for (let i = 0; i < 50; i++) this.seen.add(`k${i}`)'
+    const { state } = await draw([fill, "this.seen.has('k1')", `this.seen.has('${key}')`], prose, hellos(2))
+    expect(state?.rows).toEqual([{ name: 'seen', value }])
+  })
+
+  test('shows the counter behind a wrong value, and no other change', async () => {
+    const body = ['this.seen.add(id)', 'this.n ??= 0', "this.host.send(from, { type: 'welcome', n: ++this.n })"]
+    const { state } = await draw(body, { sends: { message: { type: 'welcome', n: 1 } } }, hellos(2))
+    expect(state?.rows).toEqual([{ name: 'n', value: '1', change: '2' }])
+  })
+
+  test('shows the timer that the handler set, on request', async () => {
+    const { state } = await draw(['this.host.setTimer(id, 900)'], { ...prose, state: ['timers'] }, hellos(2))
+    expect(state?.rows).toEqual([{ name: 'timers', value: 'set "h1" to fire in 900 ms' }])
   })
 
   test('finds the exact event when the state is too large to compare after each one', async () => {
     const { figure } = await draw([...forgetful, "this.padding = Array(900).fill('x'.repeat(200))"], forgot, hellos(20))
-    expect(figure.events[0]?.label).toBe('gets hello h2 from node 3')
+    expect(figure.messages[0]?.label).toBe('hello h2')
   })
 
   test("doesn't blame a removal if another field still has the item", async () => {
     const { earlier, code } = await draw([...forgetful, 'this.all.push(id)'], forgot, hellos(6))
     expect(earlier?.text).toContain('but `all` still had it')
     expect(code?.line).toBe(3)
+  })
+
+  test("doesn't blame the removal of another entry that only mentioned the item", async () => {
+    const body = ["this.all = id === 'h0' ? [{ after: id }] : []"]
+    expect((await draw(body, forgot, hellos(4))).earlier).toBeUndefined()
+  })
+
+  test('follows an item in one entry, although another entry still has it', async () => {
+    const body = ["this.offers = { a: id < 'h2' ? [7] : [8], b: [7] }"]
+    const { earlier } = await draw(body, { ...prose, forgot: { peer: 'a', piece: 7 } }, hellos(4))
+    expect(earlier?.text).toMatch(/^At [45]\d\d ms, `onMessage` removed peer a's piece 7 from `offers`\.$/)
+  })
+
+  test.each([
+    ['id', 'equal to message.id'],
+    ["'other'", undefined],
+  ])('says where the wrong value %s came from', async (value, remark) => {
+    const body = [`this.host.send(from, { type: 'welcome', n: ${value} })`]
+    const { state } = await draw(body, { sends: { message: { type: 'welcome', n: 2 } } })
+    expect(state?.rows[0]?.remark).toBe(remark)
+  })
+
+  test('shows what a restart lost, and what was saved', async () => {
+    const outage = ['crash', 'restart'].map((action, i) => ({ time: 150 + i, input: { action, with: { node: 1 } } }))
+    const related = Array.from({ length: 60 }, (_, i) => i + 1)
+    const { state } = await draw(['this.seen.add(id)'], { ...prose, related }, hellos(2).toSpliced(1, 0, ...outage))
+    expect(state?.rows).toEqual([
+      { name: 'seen', value: '{"h0"}', change: '{} after the restart' },
+      { name: 'host.storage', value: '{}' },
+    ])
   })
 
   test("doesn't mistake a counter for a numbered item", async () => {
@@ -232,4 +353,27 @@ test('lists a failing call after those that passed, with its bits', async () => 
       bits: { offset: 8, firstDifference: 17, rows: [{ bits: '1111111100000000' }, { bits: '1111111101000000' }] },
     },
   })
+})
+
+test('shows the state in a check that drives a node directly, with its names for addresses', async () => {
+  const source = '({ Table: class { known = []; onMessage() {} onCommand({ address }) { this.known.push(address) } } })'
+  const recorder = recorderFor(source)
+  const subject = await recorder.subject()
+  subject.create({ class: 'Table', node: 0, address: 1, neighbors: [], stream: [1, 2, 3, 4], storage: [], options: {} })
+  for (const now of [1, 2]) {
+    const command = { type: 'add', address: now * 1e9 }
+    subject.deliver(0, { kind: 'command', now, command })
+  }
+  const { diagram } = await recorder.annotate(
+    {
+      ...prose,
+      kind: 'failed',
+      property: 'adds',
+      spec: { scenario: 'hello', seed: 1 },
+      why: [{ time: 2, node: 0, text: 'add(b)' }],
+      focus: { addressNames: { 1e9: 'a', 2e9: 'b' } },
+    },
+    { 'lab.ts': source },
+  )
+  expect(diagram?.state?.rows).toEqual([{ name: 'known', value: '', change: 'added b' }])
 })

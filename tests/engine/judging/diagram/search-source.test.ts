@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import {
   callSite,
+  findCallers,
   findDefinition,
   findField,
   findRemoval,
@@ -75,4 +76,13 @@ test.each([
 
 test("finds a field's declaration", () => {
   expect(findField(downloader, '#pending')?.line).toBe(2)
+})
+
+test('findCallers lists each calling method once, innermost first', () => {
+  const source = ['pad', 'reply', 'handle'].map((name) => `function ${name}() {\n  work()\n}`).join('\n')
+  const stack = [2, 5, 5, 8].map((line) => `at lab.ts:${line}:1`).join('\n')
+  expect(findCallers(stack, { 'lab.ts': source }, { file: 'lab.ts', line: 2 })).toEqual([
+    { method: 'reply', line: 5 },
+    { method: 'handle', line: 8 },
+  ])
 })

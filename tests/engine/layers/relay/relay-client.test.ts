@@ -11,7 +11,8 @@ const relay = 0 as Address
  * it returns undefined.
  */
 function client(respond: (request: Message) => object | undefined) {
-  const [requests, log]: [string[], string[]] = [[], []]
+  const requests: string[] = []
+  const log: string[] = []
   let relayClient: RelayClient | undefined
   const simulation = startedSimulation({
     latency: constantLatency(0),

@@ -221,7 +221,8 @@ describe('anti-entropy traffic', () => {
   test('never exceeds 16 digests or 32 entries per message', () => {
     const run = replicas({ topology: complete(2) })
     for (let i = 0; i < 3000; i++) put(run, 0, `key ${i}`, 'v')
-    let [ranges, entries] = [0, 0]
+    let ranges = 0
+    let entries = 0
     run.simulation.observe({
       onSend: (_time, _from, _to, message) => {
         const sent = message as { ranges?: readonly unknown[]; entries?: readonly unknown[] }

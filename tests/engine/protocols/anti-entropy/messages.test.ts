@@ -14,7 +14,8 @@ describe('handling a range message', () => {
     const { simulation } = replicas({ topology: complete(2) })
     simulation.inject(0, 1, { type: 'entries', entries: [entry('a', 2), entry('b', 2), entry('c', 2)] })
     simulation.runUntil(20)
-    const [sent, learned]: [Message[], string[]] = [[], []]
+    const sent: Message[] = []
+    const learned: string[] = []
     simulation.inject(0, 1, { type: 'range', prefix: '', entries })
     simulation.observe({
       onSend: (_time, _from, _to, message) => void sent.push(message),

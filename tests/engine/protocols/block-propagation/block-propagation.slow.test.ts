@@ -71,7 +71,8 @@ describe('a block', () => {
   test('a node validates blocks one at a time, each after its predecessors', () => {
     const options = { validationPerMegabyte: 1000, blockSize: 1_000_000 }
     const network = new BlockNetwork({ topology: star(2), options })
-    const [first, second] = [network.mine(0), network.mine(0)]
+    const first = network.mine(0)
+    const second = network.mine(0)
     network.runUntil(500)
     const third = network.mine(0)
     network.runUntil(10_000)
@@ -266,7 +267,9 @@ describe('a fork', () => {
       const mined = new Set(network.reported('mined').map(({ detail }) => detail['id']))
       return 1 - network.tip(0).header.height / mined.size
     }
-    const [small, medium, large] = [stale(10_000), stale(1_000_000), stale(4_000_000)]
+    const small = stale(10_000)
+    const medium = stale(1_000_000)
+    const large = stale(4_000_000)
     expect(small).toBeLessThan(medium!)
     expect(medium).toBeLessThan(large!)
   })

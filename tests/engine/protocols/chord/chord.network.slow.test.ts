@@ -94,7 +94,8 @@ test.each([2, 30])('a node that restarts immediately rejoins a ring of %i nodes 
   back.simulation.crash(size - 1)
   back.simulation.restart(size - 1)
   run(back, 2 * second)
-  const [before, after] = [back.ring.at(index - 1)!, back.ring[(index + 1) % size]!]
+  const before = back.ring.at(index - 1)!
+  const after = back.ring[(index + 1) % size]!
   expect(back.nodes[size - 1]!.table.successors[0]).toEqual(after)
   expect(back.nodes[after.address]!.table.predecessor?.address).toBe(size - 1)
   expect(back.nodes[before.address]!.table.successors[0]?.address).toBe(size - 1)
@@ -103,7 +104,8 @@ test.each([2, 30])('a node that restarts immediately rejoins a ring of %i nodes 
 test('a joining node is known to its successor immediately, and to its predecessor after one stabilization round', () => {
   const network = new ChordNetwork({ size: 30, isStable: true, joining: 29 })
   const index = network.ring.findIndex(({ address }) => address === 29)
-  const [before, after] = [network.ring.at(index - 1)!.address, network.ring[(index + 1) % 30]!.address]
+  const before = network.ring.at(index - 1)!.address
+  const after = network.ring[(index + 1) % 30]!.address
   network.simulation.crash(29)
   run(network, 5 * minute)
   expect(network.nodes[after]!.table.predecessor?.address).toBe(before)
@@ -210,7 +212,8 @@ test('a node switches to its third successor within one round when the first two
 
 test("a node takes over a crashed predecessor's keys and looks them up without sending a request to itself", () => {
   const network = new ChordNetwork({ size: 20, isStable: true })
-  const [heir, dead] = [network.ring[5]!, network.ring[4]!]
+  const heir = network.ring[5]!
+  const dead = network.ring[4]!
   network.simulation.crash(dead.address)
   let toItself = 0
   network.simulation.observe({ onSend: (_time, from, to) => void (from === to && toItself++) })

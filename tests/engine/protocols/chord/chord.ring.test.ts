@@ -57,7 +57,8 @@ describe('ring arithmetic', () => {
       const expected = isBetween(id!, after!, before!) && !sameId(id!, after!) && !sameId(id!, before!)
       expect(isStrictlyBetween(id!, after!, before!)).toBe(expected)
     })
-    const [id, other] = [Uint8Array.of(7), Uint8Array.of(9)]
+    const id = Uint8Array.of(7)
+    const other = Uint8Array.of(9)
     expect(isStrictlyBetween(id, id, other)).toBe(false)
     expect(isStrictlyBetween(other, id, other)).toBe(false)
     expect(isBetween(id, id, id)).toBe(true)
@@ -162,7 +163,8 @@ describe('ChordTable.route', () => {
       fc.property(fc.string(), fc.constantFrom(...sorted), (key, from) => {
         const target = idOf(key)
         const last = clockwiseFrom(target, sorted).at(-1)!.id
-        let [table, hops] = [tables.get(from.address)!, 0]
+        let table = tables.get(from.address)!
+        let hops = 0
         for (let { closer } = table.route(target); closer.length > 0; { closer } = table.route(target), hops++) {
           const next = closer[0]!
           expect(2n * clockwise(next.id, last)).toBeLessThan(clockwise(table.self.id, last))

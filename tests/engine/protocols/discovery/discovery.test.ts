@@ -273,7 +273,8 @@ describe('feelers', () => {
     const run = discoveryNetwork({ feelerInterval: 10 * second })
     run.simulation.runUntil(20 * second)
     const before = outgoing(run.nodes[7]!)
-    const [replaced, byes] = [new Set<string>(), new Set<string>()]
+    const replaced = new Set<string>()
+    const byes = new Set<string>()
     run.simulation.observe({
       onReport: (time, node, event, detail) => {
         const { peer, reason } = detail as { peer: number; reason?: string }

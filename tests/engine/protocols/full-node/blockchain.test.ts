@@ -48,7 +48,8 @@ test.each([
 
 test('a download that resumes after each reply crosses a fork that is many replies deep', () => {
   const shared = extend([], 100)
-  const [ours, theirs] = [chainOf(extend(shared, 70)), chainOf(extend(shared, 71, [post('x')]))]
+  const ours = chainOf(extend(shared, 70))
+  const theirs = chainOf(extend(shared, 71, [post('x')]))
   let cursor: string | undefined
   for (let replies = 0; replies < 9; replies++) {
     for (const block of theirs.blocksAfter(ours.locator(cursor))) {

@@ -201,7 +201,8 @@ describe('the message cache', () => {
   test('limits retransmissions separately for each peer', () => {
     const cache = new MessageCache(5, 3)
     cache.put(message('m'))
-    const [one, other] = [addressOf(1), addressOf(2)]
+    const one = addressOf(1)
+    const other = addressOf(2)
     expect([1, 2, 3, 4, 5].map(() => cache.take('m', one, 3)?.id)).toEqual(['m', 'm', 'm', undefined, undefined])
     expect(cache.take('m', other, 3)?.id).toBe('m')
     expect(cache.take('unknown', one, 3)).toBeUndefined()

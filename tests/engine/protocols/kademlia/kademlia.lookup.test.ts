@@ -190,7 +190,8 @@ test('a lookup over full routing tables finds the k closest nodes regardless of 
   const world = fc.record({ name: fc.string(), from: fc.integer({ min: 0, max: 199 }), seed: fc.nat() })
   fc.assert(
     fc.property(world, fc.integer({ min: 1, max: 8 }), ({ name, from, seed }, alpha) => {
-      const [key, random] = [idOf(name), deriveStream(seed, 'order')]
+      const key = idOf(name)
+      const random = deriveStream(seed, 'order')
       const options: LookupOptions = { k: 6, alpha, resiliency: 6 }
       const lookup = new IterativeLookup(key, tables[from]!.closest(key, 6), options)
       const others = contacts.filter(({ address }) => address !== from)

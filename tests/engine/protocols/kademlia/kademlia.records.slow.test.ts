@@ -229,7 +229,8 @@ describe('a write token (BEP 5)', () => {
     const host = Object.defineProperty({ random }, 'now', { get: () => clock.now })
     return { tokens: new StoreTokens(host as unknown as Host), clock }
   }
-  const [mine, yours] = [1 as Address, 2 as Address]
+  const mine = 1 as Address
+  const yours = 2 as Address
 
   test('a write token is valid for at least ten minutes and always expires within fifteen minutes', () => {
     for (let issued = 0; issued <= tokenLifetime; issued += minute / 2) {

@@ -3,12 +3,11 @@ import { BirthdayOpener, BirthdayProber } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
 import { natKinds, natRun } from '../../../support/nat-traversal.ts'
 
-const [hard, easy] = [0, 1]
+const hard = 0
+const easy = 1
 const token = 7
-const [hardOutside, easyOutside] = [
-  { ip: '198.18.0.1', port: 4001 },
-  { ip: '198.18.0.2', port: 4001 },
-] as const
+const hardOutside = { ip: '198.18.0.1', port: 4001 } as const
+const easyOutside = { ip: '198.18.0.2', port: 4001 } as const
 
 /** @param guesses the ports for the probing peer to try, in order, instead of random ones */
 function punch(options: { ports?: number; probes?: number; token?: number; guesses?: readonly number[] } = {}) {

@@ -16,10 +16,8 @@ import { natRun } from '../../../support/nat-traversal.ts'
 import { silent } from '../../../support/nodes.ts'
 
 const behaviors: NatBehavior[] = ['endpoint-independent', 'address-dependent', 'address-and-port-dependent']
-const [first, second]: Endpoint[] = [
-  { ip: '1.0.0.1', port: 3478 },
-  { ip: '2.0.0.1', port: 3478 },
-]
+const first: Endpoint = { ip: '1.0.0.1', port: 3478 }
+const second: Endpoint = { ip: '2.0.0.1', port: 3478 }
 const client = 2
 const home: Site = { ip: '192.168.0.2', nat: 0 }
 
@@ -76,7 +74,8 @@ describe('NAT discovery', () => {
     const { simulation, reportsOf, at } = discoveryRun({ site: { ip: '9.0.0.1' } })
     simulation.run()
     const mapped = at({ ip: '9.0.0.1', port: 4001 })
-    const [mapping, filtering] = ['endpoint-independent', 'endpoint-independent']
+    const mapping = 'endpoint-independent'
+    const filtering = 'endpoint-independent'
     expect(reportsOf(client, 'nat-discovered').map(({ detail }) => detail)).toEqual([
       { mapped, natted: false, mapping, filtering },
     ])

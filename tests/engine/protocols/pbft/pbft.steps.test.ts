@@ -15,7 +15,10 @@ import { startedSimulation } from '../../../support/nodes.ts'
 import { recordEvents } from '../../../support/reports.ts'
 
 const replicas = [0, 1, 2, 3] as Address[]
-const [leader, backup, client, outsider] = [0, 1, 4, 5]
+const leader = 0
+const backup = 1
+const client = 4
+const outsider = 5
 const keys = replicas.map((replica) => drawKeyPair(deriveStream(replica, 'keys')))
 
 /** `wait` and `receive` return what the node then sends to the leader or the client, such as `commit 1 a`. */

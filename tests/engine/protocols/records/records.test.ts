@@ -8,7 +8,9 @@ import { recordReports } from '../../../support/reports.ts'
 const keys = drawKeyPair(deriveStream(1, 'owner'))
 const version = (sequence: number, salt = new Uint8Array()) =>
   signRecord(keys, { salt, sequence, value: Uint8Array.of(1) })
-const [first, second, third] = [version(1), version(2), version(3)]
+const first = version(1)
+const second = version(2)
+const third = version(3)
 const otherSalt = Uint8Array.of(9)
 const rules = { ...bep44Records, cacheTime: 5000, announceInterval: 10_000 }
 

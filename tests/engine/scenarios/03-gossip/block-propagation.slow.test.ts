@@ -30,7 +30,8 @@ describe('as the block size grows', () => {
     sizes.map((blockSize) => mean(name, { blockSize, ...parameters }))
 
   test("distant miners' stale rate rises and always exceeds that of nearby miners", () => {
-    const [remote, near] = [over('remoteLost'), over('nearLost')]
+    const remote = over('remoteLost')
+    const near = over('nearLost')
     for (const [i, lost] of remote.entries()) {
       expect(lost).toBeGreaterThan(near[i]!)
       if (i > 0) expect(lost).toBeGreaterThan(remote[i - 1]!)

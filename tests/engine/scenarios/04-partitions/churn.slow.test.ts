@@ -71,7 +71,8 @@ describe('session length distributions with the same mean', () => {
   )
 
   test('a Weibull distribution with shape 1 behaves like the exponential distribution', () => {
-    const [one, other] = [survived({ tail: 'weibull', weibullShape: 1 }), survived({})]
+    const one = survived({ tail: 'weibull', weibullShape: 1 })
+    const other = survived({})
     expect(Math.abs(one.mean - other.mean)).toBeLessThan(3 * Math.hypot(one.standardError, other.standardError))
   })
 })

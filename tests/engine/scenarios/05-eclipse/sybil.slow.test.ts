@@ -92,7 +92,8 @@ describe('GethDiscovery', () => {
     readonly to: number
     readonly message: { readonly type: string; readonly nonce: number; readonly to: Id; readonly id: Id }
   }
-  const [self, stranger] = [idOf('self'), idOf('stranger')]
+  const self = idOf('self')
+  const stranger = idOf('stranger')
   const setup = () => {
     const sent: Sent[] = []
     const reports: string[] = []

@@ -5,7 +5,9 @@ import { flightsOf } from '../../../../engine/protocols/connection-upgrade/fligh
 import { act, finished } from '../../../support/scenario-runs.ts'
 
 const seeds = [1, 2, 3]
-const [router, tcpDialer, tcpListener] = [0, 1, 2]
+const router = 0
+const tcpDialer = 1
+const tcpListener = 2
 
 const runWith = (parameters: RunSpec['parameters'] = {}, seed = 7, actions: RunSpec['actions'] = []) =>
   finished('connection-upgrade', seed, parameters, actions)

@@ -4,7 +4,9 @@ import { packetThreshold } from '../../../../engine/protocols/multiplexing/strea
 import { act, finished } from '../../../support/scenario-runs.ts'
 
 const seeds = [1, 2, 3, 4, 5]
-const [router, tcpReceiver, quicReceiver] = [0, 2, 4]
+const router = 0
+const tcpReceiver = 2
+const quicReceiver = 4
 
 const runWith = (parameters: RunSpec['parameters'] = {}, seed = 7, actions: RunSpec['actions'] = []) =>
   finished('multiplexing', seed, parameters, actions)

@@ -5,7 +5,8 @@ import { describe, expect, test } from 'vitest'
 import { act, finished } from '../../../support/scenario-runs.ts'
 
 const seeds = [1, 2, 3]
-const [alice, bob] = [1, 2]
+const alice = 1
+const bob = 2
 const nats = ['none', 'EI-EI', 'EI-AD', 'EI-APD', 'AD-EI', 'AD-AD', 'AD-APD', 'APD-EI', 'APD-AD', 'APD-APD']
 
 const runWith = (parameters: RunSpec['parameters'] = {}, seed = 7, actions: RunSpec['actions'] = []) =>

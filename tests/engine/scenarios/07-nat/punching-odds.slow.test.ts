@@ -27,7 +27,8 @@ test('half of the peer pairs connect within about 177 probes, or half as many pr
   const half = (openPorts: number, seed: number): number =>
     runWith({ pairs: 100, probes: 1024, openPorts }, seed).world.measures()['half']!
   for (const seed of seeds) {
-    const [once, twice] = [half(256, seed), half(512, seed)]
+    const once = half(256, seed)
+    const twice = half(512, seed)
     const spread = threeErrors(0.5, 100)
     expect(Math.abs(birthdayPunchOdds(256, once) - 0.5)).toBeLessThan(spread)
     expect(Math.abs(birthdayPunchOdds(512, twice) - 0.5)).toBeLessThan(spread)

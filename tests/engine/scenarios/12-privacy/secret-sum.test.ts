@@ -15,7 +15,8 @@ test.each([
   { count: 6, needed: 1 },
 ])('with $needed-of-$count secret sharing, adding the shares of two secrets yields shares of their sum', (given) => {
   const sharing = { ...given, modulus }
-  const [mine, yours] = [splitSecret(30, sharing, randomAt(1)), splitSecret(45, sharing, randomAt(2))]
+  const mine = splitSecret(30, sharing, randomAt(1))
+  const yours = splitSecret(45, sharing, randomAt(2))
   const sums = mine.map((share, index) => [index, (share + yours[index]!) % modulus] as const).reverse()
   expect(combineShares(new Map(sums.slice(0, given.needed)), sharing)).toBe(75)
   expect(combineShares(new Map(sums.slice(1, given.needed)), sharing)).toBeUndefined()

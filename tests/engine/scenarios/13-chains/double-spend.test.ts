@@ -4,7 +4,8 @@ import { doubleSpendOdds, whitePaperOdds } from '@peerlab/engine/measures'
 import { expect, test } from 'vitest'
 import { act, finished, measured } from '../../../support/scenario-runs.ts'
 
-const [shop, attacker] = [0, 1]
+const shop = 0
+const attacker = 1
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = []) =>
   finished('double-spend', 1, { size: 5, ...parameters }, actions)
 

@@ -10,7 +10,8 @@ test('erasure coding beats replication with 25% of disks offline but loses with 
     expect(Math.abs(measured(run, 'pieces') - measured(run, 'expectedPieces'))).toBeLessThan(0.15)
     return [measured(run, 'pieces'), measured(run, 'copies')]
   }
-  const [rarely, often] = [lost(0.25), lost(0.6)]
+  const rarely = lost(0.25)
+  const often = lost(0.6)
   expect(rarely[0]).toBeLessThan(rarely[1]!)
   expect(often[0]).toBeGreaterThan(often[1]!)
 })

@@ -1,6 +1,6 @@
 import { slotMs } from '../../../../protocols/full-node/index.ts'
 import type { Audit } from './audit.ts'
-import { auditClockOffset } from './ledger.ts'
+import { defaultStartSlot } from './ledger.ts'
 import {
   every,
   publishPost,
@@ -14,7 +14,7 @@ import {
 const endsAt = 62_000
 /** The first leech's account. */
 const spammer = 5
-const spamSlot = auditClockOffset / slotMs + 3
+const spamSlot = defaultStartSlot + 3
 
 /** Alternates between two slots, and keeps returning to them for as long as their posts are valid. */
 function relaySpam(peer: ScriptedPeer): void {

@@ -1,5 +1,5 @@
 import type { Address } from '../../../../core/address.ts'
-import type { Message } from '../../../../core/data.ts'
+import type { Command, Message } from '../../../../core/data.ts'
 import type { AttackerHost, Protocol } from '../../../../core/host.ts'
 import type { Millis } from '../../../../core/time.ts'
 import { maxBlocksPerReply, partOptions, slotMs, syncMessages } from '../../../../protocols/full-node/index.ts'
@@ -23,7 +23,11 @@ export interface PeerScript {
   /** The message types that it never sends, and those that it doesn't react to. */
   readonly omits?: readonly string[]
   readonly ignores?: readonly string[]
+  /** Requests each rumor that node 0 announces, which exposes one that node 0 kept without pushing it. */
+  readonly wantsRumors?: boolean
   readonly steps?: readonly Step[]
+  /** The scenario's actions that it carries out, by name. */
+  readonly actions?: { readonly [action: string]: (peer: ScriptedPeer, values: never) => void }
   /** Changes its replies to `sync/get-blocks`, which `index` counts from 0. Returning undefined sends nothing. */
   readonly serve?: (blocks: Block[], index: number, peer: ScriptedPeer) => Block[] | undefined
 }
@@ -51,9 +55,12 @@ export class ScriptedPeer implements Protocol {
   height = 0
   /** It sends no message whose type starts with one of these. */
   omits: readonly string[]
+  ignores: readonly string[]
   readonly #host: AttackerHost<ChainMessage>
   readonly #script: PeerScript
   readonly #target: Address
+  /** Indexed by the payload of their timers. */
+  readonly #moves: Move[]
   #isConnected = false
   #replies = 0
 
@@ -65,6 +72,8 @@ export class ScriptedPeer implements Protocol {
     this.account = setup.account
     this.addressOf = setup.addressOf
     this.omits = script.omits ?? []
+    this.ignores = script.ignores ?? []
+    this.#moves = (script.steps ?? []).map(([, move]) => move)
     this.chain = setup.ledger.chain
     this.genesis = script.role === 'foreigner' ? madeUpId(0) : setup.ledger.rules.genesisId
   }
@@ -91,25 +100,33 @@ export class ScriptedPeer implements Protocol {
   }
 
   onTimer(_name: string, step?: unknown): void {
-    if (typeof step === 'number') return this.#script.steps![step]![1](this)
+    if (typeof step === 'number') return this.#moves[step]!(this)
     if (this.#isConnected) this.send({ type: 'peers/ping' })
     else if (!this.#script.isDialed) this.send({ type: 'peers/hello' })
     this.send({ type: 'sync/hello', ...this.status })
     this.#host.setTimer('greet', slotMs)
   }
 
-  /** A script has its own posts, so it ignores the `post` action. */
-  onCommand(): void {}
+  onCommand(command: Command): void {
+    this.#script.actions?.[command.type]?.(this, command as never)
+  }
 
   onMessage(from: Address, message: Message): void {
     const { type } = message
-    if (from !== this.#target || this.#script.ignores?.includes(type)) return
+    if (from !== this.#target || this.ignores.includes(type)) return
     if (type === 'peers/hello' || type === 'peers/welcome') this.#isConnected = true
     if (type === 'peers/hello') this.send({ type: 'peers/welcome' })
     else if (type === 'peers/bye') this.#isConnected = false
     else if (type === 'peers/ping') this.send({ type: 'peers/pong' })
     else if (type === 'sync/hello' || type === 'sync/get-status') this.send({ type: 'sync/status', ...this.status })
+    else if (type === 'gossip/have' && this.#script.wantsRumors) this.send({ ...message, type: 'gossip/want' })
     else if (syncMessages.only('sync/get-blocks')(message)) this.#serve(message.locator)
+  }
+
+  after(delay: Millis, move: Move): void {
+    const step = this.#moves.length
+    this.#moves.push(move)
+    this.#host.setTimer(`step ${step}`, delay, step)
   }
 
   send(message: ChainMessage): void {

@@ -59,6 +59,7 @@ function requestWholeChain(peer: ScriptedPeer): void {
     peer.send({ type: 'sync/get-blocks', locator: [peer.chain.idAt(height)] })
 }
 
+/** Only revision 2 of the lab uses this. Later ones use the forgery audit. */
 export const syncAudit: Audit = {
   endsAt: 128_000,
   downtime: [106_000, 108_000],
@@ -83,7 +84,7 @@ export const syncAudit: Audit = {
 }
 
 function followFork(peer: ScriptedPeer): void {
-  peer.chain = peer.ledger.fork
+  peer.chain = peer.ledger.createChain({ slotOf: (height) => height })
   peer.height = 36
 }
 

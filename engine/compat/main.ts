@@ -2,10 +2,10 @@
  * Re-exports the names that have moved to another entry point or been renamed, so that existing imports from
  * `@peerlab/engine` keep working. Don't add new APIs here.
  */
-export type * from './protocols/index.ts'
-export type * from './measures/index.ts'
-export type * from './scenarios/index.ts'
-export type * from './judging/subject/index.ts'
+export type * from '../protocols/index.ts'
+export type * from '../measures/index.ts'
+export type * from '../scenarios/index.ts'
+export type * from '../judging/subject/index.ts'
 export {
   /** @deprecated Import it from '@peerlab/engine/protocols'. */ addPowerOfTwo,
   /** @deprecated Import it from '@peerlab/engine/protocols'. */ addressAges,
@@ -286,7 +286,7 @@ export {
   /** @deprecated Import it from '@peerlab/engine/protocols'. */ withCountermeasures,
   /** @deprecated Import it from '@peerlab/engine/protocols'. */ wrap,
   /** @deprecated Import it from '@peerlab/engine/protocols'. */ xorDistance,
-} from './protocols/index.ts'
+} from '../protocols/index.ts'
 export {
   /** @deprecated Import it from '@peerlab/engine/measures'. */ adaptiveReplication,
   /** @deprecated Import it from '@peerlab/engine/measures'. */ alohaLoss,
@@ -358,7 +358,7 @@ export {
   /** @deprecated Import it from '@peerlab/engine/measures'. */ waves,
   /** @deprecated Import it from '@peerlab/engine/measures'. */ whitePaperOdds,
   /** @deprecated Import it from '@peerlab/engine/measures'. */ Zipf,
-} from './measures/index.ts'
+} from '../measures/index.ts'
 export {
   /** @deprecated Import it from '@peerlab/engine/scenarios'. */ actsInRounds,
   /** @deprecated Import it from '@peerlab/engine/scenarios'. */ drawArrivals,
@@ -372,21 +372,21 @@ export {
   /** @deprecated Import it from '@peerlab/engine/scenarios'. */ keptFile,
   /** @deprecated Import it from '@peerlab/engine/scenarios'. */ keyOf,
   /** @deprecated Import it from '@peerlab/engine/scenarios'. */ Lookups,
-} from './scenarios/index.ts'
+} from '../scenarios/index.ts'
 export {
   /** @deprecated Import it from '@peerlab/engine/judging'. */ LocalSubject,
   /** @deprecated Import it from '@peerlab/engine/judging'. */ maxEffects,
   /** @deprecated Import it from '@peerlab/engine/judging'. */ SubjectError,
   /** @deprecated Import it from '@peerlab/engine/judging'. */ SubjectGone,
   /** @deprecated Import it from '@peerlab/engine/judging'. */ substituteWith,
-} from './judging/subject/index.ts'
+} from '../judging/subject/index.ts'
 
 export {
   /** @deprecated Use `KeyExchangeInitiation`. */ type KeyExchangeInitiation as BegunExchange,
   /** @deprecated Use `KeyExchangeResponse`. */ type KeyExchangeResponse as AnsweredExchange,
-} from './crypto/key-exchanges.ts'
+} from '../crypto/key-exchanges.ts'
 export {
   /** @deprecated Use `RepeatingTimer`. */ RepeatingTimer as Pacemaker,
   /** @deprecated Use `RepeatingTimerOptions`. */ type RepeatingTimerOptions as PacemakerOptions,
-} from './layers/repeating-timer.ts'
-export { /** @deprecated Use `TracedRun`. */ type TracedRun as NotedRun } from './scenarios/replay/transfers.ts'
+} from '../layers/repeating-timer.ts'
+export { /** @deprecated Use `TracedRun`. */ type TracedRun as NotedRun } from '../scenarios/replay/transfers.ts'

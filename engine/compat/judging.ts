@@ -1,9 +1,9 @@
 /** Compatibility wrappers for labs that use names from earlier releases. */
-import { judgeCalls as judgeCallsNow, type Call } from './calls.ts'
-import type { Contract, Outcome, SubjectFactory } from './contract.ts'
-import type { Evidence } from './evidence.ts'
-import { fuzz, type FuzzTarget } from './fuzz.ts'
-import { judgeCases as judgeCasesNow, type Case, type Harness } from './judge.ts'
+import { judgeCalls as judgeCallsNow, type Call } from '../judging/calls.ts'
+import type { Contract, Outcome, SubjectFactory } from '../judging/contract.ts'
+import type { Evidence } from '../judging/evidence.ts'
+import { fuzz, type FuzzTarget } from '../judging/fuzz.ts'
+import { judgeCases as judgeCasesNow, type Case, type Harness } from '../judging/judge.ts'
 
 /** @deprecated Use {@link Harness}; `witness` is now `interpret`. */
 export interface Bench<E extends Evidence = Evidence> extends Omit<Harness<E>, 'interpret'> {
@@ -50,11 +50,13 @@ export function fuzzerOf({ fuzzer, stranger }: Contract): Contract['fuzzer'] {
   return fuzzer ?? stranger
 }
 
-export { /** @deprecated Use `runMatch`. */ runMatch as playTogether } from './arena/run-match.ts'
-export { /** @deprecated Use `describeCallError`. */ describeCallError as whatBroke } from './calls.ts'
+export { /** @deprecated Use `runMatch`. */ runMatch as playTogether } from '../judging/arena/run-match.ts'
+export { /** @deprecated Use `describeCallError`. */ describeCallError as whatBroke } from '../judging/calls.ts'
 export {
   /** @deprecated Use `CapturedMessage`. */ type CapturedMessage as Overheard,
   /** @deprecated Use `captureMessages`. */ captureMessages as overhearAll,
   /** @deprecated Use `FuzzTarget`. */ type FuzzTarget as Exposure,
-} from './fuzz.ts'
-export { /** @deprecated Use `describeCausalChain`. */ describeCausalChain as chainInWords } from './questions.ts'
+} from '../judging/fuzz.ts'
+export {
+  /** @deprecated Use `describeCausalChain`. */ describeCausalChain as chainInWords,
+} from '../judging/questions.ts'
