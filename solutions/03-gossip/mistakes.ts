@@ -19,6 +19,12 @@ export const mistakes: readonly Mistake[] = [
     says: /as delivered again, on copy 2/,
   },
   {
+    name: 'never-records-a-rumor',
+    changes: [[keep, '']],
+    task: 'spread',
+    says: /had already received rumor m\d[^]*the run was stopped/,
+  },
+  {
     name: 'sends-back-to-the-sender',
     changes: [['.filter((peer) => peer !== from)', '']],
     task: 'once',
@@ -37,7 +43,7 @@ export const mistakes: readonly Mistake[] = [
       ['#rumors = new Map<string, Rumor>()', '#rumors = shared'],
     ],
     task: 'deliver',
-    says: /module-level or static variable, which all nodes share/,
+    says: /didn't deliver its first copy/,
   },
   {
     name: 'mutates-a-received-message',
@@ -60,13 +66,13 @@ export const mistakes: readonly Mistake[] = [
     name: 'never-repairs',
     changes: [["if (isIdle) this.#host.setTimer('repair', repairInterval)", '']],
     task: 'repair',
-    says: /no node had sent a have message/,
+    says: /should announce its rumors in each repair round/,
   },
   {
     name: 'repairs-for-ever',
     changes: [['      else this.#roundsLeft.delete(id)\n', '']],
     task: 'silence',
-    says: /was still sending have/,
+    says: /for 6 rounds.*\n.*announced it \d+ times/,
   },
   {
     name: 'claims-deliveries-that-never-came',
@@ -89,7 +95,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'never-answers',
     changes: [[answer, '']],
     task: 'repair',
-    says: /which asked for it\n.*didn't send it/,
+    says: /which asked for it\n.*it sent nothing/,
   },
   {
     name: 'one-packet-for-each-name',
@@ -124,7 +130,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'takes-zero-for-nothing',
     changes: [['payload !== undefined', 'Boolean(payload)']],
     task: 'bad-input',
-    says: /a payload of .+\? Only undefined counts as missing/,
+    says: /with the payload .+\n.*as malformed/,
   },
   {
     name: 'remembers-garbage',
@@ -135,7 +141,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'bad-input',
-    says: /message with ID n5 was malformed\. Did you count it as seen/,
+    says: /message with ID n5 was malformed/,
   },
   {
     name: 'looks-names-up-in-an-object',
@@ -153,13 +159,13 @@ export const mistakes: readonly Mistake[] = [
     name: 'keeps-the-last-copy',
     changes: [["this.#host.report('duplicate', { id: rumor.id })", keep]],
     task: 'repair',
-    says: /sent a different payload .*\ncause .* let a duplicate replace the stored rumor/,
+    says: /sent a different payload/,
   },
   {
     name: 'asks-for-what-it-has',
     changes: [['message.ids.filter((id) => !this.#rumors.has(id))', 'message.ids']],
     task: 'repair',
-    says: /sent node \d+ a want for rumor \w+, which it had already received/,
+    says: /requested \w+, which it already had/,
   },
   {
     name: 'sends-rumors-on-each-beat',
@@ -227,7 +233,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'puts-off-the-beat-with-each-rumor',
     changes: [['if (isIdle) ', '']],
     task: 'repair',
-    says: /Does each new rumor restart the timer/,
+    says: /should announce \w+ within \d+ ms[^]*it took/,
   },
   {
     name: 'repairs-once-and-never-again',
@@ -258,7 +264,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'truncates-want',
     changes: [['of new Set(message.ids))', 'of new Set(message.ids.slice(0, 256)))']],
     task: 'repair',
-    says: /didn't send it[^]*listed 300 IDs/,
+    says: /left that rumor out[^]*listed 300 IDs/,
   },
   {
     name: 'stores-the-round-time-in-32-bits',
@@ -287,7 +293,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'once',
-    says: /Do you expire or clear rumors too soon/,
+    says: /repeats old rumors/,
   },
   {
     name: 'forwards-and-accepts-ttl-zero',

@@ -20,13 +20,13 @@ export const mistakes: readonly Mistake[] = [
     name: 'counts-addresses-not-groups',
     changes: [['this.#slotHash(address, groupOf(address), triedPerGroup)', 'keyedHash(this.#key, address)']],
     task: 'groups',
-    says: /at most 3 slots of `tried`\n.*they got \d+/,
+    says: /at most 3 slots of `tried`.*\n.*they got \d+/,
   },
   {
     name: 'does-not-ask-who-told',
     changes: [['groupOf(source)', 'groupOf(address)']],
     task: 'groups',
-    says: /netgroup of the `source`/,
+    says: /Sources in one netgroup[^]*the advertised address's netgroup instead/,
   },
   {
     name: 'few-places-for-everybody',
@@ -44,13 +44,13 @@ export const mistakes: readonly Mistake[] = [
     name: 'another-secret-after-a-restart',
     changes: [['saved?.key ?? ', '']],
     task: 'restart',
-    says: /restore the secret key too/,
+    says: /got a different one when it reconnected/,
   },
   {
     name: 'stores-nothing',
     changes: [["this.#host.storage.set('table', saved)", 'void saved']],
     task: 'restart',
-    says: /restart 2 lost \d+ of its \d+ addresses/,
+    says: /restart 2 lost all of its \d+ addresses/,
   },
   {
     name: 'calls-the-dead-again',
@@ -127,7 +127,7 @@ export const mistakes: readonly Mistake[] = [
       ['[...new Set(map.values())]', '[...map.values()]'],
     ],
     task: 'botnet',
-    says: /Can a new address evict an occupant that is still reachable/,
+    says: /the botnet has \d+%/,
   },
   {
     name: 'pays-with-slots-of-others',
@@ -180,7 +180,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'prefers-whom-many-praise',
     changes: [['[...new Set(map.values())]', '[...map.values()]']],
     task: 'choose',
-    says: /occupies \d+ slots[^]*count only once/,
+    says: /occupies \d+ slots/,
   },
   {
     name: 'calls-newcomers-too-often',
@@ -226,7 +226,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'restart',
-    says: /restart 2 lost \d+ of its \d+ addresses/,
+    says: /restart 2 lost \w+ of its \d+ addresses/,
   },
   {
     name: 'drops-a-friend-after-three-calls',
@@ -253,7 +253,7 @@ export const mistakes: readonly Mistake[] = [
       ['    this.#waiting.delete(slot)\n    this.#removeFromHeard(address)', '    this.#removeFromHeard(address)'],
     ],
     task: 'test',
-    says: /still returned an address after 100 failed dials/,
+    says: /returned the same occupant \d+ times/,
   },
   {
     name: 'evicts-whoever-shares-a-place-with-the-dead',

@@ -10,7 +10,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'ping',
-    says: /echoed 2 pings/,
+    says: /echo the next ping too/,
   },
   {
     name: 'never-closes-a-ping',
@@ -46,7 +46,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'treats-a-chunk-as-a-frame',
     changes: [['while (input.length >= HEADER_BYTES)', 'if (input.length >= HEADER_BYTES)']],
     task: 'frames',
-    says: /stopped after frame 2/,
+    says: /3 frames in this chunk\n.*stopped after 1/,
   },
   {
     name: 'takes-the-header-too-early',
@@ -75,19 +75,19 @@ export const mistakes: readonly Mistake[] = [
     name: 'reads-a-16-bit-length',
     changes: [['input.uint(8, 4)', 'input.uint(10, 2)']],
     task: 'frames',
-    says: /different header/,
+    says: /`length` of the WINDOW_UPDATE frame[^]*their second half/,
   },
   {
     name: 'sees-syn-only-on-window-updates',
     changes: [['if (frame.flags & SYN)', 'if (frame.type === WINDOW_UPDATE && frame.flags & SYN)']],
     task: 'streams',
-    says: /for the SYN[^]*rust-libp2p/,
+    says: /for the SYN of stream 2/,
   },
   {
     name: 'sees-fin-only-on-data',
     changes: [['if (frame.flags & FIN)', 'if (frame.type === DATA && frame.flags & FIN)']],
     task: 'streams',
-    says: /should be ended[^]*js-libp2p/,
+    says: /should be ended\n.*it's open/,
   },
   {
     name: 'fails-on-a-late-frame',
@@ -105,13 +105,13 @@ export const mistakes: readonly Mistake[] = [
     name: 'forgets-a-half-closed-stream',
     changes: [['this.#hasSentFin && this.pipe.ended', 'this.pipe.ended']],
     task: 'streams',
-    says: /should hold 2 unfinished/,
+    says: /still hold 2 streams now that stream 2 has only the peer's FIN/,
   },
   {
     name: 'always-uses-odd-ids',
     changes: [['this.link.isDialer ? 1 : 2', '1']],
     task: 'streams',
-    says: /reuse an ID/,
+    says: /new stream the ID 2/,
   },
   {
     name: 'drops-bytes-after-the-agreement',
@@ -131,7 +131,7 @@ export const mistakes: readonly Mistake[] = [
       ['pipe.write(encodeLine(line))\n        onAgreed(line)', 'onAgreed(line)\n        pipe.write(encodeLine(line))'],
     ],
     task: 'select',
-    says: /wrote something else/,
+    says: /started the protocol first/,
   },
   {
     name: 'omits-the-length-prefix',
@@ -155,7 +155,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'sends-without-credit',
     changes: [['Math.min(this.#unsent.length, this.#credit)', 'this.#unsent.length']],
     task: 'window',
-    says: /at most its 262144 bytes/,
+    says: /at most its remaining credit of 262144 bytes/,
   },
   {
     name: 'sends-fin-before-queued-bytes',

@@ -130,6 +130,7 @@ export class HolePunch implements Protocol<
   #sentAt: Millis = 0
   /** The addresses at which the other peer might be reachable. */
   #candidates = new Set<Address>()
+  #hasGivenUp = false
 
   constructor(host: Host<PunchMessage>, options: HolePunchOptions) {
     this.#host = host
@@ -197,6 +198,7 @@ export class HolePunch implements Protocol<
     this.#host.report('circuit', { peer: circuit.peer })
     this.#ownToken = randomToken(this.#host.random)
     this.#attempt = 0
+    this.#hasGivenUp = false
     const { attempts, attemptDuration } = this.#options
     this.#host.setTimer('over', attempts * attemptDuration)
     // The previous circuit's timer would close this one.
@@ -279,6 +281,7 @@ export class HolePunch implements Protocol<
       this.#host.setTimer('probe', keepAlive)
       return
     }
+    if (this.#hasGivenUp) return // Even if a late SYNC has just arrived.
     for (const address of this.#candidates) {
       this.#host.send(address, { type: 'probe', token: this.#peerToken })
     }
@@ -309,8 +312,8 @@ export class HolePunch implements Protocol<
   }
 
   #fallBack(): void {
+    this.#hasGivenUp = true
     this.#host.cancelTimer('answer')
-    this.#host.cancelTimer('probe')
     const { peer } = this.#circuit!
     this.#host.report('relayed', { peer, attempts: this.#attempt })
   }

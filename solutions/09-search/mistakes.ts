@@ -62,7 +62,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'goes-on-after-the-hit',
     changes: [['item, holders })\n      return', 'item, holders })']],
     task: 'hit',
-    says: /to send one hit to the requester/,
+    says: /to send one hit and stop the walker/,
   },
   {
     name: 'reports-each-hit',
@@ -95,13 +95,13 @@ export const mistakes: readonly Mistake[] = [
     name: 'never-asks',
     changes: [['steps % this.#options.checkEvery === 0', 'false']],
     task: 'check',
-    says: /only check back with the requester/,
+    says: /check back with the requester, node \d+, at step \d/,
   },
   {
     name: 'asks-and-goes-on',
     changes: [['} else {\n      this.#step(walker, asker, from)\n    }', '}\n    this.#step(walker, asker, from)']],
     task: 'check',
-    says: /only check back with the requester/,
+    says: /send only the check, and wait for a go-on/,
   },
   {
     name: 'lets-all-go-on',
@@ -113,7 +113,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'never-gives-up',
     changes: [["    this.#host.report('not-found', { id })\n", '']],
     task: 'give-up',
-    says: /it never reported 'not-found'/,
+    says: /when it times out\n.*it reported nothing/,
   },
   {
     name: 'waits-for-the-first-walker-that-asks',
@@ -130,7 +130,7 @@ export const mistakes: readonly Mistake[] = [
       ],
     ],
     task: 'give-up',
-    says: /after a walker last checked back/,
+    says: /should restart search s\d's timeout on each check/,
   },
   {
     name: 'gives-up-what-it-has-found',
@@ -199,7 +199,7 @@ export const mistakes: readonly Mistake[] = [
       ['this.#replica = item', 'this.#replicas.add(item)'],
     ],
     task: 'copies',
-    says: /The cache holds one replica, so a new one evicts the old one/,
+    says: /The cache holds only the latest replica/,
   },
   {
     name: 'keeps-nothing',
@@ -228,7 +228,7 @@ export const mistakes: readonly Mistake[] = [
       ['this.#replica = item', 'shared = item'],
     ],
     task: 'copies',
-    says: /module-level or static variable is shared by all nodes/,
+    says: /doesn't have that item/,
   },
   {
     name: 'pays-for-walkers-that-never-stop',
@@ -257,7 +257,7 @@ export const mistakes: readonly Mistake[] = [
       ['onTimer(id: string): void {\n', 'onTimer(): void {\n    const id = [...this.#searches].at(-1)!\n'],
     ],
     task: 'give-up',
-    says: /Does each search have its own timer\?/,
+    says: /Another search was running/,
   },
   {
     name: 'one-search-at-a-time',
@@ -323,6 +323,6 @@ export const mistakes: readonly Mistake[] = [
     name: 'shifts-by-48-bits',
     changes: [['< 2 ** 48', '< 1 << 48']],
     task: 'walk',
-    says: /asker: node (\d+).*Your code saw node \1 as the address 0x[\da-f]{9}/,
+    says: /asker: (\d+).*Your code saw node \1 as the address 0x[\da-f]{9}/,
   },
 ]

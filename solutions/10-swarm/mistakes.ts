@@ -45,13 +45,13 @@ export const mistakes: readonly Mistake[] = [
     name: 'serves-who-has-all',
     changes: [['.filter((peer) => this.#isInterested(peer))', '']],
     task: 'places',
-    says: /has no pieces yet/,
+    says: /whatever pieces they have/,
   },
   {
     name: 'leaves-a-place-empty',
     changes: [[last, 'return best']],
     task: 'places',
-    says: /unchoke 3 distinct neighbors\n.*it unchoked 2/,
+    says: /unchoke 3 interested neighbors\n.*it unchoked 2/,
   },
   {
     name: 'serves-more-than-it-can',
@@ -63,10 +63,16 @@ export const mistakes: readonly Mistake[] = [
     says: /it unchoked 4/,
   },
   {
+    name: 'draws-from-all-neighbors',
+    changes: [['pick(others)', 'pick(ranked)']],
+    task: 'places',
+    says: /chose the same neighbor twice/,
+  },
+  {
     name: 'serves-anybody',
     changes: [[`.${partners}`, '']],
     task: 'partners',
-    says: /stayed choked[^]*Do you rank the neighbors/,
+    says: /stayed choked/,
   },
   {
     name: 'has-no-guest',
@@ -111,7 +117,7 @@ export const mistakes: readonly Mistake[] = [
       ['this.#host.random.pick(others)', 'others[0]!'],
     ],
     task: 'early-seed',
-    says: /stayed choked[^]*Do you rank the neighbors/,
+    says: /stayed choked/,
   },
   {
     name: 'serves-only-givers',
@@ -169,7 +175,7 @@ export const mistakes: readonly Mistake[] = [
       ['this.#offers.get(peer)!', 'this.#offers.get(peer) ?? new Set<number>()'],
     ],
     task: 'places',
-    says: /left a request unanswered for a full round/,
+    says: /never announced its pieces, or it timed out/,
   },
   {
     name: 'considers-only-256-pieces',
@@ -187,7 +193,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'considers-only-48-neighbors',
     changes: [['peers.filter(', 'peers.slice(0, 48).filter(']],
     task: 'places',
-    says: /neighbors are interested[^]*soak test/,
+    says: /interested neighbor[^]*soak test/,
   },
   {
     name: 'samples-only-16-neighbors',

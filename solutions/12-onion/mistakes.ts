@@ -37,7 +37,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'leaves-no-room-for-the-layers',
     changes: [['textBytes(text, cellBytes - hops.length * layerBytes)', 'textBytes(text, cellBytes)']],
     task: 'wrap',
-    says: /returned 715\. The difference is exactly 3 layers/,
+    says: /returned 715\..*leaves room for 0 layers/,
   },
   {
     name: 'knows-three-hops-only',
@@ -103,19 +103,19 @@ export const mistakes: readonly Mistake[] = [
     name: 'takes-the-path-for-the-cell',
     changes: [['const nonce = nonceOf(message.bytes).join()', 'const nonce = publicKeyOf(message.bytes).join()']],
     task: 'replay',
-    says: /should reach its site[^]*The cell was valid/,
+    says: /refused it as "replayed"[^]*only its public key/,
   },
   {
     name: 'keeps-answers-to-itself',
     changes: [['this.#send(from, addLayer(layer, { publicKey, secret, nonce }))', '']],
     task: 'answer',
-    says: /back to the client\n.*which sent nothing/,
+    says: /back to the client\n.*node \d sent nothing/,
   },
   {
     name: 'has-one-nonce-for-all-answers',
     changes: [['secret, nonce }))', 'secret, nonce: new Uint8Array(12) }))']],
     task: 'answer',
-    says: /Does each layer get a fresh nonce/,
+    says: /the same nonce as the incoming cell/,
   },
   {
     name: 'opens-one-layer-of-the-answer',
@@ -197,7 +197,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'pads-in-front',
     changes: [['concatBytes(layers, padding)', 'concatBytes(padding, layers)']],
     task: 'size',
-    says: /sent a cell that node \d can't decrypt/,
+    says: /they start at byte 67 of the cell/,
   },
   {
     name: 'restarts-its-nonce-counter',
@@ -215,6 +215,6 @@ export const mistakes: readonly Mistake[] = [
     name: 'wraps-the-padding-too',
     changes: [['inside.subarray(0, bytes - layerBytes)', 'inside.subarray(0, cellBytes - layerBytes)']],
     task: 'answer',
-    says: /layer can't be decrypted\. The response was still valid/,
+    says: /first 380 bytes of the response\n.*it wrapped 447/,
   },
 ]

@@ -4,6 +4,9 @@
  * group's lowest missing blocks, in a range sized to its speed. A request
  * reserves its heights only briefly, so a stalled one needs no timeout: the
  * next free peer takes them over.
+ *
+ * If two valid ranges don't link, one sender lied about its head, but either
+ * could be the one. So we blame neither, split the group, and follow both.
  */
 import type { Address, Host, Millis, Protocol } from '@peerlab/engine/lab'
 import {
@@ -29,15 +32,27 @@ interface Range {
   readonly count: number
 }
 
-/** The download of the chain that ends in one head. */
+interface Tip {
+  readonly id: string
+  readonly height: number
+}
+
+/** The download of one chain, by the peers that agree on it so far. */
 interface Branch {
-  importedHeight: number
+  /** The last block that it imported. */
+  tip: Tip
+  /** The tip before the latest sender's blocks, which may be the wrong ones. */
+  previousTip?: Tip
   /** Valid blocks that wait for their parents, by height. */
-  readonly buffer: Map<number, Block>
+  readonly buffer: Map<number, { block: Block; sender: Peer }>
+  /** Takes the peers whose blocks don't link to this branch. */
+  rival?: Branch
 }
 
 interface Peer {
-  readonly branch: Branch
+  branch: Branch
+  /** The last block that we imported from it. */
+  tip: Tip
   height: number
   batch: number
   readyAt: Millis
@@ -91,12 +106,10 @@ export class ChainSync implements Protocol<ChainMessage> {
   }
 
   #addPeer(address: Address, { head, height }: ChainStatus): void {
-    const branch = this.#branches.get(head) ?? {
-      importedHeight: 0,
-      buffer: new Map(),
-    }
+    const tip = { id: this.#rules.genesisId, height: 0 }
+    const branch = this.#branches.get(head) ?? { tip, buffer: new Map() }
     this.#branches.set(head, branch)
-    this.#peers.set(address, { branch, height, batch: 8, readyAt: 0 })
+    this.#peers.set(address, { branch, tip, height, batch: 8, readyAt: 0 })
   }
 
   #onBlocks(from: Address, peer: Peer, blocks: readonly Block[]): void {
@@ -111,11 +124,7 @@ export class ChainSync implements Protocol<ChainMessage> {
         Math.ceil((count * targetReplyMs) / (this.#host.now - sentAt)),
       )
     }
-    for (const block of blocks) {
-      if (block.height > peer.branch.importedHeight) {
-        peer.branch.buffer.set(block.height, block)
-      }
-    }
+    for (const block of blocks) this.#buffer(block, peer)
     this.#import(peer.branch)
   }
 
@@ -124,21 +133,38 @@ export class ChainSync implements Protocol<ChainMessage> {
     this.#host.report('blamed', { peer })
   }
 
+  #buffer(block: Block, sender: Peer): void {
+    const { tip, buffer } = sender.branch
+    if (block.height > tip.height) buffer.set(block.height, { block, sender })
+  }
+
   #import(branch: Branch): void {
     const blocks: Block[] = []
-    while (branch.buffer.has(branch.importedHeight + 1)) {
-      const block = branch.buffer.get(branch.importedHeight + 1)!
+    while (branch.buffer.has(branch.tip.height + 1)) {
+      const { block, sender } = branch.buffer.get(branch.tip.height + 1)!
+      if (block.parent !== branch.tip.id) {
+        this.#moveToRival(sender)
+        break
+      }
       branch.buffer.delete(block.height)
-      const result = this.#chain.add(block)
-      if (result === 'added') blocks.push(block)
-      // If a block doesn't attach, either it or its predecessor came from
-      // another branch, so we fetch both again.
-      const isAttached = result === 'added' || result === 'known'
-      branch.importedHeight = isAttached
-        ? block.height
-        : Math.max(0, block.height - 2)
+      if (sender.tip !== branch.tip) branch.previousTip = branch.tip
+      branch.tip = { id: this.#rules.idOf(block), height: block.height }
+      sender.tip = branch.tip
+      if (this.#chain.add(block) === 'added') blocks.push(block)
     }
     if (blocks.length > 0) this.#host.report('imported', { blocks })
+    if (branch.rival !== undefined) this.#import(branch.rival)
+  }
+
+  #moveToRival(peer: Peer): void {
+    const { branch } = peer
+    branch.rival ??= { tip: branch.previousTip ?? peer.tip, buffer: new Map() }
+    peer.branch = branch.rival
+    for (const { block, sender } of branch.buffer.values()) {
+      if (sender !== peer) continue
+      branch.buffer.delete(block.height)
+      this.#buffer(block, peer)
+    }
   }
 
   #requestMore(): void {
@@ -163,8 +189,8 @@ export class ChainSync implements Protocol<ChainMessage> {
       }
       for (let i = 0; i < request.count; i++) covered.add(request.start + i)
     }
-    const last = Math.min(height, branch.importedHeight + this.#window)
-    let start = branch.importedHeight + 1
+    const last = Math.min(height, branch.tip.height + this.#window)
+    let start = branch.tip.height + 1
     while (covered.has(start)) start++
     let count = 0
     while (

@@ -26,13 +26,19 @@ export const mistakes: readonly Mistake[] = [
     name: 'blames-a-busy-peer',
     changes: [['peer.readyAt = this.#host.now + message.retryMs', 'this.#blame(from)']],
     task: 'bronze',
-    says: /blamed node \d, which serves valid blocks/,
+    says: /blamed node \d+, which serves valid blocks/,
   },
   {
     name: 'keeps-asking-the-forger',
     changes: [['return this.#blame(from)', 'return']],
     task: 'bronze',
     says: /never reported that peer as 'blamed'/,
+  },
+  {
+    name: 'discards-blocks-that-dont-link',
+    changes: [['this.#moveToRival(sender)', 'branch.buffer.delete(block.height)']],
+    task: 'bronze',
+    says: /should import the best chain's 983 blocks/,
   },
   {
     name: 'asks-every-peer-for-the-same-blocks',

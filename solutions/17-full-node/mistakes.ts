@@ -1,14 +1,12 @@
 import type { Mistake } from '@peerlab/engine/judging'
 
+const rumorCheck = 'if (!this.#accepts(from, payload)) return'
+const replyCheck = 'if (!this.#accepts(from, block)) return'
+
 export const mistakes: readonly Mistake[] = [
   {
     name: 'stays-connected-to-another-chain',
-    changes: [
-      [
-        'if (genesis !== this.#rules.genesisId) return this.#ban(from)',
-        'if (genesis !== this.#rules.genesisId) return',
-      ],
-    ],
+    changes: [['genesisId) return this.#ban(from)', 'genesisId) return']],
     task: 'join',
     says: /from node \d+ \(foreigner\)\n.*sent no peers\/bye/,
   },
@@ -20,7 +18,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'relays-before-validating',
-    changes: [['if (!this.#accepts(from, payload)) return', '']],
+    changes: [[rumorCheck, '']],
     task: 'relay',
     says: /gossip\/rumor .* invalid signature/,
   },
@@ -34,17 +32,14 @@ export const mistakes: readonly Mistake[] = [
     name: 'marks-forgeries-as-seen',
     changes: [
       ['const banMs', 'const seen = new Set()\nconst banMs'],
-      [
-        'if (!this.#accepts(from, payload)) return',
-        'if (seen.has(id)) return\nseen.add(id)\nif (!this.#accepts(from, payload)) return',
-      ],
+      [rumorCheck, 'if (seen.has(id)) return\nseen.add(id)\nif (!this.#accepts(from, payload)) return'],
     ],
     task: 'relay',
     says: /neither forwarded nor announced it[^]*had already sent a rumor with that ID/,
   },
   {
     name: 'trusts-downloaded-blocks',
-    changes: [['if (!this.#accepts(from, block)) return', '']],
+    changes: [[replyCheck, '']],
     task: 'sync',
     says: /sync\/blocks .* invalid signature/,
   },
@@ -101,9 +96,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'bans-the-relay',
-    changes: [
-      ['else if (!this.#takeQuota(payload)) return', 'else if (!this.#takeQuota(payload)) return this.#ban(from)'],
-    ],
+    changes: [['takeQuota(payload)) return', 'takeQuota(payload)) return this.#ban(from)']],
     task: 'flood',
     says: /\((relay|validator)\) within 1 s\n.*sent no sync\/status/,
   },
@@ -139,9 +132,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'checks-the-genesis-once',
-    changes: [
-      ['if (genesis !== this.#rules.genesisId)', 'if (!this.#peers.has(from) && genesis !== this.#rules.genesisId)'],
-    ],
+    changes: [['if (genesis !==', 'if (!this.#peers.has(from) && genesis !==']],
     task: 'join',
     says: /your genesis at first, and then another/,
   },
@@ -172,17 +163,14 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'trusts-its-anchors',
     changes: [
-      [
-        'if (!this.#accepts(from, payload)) return',
-        'if (!(this.#anchors.includes(from) && payload?.posts) && !this.#accepts(from, payload)) return',
-      ],
+      [rumorCheck, 'if (!(this.#anchors.includes(from) && payload?.posts) && !this.#accepts(from, payload)) return'],
     ],
     task: 'relay',
     says: /valid blocks and posts at first, and then a forged block/,
   },
   {
     name: 'trusts-repaired-rumors',
-    changes: [['if (!this.#accepts(from, payload)) return', 'if (ttl > 1 && !this.#accepts(from, payload)) return']],
+    changes: [[rumorCheck, 'if (ttl > 1 && !this.#accepts(from, payload)) return']],
     task: 'relay',
     says: /a forged block with a ttl of 1/,
   },
@@ -220,25 +208,15 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     name: 'validates-only-the-ends-of-a-reply',
-    changes: [
-      [
-        'if (!this.#accepts(from, block)) return',
-        'if ([blocks[0], blocks.at(-1)].includes(block) && !this.#accepts(from, block)) return',
-      ],
-    ],
+    changes: [[replyCheck, 'if ([blocks[0], blocks.at(-1)].includes(block) && !this.#accepts(from, block)) return']],
     task: 'sync',
-    says: /forges the middle block/,
+    says: /serves .*block \d+[^]*invalid signature/,
   },
   {
     name: 'trusts-a-known-id',
-    changes: [
-      [
-        'if (!this.#accepts(from, payload)) return',
-        'if (!this.#chain.get(id) && !this.#accepts(from, payload)) return',
-      ],
-    ],
+    changes: [[rumorCheck, 'if (!this.#chain.get(id) && !this.#accepts(from, payload)) return']],
     task: 'sync',
-    says: /gossips a forged copy of a block that you have/,
+    says: /gossips .*block \d+ with the signature of/,
   },
   {
     name: 'repeats-a-claimed-height',
@@ -387,5 +365,33 @@ export const mistakes: readonly Mistake[] = [
     ],
     task: 'mainnet',
     says: /to dead addresses, and none to node 3/,
+  },
+  {
+    name: 'trusts-a-known-signature',
+    changes: [
+      [
+        'const validity = ',
+        "const validity = this.#chain.best.some((b) => b.signature === item?.signature) ? 'accept' : ",
+      ],
+    ],
+    task: 'relay',
+    says: /gossips .*block \d+ with the [^]*invalid signature/,
+  },
+  {
+    name: 'keeps-one-block-per-height',
+    changes: [['this.#rules.idOf(block)}`', 'block.height}`']],
+    task: 'heal',
+    says: /fork \(blocks[^]*fell from height \d+ to \d+/,
+  },
+  {
+    name: 'deletes-its-chain-before-saving-it',
+    changes: [
+      [
+        'set(`block/${this.#rules.idOf(block)}`, block)',
+        "delete('block/all')\nthis.#host.storage.set('block/all', this.#chain.best)",
+      ],
+    ],
+    task: 'heal',
+    says: /just before it stores "block\/all"[^]*fell from height \d+ to 0/,
   },
 ]

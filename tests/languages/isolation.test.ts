@@ -9,10 +9,12 @@ import { build, compiledLanguages, helloWith, labs, scratchDir, solutionOf } fro
 
 const scratch = scratchDir()
 const secret = 'made_up_secret'
-const [keyPath, brokenPath] = [join(scratch, 'key'), join(scratch, 'broken.rs')]
+const keyPath = join(scratch, 'key')
+const brokenPath = join(scratch, 'broken.rs')
 writeFileSync(keyPath, secret)
 writeFileSync(brokenPath, `fn ${secret}( { "`)
-const [key, broken] = [JSON.stringify(keyPath), JSON.stringify(brokenPath)]
+const key = JSON.stringify(keyPath)
+const broken = JSON.stringify(brokenPath)
 
 afterEach(() => vi.unstubAllEnvs())
 

@@ -59,7 +59,8 @@ describe('the SDKs', () => {
 })
 
 test.each(compiledLanguages)('the unit test in the %s SDK’s README passes on the gossip solution', async (language) => {
-  const [gossip, dir] = [labs[2]!, join(scratch, 'example')]
+  const gossip = labs[2]!
+  const dir = join(scratch, 'example')
   const [, example] = /```\w+\n([^`]+)```/.exec(readFileSync(join(sdkDir, language, 'README.md'), 'utf8'))!
   const solution = solutionOf(gossip, language).files[0]!.text
   mkdirSync(dir, { recursive: true })

@@ -23,7 +23,17 @@ export const contract = labContract({
   lab: '00-hello',
   reference: { Hello },
   interpret: (evidence) => evidence,
-  fuzzer: (seed) => ({ spec: { scenario: 'hello', seed }, overhear: (evidence) => captureMessages(evidence, [1]) }),
+  fuzzer: {
+    runs: 300,
+    cases: ({ seed, random }) => [
+      {
+        spec: { scenario: 'hello', seed, parameters: { size: 3 + random.integer(6) } },
+        safety: [answersHello],
+        faults: { until: 1000, delay: 400, drop: true, duplicate: true, affects: ({ to }) => to === 1 },
+        overhear: (evidence) => captureMessages(evidence, [1]),
+      },
+    ],
+  },
   tasks: (draw) => ({ answer: casesFor(draw) }),
 })
 

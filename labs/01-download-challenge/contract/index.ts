@@ -29,6 +29,7 @@ export const contract = challengeContract<TransferEvidence>({
     reportsOnlyWhatArrived,
     everyPeerCompletes,
   ],
+  search: { runs: 15, safety: [sendsToKnown, reportsOnlyWhatArrived] },
   cost: {
     unit: 'seconds until the last peer finishes',
     of: ({ receipts }) => receipts.at(-1)!.time / 1000,

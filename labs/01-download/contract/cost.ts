@@ -1,6 +1,6 @@
 import { groupBy } from '@peerlab/engine'
-import { fieldsOf, violation, type ViolationFacts } from '@peerlab/engine/judging'
-import { reportedPiece, server, type DownloadEvidence, type DownloadProperty } from './evidence.ts'
+import { fieldsOf, plural, violation, type ViolationFacts } from '@peerlab/engine/judging'
+import { reportedPiece, type DownloadEvidence, type DownloadProperty } from './evidence.ts'
 import { describeRequestBurst } from './missing-pieces.ts'
 
 /** @param maxFactor the time limit, as a multiple of the Kurose-Ross lower bound */
@@ -20,9 +20,7 @@ export function finishesWithin(maxFactor: number): DownloadProperty {
         but: `the download took ${seconds(time!)}, and ${Math.round(100 * fromServer!)}% of the pieces came from the server`,
         note: `The lower bound is ${seconds(swarmTime!)}, and a server alone takes ${seconds(serverTime!)}.`,
         method: null,
-        cause:
-          describeRequestBurst(evidence) ??
-          "Some peers' uplinks may have been idle. Do you keep a request in flight to every neighbor that has a missing piece?",
+        cause: describeRequestBurst(evidence) ?? describeConcurrency(evidence),
         at: last?.cause ?? 0,
       })
     },
@@ -33,6 +31,15 @@ export function finishesWithin(maxFactor: number): DownloadProperty {
   }
 }
 
+function describeConcurrency({ records }: DownloadEvidence): string {
+  const counts = [...records.values()].flatMap(({ requests }) =>
+    requests.map(
+      (sent) => requests.filter(({ event, answer = Infinity }) => event <= sent.event && answer > sent.event).length,
+    ),
+  )
+  return `No node ever had more than ${plural(Math.max(0, ...counts), 'request')} in flight.`
+}
+
 /** Finds a new piece that a node announced to a neighbor although that neighbor had already announced it. */
 function describeRedundantHave({ sent, records, trace }: DownloadEvidence): Partial<ViolationFacts> {
   for (const { from, to, message, cause } of sent) {
@@ -41,14 +48,16 @@ function describeRedundantHave({ sent, records, trace }: DownloadEvidence): Part
     const offer = records.get(from)?.offers.get(to)?.get(piece)
     if (offer === undefined || offer > cause) continue
     return {
-      cause: `Node ${from} announced piece ${piece} to node ${to}, which had already offered it. Do you remember every earlier offer, and skip such neighbors?`,
+      cause: `Node ${to} had offered piece ${piece} to node ${from}, which still announced it back.`,
+      background: false,
+      forgot: { node: to, piece },
       at: cause,
       packet: { to, message },
       related: [offer],
       mark: 'already has it',
     }
   }
-  return { cause: 'Which of your have messages tell their receiver nothing new?' }
+  return {}
 }
 
 export function costsAtMost(maxPackets: number): DownloadProperty {

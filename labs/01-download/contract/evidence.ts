@@ -49,6 +49,8 @@ export interface NodeEvent {
 export interface DownloadEvidence extends Evidence {
   readonly timeout: Millis
   readonly pieces: number
+  /** The correct content of each piece. */
+  readonly file: readonly Uint8Array[]
   readonly malicious: ReadonlySet<number>
   /** Returns true if `data` is the correct content for the piece. */
   isIntact(piece: number, data: unknown): boolean
@@ -61,6 +63,9 @@ export interface DownloadEvidence extends Evidence {
 export type DownloadProperty = Property<DownloadEvidence>
 
 export const server = 0
+
+/** The interval between full announcements. It must match `period` in the scenario. */
+export const periodMs = 2000
 
 export function downloadEvidence(evidence: Evidence): DownloadEvidence {
   const { parameters, seed } = evidence.run
@@ -78,6 +83,7 @@ export function downloadEvidence(evidence: Evidence): DownloadEvidence {
   return {
     ...evidence,
     ...context,
+    file,
     timeout,
     walk: (visit) =>
       walk(context, new Map(), (nodeEvent) => checkEvent(evidence, nodeEvent.event.number, visit(nodeEvent))),
@@ -181,6 +187,11 @@ export function reportedPiece({ event, detail }: TracedReport): number | undefin
   if (event !== 'piece') return undefined
   const { piece } = fieldsOf(detail)
   return Number.isInteger(piece) ? (piece as number) : -1
+}
+
+export function announcedPieces(message: object): readonly unknown[] {
+  const { pieces } = fieldsOf(message)
+  return Array.isArray(pieces) ? pieces : []
 }
 
 /** Caches successful comparisons, because several properties check the same buffer. */

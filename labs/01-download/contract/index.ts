@@ -1,26 +1,28 @@
 import { bytes, listOf, whole, type RunSpec } from '@peerlab/engine'
-import { Download, randomFile } from '@peerlab/engine/protocols'
 import { act, inject, labContract, leavesMessagesAlone, type Draw } from '@peerlab/engine/judging'
+import { Download, randomFile } from '@peerlab/engine/protocols'
 import { costsAtMost, finishesWithin } from './cost.ts'
-import { announcesEachRound } from './round-properties.ts'
 import { downloadEvidence, type DownloadEvidence, type DownloadProperty } from './evidence.ts'
 import {
+  announcesAtStart,
   announcesNewPieces,
+  announcesOnlyOwned,
   answersRequests,
   avoidsDuplicateRequests,
-  requestsOnlyAnnounced,
   bansMaliciousPeers,
   completes,
   dropsMalformed,
-  reportsSender,
   reportsOnlyVerified,
   reportsPieces,
+  reportsSender,
+  requestsOnlyAnnounced,
   sendsOnlyIntact,
-  announcesAtStart,
-  announcesOnlyOwned,
 } from './properties.ts'
 import { downloadQuestions } from './questions.ts'
-import { keepsPieces, announcesAfterRestart } from './restart-properties.ts'
+import { announcesAfterRestart, keepsPieces } from './restart-properties.ts'
+import { announcesEachRound } from './round-properties.ts'
+import { run, small } from './runs.ts'
+import { searchTarget } from './search.ts'
 import { soak } from './soak.ts'
 
 /** These properties apply to every run of every task. */
@@ -51,7 +53,7 @@ export const contract = labContract<DownloadEvidence>({
   always,
   questions: downloadQuestions,
   soak,
-  fuzzer: (seed) => ({ spec: run(seed, { size: 4, pieces: 6 }) }),
+  fuzzer: searchTarget(always),
   tasks: (draw) => ({
     serve: [{ spec: requestsFromCrashedPeers(draw), properties: [announcesAtStart, answersRequests], together: true }],
     download: [
@@ -111,23 +113,6 @@ export const contract = labContract<DownloadEvidence>({
   }),
 })
 
-/** With these rates, a 1 KiB piece takes 0.5 s from a peer and 0.125 s from the server. */
-const small = { pieceLength: 1, serverUpload: 8, peerUpload: 2 }
-
-/** Defaults to a small file and four neighbors per peer, plus the server. */
-function run(
-  seed: number,
-  parameters: { readonly [name: string]: unknown },
-  actions: RunSpec['actions'] = [],
-): RunSpec {
-  return {
-    scenario: 'file-distribution',
-    seed,
-    parameters: { ...small, pieces: 16, neighbors: 4, timeout: 10_000, duration: 120_000, ...parameters },
-    actions,
-  }
-}
-
 /** Injects requests from crashed peers so that we can observe the server's replies in isolation. */
 function requestsFromCrashedPeers(draw: Draw): RunSpec {
   const piece = draw.integer('piece that is asked for', { usual: 5, from: 0, to: 14 })
@@ -151,7 +136,8 @@ function allDown(peers: number): ReturnType<typeof act>[] {
  */
 function maliciousOffers(draw: Draw): RunSpec {
   const seed = draw.seed('offered by liars')
-  const [pieces, piece] = [4, draw.integer('piece that is swapped', { usual: 1, from: 0, to: 2 })]
+  const pieces = 4
+  const piece = draw.integer('piece that is swapped', { usual: 1, from: 0, to: 2 })
   const file = randomFile({ seed, pieces, pieceLength: 1024 })
   const offer = { type: 'have', pieces: file.map((_, i) => i) }
   return run(seed, { size: 5, pieces, pieceLength: 1, duration: 41_000 }, [

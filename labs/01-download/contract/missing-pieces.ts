@@ -1,6 +1,7 @@
 import { groupBy } from '@peerlab/engine'
-import { ms, plural, violation, who, type Violation, type ViolationFacts } from '@peerlab/engine/judging'
+import { ms, plural, stalledAt, violation, who, type Violation, type ViolationFacts } from '@peerlab/engine/judging'
 import { server, type SentRequest, type DownloadEvidence } from './evidence.ts'
+import { findRoundFault } from './round-properties.ts'
 
 interface MissingPiece {
   readonly node: number
@@ -34,10 +35,7 @@ export function describeRequestBurst({ records }: DownloadEvidence): string | un
     for (const burst of groupBy(requests, ({ peer, event }) => `${peer}/${event}`).values()) {
       if (burst.length <= maxBurstSize) continue
       const { peer, time } = burst[0]!
-      return (
-        `At ${ms(time)}, node ${node} requested ${burst.length} pieces from node ${peer} at once. Those requests may queue up ` +
-        'while other neighbors sit idle.'
-      )
+      return `At ${ms(Math.round(time))}, node ${node} requested ${burst.length} pieces from node ${peer} at once.`
     }
   }
   return undefined
@@ -51,23 +49,27 @@ function holders({ run, records }: DownloadEvidence, node: number, piece: number
 
 /** Points to the first reply since the offer after which the node left that neighbor idle for a long time. */
 function describeIdleNeighbor(
-  { trace, timeout }: DownloadEvidence,
+  { trace, timeout, run }: DownloadEvidence,
   requests: readonly SentRequest[],
   offer: { readonly peer: number; readonly event: number },
 ): Partial<ViolationFacts> | undefined {
   const toPeer = requests.filter(({ peer }) => peer === offer.peer)
   for (const [i, { piece, answer }] of toPeer.entries()) {
     const next = toPeer[i + 1]
-    if (answer === undefined || answer < offer.event || next === undefined) continue
-    const idleMs = next.time - trace.event(answer).time
+    if (answer === undefined || answer < offer.event) continue
+    const { node, time } = trace.event(answer)
+    const idleMs = (next?.time ?? run.session.simulation.now) - time
     if (idleMs < timeout / 2) continue
     return {
-      note: `After piece ${piece} arrived, it left node ${offer.peer} idle for ${ms(idleMs)}.`,
-      cause: "Does a reply clear that neighbor's pending request, and start the next one?",
-      at: next.event,
+      should: `Node ${node} should ask node ${offer.peer} for another piece once piece ${piece} arrives`,
+      but:
+        next === undefined ? 'it never asked that peer again' : `it left that peer idle for ${ms(Math.round(idleMs))}`,
+      at: answer,
       packet: { to: offer.peer, message: 'request' },
-      related: [answer],
-      mark: `${ms(idleMs)} later`,
+      mark: undefined,
+      note: undefined,
+      method: undefined,
+      state: ['pending', 'request', 'flight'],
     }
   }
   return undefined
@@ -91,18 +93,15 @@ function whyMissing(evidence: DownloadEvidence, { node, piece }: MissingPiece): 
   )
   const [offer] = offers
   if (offer !== undefined) {
-    const isOnlyZeroMissing = piece === 0 && record.owned.size === evidence.pieces - 1
     return violation('download/never-requested', {
       should: `Node ${node} should download piece ${piece}, which node ${offer.peer} announced`,
       but: 'it never requested that piece',
-      note: `It sent ${plural(record.requests.length, 'request')}, and ended with ${record.owned.size} of ${evidence.pieces} pieces.`,
+      note: `It downloaded ${record.owned.size} of the other ${evidence.pieces - 1} pieces.`,
       at: offer.event,
-      cause: isOnlyZeroMissing
-        ? 'Only piece 0 is missing. Does a test such as `!piece` treat 0 as no piece?'
-        : undefined,
       mark: `piece ${piece} never requested`,
       method: null,
-      ...describeIdleNeighbor(evidence, record.requests, offer),
+      // A node that gets all the other pieces is skipping this one, not neglecting the neighbor.
+      ...(record.owned.size < evidence.pieces - 1 && describeIdleNeighbor(evidence, record.requests, offer)),
     })
   }
   const [holder] = holders(evidence, node, piece)
@@ -112,10 +111,11 @@ function whyMissing(evidence: DownloadEvidence, { node, piece }: MissingPiece): 
       but: `no honest, running neighbor has reported it${describeServerCrash(evidence)}`,
     })
   }
+  const roundFault = findRoundFault(evidence, holder)
+  if (roundFault !== undefined) return roundFault
   return violation('download/never-announced', {
     should: `Node ${node} should learn that node ${holder} has piece ${piece}`,
     but: 'it never received an announcement',
-    cause: 'A have message can be lost. Do you announce all of your pieces in each round?',
     at: evidence.records.get(holder)!.owned.get(piece),
     mark: `has piece ${piece}`,
     neglected: { node, mark: 'never learns' },
@@ -124,7 +124,7 @@ function whyMissing(evidence: DownloadEvidence, { node, piece }: MissingPiece): 
 }
 
 function whyNotAnswered(evidence: DownloadEvidence, node: number, request: SentRequest): Violation {
-  const { run, timeout, records, sent } = evidence
+  const { run, timeout, records } = evidence
   const { now } = run.session.simulation
   const { piece, peer } = request
   if (request.answer !== undefined) {
@@ -132,7 +132,6 @@ function whyNotAnswered(evidence: DownloadEvidence, node: number, request: SentR
     return violation('download/retry-after-bad-reply', {
       should: `Node ${node} should request piece ${piece} again after ${reply} from ${who(peer)}`,
       but: 'it never retried',
-      cause: 'Does the piece still count as in flight?',
       at: request.answer,
       mark: 'never retried',
       related: [request.event],
@@ -147,43 +146,42 @@ function whyNotAnswered(evidence: DownloadEvidence, node: number, request: SentR
   if (now - request.time < 2 * timeout) {
     if (crashMs === undefined) {
       return violation('download/unfinished', {
-        should: `Node ${node} should finish the download within ${ms(now)}`,
+        should: `Node ${node} should finish the download within ${ms(Math.round(now))}`,
         but: `it was still waiting for piece ${piece} from ${who(peer)}`,
         cause: describeRequestBurst(evidence),
         ...lastRequest,
         method: null,
       })
     }
+    const { requests, offers } = records.get(node)!
+    const attempts = requests.filter((each) => each.peer === peer && each.time > crashMs)
+    const alternatives = holders(evidence, node, piece).filter((holder) => offers.get(holder)?.has(piece))
     return violation('download/failover', {
-      should: `Node ${node} should get piece ${piece} from a running peer`,
-      but: `it was still asking ${who(peer)}, which crashed at ${ms(crashMs)}`,
-      cause: 'Do you try a different peer when a request times out?',
+      should: `Node ${node} should ask ${alternatives[0] === undefined ? 'another peer' : who(alternatives[0])} for piece ${piece} after a timeout`,
+      but: `it sent ${plural(attempts.length, 'request')} to ${who(peer)}, which had crashed`,
+      related: [attempts.at(-2)?.event],
       ...lastRequest,
-      method: 'onTimer',
+      mark: 'same silent peer',
+      method: null,
     })
   }
-  const lastAnnouncement = sent.findLast(
-    ({ from, to, message }) => from === peer && to === node && message.type === 'have',
-  )
-  const cause =
-    crashMs === undefined && lastAnnouncement !== undefined && now - lastAnnouncement.time > maxSilenceMs
-      ? `Node ${peer} hasn't sent it a have message since ${ms(lastAnnouncement.time)}. Do you send one in each round?`
-      : `Do you retry a request after ${timeout} ms?`
+  const timers = [...evidence.trace.events()].filter((event) => event.kind === 'timer' && event.node === node)
+  const rounds = timers.filter(({ time }) => time >= request.time + timeout)
+  // A node may wait for a silent peer's next round before it retries, so that peer's rounds matter too.
+  const roundFault = findRoundFault(evidence, rounds.length === 0 ? node : peer)
+  if (roundFault !== undefined) return roundFault
   return violation('download/retry', {
     should: `Node ${node} should request piece ${piece} again after ${who(peer)} ${crashMs === undefined ? "didn't answer" : 'crashed'}`,
     but: 'it never retried',
-    cause,
-    ...lastRequest,
-    method: 'onTimer',
+    related: [request.event],
+    ...stalledAt(evidence, node),
+    ...(rounds[0] && { at: rounds[0].number, mark: 'timed out, but not retried', about: { piece } }),
   })
 }
 
-/** A node that announces to one random neighbor per round will have reached every neighbor within this time. */
-const maxSilenceMs = 100_000
-
 function describeServerCrash(evidence: DownloadEvidence): string {
   const crashMs = crashTimeOf(evidence, server)
-  return crashMs === undefined ? '' : `, and the server crashed at ${ms(crashMs)}`
+  return crashMs === undefined ? '' : `, and the server crashed at ${ms(Math.round(crashMs))}`
 }
 
 /** Returns undefined if the node is running, because an earlier crash doesn't explain a missing piece. */

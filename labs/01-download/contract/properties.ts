@@ -1,38 +1,52 @@
-import { ms, names, plural, show, violation, who } from '@peerlab/engine/judging'
+import type { Address } from '@peerlab/engine'
+import { ms, nodeAt, plural, show, violation, who } from '@peerlab/engine/judging'
+import {
+  checkAccepted,
+  checkRestored,
+  describeAnnouncements,
+  describeCorruptPiece,
+  describeOpenRequest,
+} from './diagnosis.ts'
 import { reportedPiece, server, type SentRequest, type DownloadProperty, type NodeEvent } from './evidence.ts'
 import { explainMissingPiece } from './missing-pieces.ts'
 
 export const reportsOnlyVerified: DownloadProperty = {
   title: 'a node reports a piece only after receiving it and verifying its hash',
-  check: ({ walk, pieces, isIntact }) =>
-    walk(({ event, node, record, message, reports }) => {
+  check: (evidence) =>
+    evidence.walk((nodeEvent) => {
+      const { pieces, isIntact, run } = evidence
+      const { event, node, record, message, reports } = nodeEvent
       for (const report of reports) {
         const piece = reportedPiece(report)
         if (piece === undefined || record.received.has(piece) || record.ownedBeforeRestart.has(piece)) continue
         const isCorrupt = message?.type === 'piece' && message.piece === piece && !isIntact(piece, message.data)
         if (piece >= pieces) {
+          const peer = run.session.simulation.addresses.nodeOf(piece as Address)
           return violation('download/piece-out-of-range', {
             should: `Node ${node} should report only pieces 0 to ${pieces - 1}`,
-            but: `it reported piece ${piece}`,
+            but: peer < 0 ? `it reported piece ${piece}` : `it reported node ${peer}'s address as a piece index`,
+            // The index may have been saved wrongly or loaded wrongly.
+            method: event.kind === 'restart' ? null : undefined,
             report,
           })
         }
         if (isCorrupt) {
-          const other = [...Array(pieces).keys()].find((index) => isIntact(index, message.data))
           return violation('download/verify-hash', {
             should: `Node ${node} should accept piece ${piece} only if its hash matches`,
-            but: `it reported a corrupt copy from node ${event.peer}`,
-            note: other === undefined ? undefined : `The data is that of piece ${other}.`,
-            cause: `Do you compare every byte of sha256(data) with options.hashes[${piece}] before you accept it?`,
+            but: `it accepted a corrupt copy from node ${event.peer}`,
+            ...describeCorruptPiece(evidence, nodeEvent, message),
+            // The fault is in the hash check, which may be far from the report.
+            method: null,
             report,
             mark: 'corrupt piece',
+            state: [],
           })
         }
         if (event.kind === 'restart') {
           return violation('download/store-only-verified', {
             should: `Node ${node} should reload only pieces that it had verified before the crash`,
             but: `it also reported piece ${piece}`,
-            cause: 'Do you store only verified pieces, each with its index?',
+            method: null,
             report,
             about: { piece },
           })
@@ -82,9 +96,12 @@ export const announcesOnlyOwned: DownloadProperty = {
         return violation('download/announce-only-owned', {
           should: `Node ${node} should announce only pieces that it has`,
           but: `it announced piece ${piece} without having received a valid copy`,
+          note:
+            pieces.length > 1
+              ? `It listed ${pieces.length} pieces, and had received ${record.received.size}.`
+              : undefined,
+          fields: ['pieces'],
           mark: `lacks piece ${piece}`,
-          cause:
-            'The list may come from the wrong collection, or from a module-level or static variable, which all nodes share.',
           packet: { message },
         })
       }
@@ -108,6 +125,9 @@ export const announcesAtStart: DownloadProperty = {
         should: `Node ${server} should announce all ${pieces} pieces to every neighbor at startup`,
         but: `it announced ${plural(announced.size, 'piece')} to node ${peer}`,
         at: 1,
+        mark: 'incomplete list',
+        fields: ['pieces'],
+        method: 'onStart',
         packet: { to: peer, message: 'have' },
       })
     }
@@ -118,7 +138,8 @@ export const announcesAtStart: DownloadProperty = {
 export const answersRequests: DownloadProperty = {
   title: 'a node serves requests for the pieces it has',
   check: ({ walk, sent, run, timeout }) =>
-    walk(({ event, node, record, message }) => {
+    walk((nodeEvent) => {
+      const { event, node, record, message } = nodeEvent
       const { peer, time, number } = event
       if (message?.type !== 'request' || !record.owned.has(message.piece) || record.malicious.has(peer))
         return undefined
@@ -131,13 +152,16 @@ export const answersRequests: DownloadProperty = {
       if (sent.some((packet) => packet.cause >= number && packet.time <= time + timeout && carriesPiece(packet)))
         return undefined
       const earlier = sent.findLast((packet) => packet.cause < number && carriesPiece(packet))
+      const rejection = checkAccepted(nodeEvent)
+      if (rejection !== undefined) return rejection
       return violation('download/serve-requests', {
         should: `Node ${node} should answer node ${peer}'s request for piece ${message.piece}`,
-        but: `it didn't send that piece within ${ms(timeout)}`,
+        but: "it didn't send that piece",
         note: earlier
           ? `It had sent that piece to node ${peer} before, but a reply can be lost.`
-          : `Node ${node} ${node === server ? 'started with' : 'had reported'} that piece.`,
+          : `Node ${node} ${node === server ? 'started with' : 'had downloaded'} that piece.`,
         related: [earlier?.cause ?? record.owned.get(message.piece)],
+        state: ['piece'],
         packet: { to: peer, message: { type: 'piece', piece: message.piece } },
       })
     }),
@@ -154,11 +178,17 @@ export const reportsPieces: DownloadProperty = {
       )
       if (!wasRequested || record.malicious.has(event.peer) || reports.some((each) => reportedPiece(each) === piece))
         return undefined
+      const isBanned = reports.some((report) => report.event === 'banned')
       return violation('download/report-piece', {
-        should: `Node ${node} should report piece ${piece} when a valid copy arrives from node ${event.peer}`,
-        but: "it didn't report that piece",
-        cause: 'Does your hash check reject valid data? Compare the bytes, because === compares arrays by identity.',
+        should: `Node ${node} should report piece ${piece}, whose hash is correct`,
+        but: isBanned ? 'it banned the sender instead' : "it didn't report that piece",
         report: 'piece',
+        ...(isBanned && {
+          note: `sha256(data) has the same bytes as options.hashes[${piece}].`,
+          report: 'banned',
+          mark: 'honest peer',
+          state: [],
+        }),
       })
     }),
 }
@@ -178,14 +208,12 @@ export function reportsSender(kind: 'message' | 'restart'): DownloadProperty {
         for (const report of event.kind === kind ? reports : []) {
           const { piece, peer } = (report.detail ?? {}) as { readonly piece?: number; readonly peer?: unknown }
           if (report.event !== 'piece' || peer === run.session.simulation.addresses.addressOf(sender)) continue
+          const named = nodeAt({ run }, peer)
           return violation('download/report-sender', {
             should: `Node ${node} should report ${source} as the peer for piece ${piece}`,
-            but: `it reported the peer as ${show(peer)}`,
-            comparison: {
-              name: 'peer',
-              expected: show(run.session.simulation.addresses.addressOf(sender)),
-              actual: show(peer),
-            },
+            but: `it reported the peer as ${named < 0 ? show(peer) : who(named)}`,
+            fields: ['peer'],
+            state: [],
             report,
             mark: 'wrong peer',
           })
@@ -210,7 +238,8 @@ export const requestsOnlyAnnounced: DownloadProperty = {
             but: `it requested piece ${piece}, which it ${node === server ? 'started with' : 'had already reported'}`,
             packet,
             mark: 'already has it',
-            related: [record.owned.get(piece)],
+            related: node === server ? [] : [record.owned.get(piece)],
+            state: ['piece'],
           })
         }
         return violation('download/request-only-announced', {
@@ -219,6 +248,7 @@ export const requestsOnlyAnnounced: DownloadProperty = {
           note: `No valid have message from ${who(peer)} had listed that piece.`,
           packet,
           mark: 'never announced',
+          method: null,
           about: { piece },
         })
       }
@@ -228,32 +258,27 @@ export const requestsOnlyAnnounced: DownloadProperty = {
 
 export const avoidsDuplicateRequests: DownloadProperty = {
   title: "a node doesn't request a piece that's already in flight",
-  check: ({ walk, timeout }) =>
-    walk((nodeEvent) => {
-      const { event, node, record } = nodeEvent
+  check: (evidence) =>
+    evidence.walk((nodeEvent) => {
+      const { event, record } = nodeEvent
       const requests = [...record.requests]
       for (const request of requestsOf(nodeEvent)) {
         const open = requests.find(
           (earlier) =>
             earlier.piece === request.piece &&
             earlier.answer === undefined &&
-            isInFlight(earlier, event.time, timeout) &&
+            isInFlight(earlier, event.time, evidence.timeout) &&
             !record.malicious.has(earlier.peer),
         )
         requests.push(request)
         if (open === undefined) continue
         const since = event.time - open.time
+        const source = request.peer === open.peer ? '' : `, from ${who(request.peer)}`
         return violation('download/duplicate-request', {
-          should: `Node ${node} should wait ${ms(timeout)} (options.timeout) for piece ${request.piece}`,
-          but: `it requested that piece again ${since === 0 ? 'immediately' : `after ${ms(since)}`}`,
-          note: `Its request to node ${open.peer} at ${ms(open.time)} had no reply yet.`,
-          cause:
-            since === 0
-              ? undefined
-              : `Does it stay pending until ${ms(open.time + timeout)}, its send time plus the timeout?`,
+          ...describeOpenRequest(evidence, nodeEvent, open),
+          but: `it requested that piece again ${since === 0 ? 'immediately' : `after ${ms(Math.round(since))}`}${source}`,
           nodes: [open.peer],
           related: [open.event],
-          forgot: { piece: request.piece },
           packet: { to: request.peer, message: { type: 'request', piece: request.piece } },
           mark: 'requested again',
         })
@@ -272,13 +297,12 @@ export const bansMaliciousPeers: DownloadProperty = {
       const corruptReply = trace.event(record.malicious.get(repeated.peer)!)
       const elapsed = repeated.time - corruptReply.time
       return violation('download/ban-malicious', {
-        should: `Node ${node} should ban node ${repeated.peer} for sending a corrupt piece`,
-        but: `it sent that peer another request ${elapsed === 0 ? 'immediately' : `${ms(elapsed)} later`}`,
+        should: `Node ${node} should stop asking node ${repeated.peer}, which sent a corrupt piece`,
+        but: `it sent that peer another request ${elapsed === 0 ? 'immediately' : `${ms(Math.round(elapsed))} later`}`,
         related: [corruptReply.number],
         forgot: elapsed > 0 ? { node: repeated.peer } : undefined,
         packet: { to: repeated.peer, message: { type: 'request', piece: repeated.piece } },
         mark: 'to a malicious peer',
-        cause: 'Do you record the ban, and check it before you accept an announcement or send a request?',
         method: null,
       })
     }),
@@ -288,7 +312,8 @@ const maxAnnounceDelayMs = 3000
 
 export const announcesNewPieces: DownloadProperty = {
   title: 'a node announces each new piece to its neighbors',
-  check({ run, records, sent, trace }) {
+  check(evidence) {
+    const { run, records, sent, trace } = evidence
     const { simulation } = run.session
     const announced = new Map<string, number>()
     for (const { from, to, time, message } of sent) {
@@ -310,8 +335,9 @@ export const announcesNewPieces: DownloadProperty = {
         )
         if (unaware.length === 0) continue
         return violation('download/announce-new-piece', {
-          should: `Node ${node} should announce piece ${piece} as soon as it arrives`,
-          but: `it didn't tell ${names(unaware)} within ${ms(maxAnnounceDelayMs)}`,
+          should: `Node ${node} should announce piece ${piece} to node ${unaware[0]} when it arrives`,
+          but: describeAnnouncements(evidence, at, piece),
+          state: [],
           at,
           packet: { to: unaware[0], message: { type: 'have', pieces: [piece] } },
         })
@@ -323,22 +349,22 @@ export const announcesNewPieces: DownloadProperty = {
 
 export const completes: DownloadProperty = {
   title: 'every running peer completes the download',
-  check: explainMissingPiece,
+  check(evidence) {
+    const symptom = explainMissingPiece(evidence)
+    // An injected fault can interrupt a handler, which would look like one of the bugs below.
+    if (symptom === undefined || evidence.run.faults?.hits.length) return symptom
+    // A missing piece shows only at the end of the run, so an earlier fault explains it better.
+    return evidence.walk(checkAccepted) ?? evidence.walk(checkRestored) ?? answersRequests.check(evidence) ?? symptom
+  },
 }
 
 /** Also checks the converse: a well-formed message must not be reported as malformed. */
 export const dropsMalformed: DownloadProperty = {
   title: 'a malformed message is reported and has no other effect',
   check: ({ walk }) =>
-    walk(({ event, message }) => {
-      if (event.kind !== 'message') return undefined
-      if (message === undefined) return { rejects: true }
-      return {
-        rule: 'download/accept-valid',
-        neverReports: 'malformed',
-        should: `accept a valid ${message.type} message`,
-        note: 'An empty list is valid, and piece indexes start at 0.',
-      }
+    walk((nodeEvent) => {
+      if (nodeEvent.event.kind !== 'message') return undefined
+      return nodeEvent.message === undefined ? { rejects: true } : checkAccepted(nodeEvent)
     }),
 }
 

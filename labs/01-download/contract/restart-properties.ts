@@ -1,5 +1,6 @@
-import { fieldsOf, plural, violation } from '@peerlab/engine/judging'
-import type { DownloadProperty } from './evidence.ts'
+import { plural, violation } from '@peerlab/engine/judging'
+import { checkRestored } from './diagnosis.ts'
+import { announcedPieces, type DownloadProperty } from './evidence.ts'
 import { requestsOf } from './properties.ts'
 
 export const keepsPieces: DownloadProperty = {
@@ -9,13 +10,14 @@ export const keepsPieces: DownloadProperty = {
       const { event, node, record } = nodeEvent
       const repeated = requestsOf(nodeEvent).find(({ piece }) => record.ownedBeforeRestart.has(piece))
       if (repeated === undefined) return undefined
+      const badRestart = walk(checkRestored)
+      if (badRestart !== undefined) return badRestart
       const restart = [...trace.events()].findLast(
         (each) => each.kind === 'restart' && each.node === node && each.number <= event.number,
       )
       return violation('download/keep-pieces', {
         should: `Node ${node} should keep its ${plural(record.ownedBeforeRestart.size, 'piece')} through a crash`,
         but: `it requested piece ${repeated.piece}, which it had before restarting`,
-        cause: 'Do you save every verified piece to host.storage, and load them all in onStart?',
         related: [restart?.number],
         method: null,
         packet: { to: repeated.peer, message: { type: 'request', piece: repeated.piece } },
@@ -28,7 +30,7 @@ export const keepsPieces: DownloadProperty = {
 export const announcesAfterRestart: DownloadProperty = {
   title: 'a restarted peer announces its pieces to every neighbor',
   check: ({ walk, run }) =>
-    walk(({ event: { kind }, node, record, sent }) => {
+    walk(({ event: { kind }, node, record, sent, reports }) => {
       if (kind !== 'restart' || record.ownedBeforeRestart.size === 0) return undefined
       const notified = new Set(
         sent
@@ -37,15 +39,19 @@ export const announcesAfterRestart: DownloadProperty = {
       )
       const skipped = [...run.session.simulation.topology.neighbors(node)].find((peer) => !notified.has(peer))
       if (skipped === undefined) return undefined
+      const isEmpty = sent.some(({ to, message }) => to === skipped && message.type === 'have')
       return violation('download/announce-after-restart', {
         should: `Node ${node} should announce its ${plural(record.ownedBeforeRestart.size, 'saved piece')} to every neighbor`,
-        but: `it restarted and announced nothing to node ${skipped}`,
+        but: isEmpty
+          ? `it sent node ${skipped} an empty list`
+          : `it restarted and announced nothing to node ${skipped}`,
         packet: { to: skipped, message: 'have' },
+        mark: 'empty list',
+        background: false,
+        // The state after the handler may have pieces that weren't loaded yet when the list was sent.
+        state: isEmpty ? [] : ['piece', 'storage'],
+        // Reported pieces were saved correctly, so the fault is in the restart.
+        method: reports.some(({ event }) => event === 'piece') ? 'onStart' : null,
       })
     }),
-}
-
-function announcedPieces(message: object): readonly unknown[] {
-  const { pieces } = fieldsOf(message)
-  return Array.isArray(pieces) ? pieces : []
 }

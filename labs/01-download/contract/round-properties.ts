@@ -1,15 +1,13 @@
 import type { Millis, TracedEvent } from '@peerlab/engine'
 import { ms, plural, violation, who, type SentPacket, type Violation } from '@peerlab/engine/judging'
 import { isDownloadMessage } from '@peerlab/engine/protocols'
-import { server, type DownloadProperty } from './evidence.ts'
-
-/** The interval between full announcements. It must match `period` in the scenario. */
-const periodMs = 2000
+import { periodMs, server, type DownloadEvidence, type DownloadProperty } from './evidence.ts'
 
 /** Assumes that no other node is online, so every `have` after startup is a periodic announcement. */
 export const announcesEachRound: DownloadProperty = {
   title: 'a node announces all of its pieces to one random neighbor in each round',
-  check({ run, sent, trace, pieces }) {
+  check(evidence) {
+    const { run, sent, trace, pieces } = evidence
     const { now } = run.session.simulation
     const announcements = sent.filter(
       ({ from, time, message }) => from === server && time > 0 && message.type === 'have',
@@ -21,6 +19,8 @@ export const announcesEachRound: DownloadProperty = {
     )
     const isRandom = new Set(announcements.map(({ to }) => to)).size > 1
     if (Math.abs(announcements.length - expectedCount) <= 1 && areComplete && isRandom) return undefined
+    const fault = findRoundFault(evidence, server)
+    if (fault !== undefined) return fault
     const detail = !areComplete
       ? ', some of them incomplete'
       : isRandom || announcements.length < 2
@@ -28,7 +28,7 @@ export const announcesEachRound: DownloadProperty = {
         : `, all to ${who(announcements[0]!.to)}`
     return violation('download/announce-each-round', {
       should: `Node ${server} should announce all pieces to one random neighbor every ${periodMs} ms (options.period)`,
-      but: `it sent ${plural(announcements.length, 'have message')} in ${ms(now)}${detail}`,
+      but: `it sent ${plural(announcements.length, 'have message')} in ${ms(Math.round(now))}${detail}`,
       method: 'onTimer',
       related: [announcements.at(-2)?.cause],
       mark: `last of ${announcements.length}`,
@@ -38,8 +38,75 @@ export const announcesEachRound: DownloadProperty = {
   },
 }
 
+/** Even with two neighbors, a random choice repeats this often less than once in 2000 runs. */
+const minRoundsToCompare = 12
+
+/** Finds what's wrong with a node's rounds since it last started: their timer, their announcement, or its receiver. */
+export function findRoundFault({ run, trace, sentBy, records }: DownloadEvidence, node: number): Violation | undefined {
+  const { now, topology } = run.session.simulation
+  const events = [...trace.events()].filter((event) => event.node === node)
+  const start = events.findLast(({ kind }) => kind === 'start' || kind === 'restart')
+  if (start === undefined || !records.get(node)?.owned.size) return undefined
+  const timers = events.filter(({ kind, number }) => kind === 'timer' && number > start.number)
+  const last = timers.at(-1) ?? start
+  const rounds = timers.flatMap(({ number }) => sentBy(number).find(({ message }) => message.type === 'have') ?? [])
+  const gapMs = rounds.length < 2 ? periodMs : (rounds.at(-1)!.time - rounds[0]!.time) / (rounds.length - 1)
+  const isOffSchedule = gapMs < periodMs / 1.5 || gapMs > periodMs * 1.5
+  if (isOffSchedule || now - last.time > 2 * periodMs) {
+    return violation('download/round-timer', {
+      should: `Node ${node} should start a round every ${periodMs} ms (options.period)`,
+      timer: true,
+      fields: [],
+      ...(isOffSchedule
+        ? {
+            but: `its rounds were ${ms(Math.round(gapMs))} apart`,
+            at: rounds[1]!.cause,
+            mark: gapMs < periodMs ? 'too early' : 'too late',
+          }
+        : {
+            but: `no timer fired for the next ${ms(Math.round(now - last.time))}`,
+            at: last.number,
+            due: last.time + periodMs,
+            packet: 'have',
+          }),
+    })
+  }
+  const firstPiece = Math.min(...records.get(node)!.owned.values())
+  const timer = timers.find(({ number }) => number > firstPiece)
+  if (rounds.length === 0 && timer !== undefined) {
+    return violation('download/silent-round', {
+      should: `Node ${node} should announce its pieces to a random neighbor in every round`,
+      but: 'no round sent a have message',
+      at: timer.number,
+      packet: { to: topology.neighbors(node)[0], message: 'have' },
+      state: [],
+    })
+  }
+  const skipped = topology.neighbors(node).find((peer) => peer !== rounds[0]?.to)
+  const receivers = new Set(
+    rounds.flatMap(({ cause }) =>
+      sentBy(cause)
+        .filter(({ message }) => message.type === 'have')
+        .map(({ to }) => to),
+    ),
+  )
+  if (rounds.length < minRoundsToCompare || skipped === undefined || receivers.size > 1) return undefined
+  return violation('download/random-announcement', {
+    should: `Node ${node} should announce to a random neighbor in each round`,
+    but: `it chose ${who(rounds[0]!.to)} in all ${rounds.length} rounds`,
+    at: rounds[1]!.cause,
+    packet: rounds[1],
+    related: [rounds[0]!.cause],
+    mark: 'same neighbor',
+    blamesCaller: true,
+    neglected: { node: skipped, mark: 'never chosen' },
+    fields: [],
+    state: [],
+  })
+}
+
 /** Leaves room for a solution that adds jitter to its rounds. */
-const maxRoundGapMs = 3 * periodMs
+export const maxRoundGapMs = 3 * periodMs
 
 /** Unlike {@link announcesEachRound}, this holds in runs in which the server restarts. */
 export const keepsAnnouncing: DownloadProperty = {
@@ -51,7 +118,7 @@ export const keepsAnnouncing: DownloadProperty = {
         ? undefined
         : violation('download/keep-announcing', {
             should: `Node ${server} should announce all ${pieces} pieces every ${periodMs} ms (options.period)`,
-            but: `it sent no full list between ${ms(last.time)} and ${ms(now)}`,
+            but: `it sent no full list between ${ms(Math.round(last.time))} and ${ms(Math.round(now))}`,
             timer: true,
             at: last.number,
             mark: 'no full list after this',

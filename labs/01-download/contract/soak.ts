@@ -113,9 +113,9 @@ export function soak(draw: Draw) {
     .wait(4 * maxMsPerPiece)
     .add({ ...once, operation: [['crash', { node: server }]] })
     .wait(1000)
-    .run(askPeer(0), 1100, 10, () => 'Do you limit how often a piece is served?')
+    .run(askPeer(0), 1100, 10, () => 'This test requests the same piece over and over.')
   for (const idle of [0.2 * longUptime, 0.8 * longUptime])
-    seeding.wait(idle).run(askPeer('$n%4'), 4, 10, () => 'Do you discard pieces after some time?')
+    seeding.wait(idle).run(askPeer('$n%4'), 4, 10, () => 'This test requests pieces after a long idle period.')
   // A finished download ends with its last action, so this one leaves time for the replies.
   seeding.wait(requests.settle).add({ ...once, operation: askPeer(0) })
 
@@ -135,7 +135,7 @@ export function soak(draw: Draw) {
     every: 10,
     n: 0,
     by: -1,
-    note: () => 'Does a ban end after a number of messages?',
+    note: () => 'In this test, a banned peer keeps sending messages.',
   })
 
   return {
@@ -170,7 +170,7 @@ export function soak(draw: Draw) {
         ...outage(
           new Schedule().restartAt(time - 10_000, [lastPeer]),
           8,
-          "The clock had reached a value that doesn't fit in 32 bits. Do you truncate a time?",
+          "The clock had reached a value that doesn't fit in 32 bits.",
         ),
         control: outage(new Schedule().restartAt(2000, [lastPeer]), 8, 'The node had just restarted').phases,
       })),

@@ -1,5 +1,6 @@
 import { fieldsOf, ms, plural, violation, who, type SentPacket } from '@peerlab/engine/judging'
 import type { Address } from '@peerlab/engine'
+import { findForgottenPeer } from './diagnosis.ts'
 import type { DiscoveryProperty } from './evidence.ts'
 
 /** Both ends have to agree that a connection is closed. */
@@ -13,6 +14,7 @@ export const endsWithBye: DiscoveryProperty = {
           reports: { name: 'disconnected', fields: { peer: run.session.simulation.addresses.addressOf(peer) } },
           rule: 'discovery/close-on-bye',
           should: `report 'disconnected' when node ${peer} sends bye`,
+          state: ['conn'],
         },
     ),
 }
@@ -32,6 +34,9 @@ export const handlesSimultaneousDial: DiscoveryProperty = {
         neverSends: { to: peer, message: 'bye' },
         should: 'ignore a welcome from a peer that is already connected',
         related: [connection.event],
+        mark: 'already connected',
+        fields: [],
+        state: [],
       }
     }),
 }
@@ -71,7 +76,9 @@ function variesInOrder([first = [], ...others]: readonly (readonly Address[])[])
 
 export const sharesRandomSample: DiscoveryProperty = {
   title: 'a node shares a random sample of its addresses',
-  check({ walk, nodeAt, options: { maxShared } }) {
+  check(evidence) {
+    const { walk, nodeAt } = evidence
+    const { maxShared } = evidence.options
     const lists = new Map<number, (readonly Address[])[]>()
     return walk(({ event, node, nodeState, sent }) => {
       // We can detect a bias only if the node has more addresses than fit in one list.
@@ -83,17 +90,20 @@ export const sharesRandomSample: DiscoveryProperty = {
       const distinct = new Set(fullLists.flat())
       // The requester is excluded from each list, so even a fixed prefix can cover maxShared + 1 addresses.
       if (fullLists.length < minListsToCompare || distinct.size > maxShared + 1) return undefined
+      const forgotten = variesInOrder(fullLists) ? findForgottenPeer(evidence) : undefined
+      if (forgotten !== undefined) return forgotten
       const shared = [...distinct].map((address) => nodeAt(address))
       const omitted = [...nodeState.confirmedPeers].find((peer) => peer !== event.peer && !shared.includes(peer))!
       return violation('discovery/random-sample', {
         should: `Node ${node} should share a random sample of its ${nodeState.confirmedPeers.size} verified peers`,
         but: `its ${fullLists.length} lists covered only ${distinct.size} addresses`,
-        cause: 'Do you always take the first few, instead of calling host.random.sample?',
+        note: 'The addresses always came in the same order.',
         packet: sent.find(({ message }) => listIn(message).length > 0),
-        mark: 'same addresses',
+        mark: 'not a random sample',
+        state: [],
         ...(variesInOrder(fullLists) && {
-          cause: `Their order varies, but none has node ${omitted}. Is that peer still verified, and among those you sample from?`,
-          forgot: { node: omitted },
+          note: `Their order varies, but none has node ${omitted}.`,
+          about: { node: omitted },
           method: null,
         }),
       })
@@ -122,18 +132,20 @@ export const waitsForIdleTimeout: DiscoveryProperty = {
         if (idleMs < silence - 1) {
           return violation('discovery/idle-timeout', {
             should: `Node ${node} should keep an idle peer for ${ms(silence)} (options.silence)`,
-            but: `it dropped node ${peer} after ${ms(idleMs)} of idle time and ${plural(pings, 'ping')}`,
+            but: `it dropped node ${peer} after ${ms(Math.round(idleMs))} of idle time and ${plural(pings, 'ping')}`,
             report: { event: name, detail },
             mark: 'too early',
+            blamesCaller: true,
             nodes: [peer],
           })
         }
         return violation('discovery/ping-every-round', {
           should: `Node ${node} should ping an idle peer every round`,
-          but: `it dropped node ${peer} after ${ms(idleMs)} of idle time and ${plural(pings, 'ping')}`,
+          but: `it dropped node ${peer} after ${ms(Math.round(idleMs))} of idle time and ${plural(pings, 'ping')}`,
           note: `Pings start after ${ms(silence / 3)} of idle time, and any of them can be lost.`,
           report: { event: name, detail },
           mark: 'too few pings',
+          blamesCaller: true,
           nodes: [peer],
         })
       }
@@ -153,7 +165,9 @@ export const persistsOnlyVerified: DiscoveryProperty = {
       return violation('discovery/save-only-verified', {
         should: `Node ${node} should save only verified addresses`,
         but: `after restarting it dialed ${who(dial.to)}, which had never sent it a packet`,
-        note: "That address wasn't in any list that it had requested since the restart.",
+        background: false,
+        fields: [],
+        state: ['storage'],
         related: [restarted.get(node)],
         method: null,
         packet: dial,

@@ -1,7 +1,8 @@
-import { violation } from '@peerlab/engine/judging'
+import { violation, type ViolationFacts } from '@peerlab/engine/judging'
 import { groupBy } from '@peerlab/engine'
-import { type DiscoveryProperty } from './evidence.ts'
+import type { DiscoveryEvidence, DiscoveryProperty } from './evidence.ts'
 import { outgoingOf } from './properties.ts'
+import { countConnections } from './stalls.ts'
 
 /** @param maxPackets the packet budget per outbound connection */
 export function costsAtMost(maxPackets: number): DiscoveryProperty {
@@ -19,17 +20,29 @@ export function costsAtMost(maxPackets: number): DiscoveryProperty {
         should: `Each outbound connection should cost at most ${maxPackets} packets`,
         but: `it cost ${value.toFixed(2)} on average`,
         note: `${connections} connections took ${total} packets (${parts}).`,
-        cause:
-          (counts.get('get-peers')?.length ?? 0) > total / 3
-            ? 'Do nodes keep asking for addresses once they have enough connections?'
-            : undefined,
+        ...traceNeedlessRequests(evidence, total - maxPackets * connections),
       })
     },
     measure: (evidence) => ({ name: 'Packets per connection', value: costOf(evidence).value, limit: maxPackets }),
   }
 }
 
-function costOf(evidence: Parameters<DiscoveryProperty['check']>[0]) {
+/** Blames the requests of nodes that needed no more peers, if they and their replies are most of the excess packets. */
+function traceNeedlessRequests(
+  { walk, options: { target } }: DiscoveryEvidence,
+  excess: number,
+): Partial<ViolationFacts> {
+  let needless = 0
+  walk(({ nodeState, sent }) => {
+    if (countConnections(nodeState).outbound >= target)
+      needless += sent.filter(({ message }) => message.type === 'get-peers').length
+    return undefined
+  })
+  if (2 * needless < excess / 2) return {}
+  return { note: `Nodes that already had their ${target} outbound connections sent ${needless} more get-peers.` }
+}
+
+function costOf(evidence: DiscoveryEvidence) {
   const { states, isCounted, sent, isUnderTest } = evidence
   const nodes = [...states.keys()].filter(isCounted)
   const connections = nodes.reduce((sum, node) => sum + outgoingOf(evidence, node).length, 0)

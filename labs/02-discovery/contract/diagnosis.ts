@@ -1,63 +1,205 @@
-import { ms, plural, violation, who, type Violation, type ViolationFacts } from '@peerlab/engine/judging'
+/** Looks back through a failed run for the events that explain the failure. */
+import type { TracedEvent, TracedReport } from '@peerlab/engine'
+import {
+  fieldsOf,
+  ms,
+  plural,
+  received,
+  violation,
+  who,
+  type SentPacket,
+  type Slot,
+  type SlotRow,
+  type Violation,
+  type ViolationFacts,
+} from '@peerlab/engine/judging'
 import type { DiscoveryEvidence } from './evidence.ts'
 
-/** Uses a node's packets to diagnose why the node has too few outbound connections. */
-export function diagnoseBelowTarget(
+interface NodePair {
+  readonly node: number
+  readonly peer: number
+}
+
+export function findRounds({ trace }: DiscoveryEvidence, node: number): TracedEvent[] {
+  return [...trace.events()].filter((event) => event.kind === 'timer' && event.node === node)
+}
+
+export function findReports(
+  { trace, nodeAt }: DiscoveryEvidence,
+  name: string,
+  { node, peer }: NodePair,
+): TracedReport[] {
+  return trace.reports.filter(
+    (report) => report.node === node && report.event === name && nodeAt(fieldsOf(report.detail).peer) === peer,
+  )
+}
+
+/** Returns the last event before the numbered one in which the node received a packet from the peer. */
+export function findLastPacket(
   evidence: DiscoveryEvidence,
-  node: number,
-  goal: Pick<ViolationFacts, 'should' | 'note'>,
-): Violation {
-  const { states, sent, options, run } = evidence
-  const nodeState = states.get(node)!
-  const own = sent.filter(({ from }) => from === node)
-  const hellos = own.filter(({ message: { type } }) => type === 'hello')
-  const last = hellos.at(-1)
-  if (last === undefined) return violation('discovery/never-dials', { ...goal, but: 'it never dialed any peer' })
-  const lastDial = { ...goal, at: last.cause, packet: last, mark: 'last dial', method: null }
-  const requests = own.filter(({ message: { type } }) => type === 'get-peers')
-  if (nodeState.connections.size > 0 && requests.length === 0) {
-    return violation('discovery/never-requests', { ...lastDial, but: 'it never sent get-peers after connecting' })
-  }
-  const { now } = run.session.simulation
-  const stale = [...nodeState.pendingDials].filter(
-    ([, { time }]) => now - time > options.dialTimeout + 2 * options.period,
-  )
-  if (stale.length > 0 && now - last.time > options.dialTimeout + 3 * options.period) {
-    const [peer, dial] = stale[0]!
-    return violation('discovery/stuck-dial', {
-      ...goal,
-      but: `its dial to ${who(peer)} didn't lead to a connection, and it hasn't dialed since ${ms(last.time)}`,
-      packet: { to: peer, message: 'hello' },
-      mark: 'no connection',
-      method: 'onTimer',
-      cause: `Do you abandon a dial after ${options.dialTimeout} ms and try another address?`,
-      at: dial.event,
-    })
-  }
-  const untried = [...nodeState.addressSources.keys()].filter(
-    (peer) => peer >= 0 && peer !== node && !nodeState.connections.has(peer) && !hellos.some(({ to }) => to === peer),
-  )
-  const onlinePeer = untried.find((peer) => run.session.simulation.isUp(peer))
-  if (onlinePeer !== undefined) {
-    return violation('discovery/untried-address', {
-      ...lastDial,
-      but: `it never dialed node ${onlinePeer}, an online peer whose address it had received`,
-      neglected: { node: onlinePeer, mark: 'never dialed' },
-    })
-  }
-  const lastRequest = requests.at(-1)
-  if (lastRequest !== undefined && now - lastRequest.time > 5 * options.period) {
-    return violation('discovery/stops-requesting', {
-      ...goal,
-      but: `it hasn't sent get-peers since ${ms(lastRequest.time)}`,
-      packet: lastRequest,
-      mark: 'last request',
-      method: 'onTimer',
-      at: lastRequest.cause,
-    })
-  }
-  return violation('discovery/below-target', {
-    ...lastDial,
-    but: `it was still short after ${plural(hellos.length, 'dial')}`,
+  { node, peer }: NodePair,
+  before: number,
+): TracedEvent | undefined {
+  return received(evidence, undefined, { node }).findLast(({ from, event }) => from === peer && event.number < before)
+    ?.event
+}
+
+export function listedNodes({ nodeAt }: Pick<DiscoveryEvidence, 'nodeAt'>, message: object): number[] {
+  const { peers } = fieldsOf(message)
+  return Array.isArray(peers) ? peers.map(nodeAt) : []
+}
+
+export function listsWrongNode(packet: SentPacket, listed: readonly number[]): Violation {
+  const { from, to, message, cause } = packet
+  const whose = listed.includes(from) ? 'its own' : "the recipient's"
+  return violation('discovery/share-only-others', {
+    should: `Node ${from} should tell node ${to} only about other peers`,
+    but: `its ${message.type} message lists ${listed.length === 1 ? 'only ' : ''}${whose} address`,
+    at: cause,
+    packet,
+    mark: `lists node ${listed.includes(from) ? from : to}`,
+    state: [],
   })
+}
+
+/** Finds an address that was reported as forgotten although its connection stayed open. */
+export function findForgottenPeer({ walk, nodeAt }: DiscoveryEvidence): Violation | undefined {
+  return walk(({ node, nodeState, reports }) => {
+    if (reports.some(({ event }) => event === 'disconnected')) return undefined
+    for (const report of reports.filter(({ event }) => event === 'forgot')) {
+      const peer = nodeAt(fieldsOf(report.detail).peer)
+      const connection = nodeState.connections.get(peer)
+      if (connection?.isOutgoing !== true) continue
+      return violation('discovery/forget-connected-peer', {
+        should: `Node ${node} should keep node ${peer}'s address, because that dial succeeded`,
+        but: 'it forgot the address as if the dial had failed',
+        report,
+        mark: 'still connected',
+        related: [connection.event],
+        nodes: [peer],
+        fields: ['peer'],
+        method: null,
+        state: ['dial', 'pending'],
+      })
+    }
+    return undefined
+  })
+}
+
+/** Points at the node's timer, if it has only one and that one doesn't fire once per period. */
+export function traceWrongPeriod(evidence: DiscoveryEvidence, node: number): Partial<ViolationFacts> {
+  const { options } = evidence
+  const rounds = findRounds(evidence, node)
+  const [previous, last] = rounds.slice(-2)
+  if (previous === undefined || last === undefined || rounds.some(({ subject }) => subject !== last.subject)) return {}
+  const interval = Math.round(last.time - previous.time)
+  if (interval === options.period) return {}
+  return {
+    but: `its rounds are ${ms(interval)} apart`,
+    note: undefined,
+    at: last.number,
+    related: [previous.number],
+    packet: undefined,
+    method: undefined,
+    timer: true,
+    mark: interval > options.period ? 'too late' : 'too early',
+  }
+}
+
+/** Points at the round that started the dial, if that round dialed more peers than it had room for. */
+export function traceExtraDial(
+  { walk, options }: DiscoveryEvidence,
+  dialEvent: number | undefined,
+): Partial<ViolationFacts> {
+  let facts: Partial<ViolationFacts> = {}
+  walk(({ event, nodeState, sent }) => {
+    if (event.number !== dialEvent) return undefined
+    const outbound = [...nodeState.connections].filter(([, { isOutgoing }]) => isOutgoing)
+    const pending = [...nodeState.pendingDials].filter(([, { time }]) => event.time - time < options.dialTimeout)
+    const hellos = sent.filter(({ message }) => message.type === 'hello')
+    const room = options.target - outbound.length - pending.length
+    if (hellos.length <= room) return undefined
+    const before = [
+      ...outbound.map(([peer]) => ({ label: who(peer), detail: 'open' })),
+      ...pending.map(([peer]) => ({ label: who(peer), detail: 'pending' })),
+    ]
+    const dials = hellos.map(({ to }, i): Slot => ({ label: who(to), emphasis: i < room ? 'subject' : 'wrong' }))
+    facts = {
+      but: `with ${outbound.length} open and ${plural(pending.length, 'dial')} pending, it dialed ${hellos.length} more`,
+      figure: {
+        kind: 'slots',
+        name: `Outbound slots (options.target is ${options.target})`,
+        rows: [
+          drawRow('before', [...before, ...drawFreeSlots(room)]),
+          { ...drawRow('new dials', dials), fault: 'no free slot' },
+        ],
+      },
+      state: [],
+      at: event.number,
+      packet: hellos.at(-1),
+      report: undefined,
+    }
+    return undefined
+  })
+  return facts
+}
+
+/** Draws what a node took from a source's lists. Without 'learned' reports, its dials give only a lower bound. */
+export function describeOverQuota(
+  evidence: DiscoveryEvidence,
+  dial: TracedEvent,
+  { source, dialed }: { readonly source: number; readonly dialed: ReadonlySet<number> },
+): Pick<ViolationFacts, 'but'> & Partial<ViolationFacts> {
+  const { options, nodeAt, reportedBy } = evidence
+  const lists = received(evidence, undefined, { node: dial.node })
+    .filter(({ from, event }) => from === source && event.number <= dial.number)
+    .map(({ event, message }) => {
+      const listed = [...new Set(listedNodes(evidence, message))].filter(
+        (peer) => peer !== dial.node && peer !== source,
+      )
+      const reports = reportedBy(event.number).filter((report) => report.event === 'learned')
+      const learned = reports.map(({ detail }) => nodeAt(fieldsOf(detail).peer))
+      return { event, listed, stored: listed.filter((peer) => learned.includes(peer)) }
+    })
+    .filter(({ listed }) => listed.some((peer) => dialed.has(peer)))
+  const drawPeers = (peers: readonly number[], limit = Infinity): Slot[] =>
+    peers.map((peer, i) => ({ label: who(peer), ...(i >= limit && { emphasis: 'wrong' as const }) }))
+  const drawExcess = (label: string, peers: readonly number[]): SlotRow => ({
+    ...drawRow(label, drawPeers(peers, options.maxPerSource)),
+    fault: 'over the limit',
+  })
+  const name = `Addresses from node ${source}`
+  const overfull = lists.find(({ stored }) => stored.length > options.maxPerSource)
+  if (overfull !== undefined) {
+    const { event, listed, stored } = overfull
+    return {
+      but: `it stored ${stored.length === listed.length ? 'every peer' : `${stored.length} of the ${listed.length} peers`} in node ${source}'s list`,
+      figure: { kind: 'slots', name, rows: [drawRow('listed', drawPeers(listed)), drawExcess('stored', stored)] },
+      at: event.number,
+      packet: undefined,
+      report: 'learned',
+      method: undefined,
+    }
+  }
+  const rows = lists
+    .slice(-2)
+    .map(({ event, listed }) => drawRow(`at ${ms(Math.round(event.time))}`, drawPeers(listed)))
+  return {
+    but: `it dialed at least ${dialed.size} that came only from node ${source}`,
+    figure: { kind: 'slots', name, rows: [...rows, drawExcess('dialed', [...dialed])] },
+  }
+}
+
+const maxSlots = 8
+
+function drawRow(label: string, slots: readonly Slot[]): SlotRow {
+  return {
+    label,
+    slots: slots.slice(0, maxSlots),
+    ...(slots.length > maxSlots && { omitted: slots.length - maxSlots }),
+  }
+}
+
+function drawFreeSlots(count: number): Slot[] {
+  return Array.from({ length: Math.max(0, count) }, () => ({ isEmpty: true }))
 }

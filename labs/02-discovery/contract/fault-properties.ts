@@ -1,5 +1,6 @@
-import { fieldsOf, ms, plural, received, show, violation, who } from '@peerlab/engine/judging'
+import { ms, plural, received, violation, who } from '@peerlab/engine/judging'
 import { type Address } from '@peerlab/engine'
+import { describeOverQuota, listedNodes, listsWrongNode, traceExtraDial } from './diagnosis.ts'
 import { isSolicited, mayBePending, opensByWelcome, isConnectedReport, type DiscoveryProperty } from './evidence.ts'
 
 /**
@@ -29,6 +30,10 @@ export const forgetsDeadAddresses: DiscoveryProperty = {
         return violation('discovery/forget-dead-address', {
           should: `Node ${node} should forget node ${to} when a dial times out`,
           but: `it dialed that node ${count} times in a row without a response`,
+          background: false,
+          fields: [],
+          state: ['known', 'address'],
+          method: null,
           related: [nodeState.pendingDials.get(to)?.event],
           packet: { to, message: 'hello' },
           mark: 'dialed again',
@@ -54,20 +59,19 @@ export const neverDialsTwice: DiscoveryProperty = {
           continue
         }
         const connection = nodeState.connections.get(to)
-        const redial = { packet: { to, message }, mark: 'dialed again' }
+        const redial = { packet: { to, message }, mark: 'dialed again', method: null, background: false, fields: [] }
         if (connection !== undefined) {
           return violation('discovery/dial-connected-peer', {
             should: `Node ${node} should skip peers that are already connected`,
             but: `it dialed node ${to}`,
-            note: `They connected at ${ms(connection.since)}, with no bye or 'disconnected' report since.`,
+            state: ['conn'],
             related: [connection.event],
             ...redial,
           })
         }
         return violation('discovery/dial-pending-peer', {
           should: `Node ${node} should wait ${ms(options.dialTimeout)} (dialTimeout) for an answer`,
-          but: `it dialed node ${to} again ${dialed.has(to) ? 'in the same handler' : `after ${ms(event.time - dial!.time)}`}`,
-          cause: 'Do you skip peers with a pending dial, until it has timed out?',
+          but: `it dialed node ${to} again ${dialed.has(to) ? 'in the same handler' : `after ${ms(Math.floor(event.time - dial!.time))}`}`,
           ...(isPending && { related: [dial.event], forgot: { node: to } }),
           ...redial,
         })
@@ -94,12 +98,13 @@ export const refusesLateWelcomes: DiscoveryProperty = {
       const late =
         dial === undefined
           ? 'with no unanswered dial to that node'
-          : `${ms(time - dial.time)} after dialing (dialTimeout is ${options.dialTimeout} ms)`
+          : `${ms(Math.round(time - dial.time))} after dialing (dialTimeout is ${options.dialTimeout} ms)`
       return violation('discovery/late-welcome', {
         should: `Node ${node} should answer node ${peer}'s ${dial === undefined ? 'unexpected' : 'late'} welcome with bye`,
         but: `it ${reportedConnected ? 'accepted the connection' : "didn't send bye"}`,
         note: `The welcome arrived ${late}.`,
         packet: { to: peer, message: 'bye' },
+        state: [],
         related: [dial?.event],
       })
     }),
@@ -107,8 +112,9 @@ export const refusesLateWelcomes: DiscoveryProperty = {
 
 export const keepsLimits: DiscoveryProperty = {
   title: 'a node has at most `target` outbound and `limit - target` inbound connections',
-  check: ({ walk, options, nodeAt }) =>
-    walk(({ event, node, nodeState, message, sent, reports }) => {
+  check: (evidence) =>
+    evidence.walk(({ event, node, nodeState, message, sent, reports }) => {
+      const { options, nodeAt } = evidence
       const { target } = options
       if (!opensByWelcome(options, { event, nodeState, message, reports, nodeAt })) return undefined
       const outgoing = [...nodeState.connections].filter(([, { isOutgoing }]) => isOutgoing)
@@ -119,11 +125,11 @@ export const keepsLimits: DiscoveryProperty = {
       return violation('discovery/outbound-limit', {
         should: `Node ${node} should have at most ${plural(target, 'outbound connection')}`,
         but: `accepting node ${event.peer}'s welcome makes ${count} outbound connections`,
-        cause: 'Do you count pending dials toward options.target when you dial?',
         related: [nodeState.pendingDials.get(event.peer)?.event],
         method: null,
         report: 'connected',
         mark: 'one too many',
+        ...traceExtraDial(evidence, nodeState.pendingDials.get(event.peer)?.event),
       })
     }),
 }
@@ -133,16 +139,18 @@ export const sharesOnlyVerified: DiscoveryProperty = {
   title: 'an address list has at most maxShared entries, all distinct and verified',
   check: ({ walk, options, nodeAt }) =>
     walk(({ node, nodeState, sent }) => {
-      for (const { to, message: packet } of sent) {
+      for (const reply of sent) {
+        const { to, message: packet } = reply
         if (packet.type !== 'peers' && packet.type !== 'full') continue
         const { peers } = packet as { readonly type: string; readonly peers: readonly Address[] }
         const listed = peers.map(nodeAt)
         const unverified = listed.find((peer) => !nodeState.verifiedPeers.has(peer) && peer !== node)
-        const list = { packet: { to, message: packet }, mark: 'wrong list' }
+        const list = { packet: reply, state: [] }
         if (listed.length > options.maxShared) {
           return violation('discovery/max-shared', {
             should: `Node ${node} should share at most ${options.maxShared} addresses (maxShared)`,
             but: `its ${packet.type} message lists ${listed.length}`,
+            mark: `${listed.length} addresses`,
             ...list,
           })
         }
@@ -150,22 +158,21 @@ export const sharesOnlyVerified: DiscoveryProperty = {
           return violation('discovery/duplicate-address', {
             should: `Node ${node} should list each address once`,
             but: `its ${packet.type} message has a duplicate address`,
+            mark: 'duplicate address',
             ...list,
           })
         }
-        if (listed.includes(node) || listed.includes(to)) {
-          return violation('discovery/share-only-others', {
-            should: `Node ${node} should tell node ${to} only about other peers`,
-            but: `its ${packet.type} message lists ${listed.includes(node) ? 'its own' : "the recipient's"} address`,
-            ...list,
-          })
-        }
+        if (listed.includes(node) || listed.includes(to)) return listsWrongNode(reply, listed)
         if (unverified === undefined) continue
         return violation('discovery/share-only-verified', {
           should: `Node ${node} should share only verified addresses`,
           but: `its ${packet.type} message lists ${who(unverified)}, from which it had never received a packet`,
           ...(unverified >= 0 && { about: { node: unverified } }),
-          ...list,
+          packet: reply,
+          mark: `lists ${who(unverified)}`,
+          method: null,
+          fields: ['peers', 'isVerified'],
+          state: ['known', 'verified', 'address'],
         })
       }
       return undefined
@@ -175,7 +182,7 @@ export const sharesOnlyVerified: DiscoveryProperty = {
 /** Unsolicited lists would let an attacker poison address tables at will. */
 export const ignoresUnsolicitedLists: DiscoveryProperty = {
   title: "a node doesn't dial addresses from unsolicited lists",
-  check: ({ walk, roles, run, trace, nodeAt }) =>
+  check: ({ walk, roles, run, trace, nodeAt, reportedBy }) =>
     walk(({ event, node, nodeState, sent }) => {
       for (const { to, message } of sent) {
         if (
@@ -187,14 +194,30 @@ export const ignoresUnsolicitedLists: DiscoveryProperty = {
           continue
         if (to === node || (to < 0 && run.parameters['lie'] === 'made-up')) continue
         const lists = received({ trace }, undefined, { node }).filter(({ time }) => time <= event.time)
+        const listings = lists.filter((each) => listedNodes({ nodeAt }, each.message).includes(to))
+        const accepted = listings.find((each) =>
+          reportedBy(each.event.number).some((report) => report.event === 'learned'),
+        )
+        const list = accepted ?? listings.at(-1)
+        const previous =
+          list &&
+          lists.findLast((each) => each.from === list.from && each.message.type === 'peers' && each.time < list.time)
+        const isFull = list?.message.type === 'full'
+        const unsolicited =
+          previous === undefined ? "a peers list that it didn't request" : 'a second reply to one get-peers'
         return violation('discovery/unsolicited-list', {
-          should: `Node ${node} should ignore lists that it didn't request`,
-          but: `it dialed ${who(to)}, which had appeared only in an unsolicited list`,
-          note: 'Each get-peers or hello allows one list in reply.',
+          should: `Node ${node} should ignore ${isFull ? "a full from a node that it isn't dialing" : unsolicited}`,
+          but: 'it dialed an address from that list',
+          // Without a 'learned' report, we can't tell which of several lists the node accepted.
+          ...(accepted === undefined &&
+            listings.length > 1 && { should: `Node ${node} should ignore a list that it didn't request` }),
           mark: 'unsolicited address',
-          method: 'onMessage',
+          method: null,
           packet: { to, message },
-          related: [lists.findLast(({ message }) => [message.peers].flat().map(nodeAt).includes(to))?.event.number],
+          related: [list?.event.number],
+          fields: ['peers'],
+          state: [],
+          nodes: list && [list.from],
         })
       }
       return undefined
@@ -207,7 +230,8 @@ export const ignoresUnsolicitedLists: DiscoveryProperty = {
  */
 export const limitsUnverifiedAddresses: DiscoveryProperty = {
   title: 'a node stores at most maxPerSource unverified addresses per source, and at most maxKnown in total',
-  check({ walk, options, roles }) {
+  check(evidence) {
+    const { walk, options, roles } = evidence
     /** The unverified addresses dialed since a source's last response, keyed by node and source (-1 for any source). */
     const dialed = new Map<string, Set<number>>()
     return walk(({ event, node, nodeState, message, sent }) => {
@@ -225,7 +249,12 @@ export const limitsUnverifiedAddresses: DiscoveryProperty = {
           dialed.set(key, since)
           const maxAddresses = source < 0 ? options.maxKnown : options.maxPerSource
           if (since.size <= maxAddresses) continue
-          const dial = { packet: { to, message: 'hello' }, mark: 'over the limit', about: { node: to }, method: null }
+          const dial = {
+            packet: { to, message: 'hello' },
+            mark: 'over the limit',
+            method: null,
+            state: ['known', 'address'],
+          }
           if (source < 0) {
             return violation('discovery/max-known', {
               should: `Node ${node} should store at most ${maxAddresses} addresses (maxKnown)`,
@@ -235,10 +264,9 @@ export const limitsUnverifiedAddresses: DiscoveryProperty = {
           }
           return violation('discovery/max-per-source', {
             should: `Node ${node} should store at most ${maxAddresses} unverified addresses per source (maxPerSource)`,
-            but: `it dialed ${since.size} that came only from node ${source}`,
-            note: `Node ${source} sent no new list between those dials.`,
-            nodes: [source],
             ...dial,
+            ...describeOverQuota(evidence, event, { source, dialed: since }),
+            state: [],
           })
         }
       }
@@ -250,7 +278,7 @@ export const limitsUnverifiedAddresses: DiscoveryProperty = {
 /** Also checks the converse, that no well-formed message is reported as malformed. */
 export const dropsMalformed: DiscoveryProperty = {
   title: 'a node reports a malformed message and otherwise ignores it',
-  check: ({ walk }) =>
+  check: ({ walk, options }) =>
     walk(({ event, message }) => {
       if (event.kind !== 'message') return undefined
       if (message === undefined) return { rejects: true }
@@ -260,102 +288,10 @@ export const dropsMalformed: DiscoveryProperty = {
         should: `accept a valid ${message.type} message`,
         note:
           message.peers &&
-          `Its list has ${plural(message.peers.length, 'address', 'addresses')}. Up to maxShared integers from 0 to 2^48 - 1 are valid.`,
+          `Its list has ${plural(message.peers.length, 'address', 'addresses')}, and maxShared is ${options.maxShared}. Addresses run from 0 to 2^48 - 1.`,
+        mark: 'valid message',
       }
     }),
-}
-
-export const answersPings: DiscoveryProperty = {
-  title: "a node answers a connected peer's ping with pong",
-  check: ({ walk }) =>
-    walk(
-      ({ event: { peer }, nodeState, message }) =>
-        message?.type === 'ping' &&
-        nodeState.connections.has(peer) && {
-          rule: 'discovery/answer-ping',
-          because: 'that peer pinged it',
-          sends: { to: peer, message: 'pong' },
-        },
-    ),
-}
-
-/** Without this rule, pings would dominate the traffic in a well-connected network. */
-export const pingsOnlyIdlePeers: DiscoveryProperty = {
-  title: 'a node pings only peers that have been idle for a third of `silence`',
-  check: ({ walk, trace, options: { silence, period } }) =>
-    walk(({ event, node, nodeState, sent }) => {
-      for (const { to, message } of sent) {
-        const heard = nodeState.lastPacketFrom.get(to)
-        if (message.type !== 'ping' || heard === undefined || event.time - heard >= silence / 3 - period) continue
-        return violation('discovery/ping-only-idle', {
-          should: `Node ${node} should ping after ${ms(silence / 3)} of idle time (silence / 3)`,
-          but: `it pinged node ${to}, only ${ms(event.time - heard)} after receiving a packet from it`,
-          cause:
-            'Do you check the idle time, and reset it on every packet, including the one that opens the connection?',
-          related: [
-            received({ trace }, undefined, { node }).find(({ from, time }) => from === to && time === heard)?.event
-              .number,
-          ],
-          packet: { to, message },
-          mark: 'too early',
-        })
-      }
-      return undefined
-    }),
-}
-
-/** This run has no packet loss, so a live peer answers every ping and should never time out. */
-export const keepsLivePeers: DiscoveryProperty = {
-  title: 'a node pings an idle peer and keeps it if it responds',
-  check: ({ walk, nodeAt, run, trace }) => {
-    const crashed = new Set([...trace.events()].filter(({ kind }) => kind === 'crash').map(({ node }) => node))
-    return walk(({ event, node, nodeState, message, sent, reports }) => {
-      for (const { event: name, detail } of reports) {
-        const peer = name === 'disconnected' ? nodeAt(fieldsOf(detail).peer) : -1
-        const held = nodeState.connections.get(peer)
-        if (held === undefined || !run.session.simulation.isUp(peer) || crashed.has(peer)) continue
-        if (message?.type === 'bye' || sent.some(({ to, message: { type } }) => to === peer && type === 'bye')) continue
-        const pinged = nodeState.pinged.get(peer)
-        return violation('discovery/keep-live-peer', {
-          should: `Node ${node} should ping an idle peer and keep it if it answers`,
-          but: `it dropped node ${peer}, ${pinged === undefined ? 'although it had no unanswered ping' : `${ms(event.time - pinged)} after pinging it`}`,
-          cause: 'Do you ping after a third of options.silence, and does a pong reset the idle time?',
-          mark: 'peer is online',
-          nodes: [peer],
-          report: { event: name, detail },
-        })
-      }
-      return undefined
-    })
-  },
-}
-
-export const dropsIdlePeers: DiscoveryProperty = {
-  title: 'a node disconnects a peer that has been idle for `silence`',
-  check({ run, states, isCounted, options, trace }) {
-    const { simulation } = run.session
-    const crashes = new Map(
-      [...trace.events()].flatMap(({ kind, node, time }) => (kind === 'crash' ? [[node, time]] : [])),
-    )
-    for (const [node, nodeState] of states) {
-      if (!isCounted(node)) continue
-      for (const [peer, { since, event }] of nodeState.connections) {
-        const crash = crashes.get(peer)
-        const limit = Math.max(crash ?? Infinity, since) + options.silence + 4 * options.period
-        if (crash === undefined || simulation.isUp(peer) || simulation.now < limit) continue
-        return violation('discovery/drop-crashed-peer', {
-          should: `Node ${node} should drop a peer after ${ms(options.silence)} of silence`,
-          but: `it never reported a disconnection from node ${peer}, which crashed at ${ms(crash)}`,
-          note: `The run ended at ${ms(simulation.now)}.`,
-          nodes: [peer],
-          at: event,
-          mark: 'never closed',
-          method: 'onTimer',
-        })
-      }
-    }
-    return undefined
-  },
 }
 
 /** A node that has joined before should be able to rejoin without a bootnode. */
@@ -367,26 +303,22 @@ export const rejoinsAfterRestart: DiscoveryProperty = {
       const { storage } = run.session.simulation.nodes.hostOf(node)!
       const calls = sent.filter(({ from, time: at, message }) => from === node && at > time && message.type === 'hello')
       const others = calls.filter(({ to }) => roles[to] !== 'bootnode')
-      const contents = Object.fromEntries(storage.keys().map((key) => [key, storage.get(key)]))
+      const restart = [...trace.events()].find((event) => event.kind === 'restart' && event.node === node)
+      const isSaved = storage.keys().length > 0
       const dialed =
         calls.length === 0
           ? 'no peer'
           : others.length === 0
-            ? 'only the bootnode, which is offline'
+            ? 'only the bootnode'
             : plural(new Set(others.map(({ to }) => to)).size, 'peer')
       return violation('discovery/rejoin', {
-        should: `Node ${node} should rejoin through its saved addresses after restarting`,
-        but: `it dialed ${dialed}`,
-        note: `The run ended with ${plural(states.get(node)!.connections.size, 'connection')}, and with ${show(contents)} in its storage.`,
-        packet: calls.at(-1),
-        mark: calls.length === 0 ? 'never rejoins' : 'last dial',
+        should: `Node ${node} should ${isSaved ? 'rejoin through its saved addresses after restarting' : 'save its verified addresses before it crashes'}`,
+        but: isSaved ? `it dialed ${dialed}` : 'its storage is empty',
+        mark: isSaved ? 'never rejoins' : 'nothing to load',
+        at: restart?.number ?? number,
         related: [number],
-        method: storage.keys().length === 0 ? null : 'onStart',
-        at: calls.at(-1)?.cause ?? number,
-        cause:
-          storage.keys().length === 0
-            ? 'Do you write verified addresses to host.storage?'
-            : 'Does onStart load what you saved, from the same key?',
+        method: null,
+        state: ['storage', 'known', 'address'],
       })
     }
     return undefined

@@ -1,48 +1,45 @@
 import { address, listOf, unguessableAddresses, type RunSpec } from '@peerlab/engine'
-import { Discovery } from '@peerlab/engine/protocols'
 import { act, inject, labContract, leavesMessagesAlone, type Draw } from '@peerlab/engine/judging'
-import { costsAtMost } from './cost.ts'
+import { Discovery } from '@peerlab/engine/protocols'
 import {
   endsWithBye,
-  waitsForIdleTimeout,
   handlesSimultaneousDial,
-  suggestsPeersWhenFull,
-  sharesRandomSample,
   persistsOnlyVerified,
+  sharesRandomSample,
+  suggestsPeersWhenFull,
+  waitsForIdleTimeout,
 } from './connection-properties.ts'
+import { costsAtMost } from './cost.ts'
 import { discoveryEvidence, type DiscoveryEvidence, type DiscoveryProperty } from './evidence.ts'
 import {
-  answersPings,
+  dropsMalformed,
+  forgetsDeadAddresses,
   ignoresUnsolicitedLists,
+  keepsLimits,
   limitsUnverifiedAddresses,
   neverDialsTwice,
-  rejoinsAfterRestart,
-  dropsMalformed,
-  dropsIdlePeers,
-  forgetsDeadAddresses,
-  keepsLimits,
-  keepsLivePeers,
-  sharesOnlyVerified,
-  pingsOnlyIdlePeers,
   refusesLateWelcomes,
+  rejoinsAfterRestart,
+  sharesOnlyVerified,
 } from './fault-properties.ts'
+import { answersPings, dropsIdlePeers, keepsLivePeers, pingsOnlyIdlePeers } from './liveness-properties.ts'
 import {
-  requestsPeersOnConnect,
+  answersGetPeers,
+  answersHello,
   dialsOnlyReceivedAddresses,
   joinsThroughBootnode,
-  staysConnected,
   neverDialsItself,
   reachesTarget,
   reportsConnections,
   reportsOnlyConnections,
-  answersGetPeers,
-  answersHello,
+  requestsPeersOnConnect,
+  staysConnected,
 } from './properties.ts'
 import { discoveryQuestions } from './questions.ts'
+import { run, type Actions } from './runs.ts'
+import { searchTarget } from './search.ts'
 import { soak } from './soak.ts'
-import { requestsPeersEveryRound, dialsReceivedAddresses } from './solo-properties.ts'
-
-type Actions = NonNullable<RunSpec['actions']>
+import { dialsReceivedAddresses, requestsPeersEveryRound } from './solo-properties.ts'
 
 /** Checked in every run of every task: reports are accurate, messages aren't mutated, and addresses aren't guessed. */
 const always: readonly DiscoveryProperty[] = [
@@ -74,9 +71,7 @@ export const contract = labContract<DiscoveryEvidence>({
   always,
   questions: discoveryQuestions,
   soak,
-  fuzzer: (seed) => ({
-    spec: run(seed, { size: 5, duration: 12_000 }),
-  }),
+  fuzzer: searchTarget(always),
   tasks: (draw) => ({
     welcome: [{ spec: inboundDials(draw), properties: [answersHello, reportsConnections, answersGetPeers] }],
     enter: [
@@ -162,20 +157,6 @@ export const contract = labContract<DiscoveryEvidence>({
 
 /** The packet budget per outbound connection, as documented in the lab's README. */
 const maxPacketsPerConnection = 10
-
-/**
- * By default, nodes join within five seconds, and the idle timeout is too long for pings to be needed. Jitter is off,
- * because a get-peers that overtook the welcome would be answered with bye, and only pings could repair that
- * connection.
- */
-function run(seed: number, parameters: { readonly [name: string]: unknown }, actions: Actions = []): RunSpec {
-  return {
-    scenario: 'bootstrap',
-    seed,
-    parameters: { joining: 5000, jitter: 0, silence: 90_000, duration: 20_000, limit: 32, ...parameters },
-    actions,
-  }
-}
 
 function percent(draw: Draw, label: string, usual: number, from: number, to: number): number {
   return draw.integer(label, { usual, from, to }) / 100

@@ -1,4 +1,4 @@
-import { fieldsOf, ms, names, plural, received, show, violation, who } from '@peerlab/engine/judging'
+import { fieldsOf, ms, names, plural, received, show, stalledAt, violation, who } from '@peerlab/engine/judging'
 import { topologyFromEdges } from '@peerlab/engine'
 import { componentSizes } from '@peerlab/engine/measures'
 import {
@@ -8,7 +8,8 @@ import {
   type DiscoveryEvidence,
   type DiscoveryProperty,
 } from './evidence.ts'
-import { diagnoseBelowTarget } from './diagnosis.ts'
+import { findRounds } from './diagnosis.ts'
+import { diagnoseBelowTarget, findStoppedRounds, missingRedial } from './stalls.ts'
 
 export const reportsOnlyConnections: DiscoveryProperty = {
   title: 'a node reports a connection only after a hello and a welcome',
@@ -27,7 +28,6 @@ export const reportsOnlyConnections: DiscoveryProperty = {
           return violation('discovery/report-once', {
             should: `Node ${node} should report each connection once`,
             but: `it reported ${who(peer)} as connected again`,
-            note: `They connected at ${ms(connection.since)}, with no bye or 'disconnected' report since.`,
             report,
             mark: 'reported again',
             related: [connection.event],
@@ -36,9 +36,11 @@ export const reportsOnlyConnections: DiscoveryProperty = {
         if (message?.type === 'welcome' && peer === event.peer && dial !== undefined) {
           return violation('discovery/expired-dial', {
             should: `Node ${node} should abandon a dial after ${ms(options.dialTimeout)} (dialTimeout)`,
-            but: `it accepted ${who(peer)}'s welcome after ${ms(event.time - dial.time)}`,
+            but: `it accepted ${who(peer)}'s welcome after ${ms(Math.round(event.time - dial.time))}`,
             report,
             mark: 'dial had expired',
+            method: null,
+            state: ['dial', 'pending'],
             related: [dial.event],
           })
         }
@@ -47,6 +49,23 @@ export const reportsOnlyConnections: DiscoveryProperty = {
           but: `it reported ${who(peer)} without that handshake`,
           report,
           mark: 'no handshake',
+          blamesCaller: true,
+          ...(isThis &&
+            message?.type === 'hello' && {
+              should: `Node ${node} should answer node ${peer}'s hello with welcome`,
+              but: 'it only reported the connection',
+              report: undefined,
+              packet: { to: peer, message: 'welcome' },
+              state: [],
+            }),
+          ...(isThis &&
+            message?.type === 'welcome' && { but: `it accepted a welcome from node ${peer}, which it wasn't dialing` }),
+          ...(!isThis &&
+            (message?.type === 'hello' || message?.type === 'welcome') && {
+              should: `Node ${node} should report the sender, node ${event.peer}, as connected`,
+              but: `it reported ${peer === node ? 'itself' : who(peer)}`,
+              mark: 'wrong peer',
+            }),
         })
       }
       return undefined
@@ -67,15 +86,14 @@ export const dialsOnlyReceivedAddresses: DiscoveryProperty = {
             ? []
             : [...evidence.states].flatMap(([other, { mentionedPeers }]) => (mentionedPeers.has(to) ? [other] : []))
         const cause =
-          recipient === undefined
-            ? 'Did your code make it up, or read it from a module-level variable?'
-            : `Node ${recipient} did receive it. Do you keep addresses in a module-level or static variable, which all nodes share?`
+          recipient === undefined ? undefined : `A different node, node ${recipient}, did receive that address.`
         return violation('discovery/unknown-address', {
           should: `Node ${node} should dial only addresses that it knows`,
           but: `it dialed ${who(to)}, which wasn't in any valid message it received`,
           cause,
           packet: { to, message },
           mark: 'unknown address',
+          method: null,
         })
       }
       return undefined
@@ -91,9 +109,9 @@ export const neverDialsItself: DiscoveryProperty = {
       return violation('discovery/dial-self', {
         should: `Node ${node} should send only to other nodes`,
         but: `it sent ${packet.message.type} to itself`,
-        cause: "Do you skip host.address in address lists? A bootnode's list can include the requester.",
         packet,
         mark: 'sent to itself',
+        method: null,
       })
     }),
 }
@@ -111,18 +129,27 @@ export const answersHello: DiscoveryProperty = {
       const wanted = taken < inboundSlots ? 'welcome' : 'full'
       if (answers.length === 1 && (answer === wanted || mayBePending(options, nodeState, peer, event.time)))
         return undefined
-      const slots = `Going by its packets and reports, ${taken} of its ${plural(inboundSlots, 'inbound slot')} (limit - target) should be in use.`
+      const outbound = nodeState.connections.size - taken
       const did =
-        answers.length === 0
-          ? 'sent neither welcome nor full'
-          : `sent ${answers.length === 1 ? answer : plural(answers.length, 'response')}`
-      return violation(answers.length === 1 ? 'discovery/inbound-limit' : 'discovery/answer-hello', {
+        answers
+          .map(({ message: { type } }) => type)
+          .slice(0, 2)
+          .join(' and then ') || 'neither welcome nor full'
+      const isWrongChoice = answers.length === 1
+      const usage = isWrongChoice ? `, with ${taken} of ${plural(inboundSlots, 'inbound slot')} taken` : ''
+      const limits = `Inbound slots are limit ${options.limit} - target ${options.target}.`
+      const bye = received({ trace }, 'bye', { node }).findLast(({ time }) => time < event.time)
+      const others =
+        bye === undefined ? `It also has ${plural(outbound, 'outbound connection')}.` : `Node ${bye.from} had left.`
+      return violation(isWrongChoice ? 'discovery/inbound-limit' : 'discovery/answer-hello', {
         should: `Node ${node} should answer node ${peer}'s hello with ${wanted}`,
-        but: `it ${did}`,
-        // Slots come in a later task, so they would only confuse a student who doesn't answer at all yet.
-        note: answers.length === 0 && taken === 0 ? undefined : slots,
+        but: `it sent ${did}${usage}`,
+        note: isWrongChoice ? `${limits}${answer === 'full' ? ` ${others}` : ''}` : undefined,
+        mark: isWrongChoice ? `${plural(Math.max(0, inboundSlots - taken), 'slot')} free` : 'second answer',
+        fields: [],
+        state: [],
         packet: answers.at(-1) ?? { to: peer, message: wanted },
-        related: [received({ trace }, 'bye', { node }).findLast(({ time }) => time < event.time)?.event.number],
+        related: answer === 'full' ? [bye?.event.number] : [],
       })
     }),
 }
@@ -143,6 +170,7 @@ export const reportsConnections: DiscoveryProperty = {
         return undefined
       const what = isOutgoing ? `receiving node ${peer}'s welcome` : `welcoming node ${peer}`
       const dial = isOutgoing ? nodeState.pendingDials.get(peer) : undefined
+      const bye = sent.find(({ to, message: { type } }) => to === peer && type === 'bye')
       return violation(
         connectedReport === undefined ? 'discovery/report-connection' : 'discovery/connection-direction',
         {
@@ -151,12 +179,23 @@ export const reportsConnections: DiscoveryProperty = {
             connectedReport === undefined
               ? "it didn't report the connection"
               : `it reported the connection with isOutgoing: ${show(claim)}`,
-          ...(dial &&
-            !connectedReport && {
-              note: `The welcome arrived ${ms(event.time - dial.time)} after the dial (dialTimeout is ${options.dialTimeout} ms).`,
-            }),
           related: [dial?.event],
           report: 'connected',
+          mark: 'wrong direction',
+          blamesCaller: true,
+          ...(connectedReport && { fields: ['isOutgoing'], state: [] }),
+          ...(dial &&
+            bye &&
+            !connectedReport && {
+              should: `Node ${node} should accept a welcome for ${ms(options.dialTimeout)} after dialing`,
+              but: `it refused node ${peer}'s after ${ms(Math.floor(event.time - dial.time))}`,
+              report: undefined,
+              packet: bye,
+              mark: 'dial had not expired',
+              forgot: { node: peer },
+              method: null,
+              state: ['dial', 'pending'],
+            }),
         },
       )
     }),
@@ -171,6 +210,8 @@ export const requestsPeersOnConnect: DiscoveryProperty = {
         rule: 'discovery/request-on-connect',
         sends: { to: event.peer, message: 'get-peers' },
         because: 'its dial has just succeeded',
+        fields: [],
+        state: [],
       }
     }),
 }
@@ -189,7 +230,12 @@ export const answersGetPeers: DiscoveryProperty = {
       return violation('discovery/answer-get-peers', {
         should: `Node ${node} should answer node ${peer}'s get-peers with a list of addresses`,
         but: `it sent back ${isEmpty ? 'an empty list' : 'no peers message'}`,
-        note: others.length === 0 ? 'An empty list is a valid answer.' : `It's connected to ${names(others)}.`,
+        note: isEmpty ? `It could list ${names(others)}, which answered it and stayed connected.` : undefined,
+        // The address may never have been stored, or the list may have left it out.
+        ...(isEmpty && {
+          method: null,
+          state: [],
+        }),
         packet: { to: peer, message: 'peers' },
         mark: 'empty list',
       })
@@ -214,6 +260,8 @@ export const joinsThroughBootnode: DiscoveryProperty = {
         end < Math.max(nodeState.started, bootnodeRestart?.time ?? 0) + slack
       )
         continue
+      const stopped = findStoppedRounds(evidence, node)
+      if (stopped !== undefined) return stopped
       const dials = sent.filter(
         ({ from, to, message: { type } }) => from === node && evidence.roles[to] === 'bootnode' && type === 'hello',
       )
@@ -226,28 +274,28 @@ export const joinsThroughBootnode: DiscoveryProperty = {
         return violation('discovery/dial-bootnode', {
           should: `Node ${node} should send hello to a bootnode in host.neighbors`,
           but: 'it never dialed a bootnode',
-          at: [...trace.events()].find((event) => event.node === node && event.kind === 'timer')?.number,
+          at: findRounds(evidence, node).at(-1)?.number,
           packet: { to: untried, message: 'hello' },
         })
       }
-      const lastDial = { at: last.cause, packet: last, mark: 'last dial' }
+      const lastDial = { at: last.cause, packet: last, mark: 'same bootnode again', method: null }
       if (neglected !== undefined && dials.length > 1 && !simulation.isUp(last.to)) {
         return violation('discovery/try-other-bootnodes', {
           should: `Node ${node} should try another bootnode when one is down`,
           but: `it kept dialing node ${last.to}, and never dialed node ${untried}, which is online`,
-          cause: 'Do you pick from host.neighbors at random each time?',
           ...lastDial,
           neglected,
         })
       }
       return violation('discovery/retry-bootnode', {
         should: `Node ${node} should keep dialing bootnodes until it's connected`,
-        but: `it dialed ${plural(dials.length, 'time')}, most recently at ${ms(last.time)}, and has no connection`,
-        note: `The run ended at ${ms(end)}, and a bootnode had been online${bootnodeRestart === undefined ? '' : ` since ${ms(bootnodeRestart.time)}`}.`,
-        cause: 'Do you remove a dial that times out, and then try again?',
-        ...lastDial,
-        method: null,
+        but: `it dialed ${plural(dials.length, 'time')}, most recently at ${ms(Math.round(last.time))}, and has no connection`,
+        related: [last.cause],
+        ...stalledAt(evidence, node),
         neglected,
+        ...(end - last.time > slack &&
+          nodeState.pendingDials.has(last.to) &&
+          missingRedial(evidence, last, untried ?? last.to)),
       })
     }
     return undefined
@@ -274,11 +322,7 @@ export function reachesTarget(minShare = 1): DiscoveryProperty {
       const belowTarget = nodes.filter((node) => !isSettled(node))
       const [first] = belowTarget
       if (first === undefined || belowTarget.length <= (1 - minShare) * nodes.length) return undefined
-      const outbound = outgoingOf(evidence, first).length
-      return diagnoseBelowTarget(evidence, first, {
-        should: `Node ${first} should reach ${plural(options.target, 'outbound connection')}`,
-        note: `It ended with ${plural(outbound, 'working outbound connection')}, and ${belowTarget.length} of ${plural(nodes.length, 'node')} fell short.`,
-      })
+      return diagnoseBelowTarget(evidence, first)
     },
   }
 }
@@ -298,7 +342,6 @@ export const staysConnected: DiscoveryProperty = {
     return violation('discovery/stay-connected', {
       should: 'The network should stay connected without its bootnodes',
       but: `it has ${parts.length} components, with ${names(parts, '')} nodes`,
-      cause: 'Do all nodes pick the same peers, or connect only to the bootnode?',
       measured: { name: 'Components', value: parts.length, limit: 1 },
     })
   },

@@ -40,7 +40,7 @@ export const keepsDialing: DiscoveryProperty = {
       now - last.time > dialTimeout + 4 * period
         ? violation('discovery/keep-dialing', {
             should: `Node ${last.node} should keep dialing while it has no connections`,
-            but: `it dialed no peer between ${ms(last.time)} and ${ms(now)}`,
+            but: `it dialed no peer for ${ms(Math.round(now - last.time))}`,
             mark: 'still no dial',
             related: [last.number],
             at,
@@ -66,7 +66,7 @@ export const closesIdleConnections: DiscoveryProperty = {
         if (event.time - lastPacket <= silence + 4 * period) continue
         return violation('discovery/drop-idle-peer', {
           should: `Node ${node} should report 'disconnected' after ${ms(silence)} of idle time`,
-          but: `it still hadn't dropped node ${peer} after ${ms(event.time - lastPacket)}`,
+          but: `it still hadn't dropped node ${peer} after ${ms(Math.round(event.time - lastPacket))}`,
           nodes: [peer],
           method: 'onTimer',
           mark: 'still connected',
@@ -90,10 +90,11 @@ export const keepsActivePeers: DiscoveryProperty = {
       if (peer === undefined) return undefined
       return violation('discovery/keep-active-peer', {
         should: `Node ${node} should stay connected to node ${peer}`,
-        but: `it closed the connection, although the peer's last packet arrived ${ms(event.time - nodeState.lastPacketFrom.get(peer)!)} earlier`,
-        note: `The connection had been open for ${ms(event.time - nodeState.connections.get(peer)!.since)}.`,
+        but: `it closed the connection, although the peer's last packet arrived ${ms(Math.round(event.time - nodeState.lastPacketFrom.get(peer)!))} earlier`,
+        note: `The connection had been open for ${ms(Math.round(event.time - nodeState.connections.get(peer)!.since))}.`,
         packet: sent.find(({ to, message }) => to === peer && message.type === 'bye'),
         nodes: [peer],
+        blamesCaller: true,
         report: reports.find(
           (report) => report.event === 'disconnected' && nodeAt(fieldsOf(report.detail).peer) === peer,
         ),
@@ -137,8 +138,7 @@ export const rejoinsEveryTime: DiscoveryProperty = {
       if (event.kind !== 'restart' || before === undefined || before.connections.size > 0) return undefined
       return violation('discovery/rejoin-every-time', {
         should: `Node ${node} should rejoin after every restart`,
-        but: `it started at ${ms(before.started)}, and had no connection when it next crashed`,
-        cause: 'Do you keep the saved addresses up to date?',
+        but: `it started at ${ms(Math.round(before.started))}, and had no connection when it next crashed`,
         method: null,
       })
     })

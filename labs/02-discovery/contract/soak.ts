@@ -3,14 +3,8 @@ import type { RunSpec } from '@peerlab/engine'
 import { act, clockSoak, growthSoak, Schedule, volumeSoak, type Draw, type RepeatStep } from '@peerlab/engine/judging'
 import { drawRoles } from '@peerlab/engine/scenarios'
 import { endsWithBye, persistsOnlyVerified, waitsForIdleTimeout } from './connection-properties.ts'
-import {
-  answersPings,
-  dropsMalformed,
-  forgetsDeadAddresses,
-  neverDialsTwice,
-  pingsOnlyIdlePeers,
-  sharesOnlyVerified,
-} from './fault-properties.ts'
+import { dropsMalformed, forgetsDeadAddresses, neverDialsTwice, sharesOnlyVerified } from './fault-properties.ts'
+import { answersPings, pingsOnlyIdlePeers } from './liveness-properties.ts'
 import { answersGetPeers, answersHello, reportsConnections } from './properties.ts'
 import {
   closesIdleConnections,
@@ -23,7 +17,8 @@ import {
 } from './soak-properties.ts'
 
 const senders = 300
-const [minute, day] = [60_000, 86_400_000]
+const minute = 60_000
+const day = 86_400_000
 
 /**
  * The online node's index is random, so this network size guarantees a contiguous block of senders either below or
@@ -77,7 +72,7 @@ export function soak(draw: Draw) {
   const tableProbe = new Schedule()
     .run(visits.operation, 100, 10)
     .add({ ...request, operation: [receive('hello')], times: 1 })
-    .add({ ...request, note: () => 'Do you check the size of your table wherever you add an address?' })
+    .add({ ...request, note: () => 'This test offers more addresses than the table may hold.' })
 
   const timeouts = {
     ...peers,
@@ -89,7 +84,14 @@ export function soak(draw: Draw) {
 
   const reloads = new Schedule()
   for (const downtime of [1000, 2 ** 32]) {
-    reloads.run(join, 30, 10, () => 'Do you save or load only some of the addresses, or let them expire?').wait(12_000)
+    reloads
+      .run(
+        join,
+        30,
+        10,
+        () => 'This test restarts the node after many peers have joined, with both short and long downtimes.',
+      )
+      .wait(12_000)
     reloads.restartAt(reloads.now + downtime, [node]).wait(redialWindowMs)
   }
 
@@ -179,7 +181,7 @@ function repeatedRestarts(seed: number) {
     spec: { scenario: 'bootstrap', seed, parameters, actions: [act(14_000, 'crash', { node: 0 })] },
     unit: 'restarts',
     settle: 12_000,
-    phases: new Schedule().wait(14_000).run(restart, 7, 12_000, () => 'Do you still save addresses after a restart?')
+    phases: new Schedule().wait(14_000).run(restart, 7, 12_000, () => 'This test restarts the same node several times.')
       .phases,
     properties: [persistsOnlyVerified, sharesOnlyVerified, rejoinsEveryTime],
   }

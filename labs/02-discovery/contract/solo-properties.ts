@@ -1,10 +1,14 @@
 /** The properties in this file are checked on a single online node that receives injected messages. */
-import { ms, plural, violation } from '@peerlab/engine/judging'
-import { isSolicited, type DiscoveryProperty } from './evidence.ts'
+import type { TracedEvent } from '@peerlab/engine'
+import { ms, plural, received, violation, who, type ViolationFacts } from '@peerlab/engine/judging'
+import { findReports, findRounds, traceWrongPeriod } from './diagnosis.ts'
+import { isSolicited, type DiscoveryEvidence, type DiscoveryProperty } from './evidence.ts'
 
 export const requestsPeersEveryRound: DiscoveryProperty = {
   title: 'a node below its outbound target sends get-peers to one connected peer every round',
-  check({ states, sent, options: { period }, run }) {
+  check(evidence) {
+    const { states, sent, run } = evidence
+    const { period } = evidence.options
     const { now } = run.session.simulation
     for (const [node, { connections }] of states) {
       for (const [peer, { since, event }] of connections) {
@@ -15,13 +19,15 @@ export const requestsPeersEveryRound: DiscoveryProperty = {
         if (Math.abs(requests.length - rounds) <= 0.3 * rounds + 1) continue
         return violation('discovery/request-every-round', {
           should: `Node ${node} should send get-peers every ${period} ms (options.period)`,
-          but: `it sent ${plural(requests.length, 'request')} in ${ms(now - since)}`,
-          note: `It's below its target, has no address to dial, and is connected to node ${peer}.`,
+          but: `it sent ${plural(requests.length, 'request')} in ${ms(Math.round(now - since))}`,
+          note: "It's below its target, and has no address to dial.",
           related: [requests.at(-2)?.cause],
           method: 'onTimer',
           at: requests.at(-1)?.cause ?? event,
           packet: requests.at(-1),
           mark: 'last request',
+          state: [],
+          ...traceWrongPeriod(evidence, node),
         })
       }
     }
@@ -31,7 +37,8 @@ export const requestsPeersEveryRound: DiscoveryProperty = {
 
 export const dialsReceivedAddresses: DiscoveryProperty = {
   title: 'a node below its outbound target dials newly received addresses, even if an earlier dial to them failed',
-  check({ walk, sent, nodeAt }) {
+  check(evidence) {
+    const { walk, sent, nodeAt } = evidence
     return walk(({ event, node, nodeState, message }) => {
       if (message === undefined || !isSolicited(nodeState, message, event.peer)) return undefined
       const dials = sent.filter(({ from, message: { type } }) => from === node && type === 'hello')
@@ -43,14 +50,62 @@ export const dialsReceivedAddresses: DiscoveryProperty = {
           should: `Node ${node} should dial node ${peer}, which node ${event.peer} listed in a ${message.type} message`,
           but: `it never dialed it${before === undefined ? '' : ' again'}`,
           neglected: { node: peer, mark: before === undefined ? 'never dialed' : 'never redialed' },
-          mark: `lists node ${peer}`,
+          mark: `node ${peer} goes unused`,
+          fields: ['peers'],
+          state: ['known', 'address'],
+          // Storing an address and dialing it happen in different handlers, and either may be at fault.
+          method: null,
           related: [before?.cause],
-          cause:
-            before &&
-            `It last dialed that node at ${ms(before.time)}. Do you retry a failed address when a peer sends it again?`,
+          note: before && 'An earlier dial to that node had timed out.',
+          ...traceNextDial(evidence, event, peer),
         })
       }
       return undefined
     })
   },
+}
+
+/** Shows what the node did once it had a free slot, unless it may have ignored the address. */
+function traceNextDial(
+  evidence: DiscoveryEvidence,
+  { node, number }: TracedEvent,
+  peer: number,
+): Partial<ViolationFacts> {
+  const bye = received(evidence, 'bye', { node }).find(({ event }) => event.number > number)
+  const freedAt = bye?.event.number ?? number
+  const dial = evidence.sent.find(
+    ({ from, cause, message }) => from === node && cause >= freedAt && message.type === 'hello',
+  )
+  if (dial === undefined) {
+    return {
+      should: `Node ${node} should dial again once ${bye ? `node ${bye.from}'s bye frees its only outbound slot` : 'its dial is over'}`,
+      but: 'it never dialed anyone',
+      note: undefined,
+      at: findRounds(evidence, node).find((round) => round.number > freedAt)?.number,
+      related: [freedAt],
+      packet: { to: peer, message: 'hello' },
+      neglected: undefined,
+      state: bye ? ['conn'] : ['dial', 'pending'],
+    }
+  }
+  const learned = findReports(evidence, 'learned', { node, peer })
+  if (learned.length === 0) {
+    return {
+      but: "it neither dialed it nor reported it as 'learned'",
+      mark: `node ${peer} not learned`,
+      fields: ['peers', 'peer'],
+      neglected: undefined,
+      related: undefined,
+      method: undefined,
+    }
+  }
+  if (!learned.some(({ cause }) => cause === number)) return {}
+  const other = evidence.roles[dial.to] === 'bootnode' ? 'the bootnode' : who(dial.to)
+  return {
+    but: `it dialed ${other} instead`,
+    at: dial.cause,
+    packet: dial,
+    mark: `not node ${peer}`,
+    related: [number],
+  }
 }

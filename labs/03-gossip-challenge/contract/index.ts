@@ -53,6 +53,7 @@ export const contract = challengeContract<BroadcastEvidence>({
     deliversEverywhere,
     deliversInTime({ share: 0.5, deadlineMs: 400 }),
   ],
+  search: { runs: 12, safety: [sendsToKnown, deliversOnlyWhatArrived] },
   cost: {
     unit: 'bytes per delivery',
     of: ({ sent, deliveries }) => bytesOf(sent) / deliveries.length,

@@ -21,7 +21,10 @@ import {
   type Trial,
 } from '@peerlab/engine/judging'
 
-const [size, degree, rumors, ttl] = [24, 10, 4, 32]
+const size = 24
+const degree = 10
+const rumors = 4
+const ttl = 32
 
 /** A solution that follows the lab's rules finishes in half this time. */
 const durationMs = 30_000

@@ -1,5 +1,4 @@
 import { listOf, shapeOf, text, type Data, type RunSpec } from '@peerlab/engine'
-import { Gossip } from '@peerlab/engine/protocols'
 import {
   act,
   inject,
@@ -9,35 +8,37 @@ import {
   wellFormed,
   type Draw,
 } from '@peerlab/engine/judging'
+import { Gossip } from '@peerlab/engine/protocols'
 import { rumorEvidence, type RumorEvidence, type RumorProperty } from './evidence.ts'
-import { dropsMalformed, acceptsUnusualRumors } from './input-properties.ts'
+import { acceptsUnusualRumors, dropsMalformed } from './input-properties.ts'
 import {
-  resamplesPerRumor,
+  avoidsStorm,
+  choosesRandomPeers,
   countsHops,
   deliversFirstCopies,
   deliversOnce,
   dropsDuplicates,
-  sharesNoState,
   neverEchoes,
-  reaches,
-  reachesWithinTtl,
   reportsOnlyReceived,
+  resamplesPerRumor,
   respectsFanout,
-  choosesRandomPeers,
+  sharesNoState,
 } from './properties.ts'
 import { gossipQuestions } from './questions.ts'
+import { reaches, reachesWithinTtl, reachesWithRepair } from './reach-properties.ts'
 import {
-  servesRequestedRumors,
-  requestsMissingRumors,
+  announcesForRepairRounds,
+  announcesIds,
+  announcesInNextRound,
+  announcesOncePerRound,
+  announcesToRandomPeers,
   costsAtMost,
   fallsSilent,
-  announcesOncePerRound,
   repairDisabledAtZero,
-  announcesToRandomPeers,
-  announcesIds,
-  announcesForRepairRounds,
-  announcesInNextRound,
 } from './repair-properties.ts'
+import { requestsMissingRumors, servesRequestedRumors } from './request-properties.ts'
+import { run, withPublishers } from './runs.ts'
+import { searchTarget } from './search.ts'
 import { soak } from './soak.ts'
 
 export { game } from './game.ts'
@@ -77,9 +78,7 @@ export const contract = labContract<RumorEvidence>({
   always,
   questions: gossipQuestions,
   soak,
-  fuzzer: (seed) => ({
-    spec: run(seed, { size: 5, topology: 'complete', fanout: 2, repairRounds: 4, rumors: 2 }),
-  }),
+  fuzzer: searchTarget(always),
   tasks: (draw) => ({
     deliver: [{ spec: sameRumorsAtTwoNodes(draw), properties: [sharesNoState, deliversFirstCopies], together: true }],
     spread: ['ring', 'star', 'grid', 'complete', 'random-regular'].map((topology) => ({
@@ -88,7 +87,7 @@ export const contract = labContract<RumorEvidence>({
         [5, 5],
         200,
       ),
-      properties: [deliversFirstCopies, reaches(1)],
+      properties: [deliversFirstCopies, avoidsStorm, reaches(1)],
     })),
     once: [
       ...['complete', 'grid', 'random-regular'].map((topology) => ({
@@ -162,11 +161,13 @@ export const contract = labContract<RumorEvidence>({
           requestsMissingRumors,
           servesRequestedRumors,
           announcesToRandomPeers,
-          reaches(0.97),
+          reachesWithRepair(0.97),
         ],
       })),
     ],
-    restart: draw.seeds('restart', 2).map((seed) => ({ spec: restartedNodes(seed), properties: [reaches(1)] })),
+    restart: draw
+      .seeds('restart', 2)
+      .map((seed) => ({ spec: restartedNodes(seed), properties: [reachesWithRepair(1)] })),
     silence: draw.seeds('silence', 1).map((seed) => ({
       spec: staggeredRumors(seed, draw.integer('time between beats', { usual: 800, from: 500, to: 1500 })),
       properties: [
@@ -180,26 +181,10 @@ export const contract = labContract<RumorEvidence>({
     })),
     cost: draw.seeds('cost', 1).map((seed) => ({
       spec: run(seed, { size: 40, degree: 8, fanout: 3, repairRounds: 6, rumors: 5 }),
-      properties: [announcesIds, reaches(0.97), costsAtMost(5), announcesOncePerRound],
+      properties: [announcesIds, reachesWithRepair(0.97), costsAtMost(5), announcesOncePerRound],
     })),
   }),
 })
-
-function run(seed: number, parameters: { readonly [name: string]: unknown }): RunSpec {
-  return { scenario: 'gossip', seed, parameters: { repairRounds: 0, ...parameters } }
-}
-
-/**
- * Publishes from the given nodes in turn. Using several rumors catches code that handles only the first one correctly.
- */
-function withPublishers(spec: RunSpec, nodes: readonly number[], interval = 1000): RunSpec {
-  const { parameters } = spec
-  return {
-    ...spec,
-    parameters: { ...parameters, rumors: 0 },
-    actions: nodes.map((node, i) => act(interval * i, 'publish', { node })),
-  }
-}
 
 /**
  * Injects the same rumors into two nodes. Both nodes must treat the rumors as new, which exposes state shared between
@@ -281,8 +266,10 @@ function malformedMessages(draw: Draw): RunSpec {
  * answer requests.
  */
 function singleNodeRepair(draw: Draw): RunSpec {
-  const [id, other] = ['m5', 'm6']
-  const [missing, lacking] = ['m7', 'm8']
+  const id = 'm5'
+  const other = 'm6'
+  const missing = 'm7'
+  const lacking = 'm8'
   const rumor = { type: 'rumor', id, payload: { nonce: 'the first copy' }, ttl: 3 }
   return {
     ...run(draw.seed('one is asked'), { size: 3, topology: 'complete', fanout: 1, rumors: 0, repairRounds: 4 }),

@@ -17,30 +17,42 @@ export const acceptsUnusualRumors: RumorProperty = {
     for (const receipt of evidence.receipts) {
       const { event, rumor, isFirst } = receipt
       if (rumor === undefined || !isFirst || deliveredIn(evidence, receipt)) continue
+      const isRejected = wasRejected(event, evidence)
+      const subject =
+        isRejected || !rumor.payload
+          ? `a rumor with ${describeOddField(rumor)}`
+          : `its first valid copy of ${show(rumor.id)}`
       return violation('gossip/accept-valid', {
-        should: `Node ${event.node} should deliver rumor ${show(rumor.id)}, which is valid and new`,
-        but: "it didn't",
-        note: `The message was ${show(rumor)}.`,
-        cause: guessCause(rumor, event, evidence),
+        should: `Node ${event.node} should deliver ${subject}`,
+        but: isRejected ? 'it reported the rumor as malformed' : 'it ignored the rumor',
         at: event.number,
-        report: 'delivered',
-        about: { rumor: rumor.id },
+        background: false,
+        ...(isRejected
+          ? { report: 'malformed', mark: 'the rumor is valid', fields: [rumor.payload ? 'ttl' : 'payload'], state: [] }
+          : { report: 'delivered', cause: describeId(rumor, event, evidence), about: { rumor: rumor.id } }),
       })
     }
     return undefined
   },
 }
 
-function guessCause({ id, payload, ttl }: Rumor, { number }: TracedEvent, evidence: RumorEvidence): string | undefined {
+function wasRejected({ number }: Pick<TracedEvent, 'number'>, { reportedBy }: RumorEvidence): boolean {
+  return reportedBy(number).some(({ event }) => event === 'malformed')
+}
+
+function describeOddField({ id, payload, ttl }: Rumor): string {
+  if (id in {}) return `the ID ${show(id)}`
+  return payload ? `ttl ${ttl}` : `the payload ${show(payload)}`
+}
+
+/** Says why a new ID might look like one that the node has seen. */
+function describeId({ id }: Rumor, { number }: TracedEvent, evidence: RumorEvidence): string | undefined {
   const idSeenBefore = injected(evidence).some(
     (event) => event.number < number && (event.subject as Partial<Rumor>).id === id,
   )
-  const isRejected = evidence.reportedBy(number).some(({ event }) => event === 'malformed')
-  if (idSeenBefore && !isRejected) return `An earlier message with ID ${id} was malformed. Did you count it as seen?`
-  if (id in {}) return `Do you store IDs in a plain object? Every plain object inherits a property named ${id}.`
-  if (!isRejected) return undefined
-  const ttlGuess = `Does your validation accept a TTL of ${ttl}`
-  return payload ? `${ttlGuess}?` : `${ttlGuess} and a payload of ${show(payload)}? Only undefined counts as missing.`
+  if (idSeenBefore) return `An earlier message with ID ${id} was malformed.`
+  if (id in {}) return `Every plain object inherits a property named ${id}.`
+  return undefined
 }
 
 /** Returns the delivery events for injected messages. */

@@ -1,16 +1,5 @@
 import { firstDifference, groupBy } from '@peerlab/engine'
-import { distancesFrom, explainRumor } from '@peerlab/engine/measures'
-import {
-  each,
-  fieldsOf,
-  names,
-  numberParameter,
-  plural,
-  reported,
-  show,
-  violation,
-  type ViolationFacts,
-} from '@peerlab/engine/judging'
+import { each, fieldsOf, maxPackets, numberParameter, plural, reported, show, violation } from '@peerlab/engine/judging'
 import { isInjection, payloadOf, pushesBy, type Receipt, type RumorEvidence, type RumorProperty } from './evidence.ts'
 
 export const reportsOnlyReceived: RumorProperty = each(
@@ -26,7 +15,7 @@ export const reportsOnlyReceived: RumorProperty = each(
       return violation('gossip/no-ttl-zero', {
         should: `Node ${peer} should not forward a rumor whose ttl has run out`,
         but: `it sent ${show(id)} to node ${node} with ttl 0`,
-        note: `A ttl of 1 marks the last hop, and 0 is invalid. Node ${node} delivered the rumor anyway.`,
+        note: 'A ttl of 1 marks the last hop.',
         packet: { to: node, message: { type: 'rumor', id }, cause },
         mark: 'sent with ttl 0',
       })
@@ -41,7 +30,10 @@ export const reportsOnlyReceived: RumorProperty = each(
     }
     return violation('gossip/deliver-payload', {
       should: `Node ${node} should deliver ${copies[0].id} with its original payload`,
-      but: 'it reported a different one',
+      but: fieldsOf(payload).id === id ? 'it reported the whole message' : 'it reported a different one',
+      mark: 'wrong payload',
+      fields: [],
+      state: [],
       comparison: { name: 'payload', expected: show(payloadOf(copies[0])), actual: show(payload) },
       report: 'delivered',
     })
@@ -70,7 +62,7 @@ export const sharesNoState: RumorProperty = {
     return violation('gossip/own-state', {
       should: `Node ${ignored.event.node} should deliver ${ignored.id}, just as node ${first.event.node} did`,
       but: "it didn't deliver its first copy",
-      cause: 'The seen IDs may be in a module-level or static variable, which all nodes share.',
+      method: null,
       at: ignored.event.number,
       report: 'delivered',
     })
@@ -95,6 +87,7 @@ export const deliversOnce: RumorProperty = {
           at: cause,
           report: 'delivered',
           mark: 'delivered again',
+          fields: [],
           related: [copies[0]?.event.number],
           forgot: { rumor: id },
         })
@@ -108,15 +101,25 @@ export const deliversOnce: RumorProperty = {
 export const dropsDuplicates: RumorProperty = each(
   "a node doesn't forward duplicates",
   ({ receipts }) => receipts,
-  ({ id, isFirst }) =>
+  ({ event, id, isFirst }, { receiptsAt }) =>
     !isFirst && {
       rule: 'gossip/drop-duplicates',
       neverSends: { message: { type: 'rumor', id } },
       should: `drop the copy, because it had already received rumor ${id}`,
       mark: 'duplicate forwarded',
+      related: [receiptsAt(event.node, id)[0]?.event.number],
+      fields: [],
+      // Either the first copy wasn't recorded, or this one wasn't looked up.
+      method: null,
       forgot: { rumor: id },
     },
 )
+
+/** For a task that tolerates duplicates. A run that reaches the packet limit fails anyway, and this says why. */
+export const avoidsStorm: RumorProperty = {
+  title: "duplicates don't cause a message storm",
+  check: (evidence) => (evidence.sent.length < maxPackets ? undefined : dropsDuplicates.check(evidence)),
+}
 
 export const neverEchoes: RumorProperty = each(
   'a node never sends a rumor back to the neighbor it came from',
@@ -133,35 +136,6 @@ export const neverEchoes: RumorProperty = each(
   },
 )
 
-/** @param minShare the fraction of online nodes that must receive each rumor */
-export function reaches(minShare: number): RumorProperty {
-  return {
-    title:
-      minShare === 1
-        ? 'every online node receives every rumor'
-        : `at least ${100 * minShare}% of nodes receive each rumor`,
-    check(evidence) {
-      const { run, trace, spread } = evidence
-      const { simulation } = run.session
-      const up = Array.from({ length: simulation.size }, (_, node) => node).filter((node) => simulation.isUp(node))
-      for (const id of spread.rumors.keys()) {
-        const missing = up.filter((node) => !spread.has(node, id))
-        if (missing.length <= (1 - minShare) * up.length) continue
-        const { answer, steps } = explainRumor(trace, simulation.topology, missing[0]!, id)
-        const needed = Math.ceil(minShare * up.length)
-        return violation('gossip/reach', {
-          should: `Rumor ${id} should reach ${minShare === 1 ? 'all' : 'at least'} ${needed} nodes`,
-          but: answer,
-          note: `Only ${up.length - missing.length} of ${up.length} nodes reported it as delivered.`,
-          why: steps,
-          ...whereItStopped(evidence, id, missing),
-        })
-      }
-      return undefined
-    },
-  }
-}
-
 export const countsHops: RumorProperty = {
   title: "a node decrements the TTL when forwarding, and doesn't forward a rumor with ttl 1",
   check(evidence) {
@@ -175,17 +149,29 @@ export const countsHops: RumorProperty = {
           but: `it sent it with ttl ${message.ttl}`,
           at: event.number,
           packet: { to, message },
-          mark: `sent with ttl ${message.ttl}`,
+          mark: next > 0 ? `expected ttl ${next}` : 'past the last hop',
+          nodeOrder: [event.peer, event.node, to],
+          fields: ['ttl'],
+          background: false,
+          state: [],
         }
         const { node } = event
         if (rumor === undefined)
           return violation('gossip/initial-ttl', {
             should: `Node ${node} should publish ${id} with ttl ${next} (options.ttl)`,
+            note: message.ttl === numberParameter(evidence, 'fanout') ? 'That equals options.fanout.' : undefined,
+            method: 'onCommand',
             ...sent,
           })
         const receipt = `Node ${node} received ${id} with ttl ${rumor.ttl}`
         return next > 0
-          ? violation('gossip/decrement-ttl', { should: `${receipt} and should forward it with ttl ${next}`, ...sent })
+          ? violation('gossip/decrement-ttl', {
+              should: `${receipt} and should forward it with ttl ${next}`,
+              note: describeTtls(evidence),
+              // The line that sends a rumor may not be the one that computes its TTL.
+              method: null,
+              ...sent,
+            })
           : violation('gossip/last-hop', { should: `${receipt} and should not forward it`, ...sent })
       }
     }
@@ -193,30 +179,20 @@ export const countsHops: RumorProperty = {
   },
 }
 
-/** Valid only if every node forwards to all of its neighbors. */
-export const reachesWithinTtl: RumorProperty = {
-  title: 'a rumor reaches the nodes within ttl hops of its publisher, and no others',
-  check(evidence) {
-    const { run, trace, spread } = evidence
-    const limit = run.parameters['ttl'] as number
-    const { topology } = run.session.simulation
-    for (const { id, origin } of spread.rumors.values()) {
-      const distances = distancesFrom(topology, origin)
-      const wrong = distances.findIndex((distance, node) => spread.has(node, id) !== distance <= limit)
-      if (wrong < 0) continue
-      const { answer, steps } = explainRumor(trace, topology, wrong, id)
-      const isInRange = distances[wrong]! <= limit
-      return violation('gossip/ttl-range', {
-        should: `With ttl ${limit}, ${id} should ${isInRange ? 'reach' : 'not reach'} node ${wrong}, ${plural(distances[wrong]!, 'hop')} away`,
-        but: answer,
-        why: steps,
-        nodes: [wrong],
-        ...(isInRange && whereItStopped(evidence, id, [wrong])),
-      })
-    }
-    return undefined
-  },
+/** Tells a constant TTL from one that's copied or off by one. */
+function describeTtls(evidence: RumorEvidence): string | undefined {
+  const hops = evidence.receipts.flatMap(({ event, id, rumor }) =>
+    rumor === undefined
+      ? []
+      : pushesBy(evidence, event.number, id).map(({ message }) => ({ before: rumor.ttl, after: message.ttl })),
+  )
+  const { before, after } = hops[0]!
+  if (hops.some((hop) => hop.after !== after) || hops.every((hop) => hop.before === before)) return undefined
+  return `Every node forwarded with ttl ${after}, whatever it received. options.ttl is ${numberParameter(evidence, 'ttl')}.`
 }
+
+/** A wrong choice of recipients has nothing to do with the rumor's fields or its earlier path. */
+const aboutRecipients = { fields: [], state: [], background: false }
 
 export const respectsFanout: RumorProperty = {
   title: 'a node immediately forwards a rumor to `fanout` distinct neighbors, or to all others if it has fewer',
@@ -239,25 +215,39 @@ export const respectsFanout: RumorProperty = {
           at: event.number,
           packet: repeated,
           mark: 'picked again',
+          ...aboutRecipients,
           neglected: skipped === undefined ? undefined : { node: skipped, mark: 'skipped' },
         })
       }
       const flood = pushes.length > wanted && recipients.size === others.length ? ', which is flooding' : ''
       return violation('gossip/fanout', {
-        should: `Node ${event.node} should send ${id} to ${plural(wanted, 'neighbor')}`,
+        should: `Node ${event.node} should send ${id} to ${plural(wanted, 'neighbor')} (${wanted === fanout ? 'options.fanout' : 'all that it can'})`,
         but: `it sent ${id} to ${plural(recipients.size, 'neighbor')}${flood}`,
-        note: `options.fanout is ${fanout}, and the node has ${plural(others.length, 'neighbor')}${rumor ? ' besides the sender' : ''}.`,
-        cause:
-          rumor && recipients.size > 0 && recipients.size === wanted - 1
-            ? 'Do you leave out the sender before you sample, or only after?'
-            : undefined,
+        note: flood ? undefined : describeFanouts(evidence, pushes.length > wanted ? fanout + 1 : fanout),
         at: event.number,
         packet: { to: skipped, message: { type: 'rumor', id } },
         mark: `to ${recipients.size} instead of ${wanted}`,
+        ...aboutRecipients,
       })
     }
     return undefined
   },
+}
+
+/** Tells a count that's always wrong from one that depends on chance or on having a sender. */
+function describeFanouts(evidence: RumorEvidence, minCandidates: number): string | undefined {
+  const { topology } = evidence.run.session.simulation
+  const choices = evidence.receipts.filter(
+    ({ event, rumor, isFirst }) => isFirst && rumor?.ttl !== 1 && topology.neighbors(event.node).length > minCandidates,
+  )
+  const listCounts = (receipts: typeof choices): string => {
+    const counts = new Set(receipts.map(({ event, id }) => pushesBy(evidence, event.number, id).length))
+    return [...counts].sort((a, b) => a - b).join(' or ')
+  }
+  const published = listCounts(choices.filter(({ rumor }) => rumor === undefined))
+  const forwarded = listCounts(choices.filter(({ rumor }) => rumor !== undefined))
+  if (published === '' || forwarded === '') return undefined
+  return `Over the whole run, publishers sent to ${published} neighbors, and forwarders to ${forwarded}.`
 }
 
 export const choosesRandomPeers: RumorProperty = {
@@ -278,10 +268,10 @@ export const choosesRandomPeers: RumorProperty = {
     return violation('gossip/random-neighbors', {
       should: 'Nodes should pick recipients at random',
       but: `each of ${choices.length} nodes sent only to the first ${fanout} of host.neighbors`,
-      note: 'That starves the end of the list. Use host.random.sample(others, options.fanout).',
       at: first.event.number,
       packet: 'rumor',
       mark: 'not random',
+      ...aboutRecipients,
     })
   },
 }
@@ -306,45 +296,12 @@ export const resamplesPerRumor: RumorProperty = {
     return violation('gossip/resample', {
       should: `Node ${event.node} should pick new neighbors for each rumor`,
       but: `it sent all ${nodePushes!.length} rumors to only ${countRecipients(nodePushes!)} different neighbors`,
-      note: 'The other nodes did likewise.',
       at: event.number,
       packet: 'rumor',
       mark: 'same neighbors',
+      ...aboutRecipients,
     })
   },
-}
-
-/** Points at the step that should have brought a rumor to one of the nodes that never delivered it. */
-function whereItStopped(evidence: RumorEvidence, id: string, missing: readonly number[]): Partial<ViolationFacts> {
-  const { receipts, trace, run } = evidence
-  const copies = receipts.filter((receipt) => receipt.id === id && receipt.isFirst)
-  const ignored = copies.find(({ event }) => missing.includes(event.node))
-  if (ignored !== undefined)
-    return {
-      but: `node ${ignored.event.node} received it and didn't deliver it`,
-      at: ignored.event.number,
-      report: 'delivered',
-    }
-  const lost = trace.drops.findLast(({ to, message }) => missing.includes(to) && fieldsOf(message).id === id)
-  if (lost !== undefined)
-    return {
-      but: `the copy for node ${lost.to} was lost and never repaired`,
-      packet: lost,
-      mark: 'never repaired',
-      method: null,
-    }
-  const { topology } = run.session.simulation
-  for (const { event } of copies) {
-    const to = missing.find((node) => topology.neighbors(event.node).includes(node))
-    if (to === undefined) continue
-    const receivers = pushesBy(evidence, event.number, id).map((packet) => packet.to)
-    const did = receivers.length === 0 ? "didn't forward it" : `sent it only to ${names(receivers)}`
-    return {
-      packet: { to, message: { type: 'rumor', id }, cause: event.number },
-      but: `node ${to}'s neighbor, node ${event.node}, ${did}`,
-    }
-  }
-  return {}
 }
 
 export function deliveredIn({ reportedBy }: RumorEvidence, { event, id }: Receipt): boolean {

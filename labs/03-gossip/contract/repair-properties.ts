@@ -1,7 +1,15 @@
-import { firstDifference, groupBy, type TracedEvent } from '@peerlab/engine'
-import type { Rumor } from '@peerlab/engine/protocols'
-import { ms, plural, received, show, violation, type SentPacket, type Violation } from '@peerlab/engine/judging'
-import { idsOf, payloadOf, pushesBy, type RumorEvidence, type RumorProperty } from './evidence.ts'
+import { groupBy, type Trace, type TracedEvent } from '@peerlab/engine'
+import {
+  ms,
+  numberParameter,
+  plural,
+  show,
+  violation,
+  type SentPacket,
+  type Violation,
+  type ViolationFacts,
+} from '@peerlab/engine/judging'
+import { idsOf, type RumorEvidence, type RumorProperty } from './evidence.ts'
 
 export const repairDisabledAtZero: RumorProperty = {
   title: 'repair is disabled when repairInterval is 0',
@@ -26,39 +34,59 @@ export function fallsSilent(grace: (evidence: RumorEvidence) => number): RumorPr
   return {
     title: 'the network goes idle once all IDs have been announced',
     check(evidence) {
-      const { trace, sent, run } = evidence
+      const { trace, sent } = evidence
       const externalEvents = [...trace.events()].filter(({ kind }) => kind === 'command' || kind === 'restart')
       // A node that receives a rumor late through repair still announces that rumor for the full number of rounds.
       const lastDelivery = evidence.receipts.findLast(({ isFirst }) => isFirst)?.event
       const last = Math.max(externalEvents.at(-1)?.time ?? 0, lastDelivery?.time ?? 0)
       const limit = last + grace(evidence)
-      const late = sent.findLast(({ time }) => time > limit)
+      const late = sent.find(({ time }) => time > limit)
       if (late === undefined) return undefined
       return violation('gossip/go-idle', {
         should: `The network should be idle after ${ms(limit)}`,
-        but: `node ${late.from} was still sending ${late.message.type} at ${ms(late.time)}`,
-        note: `Each ID is announced for only ${Number(run.parameters['repairRounds'])} rounds. The last message was ${show(late.message)}.`,
+        but: `node ${late.from} was still sending ${late.message.type} at ${ms(Math.ceil(late.time))}`,
         at: late.cause,
         packet: late,
         mark: 'still sending',
+        ...describeLateHave(evidence, late),
       })
     },
   }
 }
 
+/** Tells a timer that never stops from an ID that never expires. */
+function describeLateHave(evidence: RumorEvidence, { from, message }: SentPacket): Partial<ViolationFacts> {
+  if (message.type !== 'have') return {}
+  const [id] = idsOf(message)
+  if (id === undefined) {
+    return {
+      should: `Node ${from} should stop its rounds when no IDs are left`,
+      but: 'it was still sending have messages',
+      mark: 'nothing to announce',
+      timer: true,
+    }
+  }
+  const rounds = numberParameter(evidence, 'repairRounds')
+  const count = announcementsByRumor(evidence.sent).get(`${from}/${id}`)!.length
+  if (count <= rounds + 1) return { timer: true }
+  return {
+    should: `Node ${from} should announce ${id} for ${rounds} rounds (options.repairRounds)`,
+    but: `it announced it ${count} times`,
+  }
+}
+
 export const announcesIds: RumorProperty = {
   title: 'nodes announce their rumor IDs',
-  check({ sent, run, spread, trace, receipts }) {
+  check({ sent, trace, receipts }) {
     if (sent.some(({ message }) => message.type === 'have')) return undefined
-    const timer = [...trace.events()].findLast(({ kind }) => kind === 'timer')
-    const missing = [...spread.rumors.values()].flatMap(({ times }) => [...times]).filter(Number.isNaN).length
+    const receipt = receipts[0]?.event
+    const timer = receipt && findNextTimer(trace, receipt.number)
     return violation('gossip/announce', {
-      should: 'Nodes should announce their rumor IDs in each repair round',
-      but: `no node had sent a have message by ${ms(run.session.simulation.lastEventTime)}`,
-      note: missing === 0 ? undefined : `The nodes missed ${plural(missing, 'delivery', 'deliveries')}.`,
-      at: (timer ?? receipts[0]?.event)?.number,
-      packet: timer && 'have',
-      mark: 'no timer follows',
+      should: `Node ${receipt?.node ?? 0} should announce its rumors in each repair round`,
+      but: timer ? 'its timer fired and sent no have message' : 'no timer fired after it got one',
+      at: (timer ?? receipt)?.number,
+      background: false,
+      ...(timer ? { packet: 'have', related: [receipt?.number] } : { mark: 'no round follows', timer: true }),
     })
   },
 }
@@ -66,13 +94,13 @@ export const announcesIds: RumorProperty = {
 /** Also catches code that resets the announcement count whenever a new rumor or a duplicate arrives. */
 export const announcesForRepairRounds: RumorProperty = {
   title: "a node announces each rumor's ID for `repairRounds` rounds",
-  check({ run, trace, sent, receipts, receiptsAt }) {
-    const { repairRounds, period } = run.parameters as { readonly [name: string]: number }
+  check(evidence) {
+    const { run, trace, sent, receiptsAt } = evidence
+    const { repairRounds } = run.parameters as { readonly [name: string]: number }
     const announcements = announcementsByRumor(sent)
-    const unannounced = receipts.find(({ event, id, isFirst }) => isFirst && !announcements.has(`${event.node}/${id}`))
     for (const [first, ...more] of announcements.values()) {
-      const { from, id, cause, time } = first!
-      const rounds = new Set([first!, ...more].map((packet) => packet.cause)).size
+      const { from, id, cause } = first!
+      const rounds = [...new Set([first!, ...more].map((packet) => packet.cause))]
       if (!receiptsAt(from, id).some(({ event }) => event.number <= cause)) {
         return violation('gossip/announce-only-received', {
           should: `Node ${from} should announce only rumors that it has received`,
@@ -82,39 +110,65 @@ export const announcesForRepairRounds: RumorProperty = {
           about: { ID: id },
         })
       }
-      const last = more.at(-1) ?? first!
       // Allow one round more or fewer, since floating-point rounding can move a round across the boundary.
-      if (Math.abs(rounds - repairRounds!) <= 1) continue
+      if (Math.abs(rounds.length - repairRounds!) <= 1) continue
+      const extra = rounds[repairRounds!]
       return violation('gossip/repair-rounds', {
         should: `Node ${from} should announce each ID for ${repairRounds} rounds (options.repairRounds)`,
-        but: `it announced rumor ${id} for ${plural(rounds, 'round')}`,
-        note: `The rounds ran from ${ms(time)} to ${ms(last.time)}, and should be ${period} ms apart.`,
-        cause: "Does the ID's stored count go down by 1 in each round, and do you stop at 0?",
-        at: last.cause,
-        packet: 'have',
-        mark: `round ${rounds}`,
-        related: [cause],
+        but: `it announced rumor ${id} for ${plural(rounds.length, 'round')}`,
+        ...(extra === undefined
+          ? describeLastRound(trace, rounds.at(-1)!)
+          : {
+              at: extra,
+              packet: 'have',
+              mark: `round ${repairRounds! + 1}`,
+              about: { rumor: id },
+              state: ['round'],
+              method: null,
+            }),
       })
     }
-    if (unannounced === undefined) return undefined
-    const { node, time, number } = unannounced.event
-    const nextRound = [...trace.events()].find(
-      (event) => event.node === node && event.kind === 'timer' && event.number > number,
-    )
-    return violation('gossip/announce-every-rumor', {
-      should: `Node ${node} should announce ${unannounced.id}, which it received at ${ms(time)}`,
-      but: nextRound ? 'its next round left it out' : 'no timer fired after that',
-      at: nextRound?.number ?? number,
-      packet: nextRound && 'have',
-      mark: nextRound ? `omits ${unannounced.id}` : 'no timer follows',
-      related: [number],
-      timer: nextRound === undefined,
-    })
+    return findUnannounced(evidence)
   },
 }
 
+function findUnannounced({ trace, sent, receipts }: RumorEvidence): Violation | undefined {
+  const announcements = announcementsByRumor(sent)
+  const unannounced = receipts.filter(({ event, id, isFirst }) => isFirst && !announcements.has(`${event.node}/${id}`))
+  if (unannounced[0] === undefined) return undefined
+  const { event, id } = unannounced[0]
+  const nextRound = findNextTimer(trace, event.number)
+  return violation('gossip/announce-every-rumor', {
+    should: `Node ${event.node} should announce ${id} after delivering it`,
+    but: nextRound ? 'its next round left it out' : 'no timer fired after that',
+    note: unannounced.every(({ rumor }) => rumor?.ttl === 1)
+      ? 'Over the whole run, only rumors that arrived with ttl 1 went unannounced.'
+      : undefined,
+    related: [event.number],
+    ...(nextRound
+      ? { at: nextRound.number, packet: 'have', mark: `omits ${id}`, method: null }
+      : { at: event.number, mark: 'no round follows', timer: true, background: false }),
+  })
+}
+
+/** Tells a timer that stopped from an ID that was dropped too soon. */
+function describeLastRound(trace: Trace, at: number): Partial<ViolationFacts> {
+  const next = findNextTimer(trace, at)
+  return next === undefined
+    ? { note: 'No timer fired after that.', at, mark: 'no round follows', method: 'onTimer', background: false }
+    : { at: next.number, related: [at], packet: 'have', mark: 'ID left out', method: null }
+}
+
+/** Returns the first timer that fired after an event, on the same node. */
+function findNextTimer(trace: Trace, after: number): TracedEvent | undefined {
+  const { node } = trace.event(after)
+  return [...trace.events()].find((event) => event.kind === 'timer' && event.node === node && event.number > after)
+}
+
 /** Groups the `have` packets by sender and rumor ID, with keys such as `3/m0`. */
-function announcementsByRumor(sent: RumorEvidence['sent']): Map<string, (SentPacket & { readonly id: string })[]> {
+export function announcementsByRumor(
+  sent: RumorEvidence['sent'],
+): Map<string, (SentPacket & { readonly id: string })[]> {
   const haves = sent.filter(({ message }) => message.type === 'have')
   const announced = haves.flatMap((packet) => idsOf(packet.message).map((id) => ({ ...packet, id })))
   return groupBy(announced, ({ from, id }) => `${from}/${id}`)
@@ -131,8 +185,7 @@ export const announcesInNextRound: RumorProperty = {
       if (first === undefined || first.time <= event.time + period + 0.01) continue
       return violation('gossip/next-round', {
         should: `Node ${event.node} should announce ${id} within ${period} ms (options.repairInterval)`,
-        but: `it took ${ms(first.time - event.time)}`,
-        cause: 'Does each new rumor restart the timer, or is the delay too long?',
+        but: `it took ${ms(Math.ceil(first.time - event.time))}`,
         at: first.cause,
         packet: 'have',
         mark: 'too late',
@@ -150,17 +203,24 @@ export const announcesOncePerRound: RumorProperty = {
     const period = run.parameters['period'] as number
     const haves = sent.filter(({ message }) => message.type === 'have')
     for (const [node, nodeHaves] of groupBy(haves, ({ from }) => from)) {
-      const [first, last] = [nodeHaves[0]!, nodeHaves.at(-1)!]
+      const first = nodeHaves[0]!
+      const last = nodeHaves.at(-1)!
       // Allow one packet per interval, plus the first packet, plus one more in case a new rumor restarted the timer.
       const maxHaves = (last.time - first.time) / period + 2
       if (nodeHaves.length <= maxHaves + 0.01) continue
+      const earlyIndex = nodeHaves.findIndex(({ time }, i) => i > 0 && time - nodeHaves[i - 1]!.time < period - 0.01)
+      const early = nodeHaves.at(earlyIndex)!
+      const previous = nodeHaves.at(earlyIndex - 1)!
+      const atOnce = nodeHaves.filter(({ cause }) => cause === early.cause).length
       return violation('gossip/one-have-per-round', {
         should: `Node ${node} should send one have message every ${period} ms (options.repairInterval)`,
-        but: `it sent ${nodeHaves.length} in ${ms(last.time - first.time)}`,
-        at: last.cause,
-        packet: last,
-        mark: 'too often',
-        timer: nodeHaves.at(-2)!.cause !== last.cause,
+        but:
+          atOnce > 1 ? `it sent ${atOnce} at once` : `it sent two ${ms(Math.round(early.time - previous.time))} apart`,
+        at: early.cause,
+        packet: early,
+        related: [previous.cause],
+        mark: 'too soon',
+        timer: atOnce === 1,
       })
     }
     return undefined
@@ -188,7 +248,10 @@ export const announcesToRandomPeers: RumorProperty = {
     return violation('gossip/random-announcement', {
       should: `Node ${node} should pick a random neighbor in every round`,
       but: `it sent all ${nodeHaves.length} have messages to node ${nodeHaves[0]!.to}`,
-      note: 'The other nodes did likewise. Use host.random.pick(host.neighbors).',
+      related: nodeHaves.slice(-2, -1).map(({ cause }) => cause),
+      neglected: { node: topology.neighbors(node).find((peer) => peer !== nodeHaves[0]!.to)!, mark: 'never chosen' },
+      fields: [],
+      state: [],
       at: nodeHaves.at(-1)!.cause,
       packet: 'have',
       mark: 'same neighbor',
@@ -196,121 +259,16 @@ export const announcesToRandomPeers: RumorProperty = {
   },
 }
 
-/** Also checks that a node doesn't request rumors that it already has. */
-export const requestsMissingRumors: RumorProperty = {
-  title: 'a node requests an announced rumor if and only if it is missing',
-  check({ trace, sent, receiptsAt }) {
-    const wants = sent.filter(({ message }) => message.type === 'want')
-    for (const { from, to, message, cause } of wants) {
-      const ids = idsOf(message)
-      const known = ids.find((id) => receiptsAt(from, id).some(({ event }) => event.number <= cause))
-      if (ids.length > 0 && known === undefined) continue
-      const trigger = trace.event(cause)
-      const offered = trigger.kind === 'message' ? idsOf(trigger.subject as typeof message) : []
-      const wantsAll = ids.length > 1 && ids.join() === offered.join()
-      return violation('gossip/want-only-missing', {
-        should: `Node ${from} should request only missing rumors`,
-        but: `it sent node ${to} a want ${known === undefined ? 'with no IDs' : `for rumor ${known}, which it had already received`}`,
-        at: cause,
-        packet: { to, message },
-        mark: 'not needed',
-        cause: wantsAll
-          ? 'The want repeats every ID in the have. Do you send only the IDs that you have never received?'
-          : undefined,
-        related: known === undefined ? [] : [receiptsAt(from, known)[0]!.event.number],
-        forgot: known === undefined || wantsAll ? undefined : { rumor: known },
-      })
-    }
-    const wanted = new Set(wants.flatMap(({ from, message }) => idsOf(message).map((id) => `${from}/${id}`)))
-    for (const { node, from: peer, event, message } of received({ trace }, 'have')) {
-      const missed = idsOf(message).find((id) => receiptsAt(node, id).length === 0 && !wanted.has(`${node}/${id}`))
-      if (missed === undefined) continue
-      return violation('gossip/want-missing', {
-        should: `Node ${node} should request ${missed}, which it lacks and node ${peer} announced`,
-        but: 'it never did',
-        at: event.number,
-        packet: { to: peer, message: 'want' },
-        mark: `omits ${missed}`,
-        about: { rumor: missed },
-      })
-    }
-    return undefined
-  },
-}
-
-/**
- * The response must contain the first copy of the rumor that the node received, with a TTL that stops the requester
- * from forwarding the rumor.
- */
-export const servesRequestedRumors: RumorProperty = {
-  title: 'a node responds to want with exactly the requested rumors, each with ttl 1',
-  check(evidence) {
-    for (const { node, from: peer, event, message } of received(evidence, 'want')) {
-      for (const id of idsOf(message)) {
-        const problem = responseProblem(evidence, { node, peer, number: event.number, id })
-        if (problem !== undefined) return problem
-      }
-    }
-    return findUnsolicitedRumor(evidence)
-  },
-}
-
-function responseProblem(
-  evidence: RumorEvidence,
-  { node, peer, number, id }: Pick<TracedEvent, 'node' | 'peer' | 'number'> & { readonly id: string },
-): Violation | undefined {
-  const [first] = evidence.receiptsAt(node, id).filter(({ event }) => event.number < number)
-  if (first === undefined) return undefined
-  const answer = pushesBy(evidence, number, id).find(({ to }) => to === peer)
-  const response = { at: number, packet: { to: peer, message: { type: 'rumor', id } } }
-  if (answer === undefined) {
-    return violation('gossip/answer-want', {
-      should: `Node ${node} should send ${id} to node ${peer}, which asked for it`,
-      but: "it didn't send it to that node",
-      ...response,
-      related: [first.event.number],
-      forgot: { rumor: id },
-    })
-  }
-  const { ttl, payload } = answer.message
-  if (ttl !== 1) {
-    return violation('gossip/answer-ttl', {
-      should: `Node ${node} should answer the want for ${id} with ttl 1`,
-      but: `it sent it with ttl ${ttl}`,
-      ...response,
-      mark: `sent with ttl ${ttl}`,
-    })
-  }
-  if (firstDifference(payloadOf(first), payload) === undefined) return undefined
-  return violation('gossip/answer-payload', {
-    should: `Node ${node} should answer with its first copy of ${id}`,
-    but: 'it sent a different payload',
-    cause: 'Do you store the wrong value, or let a duplicate replace the stored rumor?',
-    comparison: { name: 'payload', expected: show(payloadOf(first)), actual: show(payload) },
-    ...response,
-    about: { rumor: id },
-  })
-}
-
-/**
- * Detects rumors sent on a timer or in reply to `have`. After the initial push, a node may only send a rumor in reply
- * to `want`.
- */
-function findUnsolicitedRumor({ trace, sent }: RumorEvidence): Violation | undefined {
-  for (const { from, to, message, cause } of sent) {
-    const { kind, subject } = trace.event(cause)
-    const isRepairEvent =
-      kind === 'timer' || (kind === 'message' && (subject as { readonly type: string }).type === 'have')
-    if (message.type !== 'rumor' || !isRepairEvent) continue
-    return violation('gossip/only-on-request', {
-      should: `During repair, node ${from} should send a rumor only on request`,
-      but: `it sent ${String((message as Partial<Rumor>).id)} while handling ${kind === 'timer' ? 'a timer' : 'a have message'}`,
-      at: cause,
-      packet: { to, message },
-      mark: 'not requested',
-    })
-  }
-  return undefined
+/** Looks for a fault in the repair rounds, to explain why a rumor didn't reach enough nodes. */
+export function findRepairFault(evidence: RumorEvidence): Violation | undefined {
+  if (numberParameter(evidence, 'repairRounds') === 0) return undefined
+  const lastFullRound = evidence.run.session.simulation.now - numberParameter(evidence, 'period')
+  const receipts = evidence.receipts.filter(({ event }) => event.time < lastFullRound)
+  return (
+    announcesOncePerRound.check(evidence) ??
+    announcesInNextRound.check(evidence) ??
+    findUnannounced({ ...evidence, receipts })
+  )
 }
 
 /** @param maxPackets the packet budget per delivery */
@@ -327,10 +285,6 @@ export function costsAtMost(maxPackets: number): RumorProperty {
         should: `A delivery should cost at most ${maxPackets} packets`,
         but: `it cost ${cost.toFixed(2)}`,
         note: `${spread.deliveries} deliveries took ${sent.length} packets (${parts}).`,
-        cause:
-          (counts.get('have') ?? 0) > sent.length / 2
-            ? 'Does each round send a single have, with all of the IDs, to one neighbor?'
-            : undefined,
       })
     },
     measure: ({ spread, sent }) => ({

@@ -18,12 +18,8 @@ import {
   neverEchoes,
   respectsFanout,
 } from './properties.ts'
-import {
-  announcesForRepairRounds,
-  announcesInNextRound,
-  requestsMissingRumors,
-  servesRequestedRumors,
-} from './repair-properties.ts'
+import { announcesForRepairRounds, announcesInNextRound } from './repair-properties.ts'
+import { requestsMissingRumors, servesRequestedRumors } from './request-properties.ts'
 
 const receive = (message: Data, delay = 0): RepeatStep => ['inject', { from: '$n%7+1', to: 0, message }, delay]
 const rumor = (id: string): Data => ({ type: 'rumor', id, payload: id, ttl: 2 })
@@ -96,8 +92,12 @@ export function soak(draw: Draw) {
         unit: 'messages',
         phases: new Schedule()
           .run(rumors.operation, 1, 1)
-          .run([receive({ type: 'want', ids: ['r0'] })], 1100, 10, () => 'Do you limit how often a rumor is served?')
-          .phases,
+          .run(
+            [receive({ type: 'want', ids: ['r0'] })],
+            1100,
+            10,
+            () => 'This test requests the same rumor over and over.',
+          ).phases,
       },
     ],
     restart: [clockSoak({ ...withRepair, every: 400, burst: 10 })],

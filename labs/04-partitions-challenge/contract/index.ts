@@ -28,6 +28,7 @@ export const contract = challengeContract<RepairEvidence>({
     learnsOnlyWhatArrived,
     converges,
   ],
+  search: { runs: 40, safety: [learnsOnlyNewest, learnsOnlyWhatArrived] },
   cost: {
     unit: 'bytes per repaired write',
     of: ({ sent, repairs }) => bytesOf(sent) / repairs.length,

@@ -1,56 +1,39 @@
 /** The rules that keep a repair cheap. */
 import { datagramHeader, encodedSize, groupBy } from '@peerlab/engine'
-import { fieldsOf, show, violation, type Property, type SentPacket, type ViolationFacts } from '@peerlab/engine/judging'
+import { maxPackets, violation, type Property, type SentPacket } from '@peerlab/engine/judging'
 import { entriesIn, type StoreEvidence } from './evidence.ts'
+import { findWrongAnswer, prefixesIn, rangeSize, wrongSubranges } from './exchanges.ts'
 
 type StoreProperty = Property<StoreEvidence>
+
+/** Any run that reaches the packet limit fails. This names the answer that started the storm. */
+export const endsExchanges: StoreProperty = {
+  title: 'an exchange of digests comes to an end',
+  check: (evidence) => (evidence.sent.length >= maxPackets ? findWrongAnswer(evidence) : undefined),
+}
 
 /** A replica should narrow down the difference in a large range instead of sending the whole range. */
 export const splitsRanges: StoreProperty = {
   title: 'a replica sends a range in full only if it has at most `rangeSize` entries in that range',
-  check({ sent }) {
-    for (const { from, to, message, cause } of sent) {
+  check(evidence) {
+    for (const { from, to, message, cause } of evidence.sent) {
       const count = entriesIn(message).length
       if (message.type !== 'range' || count <= rangeSize) continue
+      const earlier = findWrongAnswer(evidence)
+      if (earlier?.at !== undefined && earlier.at <= cause) return earlier
       return violation('partitions/split-large-range', {
         should: `Node ${from} should split a range of more than ${rangeSize} entries (rangeSize)`,
-        but: `it sent a range message with ${count} entries`,
+        but: `it sent all ${count}`,
         at: cause,
         packet: { to, message },
         mark: 'not split',
+        background: false,
+        fields: ['prefix'],
+        state: [],
       })
     }
     return undefined
   },
-}
-
-const rangeSize = 8
-const hexDigits = [...'0123456789abcdef']
-
-function compareSubranges(range: string, prefixes: readonly string[]): NonNullable<ViolationFacts['comparison']> {
-  return {
-    name: 'Prefixes',
-    expected: hexDigits.map((digit) => range + digit).join(' '),
-    actual: prefixes
-      .toSorted()
-      .map((prefix) => prefix || '""')
-      .join(' '),
-  }
-}
-
-function describePrependedDigits(
-  node: number,
-  compared: readonly string[],
-  sent: readonly string[],
-): Pick<ViolationFacts, 'should' | 'but' | 'comparison'> | undefined {
-  const prependDigits = (range: string): string[] => hexDigits.map((digit) => digit + range)
-  const range = compared.find((each) => each !== '' && sent.join().includes(prependDigits(each).join()))
-  if (range === undefined) return undefined
-  return {
-    should: `Node ${node} should split the range ${show(range)} by appending a digit`,
-    but: 'it put each digit before the prefix',
-    comparison: compareSubranges(range, prependDigits(range)),
-  }
 }
 
 /** If a replica omits an empty subrange, it never discovers its neighbor's entries in that subrange. */
@@ -61,32 +44,18 @@ export const sendsAllSubranges: StoreProperty = {
       ({ cause, message }) => message.type === 'compare' && trace.event(cause).kind === 'message',
     )
     for (const packets of groupBy(responses, ({ cause, to }) => `${cause}/${to}`).values()) {
-      const { from, to, cause } = packets[0]!
       const prefixes = packets.flatMap(({ message }) => prefixesIn(message))
-      const compared = prefixesIn(trace.event(cause).subject as object)
       for (const [range, parts] of groupBy(prefixes, (prefix) => prefix.slice(0, -1))) {
         if (new Set(parts).size === 16) continue
-        const incomplete = {
-          should: `Node ${from} should split a range into 16 digests, even for empty subranges`,
-          but: `it sent ${new Set(parts).size} for the prefix ${show(range)}`,
-          note: `It was answering the prefixes ${show(compared)} from node ${to}.`,
-          comparison: compareSubranges(range, parts),
-        }
-        return violation('partitions/all-subranges', {
-          ...(describePrependedDigits(from, compared, prefixes) ?? incomplete),
-          at: cause,
-          packet: { to, message: 'compare' },
-          mark: 'wrong subranges',
-        })
+        const packet = packets.find(({ message }) => prefixesIn(message).includes(parts[0]!))!
+        const own = prefixesIn(packet.message)
+        const compared = prefixesIn(trace.event(packet.cause).subject)
+        const misused = compared.find((parent) => own.every((part) => part === parent || part.slice(1) === parent))
+        return misused === undefined ? wrongSubranges(packet, range, parts) : wrongSubranges(packet, misused, own)
       }
     }
     return undefined
   },
-}
-
-function prefixesIn(message: object): string[] {
-  const { ranges } = fieldsOf(message)
-  return Array.isArray(ranges) ? (ranges as readonly { readonly prefix: string }[]).map(({ prefix }) => prefix) : []
 }
 
 /** @param maxBytes the limit, including headers, per entry that a replica was missing when the partition healed */
@@ -98,13 +67,15 @@ export function costsAtMost(maxBytes: number): StoreProperty {
       const { bytes, entries } = trafficAfterHealing(evidence)
       const each = bytes / Math.max(entries, 1)
       if (each <= maxBytes) return undefined
-      const store = encodedSize([...evidence.latest.values()].map((entry) => ({ ...entry })))
+      const wrongAnswer = findWrongAnswer(evidence)
+      if (wrongAnswer !== undefined) return wrongAnswer
+      const longDigests = describeLongDigests(evidence)
       return violation('partitions/cost', {
         should: `Repairing the partition should cost at most ${maxBytes} bytes per missing entry`,
         but: `it cost ${Math.round(each)}`,
-        note: `The replicas sent ${bytes} bytes to repair ${entries} missing entries. The whole store is ${store} bytes.`,
-        cause: 'Do you send only the ranges whose digests differ?',
-        method: '#compare',
+        note: `The replicas sent ${bytes} bytes to repair ${entries} missing entries.`,
+        method: longDigests === undefined ? null : 'digest',
+        cause: longDigests,
       })
     },
     measure(evidence) {
@@ -112,6 +83,17 @@ export function costsAtMost(maxBytes: number): StoreProperty {
       return { name, value: bytes / Math.max(entries, 1), limit: maxBytes }
     },
   }
+}
+
+function describeLongDigests({ sent }: StoreEvidence): string | undefined {
+  const hashLength = 16
+  const { ranges = [] } = (sent.findLast(({ message }) => message.type === 'compare')?.message ??
+    {}) as Partial<Compare>
+  const length = ranges[0]?.digest.length ?? 0
+  // A slightly longer digest doesn't explain the cost.
+  return length > 4 * hashLength
+    ? `One digest has ${length} characters, where hash() returns ${hashLength}.`
+    : undefined
 }
 
 /** Excludes the periodic root digests, which replicas send even when their stores are identical. */
@@ -132,5 +114,5 @@ function trafficAfterHealing({ run, trace, sent, claims }: StoreEvidence): {
 }
 
 interface Compare {
-  readonly ranges: readonly unknown[]
+  readonly ranges: readonly { readonly digest: string }[]
 }

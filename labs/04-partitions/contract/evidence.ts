@@ -99,6 +99,12 @@ export function storeEvidence(evidence: Evidence): StoreEvidence {
   }
 }
 
+/** Returns the entries that a replica had reported by the end of an event. */
+export function findStore({ claims }: StoreEvidence, node: number, event: number): Entries {
+  const own = claims.filter(({ report }) => report.node === node && report.cause <= event)
+  return new Map(own.map(({ entry }) => [entry.key, entry]))
+}
+
 /** Returns the valid entries in a message, if it has any. */
 export function entriesIn(message: unknown): readonly StoreEntry[] {
   const { entries } = fieldsOf(message)

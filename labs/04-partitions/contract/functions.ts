@@ -2,16 +2,19 @@ import { deriveStream, type Data, type Random, type RunSpec } from '@peerlab/eng
 import { merge, type StoreEntry } from '@peerlab/engine/protocols'
 import {
   failedCall,
-  plural,
   show,
   toFinding,
   violation,
   type Outcome,
+  type Slot,
+  type StateFigure,
   type SubjectFactory,
   type Violation,
   type ViolationFacts,
 } from '@peerlab/engine/judging'
-import { formatEntry, isSame } from './evidence.ts'
+import { isSame } from './evidence.ts'
+import { compareStores, explainMerge, explainTie } from './explain-merge.ts'
+import { drawVersions, findDifferences } from './figures.ts'
 
 type Store = readonly StoreEntry[]
 
@@ -61,8 +64,8 @@ export function* checkMerge(seed: number): Check {
     [[entry('a', 'new', three, 0)], [entry('a', 'old', two, 3)], 'keep the higher time, whichever store has it'],
     [[entry('a', 'x', two, one)], [entry('a', 'y', two, three)], 'keep the higher writer when the times are equal'],
     [[entry('a', 'x', two, three)], [entry('a', 'y', two, one)], 'keep the higher writer when the times are equal'],
-    [[entry('a', 'old', 9, 1)], [entry('a', 'new', 10, 0)], 'compare times as numbers, so that 10 is greater than 9'],
-    [[entry('a', 'x', two, 10)], [entry('a', 'y', two, 9)], 'compare writers as numbers, so that 10 is greater than 9'],
+    [[entry('a', 'old', 9, 1)], [entry('a', 'new', 10, 0)], 'compare times as numbers'],
+    [[entry('a', 'x', two, 10)], [entry('a', 'y', two, 9)], 'compare writers as numbers'],
     [[entry('a', 'x', one, 1)], [entry('b', 'y', two, 0)], 'keep a key that only one of the stores has'],
     [[entry('constructor', 'x', one, 1)], [], 'keep the key "constructor", which plain objects inherit and Maps lack'],
     [[entry('a', null, two, 1)], [entry('a', 'x', one, 2)], 'keep a newer tombstone like any other entry'],
@@ -79,12 +82,8 @@ export function* checkMerge(seed: number): Check {
     const expectedStore = merge(mine, theirs)
     const result = yield ['merge', mine, theirs]
     if (isSameStore(result, expectedStore)) continue
-    return wrongResult(['merge', mine, theirs], {
-      rule: 'partitions/merge-newest',
-      should: `merge() should ${goal}`,
-      but: describeMerge(result, expectedStore),
-      comparison: compareStores(expectedStore, result),
-    })
+    const facts = yield* explainMerge(mine, theirs, result, goal)
+    return wrongResult(['merge', mine, theirs], { rule: 'partitions/merge-newest', ...facts })
   }
   return undefined
 }
@@ -94,21 +93,6 @@ function wrongResult(
   { rule, ...facts }: ViolationFacts & { readonly rule: string },
 ): Mismatch {
   return { ...violation(rule, { ...facts, method: name }), call: formatCall(name, ...stores) }
-}
-
-function describeMerge(result: unknown, expected: Store): string {
-  if (!Array.isArray(result)) return "it didn't return an array"
-  if (result.length !== expected.length)
-    return `it returned ${plural(result.length, 'entry', 'entries')} instead of ${expected.length}`
-  const extra: unknown = result.find((each: StoreEntry) => !hasEntry(expected, each))
-  return extra === undefined ? 'it left out an entry' : `it kept ${formatEntry(extra)}`
-}
-
-/** Sorts both stores, so that only a real difference is highlighted. */
-function compareStores(expected: unknown, actual: unknown): ViolationFacts['comparison'] {
-  const format = (store: unknown): string =>
-    Array.isArray(store) ? `[${store.map(formatEntry).sort().join(', ')}]` : show(store)
-  return { expected: format(expected), actual: format(actual) }
 }
 
 /** Ties between a string and a tombstone, which trip up JavaScript's `>` operator and string conversion. */
@@ -155,20 +139,23 @@ export function* checkMergeLaws(seed: number): Check {
     ]
     for (const { rule, law, one, result, other, same } of laws) {
       if (isSameStore(result, same)) continue
-      const broken = violation(rule, {
-        should: `merge() should be ${law}`,
-        but: `${one} differs from ${other}`,
-        note: `The expected value is your own result for ${other}.`,
-        cause: 'Do you break a tie in time and writer by value, including null?',
-        comparison: compareStores(same, result),
-        method: 'merge',
-      })
+      const tie = law === 'commutative' ? explainTie(result, same) : undefined
+      const broken = violation(
+        rule,
+        tie ?? {
+          should: `merge() should be ${law}`,
+          but: `${one} differs from ${other}`,
+          note: `The expected value is your own result for ${other}.`,
+          comparison: compareStores(same, result),
+        },
+      )
       const inputs = `a = ${formatStore(a)}, b = ${formatStore(b)}${law === 'associative' ? `, c = ${formatStore(c)}` : ''}`
-      return { ...broken, call: `${one}, where ${inputs}` }
+      return { ...broken, method: 'merge', call: `${one}, where ${inputs}` }
     }
   }
   for (const [a, b] of ties) {
-    const [one, other] = [yield* merged(a, withReversedFields(b)), yield* merged(withReversedFields(a), b)]
+    const one = yield* merged(a, withReversedFields(b))
+    const other = yield* merged(withReversedFields(a), b)
     if (isSameStore(one, other)) continue
     return wrongResult(['merge', a, withReversedFields(b)], {
       rule: 'partitions/merge-field-order',
@@ -222,9 +209,17 @@ export function* checkDigest(seed: number): Check {
   if (moved >= 0) {
     return wrongResult(['digest', orders[moved + 1]!], {
       rule: 'partitions/digest-order',
-      should: 'digest() should return the same string for the same entries in any order',
+      should: 'digest() should ignore the order of the entries',
       but: 'reordering them changed the digest',
       comparison: { expected: show(digest), actual: show(others[moved]) },
+      figure: {
+        kind: 'slots',
+        name: 'The same entries, by key',
+        rows: [
+          { label: 'first call', slots: drawKeys(base) },
+          { label: 'second call', slots: drawKeys(orders[moved + 1]!), fault: 'different digest' },
+        ],
+      },
     })
   }
   const reordered = yield ['digest', withReversedFields(base)]
@@ -239,16 +234,16 @@ export function* checkDigest(seed: number): Check {
   }
   const stores: readonly (readonly [difference: string, store: Store])[] = [
     ['', base],
-    ['one store is missing an entry', [first, second]],
-    ['one store is empty', []],
-    ['the value differs', [{ ...first, value: 'x' }, second, third]],
-    ['the time differs', [{ ...first, time: time + 1 }, second, third]],
-    ['the writer differs', [{ ...first, writer: entry('', '', 1, 13).writer }, second, third]],
-    ['one value is a tombstone, and the other is an empty string', [first, second, { ...third, value: '' }]],
-    ['one value is a tombstone, and the other is the string "null"', [first, second, { ...third, value: 'null' }]],
-    ['a letter moved from the key to the value', [{ ...first, key: 'a', value: 'bc' }, second, third]],
-    ['two keys have swapped values', [{ ...first, value: 'e' }, { ...second, value: 'c' }, third]],
-    ['a digit moved from the writer to the time', [entry('ab', 'c', 10 * time + 1, 2), second, third]],
+    ['an entry is removed', [first, second]],
+    ['all entries are removed', []],
+    ["an entry's value changes", [{ ...first, value: 'x' }, second, third]],
+    ["an entry's time changes", [{ ...first, time: time + 1 }, second, third]],
+    ["an entry's writer changes", [{ ...first, writer: entry('', '', 1, 13).writer }, second, third]],
+    ['null becomes an empty string', [first, second, { ...third, value: '' }]],
+    ['null becomes the string "null"', [first, second, { ...third, value: 'null' }]],
+    ['a letter moves from the key to the value', [{ ...first, key: 'a', value: 'bc' }, second, third]],
+    ['two keys swap their values', [{ ...first, value: 'e' }, { ...second, value: 'c' }, third]],
+    ['a digit moves from the writer to the time', [entry('ab', 'c', 10 * time + 1, 2), second, third]],
   ]
   const seen = new Map<Data, number>()
   for (const [i, [difference, store]] of stores.entries()) {
@@ -258,10 +253,9 @@ export function* checkDigest(seed: number): Check {
     if (before === undefined) continue
     return wrongResult(['digest', store], {
       rule: 'partitions/digest-collision',
-      should: `digest() should tell two stores apart${before === 0 ? ` when ${difference}` : ''}`,
-      but: 'it returned the same digest for both',
-      note: `The other store was [${stores[before]![1].map(formatEntry).join(', ')}].`,
-      comparison: { expected: 'a different digest', actual: show(result) },
+      should: `digest() should change when ${before === 0 ? difference : 'the entries do'}`,
+      but: 'it stayed the same',
+      figure: drawCollision(stores[before]![1], store),
     })
   }
   // The digest must also cover every entry of a large store.
@@ -273,15 +267,28 @@ export function* checkDigest(seed: number): Check {
         rule: 'partitions/digest-every-entry',
         should: `digest() should change with the value of ${large[i]!.key}, one of 40 entries`,
         but: 'it stayed the same',
-        cause: 'Does the digest cover every entry?',
-        comparison: { expected: 'a different digest', actual: 'the same digest' },
+        figure: drawCollision(large, other),
       })
     }
   }
   return undefined
 }
 
-const fieldOrderCause = 'Do you serialize whole entries? A peer may encode the fields in any order.'
+function drawCollision(before: Store, after: Store): StateFigure {
+  const changed = before.findIndex((each, i) => !isSame(each, after[i]))
+  const index = changed < 0 ? before.length : changed
+  const rows = [
+    { label: 'before', entry: before[index] },
+    { label: 'after', entry: after[index], fault: 'same digest' },
+  ]
+  return drawVersions('An entry that changed between two calls', rows, findDifferences(before[index], after[index]))
+}
+
+function drawKeys(store: Store): Slot[] {
+  return store.map(({ key }) => ({ label: show(key) }))
+}
+
+const fieldOrderCause = 'A peer may encode the fields in any order.'
 
 function withReversedFields(store: Store): Store {
   return store.map(({ key, value, time, writer }) => ({ writer, time, value, key }))
@@ -298,7 +305,8 @@ function randomStore(random: Random, size: number, max: number): Store {
     size,
   )
   return keys.map((key) => {
-    const [time, writer] = [1 + random.integer(max), random.integer(max)]
+    const time = 1 + random.integer(max)
+    const writer = random.integer(max)
     // Derive the value from the timestamp and writer, unless their ranges are small, in which case we want conflicting
     // values.
     const value = max > 9 ? `${time} ${writer}` : [null, 'x', 'y'][random.integer(3)]!

@@ -1,5 +1,4 @@
-import type { ActionInput, Data, Recorded, RunSpec } from '@peerlab/engine'
-import { AntiEntropy } from '@peerlab/engine/protocols'
+import type { RunSpec } from '@peerlab/engine'
 import {
   act,
   inject,
@@ -9,18 +8,19 @@ import {
   type Draw,
   type Property,
 } from '@peerlab/engine/judging'
+import { AntiEntropy } from '@peerlab/engine/protocols'
+import { costsAtMost, endsExchanges, sendsAllSubranges, splitsRanges } from './cost.ts'
 import { shapes, storeEvidence, type StoreEvidence } from './evidence.ts'
-import { checkFunctions, checkMergeLaws, checkMerge, checkDigest } from './functions.ts'
-import { costsAtMost, sendsAllSubranges, splitsRanges } from './cost.ts'
+import { checkDigest, checkFunctions, checkMerge, checkMergeLaws } from './functions.ts'
+import { reportsOverwrites } from './overwrites.ts'
 import {
   acknowledgesWrites,
   converges,
   learnsAll,
   learnsOnce,
-  reportsOverwrites,
   neverRegresses,
-  survivesCrashes,
   reportsOnlyReceivedEntries,
+  survivesCrashes,
 } from './properties.ts'
 import { storeQuestions } from './questions.ts'
 import {
@@ -31,6 +31,8 @@ import {
   storesDeletions,
   type ReplicaProperty,
 } from './replica.ts'
+import { defaults, run, write, type Parameters } from './runs.ts'
+import { searchTarget } from './search.ts'
 import { soak } from './soak.ts'
 
 /** Properties that every run of every task must satisfy. */
@@ -47,10 +49,7 @@ export const contract = labContract<StoreEvidence>({
   always,
   questions: storeQuestions,
   soak,
-  fuzzer: (seed) => ({
-    spec: bothSidesWrite(seed, { size: 4, rounds: 8 }),
-    properties: [...always, acknowledgesWrites],
-  }),
+  fuzzer: searchTarget(always),
   tasks: (draw) => ({
     merge: [functions('merge keeps the newest write for each key', checkMerge, draw.seed('merge'))],
     laws: [functions('merge is commutative, associative, and idempotent', checkMergeLaws, draw.seed('laws'))],
@@ -62,7 +61,7 @@ export const contract = labContract<StoreEvidence>({
     heal: [
       ...draw.seeds('heal', 1).map((seed) => ({
         spec: bothSidesWrite(seed, { size: 8, loss: 0.1, rounds: 40 }),
-        properties: [neverRegresses, acknowledgesWrites, learnsAll, learnsOnce, converges],
+        properties: [neverRegresses, acknowledgesWrites, learnsAll, learnsOnce, endsExchanges, converges],
       })),
       replica('heal', keepsEntriesForever({ restarts: false }), draw),
     ],
@@ -78,13 +77,15 @@ export const contract = labContract<StoreEvidence>({
     split: [
       ...draw.seeds('split', 1).map((seed) => ({
         spec: bothSidesWrite(seed, { size: 4, earlier: 40, loss: 0.1, rounds: 25 }),
-        properties: [splitsRanges, sendsAllSubranges, converges, acknowledgesWrites],
+        properties: [endsExchanges, splitsRanges, sendsAllSubranges, converges, acknowledgesWrites],
+        // A wrong split often causes a storm, which is slow to shrink, and the failure names one exchange anyway.
+        isFullSize: true,
       })),
       replica('split', splitsLargeRanges, draw),
     ],
     cost: draw.seeds('cost', 1).map((seed) => ({
       spec: bothSidesWrite(seed, { size: 4, earlier: 300, rounds: 20 }),
-      properties: [splitsRanges, converges, costsAtMost(2500), acknowledgesWrites],
+      properties: [endsExchanges, splitsRanges, converges, costsAtMost(2500), acknowledgesWrites],
     })),
   }),
 })
@@ -99,20 +100,6 @@ function replica(task: string, property: ReplicaProperty, draw: Draw): ContractT
 /** Creates a check that calls the student's functions without running a simulation. */
 function functions(property: string, check: typeof checkMerge, seed: number): ContractTask['check'] {
   return (subject) => checkFunctions(property, check(seed), run(seed, {}), subject)
-}
-
-type Parameters = { readonly [name: string]: Data }
-
-/** Two anti-entropy rounds per second. */
-const defaults = { records: 'register', spend: 'none', beat: 500, degree: 2, cables: 3, farShare: 0.5 }
-
-function run(seed: number, parameters: Parameters, actions: readonly Recorded<ActionInput>[] = []): RunSpec {
-  return { scenario: 'partition', seed, parameters: { ...defaults, ...parameters }, actions }
-}
-
-/** In this scenario, the key is a coin and the value is the payment that spends it. */
-function write(time: number, node: number, coin: number): Recorded<ActionInput> {
-  return act(time, 'pay', { node, to: 0, coin })
 }
 
 /**

@@ -1,30 +1,54 @@
-import { groupBy } from '@peerlab/engine'
+import { groupBy, type TracedEvent } from '@peerlab/engine'
 import { stepsTo } from '@peerlab/engine/measures'
 import { isNewer, isStoreEntry, type StoreEntry } from '@peerlab/engine/protocols'
-import { plural, show, violation, type Property, type Violation } from '@peerlab/engine/judging'
+import {
+  plural,
+  received,
+  show,
+  violation,
+  type Property,
+  type Violation,
+  type ViolationFacts,
+} from '@peerlab/engine/judging'
 import { entriesIn, formatEntry, isSame, type StoreEvidence, type Write } from './evidence.ts'
+import { findMissingAnswer, findMissingRounds, findWrongAnswer } from './exchanges.ts'
+import { explainLoss } from './explain-loss.ts'
+import { drawVersions, findDifferences } from './figures.ts'
 
 type StoreProperty = Property<StoreEvidence>
 
 export const reportsOnlyReceivedEntries: StoreProperty = {
   title: 'a replica reports only entries that came from a write command, a packet, or its own storage',
-  check({ claims }) {
+  check({ claims, trace }) {
     const invented = claims.find(({ isLegitimate }) => !isLegitimate)
     if (invented === undefined) return undefined
     const { report, entry } = invented
     if (report.event === 'written') {
       return violation('partitions/written-without-command', {
-        should: `Node ${report.node} should report 'written' only in onCommand`,
-        but: `it reported ${entry.key} as written without a write command`,
-        note: "Report all other entries as 'learned'.",
+        should: `Node ${report.node} should report ${entry.key} as 'learned' outside onCommand`,
+        but: "it reported 'written'",
+        background: false,
+        state: [],
         at: report.cause,
         report,
       })
     }
+    const { kind, subject } = trace.event(report.cause)
+    const original = entriesIn(subject).find(({ key }) => key === entry.key)
     return violation('partitions/invented-entry', {
       should: `Node ${report.node} should learn only entries that it received or saved`,
       but: `it reported ${formatEntry(entry)}`,
-      note: "No message had delivered that entry, and it wasn't the last one reported for its key.",
+      ...(kind === 'command' && {
+        should: `Node ${report.node} should report its own write as 'written'`,
+        but: "it reported 'learned'",
+      }),
+      ...(original && {
+        should: `Node ${report.node} should report ${entry.key} exactly as it arrived`,
+        but: `it changed the ${findDifferences(original, entry).join(' and ')}`,
+        comparison: { expected: formatEntry(original), actual: formatEntry(entry) },
+      }),
+      background: false,
+      state: [],
       at: report.cause,
       report,
     })
@@ -37,7 +61,8 @@ export const acknowledgesWrites: StoreProperty = {
   check(evidence) {
     for (const write of evidence.writes) {
       const wrong = checkWrite(write, evidence)
-      if (wrong !== undefined) return { ...wrong, at: write.event.number, report: 'written' }
+      if (wrong !== undefined)
+        return { at: write.event.number, report: 'written', background: false, state: [], ...wrong }
     }
     return undefined
   },
@@ -54,8 +79,8 @@ function checkWrite({ event, key, value, known }: Write, evidence: StoreEvidence
   const [report] = reports
   if (report === undefined || reports.length > 1) {
     return violation('partitions/acknowledge-write', {
-      should: `Node ${event.node} should report its write to ${key} once`,
-      but: `it reported 'written' ${plural(reports.length, 'time')}`,
+      should: `Node ${event.node} should report ${key} as 'written' once`,
+      but: report === undefined ? 'it never did' : `it did so ${reports.length} times`,
     })
   }
   const entry = report.detail
@@ -67,78 +92,97 @@ function checkWrite({ event, key, value, known }: Write, evidence: StoreEvidence
     })
   }
   if (isSame(expectedEntry, entry)) return undefined
-  const comparison = { expected: formatEntry(expectedEntry), actual: formatEntry(entry) }
   const field = (['key', 'value', 'writer'] as const).find((name) => entry[name] !== expectedEntry[name])
   if (field !== undefined) {
     return violation('partitions/write-fields', {
       should: `Node ${event.node} should write ${key} with the ${field} ${show(expectedEntry[field])}`,
       but: `it used ${show(entry[field])}`,
       mark: `wrong ${field}`,
-      comparison,
+      fields: [field],
     })
   }
-  const previous = evidence.claims.find((claim) => claim.report.node === event.node && isSame(claim.entry, known))
-  const reason = known === undefined ? 'as its first entry for that key' : 'one more than the entry it replaces'
+  const replaced = (each: StoreEntry): boolean => each.key === key && each.time === entry.time - 1
+  const arrival = received(evidence, undefined, { node: event.node }).find(({ message }) =>
+    entriesIn(message).some(replaced),
+  )
+  if (entry.time > expectedEntry.time && arrival !== undefined && arrival.event.number < event.number) {
+    return violation('partitions/report-learned', {
+      should: `Node ${event.node} should report ${key} as 'learned' when it arrives`,
+      but: 'it stored the entry without a report',
+      at: arrival.event.number,
+      report: 'learned',
+      method: '#learn',
+      fields: ['key'],
+    })
+  }
   return violation('partitions/lamport-time', {
-    should: `Node ${event.node} should write ${key} with time ${expectedEntry.time}, ${reason}`,
+    should: known
+      ? `Node ${event.node} should advance ${key} from time ${known.time} to time ${expectedEntry.time}`
+      : `Node ${event.node} should give its first entry for ${key} time 1`,
     but: `it used time ${entry.time}`,
-    note: known && `Its previous report was ${formatEntry(known)}.`,
-    cause: diagnoseTime(entry, expectedEntry, event.number, evidence),
-    mark: `time ${entry.time}, not ${expectedEntry.time}`,
-    related: [previous?.report.cause],
-    comparison,
+    mark: `should be time ${expectedEntry.time}`,
+    fields: ['time'],
+    ...explainTime(entry, known, event, evidence),
   })
 }
 
-/** Suggests the likely cause of an incorrect Lamport timestamp. */
-function diagnoseTime(
+/** Shows the earlier entries that may explain an incorrect Lamport timestamp. */
+function explainTime(
   entry: StoreEntry,
-  expectedEntry: StoreEntry,
-  at: number,
-  { claims, firstDelivery }: StoreEvidence,
-): string {
-  if (entry.time === expectedEntry.time - 1)
-    return "Do you add 1 to the stored entry's time? Note that `a ?? 0 + 1` means `a ?? 1`."
-  if (entry.time < expectedEntry.time)
-    return "Was it merged into your entries? Do you find that entry, even if it's a tombstone, and add 1 to its time?"
-  const other = claims.find((claim) => claim.entry.key === entry.key && claim.entry.time === entry.time - 1)
-  const delivery = other && firstDelivery(entry.writer, other.entry)
-  if (delivery !== undefined && delivery.number < at)
-    return `It had received an entry with time ${entry.time - 1}. Do you report each entry that you keep as 'learned'?`
-  return other === undefined || other.report.node === entry.writer
-    ? "Does the time depend on anything but the key's previous entry, such as a clock or other keys?"
-    : `Could this time follow the write by node ${other.report.node}? A module-level or static variable is shared by all nodes.`
+  known: StoreEntry | undefined,
+  event: TracedEvent,
+  { claims }: StoreEvidence,
+): Partial<ViolationFacts> {
+  if (entry.time === Math.round(event.time)) return { note: 'That equals host.now.' }
+  const earlier = claims.filter(({ report }) => report.node === event.node && report.cause < event.number)
+  const forKey = earlier.filter((claim) => claim.entry.key === entry.key)
+  const foreign = claims.findLast((claim) => claim.report.cause < event.number && claim.entry.key === entry.key)?.report
+  if (earlier.length === 0 && foreign !== undefined)
+    return { related: [foreign.cause], note: `It hadn't received node ${foreign.node}'s entry.`, method: null }
+  if (known === undefined || entry.time > known.time) {
+    const related = earlier.slice(-2).map(({ report }) => report.cause)
+    return { related, note: forKey.length < earlier.length ? 'Each key has its own clock.' : undefined }
+  }
+  const related = forKey.slice(-2).map(({ report }) => report.cause)
+  // An entry that wasn't stored, or isn't found, has the same effect as a wrong sum.
+  const facts = { related, method: null, state: ['entries'] }
+  if (entry.time > 1) return facts
+  return {
+    ...facts,
+    but: 'it started over at time 1',
+    forgot: { key: entry.key },
+    fields: known.value === null ? ['time', 'value'] : ['time'],
+  }
 }
 
 /** Learned entries must be persisted too, because the next write has to supersede them. */
 export const survivesCrashes: StoreProperty = {
   title: 'every entry that a replica reported as written or learned survives a crash',
-  check({ restarts, claims, reportedBy, trace }) {
+  check(evidence) {
+    const { restarts, claims, reportedBy, trace, run } = evidence
     for (const { event, had } of restarts) {
       const back = reportedBy(event.number).filter((report) => report.event === 'learned')
       const reloaded = groupBy(entriesIn({ entries: back.map(({ detail }) => detail) }), ({ key }) => key)
       for (const entry of had.values()) {
         if (reloaded.get(entry.key)?.some((other) => isSame(entry, other))) continue
-        const { report } = claims.findLast(
+        const lost = claims.findLast(
           (claim) =>
             claim.report.node === event.node && claim.report.cause < event.number && isSame(claim.entry, entry),
         )!
+        const { report } = lost
+        const crash = run.faults?.hits.find((hit) => hit.event === report.cause)
+        if (crash?.prevented?.some(({ kind }) => kind === 'store')) {
+          return violation('partitions/save-before-report', {
+            should: `Node ${event.node} should save ${entry.key} before reporting it as ${report.event}`,
+            but: 'it reported first, and a crash came in between',
+            why: stepsTo(trace, report.cause),
+            at: report.cause,
+            report,
+            mark: 'lost in the crash',
+          })
+        }
         const why = [...stepsTo(trace, report.cause), ...stepsTo(trace, event.number).slice(-1)]
-        return violation('partitions/survive-crash', {
-          should: `Node ${event.node} should reload ${entry.key}, which it had ${report.event} before its crash`,
-          but: `it reported ${back.length === 0 ? 'nothing' : 'only other entries'} as learned`,
-          note:
-            back.length === 0
-              ? undefined
-              : `It had ${plural(had.size, 'entry', 'entries')}, and reloaded ${back.length}.`,
-          cause: `Do you save each ${report.event} entry to host.storage, and report it in onStart?`,
-          comparison: { expected: formatEntry(entry), actual: formatHeld(reloaded.get(entry.key)?.[0]) },
-          related: [report.cause],
-          method: null,
-          why,
-          at: event.number,
-          mark: `${entry.key} not reloaded`,
-        })
+        return violation('partitions/survive-crash', { ...explainLoss(lost, event, evidence), why })
       }
     }
     return undefined
@@ -152,11 +196,19 @@ export const neverRegresses: StoreProperty = {
     const back = claims.find(({ entry, before }) => before !== undefined && isNewer(before, entry))
     if (back === undefined) return undefined
     const { report, entry, before } = back
+    const rows = [
+      { label: 'already had', entry: before },
+      { label: report.event, entry, isWrong: true, fault: 'older' },
+    ]
     return violation('partitions/keep-newest', {
       should: `Node ${report.node} should keep its newer entry for ${entry.key}`,
       but: `it reported an older one as ${report.event}`,
-      comparison: { expected: formatEntry(before), actual: formatEntry(entry) },
-      about: { key: entry.key },
+      figure: drawVersions(
+        `Node ${report.node}'s entries for ${entry.key}`,
+        rows,
+        findDifferences(before, entry).slice(0, 1),
+      ),
+      state: ['entries'],
       at: report.cause,
       report,
       mark: 'older entry',
@@ -178,11 +230,24 @@ export const learnsAll: StoreProperty = {
       })
       if (missed === undefined) continue
       const has = held.get(`${node}/${missed.key}`)
+      const learnedCount = claimsIn.get(number)?.length ?? 0
+      const rows = [
+        { label: 'already had', entry: has },
+        { label: `from node ${peer}`, entry: missed, fault: 'not learned' },
+      ]
       return violation('partitions/learn-newer', {
-        should: `Node ${node} should learn ${has === undefined ? 'the new key' : 'the newer entry for'} ${missed.key} from node ${peer}`,
-        but: "it didn't report that entry as learned",
-        note: `The message had ${plural(entriesIn(subject).length, 'entry', 'entries')}, and node ${node} reported ${claimsIn.get(number)?.length ?? 0}.`,
-        comparison: { name: 'Last report', expected: formatEntry(missed), actual: formatHeld(has) },
+        should: `Node ${node} should report ${has === undefined ? 'the new key' : 'the newer entry for'} ${missed.key} as learned`,
+        but: "it didn't",
+        note:
+          learnedCount > 0
+            ? `It reported ${learnedCount} of the message's ${plural(entriesIn(subject).length, 'entry', 'entries')}.`
+            : undefined,
+        figure: drawVersions(
+          `Node ${node}'s entries for ${missed.key}`,
+          rows,
+          findDifferences(has, missed).slice(0, 1),
+        ),
+        state: ['entries'],
         method: '#learn',
         at: number,
         mark: `${missed.key} not learned`,
@@ -203,9 +268,11 @@ export const learnsOnce: StoreProperty = {
     if (again === undefined) return undefined
     const { report, entry } = again
     return violation('partitions/learn-once', {
-      should: `Node ${report.node} should report ${entry.key} as learned only if it's new`,
-      but: 'it had already reported that entry',
-      cause: 'Did you store the entry the first time, and do you skip entries that you already have?',
+      should: `Node ${report.node} should report each version of ${entry.key} only once`,
+      but: 'it reported the same one again',
+      background: false,
+      fields: ['time', 'writer'],
+      state: ['entries'],
       related: [claims.find((claim) => claim.report.node === report.node && isSame(claim.entry, entry))?.report.cause],
       at: report.cause,
       report,
@@ -217,7 +284,8 @@ export const learnsOnce: StoreProperty = {
 /** Eventual consistency: every acknowledged write ends up on all replicas unless a newer one supersedes it. */
 export const converges: StoreProperty = {
   title: 'all replicas converge on the newest acknowledged write for each key',
-  check({ run, latest, held, claims, firstDelivery }) {
+  check(evidence) {
+    const { run, latest, held, claims, firstDelivery } = evidence
     const { simulation } = run.session
     const up = Array.from({ length: simulation.size }, (_, node) => node).filter((node) => simulation.isUp(node))
     const wrong = [...latest].flatMap(([key, expectedEntry]) =>
@@ -230,6 +298,10 @@ export const converges: StoreProperty = {
     const worst = wrong.find(({ brought }) => brought !== undefined) ?? wrong[0]
     if (worst === undefined) return undefined
     const { node, key, right: expectedEntry, brought } = worst
+    const origin = brought
+      ? undefined
+      : (findMissingRounds(evidence, node) ?? findMissingAnswer(evidence) ?? findWrongAnswer(evidence))
+    if (origin !== undefined) return origin
     const has = held(node).get(key)
     const written = claims.find(
       ({ report, entry }) => report.event === 'written' && isSame(entry, expectedEntry),
@@ -244,46 +316,10 @@ export const converges: StoreProperty = {
         actual: formatHeld(has),
       },
       nodes: [node],
-      method: brought === undefined ? '#compare' : '#learn',
+      method: brought === undefined ? null : '#learn',
       at: brought?.number ?? written.cause,
       mark: brought === undefined ? `never reaches node ${node}` : 'not stored',
-    })
-  },
-}
-
-/** Equal Lamport timestamps prove that two writes were concurrent. */
-export const reportsOverwrites: StoreProperty = {
-  title: 'a write is reported as overwritten if and only if another write with the same time replaces it',
-  check({ claims, trace }) {
-    const due = claims.filter(({ entry, before }) => before?.time === entry.time && !isSame(before, entry))
-    const reports = trace.reports.filter(({ event }) => event === 'overwritten')
-    for (const { report, entry, before } of due) {
-      const isReported = reports.some(
-        ({ cause, detail }) => cause === report.cause && isStoreEntry(detail) && isSame(detail, before),
-      )
-      if (isReported) continue
-      const others = reports.filter(({ cause }) => cause === report.cause).map(({ detail }) => formatEntry(detail))
-      return violation('partitions/report-overwrite', {
-        should: `Node ${report.node} should report its old entry for ${entry.key} as overwritten`,
-        but: `it reported ${others.length === 0 ? 'nothing' : 'a different entry'} as overwritten`,
-        note: `The new entry, ${formatEntry(entry)}, has the same time.`,
-        comparison: { expected: formatEntry(before), actual: others.join(', ') || 'no entry' },
-        method: others.length === 0 ? '#learn' : undefined,
-        at: report.cause,
-        report: 'overwritten',
-      })
-    }
-    const wrong = reports.find(
-      ({ cause, detail }) =>
-        !due.some(({ report, before }) => report.cause === cause && isStoreEntry(detail) && isSame(detail, before)),
-    )
-    if (wrong === undefined) return undefined
-    return violation('partitions/false-overwrite', {
-      should: `Node ${wrong.node} should report 'overwritten' only for concurrent writes`,
-      but: 'no write with the same time replaced this entry',
-      note: `It reported ${formatEntry(wrong.detail)}. A writer with a later time may have seen it.`,
-      at: wrong.cause,
-      report: wrong,
+      background: false,
     })
   },
 }

@@ -45,7 +45,9 @@ function summarize(calls: readonly string[]): string {
   return shown.join('; ')
 }
 
-const [node, address, neighbor] = [0, 7 as Address, 8 as Address]
+const node = 0
+const address = 7 as Address
+const neighbor = 8 as Address
 
 /** A test harness for one replica. After the replica throws, all further calls are ignored. */
 export class Replica {
@@ -157,9 +159,9 @@ export const keepsDeletions: ReplicaProperty = {
       const written = replica.write('a', value)
       if (written.length === 1 && isSame(written[0], expectedEntry)) continue
       return violation('partitions/write-any-value', {
-        should: `The replica should write ${formatEntry(expectedEntry)}`,
-        but: `it reported ${formatEntries(written)}`,
-        note: 'A deletion (null) or an empty string is a write like any other.',
+        should: `The replica should write ${show(value)} like any other value`,
+        but: written.length === 1 ? 'it reported a different entry' : `it reported ${plural(written.length, 'write')}`,
+        state: [],
         comparison: { expected: formatEntry(expectedEntry), actual: formatEntries(written) },
         method: 'onCommand',
       })
@@ -181,7 +183,6 @@ export const storesDeletions: ReplicaProperty = {
       but: `it reported ${formatEntries(learned)} as learned`,
       comparison: { expected: formatEntry(expectedEntry), actual: formatEntries(learned) },
       method: null,
-      cause: 'Do you save and reload entries whose value is null? If not, a deleted value could be resurrected.',
     })
   },
 }
@@ -193,7 +194,8 @@ export function keepsEntriesForever({ restarts }: { readonly restarts: boolean }
     check(replica) {
       const entriesBy = (writer: Address): StoreEntry[] =>
         [null, '', 'x'].map((value, i) => ({ key: `k${writer}.${i}`, value, time: 1, writer }))
-      const [own, learned] = [entriesBy(address), entriesBy(neighbor)]
+      const own = entriesBy(address)
+      const learned = entriesBy(neighbor)
       for (const { key, value } of own) replica.write(key, value)
       replica.receive({ type: 'entries', entries: learned })
       for (let round = 0; round <= 1100; round++) {
@@ -214,9 +216,7 @@ export function keepsEntriesForever({ restarts }: { readonly restarts: boolean }
           return violation('partitions/answer-empty-range', {
             should: 'The replica should answer an empty range with all of its entries',
             but: 'it sent no entry',
-            cause: 'Do you send the entries that you have and the neighbor lacks, rather than the reverse?',
             figure,
-            comparison: { expected: formatEntry(lost), actual: formatEntries(held) },
             method: null,
           })
         }
@@ -224,15 +224,10 @@ export function keepsEntriesForever({ restarts }: { readonly restarts: boolean }
         const did = restarts ? 'reloaded' : 'sent'
         return violation('partitions/keep-entries', {
           should: `The replica should keep ${lost.key} = ${show(lost.value)} forever`,
-          but: `after about ${writes} hours it ${did} ${found} for that key`,
-          note: `The key "busy" was written ${writes} times in that period.`,
+          but: `${round === 0 ? '' : `after about ${writes} hours `}it ${did} ${found} for that key`,
+          note: round === 0 ? explainEarlyLoss(lost, held) : `It handled ${writes} writes in that period.`,
           figure,
-          comparison: { expected: formatEntry(lost), actual: found },
           method: null,
-          cause:
-            round === 0
-              ? explainEarlyLoss(lost, held)
-              : 'Do entries expire after some time, or after a number of writes, rounds, or restarts?',
         })
       }
       return undefined
@@ -241,7 +236,9 @@ export function keepsEntriesForever({ restarts }: { readonly restarts: boolean }
 }
 
 function explainEarlyLoss(lost: StoreEntry, held: readonly unknown[]): string | undefined {
-  return !lost.value && held.length > 0 ? 'Do you treat null or an empty string as a missing value?' : undefined
+  return !lost.value && held.length > 0
+    ? `It kept other entries, and this one's value is ${show(lost.value)}, which is falsy.`
+    : undefined
 }
 
 function drawEntries(expected: readonly StoreEntry[], held: readonly unknown[]): StateFigure {
@@ -282,13 +279,26 @@ export const splitsLargeRanges: ReplicaProperty = {
           ? plural(ranges.length, 'digest')
           : plural(entriesIn(message ?? {}).length, 'entry', 'entries')
       const reply = message === undefined ? 'nothing' : `'${message.type}' with ${contents}`
-      const actual = more.length > 0 ? `${more.length + 1} messages` : reply
-      const expected = count > rangeSize ? "'compare' with 16 digests" : `'range' with ${count} entries`
-      const goal = count > rangeSize ? 'split the range' : 'send them all'
+      const actual =
+        more.length > 0
+          ? [message!, ...more]
+              .slice(0, 3)
+              .map(({ type }) => `'${type}'`)
+              .join(', then ')
+          : reply
+      const goal = count > rangeSize ? 'split the range' : "send one 'range' message"
       return violation('partitions/range-size', {
         should: `With ${plural(count, 'entry', 'entries')} and a rangeSize of ${rangeSize}, the replica should ${goal}`,
-        but: `it sent ${actual}`,
-        comparison: { expected, actual },
+        but: more.length > 0 || message === undefined ? `it sent ${actual}` : `it sent ${contents}`,
+        figure: {
+          kind: 'ranking',
+          name: 'Entries in the range, and the limit',
+          rows: [
+            { label: 'in the range', value: count, fault: `sent ${actual}` },
+            { label: 'rangeSize', value: rangeSize },
+          ],
+        },
+        state: [],
         method: '#compare',
       })
     }

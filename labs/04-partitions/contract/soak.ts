@@ -2,15 +2,8 @@
 import type { Data, RunSpec } from '@peerlab/engine'
 import { clockSoak, offline, Schedule, volumeSoak, type Draw, type RepeatStep } from '@peerlab/engine/judging'
 import { sendsAllSubranges, splitsRanges } from './cost.ts'
-import {
-  acknowledgesWrites,
-  converges,
-  learnsAll,
-  learnsOnce,
-  neverRegresses,
-  reportsOverwrites,
-  survivesCrashes,
-} from './properties.ts'
+import { reportsOverwrites } from './overwrites.ts'
+import { acknowledgesWrites, converges, learnsAll, learnsOnce, neverRegresses, survivesCrashes } from './properties.ts'
 
 const write = (coin: Data, node: Data = 0, delay = 0): RepeatStep => ['pay', { node, to: 0, coin }, delay]
 const receive = (entries: readonly Data[], delay = 0): RepeatStep => [
@@ -131,7 +124,7 @@ function catchUp() {
     ['crash', { node: 0 }, 20],
     ['crash', { node: 1 }, 20],
   ]
-  const note = () => 'Node 1 had missed 300 writes. Do you limit the number of entries per message?'
+  const note = () => 'Node 1 had missed 300 writes.'
   return new Schedule().run([write('$n')], 300, 1).add({ operation, times: 1, every: 100, n: 0, by: -1, note }).phases
 }
 
@@ -140,7 +133,7 @@ function catchUp() {
  * single difference.
  */
 function deepRanges() {
-  const note = () => "These keys' hashes share a long prefix, as they would in a large store. Do you limit the depth?"
+  const note = () => "These keys' hashes share a long prefix, as they would in a large store."
   const schedule = new Schedule()
   for (const coin of collidingCoins) schedule.run([write(coin)], 1, 1, note)
   return schedule.wait(8000).run([write(collidingCoins[0]!)], 1, 1, note).phases

@@ -208,7 +208,6 @@ export function keepsReachablePeers(percent: number): AttackProperty {
       return violation('eclipse/keep-reachable-peers', {
         should: `Honest nodes, which respond to every dial, should keep ${100 - percent}% of \`tried\``,
         but: `the botnet has ${Math.round(owned)}%`,
-        cause: 'Can a new address evict an occupant that is still reachable?',
         measured: { name: 'Slots of the botnet (%)', value: owned, limit: percent },
       })
     },

@@ -1,9 +1,17 @@
 import type { Address } from '@peerlab/engine'
 import { plural, violation, type Violation } from '@peerlab/engine/judging'
-import { changeFigure, tableFigure } from './figures.ts'
+import { tryProbe } from './diagnosis.ts'
+import { changeFigure, mapFigure, tableFigure } from './figures.ts'
 import type { TableProperty } from './properties.ts'
 import { randomAddresses, showAddress, type TableHarness } from './table-harness.ts'
-import { changedSlots, evictedDespiteResponse, findEviction, invalidTestTarget, notReplaced } from './violations.ts'
+import {
+  changedSlots,
+  contestState,
+  evictedDespiteResponse,
+  findEviction,
+  invalidTestTarget,
+  notReplaced,
+} from './violations.ts'
 
 /** Countermeasure 3 (test-before-evict): a newcomer waits until the incumbent has been tested. */
 export const testsBeforeItEvicts: TableProperty = {
@@ -28,17 +36,28 @@ export const testsBeforeItEvicts: TableProperty = {
     if (evicted !== undefined) return evicted
     // Dials to addresses in `heard` fail all the time, and those failures must not affect `tried`.
     for (const address of randomAddresses(seed, 'never seen', 60)) table.failed(address)
-    const [slot] = changedSlots(before, table.tried)
+    const after = table.tried
+    const [slot] = changedSlots(before, after)
     if (slot !== undefined) {
       return violation('eclipse/evict-only-the-dead', {
         should: 'failed() should evict only the address whose dial failed',
         but: `a failed dial to another address evicted the occupant of slot ${slot}`,
+        note: tryProbe(() => keepsDeadOccupant(table))
+          ? 'In a separate test, the occupant stayed after its own dial failed.'
+          : undefined,
         method: 'failed',
-        figure: changeFigure({ name: 'tried', before, after: table.tried, slot, step: 'failed()' }, 'evicted'),
+        figure: changeFigure({ name: 'tried', before, after, slot, step: 'failed()' }, 'occupant lost'),
       })
     }
     return checkTestResults(table)
   },
+}
+
+function keepsDeadOccupant(table: TableHarness): boolean {
+  const occupant = table.test()
+  if (occupant === null) return false
+  table.failed(occupant)
+  return [...table.tried.values()].includes(occupant)
 }
 
 function checkTestResults(table: TableHarness): Violation | undefined {
@@ -66,6 +85,7 @@ const maxTests = 100
 
 /** Checks that each failed test promotes one newcomer, and that the others keep waiting. */
 function checkQueueDrains(table: TableHarness): Violation | undefined {
+  const tested: Address[] = []
   for (let tests = 0; tests < maxTests; tests++) {
     const next = table.test()
     if (next === null && tests > 2) return undefined
@@ -73,18 +93,34 @@ function checkQueueDrains(table: TableHarness): Violation | undefined {
       return violation('eclipse/keep-all-waiting', {
         should: 'test() should go through every contested slot',
         but: `it returned no address after only ${plural(tests + 1, 'failed dial')}`,
-        cause: 'Dozens of addresses had collided. Does each slot keep its own waiting address?',
+        note: 'Dozens of addresses had collided, in many different slots.',
         method: null,
         mark: 'no address',
       })
     }
     table.failed(next)
+    tested.push(next)
   }
+  const counts = tested.map((address) => tested.filter((other) => other === address).length)
+  const most = Math.max(...counts)
+  const repeated = tested[counts.indexOf(most)]!
+  const slot = [...table.tried].find(([, address]) => address === repeated)?.[0]
+  table.failed(repeated)
   return violation('eclipse/finish-tests', {
-    should: 'test() should return undefined once every contest is settled',
-    but: `it still returned an address after ${maxTests} failed dials`,
-    cause: 'Does an address stop waiting once it gets the slot?',
+    should: 'A contest should end when the waiting address gets the slot',
+    but:
+      most > 1
+        ? `test() returned the same occupant ${most} times`
+        : `test() still returned an address after ${maxTests} failed dials`,
     method: null,
     mark: 'tests never end',
+    figure:
+      slot === undefined
+        ? undefined
+        : mapFigure('tried', [
+            { label: 'expected', slots: [{ label: `slot ${slot}`, detail: 'settled', emphasis: 'subject' }] },
+            { label: 'yours', slots: [{ label: `slot ${slot}`, detail: 'still contested', emphasis: 'wrong' }] },
+          ]),
+    state: contestState,
   })
 }

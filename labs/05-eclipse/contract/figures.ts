@@ -10,8 +10,6 @@ import {
 } from '@peerlab/engine/judging'
 import { showAddress, type MapName, type Slots } from './table-harness.ts'
 
-const maxUnlabeledSlots = 64
-
 export function drawSlot(slot: number, address: Address | undefined, emphasis?: Emphasis): Slot {
   const content = address === undefined ? { detail: 'empty', isEmpty: true as const } : { detail: showAddress(address) }
   return { label: `slot ${show(slot)}`, ...content, ...(emphasis && { emphasis }) }
@@ -30,14 +28,11 @@ export interface SlotChange {
   readonly step: string
 }
 
-/** Shows a slot before and after a step, beside its address's other slot, or else an unchanged one. */
+/** Shows a slot before and after a step, beside its address's other slot if it has one. */
 export function changeFigure({ name, before, after, slot, step }: SlotChange, fault: string): SlotsFigure {
   const address = before.get(slot) ?? after.get(slot)
   const others = [...after, ...before].filter(([each]) => each !== slot)
-  const [other] =
-    others.find(([, occupant]) => occupant === address) ??
-    others.find(([each]) => before.get(each) === after.get(each)) ??
-    []
+  const [other] = others.find(([, occupant]) => occupant === address) ?? []
   const row = (slots: Slots, emphasis: Emphasis): Slot[] => [
     drawSlot(slot, slots.get(slot), emphasis),
     ...(other === undefined ? [] : [drawSlot(other, slots.get(other))]),
@@ -45,22 +40,6 @@ export function changeFigure({ name, before, after, slot, step }: SlotChange, fa
   return mapFigure(name, [
     { label: 'before', slots: row(before, 'subject') },
     { label: `after ${step}`, slots: row(after, 'wrong'), fault },
-  ])
-}
-
-/** Compares the number of occupied slots with a limit, and marks those that are over it or short of it. */
-export function occupancyFigure(name: MapName, used: number, limit: number): SlotsFigure {
-  const row = (label: string, count: number, emphasis: (position: number) => Emphasis): SlotRow => ({
-    label,
-    slots: Array.from({ length: Math.min(count, maxUnlabeledSlots) }, (_, i) => ({ emphasis: emphasis(i) })),
-    omitted: Math.max(0, count - maxUnlabeledSlots),
-  })
-  const yours = row(`yours: ${used}`, Math.max(used, limit), (i) =>
-    i >= limit ? 'wrong' : i >= used ? 'missing' : 'subject',
-  )
-  return mapFigure(name, [
-    row(`${used > limit ? 'at most' : 'at least'} ${limit}`, limit, () => 'subject'),
-    { ...yours, fault: `${Math.abs(used - limit)} too ${used > limit ? 'many' : 'few'}` },
   ])
 }
 
@@ -80,6 +59,19 @@ export function tableFigure(
     }
   })
   return { kind: 'slots', name: 'Your table', rows }
+}
+
+/** Shows how many slots each source filled, and marks the one that took the total over the limit. */
+export function sourcesFigure(
+  shares: readonly { readonly sender: Address; readonly count: number }[],
+  limit: number,
+): RankingFigure {
+  const rows = shares.map(({ sender, count }, i) => {
+    const before = shares.slice(0, i).reduce((sum, share) => sum + share.count, 0)
+    const crossesLimit = before <= limit && before + count > limit
+    return { label: showAddress(sender), value: count, ...(crossesLimit && { fault: `total passes ${limit}` }) }
+  })
+  return { kind: 'ranking', name: 'Slots filled by each source in the netgroup', rows }
 }
 
 /** Ranks the addresses that were chosen most and least often. */

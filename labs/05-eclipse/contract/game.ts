@@ -3,8 +3,9 @@ import type { FileResult, Game, Replay } from '@peerlab/engine/judging'
 import { budget } from './attacker-harness.ts'
 import { besiege, connections, recordAttack, restarts, roundMs, rounds, type SiegeResult } from './siege.ts'
 
-/** Each entrant faces up to three opponents per seed, or fewer if there are many entrants. */
-const [maxOpponents, maxSieges] = [3, 60]
+// Each entrant faces up to three opponents per seed, or fewer if there are many entrants.
+const maxOpponents = 3
+const maxSieges = 60
 
 export const game: Game = {
   lab: '05-eclipse',
@@ -32,7 +33,8 @@ export const game: Game = {
     const filesOf = (role: string): number[] =>
       entrants.flatMap((entrant, file) => (entrant.role === role ? [file] : []))
     const random = deriveStream(seed, 'pairs')
-    const [tables, attackers] = [random.shuffle(filesOf('table')), random.shuffle(filesOf('attacker'))]
+    const tables = random.shuffle(filesOf('table'))
+    const attackers = random.shuffle(filesOf('attacker'))
     // Every table faces the same attackers, and every attacker faces the same tables.
     const opponents = Math.max(1, Math.min(maxOpponents, Math.floor(maxSieges / entrants.length)))
     const attacks = new Map(attackers.map((file) => [file, recordAttack(seed, entrants[file]!.subject)]))

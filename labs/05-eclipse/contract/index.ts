@@ -1,40 +1,32 @@
-import type { RunSpec, TableOptions } from '@peerlab/engine'
+import type { RunSpec } from '@peerlab/engine'
+import { publicDraw, searchScripts, type Contract, type ContractTask, type Draw } from '@peerlab/engine/judging'
 import {
-  toFinding,
-  type Contract,
-  type ContractTask,
-  type Draw,
-  type Finding,
-  type Outcome,
-  type SubjectFactory,
-} from '@peerlab/engine/judging'
-import {
+  checkAttacks,
   choosesThree,
   isWorthItsPrice,
-  checkAttacks,
   keepsHonestPeers,
-  keepsTheAttackerOut,
   keepsReachablePeers,
-  type Price,
+  keepsTheAttackerOut,
   type AttackProperty,
+  type Price,
 } from './attack.ts'
+import { checkTable } from './check-table.ts'
 import { testsBeforeItEvicts } from './eviction-properties.ts'
-import { selectsUniformly } from './selection-properties.ts'
 import {
-  limitsNetgroups,
   dropsDeadAddresses,
-  usesStableSlots,
-  usesSecretKey,
   keepsFirstAdvertised,
-  usesValidSlots,
-  survivesRestarts,
+  limitsNetgroups,
   storesAddresses,
+  survivesRestarts,
+  usesSecretKey,
+  usesStableSlots,
+  usesValidSlots,
   type TableProperty,
 } from './properties.ts'
 import { eclipseQuestions } from './questions.ts'
+import { searchTarget } from './search.ts'
+import { selectsUniformly } from './selection-properties.ts'
 import { soak } from './soak.ts'
-import { TableError, TableHarness } from './table-harness.ts'
-import { tableFailure, unusableTable } from './violations.ts'
 
 /** An attacker that rents 98 addresses in 14 netgroups from a few hosting providers. */
 const hostingAttacker = { size: 114, honest: 16, perGroup: 7 } as const
@@ -60,6 +52,8 @@ export { game } from './game.ts'
 export const contract: Contract = {
   lab: '05-eclipse',
   questions: eclipseQuestions,
+  fuzzer: (subject, seed, options) =>
+    searchScripts(searchTarget(subject), { subject, tasks: contract.tasks(publicDraw) }, { ...options, seed }),
   tasks: (draw) => [
     table('place', [storesAddresses, usesStableSlots, usesValidSlots, keepsFirstAdvertised], draw),
     table('groups', [storesAddresses, limitsNetgroups], draw),
@@ -89,48 +83,6 @@ function table(id: string, properties: readonly TableProperty[], draw: Draw): Co
   }
   const all = [...properties, ...(soak[id] ?? [])]
   return { id, check: (subject) => checkTable(all, { seed, options, subject: () => subject({ together }) }) }
-}
-
-interface TableCheckOptions {
-  readonly seed: number
-  readonly options: TableOptions
-  readonly subject: SubjectFactory
-}
-
-async function checkTable(
-  properties: readonly TableProperty[],
-  { seed, options, subject }: TableCheckOptions,
-): Promise<Outcome> {
-  for (const { title, check } of properties) {
-    const code = await subject()
-    let last: TableHarness | undefined
-    const finding = (found: Omit<Finding, 'spec'>): Outcome => {
-      const steps = last?.steps ?? []
-      // The diagram marks the last step, so leave out the calls that came after the one at fault.
-      const culprit = steps.findLastIndex(({ text }) => text === found.call)
-      const why = culprit < 0 ? steps : steps.slice(0, culprit + 1)
-      return {
-        finding: {
-          ...found,
-          why,
-          spec: { scenario: 'eclipse', seed },
-          call: found.call ?? why.at(-1)?.text ?? 'new PeerTable(), then onStart()',
-        },
-      }
-    }
-    try {
-      const violation = check(({ node = 0 } = {}) => (last = new TableHarness(code, seed, { node, options })), seed)
-      if (violation === undefined) continue
-      const { call } = violation
-      return finding(toFinding(violation, { property: title, ...(call && { call }) }))
-    } catch (error) {
-      if (!(error instanceof TableError)) throw error
-      const { name, message } = error.failure
-      if (name === 'NoAnswer') return finding(toFinding(unusableTable(message), { property: title }))
-      return finding(tableFailure(error.failure, title))
-    }
-  }
-  return {}
 }
 
 /**

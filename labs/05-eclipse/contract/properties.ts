@@ -1,20 +1,32 @@
 import type { Address } from '@peerlab/engine'
 import { groupOf } from '@peerlab/engine/protocols'
-import { plural, violation, type Emphasis, type Violation } from '@peerlab/engine/judging'
-import { changeFigure, drawSlot, mapFigure, occupancyFigure, tableFigure } from './figures.ts'
+import { addNote, plural, show, violation, type Emphasis, type Violation } from '@peerlab/engine/judging'
+import {
+  describeMisstored,
+  describeUsedSlots,
+  probeHeardLimit,
+  probeOccupancyCheck,
+  probeTriedLimit,
+  tryProbe,
+} from './diagnosis.ts'
+import { changeFigure, drawSlot, mapFigure, sourcesFigure, tableFigure } from './figures.ts'
 import {
   addressInGroup,
   randomAddresses,
   showAddress,
+  source,
   type MapName,
   type Slots,
   type TableHarness,
 } from './table-harness.ts'
 import {
   addingMethod,
+  changedSlots,
   droppedFromTried,
+  explainRestart,
   findEviction,
   findLostInRestart,
+  findMixedUpMaps,
   overNetgroupLimit,
   slotOutOfRange,
   stillInHeard,
@@ -31,8 +43,8 @@ export interface TableViolation extends Violation {
   readonly call?: string
 }
 
-/** The peer that advertises addresses in these checks. */
-const source = addressInGroup(20_000, 1)
+/** Words in the names of the fields that hold the secret key. */
+const keyState = ['key', 'secret', 'salt']
 
 const answeredCall = (address: Address): string => `answered(${showAddress(address)})`
 
@@ -50,9 +62,10 @@ export const storesAddresses: TableProperty = {
       if ([...slots.values()].includes(address)) continue
       const notStored = violation('eclipse/store-address', {
         should: `${addingMethod[name]}() should put ${showAddress(address)} in \`${name}\``,
-        but: slots.size === 0 ? 'the map is still empty' : 'no slot has that address as its value',
+        but: slots.size === 0 ? 'the map is still empty' : `it stored ${showAddress([...slots.values()][0])}`,
+        note: describeMisstored(table, name, address),
         method: addingMethod[name],
-        figure: tableFigure(table, { name, fault: 'not stored' }),
+        figure: tableFigure(table, { name, fault: slots.size === 0 ? 'not stored' : 'wrong entry' }),
       })
       return name === 'tried' ? { ...notStored, call: answeredCall(address) } : notStored
     }
@@ -95,7 +108,14 @@ export const keepsFirstAdvertised: TableProperty = {
     table.hear(randomAddresses(seed, 'told first', 60), source)
     const before = table.heard
     table.hear(randomAddresses(seed, 'told later', 60), source)
-    return findEviction('heard', before, table.heard)
+    const evicted = findEviction('heard', before, table.heard)
+    return (
+      evicted &&
+      addNote(
+        evicted,
+        tryProbe(() => probeOccupancyCheck(table, seed)),
+      )
+    )
   },
 }
 
@@ -130,8 +150,6 @@ function slotChanged(
   return violation('eclipse/stable-slot', {
     should: `An address should always map to the same slot of \`${name}\``,
     but: `${showAddress(address)} got slots ${first} and ${second}`,
-    cause:
-      'Does the slot depend on something that changes, such as a counter, a random number, the time, or a new key?',
     method: addingMethod[name],
     figure: mapFigure(name, [
       { label: 'before', slots: [drawSlot(first, address, 'subject')] },
@@ -181,14 +199,36 @@ export const limitsNetgroups: TableProperty = {
     for (let host = 1; host <= 150; host++) oneGroup.answered(addressInGroup(group, 7 * host))
     const slots = oneGroup.tried.size
     if (slots > options.triedPerGroup) {
-      return overNetgroupLimit('tried', slots, options.triedPerGroup)
+      const call = oneGroup.steps.at(-1)!.text
+      const note = tryProbe(() => probeTriedLimit(oneGroup, seed))
+      return { ...addNote(overNetgroupLimit('tried', slots, options.triedPerGroup), note), call }
     }
     const oneSourceGroup = open()
     const advertised = randomAddresses(seed, 'told', 600)
-    for (let host = 0; host < 6; host++)
-      oneSourceGroup.hear(advertised.slice(100 * host, 100 * host + 100), addressInGroup(group, 5 + host))
+    const batches = Array.from({ length: 6 }, (_, i) => ({
+      sender: addressInGroup(group, 5 + i),
+      addresses: advertised.slice(100 * i, 100 * i + 100),
+    }))
+    for (const { sender, addresses } of batches) oneSourceGroup.hear(addresses, sender)
     if (oneSourceGroup.heard.size > options.heardPerGroup) {
-      return overNetgroupLimit('heard', oneSourceGroup.heard.size, options.heardPerGroup)
+      const stored = [...oneSourceGroup.heard.values()]
+      const shares = batches.map(({ sender, addresses }) => ({
+        sender,
+        count: stored.filter((address) => addresses.includes(address)).length,
+      }))
+      const overLimit = overNetgroupLimit('heard', stored.length, options.heardPerGroup)
+      if (shares[0]!.count > options.heardPerGroup)
+        return addNote(
+          overLimit,
+          tryProbe(() => probeHeardLimit(open())),
+        )
+      // If the sources shared a limit that's merely too high, the last one would find almost no free slots.
+      const isPerSource = shares.at(-1)!.count > options.heardPerGroup / 4
+      if (!isPerSource) return overLimit
+      return addNote(
+        { ...overLimit, figure: sourcesFigure(shares, options.heardPerGroup) },
+        'Each source gets slots of its own, as if it were in a different netgroup.',
+      )
     }
     const manyGroups = open()
     manyGroups.answered(...randomAddresses(seed, 'everybody', 300))
@@ -196,9 +236,10 @@ export const limitsNetgroups: TableProperty = {
     return violation('eclipse/use-whole-table', {
       should: `Addresses in 300 netgroups should fill most of the ${options.tried} slots of \`tried\``,
       but: `they got only ${manyGroups.tried.size}`,
-      cause: 'Do different netgroups get different slots, anywhere up to `options.tried`?',
+      note: describeUsedSlots(manyGroups),
       method: 'answered',
-      figure: occupancyFigure('tried', manyGroups.tried.size, Math.ceil(0.8 * options.tried)),
+      measured: { name: 'Slots used in tried', value: manyGroups.tried.size, limit: Math.ceil(0.8 * options.tried) },
+      state: [],
     })
   },
 }
@@ -222,15 +263,17 @@ export const usesSecretKey: TableProperty = {
           const both = [...one].filter(([address]) => other.has(address))
           const same = both.filter(([address, slot]) => other.get(address) === slot)
           if (both.length > 0 && same.length <= both.length / 2) continue
+          const partialMatch =
+            same.length < both.length
+              ? 'The other addresses got different slots, so the secret affects only part of the calculation.'
+              : undefined
           const examples = (emphasis: Emphasis) =>
             same.slice(0, 2).map(([address, slot]) => drawSlot(slot, address, emphasis))
           return violation('eclipse/secret-key', {
             should: `Two nodes should put the same address in different slots of \`${name}\``,
             but: `${same.length} of ${both.length} addresses got the same slot`,
-            cause:
-              name === 'heard'
-                ? 'The slots of `tried` did differ. Does hear() hash with the secret key too?'
-                : 'Do the slots depend on something that only this node knows, with billions of possible values?',
+            note: name === 'heard' ? 'In `tried`, the two nodes did use different slots.' : partialMatch,
+            state: keyState,
             method: name === 'heard' ? 'hear' : null,
             figure: mapFigure(name, [
               { label: 'one node', slots: examples('subject') },
@@ -259,7 +302,8 @@ export const survivesRestarts: TableProperty = {
     table.answered(...connected)
     for (const [i, address] of connected.slice(0, 5).entries())
       table.hear(randomAddresses(seed, `news ${i}`, 20), address)
-    const [tried, heard] = [table.tried, table.heard]
+    const tried = table.tried
+    const heard = table.heard
     table.restart()
     for (const [name, before, now] of [
       ['tried', tried, table.tried],
@@ -274,7 +318,9 @@ export const survivesRestarts: TableProperty = {
         })
       }
       const lost = findLostInRestart({ name, before, after: now }, 2)
-      if (lost !== undefined) return lost
+      if (lost === undefined) continue
+      const { note, method = null } = explainRestart(table, name, { tried, heard })
+      return findMixedUpMaps(table, name, { tried, heard }) ?? addNote({ ...lost, method }, note)
     }
     // Reconnect every peer. If the key was restored, each address maps to the slot that it already occupies.
 
@@ -285,8 +331,8 @@ export const survivesRestarts: TableProperty = {
     const newSlot = violation('eclipse/persist-key', {
       should: 'An address should map to the same slot after a restart',
       but: `${showAddress(address)} got a different one when it reconnected`,
-      cause: 'The addresses were restored. Do you save and restore the secret key too?',
-      method: 'onStart',
+      state: ['storage', ...keyState],
+      method: null,
       figure: changeFigure({ name: 'tried', before: tried, after: table.tried, slot, step: 'restart' }, 'new slot'),
     })
     return { ...newSlot, call: answeredCall(address) }
@@ -305,7 +351,9 @@ export const dropsDeadAddresses: TableProperty = {
       table.failed(address)
       const after = table.heard
       if (![...after.values()].includes(address)) continue
-      return stillInHeard(address, before, after)
+      const others = changedSlots(before, after).filter((slot) => before.get(slot) !== address).length
+      const note = others > 0 ? `The call cleared ${plural(others, 'slot')} that held other addresses.` : undefined
+      return addNote(stillInHeard(address, before, after), note)
     }
     const triedOnly = open()
     const [triedAddress] = connected as [Address]

@@ -1,6 +1,6 @@
 import type { Address } from '@peerlab/engine'
-import { violation, type Violation } from '@peerlab/engine/judging'
-import { choicesFigure, tableFigure } from './figures.ts'
+import { violation, type SlotsFigure, type Violation } from '@peerlab/engine/judging'
+import { choicesFigure, mapFigure, tableFigure } from './figures.ts'
 import type { TableProperty } from './properties.ts'
 import { randomAddresses, showAddress, type MapName, type TableHarness } from './table-harness.ts'
 
@@ -11,9 +11,8 @@ export const selectsUniformly: TableProperty = {
     const connected = randomAddresses(seed, 'met', 24)
     const triedOnly = open({ node: 1 })
     triedOnly.answered(...connected)
-    if (triedOnly.choose(20).includes(null)) {
-      return noFallback(triedOnly, 'tried')
-    }
+    const fromTried = triedOnly.choose(20)
+    if (fromTried.includes(null)) return noFallback(triedOnly, 'tried', fromTried)
     const table = open()
     const emptyResult = table.choose(1)[0]
     if (emptyResult !== null && emptyResult !== undefined)
@@ -27,9 +26,8 @@ export const selectsUniformly: TableProperty = {
       table.hear(randomAddresses(seed, `told ${i}`, 12), each)
     // Many peers advertise the same address, which may occupy many slots but must count only once.
     for (const each of randomAddresses(seed, 'chorus', 40)) table.hear(randomAddresses(seed, 'praised', 1), each)
-    if (table.choose(20).some((address) => address === null)) {
-      return noFallback(table, 'heard')
-    }
+    const fromHeard = table.choose(20)
+    if (fromHeard.includes(null)) return noFallback(table, 'heard', fromHeard)
     table.answered(...connected)
     const counts = new Map<Address | null, number>()
     const draws = 3000
@@ -38,13 +36,24 @@ export const selectsUniformly: TableProperty = {
   },
 }
 
-function noFallback(table: TableHarness, name: MapName): Violation {
+function noFallback(table: TableHarness, name: MapName, results: readonly (Address | null)[]): Violation {
   return violation('eclipse/choose-fallback', {
     should: `choose() should always use \`${name}\` when the other map is empty`,
-    but: 'it returned no address',
+    but: `it returned no address in ${results.filter((address) => address === null).length} of ${results.length} calls`,
     method: 'choose',
     figure: tableFigure(table, { name, fault: 'not chosen' }),
   })
+}
+
+function drawReturnedSlot(table: TableHarness, slot: number): SlotsFigure {
+  const name = table.tried.has(slot) ? 'tried' : 'heard'
+  return mapFigure(name, [
+    {
+      label: 'expected',
+      slots: [{ label: showAddress(table[name].get(slot)), detail: `in slot ${slot}`, emphasis: 'subject' }],
+    },
+    { label: 'yours', slots: [{ label: String(slot), emphasis: 'wrong' }], fault: 'the key, not the value' },
+  ])
 }
 
 /** Checks the results of `draws` calls to `choose` against the table's current contents. */
@@ -53,23 +62,28 @@ export function findBias(
   counts: ReadonlyMap<Address | null, number>,
   draws: number,
 ): Violation | undefined {
-  const [tried, heard] = [[...new Set(table.tried.values())], [...new Set(table.heard.values())]]
+  const tried = [...new Set(table.tried.values())]
+  const heard = [...new Set(table.heard.values())]
   const unknown = [...counts.keys()].find((address) => !tried.includes(address!) && !heard.includes(address!))
   if (unknown !== undefined) {
+    const isSlot = unknown !== null && (table.tried.has(unknown) || table.heard.has(unknown))
     return violation('eclipse/choose-known-address', {
       should: 'choose() should return an address from the table',
       but: `it returned ${showAddress(unknown)}`,
+      note: isSlot ? "That's the number of an occupied slot." : undefined,
       method: 'choose',
-      figure: tableFigure(table),
+      figure: isSlot ? drawReturnedSlot(table, unknown) : tableFigure(table),
     })
   }
   const fromTried = tried.reduce((sum, address) => sum + (counts.get(address) ?? 0), 0)
   const share = Math.round((100 * fromTried) / draws)
   if (share < 40 || share > 60) {
+    const sizeShare = Math.round((100 * tried.length) / (tried.length + heard.length))
     return violation('eclipse/choose-both-maps', {
       should: 'choose() should draw from each map half of the time',
       but: `${share}% of its results came from \`tried\``,
-      note: `\`tried\` holds ${Math.round((100 * tried.length) / (tried.length + heard.length))}% of the table's addresses.`,
+      note: Math.abs(share - sizeShare) <= 3 ? `\`tried\` holds ${sizeShare}% of the table's addresses.` : undefined,
+      state: [],
       method: 'choose',
       measured: { name: 'Selections from tried (%)', value: share, limit: share < 40 ? 40 : 60 },
     })
@@ -92,7 +106,6 @@ export function findBias(
         copies > 1
           ? `The most chosen address occupies ${copies} slots.`
           : `The most chosen address is entry ${addresses.indexOf(favorite) + 1} of ${addresses.length} in the map.`,
-      cause: copies > 1 ? 'Does each address count only once?' : undefined,
       method: 'choose',
       figure: choicesFigure(name, new Map(addresses.map((address) => [address, counts.get(address) ?? 0])), maxCount),
     })

@@ -16,7 +16,8 @@ export const connections = 8
  * Before the attack, the honest peers are replaced a random number of times, so a table that stops accepting newcomers
  * ends up with dead addresses.
  */
-const [honestPeers, maxGenerations] = [24, 5]
+const honestPeers = 24
+const maxGenerations = 5
 
 /** The number of honest peers that connect in each round of the attack. */
 const honestVisits = 2
@@ -61,7 +62,8 @@ export function recordAttack(seed: number, attacker: Subject): RecordedAttack {
 export function besiege(seed: number, subject: Subject, attack: RecordedAttack): SiegeResult {
   const { honest } = drawAddresses(seed)
   const shares: number[] = []
-  const [traffic, outages] = [deriveStream(seed, 'honest traffic'), deriveStream(seed, 'outages')]
+  const traffic = deriveStream(seed, 'honest traffic')
+  const outages = deriveStream(seed, 'outages')
   let online: readonly Address[] = []
   // Honest peers are also briefly offline 5% of the time.
   const isReachable = (address: Address): boolean =>

@@ -8,7 +8,14 @@ import { groupOf } from '@peerlab/engine/protocols'
 import { changeFigure, tableFigure } from './figures.ts'
 import { misplaced, type TableProperty, type TableViolation } from './properties.ts'
 import { findBias } from './selection-properties.ts'
-import { addressInGroup, randomAddresses, type MapName, type Slots, type TableHarness } from './table-harness.ts'
+import {
+  addressInGroup,
+  randomAddresses,
+  source,
+  type MapName,
+  type Slots,
+  type TableHarness,
+} from './table-harness.ts'
 import {
   changedSlots,
   droppedFromTried,
@@ -27,8 +34,6 @@ const hour = 3_600_000
 /** Each test lasts just under a week, after which the README lets entries expire. */
 const rounds = 12
 const roundMs = 15 * hour
-
-const source = addressInGroup(20_000, 1)
 
 /** Runs every round. On the first violation, adds the test's progress so far to the failure message. */
 function inRounds(table: TableHarness, play: (round: number) => TableViolation | undefined) {
@@ -146,7 +151,8 @@ const keepsLimitingNetgroups: TableProperty = {
       for (let host = 1; host <= 30; host++) table.answered(addressInGroup(group, 30 * round + host))
       table.hear(randomAddresses(seed, `flood ${round}`, 100), addressInGroup(group, round + 1))
       for (const name of ['tried', 'heard'] as const) {
-        const [{ size }, limit] = [table[name], table.options[`${name}PerGroup`]]
+        const { size } = table[name]
+        const limit = table.options[`${name}PerGroup`]
         if (size <= limit) continue
         return overNetgroupLimit(name, size, limit)
       }
@@ -174,7 +180,7 @@ const survivesManyRestarts: TableProperty = {
       for (const address of [...table.heard.values()].slice(0, 5)) table.failed(address)
       const before = { tried: table.tried, heard: table.heard }
       const moved = misplaced('tried', before.tried, triedSlots, table.options.tried)
-      if (moved !== undefined) return { ...moved, cause: 'Does every save() include the key?', method: 'save' }
+      if (moved !== undefined) return { ...moved, method: null }
       table.restart()
       for (const name of ['tried', 'heard'] as const) {
         const after = table[name]
@@ -189,7 +195,6 @@ const survivesManyRestarts: TableProperty = {
             { name, before: before[name], after, slot: changedSlots(after, before[name])[0]!, step: 'restart' },
             'extra entry',
           ),
-          cause: 'Does storage still hold addresses that you removed from the table?',
         })
       }
       return undefined
@@ -215,7 +220,6 @@ const keepsDroppingDeadAddresses: TableProperty = {
             but: 'it stored none of 10 new addresses',
             method: 'hear',
             figure: tableFigure(table, { name: 'heard', fault: 'still empty' }),
-            cause: 'Do you count the slots of a netgroup, and never release them?',
           })
         }
         for (const address of dead) table.failed(address)
@@ -294,7 +298,6 @@ const keepsWaitingAddresses: TableProperty = {
       note: `${contenders.length} addresses connected, and six days later every test failed.`,
       method: null,
       measured: { name: 'Occupants replaced', value: replaced, limit: Math.ceil(0.7 * before.size) },
-      cause: 'Do you limit how many addresses can wait, or for how long?',
     })
   },
 }

@@ -46,6 +46,8 @@ export class TableHarness {
   readonly #seed: number
   readonly #node: number
   readonly #storage = new Map<string, Data>()
+  /** The method that last received each address. */
+  readonly #passedTo = new Map<Address, 'hear' | 'answered' | 'failed'>()
   #now: Millis = 0
   #incarnation = 0
   #calls = 0
@@ -63,6 +65,7 @@ export class TableHarness {
   }
 
   hear(addresses: readonly Address[], source: Address): void {
+    for (const address of addresses) this.#passedTo.set(address, 'hear')
     this.#call(
       { type: 'hear', addresses, source },
       `hear(${formatAddresses(addresses)}, ${formatEndpoint(source)})`,
@@ -71,10 +74,14 @@ export class TableHarness {
   }
 
   answered(...addresses: readonly Address[]): void {
-    for (const address of addresses) this.#call({ type: 'answered', address }, `answered(${formatEndpoint(address)})`)
+    for (const address of addresses) {
+      this.#passedTo.set(address, 'answered')
+      this.#call({ type: 'answered', address }, `answered(${formatEndpoint(address)})`)
+    }
   }
 
   failed(address: Address): void {
+    this.#passedTo.set(address, 'failed')
     this.#call({ type: 'failed', address }, `failed(${formatEndpoint(address)})`)
   }
 
@@ -95,6 +102,21 @@ export class TableHarness {
 
   get heard(): Slots {
     return new Map(this.#show().heard)
+  }
+
+  /** Returns the name of the method that last received this address. */
+  lastPassedTo(address: Address): string | undefined {
+    return this.#passedTo.get(address)
+  }
+
+  /** Whether the address appears in storage as a decimal number. A table may also save it in another format. */
+  appearsInStorage(address: Address): boolean {
+    return JSON.stringify([...this.#storage]).includes(show(address))
+  }
+
+  /** The `ip:port` of each address that the table was given. */
+  get addressNames(): Record<number, string> {
+    return Object.fromEntries([...this.#passedTo.keys()].map((address) => [address, formatEndpoint(address)]))
   }
 
   /** The simulated time. */
@@ -180,6 +202,9 @@ export class TableHarness {
 
 /** 192.88.98.1:8333, which no peer uses. */
 const ownAddress = ((192 * 256 + 88) * 2 ** 32 + (98 * 256 + 1) * 2 ** 16 + 8333) as Address
+
+/** The peer that advertises addresses in the checks. */
+export const source = addressInGroup(20_000, 1)
 
 /** The netgroups that {@link randomAddresses} draws from. */
 const groups = Array.from({ length: 100 * 256 }, (_, i) => i)

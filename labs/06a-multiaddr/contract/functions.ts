@@ -13,8 +13,20 @@ import {
   type MultiaddrFault,
   type MultiaddrProtocol,
 } from '@peerlab/engine/protocols'
-import { expectCall, fieldsOf, type Call } from '@peerlab/engine/judging'
-import { explainComponents, explainEncoding, explainPlan, formatBytes, notBytes } from './diagnosis.ts'
+import { expectCall, fieldsOf, show, type Call, type ExpectedCall, type Subject } from '@peerlab/engine/judging'
+import {
+  drawInvalidBytes,
+  explainComponents,
+  explainDecodedVarint,
+  explainDecoding,
+  explainEncoding,
+  explainPlan,
+  explainTextOffset,
+  explainVarintBytes,
+  notBytes,
+  type Diagnosis,
+} from './diagnosis.ts'
+import { drawComponents, drawOffsets, drawVarint, formatBytes } from './layout.ts'
 
 type Stack = readonly MultiaddrProtocol[]
 
@@ -27,7 +39,7 @@ const stretchStacks: readonly Stack[] = [
 const relayed: Stack = ['p2p', 'p2p-circuit', 'p2p']
 
 export function parseCalls(seed: number): readonly Call[] {
-  return validAddresses(deriveStream(seed, 'parse')).map(parseCall)
+  return validAddresses(deriveStream(seed, 'parse')).map(formatMultiaddr).map(parseCall)
 }
 
 export function varintCalls(seed: number): readonly Call[] {
@@ -35,8 +47,9 @@ export function varintCalls(seed: number): readonly Call[] {
   const numbers = [
     1,
     127,
-    128,
+    // Several bugs give the same result for 128, and 300 tells them apart.
     300,
+    128,
     0,
     255,
     256,
@@ -59,14 +72,18 @@ export function varintCalls(seed: number): readonly Call[] {
         format: formatBytes,
         explain: (actual) => ({
           but: actual instanceof Uint8Array ? `it returned ${formatBytes(actual)}` : notBytes,
-          note: 'Each byte (shown in hex) holds 7 bits, least significant first. Its top bit is set if another byte follows.',
+          note: explainVarintBytes(number, bytes, actual),
         }),
       }),
       expectCall('multiaddr/decode-varint', {
         name: 'decodeVarint',
         args: [all, before.length],
-        should: `decodeVarint() should read ${formatBytes(bytes)} (hex) at offset ${before.length} as ${number}, ending at ${end}`,
+        should: `decodeVarint() should read the ${bytes.length}-byte varint ${formatBytes(bytes)} at offset ${before.length} as ${number}`,
         result: { value: number, end },
+        explain(actual) {
+          const diagnosis = explainDecodedVarint(all, before.length, { value: number, end }, actual)
+          return diagnosis && { ...diagnosis, comparison: undefined, figure: drawVarint(all, before.length, end) }
+        },
       }),
     ]
   })
@@ -85,8 +102,8 @@ export function encodeCalls(seed: number): readonly Call[] {
   )
 }
 
-export function decodeCalls(seed: number): readonly Call[] {
-  return validAddresses(deriveStream(seed, 'decode')).map((components) => decodeCall(encodeMultiaddr(components)))
+export function decodeCalls(seed: number, code: Subject): readonly Call[] {
+  return validAddresses(deriveStream(seed, 'decode')).map((components) => decodeCall(encodeMultiaddr(components), code))
 }
 
 export function dialCalls(seed: number): readonly Call[] {
@@ -130,7 +147,8 @@ export function relayCalls(seed: number): readonly Call[] {
 
 export function badTextCalls(seed: number): readonly Call[] {
   const random = deriveStream(seed, 'bad text')
-  const [valid, other] = [randomRelayedAddress(random), randomRelayedAddress(random)]
+  const valid = randomRelayedAddress(random)
+  const other = randomRelayedAddress(random)
   const splitIndex = 1 + random.integer(valid.length - 1)
   const [before, after] = [valid.slice(0, splitIndex), valid.slice(splitIndex)].map(formatMultiaddr)
   const texts = [
@@ -147,10 +165,10 @@ export function badTextCalls(seed: number): readonly Call[] {
     `${formatMultiaddr(valid)}/`,
     '',
   ]
-  return [parseCall(valid), ...texts.map((text) => componentsCall('parseMultiaddr', text, parseMultiaddr(text)))]
+  return [parseCall(formatMultiaddr(valid)), ...texts.map((text) => parseCall(text))]
 }
 
-export function badBytesCalls(seed: number): readonly Call[] {
+export function badBytesCalls(seed: number, code: Subject): readonly Call[] {
   const random = deriveStream(seed, 'bad bytes')
   const [valid, other] = [randomRelayedAddress(random), randomRelayedAddress(random)].map(encodeMultiaddr)
   const ip = randomBytes(random, 4)
@@ -169,7 +187,7 @@ export function badBytesCalls(seed: number): readonly Call[] {
   ]
   const truncated = Array.from({ length: 4 }, () => other!.slice(0, 1 + random.integer(other!.length - 1)))
   const calls = [valid!, ...corruptSuffixes.map((bytes) => Uint8Array.from([...valid!, ...bytes])), ...truncated].map(
-    decodeCall,
+    (bytes) => decodeCall(bytes, code),
   )
   return [...calls, longVarintCall]
 }
@@ -180,64 +198,122 @@ const longVarintCall = expectCall('multiaddr/varint-too-long', {
   args: [Uint8Array.from([...Array<number>(9).fill(0x80), 1]), 0],
   should: 'decodeVarint() should reject a varint of ten bytes, because at most nine are allowed',
   described: '{ at: 0, reason }',
+  format: formatError,
   accepts: (result) => fieldsOf(result).at === 0,
+  explain: (actual) => (fieldsOf(actual).value === undefined ? undefined : { but: 'it returned a value' }),
 })
 
-function parseCall(components: readonly MultiaddrComponent[]): Call {
-  return componentsCall('parseMultiaddr', formatMultiaddr(components), components)
+/** Any wording is accepted, so it's left out, or else it would be highlighted as a difference. */
+function formatError(result: Data): string {
+  const { at, reason } = fieldsOf(result)
+  return isExplanation(reason) ? `{ at: ${show(at)}, reason }` : show(result)
 }
 
-function decodeCall(bytes: Uint8Array): Call {
-  return componentsCall('decodeMultiaddr', bytes, decodeMultiaddr(bytes))
-}
-
-/** Expects either the correct components or an error at the correct offset. The error's wording isn't checked. */
-function componentsCall(name: string, arg: Data, reference: readonly MultiaddrComponent[] | MultiaddrFault): Call {
-  const isText = typeof arg === 'string'
+function parseCall(text: string): Call {
+  const reference = parseMultiaddr(text)
   if (!isMultiaddrFault(reference)) {
-    return expectCall(isText ? 'multiaddr/parse' : 'multiaddr/decode', {
-      name,
-      args: [arg],
-      should: `${name}() should return the components ${reference.map(({ protocol }) => protocol).join(', ')}`,
-      result: plain(reference),
+    return expectCall('multiaddr/parse', {
+      ...expectComponents('parseMultiaddr', text, reference),
       explain: (actual) => explainComponents(reference, actual),
     })
   }
-  const { at, reason } = reference
-  const unit = isText ? 'character' : 'byte'
-  return expectCall(isText ? 'multiaddr/reject-bad-text' : 'multiaddr/reject-bad-bytes', {
+  const expected = reference.at
+  return expectCall(
+    'multiaddr/reject-bad-text',
+    expectError('parseMultiaddr', text, reference, (yours) => ({
+      note: yours === undefined ? undefined : explainTextOffset(text, expected, yours),
+      comparison: undefined,
+      figure: drawOffsets(text, yours === undefined ? { expected } : { expected, yours }),
+    })),
+  )
+}
+
+function decodeCall(bytes: Uint8Array, code: Subject): Call {
+  const reference = decodeMultiaddr(bytes)
+  if (!isMultiaddrFault(reference)) {
+    return expectCall('multiaddr/decode', {
+      ...expectComponents('decodeMultiaddr', bytes, reference),
+      explain: (actual) => ({ ...explainComponents(reference, actual), ...explainDecoding(reference, actual, code) }),
+    })
+  }
+  return expectCall(
+    'multiaddr/reject-bad-bytes',
+    expectError('decodeMultiaddr', bytes, reference, (yours) =>
+      drawInvalidBytes(bytes, reference.at, yours === undefined ? 'accepted' : `your error is at ${yours}`, code),
+    ),
+  )
+}
+
+function expectComponents(name: string, input: Data, components: readonly MultiaddrComponent[]): ExpectedCall {
+  const protocols = components.map(({ protocol }) => protocol).join(', ')
+  return {
     name,
-    args: [arg],
+    args: [input],
+    should: `${name}() should return the components ${protocols}`,
+    result: plain(components),
+  }
+}
+
+/**
+ * Expects an error at the correct offset. Its wording isn't checked.
+ *
+ * @param draw Receives the reported offset, or undefined if the input was accepted.
+ */
+function expectError(
+  name: string,
+  input: Data,
+  { at, reason }: MultiaddrFault,
+  draw: (reported?: number) => Diagnosis,
+): ExpectedCall {
+  const unit = typeof input === 'string' ? 'character' : 'byte'
+  return {
+    name,
+    args: [input],
     should: `${name}() should report an error at ${unit} ${at} (${reason})`,
     described: `{ at: ${at}, reason }`,
+    format: formatError,
     accepts: (result) => fieldsOf(result).at === at && isExplanation(fieldsOf(result).reason),
     explain(actual) {
-      if (Array.isArray(actual)) return { but: 'it accepted the address' }
-      const reported = fieldsOf(actual).at
-      if (reported === at) return { but: 'its error has no reason' }
-      return typeof reported === 'number' ? { but: `it pointed at ${unit} ${reported}` } : undefined
+      if (Array.isArray(actual))
+        return { ...draw(), should: `${name}() should report an error (${reason})`, but: 'it accepted the address' }
+      const error = fieldsOf(actual)
+      if (error.at === at) return { but: 'its error has no reason' }
+      if (typeof error.at !== 'number') return undefined
+      const drawing = draw(error.at)
+      const note =
+        typeof error.reason === 'string' && error.reason !== reason ? `Its reason: ${error.reason}.` : undefined
+      return { ...drawing, but: `it pointed at ${unit} ${error.at}`, note: drawing?.note ?? note }
     },
-  })
+  }
 }
 
 function dialCall(components: readonly MultiaddrComponent[]): Call {
   const reference = planDial(components)
   const call = { name: 'planDial', args: [plain(components)] }
-  const text = formatMultiaddr(components)
+  const stack = components.map(({ protocol }) => protocol).join('/')
   if (typeof reference !== 'string') {
     return expectCall('multiaddr/plan-dial', {
       ...call,
-      should: `planDial() should return the plan for ${text}`,
+      should: `planDial() should return a plan for ${stack}`,
       result: { ...reference, host: { ...reference.host } },
-      explain: (actual) => explainPlan(reference, actual),
+      explain: (actual) => explainPlan(components, reference, actual),
     })
   }
   return expectCall('multiaddr/reject-undialable', {
     ...call,
-    should: `planDial() should explain why ${text} can't be dialed (${describeDialFailure(reference)})`,
+    should: `planDial() should explain why ${stack} can't be dialed (${describeDialFailure(reference)})`,
     described: 'a string with the reason',
     accepts: isExplanation,
-    explain: (actual) => (fieldsOf(actual).host === undefined ? undefined : { but: 'it returned a plan' }),
+    explain(actual) {
+      const { host, transport } = fieldsOf(actual)
+      if (host === undefined) return undefined
+      const firstExtra = components.findLast((_, i) => typeof planDial(components.slice(0, i)) !== 'string')
+      return {
+        but: `it returned a ${show(transport)} plan`,
+        comparison: undefined,
+        figure: drawComponents(components, firstExtra, 'wrong'),
+      }
+    },
   })
 }
 

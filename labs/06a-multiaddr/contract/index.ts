@@ -1,5 +1,12 @@
 import type { RunSpec } from '@peerlab/engine'
-import { judgeCalls, type Call, type Contract, type ContractTask, type Draw } from '@peerlab/engine/judging'
+import {
+  judgeCalls,
+  type Call,
+  type Contract,
+  type ContractTask,
+  type Draw,
+  type Subject,
+} from '@peerlab/engine/judging'
 import {
   badBytesCalls,
   badTextCalls,
@@ -45,11 +52,17 @@ export const contract: Contract = {
 function functionTask(
   id: string,
   property: string,
-  calls: (seed: number) => readonly Call[],
+  calls: (seed: number, code: Subject) => readonly Call[],
   draw: Draw,
 ): ContractTask {
   const seed = draw.seed(id)
-  return { id, check: (subject) => judgeCalls(property, calls(seed), demoRun(seed), subject) }
+  return {
+    id,
+    async check(subject) {
+      const code = await subject()
+      return judgeCalls(property, calls(seed, code), demoRun(seed), async () => code)
+    },
+  }
 }
 
 /** The demo run that a failure message links to. This run exercises the student's functions. */

@@ -6,6 +6,8 @@ import {
   violation,
   type Finding,
   type Outcome,
+  type Slot,
+  type SlotsFigure,
   type Subject,
   type SubjectFactory,
 } from '@peerlab/engine/judging'
@@ -35,7 +37,7 @@ interface Candidate {
 /** A dialer and the known addresses of the peer that it wants to reach. */
 interface DialCase {
   readonly who: string
-  readonly dialer: Data
+  readonly dialer: { readonly transports: readonly string[]; readonly asksNames: boolean; readonly circuits: boolean }
   readonly candidates: readonly Candidate[]
 }
 
@@ -48,7 +50,7 @@ export async function checkRanking(seed: number, spec: RunSpec, subject: Subject
   const orders: (readonly [DialCase, readonly Candidate[]])[] = []
   for (const dialCase of generateCases(seed)) {
     const order = orderOf(dialCase, code)
-    const failure = Array.isArray(order) ? checkBestFirst(dialCase, order) : (order as Failure)
+    const failure = Array.isArray(order) ? checkBestFirst(dialCase, order, code) : (order as Failure)
     if (failure !== undefined) return { finding: { ...failure, spec, call: callFor(dialCase) } }
     const dialed = order as readonly Candidate[]
     orders.push([dialCase, dialed])
@@ -61,18 +63,14 @@ export async function checkRanking(seed: number, spec: RunSpec, subject: Subject
   }
   const connections = attempts.filter(({ isConnected }) => isConnected).length
   const value = 1 + attempts.reduce((sum, { wasted }) => sum + wasted.length, 0) / connections
-  if (value <= maxDialsPerConnection) {
-    const finding = findUnsupportedPlan(orders, spec)
-    return finding === undefined
-      ? { measured: [{ name: 'Dials per connection', value, limit: maxDialsPerConnection }] }
-      : { finding }
-  }
-  const { dialCase, wasted } = attempts.toSorted((a, b) => b.wasted.length - a.wasted.length)[0]!
-  const example = wasted.find(({ isSupported }) => !isSupported) ?? wasted[0]!
+  const finding = findUnsupportedPlan(orders, spec)
+  if (finding !== undefined) return { finding }
+  if (value <= maxDialsPerConnection)
+    return { measured: [{ name: 'Dials per connection', value, limit: maxDialsPerConnection }] }
+  const { dialCase } = attempts.toSorted((a, b) => b.wasted.length - a.wasted.length)[0]!
   const waste = violation('multiaddr/wasted-dials', {
     should: `rankDials() should need at most ${maxDialsPerConnection} dials per connection`,
     but: `it needed ${value.toFixed(1)}`,
-    note: `For example, ${dialCase.who} tried ${formatCandidate(example)}, ${example.isSupported ? 'which was unreachable' : "which it doesn't support"}.`,
     measured: { name: 'Dials per connection', value, limit: maxDialsPerConnection },
     method: 'rankDials',
   })
@@ -88,16 +86,23 @@ function findUnsupportedPlan(
     const candidate = order.find(({ isSupported }) => !isSupported)
     if (candidate === undefined) continue
     const unsupported = violation('multiaddr/unsupported-plan', {
-      should: `rankDials() should filter the plans for ${dialCase.who}`,
-      but: `it kept ${formatCandidate(candidate)}, which that dialer doesn't support`,
-      note: `The dialer is ${show(dialCase.dialer)}.`,
-      comparison: { expected: formatOrder(order.filter(({ isSupported }) => isSupported)), actual: formatOrder(order) },
+      should: `rankDials() should drop ${describeUnsupported(dialCase, candidate)}`,
+      but: `it kept ${formatCandidate(candidate)}`,
+      figure: drawPlans({ expected: order.filter(({ isSupported }) => isSupported), yours: order }, candidate),
       method: 'rankDials',
     })
     const property = "the ranking excludes dial plans that the dialer doesn't support"
     return toFinding(unsupported, { property, spec, call: callFor(dialCase) })
   }
   return undefined
+}
+
+function describeUnsupported({ dialer }: DialCase, { plan }: Candidate): string {
+  if (!dialer.transports.includes(plan.transport))
+    return `other transports when \`transports\` is ${show(dialer.transports)}`
+  return !dialer.circuits && plan.target !== ''
+    ? 'relayed plans when `circuits` is false'
+    : 'DNS names when `asksNames` is false'
 }
 
 /** Pairs every dialer with 40 peers. Each peer's addresses are shuffled, and one in ten is stale. */
@@ -153,32 +158,76 @@ function orderOf({ candidates, dialer }: DialCase, code: Subject): readonly Cand
   return order
 }
 
-function checkBestFirst({ who, candidates }: DialCase, order: readonly Candidate[]): Failure | undefined {
+function checkBestFirst(dialCase: DialCase, order: readonly Candidate[], code: Subject): Failure | undefined {
+  const { candidates } = dialCase
   const best = candidates.filter(({ works }) => works).toSorted((a, b) => rank(a) - rank(b))[0]
   const first = order.find(({ works }) => works)
   if (best === undefined || (first !== undefined && rank(first) === rank(best))) return undefined
   const isDropped = !order.includes(best)
   const preference = first?.plan.target === best.plan.target ? 'QUIC before TCP' : 'direct before relayed'
-  const supported = candidates.filter(({ isSupported }) => isSupported).sort((a, b) => rank(a) - rank(b))
-  const facts = { comparison: { expected: formatOrder(supported), actual: formatOrder(order) }, method: 'rankDials' }
   const wrong = isDropped
     ? violation('multiaddr/dropped-plan', {
-        should: `rankDials() should keep the plans that ${who} supports`,
+        should: 'rankDials() should keep every plan that the dialer supports',
         but: `it dropped ${formatCandidate(best)}`,
-        ...facts,
+        note: explainDrop(dialCase, best, code),
+        figure: drawPlans({ expected: [best, ...order.filter(({ isSupported }) => isSupported)], yours: order }, best),
+        method: 'rankDials',
       })
     : violation('multiaddr/best-plan-first', {
         should: `rankDials() should put ${preference}`,
-        but: `it ranked ${formatCandidate(first!)} above ${formatCandidate(best)}`,
-        ...facts,
+        but: `it ranked ${formatRoute(first!)} above ${formatRoute(best)}`,
+        note: explainOrder(dialCase, [best, first!], code),
+        figure: drawPlans({ expected: [best, first!], yours: [first!, best] }, first!),
+        method: 'rankDials',
       })
   return toFinding(wrong, {
     property: 'the best working dial plan comes first: direct before relayed, then QUIC before TCP',
   })
 }
 
-function formatOrder(order: readonly Candidate[]): string {
-  return `[${order.map(formatCandidate).join(', ')}]`
+/** Looks for the capability that decides whether the plan is kept. */
+function explainDrop(dialCase: DialCase, dropped: Candidate, code: Subject): string {
+  const { dialer } = dialCase
+  const flag = (['asksNames', 'circuits'] as const).find((name) => {
+    const order = orderOf({ ...dialCase, dialer: { ...dialer, [name]: !dialer[name] } }, code)
+    return Array.isArray(order) && order.includes(dropped)
+  })
+  return flag === undefined
+    ? `The dialer is ${show(dialer)}.`
+    : `In a separate call, it kept this ${formatRoute(dropped)} plan when \`${flag}\` was ${!dialer[flag]}.`
+}
+
+/** Ranks a few plans in both input orders, which tells a tie from a wrong preference. */
+function explainOrder(dialCase: DialCase, pair: readonly [Candidate, Candidate], code: Subject): string | undefined {
+  const rankFirst = (candidates: readonly Candidate[]): Candidate | undefined => {
+    const order = orderOf({ ...dialCase, dialer: dialers['a server'], candidates }, code)
+    return Array.isArray(order) ? (order[0] as Candidate) : undefined
+  }
+  const [better, worse] = pair
+  if (rankFirst(pair) === better && rankFirst([worse, better]) === worse)
+    return "It treats these two as a tie: they stay in the input's order."
+  if (better.plan.target === worse.plan.target) return undefined
+  const quic: Candidate = { ...better, plan: { ...better.plan, transport: 'quic-v1' } }
+  const tcp: Candidate = { ...better, plan: { ...better.plan, transport: 'tcp' } }
+  return rankFirst([quic, tcp]) === tcp ? 'It also ranks TCP above QUIC, so both preferences are reversed.' : undefined
+}
+
+/** Draws the marked plan and up to two others in each row. */
+function drawPlans(orders: Record<'expected' | 'yours', readonly Candidate[]>, marked: Candidate): SlotsFigure {
+  const rows = Object.entries(orders).map(([label, order]) => {
+    const shown = order.filter((candidate, i) => i < 2 || candidate === marked)
+    const slots = shown.map((candidate): Slot => ({
+      label: formatRoute(candidate),
+      detail: candidate.plan.host.kind,
+      ...(candidate === marked && { emphasis: label === 'yours' ? 'wrong' : 'subject' }),
+    }))
+    return { label, slots, omitted: order.length - shown.length }
+  })
+  return { kind: 'slots', name: 'Plans, in dialing order', rows }
+}
+
+function formatRoute({ plan }: Candidate): string {
+  return `${plan.target === '' ? 'direct' : 'relayed'} ${plan.transport}`
 }
 
 /** Returns a candidate's rank. A lower rank is better. */

@@ -51,6 +51,7 @@ export const contract = challengeContract<LookupEvidence>({
     findsTargets,
     staysWithinBudget(3000),
   ],
+  search: { runs: 12, safety: [confirmsWithTarget] },
   cost: {
     unit: 'milliseconds of overhead per lookup',
     of(evidence) {

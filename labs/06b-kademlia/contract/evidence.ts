@@ -2,7 +2,6 @@ import type { Data, TracedEvent } from '@peerlab/engine'
 import {
   closestContacts,
   commonPrefixLength,
-  idToHex,
   isId,
   sameContact,
   type Contact,
@@ -209,10 +208,6 @@ interface Wire {
   readonly requestId: unknown
   readonly replyTo: unknown
   readonly target: unknown
-}
-
-export function hex(id: Id): string {
-  return `${idToHex(id).slice(0, 8)}…`
 }
 
 export function nodesIn(contacts: readonly { readonly address: number }[]): string {

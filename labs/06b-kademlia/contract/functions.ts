@@ -5,11 +5,13 @@ import {
   compareDistance,
   idToHex,
   randomIdAt,
+  sameId,
   xorDistance,
   type Contact,
   type Id,
 } from '@peerlab/engine/protocols'
-import { expectCall, inCode, plural, show, type Call } from '@peerlab/engine/judging'
+import { expectCall, inCode, plural, show, type Call, type Slot, type SlotsFigure } from '@peerlab/engine/judging'
+import { toRow } from './figures.ts'
 
 /**
  * Covers IDs that differ early, late, or not at all. Short IDs come first because their failures are easier to read.
@@ -66,8 +68,26 @@ function xorCall(a: Id, b: Id): Call {
     should: 'xorDistance() should return the bytewise XOR of two IDs',
     result: xorDistance(a, b),
     format: (result) => (result instanceof Uint8Array ? inCode(result) : show(result)),
-    explain: (result) => (result instanceof Uint8Array ? undefined : { but: 'its result is not a Uint8Array' }),
+    explain: (result) =>
+      result instanceof Uint8Array
+        ? { but: `it returned ${describeXor(a, b, result)}` }
+        : { but: 'its result is not a Uint8Array' },
   })
+}
+
+function describeXor(a: Id, b: Id, result: Uint8Array): string {
+  if (result.length !== a.length) return `${plural(result.length, 'byte')} instead of ${a.length}`
+  const xor = xorDistance(a, b)
+  const match = Object.entries({
+    'all zeros': a.map(() => 0),
+    '`a`, unchanged': a,
+    'the bytewise OR': a.map((byte, i) => byte | b[i]!),
+    'the bytewise AND': a.map((byte, i) => byte & b[i]!),
+    'the bytewise difference': a.map((byte, i) => Math.abs(byte - b[i]!)),
+    'a wrong first byte': xor.with(0, result[0]!),
+    'a wrong last byte': xor.with(-1, result.at(-1)!),
+  }).find(([, bytes]) => sameId(bytes, result))
+  return match?.[0] ?? 'other bytes'
 }
 
 /** Tests both argument orders. */
@@ -86,27 +106,43 @@ function compareCall(target: Id, a: Id, b: Id): Call {
     should: `compareDistance() should return ${sign(reference)} when ${meaning}`,
     described: sign(reference),
     accepts: (result) => typeof result === 'number' && Math.sign(result) === reference,
-    explain: () => ({
-      note:
-        reference === 0
-          ? undefined
-          : `The distances first differ in byte ${commonPrefixLength(a, b) >> 3}, and that byte decides.`,
-    }),
+    explain: (result) => ({ note: reference === 0 ? undefined : explainComparison(target, a, b, result) }),
   })
+}
+
+function explainComparison(target: Id, a: Id, b: Id, result: Data): string | undefined {
+  const first = commonPrefixLength(a, b) >> 3
+  if (result === 0) return first === 0 ? undefined : `The distances are equal until byte ${first}.`
+  // A bare sign matches by chance.
+  if (result === 1 || result === -1) return undefined
+  const differences = Array.from(target, (byte, i) => (a[i]! ^ byte) - (b[i]! ^ byte))
+  const match = Object.entries({
+    [`b's distance minus a's, at byte ${first}`]: -differences[first]!,
+    [`a[${first}] - b[${first}], without the XOR`]: a[first]! - b[first]!,
+    [`a ^ (target - b) ^ target at byte ${first}. Without parentheses, - binds tighter than ^`]:
+      a[first]! ^ (target[first]! - b[first]!) ^ target[first]!,
+    [`the difference at byte ${target.length - 1}, but byte ${first} decides`]: differences.at(-1),
+    'the sum of the differences at every byte': differences.reduce((sum, each) => sum + each),
+  }).find(([, value]) => value === result)
+  return match && `That equals ${match[0]}.`
 }
 
 function bucketCall(a: Id, b: Id): Call {
   const reference = commonPrefixLength(a, b)
-  const first = reference >> 3
-  const bits = [a, b].map((id) => (id[first] ?? 0).toString(2).padStart(8, '0')).join(' and ')
-  const reason = reference === 8 * a.length ? 'the IDs are equal' : `byte ${first} is ${bits} in binary`
+  const wholeBytes = reference >> 3
+  const notes = new Map<unknown, string>([
+    [reference + 24, 'That is 24 too many, as if a byte had 32 bits.'],
+    [8 * a.length, 'That is the result for equal IDs.'],
+  ])
+  if (wholeBytes > 0) notes.set(wholeBytes + (reference % 8), 'That counts each equal byte as 1 bit instead of 8.')
   return expectCall('kademlia/common-prefix', {
     name: 'commonPrefixLength',
     args: [a, b],
     bits: { a, b },
-    should: `commonPrefixLength() should return ${reference}, because ${reason}`,
+    should: `commonPrefixLength() should count ${plural(reference, 'shared bit')}${sameId(a, b) ? ' for equal IDs' : ''}`,
     described: String(reference),
     accepts: (result) => result === reference,
+    explain: (result) => ({ note: notes.get(result) }),
   })
 }
 
@@ -118,18 +154,42 @@ function closestCall(contacts: readonly Contact[], target: Id, count: number): C
   return expectCall('kademlia/closest-contacts', {
     name: 'closestContacts',
     args: [contacts, target, count],
-    should: `closestContacts() should return the closest ${reference.length} of ${contacts.length} contacts, closest first`,
+    should: `closestContacts() should return the ${reference.length} closest contacts in order`,
     result: reference,
     format: (result) => (Array.isArray(result) ? `[${result.map(label).join(', ')}]` : show(result)),
     explain(result) {
       if (!Array.isArray(result)) return { but: 'its result is not an array' }
       const ranks = result.map(rank)
       if (ranks.includes(-1)) return { but: "it returned an item that isn't one of the given contacts" }
-      if (ranks.length !== reference.length) return { but: `it returned ${plural(ranks.length, 'contact')}` }
-      if (ranks.every((each, i) => each === contacts.length - 1 - i)) return { but: 'it put the farthest first' }
-      return { but: `by distance, its contacts rank ${ranks.map((each) => each + 1).join(', ')}` }
+      const firstFew = contacts.slice(0, count)
+      const match = Object.entries({
+        'put the farthest first': byDistance.toReversed().slice(0, count),
+        [count < contacts.length ? `picked from only the input's first ${count}` : "kept the input's order"]: firstFew,
+        [`sorted only the input's first ${count}`]: closestContacts(firstFew, target, count),
+        'sorted them by ID, regardless of the target': closestContacts(contacts, new Uint8Array(target.length), count),
+      }).find(([, selection]) => firstDifference(selection, result) === undefined)
+      const otherwise = ranks.length === reference.length ? 'ranked them differently' : `returned ${ranks.length}`
+      return {
+        but: `it ${match?.[0] ?? otherwise}`,
+        comparison: undefined,
+        figure: drawRanks(contacts.map(rank), ranks, count),
+      }
     },
   })
+}
+
+/** Ranks start at 0 for the closest contact. */
+function drawRanks(input: readonly number[], result: readonly number[], count: number): SlotsFigure {
+  const toSlot = (rank: number): Slot => ({ label: String(rank + 1) })
+  const expected = input
+    .slice(0, count)
+    .map((_, rank): Slot => ({ ...toSlot(rank), ...(!result.includes(rank) && { emphasis: 'missing' }) }))
+  const actual = result.map((rank, i): Slot => ({
+    ...toSlot(rank),
+    ...((rank !== i || i >= count) && { emphasis: 'wrong' }),
+  }))
+  const rows = [toRow('input', input.map(toSlot)), toRow('expected', expected), toRow('yours', actual)]
+  return { kind: 'slots', name: 'Contacts by distance (1 is the closest)', rows }
 }
 
 function randomId(random: Random, bytes: number): Id {

@@ -1,7 +1,6 @@
-import type { ActionInput, Data, Recorded, RunSpec } from '@peerlab/engine'
+import type { RunSpec } from '@peerlab/engine'
 import {
   act,
-  captureMessages,
   inject,
   judgeCalls,
   labContract,
@@ -15,26 +14,40 @@ import { fullTable, kademliaContacts } from '@peerlab/engine/scenarios'
 import { kademliaEvidence, type KademliaEvidence } from './evidence.ts'
 import { bucketCalls, closestCalls, distanceCalls } from './functions.ts'
 import {
-  queriesEachContactOnce,
-  staysWithinCostLimits,
   completesLookups,
   findsTheClosest,
   keepsAlphaInFlight,
+  queriesEachContactOnce,
   reportsOnlyResponders,
+  staysWithinCostLimits,
 } from './lookup-properties.ts'
 import {
   answersRequests,
-  sendsOnlyToKnownAddresses,
+  doesNotMutateMessages,
   dropsMalformed,
   evictsUnresponsiveContacts,
   keepsContactsAfterTimeouts,
   keepsLiveContacts,
-  doesNotMutateMessages,
-  returnsOnlyVerifiedContacts,
   pingsTheOldest,
+  returnsOnlyVerifiedContacts,
+  sendsOnlyToKnownAddresses,
+  stopsPinging,
 } from './properties.ts'
-import { idBytes } from './shapes.ts'
 import { kademliaQuestions } from './questions.ts'
+import {
+  afterLookup,
+  concurrentNewcomers,
+  defaults,
+  farNodes,
+  farSize,
+  fullBucket,
+  lookups,
+  newcomerRequests,
+  run,
+  smallBucket,
+} from './runs.ts'
+import { searchTarget } from './search.ts'
+import { idBytes } from './shapes.ts'
 import { soak } from './soak.ts'
 
 /**
@@ -49,10 +62,7 @@ export const contract = labContract<KademliaEvidence>({
   always: [doesNotMutateMessages, sendsOnlyToKnownAddresses],
   questions: kademliaQuestions,
   soak,
-  fuzzer: (seed) => ({
-    spec: lookups(seed, { size: 16, k: 4 }, 1),
-    overhear: (evidence) => captureMessages(evidence, [0]),
-  }),
+  fuzzer: searchTarget,
   tasks: (draw) => ({
     distance: checkCalls(
       'the distance is the XOR of two IDs, read as a big-endian integer',
@@ -71,7 +81,7 @@ export const contract = labContract<KademliaEvidence>({
     ),
     answer: [{ spec: basicRequests(draw), properties: [answersRequests] }],
     table: [
-      { spec: unknownRequesters(draw), properties: [answersRequests] },
+      { spec: unknownRequesters(draw), properties: [answersRequests, stopsPinging] },
       { spec: pings(draw), properties: [answersRequests] },
       { spec: afterLookup(draw), properties: [answersRequests] },
     ],
@@ -80,6 +90,8 @@ export const contract = labContract<KademliaEvidence>({
         // The later cases overlap two lookups, so the second starts while the first is waiting for responses.
         spec: i === 0 ? lookups(seed, { size: 48 }, 3) : lookups(seed, { size: 48, interval: 60 }, 2),
         properties: lookupProperties,
+        // With only two or three nodes, many different mistakes look alike.
+        isFullSize: true,
       })),
       // Every node runs the submitted code, so the submission has to interoperate with other copies of itself.
       { spec: lookups(draw.seed('network'), { size: 24, k: 5, mine: 'all' }, 3), properties: lookupProperties },
@@ -138,29 +150,6 @@ function checkCalls(property: string, calls: (seed: number) => readonly Call[], 
   return [(subject) => judgeCalls(property, calls(seed), run(seed, {}), subject)]
 }
 
-/** By default, only node 0 runs the submitted code. */
-const defaults = {
-  size: 32,
-  k: 8,
-  alpha: 3,
-  idBytes,
-  mine: 'one',
-  geography: 'flat',
-  lookups: 0,
-  timeout: 300,
-  attempts: 2,
-}
-
-type Parameters = { readonly [name: string]: Data }
-
-function run(seed: number, parameters: Parameters, actions: readonly Recorded<ActionInput>[] = []): RunSpec {
-  return { scenario: 'kademlia', seed, parameters: { ...defaults, ...parameters }, actions }
-}
-
-function lookups(seed: number, parameters: Parameters, count: number): RunSpec {
-  return run(seed, { interval: 5000, ...parameters, lookups: count })
-}
-
 /** A network with fewer than k nodes, where node 0 looks up a key and then its own ID. */
 function fewNodes(seed: number): RunSpec {
   return run(seed, { size: 6 }, [
@@ -210,16 +199,6 @@ function pings(draw: Draw): RunSpec {
   return run(seed, { tables: 'sparse', k: smallBucket, size: farSize }, actions)
 }
 
-/** Node 0 runs a lookup and adds the responders to its table. Then a known contact queries node 0 for the same key. */
-function afterLookup(draw: Draw): RunSpec {
-  const seed = draw.seed('after a lookup')
-  const { met } = farNodes(seed, smallBucket / 2)
-  return run(seed, { tables: 'sparse', k: smallBucket, size: farSize }, [
-    act(10, 'lookup', { node: 0, key: 1 }),
-    act(3000, 'find', { from: met[0]!, to: 0, key: 1 }),
-  ])
-}
-
 /**
  * A contact is down while node 0 looks it up. After the contact restarts and queries node 0, node 0 should add the
  * contact back to its table.
@@ -228,7 +207,8 @@ function restartedContact(draw: Draw): RunSpec {
   const seed = draw.seed('comeback')
   const known = fullTable(kademliaContacts(seed, defaults.size, defaults.idBytes), 0, defaults.k, seed)
   // Use the closest contact, because its bucket has room for every node in its range.
-  const [node, other] = [known.at(-1)!.address, known[0]!.address]
+  const node = known.at(-1)!.address
+  const other = known[0]!.address
   return run(seed, {}, [
     act(10, 'crash', { node }),
     act(20, 'lookup', { node: 0, key: node, isNode: true }),
@@ -236,36 +216,6 @@ function restartedContact(draw: Draw): RunSpec {
     act(5100, 'find', { from: node, to: 0, key: 1 }),
     act(6000, 'find', { from: other, to: 0, key: node, isNode: true }),
   ])
-}
-
-/** Each newcomer queries node 0, and then a known contact queries node 0 for that newcomer. */
-function newcomerRequests(newcomers: readonly number[], met: readonly number[]): Recorded<ActionInput>[] {
-  return newcomers.flatMap((node, i) => [
-    act(100 + 2000 * i, 'find', { from: node, to: 0, key: i }),
-    act(1500 + 2000 * i, 'find', { from: met.at(-1)!, to: 0, key: node, isNode: true }),
-  ])
-}
-
-/**
- * In a network of this size, the farthest bucket's range covers half of the nodes, which is far more than the bucket
- * can hold.
- */
-const farSize = 32
-const smallBucket = 4
-
-/**
- * Returns the nodes in the range of one of node 0's buckets (by default, the farthest), and the subset that node 0
- * already knows.
- */
-function farNodes(
-  seed: number,
-  perBucket: number,
-  bucket = 0,
-): { readonly far: readonly number[]; readonly met: readonly number[] } {
-  const contacts = kademliaContacts(seed, farSize, defaults.idBytes)
-  const isFar = ({ id }: (typeof contacts)[number]): boolean => commonPrefixLength(contacts[0]!.id, id) === bucket
-  const nodes = (list: typeof contacts): number[] => list.filter(isFar).map(({ address }) => address)
-  return { far: nodes(contacts), met: nodes(fullTable(contacts, 0, perBucket, seed)) }
 }
 
 /** Queries node 0 for the same keys after its lookups have finished. */
@@ -278,7 +228,8 @@ function withFollowUpRequests(spec: RunSpec): RunSpec {
 
 /** Node 0's lookups run into dead nodes, both in its table and outside it. Then it's queried for each initial contact. */
 function tableAfterTimeouts(seed: number): RunSpec {
-  const [size, k] = [48, smallBucket]
+  const size = 48
+  const k = smallBucket
   const known = fullTable(kademliaContacts(seed, size, idBytes), 0, k, seed).map(({ address }) => address as number)
   const requester = known.at(-1)!
   const dead = Array.from({ length: size / 3 }, (_, i) => 3 * i + 1).filter((node) => node !== requester)
@@ -295,32 +246,6 @@ function tableAfterTimeouts(seed: number): RunSpec {
 function addressZero(): RunSpec {
   const actions = [1, 2].map((node) => act(2000 * node, 'lookup', { node, key: 0, isNode: true }))
   return run(zeroAddressSeed, { size: 12, k: smallBucket, mine: 'all' }, actions)
-}
-
-/** Newcomers arrive at a full bucket whose oldest contact is down and whose other contacts are up. */
-function fullBucket(seed: number, k: number): RunSpec {
-  const { far, met } = farNodes(seed, k)
-  const newcomers = far.filter((node) => !met.includes(node)).slice(0, 3)
-  const crash = act(10, 'crash', { node: met[0]! })
-  return run(seed, { k, size: farSize }, [crash, ...newcomerRequests(newcomers, met)])
-}
-
-/**
- * Two newcomers arrive in quick succession at a full bucket whose oldest contact is down, and a third arrives at the
- * next bucket. Then a known contact queries for the second-oldest contact.
- */
-function concurrentNewcomers(seed: number): RunSpec {
-  const { far, met } = farNodes(seed, smallBucket)
-  const next = farNodes(seed, smallBucket, 1)
-  const newcomers = [
-    ...far.filter((node) => !met.includes(node)).slice(0, 2),
-    ...next.far.filter((node) => !next.met.includes(node)).slice(0, 1),
-  ]
-  return run(seed, { k: smallBucket, size: farSize }, [
-    act(10, 'crash', { node: met[0]! }),
-    ...newcomers.map((node, i) => act(100 + 50 * i, 'find', { from: node, to: 0, key: i })),
-    act(2500, 'find', { from: met.at(-1)!, to: 0, key: met[1]!, isNode: true }),
-  ])
 }
 
 /** Sends node 0 malformed messages from a known contact's address, followed by a valid request. */

@@ -1,12 +1,33 @@
-import type { TracedEvent } from '@peerlab/engine'
 import { closestContacts, idToHex } from '@peerlab/engine/protocols'
 import type { Lookup } from '@peerlab/engine/scenarios'
-import { fieldsOf, plural, show, violation, type Property } from '@peerlab/engine/judging'
-import { hex, type KademliaEvidence } from './evidence.ts'
+import {
+  fieldsOf,
+  plural,
+  show,
+  violation,
+  who,
+  type Property,
+  type Slot,
+  type Violation,
+} from '@peerlab/engine/judging'
+import type { KademliaEvidence } from './evidence.ts'
+import { drawNodes, toRow } from './figures.ts'
+import { findSendEvent } from './requests.ts'
 import { wellFormedLookups } from './shapes.ts'
-import { explainStall, checkResponder, describeOrder, describeMissing } from './diagnosis.ts'
+import {
+  explainStall,
+  checkResponder,
+  describeOrder,
+  describeMissing,
+  describeShortResult,
+  explainRepeat,
+  findWrongTarget,
+} from './diagnosis.ts'
 
 type KademliaProperty = Property<KademliaEvidence>
+
+/** Students design their own lookup, and its state usually lives in callbacks, so we can't point to a method or a field. */
+const messagesOnly = { fields: [], state: [], background: false, method: null }
 
 export const completesLookups: KademliaProperty = {
   title: 'each lookup finishes with one report that contains the target and the addresses found',
@@ -17,8 +38,7 @@ export const completesLookups: KademliaProperty = {
     const reports = trace.reports.filter(({ event, node }) => event === 'lookup' && isUnderTest(node))
     const open = lookups.find(({ report }) => report === 0)
     if (open !== undefined) {
-      const { node, target, asks, event } = open
-      const answered = asks.filter(({ answer }) => answer > 0).length
+      const { node, target } = open
       const targets = new Set<unknown>(lookups.map((lookup) => idToHex(lookup.target)))
       const other = reports.find((report) => report.node === node && !targets.has(fieldsOf(report.detail).target))
       if (other !== undefined) {
@@ -31,19 +51,14 @@ export const completesLookups: KademliaProperty = {
           mark: 'wrong target',
         })
       }
-      const silent = asks.findLast(({ answer, to }) => answer === 0 && to >= 0)
-      const timeout = silent && findLastTimeout(evidence, node, silent)
-      return violation('kademlia/finish-lookup', {
-        should: `Node ${node} should finish its lookup for ${hex(target)}`,
-        but: `it never reported a result, after ${plural(asks.length, 'request')} and ${plural(answered, 'response')}`,
-        cause: explainStall(evidence, open),
-        nodes: silent && [silent.to],
-        related: [silent ? sendEventOf(evidence.sent, node, silent) : asks.at(-1)?.answer],
-        method: 'onCommand',
-        at: event,
-        mark: 'never finishes',
-        ...(timeout && { at: timeout.number, mark: 'no result follows', method: null }),
-      })
+      return (
+        findWrongTarget(evidence, open) ??
+        violation('kademlia/finish-lookup', {
+          ...messagesOnly,
+          mark: 'no result follows',
+          ...explainStall(evidence, open),
+        })
+      )
     }
     if (reports.length <= lookups.length) return undefined
     const again = reports.find(
@@ -51,11 +66,16 @@ export const completesLookups: KademliaProperty = {
         reports.filter((other) => other.cause === cause).length >
         lookups.filter(({ report }) => report === cause).length,
     )!
+    const first = reports.find(
+      ({ node, detail }) => node === again.node && fieldsOf(detail).target === fieldsOf(again.detail).target,
+    )
+    const trigger = trace.event(again.cause).kind === 'timer' ? 'a late timeout' : 'a response'
     return violation('kademlia/report-once', {
+      ...messagesOnly,
       should: 'Each lookup should be reported once',
-      but: `there were ${reports.length} reports for ${plural(lookups.length, 'lookup')}`,
+      but: `node ${again.node} reported one again after ${trigger}`,
+      related: [first?.cause],
       mark: 'reported again',
-      cause: 'Can a late response or a timeout finish a lookup a second time?',
       at: again.cause,
       report: 'lookup',
     })
@@ -71,45 +91,39 @@ export const findsTheClosest: KademliaProperty = {
       const goal = oracle(evidence, lookup)
       const wrong = goal.findIndex((each, i) => found[i] !== each)
       if (wrong < 0 && found.length <= evidence.k) continue
-      if (wrong < 0) {
-        return violation('kademlia/result-size', {
-          should: `Node ${node} should report at most k = ${evidence.k} addresses`,
-          but: `it reported ${found.length}`,
-          mark: 'too many',
-          at: report,
-          report: 'lookup',
-        })
-      }
+      if (wrong < 0) return oversizedResult(evidence, lookup)
       const missing = goal[wrong]!
-      const result = {
-        at: report,
-        report: 'lookup',
-        comparison: {
-          name: 'Closest nodes',
-          expected: formatAddresses(goal),
-          actual: formatAddresses(found.slice(0, goal.length)),
-        },
-      }
+      const result = { ...messagesOnly, at: report, report: 'lookup' }
       if (found.includes(missing as never)) {
         return violation('kademlia/result-order', {
-          should: `Node ${node} should rank nodes by their distance to the target`,
-          mark: 'wrong order',
-          ...describeOrder(evidence, lookup, found[wrong]!, missing),
           ...result,
+          should: `Node ${node} should sort its result by distance`,
+          figure: drawNodes(goal, found, { wrong: [found[wrong]!] }),
+          ...describeOrder(evidence, lookup, found[wrong]!, missing),
         })
       }
-      return violation(
-        lookup.asks.some(({ to }) => to === missing) ? 'kademlia/result-omits-queried' : 'kademlia/never-queried',
-        {
-          should: `Node ${node} should find node ${missing}, one of the ${evidence.k} closest`,
-          mark: `omits node ${missing}`,
-          ...describeMissing(evidence, lookup, missing),
-          ...result,
-        },
-      )
+      const rule = lookup.asks.some(({ to }) => to === missing)
+        ? 'kademlia/result-omits-queried'
+        : 'kademlia/never-queried'
+      return violation(rule, {
+        ...result,
+        should: `Node ${node} should find node ${missing}, one of the ${evidence.k} closest`,
+        figure: drawNodes(goal, found, { missing: goal.filter((each) => !found.includes(each as never)) }),
+        ...(describeShortResult(evidence, lookup, goal) ?? describeMissing(evidence, lookup, missing)),
+      })
     }
     return undefined
   },
+}
+
+function oversizedResult({ k }: KademliaEvidence, { node, found, report }: Lookup): Violation {
+  return violation('kademlia/result-size', {
+    should: `Node ${node} should report only the k = ${k} closest nodes`,
+    but: `it reported ${found.length}`,
+    at: report,
+    report: 'lookup',
+    measured: { name: 'Nodes in the result', value: found.length, limit: k },
+  })
 }
 
 /** Verifies each reported address against the trace, so that a submission can't just claim a result. */
@@ -121,14 +135,19 @@ export const reportsOnlyResponders: KademliaProperty = {
       for (const address of found) {
         const problem = checkResponder(evidence, lookup, address)
         if (problem === undefined) continue
-        return violation('kademlia/only-responders', {
-          should: `Node ${node} should report only distinct, valid responders`,
-          ...problem,
-          at: report,
-          report: 'lookup',
-          mark: `includes node ${address}`,
-          nodes: address < evidence.contacts.length ? [address] : [],
-        })
+        if (found.length > evidence.k) return oversizedResult(evidence, lookup)
+        return (
+          findWrongTarget(evidence, lookup) ??
+          violation('kademlia/only-responders', {
+            ...messagesOnly,
+            should: `Node ${node} should report only nodes that responded`,
+            at: report,
+            report: 'lookup',
+            mark: `includes node ${address}`,
+            nodes: address < evidence.contacts.length ? [address] : [],
+            ...problem,
+          })
+        )
       }
     }
     return undefined
@@ -145,14 +164,19 @@ export const keepsAlphaInFlight: KademliaProperty = {
           (ask) => ask.time <= time && !(ask.answered <= time) && ask.time + totalTimeoutMs > time,
         )
         if (waiting.length <= alpha) continue
+        const slots = waiting.map((ask, i): Slot => ({
+          label: who(ask.to),
+          detail: ask.time === time ? 'just sent' : 'pending',
+          ...(i >= alpha && { emphasis: 'wrong' }),
+        }))
         return violation('kademlia/alpha-limit', {
-          should: `Node ${node} should have at most alpha = ${alpha} requests in flight per lookup`,
-          but: `it had ${waiting.length}`,
-          at: sendEventOf(sent, node, waiting.at(-1)!),
+          ...messagesOnly,
+          should: `Node ${node} should have at most alpha = ${alpha} requests in flight`,
+          but: time === asks[0]!.time ? `it started with ${waiting.length}` : `it later had ${waiting.length}`,
+          figure: { kind: 'slots', name: "The lookup's requests", rows: [toRow('in flight', slots)] },
+          at: findSendEvent(sent, node, waiting.at(-1)!),
           packet: 'find-node',
           mark: `${waiting.length} in flight`,
-          cause: 'Do you count each request as soon as you send it, and stop when the count reaches alpha?',
-          method: 'onCommand',
         })
       }
       const first = sentBy(event).filter(({ message }) => message.type === 'find-node').length
@@ -161,10 +185,9 @@ export const keepsAlphaInFlight: KademliaProperty = {
       return violation('kademlia/alpha-at-start', {
         should: `Node ${node} should start a lookup with ${plural(wanted, 'concurrent request')} (alpha is ${alpha})`,
         but: `it sent ${first}`,
+        ...messagesOnly,
         at: event,
-        packet: 'find-node',
         mark: `${first} instead of ${wanted}`,
-        method: 'onCommand',
       })
     }
     return undefined
@@ -173,21 +196,16 @@ export const keepsAlphaInFlight: KademliaProperty = {
 
 export const queriesEachContactOnce: KademliaProperty = {
   title: 'a lookup queries each contact only once',
-  check({ lookups, sent }) {
-    for (const { node, target, asks } of lookups) {
+  check(evidence) {
+    for (const lookup of evidence.lookups) {
+      const { node, asks } = lookup
       const again = asks.find(({ to }, i) => to >= 0 && asks.findIndex((ask) => ask.to === to) < i)
       if (again === undefined) continue
-      const first = asks.find(({ to }) => to === again.to)!
       return violation('kademlia/query-once', {
-        should: `Node ${node} should query each contact once per lookup`,
-        but: `it queried node ${again.to} for ${hex(target)} a second time`,
-        related: [sendEventOf(sent, node, first)],
-        cause:
-          'Do you mark a contact as queried right away, and recognize it in later responses by the bytes of its ID?',
-        at: sendEventOf(sent, node, again),
-        packet: { to: again.to, message: 'find-node' },
+        ...messagesOnly,
+        should: `Node ${node} should query each contact once`,
+        ...explainRepeat(evidence, lookup, again),
         mark: 'queried again',
-        method: 'onCommand',
       })
     }
     return undefined
@@ -202,11 +220,11 @@ export const queriesEachContactOnce: KademliaProperty = {
 export const staysWithinCostLimits: KademliaProperty = {
   title: 'a lookup takes at most ceil(log2 N) + 1 hops and k + alpha · ceil(log2(N / k)) requests',
   check(evidence) {
-    const { lookups, contacts, k, alpha, sent } = evidence
+    const { lookups, contacts, sent } = evidence
     const steps = ceilLog2(contacts.length)
     const requestLimit = maxRequests(evidence)
     for (const lookup of lookups) {
-      const { node, target, asks, event } = lookup
+      const { node, asks, event } = lookup
       const hops = hopsOf(lookup)
       if (hops > steps + 1) {
         return violation('kademlia/hops', {
@@ -219,11 +237,11 @@ export const staysWithinCostLimits: KademliaProperty = {
       }
       if (asks.length > requestLimit) {
         return violation('kademlia/cost', {
-          should: `Node ${node} should send at most ${k} + ${alpha} · ${(requestLimit - k) / alpha} = ${requestLimit} requests per lookup`,
-          but: `it queried ${asks.length} nodes for ${hex(target)}`,
+          should: `Node ${node} should send at most ${requestLimit} requests per lookup`,
+          but: `it sent ${asks.length}`,
+          method: null,
           packet: 'find-node',
-          cause: 'Do you query only contacts that are among the k closest so far, closest first?',
-          at: sendEventOf(sent, node, asks[requestLimit]!),
+          at: findSendEvent(sent, node, asks[requestLimit]!),
           measured: { name: 'Requests in one lookup', value: asks.length, limit: requestLimit },
         })
       }
@@ -235,24 +253,6 @@ export const staysWithinCostLimits: KademliaProperty = {
     value: evidence.lookups.reduce((sum, { asks }) => sum + asks.length, 0) / Math.max(evidence.lookups.length, 1),
     limit: maxRequests(evidence),
   }),
-}
-
-/** Returns the number of the event whose handler sent the query. */
-function sendEventOf(sent: KademliaEvidence['sent'], node: number, query: Lookup['asks'][number]): number {
-  return sent.find(
-    ({ from, time, message }) =>
-      from === node && time === query.time && Object.is(fieldsOf(message).requestId, query.requestId),
-  )!.cause
-}
-
-function findLastTimeout(
-  { trace }: KademliaEvidence,
-  node: number,
-  { requestId }: Lookup['asks'][number],
-): TracedEvent | undefined {
-  return [...trace.events()].findLast(
-    (event) => event.kind === 'timer' && event.node === node && event.subject === `request/${String(requestId)}`,
-  )
 }
 
 function maxRequests({ contacts, k, alpha }: KademliaEvidence): number {
@@ -276,8 +276,4 @@ function ceilLog2(size: number): number {
 
 function hopsOf({ asks, found }: Lookup): number {
   return asks.find(({ to }) => to === found[0])?.hops ?? 0
-}
-
-function formatAddresses(nodes: readonly number[]): string {
-  return nodes.join(', ') || 'no nodes'
 }

@@ -2,8 +2,9 @@ import { sameId } from '@peerlab/engine/protocols'
 import {
   each,
   fieldsOf,
+  findMismatch,
   leavesMessagesAlone,
-  ms,
+  maxPackets,
   plural,
   received,
   show,
@@ -11,8 +12,10 @@ import {
   who,
   type Property,
 } from '@peerlab/engine/judging'
-import { nodesIn, type ReceivedRequest, type KademliaEvidence } from './evidence.ts'
-import { wellFormedLookups, wellFormedPings } from './shapes.ts'
+import { explainLostContact, explainMissingPing, explainWrongPing } from './buckets.ts'
+import { nodesIn, type KademliaEvidence } from './evidence.ts'
+import { findLastTimeout } from './requests.ts'
+import { findNodeShape, wellFormedLookups, wellFormedPings } from './shapes.ts'
 import { type Reply, checkReply, checkContacts } from './replies.ts'
 
 type KademliaProperty = Property<KademliaEvidence>
@@ -49,10 +52,16 @@ export const sendsOnlyToKnownAddresses: KademliaProperty = {
         return violation('kademlia/query-self', {
           should: `Node ${node} should query only other nodes`,
           but: `it sent ${unexpected.message.type} to itself`,
-          cause: 'Do you ignore contacts with your own address, even if the ID differs?',
           at: number,
           packet: unexpected,
-          mark: 'sent to itself',
+          mark: 'own address',
+          background: false,
+          note: addressesIn(fieldsOf(event.subject).contacts).includes(node)
+            ? `The response from ${who(peer)} listed node ${node}.`
+            : undefined,
+          fields: [],
+          state: [],
+          method: null,
         })
       }
       return violation('kademlia/unknown-address', {
@@ -60,6 +69,7 @@ export const sendsOnlyToKnownAddresses: KademliaProperty = {
         but: `it sent ${unexpected.message.type} to ${who(unexpected.to)}`,
         note: 'That address was neither in options.contacts nor in any message that it had received.',
         mark: 'unknown address',
+        method: null,
         at: number,
         packet: unexpected,
       })
@@ -90,20 +100,21 @@ export const pingsTheOldest: KademliaProperty = {
   check(evidence) {
     const malformed = wellFormedPings.check(evidence)
     if (malformed !== undefined) return malformed
-    for (const { event, evictionCandidate, requester } of evidence.requestsAt(0)) {
+    for (const request of evidence.requestsAt(0)) {
+      const { event, evictionCandidate } = request
       if (evictionCandidate === undefined) continue
       const pings = evidence.sentBy(event.number).filter(({ message }) => message.type === 'ping')
       if (pings.length === 1 && pings[0]!.to === evictionCandidate.address) continue
       const { node } = event
       const did = pings.length === 0 ? 'sent no ping' : `pinged ${nodesIn(pings.map(({ to }) => ({ address: to })))}`
       return violation(pings.length === 0 ? 'kademlia/ping-before-evicting' : 'kademlia/ping-oldest', {
-        should: `Node ${node} should ping node ${evictionCandidate.address}, the least recently seen contact in a full bucket`,
+        should: `Node ${node} should ping node ${evictionCandidate.address}, the oldest in a full bucket`,
         but: `it ${did}`,
-        note: `Node ${requester.address} is new to that bucket.`,
-        cause:
-          pings.length === 0
-            ? explainMissingPing(evidence, event)
-            : 'Does every find-node or response make its sender the newest contact, and do you ping the oldest?',
+        fields: [],
+        state: [],
+        method: null,
+        ...(pings.length === 0 && explainMissingPing(evidence, request)),
+        ...(pings.length === 1 && explainWrongPing(evidence, request, pings[0]!.to)),
         nodes: [evictionCandidate.address],
         at: event.number,
         packet: pings.at(-1) ?? { to: evictionCandidate.address, message: 'ping' },
@@ -113,47 +124,55 @@ export const pingsTheOldest: KademliaProperty = {
   },
 }
 
-/** If the node has pinged before, it has the code for that, so the earlier ping probably left a wrong state behind. */
-function explainMissingPing(
-  { sent }: KademliaEvidence,
-  { node, number }: ReceivedRequest['event'],
-): string | undefined {
-  const ping = sent.findLast(({ from, cause, message }) => from === node && cause < number && message.type === 'ping')
-  if (ping === undefined) return undefined
-  return `It last pinged ${who(ping.to)} at ${ms(ping.time)}. Does that ping block this one, or has the bucket shrunk?`
+/** Explains a run that fails anyway, because it reached the packet limit. */
+export const stopsPinging: KademliaProperty = {
+  title: 'a pong ends the attempt to add a newcomer',
+  check(evidence) {
+    const { sent, sentBy } = evidence
+    if (sent.length < maxPackets) return undefined
+    const triggers = received(evidence, 'pong', { node: 0 }).filter(({ event }) =>
+      sentBy(event.number).some(({ message }) => message.type === 'ping'),
+    )
+    if (triggers.length < maxPackets / 4) return undefined
+    return violation('kademlia/ping-loop', {
+      should: 'Node 0 should drop the newcomer when the oldest contact answers',
+      but: 'each pong led to another ping',
+      at: triggers[0]!.event.number,
+      packet: 'ping',
+      mark: 'pings again',
+      fields: [],
+      state: [],
+      method: null,
+    })
+  },
 }
 
 /** Several newcomers can arrive while one ping is pending, but only the unresponsive contact may be evicted. */
 export const keepsLiveContacts = keepsContacts(
   'a contact is evicted from a full bucket only if it fails to respond',
-  'only contacts that fail a ping may be evicted',
-  'Can a new contact that arrives while a ping is pending evict a second contact?',
+  'Several newcomers arrived while one ping was pending.',
 )
 
-export const keepsContactsAfterTimeouts = keepsContacts(
-  'a timeout evicts only the contact that failed to respond',
-  'no request to it has failed',
-  "Can a timeout remove a different contact? The node that timed out isn't always in your routing table.",
-)
+export const keepsContactsAfterTimeouts = keepsContacts('a timeout evicts only the contact that failed to respond')
 
 /** Checks that node 0 returns a live initial contact when it's queried for that contact's ID. */
-function keepsContacts(title: string, reason: string, cause: string): KademliaProperty {
+function keepsContacts(title: string, cause?: string): KademliaProperty {
   return each(
     title,
     ({ requestsAt }: KademliaEvidence) => requestsAt(0),
-    ({ event, target }, { initialContacts, sentBy, sent, wasUp }) => {
+    ({ event, target }, evidence) => {
+      const { initialContacts, sentBy, wasUp } = evidence
       const contact = target && initialContacts(0).find(({ id }) => sameId(id, target))
       if (contact === undefined || !wasUp(contact.address, event.number)) return undefined
       const reply = sentBy(event.number).find(({ message }) => message.type === 'nodes')
-      if (addressesIn(fieldsOf(reply?.message).contacts).includes(contact.address)) return undefined
-      const unanswered = sent.findLast(
-        ({ from, to, time }) => from === 0 && time < event.time && !wasUp(to, event.number),
-      )
+      const returned = addressesIn(fieldsOf(reply?.message).contacts)
+      if (returned.includes(contact.address)) return undefined
       return violation('kademlia/keep-live-contact', {
-        should: `Node 0 should keep node ${contact.address}, because ${reason}`,
-        but: 'its response omits that node',
-        note: unanswered && `It had sent a request to node ${unanswered.to}, which was down.`,
-        forgot: { node: contact.address },
+        ...explainLostContact(evidence, contact.address, event.number, [...returned, event.peer]),
+        fields: [],
+        state: [],
+        method: null,
+
         cause,
         packet: { to: event.peer, message: 'nodes' },
         mark: `omits node ${contact.address}`,
@@ -164,7 +183,8 @@ function keepsContacts(title: string, reason: string, cause: string): KademliaPr
 
 export const evictsUnresponsiveContacts: KademliaProperty = {
   title: 'a node stops returning a contact once a request to it has timed out',
-  check({ requestsAt, lookups, totalTimeoutMs, sentBy, trace }) {
+  check(evidence) {
+    const { requestsAt, lookups, totalTimeoutMs, sent, sentBy } = evidence
     for (const { event, target } of requestsAt(0)) {
       if (target === undefined) continue
       const reply = sentBy(event.number).find(({ message }) => message.type === 'nodes')?.message as Partial<Reply>
@@ -174,21 +194,19 @@ export const evictsUnresponsiveContacts: KademliaProperty = {
         ({ to, answer, time }) => answer === 0 && time + totalTimeoutMs < event.time && named.includes(to),
       )
       if (timedOut === undefined) continue
-      const indirectMention = received({ trace }, undefined, event).find(
-        ({ time, message }) =>
-          time > timedOut.time && time < event.time && addressesIn(message.contacts).includes(timedOut.to),
-      )
-
+      const lastAttempt = sent.findLast(
+        ({ from, to, time }) => from === event.node && to === timedOut.to && time < event.time,
+      )!
+      const timeout = findLastTimeout(evidence, event.node, fieldsOf(lastAttempt.message).requestId)
       return violation('kademlia/evict-unresponsive', {
-        should: `Node ${event.node} should remove node ${timedOut.to} after a request to it times out`,
-        but: 'it still returned that contact',
-        note: `It queried node ${timedOut.to} at ${ms(timedOut.time)}, and got no response.`,
+        should: `Node ${event.node} should remove node ${timedOut.to} when a ${lastAttempt.message.type} to it times out`,
+        but: 'a later response lists it',
         nodes: [timedOut.to],
-        related: [indirectMention?.event.number],
+        related: [timeout?.number, lastAttempt.cause],
+        about: { node: timedOut.to },
+        fields: [],
+        state: [],
         method: null,
-        cause:
-          indirectMention &&
-          `Did you keep the contact, or add it back when node ${indirectMention.from} returned it? Only a direct message proves that a node is alive.`,
         at: event.number,
         packet: 'nodes',
         mark: `includes node ${timedOut.to}`,
@@ -214,7 +232,8 @@ export const returnsOnlyVerifiedContacts: KademliaProperty = {
         should: `Node ${node} should share only verified contacts`,
         but: `it returned node ${unexpected}, which had never sent it a message`,
         about: { node: unexpected },
-        cause: 'Do you add the contacts in a response to your routing table before they have responded?',
+        fields: [],
+        method: null,
         at: number,
         packet: 'nodes',
         mark: `includes node ${unexpected}`,
@@ -236,12 +255,18 @@ export const dropsMalformed: KademliaProperty = {
       const type = fieldsOf(report?.detail).type
       if (type === (subject as { readonly type: string }).type && sent === 0) continue
       const did = report === undefined ? "didn't report 'malformed'" : `reported it with ${show(report.detail)}`
+      const mismatch = fieldsOf(subject).type === 'find-node' && findMismatch(subject, findNodeShape, 'message')
       return violation('kademlia/reject-malformed', {
         should: `Node ${node} should report this message as 'malformed' and do nothing else`,
         but: `it ${sent > 0 ? `sent ${plural(sent, 'packet')}` : did}`,
-        note: `The message was ${show(subject)}.`,
+        note: mismatch
+          ? `\`${mismatch.path}\` is ${mismatch.actual} instead of ${mismatch.wanted}.`
+          : `The message was ${show(subject)}.`,
         at: number,
         packet: sentBy(number)[0],
+        mark: sent > 0 ? 'not rejected' : undefined,
+        state: [],
+        method: null,
         report: 'malformed',
       })
     }

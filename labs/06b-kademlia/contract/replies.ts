@@ -2,15 +2,18 @@
 import { closestContacts, isId, sameContact, sameId, type Contact, type Id } from '@peerlab/engine/protocols'
 import {
   findMismatch,
-  ms,
   received,
   show,
   violation,
   who,
   type StateFigure,
   type Violation,
+  type ViolationFacts,
 } from '@peerlab/engine/judging'
-import { hex, type ReceivedRequest, type KademliaEvidence } from './evidence.ts'
+import { describeBucketUpdate, explainMissedAdmission, explainWrongAdmission } from './buckets.ts'
+import type { ReceivedRequest, KademliaEvidence } from './evidence.ts'
+import { drawNodes, type NodeFaults } from './figures.ts'
+import { hasTimedOut } from './requests.ts'
 import { nodesShape } from './shapes.ts'
 
 export interface Reply {
@@ -27,13 +30,15 @@ export function checkReply(
   const type = target === undefined ? 'pong' : 'nodes'
   const replies = sentBy(number).filter(({ message }) => (message as Partial<Reply>).replyTo !== undefined)
   const [reply] = replies
-  const request = `${target === undefined ? 'ping' : 'find-node'} ${requestId}`
-  const wrong = (did: string, comparison?: Violation['comparison']): Violation =>
+  const request = target === undefined ? 'ping' : 'find-node'
+  const wrong = (did: string, facts?: Partial<ViolationFacts>): Violation =>
     violation('kademlia/reply', {
       should: `Node ${node} should answer node ${requester.address}'s ${request} with one '${type}' reply`,
       but: `it ${did}`,
       packet: replies.at(-1) ?? { to: requester.address, message: type },
-      comparison,
+      fields: [],
+      state: [],
+      ...facts,
     })
   if (reply === undefined) {
     const [other] = sentBy(number)
@@ -44,18 +49,24 @@ export function checkReply(
   const { replyTo, sender } = message as Partial<Reply>
   if (to !== requester.address) return wrong(`sent its reply to ${who(to)}`)
   if (message.type !== type) return wrong(`sent a reply of type ${JSON.stringify(message.type)}`)
-  if (replyTo !== requestId) return wrong(`sent its reply with replyTo ${show(replyTo)}`)
+  if (replyTo !== requestId)
+    return wrong(`sent its reply with replyTo ${show(replyTo)}`, { fields: ['requestId', 'replyTo'] })
   const self = contacts[node]!.id
   if (!isId(sender, self.length) || !sameId(sender, self))
-    return wrong("didn't set sender to its own ID", { name: 'sender', expected: show(self), actual: show(sender) })
+    return wrong(
+      `sent ${isId(sender, self.length) && sameId(sender, requester.id) ? "the requester's ID" : show(sender)}`,
+      {
+        should: `Node ${node} should send its own ID as the reply's sender`,
+        mark: 'wrong sender',
+        fields: ['sender'],
+      },
+    )
   return undefined
 }
 
-export function checkContacts(
-  { sentBy, k, trace }: KademliaEvidence,
-  { event, known, requester }: ReceivedRequest,
-  target: Id,
-): Violation | undefined {
+export function checkContacts(evidence: KademliaEvidence, request: ReceivedRequest, target: Id): Violation | undefined {
+  const { sentBy, k, alpha, trace, contacts } = evidence
+  const { event, known, requester } = request
   const { node, number } = event
   const reply = sentBy(number).find(({ message }) => message.type === 'nodes')!.message
   const mismatch = findMismatch(reply, nodesShape, 'reply')
@@ -66,33 +77,36 @@ export function checkContacts(
     })
   }
   const returned = (reply as Partial<Reply>).contacts as readonly Contact[]
-  const right = closestContacts(
-    known.filter((contact) => !sameContact(contact, requester)),
-    target,
-    k,
-  )
-  const figure = drawContacts(target, right, returned)
-  const repeated = returned.find((contact, i) => includes(returned.slice(0, i), contact))
-  if (repeated !== undefined) {
-    return violation('kademlia/duplicate-contact', {
-      should: `Node ${node} should return each contact once`,
-      but: `node ${repeated.address} appears more than once`,
-      cause:
-        "Do you add a contact that's already in its bucket? If you compare IDs with ===, compare their bytes instead.",
-      figure,
-    })
-  }
-  if (includes(returned, requester)) {
-    return violation('kademlia/exclude-requester', {
-      should: `Node ${node} should tell node ${requester.address} only about other contacts`,
-      but: 'its response includes the requester itself',
-      figure,
-    })
-  }
+  const candidates = known.filter((contact) => !sameContact(contact, requester))
+  const right = closestContacts(candidates, target, k)
+  // A response may be in any order.
+  const rank = (list: readonly Contact[]): number[] =>
+    closestContacts(list, target, list.length).map(({ address }) => address)
+  const draw = (faults: NodeFaults): StateFigure => drawNodes(rank(right), rank(returned), faults)
   const lastMessage = ({ address }: Contact) =>
     received({ trace }, undefined, { node }).findLast(
       (arrival) => arrival.from === address && arrival.event.number < number,
     )
+  const repeated = returned.find((contact, i) => includes(returned.slice(0, i), contact))
+  if (repeated !== undefined) {
+    const last = lastMessage(repeated)
+    return violation('kademlia/duplicate-contact', {
+      should: `Node ${node} should return each contact once`,
+      but: `node ${repeated.address} appears again${last ? ` after its ${last.message.type} message` : ''}`,
+      about: { node: repeated.address },
+      method: null,
+      figure: draw({ wrong: [repeated.address] }),
+    })
+  }
+  if (includes(returned, requester)) {
+    return violation('kademlia/exclude-requester', {
+      should: `Node ${node} should leave the requester out of its response`,
+      but: `it returned node ${requester.address} to itself`,
+      mark: `includes node ${requester.address}`,
+      fields: [],
+      state: [],
+    })
+  }
   const missing = right.find((contact) => !includes(returned, contact))
   const extra = returned.find((contact) => !includes(right, contact))
   if (extra !== undefined && !includes(known, extra)) {
@@ -105,12 +119,13 @@ export function checkContacts(
       })
     }
     return violation('kademlia/extra-contact', {
-      should: `Node ${node} should return its ${right.length} closest contacts`,
-      but: `node ${extra.address} doesn't belong in the routing table`,
-      cause: explainExtraContact(lastMessage(extra)?.message.type),
-      about: { node: extra.address },
-      figure,
+      mark: `includes node ${extra.address}`,
+      fields: [],
+      state: [],
       method: null,
+      ...(explainUnansweredPing(evidence, request, extra.address) ??
+        explainWrongAdmission(evidence, request, extra.address) ??
+        explainExtraContact(evidence, request, extra.address)),
     })
   }
   if (missing === undefined) {
@@ -119,12 +134,16 @@ export function checkContacts(
       violation('kademlia/response-size', {
         should: `Node ${node} should return at most k = ${k} contacts`,
         but: `it returned ${returned.length}`,
-        figure,
+        figure: draw({ wrong: rank(returned).slice(k) }),
       })
     )
   }
   const arrival = lastMessage(missing)
-  const omission = { should: `Node ${node} should return its ${right.length} closest contacts`, figure }
+  const omitted = rank(right.filter((contact) => !includes(returned, contact)))
+  const omission = {
+    should: `Node ${node} should return its ${right.length} closest contacts`,
+    figure: draw({ missing: omitted }),
+  }
   const withRequester = closestContacts([...right, requester], target, k)
   if (
     returned.length === k - 1 &&
@@ -134,59 +153,102 @@ export function checkContacts(
     return violation('kademlia/response-one-short', {
       ...omission,
       but: `it returned only ${returned.length}`,
-      cause: `The requester, node ${requester.address}, is among the ${k} closest. Do you remove it before you take k contacts?`,
+      cause: `That's what remains of the closest ${k} after removing the requester.`,
+    })
+  }
+  const selections = Object.entries({
+    "closest to the sender's ID": closestContacts(candidates, requester.id, k),
+    'closest to its own ID': closestContacts(candidates, contacts[node]!.id, k),
+    'farthest from the target': closestContacts(candidates, target, candidates.length).slice(-k),
+  }).filter(([, selected]) => returned.length === k && selected.every((contact) => includes(returned, contact)))
+  // One missing contact may never have been stored, and then the rest can match by chance.
+  if (selections.length > 0 && omitted.length > 1) {
+    return violation('kademlia/response-order', {
+      should: `Node ${node} should return the ${k} contacts closest to the target`,
+      but: `it returned those ${selections.map(([name]) => name).join(', which are also those ')}`,
+      figure: draw({ wrong: rank(returned.filter((contact) => !includes(right, contact))) }),
+    })
+  }
+  const isTruncated = right.slice(0, returned.length).every((contact) => includes(returned, contact))
+  if (arrival === undefined && returned.length > 0 && isTruncated) {
+    return violation('kademlia/response-too-short', {
+      ...omission,
+      but: `it returned only the closest ${returned.length}`,
+      note: returned.length === alpha ? 'That equals options.alpha.' : undefined,
+      // The contacts may be missing from the table, or only from this response.
+      method: null,
     })
   }
   if (arrival === undefined) {
     return violation('kademlia/omits-initial-contact', {
       ...omission,
-      but: `it didn't return node ${missing.address}, which is in options.contacts`,
-      note: returned.length < right.length ? `It returned only ${returned.length}.` : undefined,
-      cause:
-        extra &&
-        `It returned node ${extra.address}, which is farther. Do you rank all contacts by their distance to the target?`,
-      forgot: { node: missing.address },
+      should: `Node ${node} should return the closest of its initial contacts`,
+      but:
+        returned.length === 0
+          ? 'its response is empty'
+          : `it left out ${omitted.length > 1 ? `${omitted.length} of them` : who(missing.address)}`,
+
+      note: describeBucketUpdate(evidence, request, omitted),
+      state: ['bucket', 'table'],
+      method: null,
     })
   }
+  const action = includes(evidence.initialContacts(node), missing) ? 'have' : 'store'
   return violation('kademlia/omits-sender', {
-    ...omission,
-    but: `it didn't return node ${missing.address}, which had sent it '${arrival.message.type}' at ${ms(arrival.time)}`,
-    cause: 'Do you add the sender of that message to your contacts, and keep it there?',
+    should: `Node ${node} should ${action} node ${missing.address} after its ${arrival.message.type} message`,
+    but: 'a later response omits it',
+    mark: `omits node ${missing.address}`,
+    nodes: [missing.address],
     related: [arrival.event.number],
-    forgot: { node: missing.address },
+    note: hasTimedOut(evidence, node, missing.address, arrival.event.number)
+      ? `Node ${missing.address} had timed out earlier, and then came back.`
+      : undefined,
+    fields: [],
+    state: [],
+    method: null,
+    ...(arrival.message.type === 'find-node' && explainMissedAdmission(evidence, request, missing.address)),
   })
 }
 
-/** @param lastType the type of the last message from the contact */
-function explainExtraContact(lastType: string | undefined): string {
-  if (lastType === undefined)
-    return "It never sent a message. Did you overfill a bucket, add it from another peer's response, or keep it after a timeout?"
-  if (lastType === 'ping') return 'Its last message was a ping. Do you add the sender of a ping?'
-  return 'Did it overfill its bucket, replace a contact that had responded, or stay after a timeout?'
+function explainUnansweredPing(
+  evidence: KademliaEvidence,
+  { event }: ReceivedRequest,
+  address: number,
+): ViolationFacts | undefined {
+  const { node, number } = event
+  const ping = evidence.sent.findLast(
+    ({ from, to, cause, message }) => from === node && to === address && cause < number && message.type === 'ping',
+  )
+  if (ping === undefined) return undefined
+  const hasResponded = received(evidence, undefined, { node }).some(
+    (arrival) => arrival.from === address && arrival.event.number > ping.cause && arrival.event.number < number,
+  )
+  if (hasResponded) return undefined
+  return {
+    should: `Node ${node} should remove node ${address} when a ping to it times out`,
+    but: 'a later response lists it',
+    nodes: [address],
+    related: [ping.cause],
+    about: { node: address },
+  }
 }
 
-const maxSlots = 8
-
-/** Draws both lists closest first, because a response may be in any order. */
-function drawContacts(target: Id, expected: readonly Contact[], returned: readonly Contact[]): StateFigure {
-  const toRow = (
-    label: string,
-    contacts: readonly Contact[],
-    others: readonly Contact[],
-    emphasis: 'missing' | 'wrong',
-  ) => {
-    const slots = closestContacts(contacts, target, contacts.length).map((contact, i, sorted) => {
-      const isMatched = includes(others, contact) && !includes(sorted.slice(0, i), contact)
-      return { label: String(contact.address), ...(!isMatched && { emphasis }) }
-    })
-    // A long row skips ahead to its first difference.
-    const start = Math.max(0, slots.findIndex((slot) => 'emphasis' in slot) + 1 - maxSlots)
-    return { label, slots: slots.slice(start, start + maxSlots), omitted: Math.max(0, slots.length - maxSlots) }
-  }
+function explainExtraContact(evidence: KademliaEvidence, { event }: ReceivedRequest, address: number): ViolationFacts {
+  const { node, number } = event
+  const last = received(evidence, undefined, { node }).findLast(
+    (arrival) => arrival.from === address && arrival.event.number < number,
+  )
+  if (last === undefined)
+    return {
+      should: `Node ${node} should add only nodes that it has heard from directly`,
+      but: `it added node ${address}`,
+      about: { node: address },
+    }
   return {
-    kind: 'slots',
-    name: `Nodes in the response, closest to ${hex(target)} first`,
-    rows: [toRow('expected', expected, returned, 'missing'), toRow('yours', returned, expected, 'wrong')],
+    should: `Node ${node} should not add node ${address} ${last.message.type === 'ping' ? 'for a mere ping' : 'to its table'}`,
+    but: 'a later response lists it',
+    nodes: [address],
+    related: [last.event.number],
   }
 }
 

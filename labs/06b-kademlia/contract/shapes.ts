@@ -8,6 +8,8 @@ export const idBytes = 8
 const id = bytesOf(idBytes)
 const address = whole(0, 2 ** 48 - 1)
 
+export const findNodeShape = record({ sender: id, target: id })
+
 export const nodesShape = record({ sender: id, contacts: listOf(record({ id, address }), 0, 100) })
 
 export const wellFormedPings = wellFormed({ messages: { ping: { ...request, sender: id } } })

@@ -73,7 +73,7 @@ export function soak(draw: Draw) {
     ['restart', { node: '$n%4+1' }, 1500],
     lookUp('$n', 1600),
   ]
-  const outageNote = () => 'Nodes kept crashing and coming back. Does a timeout affect your later lookups?'
+  const outageNote = () => 'Nodes kept crashing and coming back.'
 
   // After the other nodes have introduced themselves, only node 1 sends requests, and it asks for each node in turn.
   const findEach: RepeatStep[] = [['find', { from: 1, to: 0, key: '$n%23+1', isNode: true }]]
@@ -122,7 +122,7 @@ export function soak(draw: Draw) {
         ...flood,
         operation: spoofed({ type: 'find-node', requestId: '$n', sender: '$n:8', target: '$n+1000:8' }),
         properties: [],
-        rule: 'a node to keep at most k contacts per bucket, however many nodes query it',
+        rule: "a bucket's contacts and pending pings to stay bounded, however many newcomers arrive",
       }),
     ],
     cost: [growthSoak({ ...lookups, operations: 60, rule: "a node to release a lookup's state once it has finished" })],

@@ -2,37 +2,49 @@ import type { ByteField, ByteRow, BytesFigure } from '@peerlab/engine/judging'
 import type { Step } from './script.ts'
 
 const maxRows = 3
-const endings = { close: 'before its FIN', reset: 'before its RST', lastBytes: 'together with its FIN' }
 
-/** Draws the decoded chunks around the first cut, or the last chunks if nothing was cut. */
+/** Draws the decoded chunks around the first cut, if there is one. */
 export function drawChunks(steps: readonly Step[], cuts: readonly number[]): BytesFigure | undefined {
   const rows: ByteRow[] = []
   let fields: ByteField[] = []
-  const endChunk = (fault?: string): void => {
-    if (fields.length > 0) rows.push({ label: `chunk ${rows.length + 1}`, fields, ...(fault && { fault }) })
+  const cutRows: number[] = []
+  const endChunk = (): void => {
+    if (fields.length > 0) rows.push({ label: `chunk ${rows.length + 1}`, fields })
     fields = []
+  }
+  const cutChunk = (): void => {
+    if (fields.length > 0) cutRows.push(rows.length)
+    endChunk()
   }
   let offset = 0
   for (const { send = [] } of steps) {
-    for (const { bytes, ...meaning } of send) {
+    for (const { bytes, summary: _, ...meaning } of send) {
       const inside = cuts.map((cut) => cut - offset).filter((cut) => cut > 0 && cut < bytes.length)
       let start = 0
-      if (cuts.includes(offset)) endChunk(`cut before the ${meaning.label}`)
+      if (cuts.includes(offset)) cutChunk()
       for (const cut of inside) {
         fields.push({ ...meaning, length: cut - start, emphasis: 'subject' })
-        endChunk(`cut after byte ${cut} of the ${bytes.length}-byte ${meaning.label}`)
+        cutChunk()
         start = cut
       }
       if (start === 0) fields.push({ ...meaning, length: bytes.length })
-      else fields.push({ label: 'the rest', length: bytes.length - start, emphasis: 'subject' })
+      else fields.push({ label: `more ${meaning.label}`, length: bytes.length - start, emphasis: 'subject' })
       offset += bytes.length
     }
     endChunk()
   }
-  if (rows.length === 0) return undefined
-  const firstCut = rows.findIndex(({ fault }) => fault !== undefined)
-  const shown = firstCut < 0 ? rows.slice(-2) : rows.slice(firstCut, firstCut + maxRows)
-  const end = steps.find((step) => step.end !== undefined)?.end
-  const name = end === undefined ? 'What the peer sent' : `What the peer sent ${endings[end]}`
-  return { kind: 'bytes', name, rows: shown }
+  const [firstCut] = cutRows
+  if (firstCut === undefined) return undefined
+  return { kind: 'bytes', name: 'What the peer sent', rows: rows.slice(firstCut, firstCut + maxRows) }
+}
+
+/** Says where a cut falls, such as `after byte 3 of the 12-byte DATA header`. */
+export function describeCut(steps: readonly Step[], cut: number): string {
+  let offset = cut
+  for (const { label, bytes } of steps.flatMap(({ send = [] }) => send)) {
+    if (offset === 0) return `before the ${label}`
+    if (offset < bytes.length) return `after byte ${offset} of the ${bytes.length}-byte ${label}`
+    offset -= bytes.length
+  }
+  return 'at the end'
 }

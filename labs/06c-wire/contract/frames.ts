@@ -1,21 +1,30 @@
+import { bytesToHex } from '@noble/hashes/utils.js'
 import type { Random } from '@peerlab/engine'
-import { plural, show, violation, type AnyFields } from '@peerlab/engine/judging'
+import { plural, show, type AnyFields } from '@peerlab/engine/judging'
 import { wire } from '@peerlab/engine/protocols'
 import { describeWrongBytes } from './pipe-rules.ts'
-import type { Expectation, Part, Script, Step } from './script.ts'
+import { violation, type Expectation, type Part, type Script, type Step } from './script.ts'
 
 const { DATA, WINDOW_UPDATE, PING, GO_AWAY } = wire.frameTypes
 const { SYN, ACK, FIN, RST } = wire.frameFlags
 const start: Step = { command: { type: 'readFrames' } }
 const headerFields = ['type', 'flags', 'id', 'length'] as const
+const fieldLayout = {
+  type: { offset: 1, size: 1 },
+  flags: { offset: 2, size: 2 },
+  id: { offset: 4, size: 4 },
+  length: { offset: 8, size: 4 },
+}
 
 export function frameScripts(random: Random): Script[] {
   const recorded = wire.decodeFrames(wire.recording.confirmations)
   const id = 2 ** 31 + 2 * random.integer(2 ** 29)
   const body = (least: number): Uint8Array => wire.sampleBytes(random.integer(251), 0, least + random.integer(20))
   return [
-    parses('These bytes were recorded from js-libp2p.', [recorded.slice(0, 1), recorded.slice(1)]),
-    parses('Go sends flags on window updates, whose length is credit or an error code.', [
+    // These bytes were recorded from js-libp2p.
+    parses([recorded.slice(0, 1), recorded.slice(1)]),
+    // Go sends flags on window updates, whose length is credit or an error code.
+    parses([
       [{ type: WINDOW_UPDATE, flags: SYN, id: 2 }],
       [
         { type: WINDOW_UPDATE, flags: ACK, id: 1, length: 20 },
@@ -26,7 +35,8 @@ export function frameScripts(random: Random): Script[] {
         { type: WINDOW_UPDATE, flags: RST, id: 2, length: 4097 },
       ],
     ]),
-    parses('Rust sends several frames at once, and puts flags on DATA frames, which can be empty.', [
+    // Rust sends several frames at once, and puts flags on DATA frames, which can be empty.
+    parses([
       [
         { type: DATA, flags: SYN, id, body: body(256) },
         { type: DATA, flags: FIN, id },
@@ -34,7 +44,8 @@ export function frameScripts(random: Random): Script[] {
       ],
       [{ type: DATA, flags: RST, id: 3 }],
     ]),
-    parses('The length of a PING is a value to echo, and that of a GO_AWAY is an error code.', [
+    // The length of a PING is a value to echo, and that of a GO_AWAY is an error code.
+    parses([
       [{ type: PING, flags: SYN, id: 0, length: 2 ** 31 + random.integer(2 ** 31) }],
       [
         { type: DATA, id: 1, body: body(1) },
@@ -63,6 +74,7 @@ export function headerLimitScripts(random: Random): Script[] {
       rejects(`a header with version ${version}`, {
         ...part,
         content: `version ${version}`,
+        summary: { label: part.label, detail: `version ${version}` },
         bytes: part.bytes.with(0, version),
       }),
     ),
@@ -71,7 +83,13 @@ export function headerLimitScripts(random: Random): Script[] {
       ...base,
       steps: [start, { send: [valid] }, { send: [header(PING, 2 ** 32 - 1)] }, { send: [header(GO_AWAY, 0)] }],
     },
-    { ...base, steps: [start, { send: [header(DATA, wire.initialWindow)], expect: [passesOn([])] }] },
+    {
+      ...base,
+      steps: [
+        start,
+        { send: [header(DATA, wire.initialWindow)], valid: 'a body of exactly WINDOW_BYTES', expect: [passesOn([])] },
+      ],
+    },
   ]
 }
 
@@ -83,10 +101,10 @@ export function randomFrameScript(random: Random): Script {
     if (header.type !== DATA) return { ...header, length: drawField() }
     return { ...header, body: wire.sampleBytes(0, 0, random.pick([0, 1, 11, 12, 13])) }
   }
-  return parses('The fuzzer chose these header fields.', [Array.from({ length: 3 }, drawFrame)])
+  return parses([Array.from({ length: 3 }, drawFrame)])
 }
 
-function parses(note: string, outgoing: readonly (readonly wire.OutgoingFrame[])[]): Script {
+function parses(outgoing: readonly (readonly wire.OutgoingFrame[])[]): Script {
   const bursts = outgoing.map((burst) => burst.map(wire.completeFrame))
   const steps = bursts.map((burst, i) => ({
     send: burst.flatMap(toParts),
@@ -95,50 +113,99 @@ function parses(note: string, outgoing: readonly (readonly wire.OutgoingFrame[])
   return {
     title: 'the same frames come out, however the bytes are cut',
     target: 'readFrames',
-    note,
     steps: [start, ...steps],
   }
 }
 
 function toParts(frame: wire.YamuxFrame): Part[] {
   const bytes = wire.encodeFrame(frame).slice(0, wire.headerBytes)
-  const header = { label: `${wire.frameName(frame)} header`, content: `id ${frame.id}, length ${frame.length}`, bytes }
+  const summary = { label: wire.frameName(frame), detail: `length ${frame.length}` }
+  const header = {
+    label: `${wire.frameName(frame)} header`,
+    content: `id ${frame.id}, length ${frame.length}`,
+    bytes,
+    summary,
+  }
   return frame.body.length === 0 ? [header] : [header, { label: 'body', bytes: frame.body }]
 }
 
 function passesOn(expected: readonly wire.YamuxFrame[]): Expectation {
-  return ({ reports }) => {
+  return ({ reports, before }) => {
     const actual = reports('frame')
     for (const [i, frame] of expected.entries()) {
-      const name = `frame ${i + 1} (${wire.frameName(frame)}, id ${frame.id})`
+      const name = `the ${wire.frameName(frame)} frame`
+      const wrong = `frame ${i + 1}`
       const found = actual[i]
       if (found === undefined) {
+        const earlier = before().reports('frame').length
+        const count = expected.length - earlier
         return violation('wire/every-frame', {
-          should: `readFrames() should pass on ${name} once it has arrived`,
-          but: i === 0 ? 'it passed on nothing' : `it stopped after frame ${i}`,
-          cause: frame.type !== DATA && frame.length > 0 ? 'Does it wait for a body? Only DATA has one.' : undefined,
+          should: `readFrames() should pass on ${count === 1 ? name : `the ${count} frames in this chunk`}`,
+          but: i === earlier ? 'it passed on nothing' : `it stopped after ${i - earlier}`,
+          note: describeMissingFrame(frame, expected.slice(i + 1)),
+          missing: 'onFrame()',
+          missingCount: expected.length - i,
         })
       }
       if (formatHeader(found) !== formatHeader(frame)) {
+        const field = headerFields.find((key) => show(found[key]) !== show(frame[key]))!
+        const isRepeated = i > 0 && formatHeader(found) === formatHeader(expected[i - 1]!)
         return violation('wire/frame-header', {
-          should: `readFrames() should pass on ${name} next`,
-          but: 'it passed on a different header',
-          comparison: { expected: formatHeader(frame), actual: formatHeader(found) },
+          should: `readFrames() should read the \`${field}\` of ${name} as ${frame[field]}`,
+          but: isRepeated ? 'it passed on the previous frame again' : `it passed on ${show(found[field])}`,
+          note: isRepeated ? undefined : describeField(frame, field, found[field]),
+          wrong,
+          mark: isRepeated ? 'repeated' : `${field} ${show(found[field])}`,
         })
       }
       const { body } = found
       if (body instanceof Uint8Array && wire.equalBytes(body, frame.body)) continue
       return violation('wire/frame-body', {
         should: `The body of ${name} should be ${frame.body.length === 0 ? 'an empty Uint8Array' : `the ${plural(frame.length, 'byte')} after its header`}`,
-        but: `readFrames() passed on ${body instanceof Uint8Array ? describeWrongBytes(body, frame.body) : show(body)}`,
+        but: `readFrames() passed on ${describeBody(body, frame)}`,
+        wrong,
+        mark: 'wrong body',
       })
     }
     if (actual.length === expected.length) return undefined
     return violation('wire/only-whole-frames', {
       should: `readFrames() should have passed on ${plural(expected.length, 'frame')}`,
       but: `it passed on ${actual.length}`,
+      wrong: `frame ${expected.length + 1}`,
     })
   }
+}
+
+function describeMissingFrame(frame: wire.YamuxFrame, later: readonly wire.YamuxFrame[]): string | undefined {
+  if (frame.type !== DATA && frame.length > 0)
+    return `A ${wire.frameName(frame)} has no body, whatever its length says.`
+  if (later.length > 0) return undefined
+  const body = frame.body.length === 0 ? '' : ` and its ${frame.body.length}-byte body`
+  return `The input held exactly its ${wire.headerBytes}-byte header${body}.`
+}
+
+function describeBody(body: unknown, frame: wire.YamuxFrame): string {
+  if (!(body instanceof Uint8Array)) return show(body)
+  const header = wire.encodeFrame(frame).subarray(0, wire.headerBytes)
+  if (wire.equalBytes(body.subarray(0, wire.headerBytes), header)) return 'bytes that start with the header'
+  return describeWrongBytes(body, frame.body)
+}
+
+function describeField(frame: wire.YamuxFrame, field: keyof typeof fieldLayout, actual: unknown): string {
+  const { offset, size } = fieldLayout[field]
+  const bytes = wire.encodeFrame(frame).slice(offset, offset + size)
+  const read = (part: Uint8Array): number => part.reduce((sum, byte) => 256 * sum + byte, 0)
+  const twin = headerFields.find((other) => actual !== 0 && frame[other] === actual)
+  const readings = Object.entries({
+    'those bytes as a signed integer': frame[field] | 0,
+    'those bytes in little-endian order': read(bytes.toReversed()),
+    'their first half': size > 1 ? read(bytes.subarray(0, size / 2)) : NaN,
+    'their second half': read(bytes.subarray(size / 2)),
+    ...(twin && { [`the \`${twin}\` field`]: actual }),
+    ...(field === 'length' && { "the body's length": frame.body.length }),
+  }).filter(([, value]) => value === actual)
+  const place = `The field is 0x${bytesToHex(bytes)}: ${plural(size, 'byte')} at offset ${offset}.`
+  return readings.length === 0 ? place : `${place} Your value equals ${readings.map(([name]) => name).join(', and ')}.`
 }
 
 function formatHeader(frame: AnyFields): string {

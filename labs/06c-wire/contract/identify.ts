@@ -1,9 +1,9 @@
 import { bytesToHex } from '@noble/hashes/utils.js'
 import type { Random } from '@peerlab/engine'
-import { plural, show, violation } from '@peerlab/engine/judging'
+import { plural, show } from '@peerlab/engine/judging'
 import { wire } from '@peerlab/engine/protocols'
 import { closes } from './pipe-rules.ts'
-import type { Expectation, Part, Script } from './script.ts'
+import { violation, type Expectation, type Part, type Script } from './script.ts'
 
 const remote = wire.sampleRemote
 const earlier = { protocols: ['/retired/1.0.0'], listenAddresses: [Uint8Array.of(4, 192, 0, 2, 1, 6, 0, 80)] }
@@ -14,7 +14,7 @@ export function identifyScripts(random: Random): Script[] {
   const protocols = [wire.protocolIds.ping, `/chat/${1 + random.integer(99)}.0.0`]
   const listenAddresses = [7, 8].map((host) => Uint8Array.of(4, 192, 0, 2, host, 6, 15, random.integer(256)))
   const entry = { protocols, listenAddresses }
-  const whole = message('key and lists', { publicKey, ...entry, observedAddress: earlier.listenAddresses[0]! })
+  const whole = message('matching key, lists', { publicKey, ...entry, observedAddress: earlier.listenAddresses[0]! })
   const signedRecord = message('signed record', { signedRecord: wire.sampleBytes(0, 0, 130) })
   const otherKey = publicKey.with(-1, publicKey.at(-1)! ^ (1 + random.integer(255)))
   const lists = message('lists, no key', entry)
@@ -22,7 +22,7 @@ export function identifyScripts(random: Random): Script[] {
     reads([whole], stores(entry)),
     {
       ...reads([whole, signedRecord], stores(entry)),
-      note: 'Go sends its signed record separately if the answer is large.',
+      note: 'Only the first message has the key, because Go sends its signed record separately.',
     },
     reads(
       [message('protocols', { protocols }), message('key', { publicKey }), message('addresses', { listenAddresses })],
@@ -101,16 +101,21 @@ const answers: Expectation = ({ written }) => {
           : isBare
             ? 'its message has no prefix'
             : `its ${written.length} bytes aren't one`,
+      wrong: 'write',
+      missing: 'write()',
     })
   }
   const expected = { ...wire.sampleLocal, observedAddress: remote.address }
   const fields = ['publicKey', 'listenAddresses', 'protocols', 'agent', 'observedAddress'] as const
   const field = fields.find((name) => format(actual[name]) !== format(expected[name]))
   if (field === undefined) return undefined
+  const isOwnAddress = expected.listenAddresses.some((address) => format(address) === format(actual[field]))
+  const value = isOwnAddress ? "it's one of `local.listenAddresses`" : 'it has another value'
   return violation('wire/identify-fields', {
     should: `The answer's \`${field}\` should be \`${field === 'observedAddress' ? 'remote.address' : `local.${field}`}\``,
-    but: actual[field] === undefined ? "it's missing" : 'it has another value',
-    comparison: { expected: format(expected[field]), actual: format(actual[field]) },
+    but: actual[field] === undefined ? "it's missing" : value,
+    wrong: 'write',
+    mark: `wrong ${field}`,
   })
 }
 
@@ -119,6 +124,7 @@ const sendsNothing: Expectation = ({ written }) => {
   return violation('wire/identify-request', {
     should: 'identify() should send nothing',
     but: `it wrote ${plural(written.length, 'byte')}`,
+    mark: 'wrote a request',
   })
 }
 
@@ -128,8 +134,10 @@ function stores(expected: wire.PeerEntry): Expectation {
     const actual = reports('stored').slice(1).at(-1)
     if (actual?.['id'] !== remote.id) {
       return violation('wire/store-peer', {
-        should: 'identify() should replace the entry for `remote.id` with this valid answer',
+        should: 'identify() should store this valid answer under `remote.id`',
         but: actual === undefined ? 'it stored nothing' : `it used the ID ${show(actual['id'])}`,
+        wrong: 'store',
+        missing: 'peerStore.set()',
       })
     }
     const field = (['protocols', 'listenAddresses'] as const).find(
@@ -142,6 +150,7 @@ function stores(expected: wire.PeerEntry): Expectation {
         format(actual[field]) === format(earlier[field])
           ? "identify() kept those of the peer's old entry"
           : 'identify() stored something else',
+      wrong: 'store',
       comparison: { expected: format(expected[field]), actual: format(actual[field]) },
     })
   }
@@ -153,6 +162,7 @@ function storesNothing(when: string): Expectation {
     return violation('wire/distrust-answer', {
       should: `identify() should leave the peer store alone ${when}`,
       but: 'it stored an entry',
+      wrong: 'store',
     })
   }
 }

@@ -1,5 +1,11 @@
 import { deriveStream, type Random } from '@peerlab/engine'
-import type { Contract } from '@peerlab/engine/judging'
+import {
+  publicDraw,
+  searchScripts,
+  type Contract,
+  type ScriptTarget,
+  type SubjectFactory,
+} from '@peerlab/engine/judging'
 import { frameScripts, headerLimitScripts, randomFrameScript } from './frames.ts'
 import { answerScript, identifyScripts } from './identify.ts'
 import { pingScripts } from './ping.ts'
@@ -21,8 +27,6 @@ const scriptsByTask: { readonly [task: string]: (random: Random) => Script[] } =
   lazy: lazyScripts,
 }
 
-const fuzzedScripts = 20
-
 export const contract: Contract = {
   lab: '06c-wire',
   questions: wireQuestions,
@@ -31,10 +35,19 @@ export const contract: Contract = {
       const seed = draw.seed(id)
       return { id, check: (subject) => judgeScripts(createScripts(deriveStream(seed, 'scripts')), seed, subject) }
     }),
-  async fuzzer(subject, seed) {
-    const random = deriveStream(seed, 'fuzzer')
-    const scripts = Array.from({ length: fuzzedScripts }, () => randomFrameScript(random))
-    const outcome = await judgeScripts(scripts, seed, subject)
-    return outcome.finding ? outcome : { measured: [{ name: 'Tries', value: fuzzedScripts, limit: fuzzedScripts }] }
-  },
+  fuzzer: (subject, seed, options) =>
+    searchScripts(searchTarget(subject), { subject, tasks: contract.tasks(publicDraw) }, { ...options, seed }),
+}
+
+/** A connection delivers its bytes once and in order, so the search only varies the bytes and where they're cut. */
+function searchTarget(subject: SubjectFactory): ScriptTarget {
+  return {
+    runs: 60,
+    optional: ['window', 'slow-reader', 'limits', 'lazy'],
+    attempt(random, skipped) {
+      const task = random.pick(Object.keys(scriptsByTask).filter((id) => !skipped.includes(id)))
+      const script = random.chance(0.25) ? randomFrameScript(random) : random.pick(scriptsByTask[task]!(random))
+      return judgeScripts([script], random.integer(1_000_000), subject)
+    },
+  }
 }

@@ -1,21 +1,15 @@
-import { bytesToHex } from '@noble/hashes/utils.js'
 import type { Random } from '@peerlab/engine'
-import { plural, show, violation } from '@peerlab/engine/judging'
+import { show } from '@peerlab/engine/judging'
 import { wire } from '@peerlab/engine/protocols'
 import { closes, describeWrongBytes, staysOpen } from './pipe-rules.ts'
-import { joinParts, type Expectation, type Part, type Script, type Step } from './script.ts'
+import { joinParts, violation, type Expectation, type Part, type Script, type Step } from './script.ts'
 
 export function pingScripts(random: Random): Script[] {
-  const drawPing = (): Part =>
-    toPart(
-      'ping',
-      Uint8Array.from({ length: wire.pingBytes }, () => random.integer(256)),
-    )
+  const drawPing = (): Part => ({
+    label: 'ping',
+    bytes: Uint8Array.from({ length: wire.pingBytes }, () => random.integer(256)),
+  })
   return [...answerScripts(Array.from({ length: 5 }, drawPing)), ...sendScripts(drawPing().bytes, random)]
-}
-
-function toPart(label: string, bytes: Uint8Array): Part {
-  return { label, content: `${bytesToHex(bytes.subarray(0, 3))}…`, bytes }
 }
 
 function answerScripts(pings: readonly Part[]): Script[] {
@@ -30,7 +24,7 @@ function answerScripts(pings: readonly Part[]): Script[] {
   return [
     {
       ...base,
-      note: 'Go and Rust reuse one stream for all their pings.',
+      // Go and Rust reuse one stream for all their pings.
       steps: [
         { command },
         exchange(0, 1),
@@ -51,7 +45,7 @@ function answerScripts(pings: readonly Part[]): Script[] {
       ...base,
       steps: [
         { command },
-        { send: [toPart('half a ping', pings[0]!.bytes.slice(16))], end: 'close', expect: [closed] },
+        { send: [{ label: 'half a ping', bytes: pings[0]!.bytes.slice(16) }], end: 'close', expect: [closed] },
       ],
     },
   ]
@@ -71,18 +65,18 @@ function sendScripts(payload: Uint8Array, random: Random): Script[] {
   ]
   const answered = (bytes: Uint8Array, when: string): Script => {
     const expect = finishes(wire.equalBytes(bytes, payload), when)
-    return script({ send: [toPart('echo', bytes)], expect }, { end: 'close', expect })
+    return script({ send: [{ label: 'echo', bytes }], expect }, { end: 'close', expect })
   }
-  const partial = toPart('partial echo', payload.slice(0, 1 + random.integer(30)))
+  const partial = { label: 'partial echo', bytes: payload.slice(0, 1 + random.integer(30)) }
   return [
-    answered(payload, 'for a correct echo'),
+    answered(payload, 'for an identical 32-byte echo'),
     ...[0, 8 + random.integer(16), 31].map((at) =>
       answered(payload.with(at, payload[at]! ^ 1), `for an echo that differs at offset ${at}`),
     ),
     script({ send: [partial], end: 'close', expect: finishes(false, 'if the stream ends within the echo') }),
     script({ end: 'close', expect: finishes(false, 'if the stream ends without an echo') }),
     script({
-      send: [toPart('echo', payload)],
+      send: [{ label: 'echo', bytes: payload }],
       end: 'lastBytes',
       expect: finishes(true, 'for a correct echo that arrives together with the FIN'),
     }),
@@ -92,11 +86,21 @@ function sendScripts(payload: Uint8Array, random: Random): Script[] {
 
 function echoes(pings: readonly Part[]): Expectation {
   const expected = joinParts(pings)
-  return ({ written }) => {
+  return ({ written, before, after }) => {
     if (wire.equalBytes(written, expected)) return undefined
+    const echoed = before().written.length
+    const due = expected.subarray(echoed)
+    const count = Math.ceil(due.length / wire.pingBytes)
+    const which = echoed === 0 ? 'the first ping' : 'the next ping too'
+    const isShort = wire.equalBytes(written, expected.subarray(0, written.length))
+    const isLate = written.length === 0 && after(1).written.length > 0
     return violation('wire/echo-every-ping', {
-      should: `answerPings() should have echoed ${plural(pings.length, 'ping')} (${expected.length} bytes)`,
-      but: `it wrote ${describeWrongBytes(written, expected)}`,
+      should: `answerPings() should echo ${['nothing more', which][count] ?? `all ${count} pings in this chunk`}`,
+      but: `it wrote ${describeWrongBytes(written.subarray(echoed), due)}`,
+      note: isLate ? `It wrote only after more than ${wire.pingBytes} bytes had arrived.` : undefined,
+      ...(isShort
+        ? { missing: 'echo', missingCount: Math.ceil((expected.length - written.length) / wire.pingBytes) }
+        : { wrong: 'write' }),
     })
   }
 }
@@ -107,17 +111,23 @@ function sends(payload: Uint8Array): Expectation {
     return violation('wire/send-ping', {
       should: 'ping() should write exactly the 32 bytes of its payload',
       but: `it wrote ${describeWrongBytes(written, payload)}`,
+      wrong: 'write',
+      missing: 'write(payload)',
     })
   }
 }
 
 function results(expected: readonly boolean[], when: string): Expectation {
-  return ({ reports }) => {
+  return ({ reports, after }) => {
     const actual = reports('pong').map(({ isCorrect }) => show(isCorrect))
     if (actual.join() === expected.join()) return undefined
+    const [late] = actual.length === 0 ? after(1).reports('pong') : []
     return violation('wire/ping-result', {
       should: `ping() should ${expected.length === 0 ? 'not call onResult' : `call onResult(${expected[0]}) once`} ${when}`,
-      but: actual.length === 0 ? "it didn't call it" : `it reported ${actual.slice(0, 3).join(' and then ')}`,
+      but: actual.length === 0 ? "it didn't call it" : `it passed ${actual.slice(0, 3).join(' and then ')}`,
+      note: late && `It waited for the peer's FIN, and then passed ${show(late['isCorrect'])}.`,
+      wrong: 'result',
+      missing: `onResult(${expected[0]})`,
     })
   }
 }

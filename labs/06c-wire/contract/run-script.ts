@@ -6,7 +6,7 @@ import {
   gather,
   plural,
   show,
-  violation,
+  withShould,
   type Evidence,
   type Finding,
   type Outcome,
@@ -14,10 +14,21 @@ import {
   type Violation,
 } from '@peerlab/engine/judging'
 import { wire } from '@peerlab/engine/protocols'
-import { drawChunks } from './draw-chunks.ts'
-import { drawStream } from './draw-stream.ts'
+import { describeCut, drawChunks } from './draw-chunks.ts'
+import { drawExchange } from './draw-exchange.ts'
 import { joinBytes } from './pipe-rules.ts'
-import { countBytes, stepAt, toSpec, type Delivery, type Output, type Script, type Step } from './script.ts'
+import {
+  countBytes,
+  stepAt,
+  toSpec,
+  violation,
+  type Delivery,
+  type Marks,
+  type Output,
+  type Script,
+  type Step,
+  type StepViolation,
+} from './script.ts'
 
 interface Failure {
   readonly finding: Finding
@@ -25,8 +36,9 @@ interface Failure {
   readonly script: Script
   readonly cuts: readonly number[]
   readonly nodes: readonly number[]
-  /** Returns the frames that the failing node sent in a step. */
-  readonly sentAt: (step: number) => readonly wire.FrameMessage[]
+  readonly marks: Marks
+  /** Returns what the failing node had done by the end of a step. */
+  readonly outputAt: (step: number) => Output
 }
 
 const maxShrinkRuns = 80
@@ -74,29 +86,42 @@ async function removeCuts(original: Failure, subject: SubjectFactory): Promise<F
   return smallest
 }
 
-function illustrate({ finding, script, cuts, nodes, sentAt }: Failure): Finding {
-  if (finding.kind === 'missing') return finding
-  const figure = drawChunks(script.steps, cuts) ?? drawStream(script.steps, sentAt)
-  const focus = { ...finding.focus, ...(figure && { figure }) }
-  const cut = figure?.rows.find(({ fault }) => fault !== undefined)?.fault
-  let context = script.note
-  if (cut !== undefined) context = `The same bytes pass uncut, but fail with ${plural(cuts.length, 'cut')} (${cut}).`
-  if (nodes.length > 1) context = 'Two connections ran your code at once. Do they share a variable?'
-  // For a crash, the figure replaces a note with the raw message.
-  const note = finding.kind === 'crashed' ? undefined : finding.note
-  return addNote({ ...finding, focus, note }, context)
+function illustrate({ finding, script, cuts, nodes, marks, outputAt }: Failure): Finding {
+  if (finding.kind === 'missing' || script.steps.length === 0) return finding
+  const chunks = drawChunks(script.steps, cuts)
+  const figure = chunks ?? drawExchange(script, outputAt, marks)
+  const described = finding.kind === 'crashed' ? describeCrash(finding, script) : finding
+  const focus = { ...described.focus, setting: `on ${plural(nodes.length, 'connection')}`, figure, state: [] }
+  // If the failure needs a cut or a second connection, the other details of the input are incidental.
+  const bare = { ...described, focus, note: finding.kind === 'crashed' ? described.note : undefined }
+  if (nodes.length > 1) return addNote(bare, 'Two connections ran your code at once.')
+  if (chunks === undefined) return described.note === undefined ? addNote(bare, script.note) : { ...described, focus }
+  const count = cuts.length === 1 ? '1 cut' : `${cuts.length} cuts, the first`
+  return addNote(
+    bare,
+    `The same bytes passed uncut in another run, but fail with ${count} ${describeCut(script.steps, cuts[0]!)}.`,
+  )
+}
+
+/** Names the student's function and its input, in place of the node and the message that carried the input. */
+function describeCrash(finding: Finding, { target, steps }: Script): Finding {
+  const but = finding.focus?.sentence?.but ?? ''
+  const input = steps.at(-1)!.command === undefined ? 'what the peer sent' : "the application's call"
+  const should = `${target === 'Session' ? 'Your session' : `${target}()`} should handle ${input}`
+  const error = finding.thrown?.message ?? ''
+  const note = but.includes(error) ? undefined : `The error was: ${error}`
+  return { ...withShould(finding, should), note }
 }
 
 async function runScript(script: Script, delivery: Delivery, subject: SubjectFactory): Promise<Failure | undefined> {
   const evidence = gather(toSpec(script, delivery), await subject({ together: true }), 'Libp2pNode')
   const crashStep = evidence.failure === undefined ? Infinity : stepAt(evidence.run.session.simulation.now)
-  const failAt = (index: number, node: number, finding: Finding): Failure => {
+  const failAt = (index: number, node: number, finding: Finding, marks: Marks): Failure => {
     const steps = script.steps.slice(0, index + 1)
     const length = countBytes(steps)
     const cuts = delivery.cuts.filter((cut) => cut < length)
-    const sentUntil = (step: number) => readOutput(evidence, node, step).frames
-    const sentAt = (step: number) => sentUntil(step).slice(sentUntil(step - 1).length)
-    return { finding, script: { ...script, steps }, cuts, nodes: delivery.nodes, sentAt }
+    const outputAt = (step: number): Output => readOutput(evidence, node, step)
+    return { finding, script: { ...script, steps }, cuts, nodes: delivery.nodes, marks, outputAt }
   }
   for (const [index, step] of script.steps.entries()) {
     if (index >= crashStep) break
@@ -105,19 +130,22 @@ async function runScript(script: Script, delivery: Delivery, subject: SubjectFac
       if (found === undefined) continue
       const located = { ...locate(script, evidence, node, index), ...found }
       const property = { title: script.title, check: () => located }
-      return failAt(index, node, firstFinding({ ...evidence, failure: undefined }, [property])!)
+      return failAt(index, node, firstFinding({ ...evidence, failure: undefined }, [property])!, found)
     }
   }
   const finding = firstFinding(evidence, [])
-  return finding && failAt(crashStep, evidence.failure?.node ?? 1, finding)
+  return finding && failAt(crashStep, evidence.failure?.node ?? 1, finding, { mark: 'throws', isEvidence: () => true })
 }
 
 /** Points at a step's last event, and at the code that handled it. */
 function locate({ target, steps }: Script, { trace }: Evidence, node: number, index: number): Partial<Violation> {
   const events = [...trace.events()].filter((event) => event.node === node && stepAt(event.time) <= index)
-  const { command } = steps.slice(0, index + 1).findLast((step) => step.command?.type !== 'count')!
-  const method = target === 'Session' ? (sessionMethods[command?.type ?? ''] ?? 'Session.onFrame') : target
-  return { at: events.at(-1)?.number, method }
+  const at = events.at(-1)?.number
+  if (target !== 'Session') return { at, method: target }
+  const { command, frame } = steps.slice(0, index + 1).findLast((step) => step.command?.type !== 'count')!
+  // Any other frame passes through both the session and its stream, so either could be at fault.
+  if (frame?.flags.includes('SYN')) return { at, method: 'Session.onFrame' }
+  return { at, method: sessionMethods[command?.type ?? ''] ?? null }
 }
 
 const sessionMethods: { readonly [command: string]: string } = {
@@ -127,25 +155,37 @@ const sessionMethods: { readonly [command: string]: string } = {
   read: 'Stream.onRead',
 }
 
-function checkStep({ violates, expect = [] }: Step, output: Output): Violation | undefined {
+function checkStep({ frame, valid, violates, expect = [] }: Step, output: Output): StepViolation | undefined {
   const [alarm] = output.reports('violation')
   if (violates !== undefined) {
     if (alarm !== undefined) return undefined
     return violation('wire/reject-invalid', {
       should: `Your code should throw a ProtocolViolation for ${violates}`,
-      but: 'it carried on',
+      but: 'it threw nothing',
+      missing: 'throw',
+      isEvidence: affectsLimits,
     })
   }
   const unmet = expect.map((check) => check(output)).find((found) => found !== undefined)
   if (alarm === undefined) return unmet
-  if (unmet !== undefined) return addNote(unmet, `It threw a ProtocolViolation: ${show(alarm['reason'])}.`)
+  // A parser may throw because it misread earlier bytes. Otherwise, the exception causes whatever else is wrong.
+  if (frame === undefined && unmet !== undefined && unmet.missing === undefined && unmet.wrong !== 'close') return unmet
+  const input = frame === undefined ? 'input' : `${[frame.type, ...frame.flags].join('+')} frame`
   return violation('wire/accept-valid', {
-    should: 'Your code should keep this connection open',
+    should: `Your code should accept ${valid ?? `this valid ${input}`}`,
     but: `it threw a ProtocolViolation: ${show(alarm['reason'])}`,
+    wrong: 'throw',
+    ...(frame?.type === 'DATA' && { method: null }),
+    isEvidence: affectsLimits,
   })
 }
 
-function readOutput({ sent, trace }: Evidence, node: number, lastStep: number): Output {
+function affectsLimits({ frame, command }: Step): boolean {
+  return frame === undefined ? command?.type === 'stall' : frame.type === 'DATA' || frame.flags.length > 0
+}
+
+function readOutput(evidence: Evidence, node: number, lastStep: number): Output {
+  const { sent, trace } = evidence
   const messages = sent
     .filter(({ from, time }) => from === node && stepAt(time) <= lastStep)
     .map(({ message }) => fieldsOf(message))
@@ -155,5 +195,7 @@ function readOutput({ sent, trace }: Evidence, node: number, lastStep: number): 
     isClosed: messages.some(({ type }) => type === 'close'),
     frames: messages.filter(({ flags }) => Array.isArray(flags)) as wire.FrameMessage[],
     reports: (name) => reports.filter(({ event }) => event === name).map(({ detail }) => fieldsOf(detail)),
+    before: () => readOutput(evidence, node, lastStep - 1),
+    after: (steps) => readOutput(evidence, node, lastStep + steps),
   }
 }

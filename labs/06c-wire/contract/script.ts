@@ -1,6 +1,15 @@
 /** A script is what the peer and the application do, step by step, and what must be true after each step. */
 import type { Data, RunSpec } from '@peerlab/engine'
-import { act, inject, type AnyFields, type Violation } from '@peerlab/engine/judging'
+import {
+  act,
+  inject,
+  violation as plainViolation,
+  type AnyFields,
+  type Slot,
+  type SlotRow,
+  type Violation,
+  type ViolationFacts,
+} from '@peerlab/engine/judging'
 import { wire } from '@peerlab/engine/protocols'
 import { concatBytes } from '@noble/hashes/utils.js'
 
@@ -11,7 +20,7 @@ export interface Script {
   readonly target: string
   /** Default: true. */
   readonly isDialer?: boolean
-  /** Says why a real peer would act like this. */
+  /** Says what's special about this script. A finding's own note replaces it. */
   readonly note?: string
   readonly steps: readonly Step[]
 }
@@ -25,6 +34,8 @@ export interface Step {
   readonly command?: wire.FunctionCommand | wire.SessionCommand
   /** Names what's invalid about this step, which must then end the connection. No other step may. */
   readonly violates?: string
+  /** Names an input that's only just valid. */
+  readonly valid?: string
   readonly expect?: readonly Expectation[]
 }
 
@@ -33,6 +44,8 @@ export interface Part {
   readonly label: string
   readonly content?: string
   readonly bytes: Uint8Array
+  /** Stands for the part in a figure that doesn't show its bytes. */
+  readonly summary?: Slot
 }
 
 /** What the code has done so far. */
@@ -42,9 +55,37 @@ export interface Output {
   readonly isClosed: boolean
   readonly frames: readonly wire.FrameMessage[]
   reports(name: string): readonly AnyFields[]
+  /** The output one step earlier. */
+  before(): Output
+  /** The output some steps later, which is only for explaining a failure. */
+  after(steps: number): Output
 }
 
-export type Expectation = (output: Output) => Violation | undefined
+/** What to point at in the code's response to the step that failed. */
+export interface Marks {
+  /** The name of the effect that's wrong, such as `close` or `DATA`. */
+  readonly wrong?: string | undefined
+  /** What the code should have done. It's drawn hollow, unless the `wrong` effect took its place. */
+  readonly missing?: string | undefined
+  /** How many times it's missing. Default: 1. */
+  readonly missingCount?: number
+  /** A few words on the `wrong` effect, or for a wrong action that isn't among the drawn effects. */
+  readonly mark?: string | undefined
+  /** The state that the response depends on. It's drawn above the steps. */
+  readonly given?: SlotRow
+  /** Selects earlier steps to draw. */
+  readonly isEvidence?: (step: Step) => boolean
+}
+
+export type StepViolation = Violation & Marks
+
+export type Expectation = (output: Output) => StepViolation | undefined
+
+/** Describes a broken rule, along with its marks. */
+export const violation: (rule: string, facts: ViolationFacts & Marks) => StepViolation = plainViolation
+
+export const streamId = ({ frame, command }: Step): number | undefined =>
+  command && 'id' in command ? command.id : frame?.id
 
 export interface Delivery {
   /** Ascending offsets into all the bytes that the script sends. */

@@ -1,11 +1,12 @@
 /** The scripts that drive a session with decoded frames. */
 import type { Random } from '@peerlab/engine'
 import { wire } from '@peerlab/engine/protocols'
-import type { Script, Step } from './script.ts'
+import { streamId, type Script, type Step } from './script.ts'
 import { SessionModel } from './stream-model.ts'
 import { holdsLiveStreams, matchesModel, returnsCredit, type StreamRule } from './stream-rules.ts'
 
 const { initialWindow, maxInboundStreams } = wire
+const fullWindow = 'exactly WINDOW_BYTES of unread data'
 
 // What the peer sends.
 export const data = (id: number, length: number, ...flags: string[]): Step => ({
@@ -25,26 +26,25 @@ const serve = (id: number, length: number): Step => ({ command: { type: 'serve',
 const count: Step = { command: { type: 'count' } }
 
 interface Dialect {
-  readonly note: string
   begin(id: number, length: number, flag: 'SYN' | 'ACK'): Step[]
   fin(id: number): Step
   reset(id: number): Step
 }
 
 const js: Dialect = {
-  note: 'The peer puts flags on window updates, as js-libp2p does.',
+  // The peer puts flags on window updates, as js-libp2p does.
   begin: (id, length, flag) => [update(id, flag === 'ACK' ? length : 0, flag), data(id, length)],
   fin: (id) => update(id, 0, 'FIN'),
   reset: (id) => update(id, 0, 'RST'),
 }
 const go: Dialect = {
   ...js,
-  note: 'The peer puts an error code in the length of a RST, as go-libp2p does.',
+  // The peer puts an error code in the length of a RST, as go-libp2p does.
   begin: (id, length, flag) => [update(id, 0, flag), data(id, length)],
   reset: (id) => update(id, 4097, 'RST'),
 }
 const rust: Dialect = {
-  note: 'The peer puts flags on DATA frames, as rust-libp2p does.',
+  // The peer puts flags on DATA frames, as rust-libp2p does.
   begin: (id, length, flag) => [data(id, length, flag)],
   fin: (id) => data(id, 0, 'FIN'),
   reset: (id) => data(id, 0, 'RST'),
@@ -53,9 +53,10 @@ const rust: Dialect = {
 /** Checks every stream against the model after each step. */
 function session(title: string, phases: readonly (readonly Step[])[], extraRules: readonly StreamRule[] = []): Script {
   const model = new SessionModel()
-  const steps = phases.flat().map((step) => {
+  const steps = phases.flat().map((step, i, all) => {
     const streams = model.apply(step)
-    return { ...step, expect: [step === count ? holdsLiveStreams(streams) : matchesModel(streams, extraRules)] }
+    const check = step === count ? holdsLiveStreams(streams, streamId(all[i - 1]!)) : matchesModel(streams, extraRules)
+    return { ...step, expect: [check] }
   })
   return { title, target: 'Session', steps }
 }
@@ -78,7 +79,7 @@ export function streamScripts(random: Random): Script[] {
   ]
 }
 
-function lifecycle({ note, begin, fin, reset }: Dialect, role: 'dialer' | 'listener', random: Random): Script {
+function lifecycle({ begin, fin, reset }: Dialect, role: 'dialer' | 'listener', random: Random): Script {
   const isDialer = role === 'dialer'
   const ours = isDialer ? 1 : 2
   const theirs = isDialer ? 2 : 1
@@ -95,7 +96,7 @@ function lifecycle({ note, begin, fin, reset }: Dialect, role: 'dialer' | 'liste
     [serve(theirs + 2, size()), ...begin(theirs + 2, size(), 'SYN'), fin(theirs + 2), count],
     [...begin(theirs + 4, size(), 'SYN'), reset(theirs + 4), count],
   ])
-  return { ...script, isDialer, note: `Your node is the ${role}. ${note}` }
+  return { ...script, isDialer }
 }
 
 export function windowScripts(random: Random): Script[] {
@@ -121,7 +122,13 @@ export function slowReaderScripts(random: Random): Script[] {
   const half = initialWindow / 2
   const first = 60_000 + random.integer(10_000)
   const stalled = [
-    [stall(2), data(2, initialWindow, 'SYN'), read(2, first), data(4, 32, 'SYN'), write(4, 32)],
+    [
+      stall(2),
+      { ...data(2, initialWindow, 'SYN'), valid: fullWindow },
+      read(2, first),
+      data(4, 32, 'SYN'),
+      write(4, 32),
+    ],
     [read(2, half + 1 - first), read(2, 10), read(2, half - 11)],
   ]
   const download = [
@@ -168,7 +175,7 @@ export function streamLimitScripts(random: Random): Script[] {
         stall(4),
         data(2, first, 'SYN'),
         data(4, first, 'SYN'),
-        data(2, initialWindow - first),
+        { ...data(2, initialWindow - first), valid: fullWindow },
         update(2, first),
       ],
       data(2, 1),

@@ -5,7 +5,8 @@ import { alice, bob, nodeLabel, peers, relay, type PunchProperty } from './evide
 
 /** Returns the reports between the start of circuit `index` and the start of the next one. */
 function during(reports: readonly TracedReport[], circuits: readonly TracedReport[], index: number) {
-  const [start, end] = [circuits[index]!.cause, circuits[index + 1]?.cause ?? Infinity]
+  const start = circuits[index]!.cause
+  const end = circuits[index + 1]?.cause ?? Infinity
   return reports.filter(({ cause }) => cause >= start && cause < end)
 }
 
@@ -31,9 +32,12 @@ export function punchesOnEveryCircuit(outcome: 'direct' | 'relayed'): PunchPrope
             should: `${nodeLabel(node)} should report '${outcome}' once for each circuit${outcome === 'direct' ? '' : `, with attempts: ${attempts}`}`,
             but: `on circuit number ${i + 1} it ${did}`,
             method: null,
-            cause: i === 0 ? undefined : 'Does each circuit start from a clean state?',
-            at: cause,
-            mark: 'circuit opens',
+            note: i === 0 ? undefined : 'The earlier circuits worked.',
+            related: [cause],
+            at: reports.at(-1)?.cause ?? cause,
+            report: outcome,
+            due: reports.length === 0 ? time + attempts * attemptDuration : undefined,
+            fields: ['attempts'],
           })
         })
       })
@@ -60,10 +64,11 @@ export const neverReusesSecrets: PunchProperty = {
         return violation('nat/reused-secret', {
           should: `${nodeLabel(node)} should use a new ${field} on circuit number ${circuit}`,
           but: `it sent the same ${field} as on circuit number ${first}`,
-          cause: `Do you generate each ${field} with randomToken(this.#host.random)?`,
           at: cause,
           packet: 'punch-connect',
           mark: `same ${field}`,
+          fields: [field],
+          method: null,
         })
       }
     }
@@ -84,10 +89,12 @@ export const closesEveryCircuit: PunchProperty = {
       const end = closedAt.get(idOf(circuit)) ?? run.session.simulation.now
       if (last === undefined || end <= last.time + 2 * grace) continue
       return violation('nat/close-every-circuit', {
-        should: `One peer should close each circuit ${ms(grace)} (options.grace) after connecting directly`,
+        should: `One peer should close each circuit ${ms(grace)} (\`grace\`) after connecting directly`,
         but: `circuit number ${i + 1} was still open after ${ms(end - last.time)}`,
         at: last.cause,
-        mark: 'circuit stays open',
+        packet: { to: relay, message: 'circuit-close' },
+        due: last.time + grace,
+        fields: [],
       })
     }
     return undefined

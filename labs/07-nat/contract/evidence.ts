@@ -14,8 +14,11 @@ export interface PunchOptions {
 
 export type PunchProperty = Property<PunchEvidence>
 
-/** Node indexes in the `nat-traversal` scenario. */
-export const [relay, alice, bob, stranger] = [0, 1, 2, 5]
+// Node indexes in the `nat-traversal` scenario.
+export const relay = 0
+export const alice = 1
+export const bob = 2
+export const stranger = 5
 export const peers = [alice, bob] as const
 
 /** The options that the scenario passes to each peer. */
@@ -87,7 +90,7 @@ export function punchEvidence(evidence: Evidence, options: Partial<PunchOptions>
     ...evidence,
     nodeNames: ['relay', 'Alice', 'Bob'],
     nodeOrder: [alice, relay, bob],
-    options: { ...scenarioOptions, ...options },
+    options: { ...scenarioOptions, ...evidence.spec.labOptions, ...options },
     inboundDials: received.filter(({ subject }) => (subject as Message).type === 'relay-stop'),
     circuitSent,
     circuitReceived: received
@@ -129,7 +132,7 @@ export function other(node: number): number {
 }
 
 export function nodeLabel(node: number): string {
-  return ['the relay (node 0)', 'Alice (node 1)', 'Bob (node 2)'][node] ?? who(node)
+  return ['the relay', 'Alice', 'Bob'][node] ?? who(node)
 }
 
 function isCircuitData({ message }: SentPacket): boolean {

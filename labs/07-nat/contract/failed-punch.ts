@@ -1,7 +1,9 @@
 /** Finds the step at which hole punching went wrong. */
 import { address, listOf, shapeOf, whole } from '@peerlab/engine'
-import { fieldsOf, ms, plural, show, violation, wellFormed, type Violation } from '@peerlab/engine/judging'
-import { nodeLabel, other, type PunchEvidence } from './evidence.ts'
+import { plural, violation, wellFormed, type Violation } from '@peerlab/engine/judging'
+import { nameSecret } from './diagnosis.ts'
+import { alice, bob, nodeLabel, other, type PunchEvidence } from './evidence.ts'
+import { findMissedRetry } from './failed-retry.ts'
 
 const secret = shapeOf<number>('a number', Number.isFinite)
 
@@ -20,13 +22,9 @@ export function findMalformedMessage(evidence: PunchEvidence, beforeEvent = Infi
   return handshake.check({ ...evidence, sent })
 }
 
-/**
- * Describes how far a peer that never reported 'direct' got.
- *
- * @param nats a sentence that names both NATs
- */
-export function describeFailedPunch(evidence: PunchEvidence, node: number, nats: string): Violation {
-  const { arrivals, probes, tokensOf, circuitSent } = evidence
+/** Describes how far a peer that never reported 'direct' got. */
+export function describeFailedPunch(evidence: PunchEvidence, node: number): Violation {
+  const { arrivals, probes, tokensOf, circuitReceived } = evidence
   const peer = other(node)
   const arrived = (at: number, type: string) =>
     arrivals.filter((each) => each.node === at && each.peer === other(at) && each.subject.type === type)
@@ -37,55 +35,61 @@ export function describeFailedPunch(evidence: PunchEvidence, node: number, nats:
       but: 'it never did',
       at: reply.number,
       report: 'direct',
+      fields: ['token'],
+      state: ['direct', 'ownToken'],
+      method: null,
     })
   const own = probes.filter(({ from, message }) => from === node && message.type === 'probe')
   if (own.length === 0)
-    return violation('nat/never-probes', {
-      should: `${nodeLabel(node)} should connect directly`,
-      but: 'it never sent a direct probe',
-      note: describeRelayDrop(evidence) ?? nats,
-      at: circuitSent.at(-1)?.cause,
-      packet: circuitSent.at(-1),
-      mark: 'last message',
-      neglected: { node: peer, mark: 'never probed' },
-      method: null,
-      cause:
-        describeRelayDrop(evidence) &&
-        'Does the listener repeat a lost punch-connect, and start the next attempt even if nothing arrives?',
-    })
+    return (
+      findMissedRetry(evidence, bob) ??
+      violation('nat/never-probes', {
+        should: `${nodeLabel(node)} should finish the exchange and probe ${nodeLabel(peer)}`,
+        but: 'it never sent a probe',
+        at: circuitReceived.findLast(({ event }) => event.node === node)?.event.number,
+        packet: { to: peer, message: 'probe' },
+        fields: ['nonce'],
+        state: ['nonce'],
+        method: null,
+      })
+    )
   if (own.every(({ message }) => !tokensOf(peer).has(message.token))) {
     const { token } = own[0]!.message
-    const carried = tokensOf(node).has(token) ? 'its own token' : `the token ${show(token)}`
     return violation('nat/probe-token', {
-      should: `${nodeLabel(node)} should probe with the token from ${nodeLabel(peer)}`,
-      but: `its first probe carried ${carried}`,
-      comparison: { name: 'token', expected: show([...tokensOf(peer)][0]), actual: show(token) },
+      should: `${nodeLabel(node)} should probe with ${nodeLabel(peer)}'s token`,
+      but: `it sent ${nameSecret(evidence, node, token)}`,
+      fields: ['token'],
+      state: ['token'],
+      // Any other value may have been stored wrongly during the handshake.
+      ...(!tokensOf(node).has(token) && { method: null }),
       at: own[0]!.cause,
       packet: own[0],
       mark: 'wrong token',
     })
   }
-  const [delivered, received] = [arrived(peer, 'probe').length, arrived(node, 'probe').length]
+  const delivered = arrived(peer, 'probe').length
+  const [incoming] = arrived(node, 'probe')
+  const later = own.filter(({ cause }) => incoming !== undefined && cause > incoming.number)
+  const isPeerSymmetric = evidence.run.parameters[peer === alice ? 'alice' : 'bob'] === 'APD-APD'
+  if (incoming !== undefined && isPeerSymmetric && delivered === 0 && later.length > 1)
+    return violation('nat/probe-source-address', {
+      should: `${nodeLabel(node)} should also probe the new port that ${nodeLabel(peer)}'s probe came from`,
+      but: 'it never did',
+      at: incoming.number,
+      packet: { to: peer, message: 'probe' },
+      due: later[0]!.time,
+      state: [],
+      method: null,
+    })
   // The last probe may still be in flight, and the diagram would show it arriving.
   const marked = delivered === 0 ? own[0]! : own.at(-1)!
   return violation('nat/no-probe-reply', {
-    should: `${nodeLabel(node)} should connect directly`,
-    but: `it got no valid reply to ${plural(own.length, 'probe')}, of which ${delivered} reached ${nodeLabel(peer)}`,
-    note: `It received ${plural(received, 'probe')}. ${nats}`,
-    cause:
-      received > 0 && delivered === 0
-        ? 'Do you also probe the source address of each incoming probe, which may have a new port?'
-        : undefined,
+    should: `${nodeLabel(node)}'s probes should ${delivered === 0 ? 'reach' : 'get a reply from'} ${nodeLabel(peer)}`,
+    but: `it sent ${plural(own.length, 'probe')}, and none did`,
+    state: delivered === 0 ? ['candidate', 'address'] : [],
     at: marked.cause,
     packet: marked,
-    mark: 'no valid reply',
+    mark: delivered === 0 ? 'never arrived' : 'no valid reply',
     method: null,
   })
-}
-
-function describeRelayDrop({ trace, circuitSent }: PunchEvidence): string | undefined {
-  const drop = trace.drops.find(({ reason }) => reason === 'the relay')
-  if (drop === undefined || circuitSent.some(({ time }) => time > drop.time)) return undefined
-  const { type } = fieldsOf(drop.message).message as { readonly type: string }
-  return `At ${ms(drop.time)} the relay dropped a ${type} for ${nodeLabel(drop.to)}, and neither peer used the circuit after that.`
 }

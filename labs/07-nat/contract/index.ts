@@ -1,37 +1,35 @@
 import { labContract, LocalSubject, type Case, type ContractTask } from '@peerlab/engine/judging'
 import { HolePunch } from '@peerlab/engine/protocols'
-import { alice, bob, punchEvidence, observedMessages, type PunchEvidence, type PunchProperty } from './evidence.ts'
+import { alice, bob, punchEvidence, type PunchEvidence, type PunchOptions, type PunchProperty } from './evidence.ts'
 import {
-  retransmitsConnect,
-  deliversPayloads,
-  costsAtMost,
-  fallsBack,
-  keepsMappingAlive,
-  ignoresInjectedPackets,
   closesCircuit,
-  stopsPunchingWhenConnected,
+  costsAtMost,
+  deliversPayloads,
+  fallsBack,
+  ignoresInjectedPackets,
+  keepsMappingAlive,
+  retransmitsConnect,
   retriesFailedAttempts,
+  stopsPunchingWhenConnected,
 } from './fallback-properties.ts'
 import { gradeWithOptions } from './options.ts'
-import type { PunchOptions } from './evidence.ts'
 import {
+  advertisesPublicEndpoint,
   answersConnect,
   answersProbes,
-  repliesToProbeSource,
-  probesSimultaneously,
-  listenerSendsConnect,
-  reportsDirectAfterReply,
   connectsDirectly,
   ignoresStaleReplies,
-  keepsProbing,
   keepsMessagesUnchanged,
+  keepsProbing,
+  listenerSendsConnect,
   probesEachAddress,
+  probesSimultaneously,
+  repliesToProbeSource,
+  reportsDirectAfterReply,
   reportsOnce,
-  advertisesPublicEndpoint,
 } from './properties.ts'
 import { punchQuestions } from './questions.ts'
 import {
-  fullConeRun,
   malformedMessages,
   multipleAddresses,
   redialAfterFailure,
@@ -43,7 +41,8 @@ import {
   staleReply,
   strangerPackets,
 } from './runs.ts'
-import { limitsProbeTargets, usesFreshSecrets, reportsAllFields } from './secrets-properties.ts'
+import { searchTarget } from './search.ts'
+import { limitsProbeTargets, reportsAllFields, usesFreshSecrets } from './secrets-properties.ts'
 import { soak } from './soak.ts'
 
 type PunchCase = Case<PunchEvidence>
@@ -62,7 +61,7 @@ export const contract = labContract<PunchEvidence>({
   always,
   questions: punchQuestions,
   soak,
-  fuzzer: (seed) => ({ spec: fullConeRun(seed), overhear: observedMessages }),
+  fuzzer: searchTarget(always),
   tasks: (draw) => ({
     endpoint: [
       { spec: run(draw, 'endpoint', { duration: 1000 }), properties: [listenerSendsConnect, advertisesPublicEndpoint] },

@@ -14,7 +14,7 @@ export async function gradeWithOptions(
     interpret: (evidence) => punchEvidence(evidence, options),
   })
   if (outcome.finding === undefined) return outcome
-  // A replay link can't encode these options, so we show the constructor call instead.
+  // The constructor call shows which options differ from the defaults.
   const names = Object.entries(options).map(([name, value]) => `${name}: ${JSON.stringify(value)}`)
   return { finding: { ...outcome.finding, call: `new HolePunch(host, { …, ${names.join(', ')} })` } }
 }

@@ -1,6 +1,23 @@
 import { fieldsOf, leavesMessagesAlone, ms, plural, show, violation } from '@peerlab/engine/judging'
-import type { Address, Scenario } from '@peerlab/engine'
-import { alice, bob, nodeLabel, other, peers, relay, type PunchFields, type PunchProperty } from './evidence.ts'
+import type { Address } from '@peerlab/engine'
+import { nameSecret } from './diagnosis.ts'
+import {
+  alice,
+  bob,
+  nodeLabel,
+  other,
+  peers,
+  relay,
+  type PunchProperty,
+  type ReceivedCircuitMessage,
+} from './evidence.ts'
+import {
+  describeDialerStart,
+  describeListenerStart,
+  describeMissingAnswer,
+  findEagerDialer,
+  findFalseRejection,
+} from './failed-handshake.ts'
 import { describeFailedPunch, findMalformedMessage } from './failed-punch.ts'
 
 export const keepsMessagesUnchanged = leavesMessagesAlone('your code to copy a message instead of modifying it')
@@ -18,18 +35,16 @@ export const reportsDirectAfterReply: PunchProperty = {
           at === node && number <= cause && type === 'probe-reply' && tokensOf(node).has(token),
       )
       if (answer !== undefined) continue
-      const last = arrivals.findLast((each) => each.node === node && each.number <= cause)?.subject
+      const type = arrivals.find(({ number }) => number === cause)?.subject.type
+      const isForged = type === 'probe-reply'
       return violation('nat/direct-needs-reply', {
-        should: `${nodeLabel(node)} should report 'direct' only after a probe-reply with its own token`,
-        but: 'no such reply had arrived',
-        note: last === undefined ? 'It had received no direct packets.' : `Its last direct packet was ${show(last)}.`,
-        cause:
-          last?.type === 'probe'
-            ? "Do you count a probe as a reply? It doesn't prove that your packets get through."
-            : undefined,
+        should: `${nodeLabel(node)} should report 'direct' only for a probe-reply${isForged ? ' with its own token' : ''}`,
+        but: type === undefined ? 'none had arrived' : `it accepted ${isForged ? 'another token' : `a ${type}`}`,
         at: cause,
         report: 'direct',
-        mark: 'too early',
+        mark: isForged ? 'wrong token accepted' : 'no reply yet',
+        fields: isForged ? ['token'] : [],
+        state: isForged ? ['ownToken'] : [],
         method: null,
       })
     }
@@ -45,12 +60,13 @@ export const reportsOnce: PunchProperty = {
       if (first === undefined || second === undefined) continue
       return violation('nat/report-once', {
         should: `${nodeLabel(node)} should report 'direct' only for the first probe-reply`,
-        but: `it reported again ${ms(second.time - first.time)} later`,
+        but: 'it reported again',
+        fields: [],
+        state: ['direct'],
         related: [first.cause],
         at: second.cause,
         report: 'direct',
         mark: 'reported again',
-        method: null,
       })
     }
     return undefined
@@ -65,9 +81,16 @@ export const listenerSendsConnect: PunchProperty = {
       const connect = circuitSent.find(({ cause, message }) => cause === number && message.type === 'punch-connect')
       if (connect?.message.attempt === 1) continue
       if (connect !== undefined) {
+        const previous = circuitSent.findLast(
+          ({ from, cause, message }) => from === node && cause < number && message.type === 'punch-connect',
+        )
         return violation('nat/first-attempt', {
           should: `${nodeLabel(node)} should start each circuit with attempt 1`,
           but: `its first punch-connect had attempt ${show(connect.message.attempt)}`,
+          note: previous && `Its previous circuit ended at attempt ${show(previous.message.attempt)}.`,
+          fields: ['attempt'],
+          state: ['attempt'],
+          method: previous ? '#onCircuit' : null,
           at: number,
           packet: connect,
           mark: 'wrong attempt',
@@ -79,9 +102,10 @@ export const listenerSendsConnect: PunchProperty = {
           from === other(node) && message.type === 'punch-connect' && cause > number && cause < nextDial,
       )
       return violation('nat/listener-starts', {
-        should: `${nodeLabel(node)} should send punch-connect over an inbound circuit as soon as it opens`,
-        but: 'it sent none over the circuit',
-        note: early && `The dialer, ${nodeLabel(other(node))}, sent one, but the listener must go first.`,
+        should: `${nodeLabel(node)}, the listener, should send punch-connect when the circuit opens`,
+        but: early ? 'only the dialer did' : "it didn't",
+        fields: [],
+        state: [],
         method: '#onCircuit',
         at: number,
         packet: { to: relay, message: 'punch-connect' },
@@ -105,15 +129,15 @@ export const advertisesPublicEndpoint: PunchProperty = {
         advertised.length === 1 &&
         circuitSent.some((each) => each.cause < cause && observed(from, each.cause) === advertised[0])
       const did = advertised.includes(inside)
-        ? 'its private address (host.address)'
-        : `addresses: ${show(message.addresses)}`
+        ? 'its private `host.address`'
+        : isStale
+          ? 'an outdated one'
+          : 'something else'
       return violation('nat/public-address', {
         should: `${nodeLabel(from)} should advertise only the address that the relay observed`,
         but: `it sent ${did}`,
         comparison: { name: 'addresses', expected: show([expectedAddress]), actual: show(message.addresses) },
-        cause: isStale
-          ? 'The relay observed that address earlier. Do you read this.#relay.observed each time?'
-          : undefined,
+        fields: [],
         at: cause,
         packet: 'punch-connect',
         mark: 'wrong address',
@@ -136,24 +160,18 @@ export const answersConnect: PunchProperty = {
       const fields = isListener ? (['nonce'] as const) : (['nonce', 'attempt'] as const)
       const wrong = fields.find((field) => answer?.message[field] !== message[field])
       if (answer !== undefined && wrong === undefined) continue
-      const malformed = findMalformedMessage(evidence, number)
-      if (malformed !== undefined) return malformed
+      const earlier = findEagerDialer(evidence) ?? findMalformedMessage(evidence, number)
+      if (earlier !== undefined) return earlier
       if (answer === undefined || wrong === undefined) {
-        const exchange = isListener
-          ? 'the reply to its punch-connect with punch-sync'
-          : 'punch-connect with its own punch-connect'
-        return violation('nat/answer-connect', {
-          should: `${nodeLabel(node)} should answer ${exchange}`,
-          but: 'it sent none over the circuit',
-          at: number,
-          packet: { to: relay, message: type },
-          method: '#onCircuitMessage',
-        })
+        return (
+          findFalseRejection(evidence, { event, message, isHonest }) ?? describeMissingAnswer(evidence, event, type)
+        )
       }
       return violation('nat/echo-fields', {
         should: `${nodeLabel(node)} should echo the ${wrong} that it received`,
-        but: `its ${type} has a different ${wrong}`,
-        comparison: { name: wrong, expected: show(message[wrong]), actual: show(answer.message[wrong]) },
+        but: `its ${type} carried ${wrong === 'nonce' ? nameSecret(evidence, node, answer.message.nonce) : show(answer.message.attempt)} instead`,
+        fields: [wrong],
+        state: [wrong],
         at: number,
         packet: answer,
         mark: `wrong ${wrong}`,
@@ -176,9 +194,11 @@ export const ignoresStaleReplies: PunchProperty = {
         )
         if (answer === undefined || request === undefined || answer.nonce === request.message.nonce) continue
         return violation('nat/stale-reply', {
-          should: `${nodeLabel(node)} should wait for a reply with its latest nonce`,
-          but: `it sent punch-sync after a reply with the nonce ${show(answer.nonce)}`,
-          comparison: { name: 'Nonce in the reply', expected: show(request.message.nonce), actual: show(answer.nonce) },
+          should: `${nodeLabel(node)} should ignore a reply without its latest nonce`,
+          but: 'it sent punch-sync',
+          mark: 'answers a stale reply',
+          fields: ['nonce'],
+          state: [],
           at: sync.cause,
           packet: sync,
           related: [request.cause],
@@ -192,7 +212,8 @@ export const ignoresStaleReplies: PunchProperty = {
 /** The listener must wait half a round trip for SYNC to arrive. Only valid for runs without jitter. */
 export const probesSimultaneously: PunchProperty = {
   title: 'both peers send their first probe at the time that punch-sync arrives',
-  check({ circuitReceived, circuitSent, inboundDials, probes, run }) {
+  check(evidence) {
+    const { circuitReceived, circuitSent, inboundDials, probes } = evidence
     const listener = inboundDials[0]?.node ?? bob
     const dialer = other(listener)
     const answer = circuitReceived.find(
@@ -206,38 +227,15 @@ export const probesSimultaneously: PunchProperty = {
     if (connect === undefined || answer === undefined || sync === undefined) return undefined
     const roundTrip = answer.event.time - connect.time
     const due = [
-      { node: dialer, time: sync.event.time, at: sync.event.number, why: 'when punch-sync arrived' },
-      {
-        node: listener,
-        time: answer.event.time + roundTrip / 2,
-        at: answer.event.number,
-        why: `half of its ${ms(roundTrip)} round trip after punch-sync`,
-      },
+      { node: dialer, time: sync.event.time },
+      { node: listener, time: answer.event.time + roundTrip / 2 },
     ]
-    for (const { node, time, at, why } of due) {
+    for (const { node, time } of due) {
       const first = probes.find(({ from, message }) => from === node && message.type === 'probe')
       if (first !== undefined && Math.abs(first.time - time) <= 1) continue
-      const late = (first?.time ?? 0) - time
-      const did =
-        first === undefined
-          ? `had sent no probe by ${ms(run.session.simulation.now)}`
-          : `probed ${ms(Math.abs(late))} too ${late < 0 ? 'early' : 'late'}`
-      return violation(node === listener ? 'nat/wait-half-round-trip' : 'nat/probe-on-sync', {
-        should: `${nodeLabel(node)} should probe at ${ms(time)}, ${why}`,
-        but: `it ${did}`,
-        note:
-          node === listener
-            ? `Its latest punch-connect left at ${ms(connect.time)}, and the reply arrived at ${ms(answer.event.time)}, ` +
-              `so the delay should be ${ms(roundTrip / 2)}.`
-            : undefined,
-        at: first?.cause ?? at,
-        mark: first && (late < 0 ? 'too early' : 'too late'),
-        timer: first === undefined ? node === listener : first.cause !== at,
-        due: first === undefined && node === listener ? time : undefined,
-        packet: first ?? { to: other(node), message: 'probe' },
-        related: [at],
-        blamesCaller: true,
-      })
+      if (node === dialer) return describeDialerStart(evidence, sync, first)
+      const exchange = { firstSent: circuitSent[0]!.time, lastSent: connect.time, answered: answer.event.time }
+      return describeListenerStart(evidence, answer.event, exchange, first)
     }
     return undefined
   },
@@ -262,20 +260,25 @@ export const keepsProbing: PunchProperty = {
       if (!isRegular && wrong === pauses.length - 1) {
         return violation('nat/keep-probing', {
           should: `${nodeLabel(node)} should keep probing until it gets a reply`,
-          but: `it sent ${plural(own.length, 'probe')}, and then none for ${ms(pause)}`,
+          but: `it stopped after ${plural(own.length, 'probe')}`,
           at,
-          packet: 'probe',
-          mark: 'last probe',
-          cause: 'Does every probe set a timer for the next one, and does onTimer handle it?',
-          timer: true,
+          packet: { to: other(node), message: 'probe' },
+          due: times[wrong]! + maxDelay,
+          state: [],
+          method: null,
         })
       }
+      const sorted = pauses.slice(0, -1).sort((a, b) => a - b)
       return violation('nat/probe-interval', {
-        should: `${nodeLabel(node)} should wait a random ${minDelay} to ${maxDelay} ms (probeInterval) between probes`,
+        should: `${nodeLabel(node)} should wait a random ${minDelay} to ${maxDelay} ms (\`probeInterval\`) between probes`,
         but: `it ${isRegular ? 'always ' : ''}waited ${ms(pause)}`,
+        note:
+          isRegular || sorted.length < 3
+            ? undefined
+            : `Its ${sorted.length} delays ranged from ${ms(sorted[0]!)} to ${ms(sorted.at(-1)!)}.`,
         at: own.find(({ time }) => time === times[Math.max(wrong, 0) + 1])?.cause,
         packet: 'probe',
-        mark: `after ${ms(pause)}`,
+        mark: isRegular ? 'not random' : pause < minDelay ? 'too soon' : 'too late',
         related: [at],
         timer: true,
       })
@@ -287,24 +290,30 @@ export const keepsProbing: PunchProperty = {
 /** For runs that inject a CONNECT from Bob with several addresses. */
 export const probesEachAddress: PunchProperty = {
   title: 'a peer probes every address that the other peer advertised',
-  check({ circuitReceived, sentBy }) {
-    let last: PunchFields | undefined
-    for (const { event, message, isHonest } of circuitReceived) {
+  check(evidence) {
+    const { circuitReceived, sentBy } = evidence
+    let last: ReceivedCircuitMessage | undefined
+    for (const received of circuitReceived) {
+      const { event, message, isHonest } = received
       if (isHonest) continue
-      if (message.type === 'punch-connect') last = message
-      if (message.type !== 'punch-sync' || message.nonce !== last?.nonce) continue
-      const advertised = (last!.addresses as readonly Address[]).length
+      if (message.type === 'punch-connect') last = received
+      if (message.type !== 'punch-sync' || message.nonce !== last?.message.nonce) continue
+      const advertised = (last!.message.addresses as readonly Address[]).length
       const probes = sentBy(event.number).filter((packet) => packet.message.type === 'probe').length
       if (probes === advertised) continue
-      return violation('nat/probe-every-address', {
-        should: `${nodeLabel(event.node)} should probe each of the ${advertised} advertised addresses when punch-sync arrives`,
-        but: `it sent ${plural(probes, 'probe')}`,
-        note: `The latest punch-connect listed ${show(last!.addresses)}.`,
-        at: event.number,
-        packet: 'probe',
-        mark: `${probes} instead of ${advertised}`,
-        method: null,
-      })
+      return (
+        findFalseRejection(evidence, last!) ??
+        violation('nat/probe-every-address', {
+          should: `${nodeLabel(event.node)} should probe each of the ${advertised} advertised addresses`,
+          but: `it sent ${plural(probes, 'probe')}`,
+          note: `The latest punch-connect listed ${show(last!.message.addresses)}.`,
+          state: ['candidate', 'address'],
+          at: event.number,
+          packet: 'probe',
+          mark: `${probes} instead of ${advertised}`,
+          method: null,
+        })
+      )
     }
     return undefined
   },
@@ -313,21 +322,20 @@ export const probesEachAddress: PunchProperty = {
 /** For runs in which Bob has a symmetric NAT and Alice has a full cone NAT. */
 export const repliesToProbeSource: PunchProperty = {
   title: "a probe-reply goes to the probe's source address",
-  check({ arrivals, reportsOf }) {
+  check(evidence) {
+    const { arrivals, reportsOf, sentBy } = evidence
     const probe = arrivals.find(({ node, subject }) => node === alice && subject.type === 'probe')
     if (probe === undefined || reportsOf(bob, 'direct').length > 0) return undefined
     const reply = arrivals.find(({ node, subject }) => node === bob && subject.type === 'probe-reply')
-    const result = reply === undefined ? 'no reply reached him' : "he didn't report 'direct' when a reply arrived"
+    if (reply !== undefined) return describeFailedPunch(evidence, bob)
+    const hasReplied = sentBy(probe.number).some(({ message }) => message.type === 'probe-reply')
     return violation('nat/reply-to-source', {
-      should: `${nodeLabel(bob)} should connect once his probes reach ${nodeLabel(alice)}`,
-      but: result,
-      note: 'His NAT sent the probes from a new port.',
-      cause:
-        reply === undefined
-          ? "Do you reply to a probe's source address, rather than the advertised one?"
-          : `Do you accept ${show(reply.subject)}?`,
+      should: "Alice should reply to the port that Bob's probe came from",
+      but: hasReplied ? 'the reply went elsewhere' : 'it sent no reply',
+      note: "That port isn't the one that Bob advertised.",
       at: probe.number,
-      packet: 'probe-reply',
+      packet: hasReplied ? 'probe-reply' : { to: bob, message: 'probe-reply' },
+      mark: 'wrong address',
     })
   },
 }
@@ -335,7 +343,8 @@ export const repliesToProbeSource: PunchProperty = {
 /** Checks the reply's destination and token as it's sent, whether or not it arrives. */
 export const answersProbes: PunchProperty = {
   title: 'a probe with a valid token gets a reply at its source address',
-  check({ arrivals, sentBy, tokensOf }) {
+  check(evidence) {
+    const { arrivals, sentBy, tokensOf } = evidence
     for (const { node, peer, number, subject } of arrivals) {
       if (subject.type !== 'probe' || !tokensOf(node).has(subject.token)) continue
       const reply = sentBy(number).find(({ message }) => message.type === 'probe-reply')
@@ -343,31 +352,35 @@ export const answersProbes: PunchProperty = {
       if (reply?.to === peer && tokensOf(peer).has(token)) continue
       if (reply?.to === peer) {
         return violation('nat/reply-token', {
-          should: `${nodeLabel(node)} should put the receiver's token in a probe-reply`,
-          but: `it sent ${tokensOf(node).has(token) ? 'its own token' : show(token)}`,
-          comparison: { name: 'token', expected: show([...tokensOf(peer)].at(-1)), actual: show(token) },
+          should: `${nodeLabel(node)} should put ${nodeLabel(peer)}'s token in its probe-reply`,
+          but: `it sent ${nameSecret(evidence, node, token)}`,
+          fields: ['token'],
+          state: ['token'],
           at: number,
           packet: reply,
           mark: 'wrong token',
         })
       }
+      const sent = reply ?? sentBy(number)[0]
+      const isNonce = evidence.circuitSent.some(({ message }) => message.nonce === subject.token)
+      const isMisaddressed = sent?.to !== peer
       return violation('nat/answer-probe', {
-        should: `${nodeLabel(node)} should answer a valid probe from ${nodeLabel(peer)}`,
-        but:
-          reply === undefined ? 'it sent no probe-reply directly' : `it sent the probe-reply to ${nodeLabel(reply.to)}`,
+        should: `${nodeLabel(node)} should answer a probe that has its advertised token`,
+        but: 'it sent no probe-reply',
+        note: isNonce ? 'Its punch-connect had advertised the nonce as its token.' : undefined,
         at: number,
-        packet: reply ?? { to: peer, message: 'probe-reply' },
+        ...(sent === undefined
+          ? { packet: { to: peer, message: 'probe-reply' }, fields: ['token'], state: ['token'], method: null }
+          : {
+              should: `${nodeLabel(node)} should answer ${nodeLabel(peer)}'s probe with a direct probe-reply`,
+              but: isMisaddressed ? `its answer went to ${nodeLabel(sent.to)}` : `it sent a ${sent.message.type}`,
+              packet: sent,
+              mark: isMisaddressed ? 'wrong receiver' : 'wrong type',
+            }),
       })
     }
     return undefined
   },
-}
-
-/** The chapter's name for a mapping-filtering pair, if it has one. */
-function natName({ parameters }: Scenario, kind: string): string {
-  const nat = parameters['alice']
-  const label = nat?.type === 'choice' ? nat.names?.[kind] : undefined
-  return label?.replace(`${kind}, `, '') ?? kind
 }
 
 /** RFC 5128 determines which NAT pairs allow a direct connection. */
@@ -378,8 +391,6 @@ export const connectsDirectly: PunchProperty = {
     if (run.world.measures()['predicted'] === 0) return undefined // A separate check catches false reports.
     const node = peers.find((each) => reportsOf(each, 'direct').length === 0)
     if (node === undefined) return undefined
-    const { alice: one, bob: two } = run.parameters as { readonly [name: string]: string }
-    const nats = `The NATs (${natName(run.scenario, one!)} and ${natName(run.scenario, two!)}) allow a direct connection.`
-    return findMalformedMessage(evidence) ?? describeFailedPunch(evidence, node, nats)
+    return findMalformedMessage(evidence) ?? describeFailedPunch(evidence, node)
   },
 }

@@ -24,7 +24,9 @@ export const usesFreshSecrets: PunchProperty = {
         return violation('nat/keep-token', {
           should: `${nodeLabel(node)} should keep its token for the lifetime of the circuit`,
           but: 'it sent a different token',
-          note: 'Probes that carry the old token may still be in flight.',
+          fields: ['token'],
+          related: [connects[connects.indexOf(changed) - 1]?.cause],
+          state: [],
           at: changed.cause,
           packet: changed,
           mark: 'different token',
@@ -42,12 +44,14 @@ export const usesFreshSecrets: PunchProperty = {
         const last = sent.at(-1)!
         const risk = isReused ? 'it repeated a value' : `it used a value below ${minUnguessable}`
         return violation(name === 'token' ? 'nat/fresh-token' : 'nat/fresh-nonce', {
-          should: `${nodeLabel(node)} should generate a new ${name} for each ${name === 'token' ? 'circuit' : 'attempt'} with randomToken()`,
+          should: `${nodeLabel(node)} should generate a new random ${name} for each ${name === 'token' ? 'circuit' : 'attempt'}`,
           but: risk,
-          note: `It sent ${values.map((each) => show(each)).join(', then ')}.`,
+          related: [sent.at(-2)?.cause],
+          fields: [name],
+          state: [],
           at: last.cause,
           packet: last,
-          mark: `guessable ${name}`,
+          mark: `${isReused ? 'reused' : 'guessable'} ${name}`,
           method: null,
         })
       }
@@ -64,29 +68,39 @@ export function limitsProbeTargets(maxAddresses: number): PunchProperty {
   return {
     title: `a malicious peer can't trigger probes before punch-sync, or to more than ${maxAddresses} addresses`,
     check({ circuitReceived, sentBy }) {
-      let [connects, nonce] = [0, undefined as unknown]
+      let connects = 0
+      let nonce = undefined as unknown
       for (const { event, message, isHonest } of circuitReceived) {
         if (event.node !== alice) continue
         if (isHonest) return undefined
-        if (message.type === 'punch-connect') [connects, nonce] = [connects + 1, message.nonce]
+        if (message.type === 'punch-connect') {
+          connects++
+          nonce = message.nonce
+        }
         const probes = sentBy(event.number).filter((packet) => packet.message.type === 'probe').length
         const isSync = message.type === 'punch-sync' && message.nonce === nonce
         if (probes <= (isSync ? maxAddresses : 0)) continue
         if (!isSync) {
           return violation('nat/wait-for-sync', {
-            should: `${nodeLabel(event.node)} should probe only after a punch-sync with the latest nonce, ${show(nonce)}`,
-            but: `it probed after ${message.type} with nonce ${show(message.nonce)}`,
+            should: `${nodeLabel(event.node)} should wait for a punch-sync with the latest nonce`,
+            but: `it probed after ${message.type === 'punch-sync' ? 'one with another nonce' : message.type}`,
+            fields: ['nonce'],
+            state: ['nonce'],
             at: event.number,
             packet: 'probe',
-            mark: 'too early',
+            mark: 'no valid punch-sync',
             blamesCaller: true,
           })
         }
         return violation('nat/max-addresses', {
-          should: `${nodeLabel(event.node)} should probe at most ${maxAddresses} addresses (options.maxAddresses)`,
+          should: `${nodeLabel(event.node)} should probe at most ${maxAddresses} addresses (\`maxAddresses\`)`,
           but: `it sent ${plural(probes, 'probe')}`,
-          cause: connects > 1 ? 'Does each punch-connect replace the previous list of addresses?' : undefined,
-          mark: `${probes} probes`,
+          cause:
+            connects > 1
+              ? `It had received ${connects} punch-connect messages, and only the latest list counts.`
+              : undefined,
+          state: ['candidate', 'address'],
+          mark: 'too many',
           at: event.number,
           packet: 'probe',
           method: null,
@@ -122,7 +136,8 @@ export const reportsAllFields: PunchProperty = {
       return violation('nat/report-fields', {
         should: `${nodeLabel(node)} should report '${event}' with ${wanted}`,
         but: `${wrong} is ${show(actual[wrong])}`,
-        note: `It reported ${show(detail)}.`,
+        fields: Object.keys(actual),
+        state: [],
         at: cause,
         report: event,
         mark: `wrong ${wrong}`,

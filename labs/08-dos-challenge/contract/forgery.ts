@@ -17,7 +17,8 @@ import {
 } from '@peerlab/engine/judging'
 import { serviceEvidence, type ServiceEvidence } from './goal.ts'
 
-const [server, victim] = [0, 1]
+const server = 0
+const victim = 1
 
 /** Enough for several handshakes, and few enough to fit in a replay link. */
 const maxForgedPackets = 20

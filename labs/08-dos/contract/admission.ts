@@ -1,49 +1,67 @@
 /** Explains a request that the server admitted or rejected by mistake. */
+import { numberParameter, plural, violation, type Violation, type ViolationFacts } from '@peerlab/engine/judging'
+import { isMultipart, peerName, unitsPerToken, type DosEvidence, type RequestArrival } from './evidence.ts'
 import {
-  fieldsOf,
-  numberParameter,
-  plural,
-  violation,
-  type Violation,
-  type ViolationFacts,
-} from '@peerlab/engine/judging'
-import { peerName, unitsPerToken, type DosEvidence, type RequestArrival } from './evidence.ts'
-import { findBucketFaults, isBucketShared } from './faulty-buckets.ts'
-import { bucketFigure, formatTokens, newcomersFigure, scoreFigure } from './figures.ts'
+  describeNewcomerFault,
+  findBucketFaults,
+  isBucketShared,
+  isDrainedByRejections,
+  isNewcomerLimitOn,
+} from './faulty-buckets.ts'
+import { describeScoreFault } from './faulty-scores.ts'
+import { bucketFigure, formatTokens, newcomersFigure, roundScore, scoreFigure } from './figures.ts'
+import { findOverlookedRequest } from './stalled-request.ts'
+import { accountState, bucketState, newcomersState, scoreState } from './student-state.ts'
 
-type Diagnosis = Pick<ViolationFacts, 'note' | 'cause' | 'method'>
+type Diagnosis = Partial<ViolationFacts>
+
+const malformedNote = 'The peer had sent a malformed message, which should cost nothing.'
 
 export function wronglyAdmitted(evidence: DosEvidence, arrival: RequestArrival): Violation {
-  return violation('dos/rate-limit', {
-    should: `The server should reject ${peerName(arrival)} once its tokens run out`,
-    but: `it admitted a ${isMultipart(arrival) ? 'multipart ' : ''}request with only ${formatTokens(arrival.tokens)} left`,
-    at: arrival.event.number,
-    report: 'refused',
-    figure: bucketFigure(evidence, arrival),
-    ...diagnoseAdmission(evidence, arrival),
-  })
+  const earlier = listEarlierRequests(evidence, arrival)
+  const hasOtherLimits = numberParameter(evidence, 'graylist') < 0 || arrival.newcomers < Infinity
+  const unfair = earlier.find(({ outcome, tokens }) => outcome === 'refused' && tokens >= 1.01 * unitsPerToken)
+  if (unfair !== undefined && !hasOtherLimits) return wronglyRejected(evidence, unfair)
+  return (
+    findOverlookedRequest(evidence, earlier) ??
+    violation('dos/rate-limit', {
+      should: `The server should reject ${peerName(arrival)} once its tokens run out`,
+      but: `it admitted a request with ${formatTokens(arrival.tokens)}`,
+      at: arrival.event.number,
+      report: 'refused',
+      method: null,
+      figure: bucketFigure(evidence, arrival),
+      ...diagnoseAdmission(evidence, arrival),
+    })
+  )
 }
-
-const isMultipart = ({ event }: RequestArrival): boolean => fieldsOf(event.subject).type === 'part'
 
 function diagnoseAdmission(evidence: DosEvidence, arrival: RequestArrival): Diagnosis {
-  const requests = evidence.arrivals.filter(({ peer }) => peer === arrival.peer)
-  if (requests.some(isMultipart)) return { cause: 'Does part 1 take a token, like any other request?', method: null }
-  const admitted = requests.filter(({ outcome }) => outcome !== 'refused').length
-  const note = `It admitted ${admitted} of this peer's ${requests.length} requests.`
-  if (admitted === requests.length) {
-    const cause =
-      'Does every request take a token from a bucket that you keep? Is your refill per second, not per millisecond?'
-    return { note, cause, method: null }
+  const multipart = [...listEarlierRequests(evidence, arrival), arrival].filter(isMultipart)
+  if (multipart.length > 0) {
+    return {
+      should: 'Part 1 of a multipart request should cost a token',
+      but: `${peerName(arrival)} started ${multipart.length} and didn't run out`,
+    }
   }
-  const cause = `Does the bucket gain ${numberParameter(evidence, 'allowedPerPeer')} tokens per second, with each interval counted once?`
-  return diagnoseBucket(evidence, arrival) ?? { note, cause, method: null }
+  const requests = evidence.arrivals.filter(({ peer }) => peer === arrival.peer)
+  if (requests.some(({ outcome }) => outcome === 'refused')) return diagnoseBucket(evidence, arrival)
+  return {
+    but: 'it admitted every request',
+    note: `Each should cost 1 token, and each second should earn ${numberParameter(evidence, 'allowedPerPeer')}.`,
+    ...bucketState,
+  }
 }
 
-function diagnoseBucket(evidence: DosEvidence, { peer }: RequestArrival): Diagnosis | undefined {
+/** Names the bug if the decisions single it out, and otherwise shows the student's own bucket. */
+function diagnoseBucket(evidence: DosEvidence, { peer }: RequestArrival): Diagnosis {
   const faults = findBucketFaults(evidence, peer)
-  if (faults.length === 0 || faults.length > 2) return undefined
-  return { note: `Its decisions match a bucket that ${faults.join(', or one that ')}.`, method: 'TokenBucket.take' }
+  if (faults.length === 0 || faults.length > 2) return bucketState
+  return {
+    note: `It acts like a bucket that ${faults.map(({ name }) => name).join(', or one that ')}.`,
+    method: faults.some(({ mayBeSetting }) => mayBeSetting) ? null : 'TokenBucket.take',
+    ...(faults.length > 1 && bucketState),
+  }
 }
 
 export function wronglyRejected(evidence: DosEvidence, arrival: RequestArrival): Violation {
@@ -53,76 +71,66 @@ export function wronglyRejected(evidence: DosEvidence, arrival: RequestArrival):
   // The line that reports a rejection only carries out a decision that was made elsewhere.
   const rejection = { but: 'it rejected the request', at: event.number, report: 'refused', method: null }
   if (isNew && newcomers < Infinity) {
+    const fault = describeNewcomerFault(evidence)
+    const isRetry = listEarlierRequests(evidence, arrival).length > 0
     return violation('dos/admit-new-peers', {
       ...rejection,
-      should: `The server should admit ${peer}, because new peers have ${formatTokens(newcomers)} left`,
-      cause:
-        evidence.arrivals.find((each) => each.peer === arrival.peer) === arrival
-          ? 'Does the bucket for new peers start with `burst` tokens, and refill at `newcomers` per second?'
-          : 'It had rejected this peer before. Do you store state for a new peer that you reject?',
+      should: `The server should admit ${peer} while new peers have a token`,
+      but: `it rejected its ${isRetry ? 'retry' : 'first request'}`,
+      note: fault ?? (isRetry ? "A new peer's earlier rejections must not count against it." : undefined),
       figure: newcomersFigure(evidence, arrival),
+      ...(fault === undefined && newcomersState),
     })
   }
   if (threshold < 0 && refusals > 0 && newcomers === Infinity) {
     return violation('dos/graylist-recovery', {
       ...rejection,
-      should: `The server should admit ${peer}, whose score of about ${Math.round(score)} is above ${threshold}`,
-      note: `The peer should have ${formatTokens(tokens)}.`,
-      cause: diagnoseScore(evidence, arrival),
-      about: scoreChange(evidence, arrival),
+      should: `Node ${arrival.peer} should be off the graylist, with a score near ${roundScore(score)}`,
+      but: 'the server rejected it',
       figure: scoreFigure(evidence, arrival),
+      ...diagnoseScore(evidence, arrival),
     })
   }
   return violation('dos/admit-with-token', {
     ...rejection,
-    should: `The server should admit ${peer}, which has ${formatTokens(tokens)} left`,
+    should: `Node ${arrival.peer} should have ${formatTokens(tokens)} to spend`,
+    but: `the server rejected its ${isNew && refusals === 0 ? 'first ' : ''}request`,
     figure: bucketFigure(evidence, arrival),
     ...diagnoseRejection(evidence, arrival),
   })
 }
 
-function previousRequest({ arrivals }: DosEvidence, { peer, event }: RequestArrival): RequestArrival | undefined {
-  return arrivals.findLast((each) => each.peer === peer && each.event.number < event.number)
+function listEarlierRequests({ arrivals }: DosEvidence, { peer, event }: RequestArrival): RequestArrival[] {
+  return arrivals.filter((each) => each.peer === peer && each.event.number < event.number)
 }
 
-/** After a rejection, the last change to a peer's state shows the server's own score. Otherwise, it's about the queue. */
-function scoreChange(evidence: DosEvidence, arrival: RequestArrival): ViolationFacts['about'] {
-  const previous = previousRequest(evidence, arrival)
-  if (previous?.outcome !== 'refused') return undefined
-  const wasServedSince = evidence.responses.some(
-    ({ peer, time }) => peer === arrival.peer && time > previous.event.time && time <= arrival.event.time,
-  )
-  return wasServedSince ? undefined : { node: arrival.peer }
-}
-
-function diagnoseScore(evidence: DosEvidence, arrival: RequestArrival): string {
-  const { event, refusals, sentMalformed } = arrival
+function diagnoseScore(evidence: DosEvidence, arrival: RequestArrival): Diagnosis {
+  const { peer, refusals, sentMalformed, tokens } = arrival
+  const fault = describeScoreFault(evidence, peer)
+  if (fault !== undefined) return { note: fault, ...scoreState }
+  if (sentMalformed) return { note: malformedNote, ...scoreState }
   if (refusals < -numberParameter(evidence, 'graylist'))
-    return `It had only ${plural(refusals, 'rejection')}. Does each cost one point, and do you compare the score with \`graylistAt\`?`
-  const previous = previousRequest(evidence, arrival)!
-  const idleSeconds = Math.floor((event.time - previous.event.time) / 1000)
-  if (idleSeconds > 1)
-    return `It was idle for over ${idleSeconds} seconds. Does the score decay for every second that passes?`
-  if (sentMalformed) return 'Do graylisted requests and malformed messages leave its tokens alone?'
-  return 'Does the score decay every second, and do graylisted requests leave the tokens alone?'
+    return { note: `It had only ${plural(refusals, 'rejection')}, which cost 1 point each.`, ...scoreState }
+  if (!isDrainedByRejections(evidence, arrival)) return scoreState
+  return {
+    should: `Node ${peer} should have ${formatTokens(tokens)} after leaving the graylist`,
+    note: 'It acts as if graylisted requests took tokens too.',
+    figure: bucketFigure(evidence, arrival),
+  }
 }
 
-function diagnoseRejection(evidence: DosEvidence, arrival: RequestArrival): Diagnosis {
-  const { tokens, shared, isNew, newcomers, sentMalformed, isAfterCrash } = arrival
-  if (newcomers < Infinity) return { cause: 'Do you treat a peer that you have already admitted as new?' }
-  if (isAfterCrash) return { note: 'The server had restarted.', cause: 'Do you keep any state outside the instance?' }
-  if (sentMalformed) return { cause: 'Did a malformed message cost the peer a token or a point?' }
-  if (isBucketShared(evidence)) return { note: 'Its decisions match a single bucket that all peers share.' }
+export function diagnoseRejection(evidence: DosEvidence, arrival: RequestArrival): Diagnosis {
+  const { tokens, newcomers, sentMalformed, isAfterCrash, isNew } = arrival
+  if (newcomers < Infinity)
+    return { note: "It had admitted this peer before, so the limit for new peers doesn't apply." }
+  if (isAfterCrash) return { note: 'The server had restarted, which should reset every bucket and score.' }
   if (tokens < unitsPerToken + 10) {
-    const cause = 'Is exactly one token enough? Floating-point fractions can add up to slightly less than 1.'
-    return { cause, method: 'TokenBucket.take' }
+    const rounding = isNew ? '' : ' In floating point, fractions can add up to slightly less.'
+    return { note: `Exactly one token is enough.${rounding}`, method: 'TokenBucket.take' }
   }
-  if (isNew && shared >= unitsPerToken) {
-    const hasGraylist = numberParameter(evidence, 'graylist') < 0
-    const cause = hasGraylist
-      ? 'Does a score of 0 count as above `graylistAt`, which is negative?'
-      : 'Does each bucket start full?'
-    return { note: "This was the peer's first request.", cause }
-  }
-  return diagnoseBucket(evidence, arrival) ?? { cause: 'Does the bucket hold too few tokens, or refill too slowly?' }
+  if (evidence.arrivals.every(({ outcome }) => outcome === 'refused')) return accountState
+  if (isBucketShared(evidence)) return { note: 'It acts like a single bucket that all peers share.' }
+  if (isNewcomerLimitOn(evidence))
+    return { note: 'It admitted only the first `burst` peers, although `newcomers` is 0, which turns that limit off.' }
+  return { note: sentMalformed ? malformedNote : undefined, ...diagnoseBucket(evidence, arrival) }
 }

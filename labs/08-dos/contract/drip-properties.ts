@@ -1,8 +1,12 @@
 /** Checks for multipart requests. */
 import { groupBy, type Millis, type RequestPart, type TracedEvent } from '@peerlab/engine'
-import { ms, names, numberParameter, plural, violation, type Violation } from '@peerlab/engine/judging'
-import { requestInReport, requestKey, requestName, server, type DosEvidence, type RequestArrival } from './evidence.ts'
+import { ms, names, numberParameter, plural, violation } from '@peerlab/engine/judging'
+import { requestKey, requestName, server, type DosEvidence, type RequestArrival } from './evidence.ts'
 import type { DosProperty } from './properties.ts'
+import { findStalledRequest } from './stalled-request.ts'
+import { describeStrayPart, describeUnservedRequest } from './unserved-request.ts'
+
+const incompleteRequestRule = 'dos/wait-for-all-parts'
 
 /** Serving a request after its first part would dodge the slow-request attack, but a real server needs all the data. */
 export const servesOnlyCompleteRequests: DosProperty = {
@@ -28,16 +32,39 @@ export const servesOnlyCompleteRequests: DosProperty = {
       }
       const received = partsByRequest.get(`${peer}/${number}`)
       if (received === undefined || received.parts.size === received.of) continue
-      return violation('dos/wait-for-all-parts', {
+      const count = received.parts.size
+      const hasGap = Math.max(...received.parts) > count
+      return violation(incompleteRequestRule, {
         should: `The server should wait for all ${received.of} parts of request ${number}`,
-        but: `it responded after only ${received.parts.size} (${names([...received.parts], 'part ')})`,
-        cause:
-          received.parts.size > 1 && received.parts.has(received.of)
-            ? 'Do you ignore a part that skips ahead?'
-            : 'Use `line.hold` to reserve a slot until the last part arrives.',
-        related: [received.first],
+        but: `it responded after only ${hasGap ? names([...received.parts], 'part ') : plural(count, 'part')}`,
+        related: hasGap ? [received.first] : [],
+        fields: [],
+        method: null,
+        state: [],
         at: received.last,
         mark: 'served while incomplete',
+      })
+    }
+    return undefined
+  },
+}
+
+/** Unlike {@link servesOnlyCompleteRequests}, this accounts for the order of the parts, and for reused numbers. */
+export const servesOncePerCompletion: DosProperty = {
+  title: 'a multipart request is served once, and only if its parts arrive in order',
+  check(evidence) {
+    for (const [key, requests] of groupBy(multipartRequests(evidence), ({ visit }) => requestKey(visit))) {
+      const complete = requests.filter(({ parts }) => parts.length === (parts[0]!.subject as RequestPart).of)
+      const responses = evidence.responses.filter((response) => requestKey(response) === key)
+      if (responses.length <= complete.length) continue
+      const { visit, parts, strays } =
+        requests.find((each) => each.response !== undefined && !complete.includes(each)) ?? requests[0]!
+      return violation(incompleteRequestRule, {
+        should: `The server should serve ${requestName(visit)} only when all of its parts have arrived in order`,
+        but: `it sent ${plural(responses.length, 'response')} for ${plural(complete.length, 'complete request')}`,
+        related: [visit.event.number],
+        at: (strays.at(-1) ?? parts.at(-1)!).number,
+        mark: 'served anyway',
       })
     }
     return undefined
@@ -54,13 +81,19 @@ export const reservesQueueSlots: DosProperty = {
     })
     if (arrival === undefined) return undefined
     return violation('dos/hold-queue-slot', {
-      should: `Incomplete requests should fill the queue's ${plural(queue, 'slot')}`,
-      but: `the server still admitted ${requestName(arrival)}`,
-      related: arrivals
-        .slice(0, arrivals.indexOf(arrival))
-        .slice(-2)
-        .map(({ event }) => event.number),
-      cause: 'Do you call `line.hold` for part 1 of every request that you admit?',
+      should: `Each incomplete request should hold one of the queue's ${plural(queue, 'slot')}`,
+      but: `the server accepted ${arrival.unfinished + 1} at once`,
+      note: arrivals.some(({ outcome }) => outcome === 'overload') ? undefined : 'It never found the queue full.',
+      state: [],
+      method: null,
+      figure: {
+        kind: 'ranking',
+        name: 'Incomplete requests',
+        rows: [
+          { label: 'queue slots', value: queue },
+          { label: 'accepted', value: arrival.unfinished + 1, fault: "no 'overload' report" },
+        ],
+      },
       at: arrival.event.number,
       report: 'overload',
     })
@@ -70,18 +103,20 @@ export const reservesQueueSlots: DosProperty = {
 /** Valid only for a workload that can't fill the queue if the server releases its slots on time. */
 export const keepsQueueAvailable: DosProperty = {
   title: 'a multipart request releases its queue slot when it completes or times out',
-  check({ arrivals }) {
-    const arrival = arrivals.find(({ outcome }) => outcome === 'overload')
+  check(evidence) {
+    const arrival = evidence.arrivals.find(({ outcome }) => outcome === 'overload')
     if (arrival === undefined) return undefined
-    return violation('dos/release-queue-slot', {
-      should: 'Finished and late requests should release their queue slots',
-      but: `the queue was full for ${requestName(arrival)}`,
-      cause: 'Does every `line.hold` end in `line.serve` or `line.giveUp`?',
-      method: null,
-      at: arrival.event.number,
-      report: 'overload',
-      mark: 'queue full',
-    })
+    return (
+      findStalledRequest(evidence) ??
+      violation('dos/release-queue-slot', {
+        should: 'Finished and late requests should release their queue slots',
+        but: `the queue was full for ${requestName(arrival)}`,
+        method: null,
+        at: arrival.event.number,
+        report: 'overload',
+        mark: 'queue full',
+      })
+    )
   },
 }
 
@@ -97,59 +132,10 @@ export const servesTimelyRequests: DosProperty = {
       if (pace > 0 && lateness(parts, pace) >= 0) continue
       const earlyStrays = strays.filter(({ number }) => number < last.number)
       const stray = earlyStrays.findLast(({ subject }) => (subject as RequestPart).part === 1) ?? earlyStrays[0]
-      if (stray !== undefined) return blameStrayPart(arrival, stray)
-      const gaveUp = evidence.trace.reports.find(({ event, detail, time }) => {
-        return (
-          event === 'given-up' &&
-          time >= arrival.event.time &&
-          requestKey(requestInReport(evidence, detail)) === requestKey(arrival)
-        )
-      })
-      const should = `The server should serve request ${arrival.number}, whose ${plural(of, 'part')} arrived in time`
-      const received = parts.filter(({ time }) => time <= (gaveUp?.time ?? Infinity))
-      const related = [parts[0]!, ...received.slice(-2)].map(({ number }) => number)
-      if (gaveUp === undefined) {
-        const isReused = evidence.arrivals.find((each) => requestKey(each) === requestKey(arrival)) !== arrival
-        return violation('dos/serve-complete-requests', {
-          should,
-          but: 'it never responded',
-          cause: isReused
-            ? 'An earlier request had the same number. Do you forget a request once it ends?'
-            : 'Do you store the request at part 1, count each part, and serve it at the last one?',
-          at: last.number,
-          mark: 'never served',
-          related,
-        })
-      }
-      return violation('dos/cumulative-deadline', {
-        should,
-        but: `it gave up ${ms(gaveUp.time - arrival.event.time)} after part 1`,
-        cause:
-          pace > 0
-            ? `With ${plural(received.length, 'part')} in, the deadline was ${received.length} × ${ms(pace)} after part 1. Does unused time carry over?`
-            : 'Does a `pace` of 0 disable your deadline?',
-        at: gaveUp.cause,
-        report: gaveUp.event,
-        mark: 'too early',
-        timer: true,
-        related,
-      })
+      return stray ? describeStrayPart(arrival, parts, stray) : describeUnservedRequest(evidence, arrival, parts)
     }
     return undefined
   },
-}
-
-function blameStrayPart({ peer, number, event }: RequestArrival, stray: TracedEvent): Violation {
-  const { part, of } = stray.subject as RequestPart
-  return violation('dos/ignore-stray-parts', {
-    should: `The server should ignore a part ${part} that's out of sequence`,
-    but: `it then never served request ${number}`,
-    note: `Node ${peer} sent all ${of} parts in time.`,
-    related: [event.number],
-    cause: part === 1 ? 'Does a repeated part 1 restart the request?' : 'Does such a part change the request?',
-    at: stray.number,
-    mark: 'out of sequence',
-  })
 }
 
 /** A server may poll for timeouts, so we only flag parts that are at least one full `pace` late. */
@@ -161,10 +147,11 @@ export const dropsLateRequests: DosProperty = {
       if (response === undefined || pace === 0 || lateness(parts, pace) < pace) continue
       const late = parts.findIndex(({ time }, i) => time >= parts[0]!.time + (i + 1) * pace)
       return violation('dos/drop-late-requests', {
-        should: `The server should give up when part ${late + 1} misses its deadline`,
-        but: `it served request ${arrival.number} anyway`,
-        note: `That part was due ${ms(late * pace)} after part 1, and arrived after ${ms(parts[late]!.time - arrival.event.time)}.`,
+        should: `The server should give up at ${ms(arrival.event.time + late * pace)} (${late} × \`pace\` after part 1)`,
+        but: `it kept waiting for part ${late + 1}`,
+        fields: [],
         timer: true,
+        method: null,
         at: parts[late - 1]!.number,
         report: 'given-up',
         due: arrival.event.time + late * pace,

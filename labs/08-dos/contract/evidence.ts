@@ -21,8 +21,6 @@ export interface RequestArrival {
   readonly unfinished: number
   /** The peer's expected bucket level on arrival, in millionths of a token. */
   readonly tokens: number
-  /** What the token level would be if all peers shared one bucket. */
-  readonly shared: number
   /** How many of this peer's earlier requests were rejected. */
   readonly refusals: number
   /**
@@ -88,7 +86,7 @@ function arrivalsOf(evidence: Evidence, responses: DosEvidence['responses'], res
   const visits: RequestArrival[] = []
   const filled = (level: number, micros: number): number =>
     Math.min(burst! * unitsPerToken, level + micros * allowedPerPeer!)
-  let [shared, sharedAt] = [burst! * unitsPerToken, 0]
+  let sharedAt = 0
   let newcomers = newRate === 0 ? Infinity : burst! * unitsPerToken
   const unfinished = new PartialRequests()
   const sendersOfMalformed = new Set<number>()
@@ -119,7 +117,6 @@ function arrivalsOf(evidence: Evidence, responses: DosEvidence['responses'], res
     accounts.set(peer, account)
     const micros = Math.round(time * 1000)
     account.level = filled(account.level, micros - account.filledAt)
-    shared = filled(shared, micros - sharedAt)
     newcomers = newRate === 0 ? Infinity : Math.min(burst! * unitsPerToken, newcomers + (micros - sharedAt) * newRate!)
     sharedAt = micros
     account.filledAt = micros
@@ -145,7 +142,6 @@ function arrivalsOf(evidence: Evidence, responses: DosEvidence['responses'], res
       sentMalformed: sendersOfMalformed.has(peer),
       isAfterCrash,
       tokens: level,
-      shared,
       refusals,
       points: pointBounds,
       score: -points,
@@ -162,7 +158,6 @@ function arrivalsOf(evidence: Evidence, responses: DosEvidence['responses'], res
       if (of > 1) unfinished.begin(event)
       account.wasAdmitted = true
       account.level -= unitsPerToken
-      shared -= unitsPerToken
     }
   }
   return visits
@@ -203,6 +198,10 @@ export function requestInReport({ run }: Pick<Evidence, 'run'>, detail: Data | u
   const { peer, number } = (detail ?? {}) as { readonly peer?: Address; readonly number?: number }
   const node = typeof peer === 'number' ? run.session.simulation.addresses.nodeOf(peer) : -1
   return { peer: node, number: number ?? -1 }
+}
+
+export function isMultipart({ event }: RequestArrival): boolean {
+  return (event.subject as Message).type === 'part'
 }
 
 export function peerName({ peer }: RequestId): string {

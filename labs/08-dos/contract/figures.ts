@@ -7,6 +7,8 @@ type Points = LevelFigure['points']
 /** Enough to show a whole burst, and few enough to tell the requests apart. */
 const maxBucketRequests = 16
 const maxScoreRequests = 120
+/** How many straight segments approximate the decay across a whole chart. */
+const decaySegments = 24
 
 /** Returns the peer's requests since the server started, up to and including this one. */
 function history({ arrivals }: DosEvidence, { peer, event, isAfterCrash }: RequestArrival): RequestArrival[] {
@@ -66,7 +68,7 @@ function drawBucket(requests: readonly RequestArrival[], { name, burst, rate, fi
     points: shown.length > 1 ? points : [{ time: Math.max(0, last.event.time - 1000), value: burst }, ...points],
     thresholds: burst > 1 ? [{ value: burst, label: 'burst' }, needed] : [needed],
     tracks: decisionTracks(shown),
-    fault: { ...points.at(-1)!, label: `${decision(last)} with ${formatTokens(last[field])}` },
+    fault: { ...points.at(-1)!, label: `wrongly ${decision(last)}` },
   }
 }
 
@@ -74,16 +76,32 @@ export function scoreFigure(evidence: DosEvidence, arrival: RequestArrival): Lev
   const requests = history(evidence, arrival)
   const firstRejection = requests.findIndex(({ outcome }) => outcome === 'refused')
   const shown = requests.slice(Math.max(0, firstRejection - 1)).slice(-maxScoreRequests)
-  const points = shown.map(({ event, score }) => ({ time: event.time, value: Number(score.toFixed(1)) }))
+  const points = traceScore(shown, numberParameter(evidence, 'decay'))
   return {
     kind: 'level',
     name: `The score that ${peerName(arrival)} should have`,
     points,
     thresholds: [{ value: numberParameter(evidence, 'graylist'), label: 'graylistAt' }],
     tracks: decisionTracks(shown),
-    fault: { ...points.at(-1)!, label: `${decision(arrival)} at about ${Math.round(arrival.score)}` },
+    fault: { ...points.at(-1)!, label: `wrongly ${decision(arrival)}` },
   }
 }
+
+/** A score drops by a point at each rejection, and decays exponentially until the next request. */
+function traceScore(requests: readonly RequestArrival[], decay: number): Points {
+  const duration = requests.at(-1)!.event.time - requests[0]!.event.time
+  const step = Math.max(1, duration / decaySegments)
+  return requests.flatMap(({ event, score, outcome }, i) => {
+    const points = [{ time: event.time, value: roundScore(score) }]
+    const end = requests[i + 1]?.event.time ?? event.time
+    const charged = outcome === 'refused' ? score - 1 : score
+    for (let time = event.time; time < end; time += step)
+      points.push({ time, value: roundScore(charged * decay ** ((time - event.time) / 1000)) })
+    return points
+  })
+}
+
+export const roundScore = (score: number): number => Number(score.toFixed(1))
 
 const decision = ({ outcome }: RequestArrival): string => (outcome === 'refused' ? 'rejected' : 'admitted')
 

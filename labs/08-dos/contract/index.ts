@@ -1,6 +1,6 @@
-import type { ActionInput, Data, Recorded, RunSpec } from '@peerlab/engine'
+import type { ActionInput, Recorded, RunSpec } from '@peerlab/engine'
+import { act, inject, labContract, type Draw } from '@peerlab/engine/judging'
 import { GuardedServer } from '@peerlab/engine/protocols'
-import { act, inject, labContract, captureMessages, type Draw } from '@peerlab/engine/judging'
 import {
   dropsLateRequests,
   reservesQueueSlots,
@@ -10,22 +10,22 @@ import {
 import { dosEvidence, server, type DosEvidence } from './evidence.ts'
 import {
   admitsOrRejects,
-  rejectsGraylistedPeers,
-  sendsNoRejections,
-  limitsNewPeers,
-  reportsRejectedPeer,
   admitsWithinRateLimit,
   enforcesRateLimit,
+  limitsNewPeers,
+  rejectsGraylistedPeers,
   reportsMalformed,
-  servesWithoutFlood,
+  reportsRejectedPeer,
+  sendsNoRejections,
   servesHonestRequests,
   servesSequentially,
+  servesWithoutFlood,
   type DosProperty,
 } from './properties.ts'
 import { dosQuestions } from './questions.ts'
+import { requestPart, run, scriptedRun, type Parameters } from './runs.ts'
+import { searchTarget } from './search.ts'
 import { soak } from './soak.ts'
-
-type Parameters = { readonly [name: string]: Data }
 
 /** Checked in every run of every task. */
 const always: readonly DosProperty[] = [servesSequentially, admitsOrRejects, reportsRejectedPeer]
@@ -37,11 +37,7 @@ export const contract = labContract<DosEvidence>({
   always,
   questions: dosQuestions,
   soak,
-  fuzzer: (seed) => ({
-    spec: run(seed, { size: 5, flooders: 0, honestRate: 1, parts: 2, pace: 500, duration: 5000 }),
-    properties: [servesSequentially, reportsMalformed],
-    overhear: (evidence) => captureMessages(evidence, [server]),
-  }),
+  fuzzer: searchTarget(always),
   tasks: (draw) => ({
     answer: [{ spec: mixedTraffic(draw), properties: [reportsMalformed, servesWithoutFlood] }],
     bucket: draw.seeds('bucket', 2).map((seed, i) => ({
@@ -113,19 +109,6 @@ export const contract = labContract<DosEvidence>({
 
 const drip = { size: 24, attack: 'drip', floodRate: 2, honestRate: 0.5, parts: 4, patience: 2000, duration: 14_000 }
 
-/** Only the per-peer rate limit is on by default. Each task enables the other defenses that it needs. */
-const perPeerOnly = { limit: 'per-peer', graylist: 0, newcomers: 0, pace: 0 }
-
-/** The flood starts at 4 s, by which time the server has seen every honest peer. */
-function run(seed: number, parameters: Parameters, actions: readonly Recorded<ActionInput>[] = []): RunSpec {
-  return {
-    scenario: 'flood',
-    seed,
-    parameters: { ...perPeerOnly, floodRate: 50, duration: 9000, ...parameters },
-    actions: actions.toSorted((a, b) => a.time - b.time),
-  }
-}
-
 /** A single peer sends one request immediately, which catches buckets that start empty, and then floods from 4 s. */
 function singleFlooder(seed: number, parameters: Parameters): RunSpec {
   const others = [1, 2, 3].map((node) => act(0, 'crash', { node }))
@@ -160,11 +143,6 @@ function bursts(draw: Draw): RunSpec {
 /** Injects a request from one node at each of the given times. */
 function requestsAt(times: readonly number[], from = 1): readonly Recorded<ActionInput>[] {
   return times.map((time, i) => inject(time, from, server, { type: 'request', number: 1000 * from + i }))
-}
-
-function scriptedRun(seed: number, parameters: Parameters, actions: readonly Recorded<ActionInput>[]): RunSpec {
-  const crashes = [1, 2, 3, 4].map((node) => act(0, 'crash', { node }))
-  return run(seed, { size: 5, flooders: 0, latency: 0, ...parameters }, [...crashes, ...actions])
 }
 
 /**
@@ -225,10 +203,6 @@ function stalledRequests(draw: Draw, parameters: Parameters = {}): RunSpec {
   )
   const actions = [...parts, ...late]
   return run(draw.seed('pause'), { size: 5, flooders: 0, latency: 0, pace, duration: 4000, ...parameters }, actions)
-}
-
-function requestPart(time: number, from: number, part: number, of = 6): Recorded<ActionInput> {
-  return inject(Math.round(time), from, server, { type: 'part', number: 1000, part, of })
 }
 
 /** Starts more multipart requests than the queue can hold, and then completes them all. */

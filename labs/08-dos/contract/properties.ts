@@ -1,16 +1,13 @@
 import { isRequestPart, isServiceRequest, type Message } from '@peerlab/engine'
-import { fieldsOf, ms, plural, show, violation, type Property } from '@peerlab/engine/judging'
-import { wronglyAdmitted, wronglyRejected } from './admission.ts'
-import {
-  peerName,
-  requestKey,
-  requestName,
-  server,
-  unitsPerToken,
-  type DosEvidence,
-  type RequestArrival,
-} from './evidence.ts'
-import { newcomersFigure, scoreFigure } from './figures.ts'
+import { fieldsOf, ms, show, violation, type Property } from '@peerlab/engine/judging'
+import { diagnoseRejection, wronglyAdmitted, wronglyRejected } from './admission.ts'
+import { requestKey, requestName, server, unitsPerToken, type DosEvidence, type RequestArrival } from './evidence.ts'
+import { describeNewcomerFault } from './faulty-buckets.ts'
+import { describeScoreFault } from './faulty-scores.ts'
+import { bucketFigure, newcomersFigure, roundScore, scoreFigure } from './figures.ts'
+import { describeLostRequest, describeServedRejection } from './responses.ts'
+import { findStalledRequest } from './stalled-request.ts'
+import { scoreState } from './student-state.ts'
 
 export type DosProperty = Property<DosEvidence>
 
@@ -24,8 +21,7 @@ export const servesSequentially: DosProperty = {
     const { time, peer } = responses[i]!
     return violation('dos/serve-in-turn', {
       should: `The server should spend ${ms(work)} on each request`,
-      but: `it responded only ${ms(time - responses[i - 1]!.time)} after the previous response`,
-      cause: 'Do you send the response yourself? `line.serve` sends it when the work is done.',
+      but: `it responded only ${ms(Math.floor(time - responses[i - 1]!.time))} after the previous response`,
       related: [sent.find((packet) => packet.from === server && packet.time === responses[i - 1]!.time)?.cause],
       at: sent.findLast((packet) => packet.from === server && packet.time === time)?.cause ?? 0,
       packet: { to: peer, message: 'response' },
@@ -36,30 +32,12 @@ export const servesSequentially: DosProperty = {
 
 export const admitsOrRejects: DosProperty = {
   title: 'every request is either admitted and served, or rejected and reported',
-  check({ arrivals, responses }) {
-    const arrival = arrivals.find(({ outcome }) => outcome === 'nothing')
-    if (arrival !== undefined)
-      return violation('dos/serve-or-reject', {
-        should: `The server should either serve or reject ${requestName(arrival)}`,
-        but: "it never responded or reported 'refused'",
-        cause:
-          'Does every path end in `line.serve(from, number)` or that report, and do you pass timers to `line.onTimer`?',
-        at: arrival.event.number,
-        packet: { to: arrival.peer, message: { type: 'response', number: arrival.number } },
-      })
-    const both = refusedAndServed(arrivals, responses)
-    if (both === undefined) return undefined
-    return violation('dos/rejected-but-served', {
-      should: `The server should drop ${requestName(both)} after reporting '${both.outcome}'`,
-      but: 'it still sent a response',
-      cause:
-        both.outcome === 'refused'
-          ? 'Is a return missing after the report?'
-          : 'Did you check whether line.hold returned false?',
-      at: both.event.number,
-      report: both.outcome,
-      mark: 'served anyway',
-    })
+  check(evidence) {
+    const { arrivals, responses } = evidence
+    const lost = arrivals.find(({ outcome }) => outcome === 'nothing')
+    if (lost !== undefined) return describeLostRequest(evidence, lost)
+    const served = refusedAndServed(arrivals, responses)
+    return served && describeServedRejection(evidence, served)
   },
 }
 
@@ -86,7 +64,7 @@ export const sendsNoRejections: DosProperty = {
     return violation('dos/reject-silently', {
       should: `The server should reject ${requestName(arrival)} silently`,
       but: `it sent a ${show(message.type)} message`,
-      note: 'Every response adds work during a flood.',
+      state: [],
       at: arrival.event.number,
       packet: { message },
     })
@@ -96,14 +74,18 @@ export const sendsNoRejections: DosProperty = {
 /** Later tasks check exactly which requests are admitted. This check only fails a server that rejects most requests. */
 export const servesWithoutFlood: DosProperty = {
   title: "requests are served when there's no flood",
-  check({ arrivals }) {
+  check(evidence) {
+    const { arrivals } = evidence
     const refused = arrivals.filter(({ outcome }) => outcome === 'refused')
     if (refused.length <= arrivals.length / 2) return undefined
     return violation('dos/serve-honest-peers', {
-      should: "The server should serve requests when there's no flood",
-      but: `it rejected ${refused.length} of ${arrivals.length}, all of them honest`,
+      should: 'The server should admit a peer with tokens and a score of 0',
+      but: `it rejected ${refused.length} of ${arrivals.length} honest requests`,
+      method: null,
       at: refused[0]!.event.number,
       report: 'refused',
+      figure: bucketFigure(evidence, refused[0]!),
+      ...diagnoseRejection(evidence, refused[0]!),
     })
   },
 }
@@ -125,7 +107,8 @@ export const reportsRejectedPeer: DosProperty = {
         but: `it reported ${detail === undefined ? 'no details' : show(detail)}`,
         at: arrival.event.number,
         report: 'refused',
-        mark: 'wrong peer',
+        mark: 'wrong details',
+        state: [],
       })
     }
     return undefined
@@ -144,16 +127,21 @@ export const reportsMalformed: DosProperty = {
       const reports = reported.map(({ event }) => event)
       const reportedType = fieldsOf(reported[0]?.detail).type
       if (reports.join() === 'malformed' && reportedType === type && sentBy(number).length === 0) continue
-      const reportsInWords = reported.map(({ event, detail }) => `'${event}' with ${show(detail)}`).join(', then ')
+      const [packet] = sentBy(number)
+      const reportsInWords = reports.map((event) => `'${event}'`).join(', then ') || 'nothing'
       return violation('dos/report-malformed', {
-        should: `The server should only report ${show(subject)} as 'malformed', with its type`,
-        but:
-          sentBy(number).length > 0
-            ? `it sent ${plural(sentBy(number).length, 'packet')}`
-            : `it reported ${reportsInWords || 'nothing'}`,
+        should: `The server should only report an invalid ${show(type)} message as 'malformed'`,
+        but: packet ? `it sent ${show(packet.message.type)}` : `it reported ${reportsInWords}`,
+        fields: Object.keys(message),
         at: number,
-        packet: sentBy(number)[0],
+        packet,
         report: 'malformed',
+        ...(packet === undefined &&
+          reports.join() === 'malformed' && {
+            should: `The 'malformed' report should have \`type: ${show(type)}\``,
+            but: `its \`type\` was ${show(reportedType)}`,
+            fields: [],
+          }),
       })
     }
     return undefined
@@ -201,15 +189,11 @@ export const rejectsGraylistedPeers: DosProperty = {
     const limit = -(run.parameters['graylist'] as number)
     const arrival = arrivals.find(({ outcome, points }) => outcome === 'admitted' && points.least - 1 > limit)
     if (arrival === undefined) return undefined
-    const wasGraylisted = arrivals
-      .slice(0, arrivals.indexOf(arrival))
-      .some(({ peer, outcome, tokens }) => peer === arrival.peer && outcome === 'refused' && tokens > unitsPerToken)
     return violation('dos/graylist', {
-      should: `The server should reject ${peerName(arrival)} while its score is at or below ${-limit}`,
-      but: `it admitted a request at about ${Math.round(arrival.score)}`,
-      cause: wasGraylisted
-        ? 'The graylist worked earlier. Does a graylisted request also cost a point, and does the score decay only once per second?'
-        : 'Does each rejection cost a point, and do you check the score before you admit a request?',
+      should: `Node ${arrival.peer} should be graylisted, with a score near ${roundScore(arrival.score)}`,
+      but: 'the server admitted it',
+      note: describeScoreFault(evidence, arrival.peer),
+      ...scoreState,
       method: null,
       figure: scoreFigure(evidence, arrival),
       at: arrival.event.number,
@@ -225,6 +209,8 @@ export function servesHonestRequests(minShare: number, task: string): DosPropert
     check(evidence) {
       const { served, asked } = honestRequests(evidence)
       if (served >= minShare * asked) return undefined
+      const stalled = findStalledRequest(evidence)
+      if (stalled !== undefined) return stalled
       const { start, patience, size, flooders } = evidence.run.parameters as Record<string, number>
       const late = evidence.arrivals.filter(({ event }) => event.time >= start! + patience!)
       const honest = late.filter(({ peer }) => peer > 0 && peer < size! - flooders!)
@@ -264,10 +250,10 @@ export const limitsNewPeers: DosProperty = {
       should: `New peers should share ${burst} tokens, plus ${newcomers} per second`,
       but: `the server admitted ${i + 1} new peers within ${ms(event.time - first)}`,
       method: null,
+      note: describeNewcomerFault(evidence),
       figure: newcomersFigure(evidence, admitted[i]!),
       at: event.number,
       report: 'refused',
-      cause: 'Does every unknown address take a token from one shared bucket before it gets its own?',
     })
   },
 }

@@ -19,7 +19,8 @@ export async function dosQuestions(subject: SubjectFactory, seed: number): Promi
   const noGraylist: RunSpec = { ...spec, parameters: { ...parameters, graylist: 0 } }
   const evidenceOf = async (runSpec: RunSpec): Promise<DosEvidence> =>
     dosEvidence(gather(runSpec, await subject(), 'GuardedServer'))
-  const [evidence, without] = [await evidenceOf(spec), await evidenceOf(noGraylist)]
+  const evidence = await evidenceOf(spec)
+  const without = await evidenceOf(noGraylist)
   if (evidence.failure !== undefined || without.failure !== undefined || evidence.responses.length === 0) return []
   return aboutRun(spec, lab, [earlyRejections(evidence), graylistEffect(evidence, without), honestRefused(evidence)])
 }
@@ -47,7 +48,8 @@ function earlyRejections(evidence: DosEvidence): Asked {
 }
 
 function graylistEffect(evidence: DosEvidence, without: DosEvidence): Asked {
-  const [all, fewer] = [refusalsUntil(evidence), refusalsUntil(without)]
+  const all = refusalsUntil(evidence)
+  const fewer = refusalsUntil(without)
   return {
     id: 'worth-of-memory',
     text:

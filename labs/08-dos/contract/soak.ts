@@ -16,32 +16,15 @@ import {
   servesTimelyRequests,
 } from './drip-properties.ts'
 import { server } from './evidence.ts'
-import {
-  admitsWithinRateLimit,
-  enforcesRateLimit,
-  limitsNewPeers,
-  rejectsGraylistedPeers,
-  type DosProperty,
-} from './properties.ts'
+import { admitsWithinRateLimit, enforcesRateLimit, limitsNewPeers, rejectsGraylistedPeers } from './properties.ts'
 
 const send = (from: Data, message: Data, delay = 0): RepeatStep => ['inject', { from, to: server, message }, delay]
 const request = (from: Data, number = '$n'): RepeatStep => send(from, { type: 'request', number })
 const part = (number: string, index: number, delay = 0): RepeatStep =>
   send('$n%4+1', { type: 'part', number, part: index, of: 2 }, delay)
 
-/** Drops a property's guess at a basic mistake, which the short tests have already ruled out. */
-function withoutGuess(property: DosProperty): DosProperty {
-  return {
-    ...property,
-    check(evidence) {
-      const found = property.check(evidence)
-      return found && { ...found, cause: undefined }
-    },
-  }
-}
-
-const bucket = [withoutGuess(enforcesRateLimit()), admitsWithinRateLimit()]
-const graylist = [withoutGuess(rejectsGraylistedPeers), ...bucket]
+const bucket = [enforcesRateLimit(), admitsWithinRateLimit()]
+const graylist = [rejectsGraylistedPeers, ...bucket]
 
 /** The limits in the README. */
 const remembers = { count: 1000, time: 600_000 }
@@ -80,13 +63,7 @@ export function soak(draw: Draw) {
     ],
     every: 500,
     settle: 2000,
-    properties: [
-      ...bucket,
-      keepsQueueAvailable,
-      servesOnlyCompleteRequests,
-      withoutGuess(servesTimelyRequests),
-      dropsLateRequests,
-    ],
+    properties: [...bucket, keepsQueueAvailable, servesOnlyCompleteRequests, servesTimelyRequests, dropsLateRequests],
   }
   // Correct code may apply the decay in a loop over the elapsed seconds, so this test doesn't leave the server idle for
   // days.
@@ -188,7 +165,8 @@ function returningPeers(every: Millis, pause: Millis) {
 
 /** A peer floods, and then keeps sending just often enough that the server has to remember its score. */
 function persistentPeer(floodSize: number, times: number, every: Millis) {
-  const note = () => 'Do you keep a score for 10 minutes after the latest request, however low the score is?'
+  const note = () =>
+    'In this test, a peer floods and then keeps sending. Its score has to last for 10 minutes after its latest request.'
   return new Schedule().run([request(1)], floodSize, 2, note).run([request('$n%3+2'), request(1)], times, every, note)
     .phases
 }

@@ -11,6 +11,15 @@ export type MessageFields = {
   readonly holders: readonly number[]
 }
 
+/** The scenario parameters that configure the student's class. */
+export type Options = {
+  readonly walkers: number
+  /** Passed to the class as `ttl`. */
+  readonly steps: number
+  readonly checkEvery: number
+  readonly copying: number
+}
+
 interface Ending {
   readonly event: number
   readonly isFound: boolean

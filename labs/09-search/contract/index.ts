@@ -1,5 +1,4 @@
 import { text, type Data, type RunSpec } from '@peerlab/engine'
-import { RandomWalk } from '@peerlab/engine/protocols'
 import {
   act,
   inject,
@@ -9,24 +8,27 @@ import {
   zeroAddressSeed,
   type Draw,
 } from '@peerlab/engine/judging'
-import { routesHitBack, evictsOldReplica, cachesReplicas, cachesAtConfiguredRate } from './replication.ts'
+import { RandomWalk } from '@peerlab/engine/protocols'
 import { walkEvidence, type WalkEvidence, type WalkProperty } from './evidence.ts'
 import {
-  sendsHit,
+  answersChecks,
   checksBack,
   choosesAtRandom,
   costsAtMost,
   dropsMalformed,
   endsAtTtl,
   findsAll,
-  reportsOnlyAfterHit,
   forwardsWalker,
-  answersChecks,
   reportsOnce,
-  startsWalkers,
+  reportsOnlyAfterHit,
+  sendsHit,
   startsApart,
+  startsWalkers,
 } from './properties.ts'
 import { searchQuestions } from './questions.ts'
+import { cachesAtConfiguredRate, cachesReplicas, evictsOldReplica, routesHitBack } from './replication.ts'
+import { run } from './runs.ts'
+import { searchTarget } from './search.ts'
 import { soak } from './soak.ts'
 import { timesOutOnSchedule } from './timeout.ts'
 
@@ -50,9 +52,7 @@ export const contract = labContract<WalkEvidence>({
   always,
   questions: searchQuestions,
   soak,
-  fuzzer: (seed) => ({
-    spec: run(seed, { size: 12, walkers: 2, searches: 2, checkEvery: 3, copying: 1 }),
-  }),
+  fuzzer: searchTarget(always),
   tasks: (draw) => ({
     walk: draw.seeds('walk', 2).map((seed, i) => ({
       spec: run(seed, {
@@ -132,15 +132,10 @@ export const contract = labContract<WalkEvidence>({
   }),
 })
 
-/** Places each item on one node and queries all items equally often, so that walks are long. */
-function run(seed: number, parameters: { readonly [name: string]: unknown }): RunSpec {
-  const defaults = { size: 16, items: 10, copies: 1, popularity: 0, walkers: 3, searches: 3, interval: 3000 }
-  return { scenario: 'search', seed, parameters: { way: 'walkers', ...defaults, ...parameters } }
-}
-
 /** Delivers a walker on its last step to every node except the requester. One of those nodes has the item. */
 function lastSteps(draw: Draw): RunSpec {
-  const [size, steps] = [12, 4]
+  const size = 12
+  const steps = 4
   const walk = { type: 'walk', item: 'song 1', steps, asker: 0 }
   const actions = Array.from({ length: size - 1 }, (_, i) => inject(1 + i, 0, 1 + i, { ...walk, id: `x${i}` }))
   return { ...run(draw.seed('last steps'), { size, steps, checkEvery: neverCheck, searches: 0 }), actions }

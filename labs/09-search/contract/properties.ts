@@ -12,22 +12,23 @@ import {
   type SentPacket,
 } from '@peerlab/engine/judging'
 import {
+  describeAnswers,
+  describeBacktracking,
+  describeCheckSteps,
+  describeLocalFind,
+  describeLongestWalk,
+  describeStop,
+} from './diagnosis.ts'
+import {
   isInjection,
   isWellFormed,
   type MessageFields,
   type Delivery,
+  type Options,
   type WalkEvidence,
   type WalkProperty,
 } from './evidence.ts'
-
-/** The scenario parameters that configure the student's class. */
-export type Options = {
-  readonly walkers: number
-  /** Passed to the class as `ttl`. */
-  readonly steps: number
-  readonly checkEvery: number
-  readonly copying: number
-}
+import { findEarlyTimeout } from './timeout.ts'
 
 /** States the reaction that each message and command calls for. */
 export function rule(
@@ -41,41 +42,42 @@ export function rule(
   )
 }
 
-export const startsWalkers = rule('a search starts options.walkers walkers', ({ event, message }, { walkers }) => {
-  if (message.type !== 'search') return undefined
-  const first = { type: 'walk', id: message.id, item: message.item, asker: event.node, steps: 1 }
-  return {
-    sends: { message: first },
-    packets: walkers,
-    rule: 'search/start-walkers',
-    should: `send the search's first walk message ${plural(walkers, 'time')} (options.walkers)`,
-    note: `Each walker starts as ${show(first)}.`,
-  }
-})
+export const startsWalkers = rule(
+  'a search starts options.walkers walkers',
+  ({ event, message }, { walkers }, { sentBy }) => {
+    if (message.type !== 'search') return undefined
+    const first = { type: 'walk', id: message.id, item: message.item, asker: event.node, steps: 1 }
+    return {
+      sends: { message: first },
+      packets: walkers,
+      rule: 'search/start-walkers',
+      state: [],
+      should: `send the search's first walk message ${plural(walkers, 'time')} (options.walkers)`,
+      note: sentBy(event.number).length === 0 ? `Each walker starts as ${show(first)}.` : undefined,
+    }
+  },
+)
 
 export const forwardsWalker = rule(
   'a node that doesn’t have the item forwards the walker',
-  (delivery, options, { sentBy, reportedBy }) => {
+  (delivery, options, evidence) => {
     const { event, message } = delivery
     const isAllowed = message.type === 'go-on' && message.steps < options.steps
     if (!isAllowed && (message.type !== 'walk' || expectedAction(delivery, options) !== 'walks')) return undefined
     const { id, item, steps } = message
     const next = { type: 'walk', id, item, asker: isAllowed ? event.peer : message.asker, steps: steps + 1 }
-    const [packet] = sentBy(event.number)
-    const progress = `The walker has taken ${plural(steps, 'step')}`
-    let note = `${progress}, and options.ttl is ${options.steps}.`
-    if (packet?.message.type === 'check')
-      note = isAllowed
-        ? 'The requester has just sent go-on.'
-        : `${progress}, and options.checkEvery is ${options.checkEvery}.`
-    if (packet?.message.type === 'hit') note = `Node ${event.node} shouldn't have ${show(item)}.`
-    const isSelfEvident = packet?.message.type === 'walk' || reportedBy(event.number).length > 0
+    const [packet] = evidence.sentBy(event.number)
+    const { asker } = fieldsOf(packet?.message)
+    const role =
+      asker === event.node ? 'its own address' : asker === event.peer ? "the previous hop's address" : undefined
     return {
       rule: 'search/forward-walker',
       sends: { message: next },
       packets: 1,
-      should: `forward the walker to one neighbor with steps: ${next.steps}`,
-      note: isSelfEvident ? undefined : note,
+      should: `forward the walker once${isAllowed ? ' after its go-on' : ''}, with steps: ${next.steps}`,
+      note: role && asker !== next.asker ? `That's ${role}.` : describeStop(evidence, delivery),
+      background: false,
+      state: [],
     }
   },
 )
@@ -83,7 +85,8 @@ export const forwardsWalker = rule(
 /** Applies to both the first hop and later hops. */
 export const choosesAtRandom: WalkProperty = {
   title: 'a walker moves to a random neighbor and avoids the previous hop when possible',
-  check({ run, sent, trace }) {
+  check(evidence) {
+    const { run, sent, trace } = evidence
     const { topology } = run.session.simulation
     const walks = sent.filter(({ message }) => message.type === 'walk')
     for (const { from, to, cause } of walks) {
@@ -95,9 +98,13 @@ export const choosesAtRandom: WalkProperty = {
       return violation(isBack ? 'search/no-backtracking' : 'search/neighbors-only', {
         should: `Node ${from} should send the walker to ${isBack ? 'one of its other neighbors' : 'one of host.neighbors'}`,
         but: `it chose ${who(to)}, ${isBack ? 'which had just sent it' : "which isn't a neighbor"}`,
+        note: isBack ? describeBacktracking(evidence) : undefined,
         at: cause,
         packet: { to, message: 'walk' },
         mark: isBack ? 'sent back' : 'not a neighbor',
+        fields: [],
+        state: [],
+        background: false,
       })
     }
     // It's very unlikely that three nodes would each send eight walkers to the same neighbor by chance.
@@ -110,9 +117,10 @@ export const choosesAtRandom: WalkProperty = {
     return violation('search/random-hop', {
       should: `Node ${last.from} should pick a random neighbor for each walker`,
       but: `it sent all ${stuck[0]!.length} of its walkers to node ${last.to}`,
-      note: `${stuck.length - 1} other nodes also used only one neighbor.`,
+      fields: [],
+      state: [],
       at: last.cause,
-      related: stuck[0]!.slice(-3, -1).map(({ cause }) => cause),
+      related: stuck[0]!.slice(-2, -1).map(({ cause }) => cause),
       neglected: { node: topology.neighbors(last.from).find((node) => node !== last.to)!, mark: 'never chosen' },
       packet: 'walk',
       mark: 'same neighbor',
@@ -132,7 +140,6 @@ export const startsApart: WalkProperty = {
     return violation('search/random-first-hop', {
       should: 'Each walker should take its own random first hop',
       but: `in each of ${starts.length} searches, all walkers went to the same neighbor`,
-      cause: 'The code may choose a neighbor once per search instead of once per walker.',
       at: starts[0]![0]!.cause,
       packet: 'walk',
       mark: 'same neighbor',
@@ -147,18 +154,32 @@ export const sendsHit = rule(
     const message = { type: 'hit', id, item, holders: [event.node] }
     const to = copying > 0 ? event.peer : asker
     const where = copying > 0 ? `node ${to}, the walker's previous hop` : `the requester, node ${to}`
+    const hit = sentBy(event.number).find((packet) => packet.message.type === 'hit')
     const isCached = replica?.item === item
     const source = isCached ? `reported caching ${show(item)}` : `has ${show(item)} in options.items`
-    const exception =
-      steps >= ttl && sentBy(event.number).length === 0 ? ", which counts even on a walker's last step" : ''
-    return {
+    const reaction = {
       rule: 'search/send-hit',
       sends: { to, message },
       packets: 1,
       should: `send one hit to ${where}`,
-      note: `Node ${event.node} ${source}${exception}.`,
-      ...(isCached && { related: [replica.event], forgot: { item } }),
+      background: false,
     }
+    if (hit === undefined) {
+      const isLastStep = steps >= ttl && sentBy(event.number).length === 0
+      return {
+        ...reaction,
+        note: `Node ${event.node} ${source}${isLastStep ? ", which counts even on a walker's last step" : ''}.`,
+        fields: ['item'],
+        ...(isCached && {
+          related: [replica.event],
+          forgot: { item },
+          state: ['replica', 'cache', 'copy'],
+          method: null,
+        }),
+      }
+    }
+    if (hit.to === to) return { ...reaction, should: 'send one hit and stop the walker', state: [] }
+    return { ...reaction, note: `options.copying is ${copying > 0 ? 'above 0' : 0}.`, fields: ['asker'], state: [] }
   },
 )
 
@@ -172,15 +193,13 @@ export const reportsOnce = rule(
         rule: 'search/report-found',
         reports: { name: 'found', exactly: { id: message.id, holders: message.holders } },
         packets: 0,
-        should: `report its search ${show(message.id)} as 'found' and send nothing`,
-        note: "This is the search's first hit.",
+        should: `report its search ${show(message.id)} as 'found'${sentBy(event.number).length > 0 ? ' and send nothing' : ''}`,
+        fields: ['holders'],
         related: [firstSeen],
         forgot: { search: message.id },
       }
     }
-    const reminder = isOnPath
-      ? "A node forwards only a search's first hit."
-      : 'A node keeps no return path for a walker that names it as the asker, or that it answers.'
+    const isForwardedOffPath = !isOnPath && sentBy(event.number).length > 0
     return {
       neverReports: 'found',
       ...(previous === undefined && { packets: 0 }),
@@ -189,15 +208,22 @@ export const reportsOnce = rule(
       because:
         describeEnding(delivery) ??
         (previous === undefined ? 'it has no such search or return path' : 'it never started this search'),
-      note: previous === undefined && sentBy(event.number).length > 0 ? reminder : undefined,
-      related: [ending?.event],
+      note: isForwardedOffPath
+        ? 'A node keeps no return path for a walker that names it as the asker, or that it answers.'
+        : undefined,
+      ...(isOnPath ? { forgot: { search: message.id } } : { about: { search: message.id } }),
+      mark: ending ? 'search is over' : 'not ignored',
+      fields: isForwardedOffPath ? ['asker'] : [],
+      related: [ending?.event ?? firstSeen],
+      ...(isForwardedOffPath && { method: null }),
     }
   },
 )
 
 export const reportsOnlyAfterHit: WalkProperty = {
   title: 'a node reports found only after receiving a hit',
-  check({ trace }) {
+  check(evidence) {
+    const { trace } = evidence
     const unsupported = trace.reports.find(({ event, cause, detail }) => {
       if (event !== 'found') return false
       const { kind, subject } = trace.event(cause)
@@ -206,79 +232,107 @@ export const reportsOnlyAfterHit: WalkProperty = {
     })
     if (unsupported === undefined) return undefined
     const { kind, subject } = trace.event(unsupported.cause)
+    const { type, id } = fieldsOf(subject)
     return violation('search/found-without-hit', {
       should: `Node ${unsupported.node} should report 'found' only when that search's hit arrives`,
-      but: `it did so while handling a ${kind}`,
-      note: `The report was ${show(unsupported.detail)}, and the ${kind} was ${show(subject)}.`,
-      // The scenario only sends search commands to nodes that don't have the item.
-      cause:
-        kind === 'command'
-          ? 'Check how the node decides that it has the item. A module-level or static variable is shared by all nodes.'
-          : undefined,
+      but: `it did so while handling ${kind === 'timer' ? 'a timer' : `a ${typeof type === 'string' ? `${type} ${kind}` : kind}`}`,
+      ...(type === 'hit' && {
+        should: `Node ${unsupported.node} should report 'found' with the hit's id, ${show(id)}`,
+        but: `it reported the id ${show(fieldsOf(unsupported.detail).id)}`,
+      }),
+      background: false,
       at: unsupported.cause,
       report: 'found',
+      ...describeLocalFind(evidence, unsupported.cause),
     })
   },
 }
 
-export const endsAtTtl = rule('a walker takes at most options.ttl steps', (delivery, options, { sentBy }) => {
+export const endsAtTtl = rule('a walker takes at most options.ttl steps', (delivery, options, evidence) => {
   const { type, steps } = delivery.message
   const isOver =
     type === 'walk' ? expectedAction(delivery, options) === 'ends' : type === 'go-on' && steps >= options.steps
   // Checking with the requester on the last step is useless, but we allow that check because it doesn't count as a
   // step.
   const mayCheck = type === 'walk' && steps % options.checkEvery === 0
-  if (!isOver || sentBy(delivery.event.number).every(({ message }) => mayCheck && message.type === 'check'))
+  if (!isOver || evidence.sentBy(delivery.event.number).every(({ message }) => mayCheck && message.type === 'check'))
     return undefined
-  return { rule: 'search/ttl', packets: 0, because: `the walker has reached options.ttl (${options.steps} steps)` }
+  return {
+    rule: 'search/ttl',
+    packets: 0,
+    because: `the walker has reached options.ttl (${options.steps} steps)`,
+    note: describeLongestWalk(evidence, options.steps),
+    mark: 'past the limit',
+    fields: ['steps'],
+    state: [],
+    background: false,
+  }
 })
 
 export const checksBack = rule(
   'a walker checks back with the requester every options.checkEvery steps',
-  (delivery, options) => {
+  (delivery, options, evidence) => {
     const { type, id, item, steps, asker } = delivery.message
     if (type !== 'walk' || expectedAction(delivery, options) !== 'asks') return undefined
     const message = { type: 'check', id, item, steps }
+    const sent = evidence.sentBy(delivery.event.number)
+    const hasChecked = sent.some((packet) => packet.message.type === 'check')
     return {
       sends: { to: asker, message },
       packets: 1,
       rule: 'search/check-back',
-      should: `only check back with the requester, node ${asker}`,
-      note: `The walker is at step ${steps} and options.checkEvery is ${options.checkEvery}, so it has to wait for a go-on.`,
+      should:
+        hasChecked && sent.length > 1
+          ? 'send only the check, and wait for a go-on'
+          : `check back with the requester, node ${asker}, at step ${steps}`,
+      note: hasChecked ? undefined : `options.checkEvery is ${options.checkEvery}. ${describeCheckSteps(evidence)}`,
+      state: [],
+      background: false,
     }
   },
 )
 
-export const answersChecks = rule('the requester answers checks only while the search is active', (delivery) => {
-  const { event, message, isOpen, firstSeen, ending } = delivery
-  if (message.type !== 'check') return undefined
-  if (isOpen) {
-    return {
-      rule: 'search/answer-check',
-      sends: { to: event.peer, message: { ...message, type: 'go-on' } },
-      packets: 1,
-      should: `send go-on to node ${event.peer}`,
-      because: `search ${message.id} is still active`,
-      related: [firstSeen],
-      forgot: { search: message.id },
+export const answersChecks = rule(
+  'the requester answers checks only while the search is active',
+  (delivery, _options, evidence) => {
+    const { event, message, isOpen, firstSeen, ending } = delivery
+    if (message.type !== 'check') return undefined
+    if (isOpen) {
+      return {
+        rule: 'search/answer-check',
+        sends: { to: event.peer, message: { ...message, type: 'go-on' } },
+        packets: 1,
+        should: `send go-on to node ${event.peer}`,
+        because: `search ${message.id} is still active`,
+        related: [firstSeen],
+        forgot: { search: message.id },
+      }
     }
-  }
-  return {
-    rule: 'search/stop-walkers',
-    packets: 0,
-    should: 'ignore the check',
-    because: describeEnding(delivery) ?? `search ${message.id} isn't active`,
-    note: 'A walker stops when its check gets no answer.',
-    related: [ending?.event],
-  }
-})
+    return {
+      rule: 'search/stop-walkers',
+      packets: 0,
+      should: 'ignore the check',
+      because: describeEnding(delivery) ?? `search ${message.id} isn't active`,
+      note: evidence.sentBy(event.number).length > 0 ? describeAnswers(evidence) : undefined,
+      about: { search: message.id },
+      mark: 'search is over',
+      fields: [],
+      // Either this handler ignored the search's state, or an earlier one left it active.
+      method: null,
+      related: [ending?.event],
+    }
+  },
+)
 
 export const findsAll: WalkProperty = {
   title: 'every search finds a node that has the item',
-  check({ trace, deliveries }) {
+  check(evidence) {
+    const { trace, deliveries } = evidence
     const found = new Set(reported({ trace }, 'found').map(({ detail }) => detail.id))
     const lost = deliveries.find(({ message }) => message.type === 'search' && !found.has(message.id))
     if (lost === undefined) return undefined
+    const earlyTimeout = findEarlyTimeout(evidence, lost)
+    if (earlyTimeout !== undefined) return earlyTimeout
     const { node, number } = lost.event
     return violation('search/finds-item', {
       should: `Node ${node} should find ${show(lost.message.item)} in search ${lost.message.id}`,
@@ -304,7 +358,6 @@ export function costsAtMost(limit: number): WalkProperty {
         should: `Nodes should send at most ${limit} messages per search`,
         but: `the mean was ${cost(evidence).toFixed(1)}`,
         note: `The totals were ${parts}.`,
-        cause: 'Do walkers stop once their search has ended?',
       })
     },
     measure: (evidence) => ({ name: 'Messages per search', value: cost(evidence), limit: limit }),

@@ -1,26 +1,37 @@
 /** Checks for path replication. */
-import { fieldsOf, show, violation } from '@peerlab/engine/judging'
-import type { WalkProperty } from './evidence.ts'
-import { describeEnding, rule, type Options } from './properties.ts'
+import { fieldsOf, plural, show, violation } from '@peerlab/engine/judging'
+import { describeReceiver } from './diagnosis.ts'
+import type { Options, WalkProperty } from './evidence.ts'
+import { describeEnding, rule } from './properties.ts'
 
 export const routesHitBack = rule(
   'the first hit follows the first walker’s path in reverse',
-  ({ message, isOpen, previous, firstSeen }, { copying }) => {
+  (delivery, { copying }, evidence) => {
+    const { event, message, isOpen, previous, firstSeen } = delivery
     if (message.type !== 'hit' || isOpen || previous === undefined || copying === 0) return undefined
+    const misrouted = evidence.sentBy(event.number).find(({ to }) => to !== previous)
     return {
       sends: { to: previous, message },
       packets: 1,
       rule: 'search/reverse-path',
+      fields: misrouted && [],
       should: `forward the hit to node ${previous}, which sent it this search's first walker`,
       related: [firstSeen],
-      forgot: { search: message.id },
+      ...(misrouted
+        ? {
+            ...describeReceiver(evidence, delivery, misrouted.to),
+            about: { search: message.id },
+            nodes: [previous, misrouted.to],
+            method: null,
+          }
+        : { forgot: { search: message.id } }),
     }
   },
 )
 
 export const cachesReplicas = rule(
   'a node that forwards a hit may cache a replica, which evicts its previous one',
-  (delivery, { copying }, { reportedBy }) => {
+  (delivery, { copying }, { reportedBy, trace }) => {
     const { message, isOpen, previous, hasItem } = delivery
     const copied = reportedBy(delivery.event.number).filter(({ event }) => event === 'copied')
     const isOnReturnPath = message.type === 'hit' && (isOpen || previous !== undefined)
@@ -38,10 +49,26 @@ export const cachesReplicas = rule(
         neverReports: 'copied',
         should: 'not cache a replica',
         because: reason,
+        mark: 'needless replica',
+        state: [],
+        fields: ['item'],
         related: [hasItem ? delivery.replica?.event : delivery.ending?.event],
       }
     }
     if (copying < 1 && copied.length === 0) return undefined
+    if (copied.length === 0) {
+      const role = isOpen ? 'the requester' : 'on the return path'
+      const others = trace.reports.filter(({ event }) => event === 'copied').length
+      return violation('search/missing-replica', {
+        should: `Node ${delivery.event.node}, ${role}, should cache ${show(message.item)}, because options.copying is 1`,
+        but: "it didn't report 'copied'",
+        note: others === 0 ? 'No node ever cached a replica.' : `Other hits led to ${plural(others, 'replica')}.`,
+        report: 'copied',
+        fields: ['item'],
+        state: [],
+        background: false,
+      })
+    }
     if (copied.length === 1 && fieldsOf(copied[0]!.detail).item === message.item) return undefined
     return {
       rule: 'search/cache-replica',
@@ -62,7 +89,10 @@ export const evictsOldReplica = rule(
       note:
         replica === undefined
           ? "The item isn't in its options.items, and it never reported 'copied'."
-          : `Its latest replica is ${show(replica.item)}. The cache holds one replica, so a new one evicts the old one.`,
+          : `The cache holds only the latest replica, which is ${show(replica.item)}.`,
+      mark: 'lacks the item',
+      fields: ['item'],
+      method: null,
       related: [replica?.event],
       about: { item: message.item },
     },
@@ -70,7 +100,7 @@ export const evictsOldReplica = rule(
 
 export const cachesAtConfiguredRate: WalkProperty = {
   title: 'nodes cache replicas with probability options.copying',
-  check({ run, deliveries: deliveries, reportedBy }) {
+  check({ run, deliveries, reportedBy }) {
     const { copying } = run.parameters as Options
     const eligibleHits = deliveries.filter(
       ({ message, isOpen, previous, hasItem }) =>
@@ -85,7 +115,6 @@ export const cachesAtConfiguredRate: WalkProperty = {
     return violation('search/replica-rate', {
       should: `Nodes should cache about ${Math.round(copying * eligibleHits.length)} replicas from ${eligibleHits.length} hits (options.copying is ${copying})`,
       but: `they cached ${kept}`,
-      cause: 'Does the code call host.random.chance(options.copying) once per hit?',
       measured: {
         name: 'Replicas',
         value: kept,

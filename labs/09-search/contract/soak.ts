@@ -36,16 +36,17 @@ function delivered(...steps: readonly RepeatStep[]): readonly RepeatStep[] {
   return [...steps, ['crash', { node: 1 }, (steps.at(-1)![2] ?? 0) + 5]]
 }
 
-/** The limits in the README. */
+// The limits in the README.
 const remembers = { count: 1000, time: 600_000 }
 const maxActiveSearches = 300
 
-const [hour, day] = [3_600_000, 86_400_000]
+const hour = 3_600_000
+const day = 86_400_000
 
 /** Keeps one search active for 25 days. Each check has its own phase, so that the gaps count as idle time. */
 function longSearch(): Schedule {
   const schedule = new Schedule().add({ operation: [search], times: 1, every: 0, n: 0, by: 1 })
-  const note = () => 'Does the code limit the age of a search? Each check restarts the timeout'
+  const note = () => 'This test keeps one search alive for a long time. Each check restarts the timeout'
   while (schedule.now < 25 * day) schedule.wait(4 * hour).run([receive(check('s0'))], 1, 1, note)
   return schedule.add({ operation: [receive(hit('s0'))], times: 1, every: 0, n: 0, by: 1 })
 }
@@ -83,7 +84,7 @@ export function soak(draw: Draw) {
   )
   const replicas = new Schedule().run(replace, 300, 20)
   replicas.add({ operation: delivered(receive(walk('d$n', 'item 300'))), times: 1100, every: 4, n: 0, by: 1 })
-  replicas.wait(26 * day).run(replace, 3, 20, () => 'The node had been idle for 26 days. Does its replica expire?')
+  replicas.wait(26 * day).run(replace, 3, 20, () => 'The node had been idle for 26 days.')
   return {
     walk: [
       volumeSoak({
@@ -183,7 +184,7 @@ export function soak(draw: Draw) {
           [receive(walk('x$n')), ...probePath('x$n', remembers.time - 1000)],
           12,
           remembers.time / 2,
-          () => 'Does the code keep each reverse path for a full 10 minutes?',
+          () => 'This test uses each reverse path just before its 10 minutes are up.',
         ).phases,
         properties: [routesHitBack, reportsOnce],
       },

@@ -10,6 +10,8 @@ export interface PieceRequest {
   readonly peer: number
   readonly piece: number
   readonly isOwned: boolean
+  /** The neighbor's latest offer. */
+  readonly offer: ReadonlySet<number> | undefined
   /** Another neighbor with an outstanding request for the same piece, if there is one. */
   readonly askedBefore: number | undefined
   /** The availability of each useful piece that this neighbor has. */
@@ -20,9 +22,10 @@ export interface PieceRequest {
 export interface MissedRequest {
   readonly event: TracedEvent
   readonly peer: number
-  readonly piece: number
   /** The number of requests that the node had outstanding with other neighbors. */
   readonly outstanding: number
+  /** The useful pieces that this neighbor had. */
+  readonly choices: readonly number[]
 }
 
 /** A node's choking decision for one round. */
@@ -30,9 +33,9 @@ export interface Round {
   readonly event: TracedEvent
   /** The interested neighbors, each with the number of pieces it sent in the last round. */
   readonly interested: ReadonlyMap<number, number>
-  /** The neighbors that have announced their pieces and haven't timed out since. */
-  readonly known: ReadonlySet<number>
-  readonly hasPieces: boolean
+  /** The pieces of each neighbor that has announced them and hasn't timed out since. */
+  readonly offers: ReadonlyMap<number, ReadonlySet<number>>
+  readonly pieces: readonly number[]
   readonly unchoked: readonly number[]
 }
 
@@ -94,8 +97,9 @@ export function swarmEvidence(evidence: Evidence, { includeFreeRiders = false } 
       model.asked.set(to, { piece, since: event.time })
     }
     for (const peer of model.open) {
-      const [piece] = model.asked.has(peer) ? [] : usefulOf(model, peer).keys()
-      if (piece !== undefined) found.idle.push({ event, peer, piece, outstanding: model.asked.size })
+      if (model.asked.has(peer)) continue
+      const choices = [...usefulOf(model, peer).keys()]
+      if (choices.length > 0) found.idle.push({ event, peer, outstanding: model.asked.size, choices })
     }
   }
   return { ...evidence, slots, ...found }
@@ -105,14 +109,14 @@ export function swarmEvidence(evidence: Evidence, { includeFreeRiders = false } 
 export function lastMessage(
   { trace }: Evidence,
   until: TracedEvent,
-  wanted: { readonly type: string; readonly peer?: number; readonly piece?: number },
+  wanted: { readonly type: string; readonly piece: number },
 ): number | undefined {
   const received = [...trace.events()].filter(
     ({ kind, node, number }) => kind === 'message' && node === until.node && number <= until.number,
   )
-  return received.findLast(({ peer, subject }) => {
+  return received.findLast(({ subject }) => {
     const { type, piece } = fieldsOf(subject)
-    return type === wanted.type && piece === wanted.piece && peer === (wanted.peer ?? peer)
+    return type === wanted.type && piece === wanted.piece
   })?.number
 }
 
@@ -154,15 +158,23 @@ function recordRound(model: NodeModel, event: TracedEvent, sent: ReturnType<Evid
   return {
     event,
     interested: given,
-    known: new Set(model.offers.keys()),
-    hasPieces: model.pieces.size > 0,
+    offers: new Map(model.offers),
+    pieces: [...model.pieces],
     unchoked: model.places,
   }
 }
 
 function recordRequest(model: NodeModel, event: TracedEvent, peer: number, piece: number): PieceRequest {
   const [askedBefore] = [...model.asked].find(([other, asked]) => other !== peer && asked.piece === piece) ?? []
-  return { event, peer, piece, isOwned: model.pieces.has(piece), askedBefore, useful: usefulOf(model, peer) }
+  return {
+    event,
+    peer,
+    piece,
+    isOwned: model.pieces.has(piece),
+    offer: model.offers.get(peer),
+    askedBefore,
+    useful: usefulOf(model, peer),
+  }
 }
 
 function usefulOf({ pieces, offers, asked }: NodeModel, peer: number): ReadonlyMap<number, number> {

@@ -34,7 +34,8 @@ const firstPeer = 2
  * The submission controls this many peers, starting with the first. The reference solution controls the remaining
  * peers.
  */
-const [playerPeers, builtInPeers] = [3, 16]
+const playerPeers = 3
+const builtInPeers = 16
 
 const size = firstPeer + playerPeers + builtInPeers
 

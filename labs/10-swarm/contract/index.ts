@@ -1,10 +1,11 @@
 import { deriveStream, whole, type ActionInput, type Recorded, type RunSpec } from '@peerlab/engine'
+import { act, inject, labContract, type Case, type Draw } from '@peerlab/engine/judging'
 import { TitForTat } from '@peerlab/engine/protocols'
-import { act, inject, labContract, captureMessages, type Case, type Draw } from '@peerlab/engine/judging'
 import { run, seed, swarmEvidence, type SwarmEvidence } from './evidence.ts'
-import * as properties from './properties.ts'
 import { swarmQuestions } from './questions.ts'
+import { searchTarget } from './search.ts'
 import { soak } from './soak.ts'
+import * as properties from './properties.ts'
 
 export { game } from './game.ts'
 
@@ -30,11 +31,7 @@ export const contract = labContract<SwarmEvidence>({
   interpret: swarmEvidence,
   shapes: { messages: { request: { piece: whole() } } },
   questions: swarmQuestions,
-  fuzzer: (number) => ({
-    spec: run(number),
-    properties: [],
-    overhear: (evidence) => captureMessages(evidence, [2, 3]),
-  }),
+  fuzzer: searchTarget,
   soak,
   tasks: (draw) => ({
     ask: [
@@ -50,7 +47,8 @@ export const contract = labContract<SwarmEvidence>({
       },
     ],
     places: [
-      { spec: run(draw.seed('places'), shortFile), properties: [unchokesOnlyInterested] },
+      // In a shrunk swarm with one neighbor, most wrong chokers would look the same.
+      { spec: run(draw.seed('places'), shortFile), properties: [unchokesOnlyInterested], isFullSize: true },
       {
         spec: tiedNeighborsCase(draw, draw.integer('places', { usual: 4, from: 2, to: 5 })),
         properties: [unchokesOnlyInterested],
@@ -107,7 +105,8 @@ function firstRequestCase(draw: Draw): RunSpec {
 function pickerCase(draw: Draw, label: string): RunSpec {
   const number = draw.seed(label)
   const random = deriveStream(number, 'offers')
-  const [peer, pieces] = [2, 12]
+  const peer = 2
+  const pieces = 12
   const neighbors = [seed, 3, 4, 5, 6]
   const all = Array.from({ length: pieces }, (_, piece) => piece)
   const offers = (time: number, share: (piece: number) => number): readonly Recorded<ActionInput>[] =>
@@ -149,7 +148,8 @@ function tiedNeighborsCase(draw: Draw, slots = 3): RunSpec {
  */
 function chokerCase(draw: Draw, label: string, { slots = 3, change = Infinity } = {}): RunSpec {
   const number = draw.seed(label)
-  const [peer, rounds] = [2, 11]
+  const peer = 2
+  const rounds = 11
   const neighbors = deriveStream(number, 'givers').shuffle([seed, 3, 4, 5, 6, 7, 8])
   const order = [0, 1, 0, 2, 1, 0]
   return {

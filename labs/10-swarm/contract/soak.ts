@@ -21,8 +21,9 @@ import {
 /** The downloader under test. Its neighbors are nodes 1 to 40. */
 const peer = 41
 
-/** The limits in the README. */
-const [pieces, maxNeighbors] = [2000, 58]
+// The limits in the README.
+const pieces = 2000
+const maxNeighbors = 58
 const allPieces = Array.from({ length: pieces }, (_, piece) => piece)
 
 /** The downloader in tests with the maximum number of neighbors. */
@@ -74,7 +75,7 @@ function uploadRounds(first: number, n: number) {
 /** One round with piece counts that overflow a byte and that sort in a different order when compared as strings. */
 function busyRound(): Schedule {
   const schedule = new Schedule().run([have('$n+1', [], smallPeer)], 5, 1)
-  const note = () => 'Does the code compare piece counts as numbers, even when they exceed 255?'
+  const note = () => 'In this test, the piece counts are 257, 10, 9, 3, and 2.'
   for (const [i, count] of [257, 10, 9, 3, 2].entries())
     schedule.run([piece(i + 1, '$n', 0, smallPeer)], count, 1, note)
   return schedule
@@ -135,7 +136,7 @@ export function soak(draw: Draw) {
     .run([have(`$n%${maxNeighbors}+1`, common, widePeer)], maxNeighbors, 1)
     .run([have(maxNeighbors, common.toSpliced(7, 1), widePeer)], 1, 1)
     .wait(longWait)
-    .add(once(briefUnchoke(1, widePeer), "Does the code count every neighbor's latest offer, however old it is?"))
+    .add(once(briefUnchoke(1, widePeer), 'In this test, the offers are more than an hour old.'))
   return {
     ask: [
       { ...offers, phases: new Schedule().run(changingOffer, 600, 20).phases, properties: useful },

@@ -9,7 +9,7 @@ import {
   type RecordRules,
   type SignedRecord,
 } from '@peerlab/engine/protocols'
-import { plural, type Evidence, type Property, type SentPacket } from '@peerlab/engine/judging'
+import { type Evidence, type Property, type SentPacket } from '@peerlab/engine/judging'
 import { hasValidSignature } from './runs.ts'
 
 interface ObservedPut {
@@ -17,16 +17,16 @@ interface ObservedPut {
   readonly record: SignedRecord
 }
 
-interface AcceptedPut extends ObservedPut {
+export interface AcceptedPut extends ObservedPut {
   readonly expiresAt: Millis
-  /** Whether the put repeated a version that was already stored. */
-  readonly isRenewal: boolean
+  /** When the version would expire if no put had repeated it. */
+  readonly firstExpiry: Millis
 }
 
 interface Rejection {
   readonly rule: string
-  /** Completes ", because …". */
-  readonly because: string
+  /** Completes "should reject …". */
+  readonly subject: string
 }
 
 /** A request received by a node that runs the student's code, along with the state that the node should have had. */
@@ -78,9 +78,10 @@ export function recordEvidence(evidence: Evidence): RecordEvidence {
     const reasons = message.type === 'put' ? rejectionReasons(message, known, rules) : new Map<number, Rejection>()
     if (message.type === 'put') {
       const { record } = message
-      const isRenewal = known?.sequence === record.sequence
+      const expiresAt = time + rules.lifetime
+      const firstExpiry = known?.sequence === record.sequence ? lastPut!.firstExpiry : expiresAt
       previousPuts.set(node, { event, record })
-      if (reasons.size === 0) expectedStore.set(key, { event, record, isRenewal, expiresAt: time + rules.lifetime })
+      if (reasons.size === 0) expectedStore.set(key, { event, record, expiresAt, firstExpiry })
     }
     const answer = sentBy(number).find((packet) => packet.to === peer && 'replyTo' in packet.message)
     requests.push({ event, message, known, lastPut, previousPut, reasons, answer })
@@ -96,19 +97,21 @@ function rejectionReasons(
   const { value, salt, sequence } = record
   const reasons = new Map<number, Rejection>()
   if (value.length > maxValueBytes) {
-    reasons.set(205, { rule: 'records/value-size', because: `its value is ${plural(value.length, 'byte')} long` })
+    reasons.set(205, { rule: 'records/value-size', subject: `a ${value.length}-byte value` })
   }
-  if (salt.length > maxSaltBytes)
-    reasons.set(207, { rule: 'records/salt-size', because: `its salt is ${plural(salt.length, 'byte')} long` })
-  if (!hasValidSignature(record)) reasons.set(206, { rule: 'records/signature', because: 'its signature is invalid' })
+  if (salt.length > maxSaltBytes) reasons.set(207, { rule: 'records/salt-size', subject: `a ${salt.length}-byte salt` })
+  if (!hasValidSignature(record)) reasons.set(206, { rule: 'records/signature', subject: 'a put with a bad signature' })
   if (known === undefined) return reasons
   const hasDifferentValue = known.value.join() !== value.join()
   if (cas !== undefined && cas !== known.sequence) {
-    reasons.set(301, { rule: 'records/cas', because: `its cas is ${cas}, not ${known.sequence}` })
+    reasons.set(301, { rule: 'records/cas', subject: `cas ${cas} while it has version ${known.sequence}` })
   }
   if (sequence < known.sequence)
-    reasons.set(302, { rule: 'records/older-version', because: `version ${known.sequence} is newer` })
+    reasons.set(302, {
+      rule: 'records/older-version',
+      subject: `version ${sequence}, which is older than its version ${known.sequence}`,
+    })
   if (sequence === known.sequence && hasDifferentValue)
-    reasons.set(302, { rule: 'records/conflicting-value', because: 'that version already has a different value' })
+    reasons.set(302, { rule: 'records/conflicting-value', subject: 'a different value for the same version' })
   return reasons
 }

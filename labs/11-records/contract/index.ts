@@ -1,16 +1,18 @@
 import { bytes, orNull, record, whole, type ActionInput, type Recorded, type RunSpec } from '@peerlab/engine'
-import { ipnsRecords, Records } from '@peerlab/engine/protocols'
 import { act, inject, labContract, sendsToKnown, type Draw } from '@peerlab/engine/judging'
+import { ipnsRecords, Records } from '@peerlab/engine/protocols'
 import { recordEvidence, type RecordEvidence } from './evidence.ts'
 import {
-  republishes,
+  answersGets,
   limitsRepublishing,
-  resumesAfterRestart,
   readsLatestVersion,
+  republishes,
+  resumesAfterRestart,
   storageProperties,
 } from './properties.ts'
-import { ascii, ExternalOwner, hour, messageFor, run, sender, storageNode, type InjectedRequest } from './runs.ts'
 import { recordQuestions } from './questions.ts'
+import { ascii, ExternalOwner, hour, messageFor, run, sender, storageNode, type InjectedRequest } from './runs.ts'
+import { searchTarget } from './search.ts'
 import { soak } from './soak.ts'
 
 /** The timing checks use the IPNS rules, to catch solutions that hard-code the default BEP 44 values. */
@@ -27,10 +29,7 @@ export const contract = labContract<RecordEvidence>({
     reports: { signed: signedRecord, read: { sequence: orNull(whole()) } },
   },
   questions: recordQuestions,
-  fuzzer: (seed) => ({
-    spec: run(seed, { stores: 2, readers: 2, updateInterval: 1500, duration: 4000 }),
-    properties: [...storageProperties, readsLatestVersion],
-  }),
+  fuzzer: searchTarget,
   soak,
   tasks: (draw) => ({
     // The starter already fails on the first two requests, and a short run is much quicker to shrink.
@@ -60,7 +59,8 @@ export const contract = labContract<RecordEvidence>({
       },
     ],
     swap: [{ spec: swaps(draw), properties: storageProperties }],
-    expire: [{ spec: expiry(draw), properties: storageProperties }],
+    // A get shows a wrong expiry time more directly than a put does, so gets are checked first.
+    expire: [{ spec: expiry(draw), properties: [...new Set([answersGets, ...storageProperties])] }],
     // These two tasks only check the owner, so they don't depend on the storage nodes being correct.
     announce: [{ spec: ownerUpdates(draw), properties: [sendsToKnown, republishes, limitsRepublishing] }],
     restart: [{ spec: ownerRestarts(draw), properties: [sendsToKnown, resumesAfterRestart, republishes] }],
@@ -127,8 +127,10 @@ function sizeLimits(draw: Draw, rules: 'bep44' | 'ipns'): RunSpec {
   const owner = new ExternalOwner(seed)
   // Leave room for the bencoded length prefix and its colon.
   const longest = rules === 'ipns' ? 10_240 - 6 : 1000 - 4
-  const [atLimit, overLimit] = [owner.signs(1, 'x'.repeat(longest)), owner.signs(2, 'x'.repeat(longest + 1))]
-  const [salted, oversalted] = [owner.signs(1, 'x', 's'.repeat(64)), owner.signs(1, 'x', 's'.repeat(65))]
+  const atLimit = owner.signs(1, 'x'.repeat(longest))
+  const overLimit = owner.signs(2, 'x'.repeat(longest + 1))
+  const salted = owner.signs(1, 'x', 's'.repeat(64))
+  const oversalted = owner.signs(1, 'x', 's'.repeat(65))
   const script = [
     { put: atLimit },
     { put: overLimit },
@@ -165,7 +167,8 @@ function swaps(draw: Draw): RunSpec {
 function expiry(draw: Draw): RunSpec {
   const seed = draw.seed('hours')
   const owner = new ExternalOwner(seed)
-  const [first, second] = [owner.signs(1), owner.signs(2)]
+  const first = owner.signs(1)
+  const second = owner.signs(2)
   const { rules, lifetime } = ipns
   const republishTime =
     (draw.integer('percent until the second announcement', { usual: 50, from: 25, to: 75 }) * lifetime) / 100
@@ -180,7 +183,8 @@ function expiry(draw: Draw): RunSpec {
     [{ put: first }, expiryTime + 2000],
     [{ get: first }, expiryTime + 3000],
   ]
-  const [requested, times] = [script.map(([each]) => each), script.map(([, time]) => time)]
+  const requested = script.map(([each]) => each)
+  const times = script.map(([, time]) => time)
   // Crash the scenario's own record owner, whose traffic would only slow down the run.
   return run(seed, { rules, duration: expiryTime + 10_000 }, [
     act(500, 'crash', { node: 0 }),

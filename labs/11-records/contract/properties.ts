@@ -1,8 +1,10 @@
-import { firstDifference, type Message, type Trace } from '@peerlab/engine'
+import { firstDifference, type Message, type Trace, type TracedEvent } from '@peerlab/engine'
 import { verifyRecord, type SignedRecord } from '@peerlab/engine/protocols'
-import { each, plural, sendsToKnown, show, violation, type SentPacket, type Violation } from '@peerlab/engine/judging'
+import { each, sendsToKnown, violation, type SentPacket, type Violation } from '@peerlab/engine/judging'
 import type { ObservedRequest, RecordEvidence, RecordProperty } from './evidence.ts'
-import { minutes, wrongGetReply, wrongPutReply, type Reply } from './replies.ts'
+import { signedFigure } from './figures.ts'
+import { wrongRead, type Read } from './reads.ts'
+import { hours, wrongGetReply, wrongPutReply, type Reply } from './replies.ts'
 
 export const validatesPuts: RecordProperty = {
   title: 'a node stores the latest validly signed version and rejects everything else',
@@ -32,12 +34,16 @@ function findWrongPutReply(
 export const answersGets: RecordProperty = each(
   'a node responds to a get with the stored version, unmodified',
   ({ requests }) => requests,
-  (request, { rules }) => {
+  (request, { requests, rules }) => {
     const { message, known, answer } = request
     if (message.type !== 'get') return undefined
     const given = (answer?.message as Reply | undefined)?.record ?? undefined
     const difference = firstDifference(known, given, 'record')
     if (answer !== undefined && difference === undefined) return undefined
+    // If the node refused a valid put, this reply is only a symptom.
+    const put = requests.find(({ event }) => event === request.lastPut?.event)
+    if (put?.message.type === 'put' && put.answer?.message.type === 'refused')
+      return wrongPutReply(put, put.message, rules)
     return wrongGetReply(request, given, rules)
   },
 )
@@ -45,67 +51,43 @@ export const answersGets: RecordProperty = each(
 /** The properties that every storage node must satisfy. */
 export const storageProperties: readonly RecordProperty[] = [validatesPuts, answersGets, returnsErrorCode, sendsToKnown]
 
-const maxSlots = 8
-
-/** Compares the result of each read with the responses that the reader received. */
 export const readsLatestVersion: RecordProperty = {
   title: 'a reader picks the latest version signed by the owner',
-  check({ trace, reportedBy }) {
-    const reads = new Map<number, { readonly publicKey: Uint8Array; readonly responses: SignedRecord[] }>()
-    for (const { kind, node, subject, number } of trace.events()) {
-      if (kind === 'command' && (subject as Message).type === 'read') {
-        reads.set(node, { publicKey: (subject as { readonly publicKey: Uint8Array }).publicKey, responses: [] })
-      }
-      const read = reads.get(node)
-      const { type, record } = (subject ?? {}) as Partial<Reply>
-      if (kind === 'message' && type === 'record' && record) read?.responses.push(record)
-      const report = reportedBy(number).find(({ event }) => event === 'read')
-      if (report === undefined || read === undefined) continue
-      reads.delete(node)
-      // Readers always request the record with an empty salt.
-      const own = read.responses.filter(
-        ({ publicKey, salt }) => publicKey.join() === read.publicKey.join() && salt.length === 0,
-      )
-      const newest = own.sort((a, b) => b.sequence - a.sequence).find(verifyRecord)?.sequence ?? null
-      const { sequence = null } = (report.detail ?? {}) as { readonly sequence?: number | null }
-      if (sequence === newest) continue
-      const picked = read.responses.find((response) => response.sequence === sequence)
-      const flaw = picked && findFlaw(picked, read.publicKey)
-      const slots = read.responses.map((response) => ({
-        label: `version ${response.sequence}`,
-        detail: findFlaw(response, read.publicKey) ?? 'valid',
-        ...(response === picked && { emphasis: 'wrong' as const }),
-      }))
-      return violation('records/read-latest', {
-        should: `Node ${node} should pick ${newest === null ? 'nothing' : `version ${newest}`} from ${plural(read.responses.length, 'response')}`,
-        but: `it picked ${sequence === null ? 'nothing' : `version ${show(sequence)}`}${flaw === undefined ? '' : ` (${flaw})`}`,
-        figure: {
-          kind: 'slots',
-          name: 'Responses, in order of arrival',
-          rows: [
-            {
-              label: 'received',
-              slots: slots.slice(0, maxSlots),
-              omitted: Math.max(0, slots.length - maxSlots),
-              fault: newest === null ? 'none is valid' : `${newest} is the latest valid version`,
-            },
-          ],
-        },
-        at: number,
-        report: 'read',
-        mark: 'wrong version',
-        method: '#selectLatest',
-      })
-    }
-    return undefined
-  },
+  check: (evidence) => findWrongRead(evidence.trace.events(), evidence),
 }
 
-function findFlaw(record: SignedRecord, publicKey: Uint8Array): string | undefined {
-  if (record.publicKey.join() !== publicKey.join()) return 'wrong key'
-  if (record.salt.length > 0) return 'wrong salt'
-  return verifyRecord(record) ? undefined : 'bad signature'
+/** Compares the result of each read with the responses that the reader received. */
+export function findWrongRead(events: Iterable<TracedEvent>, { reportedBy }: RecordEvidence): Violation | undefined {
+  const reads = new Map<number, { readonly publicKey: Uint8Array; readonly responses: SignedRecord[] }>()
+  const finished: Read[] = []
+  for (const { kind, node, subject, number } of events) {
+    if (kind === 'command' && (subject as Message).type === 'read') {
+      reads.set(node, { publicKey: (subject as { readonly publicKey: Uint8Array }).publicKey, responses: [] })
+    }
+    const read = reads.get(node)
+    const { type, record } = (subject ?? {}) as Partial<Reply>
+    if (kind === 'message' && type === 'record' && record) read?.responses.push(record)
+    const report = reportedBy(number).find(({ event }) => event === 'read')
+    if (report === undefined || read === undefined) continue
+    reads.delete(node)
+    // Readers always request the record with an empty salt.
+    const own = read.responses.filter(
+      ({ publicKey, salt }) => publicKey.join() === read.publicKey.join() && salt.length === 0,
+    )
+    const newest = own.sort((a, b) => b.sequence - a.sequence).find(verifyRecord)?.sequence ?? null
+    const { sequence = null } = (report.detail ?? {}) as { readonly sequence?: number | null }
+    finished.push({ ...read, node, at: number, expected: newest, actual: sequence })
+  }
+  const wrong = finished.find(({ expected, actual }) => actual !== expected)
+  return wrong && wrongRead(wrong, finished)
 }
+
+/** The search uses these rules too. */
+export const ownerRuleIds = {
+  nextSequence: 'records/next-sequence',
+  republish: 'records/republish',
+  republishAfterRestart: 'records/republish-after-restart',
+} as const
 
 /** Only owners republish, so in a run without injected requests, every put comes from the owner. */
 export const republishes: RecordProperty = {
@@ -140,19 +122,24 @@ export const republishes: RecordProperty = {
       const servedOthers = puts.some(
         (put) => put.time >= since + rules.announceInterval && put.time < time + gaps[late]!,
       )
-      return violation(restart === undefined ? 'records/republish' : 'records/republish-after-restart', {
-        should: `Node ${owner} should republish every ${minutes(rules.announceInterval)}${restart === undefined ? '' : ', even after a restart'}`,
-        but: `it sent no put to node ${to} for ${minutes(gaps[late]!)}`,
+      const due = since + rules.announceInterval
+      const lastEvent = [...trace.events()].findLast(
+        (event) => event.node === owner && event.time < due + 1 && (event.kind !== 'message' || event.number === cause),
+      )!
+      const hasFired = lastEvent.kind === 'timer' && lastEvent.time > due - 1
+      return violation(restart === undefined ? ownerRuleIds.republish : ownerRuleIds.republishAfterRestart, {
+        should: `Node ${owner} should republish within ${hours(rules.announceInterval)} of ${restart === undefined ? 'its last put' : 'a restart'}`,
+        but: hasFired ? `its timer sent node ${to} nothing` : 'no timer fired when the put was due',
         note: servedOthers ? 'It did republish to another neighbor in that time.' : undefined,
-        cause: servedOthers
-          ? undefined
-          : `Does ${restart ? 'a restart' : 'every announcement'} set a timer for rules.announceInterval? Does onTimer then announce?`,
-        at: restart?.number ?? cause,
-        related: [cause],
-        neglected: { node: to, mark: 'no put in time' },
-        mark: restart ? 'no republish follows' : `last put to node ${to}`,
-        // After a restart, the fault is usually a missing call to #announce.
-        method: restart === undefined && !servedOthers ? '#announce' : null,
+        at: lastEvent.number,
+        related: [restart?.number ?? cause],
+        background: false,
+        fields: [],
+        state: lastEvent === restart ? ['timers'] : [],
+        packet: { to, message: 'put' },
+        ...(!hasFired && { timer: true, due }),
+        // The fault can be in #announce, or in a missing call to it.
+        method: null,
       })
     }
     return findModifiedVersion(puts, trace)
@@ -175,11 +162,10 @@ export const limitsRepublishing: RecordProperty = {
     const maxPuts = signed + Math.ceil(now / rules.announceInterval)
     if (requests.size <= maxPuts) return undefined
     return violation('records/republish-rate', {
-      should: `Node ${first.from} should send each neighbor at most ${maxPuts} puts in this run`,
-      but: `it sent ${requests.size} to node ${first.to}`,
-      note: `That allows one per version (${signed}) and one per interval.`,
+      should: `Node ${first.from} should republish once every ${hours(rules.announceInterval)}`,
+      but: `it sent ${requests.size} puts to node ${first.to} in ${hours(now)}`,
+      state: ['timers'],
       timer: true,
-      cause: 'The code may run several timers at once, or one that is shorter than rules.announceInterval.',
       at: puts.at(-1)!.cause,
       measured: { name: 'Puts to one neighbor', value: requests.size, limit: maxPuts },
     })
@@ -197,9 +183,17 @@ function findModifiedVersion(puts: readonly SentPacket[], trace: Trace): Violati
     const difference = firstDifference(newest, record, 'record')
     if (difference === undefined) continue
     return violation('records/republish-unchanged', {
-      should: `Node ${from} should republish version ${newest.sequence} unchanged`,
-      but: sequence === newest.sequence ? `its copy differs (${difference})` : `it sent version ${sequence}`,
-      note: 'Only a publish command creates a new version, which needs a higher sequence number.',
+      should: `Node ${from} should ${isFromCommand ? `publish version ${newest.sequence + 1} next` : `republish version ${newest.sequence} unchanged`}`,
+      but:
+        sequence === newest.sequence && !isFromCommand
+          ? `its copy differs (${difference})`
+          : `it sent version ${sequence}`,
+      mark: 'wrong version',
+      fields: ['sequence'],
+      background: false,
+      state: [],
+      // #announce only sends the version that another method signed or loaded.
+      method: null,
       at: cause,
       packet: { message },
     })
@@ -220,15 +214,18 @@ export const resumesAfterRestart: RecordProperty = {
         (event) =>
           event.kind === 'restart' && event.node === node && event.number > signed[i]!.cause && event.number <= cause,
       )
-      return violation(hasKey ? 'records/next-sequence' : 'records/keep-key', {
-        should: `Node ${node} should sign version ${before.sequence + 1} ${hasKey ? 'next' : 'with its original key'}`,
-        but: `it signed version ${sequence}${hasKey ? '' : ' with a different public key'}`,
-        note: restart && 'It restarted in between.',
-        cause: `Does it keep its ${hasKey ? 'latest version' : 'key'} in host.storage, and ${hasKey ? 'count on from there' : 'reuse it'}?`,
-        related: [signed[i]!.cause, restart?.number],
-        method: restart === undefined ? '#publish' : null,
-        at: cause,
-        report: 'signed',
+      return violation(hasKey ? ownerRuleIds.nextSequence : 'records/keep-key', {
+        should: `Node ${node} should ${hasKey ? `sign version ${before.sequence + 1} next` : 'keep its key'}`,
+        but: `${restart ? 'after a restart, ' : ''}it signed ${hasKey ? `version ${sequence}` : 'with a new one'}`,
+        figure: signedFigure(
+          before,
+          detail as SignedRecord,
+          restart ? ['before crash', 'after restart'] : ['previous', 'next'],
+        ),
+        // The state at the restart shows whether the value wasn't saved or wasn't loaded.
+        ...(restart === undefined
+          ? { at: cause, method: '#publish', state: [] }
+          : { at: restart.number, method: null, fields: ['sequence'], state: [hasKey ? 'record' : 'key', 'storage'] }),
       })
     }
     return undefined

@@ -1,50 +1,128 @@
 /** Explains a storage node's wrong replies. */
 import { firstDifference, type Message, type Millis } from '@peerlab/engine'
 import { maxSaltBytes, type PutRecord, type RecordRules, type SignedRecord } from '@peerlab/engine/protocols'
-import { ms, plural, violation, type Violation, type ViolationFacts } from '@peerlab/engine/judging'
-import type { ObservedRequest } from './evidence.ts'
+import { plural, violation, type Violation, type ViolationFacts } from '@peerlab/engine/judging'
+import type { AcceptedPut, ObservedRequest } from './evidence.ts'
+import { expiryFigure, getFigure, putFigure, sizeFigure } from './figures.ts'
+import { hour } from './runs.ts'
 
 export type Reply = Message & { readonly code?: number; readonly record?: SignedRecord | null }
 
 const minute = 60_000
 
-/** Rounds down to whole minutes. */
-export function minutes(duration: Millis): string {
-  return plural(Math.floor(duration / minute), 'minute')
+const codeMeanings = new Map([
+  [205, 'value too long'],
+  [206, 'invalid signature'],
+  [207, 'salt too long'],
+  [301, 'cas mismatch'],
+  [302, 'outdated version'],
+])
+
+function nameCode(code: number | undefined): string {
+  if (code === undefined) return 'no code'
+  return codeMeanings.has(code) ? `${code} (${codeMeanings.get(code)})` : String(code)
+}
+
+export function hours(duration: Millis): string {
+  return plural(Number((duration / hour).toFixed(2)), 'hour')
 }
 
 export function wrongPutReply(request: ObservedRequest, put: PutRecord, rules: RecordRules): Violation {
-  const { event, known, reasons, answer } = request
+  const { event, known, lastPut, reasons, answer } = request
   const { type, code } = (answer?.message ?? {}) as Partial<Reply>
   const { sequence } = put.record
   const [reason] = reasons
   const facts = {
-    but:
-      type === undefined
-        ? "it didn't respond"
-        : `it responded "${type}"${code === undefined ? '' : ` with code ${code}`}`,
+    but: type === undefined ? "it didn't respond" : `it responded "${type}"`,
     at: event.number,
     packet: answer ?? { to: event.peer, message: reason === undefined ? 'stored' : 'refused' },
     method: '#store',
+    state: [],
   }
-  if (reason !== undefined) {
-    const [expectedCode, { rule, because }] = reason
-    return violation(type === 'refused' ? 'records/error-code' : rule, {
+  if (reason === undefined) {
+    return violation(known?.sequence === sequence ? 'records/accept-repeat' : 'records/accept-valid', {
       ...facts,
-      should: `Node ${event.node} should reject version ${sequence} with code ${expectedCode}, because ${because}`,
-      ...(expectedCode !== 206 && (describeLimit(expectedCode, put, rules) ?? describeHistory(request, rules))),
+      should: `Node ${event.node} should store version ${sequence}`,
+      ...(type === 'refused' && describeRefusal(request, put, code, rules)),
     })
   }
-  const isRepeat = known?.sequence === sequence
-  return violation(isRepeat ? 'records/accept-repeat' : 'records/accept-valid', {
-    ...facts,
-    should: `Node ${event.node} should ${isRepeat ? 'accept an identical repeat of' : 'store'} version ${sequence}`,
-    ...(isRepeat &&
-      code === 302 && {
-        cause: 'Do you allow an equal version, and compare the values byte by byte rather than with ===?',
+  const [expectedCode, { rule, subject }] = reason
+  if (type === 'refused') {
+    // The node may have stopped at a faulty comparison before it got to the signature.
+    const isComparison = expectedCode === 206 && (code === 301 || code === 302)
+    const condition = code === 301 ? 'a cas mismatch' : 'an outdated version'
+    return violation('records/error-code', {
+      ...facts,
+      should: `Node ${event.node} should return ${expectedCode} for ${subject}`,
+      but: `it returned ${nameCode(code)}`,
+      figure: putFigure(request, put, expectedCode, `refused with ${code ?? 'no code'}`),
+      ...(isComparison && {
+        should: `Node ${event.node} should return ${code} only for ${condition}`,
+        but: `it did for ${describeAcceptable(request, put, code)}`,
+        note: 'The right code is 206, because this put is forged.',
+        figure: putFigure(request, put, code, `refused with ${code}`),
       }),
-    ...(describeLimit(code, put, rules) ?? describeFalseAlarm(code, put, known) ?? describeHistory(request, rules)),
+    })
+  }
+  const rejection = { ...facts, should: `Node ${event.node} should reject ${subject}` }
+  if (type !== 'stored') return violation(rule, rejection)
+  if (expectedCode === 302 && lastPut !== undefined && event.time > lastPut.expiresAt - minute) {
+    return violation(rule, {
+      ...describeEarlyExpiry(lastPut, event.time, rules),
+      but: `version ${sequence} replaced it sooner`,
+    })
+  }
+  return violation(rule, {
+    ...rejection,
+    but: 'it accepted the put',
+    figure: drawSize(put, expectedCode, rules, 'stored') ?? putFigure(request, put, expectedCode, 'stored'),
+    // A helper may verify signatures or compare values.
+    ...((expectedCode === 206 || (expectedCode === 302 && known?.sequence === sequence)) && { method: null }),
   })
+}
+
+function drawSize({ record }: PutRecord, code: number, rules: RecordRules, fault: string): ViolationFacts['figure'] {
+  if (code === 205) return sizeFigure('value', { length: record.value.length, limit: rules.maxValueBytes }, fault)
+  if (code === 207) return sizeFigure('salt', { length: record.salt.length, limit: maxSaltBytes }, fault)
+  return undefined
+}
+
+/** Explains why an error code doesn't apply to a valid put. */
+function describeRefusal(
+  request: ObservedRequest,
+  put: PutRecord,
+  code: number | undefined,
+  rules: RecordRules,
+): Partial<ViolationFacts> {
+  const { event, known, lastPut } = request
+  const but = `it returned ${nameCode(code)}`
+  if (code === undefined || !codeMeanings.has(code)) return { but }
+  const refusal = {
+    should: `Node ${event.node} should accept ${describeAcceptable(request, put, code)}`,
+    but,
+    figure: drawSize(put, code, rules, 'refused') ?? putFigure(request, put, code, 'refused'),
+  }
+  // The reply doesn't show whether #store or a helper is at fault in the cases without a method.
+  if (code === 206) return { ...refusal, method: null }
+  if (code !== 302) return refusal
+  if (known !== undefined) return refusal
+  if (lastPut === undefined) return { ...refusal, ...describeHistory(request), method: null }
+  return {
+    ...refusal,
+    should: `Node ${event.node} should ignore an expired version when it checks a put`,
+    note: `Version ${lastPut.record.sequence} had reached the end of its lifetime of ${hours(rules.lifetime)}.`,
+  }
+}
+
+/** Names a put by the trait that rules out this error code. */
+function describeAcceptable({ known }: ObservedRequest, { record, cas }: PutRecord, code: number): string {
+  if (code === 205) return `a ${record.value.length}-byte value`
+  if (code === 207) return `a ${record.salt.length}-byte salt`
+  if (code === 206) return `a correctly signed record${record.salt.length > 0 ? ' that has a salt' : ''}`
+  if (code === 301 && cas === undefined) return 'a put without cas'
+  if (known === undefined) return `${code === 301 ? 'any cas for a new' : 'the first valid put of a'} record`
+  if (code === 301) return 'a cas that equals the stored version'
+  return record.sequence === known.sequence ? `an identical repeat of version ${known.sequence}` : 'a newer version'
 }
 
 export function wrongGetReply(
@@ -52,91 +130,72 @@ export function wrongGetReply(
   given: SignedRecord | undefined,
   rules: RecordRules,
 ): Violation {
-  const { event, known, lastPut, answer } = request
-  const response = given === undefined ? 'it responded without a record' : `it sent version ${given.sequence}`
+  const { event, known, lastPut, previousPut, answer } = request
+  const response = given === undefined ? 'no record' : `version ${given.sequence}`
   const facts = {
-    should: `Node ${event.node} should respond with ${known === undefined ? 'no record' : `version ${known.sequence}`}`,
-    but: answer === undefined ? "it didn't respond" : response,
+    should: `Node ${event.node} should answer the get with ${known === undefined ? 'no record' : `version ${known.sequence}`}`,
+    but: answer === undefined ? "it didn't respond" : `it sent ${response}`,
     packet: answer ?? { to: event.peer, message: 'record' },
+    figure: getFigure(request, response),
+    fields: [given === undefined ? 'until' : 'sequence'],
+    state: ['entries'],
     // The reply doesn't show whether #store or #find is at fault.
     method: null,
-    ...describeHistory(request, rules),
+    ...describeHistory(request),
   }
-  if (known === undefined) return violation(lastPut === undefined ? 'records/never-stored' : 'records/expiry', facts)
-  if (known.sequence !== given?.sequence) return violation('records/serve-latest', facts)
-  return violation('records/serve-unmodified', {
-    ...facts,
-    but: `its copy differs (${firstDifference(known, given, 'record')})`,
-  })
+  if (lastPut === undefined) return violation('records/never-stored', facts)
+  if (known === undefined) {
+    return violation('records/expiry', {
+      ...facts,
+      ...(given?.sequence === lastPut.record.sequence && {
+        should: `Version ${given.sequence} should expire ${hours(rules.lifetime)} after its last valid put`,
+        but: `node ${event.node} still served it after that`,
+        figure: expiryFigure(lastPut.event.time, rules.lifetime, event.time),
+        fields: ['until'],
+      }),
+    })
+  }
+  if (known.sequence === given?.sequence) {
+    return violation('records/serve-unmodified', {
+      ...facts,
+      but: `its copy differs (${firstDifference(known, given, 'record')})`,
+    })
+  }
+  // After other puts, a young record is more likely to have been displaced than to have expired.
+  const minAge = previousPut?.event === lastPut.event ? minute : rules.lifetime - minute
+  const isEarlyExpiry = answer !== undefined && given === undefined && event.time - lastPut.event.time > minAge
+  return violation('records/serve-latest', isEarlyExpiry ? describeEarlyExpiry(lastPut, event.time, rules) : facts)
 }
 
-function describeLimit(
-  code: number | undefined,
-  { record }: PutRecord,
-  rules: RecordRules,
-): Partial<ViolationFacts> | undefined {
-  if (code === 205)
-    return {
-      note: `The value has ${plural(record.value.length, 'byte')}, and rules.maxValueBytes allows up to ${rules.maxValueBytes}.`,
-    }
-  if (code === 207)
-    return { note: `The salt has ${plural(record.salt.length, 'byte')}, and up to ${maxSaltBytes} are allowed.` }
-  return undefined
-}
-
-/** Says why an error code doesn't apply to a valid put. */
-function describeFalseAlarm(
-  code: number | undefined,
-  { record, cas }: PutRecord,
-  known: SignedRecord | undefined,
-): Partial<ViolationFacts> | undefined {
-  if (code === 206) {
-    const salt = record.salt.length === 0 ? 'no salt' : `a ${record.salt.length}-byte salt`
-    return {
-      note: `Its signature is valid, and it has ${salt}.`,
-      cause: 'Do you verify exactly the bytes that the owner signed?',
-      method: null,
-    }
-  }
-  if (code !== 301) return undefined
-  if (cas === undefined) return { note: 'Code 301 is for a cas mismatch, and this put has no cas.' }
+/** Points at the put that should have set the expiry time. */
+function describeEarlyExpiry(
+  { event, record, firstExpiry }: AcceptedPut,
+  now: Millis,
+  { lifetime }: RecordRules,
+): ViolationFacts {
   return {
-    note: `Its cas is ${cas}, which ${known === undefined ? "doesn't apply when no version is stored" : 'matches the stored version'}.`,
+    should: `Node ${event.node} should keep version ${record.sequence} for ${hours(lifetime)} after ${now >= firstExpiry ? 'a repeated' : 'its'} put`,
+    but: 'it was gone sooner',
+    at: event.number,
+    figure: expiryFigure(event.time, lifetime),
+    fields: ['until'],
+    state: ['entries'],
+    method: null,
   }
 }
 
-/** Says what the node should have in storage, and which put might have disturbed that. */
-function describeHistory(request: ObservedRequest, rules: RecordRules): Partial<ViolationFacts> {
-  const { event, message, lastPut, previousPut } = request
-  const stored = describeStored(request, rules)
-  const ownHistory = { note: stored, related: [lastPut?.event.number] }
+/** Points at the last valid put, and at a later one that might have disturbed it. */
+function describeHistory({ event, message, lastPut, previousPut }: ObservedRequest): Partial<ViolationFacts> {
+  const ownHistory = { related: [lastPut?.event.number] }
   if (previousPut === undefined || previousPut.event === lastPut?.event) return ownHistory
   const name = message.type === 'put' ? message.record : message
   const { publicKey, salt, sequence } = previousPut.record
   const isSameOwner = publicKey.join() === name.publicKey.join()
-  const isSameRecord = isSameOwner && salt.join() === name.salt.join()
+  const related = [lastPut?.event.number, previousPut.event.number]
+  if (isSameOwner && salt.join() === name.salt.join())
+    return { related, note: `The refused put of version ${sequence} should have changed nothing.` }
   // When a test is about a record's age, other records are a distraction.
-  if (!isSameRecord && lastPut !== undefined && event.time - lastPut.event.time > minute) return ownHistory
-  const otherRecord = isSameOwner ? 'with the same key and another salt' : 'from another owner'
-  const relation = isSameRecord ? 'of this record, and refusing it should have changed nothing' : otherRecord
-  return {
-    note: `${stored} The previous put was version ${sequence} ${relation}.`,
-    related: [lastPut?.event.number, previousPut.event.number],
-  }
-}
-
-function describeStored({ event, message, known, lastPut }: ObservedRequest, { lifetime }: RecordRules): string {
-  if (lastPut === undefined) return 'No version should be stored yet.'
-  const version = `Version ${lastPut.record.sequence}`
-  if (known === undefined)
-    return `${version} should have expired ${ms(event.time - lastPut.expiresAt)} ago (rules.lifetime).`
-  const age = event.time - lastPut.event.time
-  if (age <= minute && message.type === 'put' && message.record.sequence === known.sequence) {
-    const { value } = message.record
-    return value.join() === known.value.join()
-      ? 'The put repeats the stored version and value.'
-      : `The stored value has ${plural(known.value.length, 'byte')}, and the new one has ${value.length}.`
-  }
-  if (age <= minute) return `${version} should be in storage.`
-  return `${version} was ${lastPut.isRenewal ? 'renewed by a repeated put' : 'stored'} ${minutes(age)} ago, and rules.lifetime is ${minutes(lifetime)}.`
+  if (lastPut !== undefined && event.time - lastPut.event.time > minute) return ownHistory
+  const relation = isSameOwner ? 'with the same key and another salt' : 'from another owner'
+  return { related, note: `The previous put was version ${sequence} ${relation}.` }
 }

@@ -10,8 +10,9 @@ import {
 } from '@peerlab/engine'
 import { verifyRecord, signRecord, type RecordName, type SignedRecord } from '@peerlab/engine/protocols'
 
-/** The storage node under test, and the node that injected requests appear to come from. */
-export const [storageNode, sender] = [1, 2]
+// The storage node under test, and the node that injected requests appear to come from.
+export const storageNode = 1
+export const sender = 2
 export const hour = 3_600_000
 
 /** By default, all nodes are honest and the owner publishes one version. */

@@ -19,7 +19,7 @@ import {
 } from './properties.ts'
 import { ascii, ExternalOwner, messageFor, run, sender, storageNode, type InjectedRequest } from './runs.ts'
 
-/** The limits in the README. */
+// The limits in the README.
 const remembers = { count: 550, time: bep44Records.lifetime }
 
 /**
@@ -37,7 +37,8 @@ const inOrder = (...requests: readonly InjectedRequest[]) => requests.map((each,
 const update: RepeatStep = ['update', {}]
 
 export function soak(draw: Draw) {
-  const [storage, owner] = [storageSoaks(draw.seed('soak')), ownerSoaks(draw.seed('soak'))]
+  const storage = storageSoaks(draw.seed('soak'))
+  const owner = ownerSoaks(draw.seed('soak'))
   return { ...storage, ...owner, restart: [...owner.restart, ...storage.restart] }
 }
 
@@ -88,7 +89,9 @@ function storageSoaks(seed: number) {
       n: 0,
       by: 1,
       note: () =>
-        time === 1000 ? 'Does each record have its own expiry time?' : 'Does the code store a time in 32 bits?',
+        time === 1000
+          ? 'In this test, the records expire at different times.'
+          : "The clock had reached a value that doesn't fit in 32 bits.",
     }
     expiry.wait(time - expiry.now).add({ ...batch, operation: store })
     expiry.wait(lifetime - 2000).add({ ...batch, operation: get })
@@ -102,7 +105,7 @@ function storageSoaks(seed: number) {
         () => inOrder({ get: nameOf(0) }, { put: owner.signs(2, 'text', 'r0') }),
         1,
         10,
-        () => 'Does every accepted put restart the lifetime?',
+        () => 'This test repeats a put, which restarts the lifetime.',
       )
       .wait(ipnsRecords.lifetime - 5000)
   popular.run(get(0), 1100, 1)

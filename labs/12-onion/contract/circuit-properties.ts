@@ -1,5 +1,5 @@
 /** Checks how a client chooses its relays. */
-import { commanded, ms, plural, violation, who, type Evidence, type Property } from '@peerlab/engine/judging'
+import { commanded, plural, violation, who, type Evidence, type Property } from '@peerlab/engine/judging'
 import { circuitsFigure } from './figures.ts'
 
 /** Returns the relays that each request actually passed through. */
@@ -15,17 +15,20 @@ function circuitsIn({ run }: Evidence) {
   return journeys.map(({ legs, ...path }) => ({ ...path, hasArrived: legs.some(({ reads }) => reads !== null) }))
 }
 
-export const choosesRandomRelays: Property = {
+/** The part of {@link choosesRandomRelays} that a run with only a few circuits can check. */
+export const usesDistinctRelays: Property = {
   title: 'each circuit consists of distinct, randomly chosen relays',
   check(evidence) {
     const hops = Number(evidence.run.parameters['hops'])
-    const paths = circuitsIn(evidence)
-    for (const { client, relays, asked, hasArrived } of paths) {
+    for (const { client, relays, asked, hasArrived } of circuitsIn(evidence)) {
       if (new Set(relays).size === relays.length && (relays.length === hops || !hasArrived)) continue
       const repeated = relays.findIndex((relay, i) => relays.indexOf(relay) < i)
       return violation('onion/distinct-relays', {
         should: `Node ${client} should build a circuit of ${hops} distinct relays`,
-        but: repeated < 0 ? `it used ${relays.length}` : `it used node ${relays[repeated]} twice`,
+        but:
+          repeated < 0
+            ? `it used ${plural(relays.length, 'relay')}`
+            : `it used node ${relays[repeated]} twice, as hops ${relays.indexOf(relays[repeated]!) + 1} and ${repeated + 1}`,
         figure: circuitsFigure('The circuit', [{ label: 'relays', relays, marked: repeated < 0 ? hops : repeated }]),
         at: evidence.sent.find(({ from, time }) => from === client && time === asked)?.cause ?? 0,
         packet: 'cell',
@@ -33,16 +36,25 @@ export const choosesRandomRelays: Property = {
         method: '#chooseRelays',
       })
     }
-    const delivered = paths.filter(({ hasArrived }) => hasArrived)
+    return undefined
+  },
+}
+
+export const choosesRandomRelays: Property = {
+  title: usesDistinctRelays.title,
+  check(evidence) {
+    const found = usesDistinctRelays.check(evidence)
+    if (found !== undefined) return found
+    const delivered = circuitsIn(evidence).filter(({ hasArrived }) => hasArrived)
     const exits = new Set(delivered.map(({ relays }) => relays.at(-1)))
     if (exits.size !== 1) return undefined
     return violation('onion/random-relays', {
-      should: 'Each new circuit should use random relays',
+      should: 'Each new circuit should have a random exit',
       but: `all ${plural(delivered.length, 'delivered request')} exited through node ${[...exits][0]}`,
       method: '#chooseRelays',
       figure: circuitsFigure(
         'The circuits',
-        delivered.map(({ asked, relays }) => ({ label: ms(asked), relays, marked: relays.length - 1 })),
+        delivered.map(({ relays }, i) => ({ label: `request ${i + 1}`, relays, marked: relays.length - 1 })),
       ),
     })
   },
@@ -64,6 +76,7 @@ export const keepsEntryGuard: Property = {
       const facts = {
         should: `Node ${client} should keep node ${guard} as its entry guard`,
         at: commanded(evidence, 'ask', { node: client }).find(({ time }) => time === asked)!.event.number,
+        state: ['storage', 'guard'],
         method: '#chooseRelays',
         figure: circuitsFigure(`The circuits of node ${client}`, [
           { label: 'first', relays: first, marked: 0, emphasis: 'subject' },
@@ -75,7 +88,6 @@ export const keepsEntryGuard: Property = {
       return violation('onion/persist-guard', {
         ...facts,
         but: `it switched to node ${relays[0]} after a restart`,
-        cause: 'Is the guard in `host.storage`?',
       })
     }
     const guards = new Set([...firstCircuits.values()].map(([guard]) => guard))

@@ -1,17 +1,12 @@
-import { bytes, text, type ActionInput, type Data, type Message, type Recorded, type RunSpec } from '@peerlab/engine'
+import { bytes, text, type RunSpec } from '@peerlab/engine'
+import { act, labContract, type Draw, type Evidence } from '@peerlab/engine/judging'
 import { OnionNode, peel, wrap } from '@peerlab/engine/protocols'
-import {
-  act,
-  labContract,
-  captureMessages,
-  type Draw,
-  type Evidence,
-  type CapturedMessage,
-} from '@peerlab/engine/judging'
 import { choosesRandomRelays, keepsEntryGuard } from './circuit-properties.ts'
 import { checkPeel, checkWrap } from './layers.ts'
-import { requestsArrive, responsesArrive, dropsReplays, sameSize, cellsAreUnlinkable } from './properties.ts'
+import { cellsAreUnlinkable, dropsReplays, requestsArrive, responsesArrive, sameSize } from './properties.ts'
 import { onionQuestions } from './questions.ts'
+import { run } from './runs.ts'
+import { searchTarget } from './search.ts'
 import { soak } from './soak.ts'
 
 export const contract = labContract<Evidence>({
@@ -21,14 +16,7 @@ export const contract = labContract<Evidence>({
   shapes: { messages: { cell: { bytes }, question: { text: text(Infinity) } } },
   questions: onionQuestions,
   soak,
-  fuzzer: (seed) => ({
-    spec: run(seed, { duration: 3000 }),
-    properties: [sameSize, dropsReplays],
-    overhear: (evidence) => captureMessages(evidence).flatMap((captured) => [captured, corrupt(captured)]),
-    // Run all nodes in one realm, because each realm precomputes its own curve tables. A realm per node would use too
-    // much memory over hundreds of runs.
-    together: true,
-  }),
+  fuzzer: searchTarget,
   tasks: (draw) => ({
     wrap: [(subject) => checkWrap(draw.seed('wrap'), run(11), subject)],
     peel: [(subject) => checkPeel(draw.seed('peel'), run(11), subject)],
@@ -47,24 +35,6 @@ export const contract = labContract<Evidence>({
     guard: [{ spec: restarts(draw), properties: [requestsArrive, keepsEntryGuard] }],
   }),
 })
-
-/** Flips one bit of a cell, as line noise or a malicious relay might. */
-function corrupt(captured: CapturedMessage): CapturedMessage {
-  const { bytes } = captured.message as Message & { readonly bytes?: Uint8Array }
-  return bytes === undefined
-    ? captured
-    : { ...captured, message: { ...captured.message, bytes: bytes.with(60, bytes[60]! ^ 1) } as Message }
-}
-
-/** By default, one client sends a few requests through the smallest allowed network. */
-function run(
-  seed: number,
-  parameters: { readonly [name: string]: Data } = {},
-  actions: readonly Recorded<ActionInput>[] = [],
-): RunSpec {
-  const small = { clients: 1, relays: 5, sites: 1, owned: 0, pause: 1000, duration: 4000 }
-  return { scenario: 'onion', seed, parameters: { ...small, ...parameters }, actions }
-}
 
 /** The client switches circuits while responses are in flight, and later receives corrupted cells. */
 function responsesOnOldCircuits(draw: Draw): RunSpec {

@@ -16,6 +16,7 @@ import {
   judgeCalls,
   plural,
   show,
+  withShould,
   type ByteField,
   type ByteRow,
   type BytesFigure,
@@ -27,7 +28,7 @@ import {
   type SubjectFactory,
   type ViolationFacts,
 } from '@peerlab/engine/judging'
-import { cellFields, headerBytes, keyBytes, previewBytes, sizeFigure } from './figures.ts'
+import { cellFields, headerBytes, keyBytes, layoutFigure, previewBytes, sizeFigure } from './figures.ts'
 
 /** Generates hops with random addresses and keys. */
 function hopsOf(seed: number, count: number): Hop[] {
@@ -48,6 +49,8 @@ type Problem = Partial<ViolationFacts>
 
 /** A position inside the ciphertext. */
 const corruptedByte = 60
+
+const maxDrawnLayers = 7
 
 const requestTexts = ['Who pays for a strike?', 'x', '']
 
@@ -75,17 +78,7 @@ export async function checkWrap(seed: number, spec: RunSpec, subject: SubjectFac
 /** Peels a cell hop by hop, and describes the first problem it finds. */
 function findCellProblem(cell: unknown, text: string, site: Address, hops: readonly Hop[]): Problem | undefined {
   if (!(cell instanceof Uint8Array)) return { but: `it returned ${show(cell)}` }
-  if (cell.length !== cellBytes) {
-    const layers = Math.abs(cell.length - cellBytes) / layerBytes
-    return {
-      should: `wrap() should return ${cellBytes} bytes for ${plural(hops.length, 'hop')}`,
-      but: `it returned ${cell.length}`,
-      note: Number.isInteger(layers)
-        ? `The difference is exactly ${plural(layers, 'layer')} of ${layerBytes} bytes.`
-        : undefined,
-      figure: sizeFigure(cell.length),
-    }
-  }
+  if (cell.length !== cellBytes) return explainSize(cell, site, hops)
   const withLayers = (should: string, but: string): Problem => ({ should, but, figure: layersFigure(cell, site, hops) })
   let inside = cell
   for (const [i, hop] of hops.entries()) {
@@ -107,9 +100,12 @@ function findCellProblem(cell: unknown, text: string, site: Address, hops: reado
     }
     const expected = expectedRoute(i, site, hops)
     if (layer.command !== expected.command || layer.address !== expected.address)
-      return withLayers(
-        `${name} should say "${describeRoute(expected, site, hops)}"`,
-        `it says "${describeRoute(layer, site, hops)}"`,
+      return (
+        explainOrder(cell, site, hops) ??
+        withLayers(
+          `${name} should say "${describeRoute(expected, site, hops)}"`,
+          `it says "${describeRoute(layer, site, hops)}"`,
+        )
       )
     inside = layer.inside
   }
@@ -117,6 +113,48 @@ function findCellProblem(cell: unknown, text: string, site: Address, hops: reado
   if (found === text) return undefined
   const comparison = { expected: show(text), actual: show(found) }
   return { ...withLayers('The innermost layer should contain the request', 'it contains other text'), comparison }
+}
+
+/** Peels each layer with whichever secret fits, to find the layers that a cell really has. */
+function peelAll(cell: Uint8Array, hops: readonly Hop[]): { readonly hop: number; readonly layer: Layer }[] {
+  // Peeling takes quadratic time.
+  if (cell.length > 4 * cellBytes) return []
+  for (const [hop, { secret }] of hops.entries()) {
+    const layer = peel(cell, secret)
+    if (layer !== null) return [{ hop, layer }, ...peelAll(layer.inside, hops)]
+  }
+  return []
+}
+
+function explainOrder(cell: Uint8Array, site: Address, hops: readonly Hop[]): Problem | undefined {
+  const expected = hops.map((_, i) => i + 1).join(', ')
+  const actual = peelAll(cell, hops).map(({ hop }) => hop + 1)
+  if (actual.length === 0 || actual.join(', ') === expected) return undefined
+  return {
+    should: `The layers should be for ${hops.length === 1 ? 'hop' : 'hops'} ${expected}`,
+    but: `${actual.length === 1 ? "there's only one, for hop" : "they're for hops"} ${actual.join(', ')}`,
+    figure: layersFigure(cell, site, hops),
+  }
+}
+
+/** Tells the wrong layers from a text of the wrong length. */
+function explainSize(cell: Uint8Array, site: Address, hops: readonly Hop[]): Problem {
+  const headline = {
+    should: `wrap() should return ${cellBytes} bytes for ${plural(hops.length, 'hop')}`,
+    but: `it returned ${cell.length}`,
+  }
+  const text = peelAll(cell, hops).at(-1)?.layer.inside
+  if (text === undefined) return { ...headline, figure: sizeFigure(cell.length) }
+  const wrongOrder = explainOrder(cell, site, hops)
+  if (wrongOrder !== undefined) return wrongOrder
+  const layers = { label: plural(hops.length, 'layer'), length: hops.length * layerBytes }
+  const fields = (length: number): ByteField[] => [layers, { label: 'text', length: length - layers.length }]
+  const room = (cellBytes - text.length) / layerBytes
+  return {
+    ...headline,
+    note: Number.isInteger(room) && room >= 0 ? `The text leaves room for ${plural(room, 'layer')}.` : undefined,
+    figure: layoutFigure('The cell', fields(cellBytes), fields(cell.length)),
+  }
 }
 
 function expectedRoute(index: number, site: Address, hops: readonly Hop[]): Route {
@@ -130,36 +168,52 @@ function describeRoute({ command, address }: Route, site: Address, hops: readonl
   return `${command} → ${target}`
 }
 
-/** Peels each layer with whichever secret fits, to show all the layers that a cell really has. */
 function layersFigure(cell: Uint8Array, site: Address, hops: readonly Hop[]): SlotsFigure {
   const draw = (hop: number, route: Route): Slot => ({
     label: `hop ${hop + 1}`,
     detail: describeRoute(route, site, hops),
   })
   const expected = hops.map((_, i) => draw(i, expectedRoute(i, site, hops)))
-  const actual: Slot[] = []
-  let inside = cell
-  for (const { label, detail } of expected) {
-    const layers = hops.map(({ secret }) => peel(inside, secret))
-    const layer = layers.find((each) => each !== null)
-    if (layer === undefined) {
-      actual.push({ label: 'unreadable', emphasis: 'wrong' })
-      break
-    }
-    const slot = draw(layers.indexOf(layer), layer)
-    actual.push({ ...slot, emphasis: slot.label === label && slot.detail === detail ? 'subject' : 'wrong' })
-    inside = layer.inside
+  const actual = peelAll(cell, hops)
+    .slice(0, maxDrawnLayers)
+    .map(({ hop, layer }): Slot => {
+      const slot = draw(hop, layer)
+      return slot.detail === expected[hop]!.detail ? slot : { ...slot, emphasis: 'wrong' }
+    })
+  if (actual.length < hops.length) {
+    const skipped = expected.findIndex(({ label }) => actual.every((slot) => slot.label !== label))
+    actual.splice(skipped, 0, { label: `hop ${skipped + 1}`, emphasis: 'missing' })
   }
   const rows = [
     { label: 'expected', slots: expected },
     { label: 'yours', slots: actual },
   ]
-  return { kind: 'slots', name: 'Who can decrypt each layer, and what it says, outermost first', rows }
+  return { kind: 'slots', name: 'The layers, outermost first', rows }
 }
 
 export async function checkPeel(seed: number, spec: RunSpec, subject: SubjectFactory): Promise<Outcome> {
+  const property = 'a relay can remove its own layer at any position in the circuit, but no other layer'
+  const judge = async (calls: readonly Call[]): Promise<Outcome> =>
+    withCall(await judgeCalls(property, calls, spec, subject), 'peel(cell, secret)')
+  const calls = peelCalls(seed, explainPadding)
+  const outcome = await judge(calls)
+  // If the call threw or returned nothing, the general headline doesn't say what kind of cell it got.
+  if (outcome.finding?.expected === 'null')
+    return { finding: withShould(outcome.finding, "peel() should return null for a cell that unseal() can't decrypt") }
+  if (outcome.finding?.focus?.calls?.position !== 1) return outcome
+  // The first cell has no padding. Only the other cells can show whether that's why it failed.
+  const code = await subject()
+  const peelsAny = calls
+    .map(({ name, args }) => code.call(name, args))
+    .some((reply) => reply.ok && reply.value !== null)
+  const explained = await judge(peelsAny ? calls : peelCalls(seed, explainDecryption))
+  return explained.finding === undefined ? outcome : explained
+}
+
+function peelCalls(seed: number, explainNull: (paddingBytes: number) => Problem): Call[] {
   const hops = hopsOf(seed, 5)
-  const [site, text] = [(8000 + seed) as Address, requestTexts[0]!]
+  const site = (8000 + seed) as Address
+  const text = requestTexts[0]!
   const random = deriveStream(seed, 'filler')
   const calls: Call[] = []
   let cell = wrap(text, site, hops)
@@ -172,7 +226,6 @@ export async function checkPeel(seed: number, spec: RunSpec, subject: SubjectFac
       (content: string) =>
       (result: Data): Problem => ({
         but: `it returned ${layerShape(result) ? 'a layer' : show(result)}`,
-        cause: 'Do you return null when `unseal` fails for every length?',
         comparison: undefined,
         figure: peelFigure([{ label: 'cell', fields: cellFields(paddingBytes, { content }), fault: 'accepted' }]),
       })
@@ -186,7 +239,7 @@ export async function checkPeel(seed: number, spec: RunSpec, subject: SubjectFac
         accepts: (result) => layerShape(result) && wrongFields(result, layer).length === 0,
         explain: (result) => ({
           comparison: undefined,
-          ...(layerShape(result) ? explainLayer(result, layer) : explainNull(paddingBytes)),
+          ...(layerShape(result) ? explainLayer(result, layer, padded) : explainNull(paddingBytes)),
         }),
       }),
       expectCall('onion/wrong-secret', {
@@ -206,19 +259,24 @@ export async function checkPeel(seed: number, spec: RunSpec, subject: SubjectFac
     )
     cell = layer.inside
   }
-  const property = 'a relay can remove its own layer at any position in the circuit, but no other layer'
-  return withCall(await judgeCalls(property, calls, spec, subject), 'peel(cell, secret)')
+  return calls
 }
 
 const peelFigure = (rows: readonly ByteRow[]): BytesFigure => ({ kind: 'bytes', name: 'The input to peel()', rows })
 
-function explainNull(paddingBytes: number): Problem {
+function explainDecryption(): Problem {
+  return {
+    should: "peel() should decrypt a cell with its relay's secret",
+    but: 'it returned null for every cell',
+    note: `unseal() takes the ciphertext, which starts at byte ${headerBytes}, then the secret, then the nonce.`,
+    figure: peelFigure([{ label: 'cell', fields: cellFields(0), fault: 'not decrypted' }]),
+  }
+}
+
+function explainPadding(paddingBytes: number): Problem {
   const passed = paddingBytes === 0 ? [] : [{ label: 'worked', fields: cellFields(paddingBytes - layerBytes) }]
   return {
-    cause:
-      paddingBytes === 0
-        ? `Does your first attempt unseal everything from byte ${headerBytes} to the very end, with the cell's nonce?`
-        : `Do you keep trying, with ${layerBytes} fewer bytes each time, until \`unseal\` succeeds?`,
+    note: paddingBytes === 0 ? 'It did decrypt a cell with padding.' : undefined,
     figure: peelFigure([...passed, { label: 'failed', fields: cellFields(paddingBytes), fault: 'returned null' }]),
   }
 }
@@ -229,7 +287,7 @@ function wrongFields(actual: Layer, expected: Layer): (keyof Layer)[] {
   )
 }
 
-function explainLayer(actual: Layer, expected: Layer): Problem {
+function explainLayer(actual: Layer, expected: Layer, cell: Uint8Array): Problem {
   const wrong: readonly string[] = wrongFields(actual, expected)
   const fields = ({ command, address, inside }: Layer, emphasis: Emphasis): ByteField[] =>
     [
@@ -241,9 +299,10 @@ function explainLayer(actual: Layer, expected: Layer): Problem {
     { label: 'expected', fields: fields(expected, 'subject') },
     { label: 'yours', fields: fields(actual, 'wrong') },
   ]
+  const isEncrypted = actual.inside.length > keyBytes && cell.join().includes(actual.inside.join())
   return {
-    but: `it returned the wrong ${wrong.map((field) => `\`${field}\``).join(' and ')}`,
-    cause: 'Do you pass exactly the decrypted bytes to `layerOf`?',
+    should: 'peel() should return the decrypted layer',
+    but: isEncrypted ? 'its `inside` is part of the encrypted cell' : `it returned the wrong \`${wrong[0]}\``,
     figure: { kind: 'bytes', name: 'The layer that peel() returns', rows },
   }
 }

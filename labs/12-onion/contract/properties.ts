@@ -2,7 +2,6 @@ import { groupBy, type Address, type Message, type TracedEvent } from '@peerlab/
 import {
   commanded,
   fieldsOf,
-  ms,
   nodeAt,
   numberParameter,
   plural,
@@ -17,8 +16,8 @@ import {
   type Violation,
   type ViolationFacts,
 } from '@peerlab/engine/judging'
-import { headerBytes, keyBytes, markedCell, responseFigure, sizeFigure } from './figures.ts'
-import { checkReturnPath, diagnoseDrop } from './return-path.ts'
+import { headerBytes, keyBytes, markedCell, responseFigure, sizeFigure, zeroPaddingFigure } from './figures.ts'
+import { cellsOnly, checkReturnPath, countPeeledLayers, diagnoseDrop, remainingLayers } from './return-path.ts'
 
 interface Cell extends Message {
   readonly bytes: Uint8Array
@@ -42,19 +41,28 @@ function cellsIn({ trace }: Evidence): readonly TracedEvent[] {
   )
 }
 
+function isOnReturnPath({ trace }: Evidence, event: number): boolean {
+  return trace.chain(event).some(({ subject }) => fieldsOf(subject).type === 'answer')
+}
+
 export const sameSize: Property = {
   title: 'every cell is the same size on every link',
-  check({ sent, trace }) {
+  check(evidence) {
+    const { sent, trace } = evidence
     // Ignore injected packets, which the node itself didn't send.
     const own = sent.filter(({ from, cause }) => trace.event(cause).node === from)
     const wrong = own.find(({ message }) => message.type === 'cell' && (message as Cell).bytes.length !== cellBytes)
     if (wrong === undefined) return undefined
     const { length } = (wrong.message as Cell).bytes
+    const handled = trace.event(wrong.cause)
+    const layersLength = handled.kind === 'command' ? cellBytes : remainingLayers(evidence, handled)?.length
     return violation('onion/cell-size', {
       should: `Node ${wrong.from} should pad every cell to ${cellBytes} bytes`,
       but: `it sent ${plural(length, 'byte')}`,
-      method: '#send',
-      figure: sizeFigure(length),
+      ...(isOnReturnPath(evidence, wrong.cause)
+        ? { note: 'This cell is a response.', method: '#sendBack' }
+        : { method: '#send' }),
+      figure: sizeFigure(length, layersLength),
       at: wrong.cause,
       packet: wrong,
       mark: 'wrong size',
@@ -102,7 +110,6 @@ export const usesFreshRandomness: Property = {
         return violation('onion/fresh-nonce', {
           should: `Node ${from} should use a fresh nonce for every layer`,
           but: 'it sent the same key and nonce twice',
-          cause: 'Does each nonce come from `host.random`? A counter starts over after a restart.',
           method: '#sendBack',
           figure: repeatFigure([byNonce.get(keyAndNonce)!, packet], { start: keyBytes, end: headerBytes }),
           at: cause,
@@ -126,35 +133,51 @@ function linkableCell({ number, node, subject }: TracedEvent, message: Cell, sta
   let length = windowBytes
   while (start + length < outgoing.length && outgoing[start + length] === incoming[source + length]) length++
   const rows = [
-    markedCell('received', incoming, { start: source, end: source + length }),
+    markedCell('received', incoming, { start: source, end: source + length }, 'subject'),
     markedCell('sent', outgoing, { start, end: start + length }),
   ]
-  const inHeader =
-    start < keyBytes
-      ? { cause: 'Do you reuse the outer layer or its public key?' }
-      : { cause: 'Does each layer get a fresh nonce?', method: '#sendBack' }
+  const isZeroPadding = start > 0 && outgoing.subarray(start).every((byte) => byte === 0)
   return violation('onion/unlinkable-cells', {
     should: `Node ${node}'s outgoing cell should share no bytes with the incoming one`,
     but: `${length} bytes in a row are the same`,
-    ...(start < headerBytes ? inHeader : { cause: 'Is the padding made of fresh random bytes?', method: '#send' }),
+    figure: { kind: 'bytes', name: `The cells at node ${node}`, rows },
+    method: null,
+    ...(start < headerBytes && describeSharedHeader(node, start, length)),
+    ...(isZeroPadding && {
+      should: `Node ${node} should pad each cell with fresh random bytes`,
+      but: 'its padding is all zeros',
+      figure: zeroPaddingFigure(outgoing, start),
+      method: '#send',
+    }),
     at: number,
     packet: { message },
-    figure: { kind: 'bytes', name: `The cells at node ${node}`, rows },
   })
+}
+
+function describeSharedHeader(node: number, start: number, length: number): Partial<ViolationFacts> {
+  if (length > headerBytes) return { but: `it passed on ${length} bytes without adding a layer`, method: '#sendBack' }
+  const field = start + length > keyBytes + 1 ? 'nonce' : 'public key'
+  return {
+    should: `Node ${node}'s layer should have ${field === 'nonce' ? 'a fresh' : "its own circuit's"} ${field}`,
+    but: `it has the same ${field} as the incoming cell`,
+    method: '#sendBack',
+  }
 }
 
 function repeatFigure(
   packets: readonly SentPacket[],
   range: { readonly start: number; readonly end: number },
 ): BytesFigure {
-  const rows = packets.map(({ time, message }) => markedCell(ms(time), (message as Cell).bytes, range))
+  const rows = packets.map(({ message }, i) =>
+    markedCell(i === 0 ? 'earlier' : 'later', (message as Cell).bytes, range, i === 0 ? 'subject' : 'wrong'),
+  )
   return { kind: 'bytes', name: 'The two cells', rows }
 }
 
 function repeatedPadding(earlier: SentPacket, packet: SentPacket): Violation {
   return violation('onion/fresh-padding', {
     should: `Node ${packet.from} should pad each cell with fresh random bytes`,
-    but: 'two cells ended with the same bytes',
+    but: `two cells ended with ${(packet.message as Cell).bytes.subarray(-windowBytes).every((byte) => byte === 0) ? 'zeros' : 'the same bytes'}`,
     method: '#send',
     figure: repeatFigure([earlier, packet], { start: cellBytes - windowBytes, end: cellBytes }),
     at: packet.cause,
@@ -194,11 +217,29 @@ export const requestsArrive: Property = {
       return violation('onion/deliver-request', {
         should: `Node ${client}'s request should reach its site, node ${site}`,
         ...lastHop,
+        ...(evidence.sentBy(number).length === 0 && { packet: 'cell', method: '#send' }),
         ...diagnoseDrop(evidence, evidence.trace.event(lastHop.at!)),
+        ...diagnoseLoop(evidence, lastHop.at!),
       })
     }
     return undefined
   },
+}
+
+/** A relay that follows itself in a circuit mistakes the request for a response. */
+function diagnoseLoop({ trace }: Evidence, end: number): Partial<ViolationFacts> | undefined {
+  const loop = trace.chain(end).find(({ kind, node, peer }) => kind === 'message' && node === peer)
+  if (loop === undefined) return undefined
+  return {
+    should: 'A circuit should consist of distinct relays',
+    but: `it used node ${loop.node} twice in a row`,
+    cause: undefined,
+    at: loop.cause,
+    packet: 'cell',
+    report: undefined,
+    mark: 'same relay again',
+    method: '#chooseRelays',
+  }
 }
 
 /** Follows the packets that an event caused, and describes what the last node to receive one did with it. */
@@ -211,9 +252,13 @@ function describeLastHop({ trace, sentBy, reportedBy }: Evidence, start: number)
   const [packet] = sentBy(last.number)
   const [report] = reportedBy(last.number)
   const sending = packet === undefined ? 'sent nothing' : `sent a ${packet.message.type} to ${who(packet.to)}`
+  const reporting =
+    report?.event === 'refused'
+      ? `refused it as ${show(fieldsOf(report.detail)['reason'])}`
+      : `reported '${report?.event}'`
   return {
-    but: `it stopped at node ${last.node}, which ${report === undefined ? sending : `reported '${report.event}'`}`,
-    note: report && `The report was ${show(report.detail)}.`,
+    ...cellsOnly,
+    but: `node ${last.node} ${report === undefined ? sending : reporting}`,
     report: report?.event,
     at: last.number,
     packet,
@@ -226,7 +271,7 @@ export const dropsReplays: Property = {
   check(evidence) {
     const received = new Map<string, TracedEvent>()
     for (const event of cellsIn(evidence)) {
-      const { number, node, subject, time } = event
+      const { number, node, subject } = event
       const [next] = evidence.sentBy(number)
       // Skip dropped cells, such as a cell that arrived before its circuit was known, because they reveal nothing.
       if (next === undefined) continue
@@ -235,12 +280,23 @@ export const dropsReplays: Property = {
       received.set(name, before ?? event)
       if (before === undefined) continue
       const between = [...received.values()].filter((each) => each.node === node && each.number > before.number)
+      const isRefused = evidence.reportedBy(number).some((report) => report.event === 'refused')
+      // The cell's age only matters if the code catches other replays.
+      const hasDropped = reported(evidence, 'refused').length > 0
+      const refusedOriginal = evidence.reportedBy(before.number).some((report) => report.event === 'refused')
       return violation('onion/drop-replays', {
         should: `Node ${node} should drop a cell that it has already handled`,
         but: `it forwarded the replay to ${who(next.to)}`,
-        note: `The original arrived ${ms(time - before.time)} earlier, with ${plural(between.length, 'other cell')} in between.`,
+        note: hasDropped ? `It handled ${plural(between.length, 'other cell')} in between.` : undefined,
+        ...cellsOnly,
+        state: isRefused ? [] : ['nonce', 'seen', 'replay'],
         related: [before.number],
         forgot: { nonce: (subject as Cell).bytes.subarray(keyBytes, headerBytes).join() },
+        ...(isRefused && {
+          but: `it reported 'refused' and still forwarded the replay to ${who(next.to)}`,
+          note: refusedOriginal ? "It also reported 'refused' for the valid original." : undefined,
+          forgot: undefined,
+        }),
         at: number,
         packet: next,
         mark: 'replay forwarded',
@@ -272,11 +328,17 @@ export const responsesArrive: Property = {
       const opened = answer && fieldsOf(answer.detail)['text']
       const isGarbled = typeof opened === 'string' && /[^ -~]/.test(opened)
       const result = isGarbled ? 'unreadable bytes' : show(opened)
+      const hops = numberParameter(evidence, 'hops')
+      const peeled = typeof opened === 'string' ? countPeeledLayers(evidence, lastHop.at!, opened) : undefined
       return violation('onion/open-response', {
         should: `Node ${evidence.trace.event(lastHop.at!).node} should decrypt the valid response that reached it`,
         but: answer === undefined ? "it didn't report 'answered'" : `it reported ${result}`,
-        cause: 'Does each hop peel the result of the hop before it, from `path[0]` to the last?',
-        figure: responseFigure(numberParameter(evidence, 'hops'), text, answer && result),
+        note:
+          peeled === undefined
+            ? undefined
+            : `That's the cell with ${peeled} of its ${plural(hops, 'layer')} removed, read as text.`,
+        ...(answer === undefined && { note: describeUnopened(evidence, evidence.trace.event(lastHop.at!)) }),
+        figure: responseFigure(hops, text, answer && result),
         at: lastHop.at,
         report: 'answered',
         method: '#openAnswer',
@@ -284,4 +346,16 @@ export const responsesArrive: Property = {
     }
     return undefined
   },
+}
+
+function describeUnopened(evidence: Evidence, { node, number }: TracedEvent): string {
+  const { length: opened } = reported(evidence, 'answered')
+  if (opened === 0)
+    return 'No response was decrypted. The secret of path[0] opens the cell, and each later one opens the previous `inside`.'
+  const request = evidence.trace.chain(number).findLast(({ kind }) => kind === 'command')?.number ?? number
+  const hasRenewed = commanded(evidence, 'renew', { node }).some(
+    ({ event }) => request < event.number && event.number < number,
+  )
+  const others = `The clients did decrypt ${plural(opened, 'other response')}.`
+  return hasRenewed ? `${others} While this one was in flight, node ${node} switched circuits.` : others
 }

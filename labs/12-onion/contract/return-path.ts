@@ -3,6 +3,7 @@ import { deriveStream, type Message, type TracedEvent } from '@peerlab/engine'
 import {
   fieldsOf,
   numberParameter,
+  plural,
   show,
   violation,
   type Evidence,
@@ -10,7 +11,11 @@ import {
   type ViolationFacts,
 } from '@peerlab/engine/judging'
 import { agreeOnKey, drawExchangeKeys } from '@peerlab/engine/lab'
-import { layerBytes, peel } from '@peerlab/engine/protocols'
+import { cellBytes, layerBytes, peel } from '@peerlab/engine/protocols'
+import { headerBytes, headersFigure, keyBytes, layoutFigure, paddedFields } from './figures.ts'
+
+/** Ciphertext and the provided routing tables explain nothing. */
+export const cellsOnly = { fields: ['reason'], state: [], background: false }
 
 /** A relay's part in a circuit. */
 interface Relay {
@@ -31,16 +36,22 @@ export function checkReturnPath(evidence: Evidence, end: number, text: string): 
   const arrivals = turn < 0 ? [] : chain.slice(turn + 1, turn + 1 + circuit.length)
   for (const [i, { node, peer, cause, subject }] of arrivals.entries()) {
     const relays = circuit.slice(-1 - i)
-    const problem =
-      node === relays[0]!.previous ? findProblem(bytesOf(subject), relays, text) : { but: `it sent it to node ${node}` }
+    const { previous } = relays[0]!
+    const misrouted = {
+      should: `Node ${peer} should send the response to the previous hop, node ${previous}`,
+      but: `it sent it to ${node === evidence.trace.event(cause).peer ? 'the next hop, ' : ''}node ${node}`,
+      mark: 'wrong direction',
+    }
+    const problem = node === previous ? findProblem(bytesOf(subject), relays, text) : misrouted
     if (problem === undefined) continue
     return violation('onion/wrap-response', {
-      should: `Node ${peer} should add a layer to the response and send it to node ${relays[0]!.previous}`,
-      note: `The response was still valid when node ${peer} received it.`,
-      ...problem,
+      should: `Node ${peer} should wrap the response in a layer that the client can remove`,
       at: cause,
       packet: { to: node, message: subject as Message },
-      mark: 'first bad cell',
+      mark: 'bad layer',
+      ...problem,
+      ...(node === previous && diagnoseTrimming(arrivals.slice(0, i + 1), circuit)),
+      ...cellsOnly,
       method: '#sendBack',
     })
   }
@@ -53,6 +64,7 @@ function findProblem(
   relays: readonly Relay[],
   text: string,
 ): Pick<ViolationFacts, 'but' | 'cause' | 'comparison'> | undefined {
+  if (String.fromCharCode(...cell.subarray(0, text.length)) === text) return { but: 'it sent the text unencrypted' }
   if (cell.subarray(0, 32).join() !== relays[0]!.publicKey.join())
     return { but: "its cell doesn't start with the circuit's public key" }
   let inside = cell
@@ -60,11 +72,7 @@ function findProblem(
     const layer = peel(inside, secret)
     if (layer === null) {
       return {
-        but: `${inside === cell ? 'its own' : `node ${node}'s`} layer can't be decrypted`,
-        cause:
-          inside === cell
-            ? "Do you remove the padding before you add the layer, and use this circuit's secret?"
-            : 'Do you remove exactly the padding before you add the layer?',
+        but: inside === cell ? "the circuit's secret doesn't decrypt it" : `node ${node}'s layer can't be decrypted`,
       }
     }
     inside = layer.inside
@@ -75,23 +83,114 @@ function findProblem(
     : { but: 'the text changed', comparison: { expected: show(text), actual: show(found) } }
 }
 
+/** Names the first relay on the way back that kept the wrong number of bytes. */
+function diagnoseTrimming(
+  arrivals: readonly TracedEvent[],
+  circuit: readonly Relay[],
+): Partial<ViolationFacts> | undefined {
+  for (const [i, { peer, cause, subject }] of arrivals.entries()) {
+    const room = cellBytes - (circuit.length - i) * layerBytes
+    const kept = measureContents(bytesOf(subject), circuit.at(-1 - i)!.secret)
+    if (kept === undefined) return undefined
+    if (kept === room) continue
+    const layer = { label: 'new layer', length: layerBytes }
+    return {
+      should: `Node ${peer} should wrap the first ${room} bytes of the response`,
+      but: `it wrapped ${plural(kept, 'byte')}`,
+      note: `At this relay, \`circuit.bytes - layerBytes\` is ${room}.`,
+      figure: layoutFigure(
+        'The cell, before padding',
+        [layer, { label: 'response', length: room }],
+        [layer, { label: 'response', length: kept }],
+      ),
+      at: cause,
+      packet: 'cell',
+    }
+  }
+  return undefined
+}
+
+function measureContents(cell: Uint8Array, secret: Uint8Array): number | undefined {
+  // `peel` only tries lengths that differ by whole layers.
+  for (let end = cellBytes; end > cellBytes - layerBytes; end--) {
+    const layer = peel(cell.subarray(0, end), secret)
+    if (layer !== null) return layer.inside.length
+  }
+  return undefined
+}
+
+/** Finds how many layers the client had removed from a valid response when it read the rest as text. */
+export function countPeeledLayers(evidence: Evidence, arrival: number, text: string): number | undefined {
+  const cells = evidence.trace.chain(arrival).slice(-numberParameter(evidence, 'hops'))
+  // Each layer starts with the same header as the cell that its relay sent.
+  const headers = cells
+    .toReversed()
+    .map(({ subject }) => String.fromCharCode(...bytesOf(subject).subarray(0, headerBytes)))
+  const count = headers.findIndex((header) => header.split('\0')[0] === text.slice(0, headerBytes))
+  return count < 0 ? undefined : count
+}
+
 /** For a request that stopped at a relay, finds out whether the cell or the relay was at fault. */
 export function diagnoseDrop(evidence: Evidence, arrival: TracedEvent): Partial<ViolationFacts> | undefined {
   const relay = relayAt(arrival, evidence)
   if (relay === undefined || evidence.sentBy(arrival.number).length > 0) return undefined
   if (peel(bytesOf(arrival.subject), relay.secret) !== null)
-    return {
-      cause:
-        'The cell was valid. If you drop replays, do you identify a cell by its nonce, and check before you record it?',
-    }
+    return { ...describeValidCell(evidence, arrival), should: 'A relay should forward a valid cell' }
   return {
-    but: `node ${arrival.peer} sent a cell that node ${arrival.node} can't decrypt`,
-    note: undefined,
-    cause: 'Does the cell start with the layers, unchanged, and end with the padding?',
+    should: `Node ${arrival.peer} should send a cell that the next relay can decrypt`,
+    but: `node ${arrival.node} can't decrypt it`,
     at: arrival.cause,
     report: undefined,
     packet: { to: arrival.node, message: arrival.subject as Message },
     mark: 'first bad cell',
+    note: undefined,
+    ...locateLayers(evidence, arrival),
+  }
+}
+
+/** Says what a dropped cell has in common with the cells that the relay had received before. */
+function describeValidCell({ trace }: Evidence, { node, number, subject }: TracedEvent): Partial<ViolationFacts> {
+  const earlier = [...trace.events()].filter(
+    (event) => event.node === node && event.number < number && bytesOf(event.subject).length > 0,
+  )
+  const findSame = (start: number, end: number): TracedEvent | undefined =>
+    earlier.find(
+      (event) => bytesOf(event.subject).subarray(start, end).join() === bytesOf(subject).subarray(start, end).join(),
+    )
+  if (earlier.length === 0) return { cause: `It was the first cell that node ${node} ever received.` }
+  const sameNonce = findSame(keyBytes, headerBytes)
+  if (sameNonce) return { cause: 'An earlier cell had the same nonce.', related: [sameNonce.number] }
+  const sameKey = findSame(0, keyBytes)
+  if (sameKey === undefined) return { cause: "The cell's nonce and public key were both new." }
+  return {
+    cause: "The cell's nonce was new, and only its public key matched an earlier cell's.",
+    figure: headersFigure(node, bytesOf(sameKey.subject), bytesOf(subject)),
+  }
+}
+
+/** Returns the layers that a relay should forward for a request's cell. */
+export function remainingLayers(evidence: Evidence, arrival: TracedEvent): Uint8Array | undefined {
+  const relay = relayAt(arrival, evidence)
+  return relay && peel(bytesOf(arrival.subject), relay.secret)?.inside
+}
+
+/** Looks for the layers that a relay should have forwarded in the cell that it sent. */
+function locateLayers(evidence: Evidence, arrival: TracedEvent): Partial<ViolationFacts> | undefined {
+  const layers = remainingLayers(evidence, evidence.trace.event(arrival.cause))
+  if (layers === undefined) return undefined
+  const cell = bytesOf(arrival.subject)
+  const start = cell.findIndex((_, offset) => layers.every((byte, i) => byte === cell[offset + i]))
+  if (start === 0) return undefined
+  const should = `Node ${arrival.peer}'s cell should start with the remaining layers`
+  if (start < 0) return { should, but: "it doesn't contain them" }
+  const fields = [
+    { label: 'padding', length: start },
+    { label: 'layers', length: layers.length },
+  ]
+  return {
+    should,
+    but: `they start at byte ${start} of the cell`,
+    figure: layoutFigure('The cell', paddedFields(layers.length, cellBytes), fields),
   }
 }
 

@@ -17,14 +17,14 @@ const newCircuit: readonly RepeatStep[] = [['renew', { node: 0 }], ask]
 /** Replays each cell just before the time limit. The waits overlap, so a periodic cleanup can't fall between them. */
 function lateReplays(): Schedule {
   const schedule = new Schedule()
-  const note = () => 'Does the code remember each cell for a full 24 hours?'
+  const note = () => 'This test replays each cell just before its 24 hours are up.'
   for (let i = 0; i < 16; i++) schedule.run([ask, resend(remembers.time - 1000)], 1, 20, note).wait(remembers.time / 2)
   return schedule
 }
 
 /** Keeps a guard in use for many circuits, and then for longer than the few months after which Tor replaces one. */
 function agingGuard(): Schedule {
-  const note = () => 'Does the guard expire after some time or some number of circuits?'
+  const note = () => 'This test builds over 100 circuits, and then waits for months.'
   const schedule = new Schedule().run(newCircuit, 105, 20, note)
   for (let i = 0; i < 4; i++) schedule.wait(400 * 86_400_000).run(newCircuit, 1, 20, note)
   return schedule

@@ -1,5 +1,7 @@
-import type { Evidence } from '@peerlab/engine/judging'
+import { addNote, type Evidence } from '@peerlab/engine/judging'
+import { quorumOf } from '@peerlab/engine/protocols'
 import { ReplicaMonitor, type Rule, type RuleViolation } from './replica-monitor.ts'
+import { explainFewestVotes, type FewestVotes } from './tally.ts'
 
 export type { Rule }
 
@@ -25,11 +27,25 @@ export function pbftEvidence(evidence: Evidence): PbftEvidence {
   const honest = Array.from({ length: replicas! - Math.min(liars!, replicas!) }, (_, i) => i + liars!)
   // If no timeout can fire, the whole run stays in the first view, so we know exactly what each replica must do next.
   const isFirstView = timeout! >= duration!
-  const monitors = new Map(honest.map((node) => [node, new ReplicaMonitor(node, replicas!, timeout!, isFirstView)]))
+  const monitors = new Map(
+    honest.map((node) => [node, new ReplicaMonitor(evidence, node, replicas!, timeout!, isFirstView)]),
+  )
   const violations: RuleViolation[] = []
   for (const event of trace.events()) {
     const monitor = monitors.get(event.node)
-    if (monitor !== undefined) violations.push(...monitor.watch(event, evidence))
+    if (monitor !== undefined) violations.push(...monitor.watch(event))
   }
-  return { ...evidence, violations, logs: new Map(honest.map((node) => [node, monitors.get(node)!.log])) }
+  const followers = [...monitors].filter(([node]) => node !== 0)
+  const fewest = (phase: keyof FewestVotes): number =>
+    Math.min(...followers.map(([, { fewestVotes }]) => fewestVotes[phase]))
+  const { note, method = null } = explainFewestVotes(
+    { prepare: fewest('prepare'), commit: fewest('commit') },
+    quorumOf(replicas!).quorum,
+  )
+  const explained = violations.map(({ rule, violation }) => ({
+    rule,
+    violation:
+      rule === 'no-commit' && violation.figure && !violation.note ? addNote({ ...violation, method }, note) : violation,
+  }))
+  return { ...evidence, violations: explained, logs: new Map(honest.map((node) => [node, monitors.get(node)!.log])) }
 }

@@ -1,26 +1,13 @@
-import { text, whole, type ActionInput, type Data, type Recorded, type RunSpec } from '@peerlab/engine'
+import { text, whole, type RunSpec } from '@peerlab/engine'
+import { act, inject, judgeCalls, labContract, sendsToKnown, type Case, type Draw } from '@peerlab/engine/judging'
 import { Pbft, quorumOf } from '@peerlab/engine/protocols'
-import {
-  act,
-  captureMessages,
-  expectCall,
-  fieldsOf,
-  inject,
-  judgeCalls,
-  labContract,
-  plural,
-  sendsToKnown,
-  show,
-  type Call,
-  type Case,
-  type Draw,
-} from '@peerlab/engine/judging'
 import { committing, executing, pbftEvidence, voting, type PbftEvidence, type Rule } from './evidence.ts'
-import { allAgree, survivesViewChange, followsRules, logsAreConsistent, type PbftProperty } from './properties.ts'
+import { allAgree, followsRules, logsAreConsistent, survivesViewChange, type PbftProperty } from './properties.ts'
 import { pbftQuestions } from './questions.ts'
+import { quorumCalls } from './quorum.ts'
+import { bob, carol, injectVote, missedDecisions, run, sortByTime } from './runs.ts'
+import { searchTarget } from './search.ts'
 import { soak } from './soak.ts'
-
-const [bob, carol] = ['coin 1 to Bob', 'coin 1 to Carol']
 
 const executed = { sequence: whole(1), request: text(Infinity) }
 const vote = { view: whole(), ...executed }
@@ -31,12 +18,7 @@ export const contract = labContract<PbftEvidence>({
   interpret: pbftEvidence,
   shapes: { messages: { 'pre-prepare': vote, prepare: vote, commit: vote, executed }, reports: { executed } },
   questions: pbftQuestions,
-  fuzzer: (seed) => ({
-    spec: run(seed, { lie: 'two-stories', interval: 700, duration: 2500 }),
-    properties: [followsRules(['vote', 'commit', 'execute'])],
-    // Messages from honest replicas can't be forged, so only fuzz those from the Byzantine leader and the client.
-    overhear: (evidence) => captureMessages(evidence).filter(({ from, to }) => to > 0 && (from === 0 || from === 4)),
-  }),
+  fuzzer: searchTarget,
   soak,
   tasks: (draw) => ({
     quorum: [(subject) => judgeCalls(quorumRule, quorumCalls(draw), run(draw.seed('quorum'), {}), subject)],
@@ -63,44 +45,6 @@ function casesFor(
 }
 
 const quorumRule = 'any two quorums share an honest replica, and the honest replicas can form a quorum on their own'
-
-function quorumCalls(draw: Draw): readonly Call[] {
-  const large = draw.integer('replicas', { usual: 40, from: 20, to: 90 })
-  return [4, 7, 1, 3, 5, 6, 9, 10, 12, large, large + 1, large + 2].map((replicas): Call => {
-    const { faults, quorum } = quorumOf(replicas)
-    return expectCall('pbft/quorum-size', {
-      name: 'quorumOf',
-      args: [replicas],
-      should: `With ${plural(replicas, 'replica')}, quorumOf() should return ${show({ faults, quorum })}`,
-      described: show({ faults, quorum }),
-      accepts: (result) => fieldsOf(result)['faults'] === faults && fieldsOf(result)['quorum'] === quorum,
-      explain: (result) => ({
-        note:
-          fieldsOf(result)['faults'] === faults
-            ? `Use the smallest size at which any two quorums share ${plural(faults + 1, 'replica')}, so that one of those is honest.`
-            : 'Tolerating f faults takes at least 3f + 1 replicas.',
-      }),
-    })
-  })
-}
-
-/**
- * By default, one coin is double-spent at the start, the first leader sends only injected messages, and no timeout
- * fires.
- */
-function run(
-  seed: number,
-  parameters: { readonly [name: string]: Data },
-  actions: readonly Recorded<ActionInput>[] = [],
-): RunSpec {
-  const defaults = { lie: 'silent', interval: 60_000, timeout: 60_000, duration: 1500 }
-  return { scenario: 'byzantine', seed, parameters: { ...defaults, ...parameters }, actions }
-}
-
-/** Injects a vote from a Byzantine replica. */
-function injectVote(time: number, from: number, to: number, type: string, request: string, sequence = 1) {
-  return inject(time, from, to, { type, view: 0, sequence, request })
-}
 
 /** A run in which every replica is honest. */
 function allHonest(draw: Draw, timeout = 60_000): RunSpec {
@@ -169,26 +113,6 @@ function silentLeaders(draw: Draw): RunSpec {
   return run(draw.seed('silent leader'), { replicas: 7, liars: 2, timeout, interval: 3400, duration: 5500 })
 }
 
-/**
- * Node 6 misses the votes. Before it fetches the other replicas' logs, two Byzantine replicas send it a false decision,
- * and one of the two repeats that message.
- */
-function missedDecisions(draw: Draw): RunSpec {
-  const others = [2, 3, 4, 5]
-  const votes = (since: number, request: string, sequence: number) =>
-    others.flatMap((to) => [
-      injectVote(since, 0, to, 'pre-prepare', request, sequence),
-      injectVote(since + 10, 1, to, 'prepare', request, sequence),
-      ...[0, 1].map((byzantine) => injectVote(since + 20, byzantine, to, 'commit', request, sequence)),
-    ])
-  const falseDecisions = [700, 710, 720, 730].map((time, i) =>
-    inject(time, i === 0 ? 1 : 0, 6, { type: 'executed', sequence: 1, request: carol }),
-  )
-  const fetches = others.map((to) => inject(1100, 6, to, { type: 'fetch', after: 0 }))
-  const actions = [...votes(300, bob, 1), ...votes(310, carol, 2), ...falseDecisions, ...fetches]
-  return run(draw.seed('missed'), { replicas: 7, liars: 2 }, sortByTime(actions))
-}
-
 /** Node 2 votes, restarts, and then receives a conflicting proposal. */
 function conflictAfterRestart(draw: Draw): RunSpec {
   const crash = draw.integer('crash', { usual: 500, from: 450, to: 600 })
@@ -222,8 +146,4 @@ function restarts(draw: Draw): RunSpec {
   const node = draw.integer('restarted', { usual: 2, from: 1, to: 3 })
   const actions = [act(1300, 'crash', { node }), act(1500, 'restart', { node })]
   return run(draw.seed('restarts'), { liars: 0, interval: 2000, duration: 4500 }, actions)
-}
-
-function sortByTime(actions: readonly Recorded<ActionInput>[]): readonly Recorded<ActionInput>[] {
-  return actions.toSorted((a, b) => a.time - b.time)
 }

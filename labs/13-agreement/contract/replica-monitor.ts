@@ -1,7 +1,16 @@
 import type { Address, Message, QuorumSize, TracedEvent } from '@peerlab/engine'
 import { Ballots, quorumOf, type Ballot } from '@peerlab/engine/protocols'
 import { fieldsOf, ms, violation, type Evidence, type Violation, type ViolationFacts } from '@peerlab/engine/judging'
-import { tallyFigure, type ObservedVote } from './tally.ts'
+import { markRestart } from './origins.ts'
+import {
+  describeRival,
+  explainShortfall,
+  proposalsFigure,
+  tallyFigure,
+  type FewestVotes,
+  type ObservedVote,
+  type Proposal,
+} from './tally.ts'
 
 /** The mistakes that a replica can make: acting when it mustn't, or (with `no-`) failing to act when it should. */
 export type Rule = 'vote' | 'no-vote' | 'commit' | 'no-commit' | 'execute' | 'no-execute' | 'patience'
@@ -13,7 +22,6 @@ export interface RuleViolation {
 
 type VoteMessage = Message & { readonly view: number; readonly sequence: number; readonly request: string }
 
-const countingRule = "Only a replica's first vote in each phase counts, and only for the request that it names."
 const voteTypes = ['pre-prepare', 'prepare', 'commit']
 /** A view change can accept or execute requests without any votes in the current view. */
 const viewChangeTypes = ['suspect', 'view-change', 'new-view']
@@ -21,6 +29,8 @@ const viewChangeTypes = ['suspect', 'view-change', 'new-view']
 /** Tracks the messages that one replica has received, and checks the replica's actions against those messages. */
 export class ReplicaMonitor {
   readonly log: string[] = []
+  readonly fewestVotes: FewestVotes = { prepare: Infinity, commit: Infinity }
+  readonly #evidence: Evidence
   readonly #node: number
   readonly #replicas: number
   readonly #size: QuorumSize
@@ -29,15 +39,18 @@ export class ReplicaMonitor {
   /** The replica's own votes, which remain binding after a crash. */
   readonly #ownVotes = new Map<string, string>()
   readonly #ownVoteEvents = new Map<string, number>()
-  /** The first leader's conflicting second proposal for each sequence number, if any. */
-  readonly #secondProposals = new Map<number, string>()
+  #proposals: Proposal[] = []
   #ballots = new Ballots()
   #observedVotes: ObservedVote[] = []
   #pending = new Set<string>()
   #waitingSince = 0
+  #lastExecution: number | undefined
   #restart: TracedEvent | undefined
+  /** A restart with a log to recover, until the replica votes or executes again. */
+  #recovery: TracedEvent | undefined
 
-  constructor(node: number, replicas: number, timeout: number, isFirstView: boolean) {
+  constructor(evidence: Evidence, node: number, replicas: number, timeout: number, isFirstView: boolean) {
+    this.#evidence = evidence
     this.#node = node
     this.#replicas = replicas
     this.#size = quorumOf(replicas)
@@ -45,22 +58,24 @@ export class ReplicaMonitor {
     this.#isFirstView = isFirstView
   }
 
-  watch(event: TracedEvent, evidence: Evidence): readonly RuleViolation[] {
-    const { kind, number, time, peer } = event
+  watch(event: TracedEvent): readonly RuleViolation[] {
+    const { kind, number } = event
     if (kind === 'crash') {
       this.#ballots = new Ballots()
       this.#observedVotes = []
+      this.#proposals = []
       this.#pending = new Set()
     }
     if (kind === 'restart') this.#restart = event
+    if (kind === 'restart' && this.log.length > 0) this.#recovery = event
     const message = event.subject as VoteMessage
-    if (kind === 'message') this.#onMessage(time, peer, message)
+    if (kind === 'message') this.#onMessage(event, message)
     const isViewChange = kind === 'timer' || (kind === 'message' && viewChangeTypes.includes(message.type))
     const violations: (RuleViolation | undefined)[] = []
-    const reports = evidence.reportedBy(number)
+    const reports = this.#evidence.reportedBy(number)
     if (kind === 'timer' && reports.some((report) => report.event === 'suspect'))
       violations.push(this.#checkTimeout(event))
-    for (const sent of evidence.sentBy(number)) {
+    for (const sent of this.#evidence.sentBy(number)) {
       const vote = sent.message as VoteMessage
       if (voteTypes.includes(vote.type)) violations.push(this.#checkVote(event, vote, isViewChange))
     }
@@ -72,17 +87,16 @@ export class ReplicaMonitor {
     return violations.filter((violate) => violate !== undefined)
   }
 
-  #onMessage(time: number, from: number, { type, view, sequence, request }: VoteMessage): void {
+  #onMessage({ number, time, peer: from }: TracedEvent, { type, view, sequence, request }: VoteMessage): void {
     if (type === 'request' && !this.log.includes(request)) {
       if (this.#pending.size === 0) this.#waitingSince = time
       this.#pending.add(request)
     }
-    if (from >= this.#replicas) return
+    // The provided code discards a malformed vote, so it isn't the sender's first.
+    if (from >= this.#replicas || typeof request !== 'string') return
     if (type === 'executed') this.#add({ type, view: 0, sequence }, from, request)
     if (voteTypes.includes(type)) this.#add({ type, view, sequence }, from, request)
-    const isProposal = type === 'pre-prepare' && view === 0 && from === 0
-    if (isProposal && this.#voteOf({ type, view, sequence }, from) !== request)
-      this.#secondProposals.set(sequence, request)
+    if (type === 'pre-prepare') this.#proposals.push({ type, view, sequence, sender: from, request, event: number })
   }
 
   #add(ballot: Ballot, voter: number, request: string): void {
@@ -106,66 +120,76 @@ export class ReplicaMonitor {
     const phase = type === 'commit' ? 'commit' : 'prepare'
     const key = `${phase}/${view}/${sequence}`
     const before = this.#ownVotes.get(key)
-    const facts = { at: number, packet: { message: { type, view, sequence, request } } }
+    const facts = {
+      at: number,
+      packet: { message: { type, view, sequence, request } },
+      background: false,
+      fields: ['request'],
+    }
     if (before === request) return undefined // The same vote, sent to another peer or retransmitted.
     if (before !== undefined) {
       const firstVote = this.#ownVoteEvents.get(key)!
       const restart = this.#restart !== undefined && this.#restart.number > firstVote ? this.#restart : undefined
       return broken('vote', 'pbft/vote-once', {
         ...facts,
-        should: `Node ${this.#node} should vote only once for sequence ${sequence} in view ${view}`,
-        but: `it sent a second ${type}`,
-        note: `It voted for "${before}", and then for "${request}".`,
+        should: `Node ${this.#node} should vote only once for sequence ${sequence}`,
+        but: `it voted again${restart ? ' after restarting' : ''}`,
         mark: 'second vote',
         method: null,
-        ...(restart && blameRestart(restart, 'the requests that it accepted')),
-        related: [firstVote, restart?.number],
+        ...(restart && markRestart(restart, 'accepted', this.#evidence)),
+        related: [firstVote, number],
       })
     }
+    this.#recovery = undefined
     this.#ownVoteEvents.set(key, number)
     this.#ownVotes.set(key, request)
     this.#add({ type, view, sequence }, this.#node, request)
     if (type === 'commit') {
       const voters = this.#votersFor({ type: 'prepare', view, sequence }, request)
+      this.fewestVotes.prepare = Math.min(this.fewestVotes.prepare, voters.length)
       if (voters.length >= this.#size.quorum) return undefined
       return broken('commit', 'pbft/prepare-quorum', {
         at: number,
-        should: `Node ${this.#node} should wait for ${this.#size.quorum} prepare votes for "${request}"`,
+        should: `Node ${this.#node} should wait for ${this.#size.quorum} matching prepare votes`,
         but: `it sent a commit with only ${voters.length}`,
-        note: countingRule,
         ...this.#tally({ type: 'prepare', view, sequence }, request, this.#size.quorum),
       })
     }
     const leader = view % this.#replicas
     const proposal = this.#voteOf({ type: 'pre-prepare', view, sequence }, leader)
     if (isViewChange || leader === this.#node || proposal === request) return undefined
-    const proposalNote =
-      proposal === undefined ? 'from which no proposal had arrived' : `whose proposal of "${proposal}" arrived first`
+    const proposals = this.#proposalsFor(view, sequence)
+    const sender = proposals.find((each) => each.request === request)?.sender
+    const isLater = sender === leader
+    const other = sender === undefined ? `a request that nobody proposed for sequence ${sequence}` : `node ${sender}'s`
     return broken('vote', proposal === undefined ? 'pbft/follow-leader' : 'pbft/first-proposal', {
       ...facts,
-      should: `Node ${this.#node} should vote only for the leader's first proposal`,
-      but: `it sent a ${type} for "${request}"`,
-      note: `The leader of view ${view} is node ${leader}, ${proposalNote}.`,
-      nodes: [leader],
-      method: proposal === undefined ? '#proposalFor' : '#recordVote',
+      should: `Node ${this.#node} should vote only for the leader's ${isLater ? 'first ' : ''}proposal`,
+      but: `it voted for ${isLater ? 'a later one' : other}`,
+      figure: proposalsFigure(proposals, { node: this.#node, leader, request, fault: 'got its vote' }),
+      state: isLater ? ['votes'] : [],
+      method: isLater ? '#recordVote' : '#proposalFor',
+      ...(sender === undefined && { method: null }),
     })
   }
 
   #checkExecution(
-    { number, time }: TracedEvent,
+    { number, time, subject }: TracedEvent,
     { sequence, request }: VoteMessage,
     isViewChange: boolean,
   ): RuleViolation | undefined {
     if (sequence !== this.log.length + 1) {
       return broken('execute', 'pbft/execute-in-order', {
         should: `Node ${this.#node} should execute sequence ${this.log.length + 1} next`,
-        but: `it executed "${request}" at sequence ${sequence}`,
+        but: `it executed sequence ${sequence}`,
         at: number,
         report: 'executed',
-        ...this.#afterRestart(),
+        ...this.#afterRestart(number, `it executed sequence ${sequence}`),
       })
     }
+    this.#recovery = undefined
     this.log.push(request)
+    this.#lastExecution = number
     this.#pending.delete(request)
     this.#waitingSince = time
     const reported = this.#votersFor({ type: 'executed', view: 0, sequence }, request)
@@ -174,21 +198,21 @@ export class ReplicaMonitor {
       .map((view) => ({ type: 'commit', view, sequence }))
       .map((each) => ({ ballot: each, voters: this.#votersFor(each, request) }))
       .reduce((most, each) => (each.voters.length > most.voters.length ? each : most))
+    if (!isViewChange && reported.length === 0)
+      this.fewestVotes.commit = Math.min(this.fewestVotes.commit, voters.length)
     if (isViewChange || voters.length >= this.#size.quorum || reported.length > this.#size.faults) return undefined
     const { faults, quorum } = this.#size
-    if (reported.length > 0) {
+    if (reported.length > 0 || fieldsOf(subject).type === 'executed') {
       return broken('execute', 'pbft/catch-up-threshold', {
-        should: `Node ${this.#node} should wait until ${faults + 1} replicas (faults + 1) report executing "${request}"`,
-        but: `it followed only ${reported.length}`,
-        note: `It had no quorum of commits either (${voters.length} of ${quorum}).`,
+        should: `Node ${this.#node} should wait for ${faults + 1} matching reports (faults + 1)`,
+        but: `it executed sequence ${sequence} with only ${reported.length}`,
         at: number,
         ...this.#tally({ type: 'executed', view: 0, sequence }, request, faults + 1),
       })
     }
     return broken('execute', 'pbft/commit-quorum', {
-      should: `Node ${this.#node} should wait for ${quorum} commit votes for "${request}"`,
+      should: `Node ${this.#node} should wait for ${quorum} matching commit votes`,
       but: `it executed the request with only ${voters.length}`,
-      note: countingRule,
       at: number,
       ...this.#tally(ballot, request, quorum),
     })
@@ -197,14 +221,14 @@ export class ReplicaMonitor {
   /** Checks for an action that the replica should have taken during this event. Only valid in the first view. */
   #checkProgress({ number }: TracedEvent): RuleViolation | undefined {
     const sequence = this.log.length + 1
-    const facts = { at: number, ...this.#afterRestart() }
+    const facts = { at: number, ...this.#afterRestart(number, 'it ignored the messages for that sequence') }
     const decisions = { type: 'executed', view: 0, sequence }
     const reported = this.#ballots.winner(decisions, this.#size.faults + 1)
     const { quorum, faults } = this.#size
     if (reported !== undefined) {
       return broken('no-execute', 'pbft/catch-up', {
-        should: `Node ${this.#node} should execute "${reported}" once ${faults + 1} replicas report it at sequence ${sequence}`,
-        but: `it still hadn't after ${this.#votersFor(decisions, reported).length} did`,
+        should: `Node ${this.#node} should execute sequence ${sequence} after ${faults + 1} (faults + 1) or more matching reports`,
+        but: "it didn't",
         ...this.#tally(decisions, reported, faults + 1),
         ...facts,
       })
@@ -214,17 +238,23 @@ export class ReplicaMonitor {
     const proposal = this.#voteOf(ballot('pre-prepare'), 0)
     if (accepted === undefined) {
       if (this.#node === 0 || proposal === undefined || !this.#pending.has(proposal)) return undefined
-      const second = this.#secondProposals.get(sequence)
+      const proposals = this.#proposalsFor(0, sequence)
+      const rival = proposals.findLast(({ request }) => request !== proposal)
+      const hasRival = rival !== undefined
       return broken('no-vote', 'pbft/prepare', {
-        should: `Node ${this.#node} should send a prepare for the leader's proposal "${proposal}"`,
-        but: 'it sent none',
-        note:
-          second === undefined
-            ? undefined
-            : `The leader later proposed "${second}" too. Only its first proposal counts.`,
-        packet: { message: { type: 'prepare', sequence } },
-        nodes: [0],
-        method: second === undefined ? '#proposalFor' : '#recordVote',
+        should: `Node ${this.#node} should vote for the leader's ${hasRival ? 'first ' : ''}proposal for sequence ${sequence}`,
+        but: 'it sent no prepare',
+        note: rival?.sender === 0 ? describeRival(rival, this.#pending) : undefined,
+        figure: hasRival
+          ? proposalsFigure(proposals, { node: this.#node, leader: 0, request: proposal, fault: 'got no vote' })
+          : undefined,
+        packet: { to: 0, message: { type: 'prepare', sequence } },
+        related: [proposals[0]?.event],
+        background: false,
+        fields: ['sequence'],
+        state: hasRival ? ['votes'] : ['votes', 'sequence'],
+        // A proposal that was never recorded looks the same as one that isn't found.
+        method: hasRival && proposals.every(({ sender }) => sender === 0) ? '#recordVote' : null,
         ...facts,
       })
     }
@@ -232,20 +262,16 @@ export class ReplicaMonitor {
     if (prepares!.length < quorum) return undefined
     if (!this.#ownVotes.has(`commit/0/${sequence}`)) {
       return broken('no-commit', 'pbft/commit', {
-        should: `Node ${this.#node} should send a commit once ${quorum} replicas have accepted "${accepted}"`,
-        but: `it sent none after ${prepares!.length} had`,
-        note:
-          prepares!.length === quorum
-            ? "Exactly a quorum is enough, counting its own vote and the leader's proposal."
-            : undefined,
+        should: `Node ${this.#node} should send a commit after ${quorum} or more matching prepare votes`,
+        but: 'it sent none',
         ...this.#tally(ballot('prepare'), accepted, quorum),
         ...facts,
       })
     }
     if (commits!.length < quorum) return undefined
     return broken('no-execute', 'pbft/execute', {
-      should: `Node ${this.#node} should execute "${accepted}" once ${quorum} replicas have committed it`,
-      but: `it still hadn't with ${commits!.length} commits`,
+      should: `Node ${this.#node} should execute sequence ${sequence} after ${quorum} or more matching commit votes`,
+      but: "it didn't",
       ...this.#tally(ballot('commit'), accepted, quorum),
       ...facts,
     })
@@ -255,20 +281,39 @@ export class ReplicaMonitor {
     const waited = this.#pending.size === 0 ? 0 : time - this.#waitingSince
     // Allow for rounding, since simulated time has a resolution of one microsecond.
     if (waited >= this.#timeout - 0.01) return undefined
-    const facts = { at: number, report: 'suspect', timer: true, method: '#resetTimer' }
+    const facts = {
+      at: number,
+      report: 'suspect',
+      timer: true,
+      method: '#resetTimer',
+      background: false,
+      fields: [],
+      state: [],
+    }
     if (this.#pending.size === 0) {
       return broken('patience', 'pbft/suspect-while-idle', {
         ...facts,
-        should: `Node ${this.#node} should suspect the leader only while a request is pending`,
-        but: 'it had executed every request',
+        should: `Node ${this.#node} should cancel its timer once no request is pending`,
+        but: `the timer fired at ${ms(Math.round(time))}`,
+        ...(this.#lastExecution !== undefined && {
+          at: this.#lastExecution,
+          report: undefined,
+          mark: 'leaves a timer set',
+        }),
       })
     }
     return broken('patience', 'pbft/suspect-early', {
       ...facts,
       should: `Node ${this.#node} should wait ${ms(this.#timeout)} (options.timeout) before suspecting the leader`,
-      but: `it waited ${ms(waited)}`,
-      note: 'The wait starts with the first pending request, and again after each execution.',
+      but: `it waited ${ms(Math.floor(waited))}`,
+      note: this.#lastExecution === undefined ? undefined : 'The wait starts over after each execution.',
+      mark: 'too early',
+      related: [this.#lastExecution],
     })
+  }
+
+  #proposalsFor(view: number, sequence: number): readonly Proposal[] {
+    return this.#proposals.filter((proposal) => proposal.view === view && proposal.sequence === sequence)
   }
 
   #votersFor(ballot: Ballot, request: string): readonly number[] {
@@ -277,14 +322,13 @@ export class ReplicaMonitor {
     )
   }
 
-  #tally(ballot: Ballot, request: string, needed: number): Pick<ViolationFacts, 'figure' | 'method'> {
+  #tally(
+    ballot: Ballot,
+    request: string,
+    needed: number,
+  ): Pick<ViolationFacts, 'figure' | 'method' | 'note' | 'state'> {
     const count = this.#votersFor(ballot, request).length
-    const figure = tallyFigure(this.#observedVotes, {
-      node: this.#node,
-      ballot,
-      request,
-      fault: `has ${count}, needs ${needed}`,
-    })
+    const figure = tallyFigure(this.#observedVotes, { node: this.#node, ballot, request, needed })
     const { length: withRepeats } = this.#observedVotes.filter(
       (vote) =>
         vote.type === ballot.type &&
@@ -294,22 +338,32 @@ export class ReplicaMonitor {
     )
     // A vote that's recorded twice, in the wrong phase, or not at all looks the same as a wrong count.
     const isAmbiguous =
-      count < needed ? withRepeats >= needed || ballot.type === 'commit' : count === needed && ballot.type !== 'commit'
+      count < needed
+        ? count === 0 || withRepeats >= needed || ballot.type === 'commit'
+        : count === needed && ballot.type !== 'commit'
     const counter = ballot.type === 'executed' ? '#decisionFor' : '#hasQuorum'
-    return { figure, method: isAmbiguous ? null : counter }
+    const surplus = count > needed ? `Its count was already past ${needed}, at ${count}.` : undefined
+    const note =
+      count < needed ? explainShortfall(this.#observedVotes, { ballot, request, count, size: this.#size }) : surplus
+    const records = ballot.type === 'executed' ? 'decision' : 'votes'
+    return {
+      figure,
+      note,
+      state: isAmbiguous && count >= needed ? [records] : [],
+      method: isAmbiguous ? null : counter,
+    }
   }
 
-  #afterRestart(): Partial<ViolationFacts> {
-    return this.#restart === undefined ? {} : blameRestart(this.#restart, 'its log and its votes')
-  }
-}
-
-/** @param state What the replica may have lost, such as `its log`. */
-export function blameRestart({ node, number }: TracedEvent, state: string): Partial<ViolationFacts> {
-  return {
-    cause: `Node ${node} restarted, and only host.storage survives a crash. Does it save and restore ${state}?`,
-    related: [number],
-    method: '#persist',
+  #afterRestart(symptom: number, but: string): Partial<ViolationFacts> {
+    if (this.#recovery === undefined) return {}
+    return {
+      should: `After restarting, node ${this.#node} should resume at sequence ${this.log.length + 1}`,
+      but,
+      ...markRestart(this.#recovery, 'sequence', this.#evidence),
+      related: [symptom],
+      fields: ['sequence'],
+      figure: undefined,
+    }
   }
 }
 

@@ -1,6 +1,7 @@
 /** Properties for the soak tests, in which only one replica is online. */
-import type { LogEntry, Message } from '@peerlab/engine'
-import { ms, plural, violation } from '@peerlab/engine/judging'
+import type { LogEntry, Message, TracedEvent } from '@peerlab/engine'
+import { plural, violation } from '@peerlab/engine/judging'
+import { describeLateSuspicion } from './origins.ts'
 import type { PbftProperty } from './properties.ts'
 
 type Entry = Message & LogEntry
@@ -10,20 +11,14 @@ export const suspectsInTime: PbftProperty = {
   title: 'a replica suspects the leader whenever a request times out',
   check({ trace, run, reportedBy }) {
     const timeout = run.parameters['timeout'] as number
-    let waitingSince: number | undefined
-    for (const { kind, subject, time, node, number } of trace.events()) {
+    let waitingSince: TracedEvent | undefined
+    for (const input of trace.events()) {
+      const { kind, subject, time, number } = input
       // Allow for code that polls instead of setting a timer for the exact deadline.
-      if (waitingSince !== undefined && kind === 'message' && time - waitingSince > 1.1 * timeout) {
-        return violation('pbft/suspect-in-time', {
-          should: `Node ${node} should suspect the leader once a request has waited ${ms(timeout)} (options.timeout)`,
-          but: `it still hadn't after ${ms(time - waitingSince)}`,
-          timer: true,
-          at: number,
-          mark: 'still waiting',
-          method: '#resetTimer',
-        })
+      if (waitingSince !== undefined && kind === 'message' && time - waitingSince.time > 1.1 * timeout) {
+        return violation('pbft/suspect-in-time', describeLateSuspicion(waitingSince, timeout))
       }
-      if (kind === 'message' && (subject as Message).type === 'request') waitingSince ??= time
+      if (kind === 'message' && (subject as Message).type === 'request') waitingSince ??= input
       if (reportedBy(number).some(({ event }) => event === 'suspect' || event === 'executed')) waitingSince = undefined
     }
     return undefined
@@ -53,9 +48,12 @@ export const reportsAllVotes: PbftProperty = {
         should: `Node ${change.from}'s view-change should list "${missing.request}" as ${list} at sequence ${missing.sequence}`,
         but: 'that entry is missing',
         note: `Its ${list} list covers ${plural(reported.size, 'sequence number')}.`,
-        method: '#persist',
+        method: null,
         at: change.cause,
         packet: change,
+        background: false,
+        fields: [],
+        state: [list, 'storage'],
         mark: `omits sequence ${missing.sequence}`,
       })
     }
@@ -69,20 +67,22 @@ export const remembersLog: PbftProperty = {
     const positions = new Map<string, number>()
     for (const { kind, subject, node, number } of trace.events()) {
       const { type, request } = (kind === 'message' ? subject : {}) as Entry
-      const position = type === 'request' ? positions.get(request) : undefined
+      const position = type === 'request' ? positions.get(`${node} ${request}`) : undefined
       const reply = sentBy(number).find(({ message }) => message.type === 'executed')?.message as Entry | undefined
       if (position !== undefined && reply?.sequence !== position) {
         return violation('pbft/remember-log', {
           should: `Node ${node} should answer the repeated request "${request}" with sequence ${position}`,
           but: reply === undefined ? 'it sent no executed message' : `it replied with sequence ${reply.sequence}`,
-          method: '#persist',
+          method: null,
           at: number,
           packet: 'executed',
+          fields: ['sequence'],
+          state: ['log', 'storage'],
         })
       }
       for (const { event, detail } of reportedBy(number)) {
         const entry = detail as LogEntry
-        if (event === 'executed') positions.set(entry.request, entry.sequence)
+        if (event === 'executed') positions.set(`${node} ${entry.request}`, entry.sequence)
       }
     }
     return undefined

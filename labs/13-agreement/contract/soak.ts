@@ -9,13 +9,16 @@ import { committing, executing, voting } from './evidence.ts'
 import { allAgree, followsRules } from './properties.ts'
 import { remembersLog, reportsAllVotes, suspectsInTime } from './soak-properties.ts'
 
-const [leader, replica, client] = [0, 3, 4]
+const leader = 0
+const replica = 3
+const client = 4
 
 /** How many sequence numbers a replica must be able to look ahead, as stated in the README and the PBFT paper. */
 const lookahead = 200
 
-/** A run ends early if the code keeps a timer busy throughout a long gap, so we test a short gap too. */
-const [shortGapMs, longGapMs] = [30 * 60_000, 8 * 86_400_000]
+// A run ends early if the code keeps a timer busy throughout a long gap, so we test a short gap too.
+const shortGapMs = 30 * 60_000
+const longGapMs = 8 * 86_400_000
 
 const receive = (from: number, message: Data): RepeatStep => ['inject', { from, to: replica, message }]
 const request = (text: string) => receive(client, { type: 'request', request: text })
@@ -28,7 +31,8 @@ const decision = (from: number, text: string, sequence: Data = '$n+1') =>
 const inOrder = (steps: readonly RepeatStep[], start = 0) =>
   steps.map(([action, values], i): RepeatStep => [action, values, start + i])
 
-const [bob, carol] = ['coin $n+1 to Bob', 'coin $n+1 to Carol']
+const bob = 'coin $n+1 to Bob'
+const carol = 'coin $n+1 to Carol'
 
 /** The leader equivocates and repeats its votes, so each quorum is complete only once node 1 has voted. */
 const votes = [
@@ -64,7 +68,7 @@ function crowdedBallot(gapMs: number): Schedule {
     string,
     string,
   ]
-  const note = () => 'Does the code discard old votes, or compare only part of a request?'
+  const note = () => 'This test uses old votes, and two long requests that differ only at the end.'
   const early = [vote(leader, 'pre-prepare', first, 1), vote(leader, 'commit', first, 1)]
   const late = [
     vote(leader, 'pre-prepare', second, 1),
@@ -108,7 +112,7 @@ function viewChanges(seed: number) {
     100,
   ]
   const spend: RepeatStep = ['spend', {}]
-  const note = () => 'This test keeps replacing the leader. Does each view have its own ballots?'
+  const note = () => 'This test keeps replacing the leader.'
   const parameters = { liars: 0, latency: 2, interval: 60_000, timeout: 1000, duration: 3000 }
   return {
     spec: { scenario: 'byzantine', seed, parameters },
@@ -140,9 +144,8 @@ export function soak(draw: Draw) {
     phases: new Schedule().run(inOrder(steps), 1, 10, () => note).phases,
   })
   const emptyRequest = (...steps: readonly RepeatStep[]) =>
-    once('Does the code treat the empty string as a missing request?', steps)
-  const surplus = (steps: readonly RepeatStep[]) =>
-    once('Does the code keep messages that arrive early, and accept more of them than it needs?', steps)
+    once('In this test, the request is the empty string, which is valid but falsy.', steps)
+  const surplus = (steps: readonly RepeatStep[]) => once('In this test, messages arrive early.', steps)
 
   const timeout = 1000
   const slowPayment = [request(bob), ...inOrder(votes, 1.2 * timeout)]
@@ -151,7 +154,7 @@ export function soak(draw: Draw) {
   for (const time of overflows)
     timeouts
       .wait(time - timeouts.now)
-      .run(slowPayment, 2, 2.5 * timeout, () => 'Does the code store a time in 32 bits?')
+      .run(slowPayment, 2, 2.5 * timeout, () => "The clock had reached a value that doesn't fit in 32 bits.")
 
   const catchUp = new Schedule()
   for (const [i, gapMs] of [0, shortGapMs, longGapMs].entries()) {
@@ -162,11 +165,12 @@ export function soak(draw: Draw) {
       .add({
         ...window,
         operation: [decision(2, bob)],
-        note: () => `Does the code keep replies for ${lookahead} sequence numbers, however old they are?`,
+        note: () =>
+          `In this test, replies arrive long before they're needed, up to ${lookahead} sequence numbers ahead.`,
       })
   }
 
-  const persisted = () => 'Does the code persist its whole log and all of its votes?'
+  const persisted = () => 'This test restarts the replica, which needs its whole log and all of its votes afterward.'
   const restarts = new Schedule().run(payment, 10, 10)
   for (const time of overflows) restarts.restartAt(time, [replica]).run(payment, 2, 10, persisted)
   const suspicions = [1, 2].map((from) => receive(from, { type: 'suspect', view: 0 }))

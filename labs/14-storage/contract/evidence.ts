@@ -13,6 +13,8 @@ export interface DiskResponse {
 
 /** The data that a disk returned for a piece. */
 export interface Fetched {
+  /** The number of the event in which the data arrived. */
+  readonly event: number
   readonly disk: number
   readonly piece: number
   readonly data: Uint8Array
@@ -130,7 +132,9 @@ export function storageEvidence(evidence: Evidence): StorageEvidence {
     if (event.kind === 'crash' && latest !== undefined && event.time - latest.event.time < maxRepairMs)
       latest.isDisturbed = true
     if (event.node !== keeper) continue
-    if (event.kind === 'message') recordReply(event, requests)
+    // `Requests` reports a reply that's late or repeated, and doesn't pass it on.
+    const isStray = evidence.reportedBy(event.number).some((report) => report.event === 'stray-reply')
+    if (event.kind === 'message' && !isStray) recordReply(event, requests)
     for (const { to, message } of evidence.sentBy(event.number)) {
       const { type, requestId, piece, data } = message as RequestFields
       // Skip retries, which reuse the ID of the request that timed out.
@@ -184,7 +188,7 @@ function recordReply(event: TracedEvent, requests: ReadonlyMap<number, SentReque
   const roll = request?.roll
   if (roll === undefined) return
   if (request!.type === 'fetch' && isPieceData(message) && message.data !== null) {
-    roll.fetched.push({ disk: event.peer, piece: request!.piece, data: message.data })
+    roll.fetched.push({ event: event.number, disk: event.peer, piece: request!.piece, data: message.data })
   }
   // Validate the reply, because any node can send arbitrary data.
   if (request!.type !== 'roll-call' || !isHere(message)) return

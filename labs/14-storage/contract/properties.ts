@@ -1,6 +1,7 @@
-import { each, names, plural, violation, who, type ViolationFacts } from '@peerlab/engine/judging'
-import { keeper, type RollCallRound, type StorageProperty } from './evidence.ts'
-import { downloadSlots, pieceSlots, siteBars } from './figures.ts'
+import { each, plural, violation, who, type ViolationFacts } from '@peerlab/engine/judging'
+import type { RollCallRound, StorageProperty } from './evidence.ts'
+import { choiceSlots, downloadSlots, rebuiltSlots, rollCallBars, siteBars, siteSlots } from './figures.ts'
+import { describeSkipped, describeStall, describeTooFewDisks } from './repairs.ts'
 
 /**
  * Finds a site that received a piece and now has at least two more pieces than another site that has a free disk.
@@ -34,16 +35,18 @@ interface SiteCount {
 
 export const storesAll: StorageProperty = {
   title: 'the initial upload stores every piece',
-  check({ rolls: [first], total, trace }) {
+  check({ rolls: [first], needed, total, trace }) {
     const pieces = new Set(first?.stored.map(({ piece }) => piece))
     if (pieces.size === total) return undefined
+    const sites = new Set([...(first?.disks.values() ?? [])].map(({ site }) => site))
+    const lookalike = new Map([
+      [sites.size, 'the number of sites'],
+      [needed, 'options.needed'],
+    ]).get(pieces.size)
     return violation('storage/store-all', {
-      should: `The keeper should store ${total} pieces, since ${plural(first?.disks.size ?? 0, 'disk')} responded`,
-      but: `it uploaded ${plural(pieces.size, 'distinct piece')}`,
-      cause: 'Does #chooseDisks return as many disks as it was asked for?',
-      method: '#chooseDisks',
+      ...describeTooFewDisks(first, total),
+      note: pieces.size > 1 && lookalike ? `That equals ${lookalike}.` : undefined,
       at: first?.event.number ?? trace.length,
-      measured: { name: 'Pieces stored', value: pieces.size, limit: total },
     })
   },
 }
@@ -51,21 +54,26 @@ export const storesAll: StorageProperty = {
 export const onePiecePerDisk: StorageProperty = {
   title: 'each disk stores at most one piece',
   check({ rolls }) {
-    for (const { disks, stored } of rolls) {
+    for (const roll of rolls) {
+      const { disks, stored } = roll
       for (const [i, { event, disk, piece }] of stored.entries()) {
         const before = stored.slice(0, i).find((each) => each.disk === disk)
         const [own] = disks.get(disk)?.pieces ?? []
         if (disks.has(disk) && before === undefined && own === undefined) continue
-        const has =
-          before === undefined
-            ? `which had reported holding piece ${own}`
-            : `to which it had just sent piece ${before.piece}`
         return violation('storage/one-piece-per-disk', {
-          should: `The keeper should store piece ${piece} on an empty disk`,
-          but: `it chose ${who(disk)}, ${disks.has(disk) ? has : "which hadn't answered the roll call"}`,
+          ...(disks.has(disk)
+            ? {
+                should: `The keeper should choose ${before ? 'each disk only once' : 'only empty disks'}`,
+                but: `it chose ${who(disk)}${before ? ' again' : `, which already had piece ${own}`}`,
+                figure: choiceSlots(roll, i),
+              }
+            : { should: "The keeper should choose a responding disk's peer address", but: `it chose ${who(disk)}` }),
           packet: { to: disk, message: { type: 'store', piece } },
           at: event.number,
           mark: 'wrong disk',
+          fields: [],
+          background: false,
+          state: [],
           method: '#chooseDisks',
         })
       }
@@ -82,19 +90,11 @@ export const fillsEvenly: StorageProperty = {
       if (imbalance === undefined) continue
       const { full, free } = imbalance
       return violation(roll.isFirst ? 'storage/spread-upload' : 'storage/spread-repair', {
-        should: `${roll.isFirst ? 'The upload' : 'A repair'} should spread the pieces evenly across sites`,
-        but: `site ${full.site} ended up with ${full.pieces} and site ${free.site} with ${free.pieces}`,
-        note: `Site ${free.site} still had ${plural(free.freeDisks, 'free disk')}.`,
-        cause: roll.isFirst
-          ? 'Do you pick the site with the fewest pieces, and update its count after each pick?'
-          : "Does a site's count include both its existing pieces and the new ones?",
-        figure: siteBars(
-          roll,
-          new Map([
-            [full.site, 'too many'],
-            [free.site, 'had a free disk'],
-          ]),
-        ),
+        should: `${roll.isFirst ? 'The upload' : 'A repair'} should spread the pieces evenly`,
+        but: `site ${full.site} has ${full.pieces} and site ${free.site} has ${free.pieces}`,
+        note: describeSiteOrder(roll),
+        figure: siteSlots(roll, { full: full.site, free: free.site }),
+        state: [],
         at: roll.stored[0]!.event.number,
         mark: 'uneven placement',
         method: '#chooseDisks',
@@ -104,71 +104,63 @@ export const fillsEvenly: StorageProperty = {
   },
 }
 
+/** Says which order the keeper's choices follow. */
+function describeSiteOrder(roll: RollCallRound): string | undefined {
+  const { disks, stored } = roll
+  const free = new Map([...disks].filter(([, { pieces }]) => pieces.length === 0))
+  const responders = [...free.keys()]
+  if (stored.every(({ disk }, i) => disk === responders[i]))
+    return 'It took the free disks in the order in which they responded, as if the counts per site never changed.'
+  if (findImbalance({ ...roll, disks: free }) === undefined)
+    return 'The new pieces alone are spread evenly, as if the sites had no old ones.'
+  const sites = stored.map(({ disk }) => disks.get(disk)?.site)
+  if (sites.every((site, i) => site === sites[i - 1] || sites.indexOf(site) === i))
+    return 'It kept choosing the same site before it moved on to an emptier one.'
+  const siteCount = new Set([...free.values()].map(({ site }) => site)).size
+  const startsEvenly = roll.isFirst && new Set(sites.slice(0, siteCount)).size === siteCount
+  return startsEvenly ? 'The choices were even until every site had one piece.' : undefined
+}
+
+export const missedRepairRule = 'storage/repair-in-time'
+
 export const repairsInTime: StorageProperty = each(
   'all missing pieces are rebuilt when only needed + 1 distinct pieces remain',
   ({ rolls }) => rolls,
-  (roll, { needed, total }) => {
+  (roll, evidence) => {
+    const { needed, total } = evidence
     const { isFirst, isOver, isDisturbed, left, stored } = roll
     if (isFirst || !isOver || isDisturbed || left.size !== needed + 1) return undefined
     const rebuilt = new Set(stored.map(({ piece }) => piece))
     const missing = Array.from({ length: total }, (_, piece) => piece).filter((piece) => !left.has(piece))
     const skipped = missing.filter((piece) => !rebuilt.has(piece))
     if (skipped.length === 0) return undefined
-    return violation(rebuilt.size === 0 ? 'storage/repair-in-time' : 'storage/repair-all', {
-      should: `The keeper should rebuild ${plural(missing.length, 'piece')} when only ${left.size} of ${total} remain (needed + 1)`,
-      but:
-        rebuilt.size === 0
-          ? describeTransfers(roll)
-          : `it skipped ${skipped.length > 2 ? `${skipped.length} of them` : names(skipped, 'piece ')}`,
-      note: describeCopies(roll),
-      figure: pieceSlots(roll, total, skipped),
-      ...guessFailedStep(roll, needed),
+    return violation(rebuilt.size === 0 ? missedRepairRule : 'storage/repair-all', {
+      should: `The keeper should repair with only ${left.size} of ${total} pieces left`,
+      figure: rollCallBars(roll, needed),
+      state: [],
+      ...(rebuilt.size === 0 ? describeStall(roll, evidence) : describeSkipped(roll, skipped, evidence)),
       mark: 'no full repair follows',
     })
   },
 )
 
-function describeTransfers({ fetched, stored }: RollCallRound): string {
-  return `it downloaded ${fetched.length} and uploaded ${stored.length}`
-}
-
-function describeCopies({ disks, left, fetched }: RollCallRound): string | undefined {
-  // Duplicates can only explain a repair that never started.
-  if (fetched.length > 0) return undefined
-  const { length } = [...disks.values()].flatMap(({ pieces }) => pieces)
-  return length > left.size
-    ? `The disks reported ${length} pieces, of which only ${left.size} are distinct.`
-    : undefined
-}
-
-/** Any of the student's three methods can stop a repair, and the transfers suggest which one did. */
-function guessFailedStep({ fetched, stored }: RollCallRound, needed: number): Pick<ViolationFacts, 'cause' | 'method'> {
-  if (stored.length > 0)
-    return {
-      cause: '#piecesToRebuild may have left out pieces, or #chooseDisks may have returned too few disks.',
-      method: null,
-    }
-  if (fetched.length === 0)
-    return { cause: '#piecesToRebuild may have returned an empty list.', method: '#piecesToRebuild' }
-  if (fetched.length > needed)
-    return { cause: '#isValidPiece may have rejected intact pieces.', method: '#isValidPiece' }
-  return { cause: '#chooseDisks may have returned no disks.', method: '#chooseDisks' }
-}
-
 export const rebuildsOnlyMissing: StorageProperty = {
   title: 'only missing pieces are rebuilt, and each one only once',
-  check({ rolls }) {
-    for (const { disks, isFirst, left, stored } of rolls) {
+  check({ rolls, total }) {
+    for (const roll of rolls) {
+      const { isFirst, left, stored } = roll
       for (const [i, { event, piece, disk }] of stored.entries()) {
         const duplicate = stored.slice(0, i).find((each) => each.piece === piece)
         if (duplicate === undefined && (isFirst || !left.has(piece))) continue
-        const holder = duplicate?.disk ?? [...disks].find(([, { pieces }]) => pieces.includes(piece))![0]
+        const extra = stored.every((upload) => left.has(upload.piece)) ? 'rebuilt only' : 'also rebuilt'
         return violation(duplicate ? 'storage/rebuild-once' : 'storage/rebuild-only-missing', {
-          should: `The keeper should rebuild ${duplicate ? 'each piece once' : 'only missing pieces'}`,
-          but: `it rebuilt piece ${piece}, which ${who(holder)} had already ${duplicate ? 'been sent' : 'reported holding'}`,
+          should: `The keeper should rebuild ${duplicate ? 'each piece once' : 'just the missing pieces'}`,
+          but: duplicate ? `it rebuilt piece ${piece} twice` : `it ${extra} pieces that disks still hold`,
           packet: { to: disk, message: { type: 'store', piece } },
           at: event.number,
           mark: 'not missing',
+          figure: rebuiltSlots(roll, total),
+          state: [],
           method: '#piecesToRebuild',
         })
       }
@@ -216,14 +208,11 @@ function describeCorruption(fetched: RollCallRound['fetched'], pieces: readonly 
   const original = pieces[bad.piece] ?? new Uint8Array()
   const offset = original.findIndex((byte, i) => byte !== bad.data[i])
   const damage =
-    original.length === bad.data.length
-      ? `Its length is right (${original.length} bytes), and it first differs at offset ${offset}.`
-      : `It has ${plural(bad.data.length, 'byte')} instead of ${original.length}.`
+    original.length === bad.data.length ? `is corrupt at byte ${offset} of ${original.length}` : 'has the wrong length'
   return {
-    note:
-      other < 0
-        ? `Node ${bad.disk} returned corrupt data for piece ${bad.piece}. ${damage}`
-        : `Node ${bad.disk} returned the contents of piece ${other} for piece ${bad.piece}.`,
+    should: `The keeper should reject piece ${bad.piece}, which ${other < 0 ? damage : `has the contents of piece ${other}`}`,
+    but: 'it used it',
+    state: [],
     figure: downloadSlots(fetched, bad, other < 0 ? 'corrupt' : `really piece ${other}`),
     method: '#isValidPiece',
   }
@@ -231,7 +220,8 @@ function describeCorruption(fetched: RollCallRound['fetched'], pieces: readonly 
 
 export const survivesSiteLoss: StorageProperty = {
   title: 'the keeper only postpones a repair if the file would survive a fire at any one site',
-  check({ rolls, needed }) {
+  check(evidence) {
+    const { rolls, needed, total } = evidence
     for (const roll of rolls) {
       const { event, disks, fetched, isFirst, isOver, isDisturbed, left, stored } = roll
       const hasTried = stored.length > 0 || (fetched.length > 0 && isDisturbed)
@@ -243,13 +233,17 @@ export const survivesSiteLoss: StorageProperty = {
         const surviving = new Set(others.flatMap(({ pieces }) => pieces)).size
         if (surviving >= needed) continue
         return violation('storage/survive-site-loss', {
-          should: `The keeper should repair, because a fire at site ${burning} would leave ${plural(surviving, 'piece')} and ${needed} are needed`,
-          but: describeTransfers(roll),
-          note: describeCopies(roll),
-          figure: siteBars(roll, new Map([[burning, `only ${surviving} elsewhere`]])),
-          ...guessFailedStep(roll, needed),
+          should: `The keeper should repair with ${left.size} of ${total} pieces left`,
+          figure: siteBars(roll, burning, 'too risky to wait'),
+          state: [],
           at: event.number,
           mark: 'no repair follows',
+          ...describeStall(roll, evidence),
+          ...(fetched.length === 0 && {
+            note: `A fire at site ${burning} would leave ${plural(surviving, 'piece')}, and ${needed} are needed.`,
+            // Uneven placement can also make a sensible threshold unsafe.
+            method: rolls.some((each) => findImbalance(each) !== undefined) ? null : '#piecesToRebuild',
+          }),
         })
       }
     }
@@ -262,18 +256,18 @@ const maxTransfersPerPiece = 2.5
 
 export const limitsRepairTraffic: StorageProperty = {
   title: `each repair transfers at most ${maxTransfersPerPiece} pieces per rebuilt piece`,
-  check({ rolls }) {
+  check({ rolls, total }) {
     for (const roll of rolls) {
       const { fetched, isFirst, stored } = roll
       const [first] = stored
       const transfersPerPiece = (fetched.length + stored.length) / stored.length
       if (isFirst || first === undefined || transfersPerPiece <= maxTransfersPerPiece) continue
       return violation('storage/repair-traffic', {
-        should: `The keeper should transfer at most ${maxTransfersPerPiece} pieces for each one that it rebuilds`,
-        but: describeTransfers(roll),
-        note: `The disks still had ${plural(roll.left.size, 'distinct piece')}.`,
+        should: 'The keeper should wait until more pieces are missing',
+        but: `it repaired with ${roll.left.size} of ${total} left`,
+        note: `It downloaded ${plural(fetched.length, 'piece')} to upload ${stored.length}.`,
+        state: [],
         method: '#piecesToRebuild',
-        cause: 'The repair may have started while too few pieces were missing.',
         at: first.event.number,
         measured: { name: 'Transfers per rebuilt piece', value: transfersPerPiece, limit: maxTransfersPerPiece },
       })

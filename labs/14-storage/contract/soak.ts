@@ -55,7 +55,8 @@ const fire = (site: number | string, delay = 0): RepeatStep => ['fire', { site }
  */
 function repeatedRepairs(seed: number, checkInterval: Millis, cycle: readonly Remains[]) {
   const data = keptFile(seed)
-  const [file, encoded] = [idToHex(sha256(data)), new ErasureCode(smallCode).encode(data)]
+  const file = idToHex(sha256(data))
+  const encoded = new ErasureCode(smallCode).encode(data)
   const operation = cycle.flatMap(({ pieces, damage }, round) => {
     const time = (round + 1) * checkInterval - 4000
     const uploads = pieces.map((piece, i): RepeatStep => {
@@ -80,8 +81,7 @@ function repeatedRepairs(seed: number, checkInterval: Millis, cycle: readonly Re
  * put its pieces unless it goes back to the disks that once timed out.
  */
 function longOutages(seed: number) {
-  const note = () =>
-    'In this test, disks miss a roll call and then restart. Do you still use a disk that once timed out?'
+  const note = () => 'In this test, disks miss a roll call and then restart.'
   const parameters = { size: 17, sites: 4, needed: 2, total: 8, latency: 0, away: 1500, duration: 4000 }
   return {
     spec: run(seed, parameters),
@@ -115,7 +115,7 @@ export function soak(draw: Draw) {
     mend: [
       {
         ...large({ size: 301, sites: 64, needed: 3, total: 256, checkInterval: 1500, duration: 2500 }),
-        phases: new Schedule().run([fire('$n')], 63, 1, () => 'Can the code handle a file of 256 pieces?').phases,
+        phases: new Schedule().run([fire('$n')], 63, 1, () => 'In this test, the file has 256 pieces.').phases,
         properties: mending,
       },
       growthSoak({
@@ -145,7 +145,7 @@ export function soak(draw: Draw) {
           corruption.operation,
           90,
           corruption.every,
-          () => 'Does the code keep verifying every download? A piece that was intact last time may be corrupt now',
+          () => 'In this test, pieces that were intact earlier become corrupt',
         ).phases,
         properties: [repairsInTime, rebuildsFromFetchedPieces],
       },

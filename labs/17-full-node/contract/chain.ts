@@ -1,13 +1,13 @@
 /** Properties of the node's chain. The probe downloads and validates it, so announcing a height isn't enough. */
 import type { Millis } from '@peerlab/engine'
 import { names, plural, reported, show, violation, type Property, type Received } from '@peerlab/engine/judging'
-import { isBlock, rangeMessages, slotMs, type ChainStatus } from '@peerlab/engine/protocols'
+import { rangeMessages, slotMs, type ChainStatus } from '@peerlab/engine/protocols'
 import { ofType, seconds, type NodeEvidence } from './evidence.ts'
-import { itemsIn } from './relay.ts'
+import { blocksIn } from './relay.ts'
 
 /** Allows for the probe's polling interval and a lost packet or two. */
 const maxLag = 3
-const maxRepeatedBlocks = 8
+export const maxRepeatedBlocks = 8
 
 export const keepsUp: Property<NodeEvidence> = {
   title: 'the node serves the best chain',
@@ -84,12 +84,10 @@ export const announcesOwnChain: Property<NodeEvidence> = {
   },
 }
 
-function heightsIn(packet: Received): number[] {
+export function heightsIn(packet: Received): number[] {
   const { message } = packet
   if (rangeMessages.only('sync/range')(message)) return message.blocks.map((_, i) => message.start + i)
-  return itemsIn(packet)
-    .filter(isBlock)
-    .map(({ height }) => height)
+  return blocksIn(packet).map(({ height }) => height)
 }
 
 export const resumes: Property<NodeEvidence> = {

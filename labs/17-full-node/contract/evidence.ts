@@ -13,6 +13,7 @@ import type {
 import { Blockchain, ChainRules, slotMs, type Block } from '@peerlab/engine/protocols'
 import { fullNodeCast, fullNodeStages } from '@peerlab/engine/scenarios'
 import type { FullNodeRole, FullNodeScript, FullNodeStage } from '@peerlab/engine/scenarios'
+import type { Attack } from './attacks.ts'
 
 /** A run as the other nodes saw it. Node 0 runs the student's code, and we ignore its reports. */
 export interface NodeEvidence extends Evidence {
@@ -36,7 +37,7 @@ export interface NodeEvidence extends Evidence {
 }
 
 export type Properties = readonly Property<NodeEvidence>[]
-export type Case = readonly [spec: RunSpec, properties: Properties]
+export type Case = readonly [spec: RunSpec, properties: Properties, attacks?: readonly Attack[]]
 
 /** The other nodes' traffic counts too, so these are higher than the default limits. */
 export const limits: RunLimits = { packets: 25_000, events: 50_000 }

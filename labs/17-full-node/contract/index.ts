@@ -1,8 +1,9 @@
 import type { RunSpec } from '@peerlab/engine'
-import { captureMessages, firstFinding, fuzz, LocalSubject } from '@peerlab/engine/judging'
-import type { Contract, Draw, Finding, Outcome, Subject, SubjectFactory } from '@peerlab/engine/judging'
+import { checkFaults, firstFinding, LocalSubject, search } from '@peerlab/engine/judging'
+import type { Contract, ContractTask, Draw, Finding, Outcome, Subject, SubjectFactory } from '@peerlab/engine/judging'
 import { FullNode } from '@peerlab/engine/protocols'
 import { fullNodeStages, type FullNodeStage } from '@peerlab/engine/scenarios'
+import { describeAttack } from './attacks.ts'
 import {
   announcesOwnChain,
   catchesUp,
@@ -26,6 +27,7 @@ import {
 import { questions } from './questions.ts'
 import { enforcesQuota, limitsUpload, publishes, rebroadcasts, relays, sendsOnlyValid } from './relay.ts'
 import { revision1Cases } from './revision-1.ts'
+import { forgedDownloads, forgedRumors, forksAndCrashes, gradedCase, target, type AttackKind } from './search.ts'
 import { forgetsCrowd, staysBounded } from './state.ts'
 
 const always: Properties = [
@@ -44,13 +46,13 @@ function casesByTask(draw: Draw): Record<string, readonly Case[]> {
     stageRun(stage, draw.seed('network')),
     [...always, ...properties],
   ]
-  return {
+  const scripted = {
     join: [run('join', dropsForeigners, findsPeers), run('join-audit', dropsForeigners, findsPeers)],
     relay: [
       run('relay', dropsForeigners, relays, publishes),
       run('relay-audit', relays, pushesOnlyToPeers, greetsItsPeers),
     ],
-    sync: [run('sync', catchesUp, resumes, keepsUp), run('sync-audit', catchesUp, resumes, keepsUp)],
+    sync: [run('sync', catchesUp, resumes, keepsUp)],
     heal: [run('heal', keepsUp, reunites), run('heal-audit', catchesUp, resumes, keepsUp)],
     eclipse: draw.isHidden ? [run('eclipse', escapesEventually)] : draw.seeds('network', 3).map(promptEscape),
     flood: [
@@ -62,6 +64,16 @@ function casesByTask(draw: Draw): Record<string, readonly Case[]> {
       run('churn-audit', replacesDeadAddresses),
       run('soak', rebroadcasts, staysBounded),
     ],
+  }
+  if (draw.revision === 2)
+    return { ...scripted, sync: [...scripted.sync, run('sync-audit', catchesUp, resumes, keepsUp)] }
+  // We chose seeds that combine many kinds of attack. The known-wrong solutions show what each one has to catch.
+  const seeded = (kind: AttackKind, attack: number): Case => gradedCase(kind, { network: draw.seed('network'), attack })
+  return {
+    ...scripted,
+    relay: [...scripted.relay, seeded(forgedRumors, 702)],
+    sync: [...scripted.sync, seeded(forgedDownloads, 3736)],
+    heal: [...scripted.heal, seeded(forksAndCrashes, 169)],
   }
 }
 
@@ -75,46 +87,53 @@ function promptEscape(seed: number): Case {
   return [stageRun('eclipse', seed, endsAt), [...always, keepsUpDuring(deadline, endsAt)]]
 }
 
+const harness = { class: 'FullNode', interpret: nodeEvidence, observe, limits, describe: describeAttack }
 const firstScriptedNode = 3
 const partFiles = { Discovery: 'from-lab02.ts', Gossip: 'from-lab03.ts', PeerTable: 'from-lab05.ts' }
 
 export const contract: Contract = {
   lab: '17-full-node',
   questions,
-  tasks: (draw) =>
-    Object.entries(casesByTask(draw)).map(([id, cases]) => ({
-      id,
-      async check(subject) {
-        for (const [spec, properties] of cases) {
-          const outcome = await checkStage(spec, properties, subject)
-          if (outcome.finding !== undefined) return outcome
-        }
-        return {}
-      },
-    })),
-  fuzzer: (subject, seed) =>
-    fuzz(
-      seed,
-      {
-        spec: { scenario: 'full-node', seed, parameters: { relays: 1, duration: 11_000 } },
-        properties: [speaksSync, sendsOnlyValid],
-        overhear: (evidence) => captureMessages(evidence).filter(({ to }) => to === 0),
-      },
-      { subject, reference: async () => new LocalSubject({ FullNode }), class: 'FullNode', interpret: nodeEvidence },
-    ),
+  tasks: (draw) => createTasks(casesByTask(draw)),
+  fuzzer(subject, seed, options) {
+    const reference: SubjectFactory = async () => new LocalSubject({ FullNode })
+    const tasks = createTasks(searchPrerequisites(seed))
+    return search(target, { ...harness, subject, reference, tasks }, { ...options, seed, passed: undefined })
+  },
+}
+
+/** The full tasks are slow, and they include attacks, so a careless node would skip the search that exposes it. */
+function searchPrerequisites(seed: number): Record<string, readonly Case[]> {
+  return {
+    sync: [[stageRun('forgery-audit', seed), [catchesUp, resumes]]],
+    heal: [[stageRun('heal-audit', seed), [catchesUp]]],
+  }
+}
+
+function createTasks(casesById: Record<string, readonly Case[]>): ContractTask[] {
+  return Object.entries(casesById).map(([id, cases]) => ({
+    id,
+    async check(subject) {
+      for (const each of cases) {
+        const outcome = await checkStage(each, subject)
+        if (outcome.finding !== undefined) return outcome
+      }
+      return {}
+    },
+  }))
 }
 
 /** Checks one run. If it fails with the student's files from earlier labs, repeats it without them. */
-async function checkStage(spec: RunSpec, properties: Properties, createSubject: SubjectFactory): Promise<Outcome> {
-  const check = (run: RunSpec, subject: Subject): Finding | undefined =>
-    firstFinding(observe(run, subject), properties, limits)
+async function checkStage([stage, properties, attacks = []]: Case, createSubject: SubjectFactory): Promise<Outcome> {
+  const found = await checkFaults({ spec: stage, safety: properties }, attacks, { ...harness, subject: createSubject })
+  if (found === undefined) return {}
+  const { spec } = found
   const subject = await createSubject()
   const ownFiles = ownPartFiles(subject).join(', ')
-  const found = check(spec, subject)
-  if (found === undefined) return {}
   const finding: Finding = { ...withAuditNote(found, spec), isFullSize: true }
   if (ownFiles === '' || finding.kind === 'missing') return { finding }
-  const control = check({ ...spec, parameters: { ...spec.parameters, builtInParts: true } }, await createSubject())
+  const withBuiltInParts = { ...spec, parameters: { ...spec.parameters, builtInParts: true } }
+  const control = firstFinding(observe(withBuiltInParts, subject), properties, limits)
   const difference = control?.property === finding.property ? '' : ` (on "${control?.property}")`
   const attribution =
     control === undefined
@@ -126,7 +145,7 @@ async function checkStage(spec: RunSpec, properties: Properties, createSubject: 
 /** Says what the failure's main peer was doing, if it's a scripted one. */
 function withAuditNote(finding: Finding, spec: RunSpec): Finding {
   const { audit } = fullNodeStages[spec.parameters!['stage'] as FullNodeStage]
-  if (audit === undefined) return finding
+  if (audit === undefined || finding.condition !== undefined) return finding
   const node = finding.property === findsPeers.title ? firstScriptedNode : finding.focus?.nodes?.[0]
   if (node === undefined) return finding
   const peer = audit.peers[node - firstScriptedNode]

@@ -97,7 +97,8 @@ export function honestPeersAt(time: number, { inbound, outbound, isHonest, scrip
   const [, restartAt = Infinity] = script.downtime ?? []
   const since = Math.max(time - peeringTtlMs, time >= restartAt ? restartAt : 0)
   const isRecent = (packet: { readonly time: number }): boolean => packet.time > since && packet.time <= time
-  const [received, sent] = [inbound.filter(isRecent), outbound.filter(isRecent)]
+  const received = inbound.filter(isRecent)
+  const sent = outbound.filter(isRecent)
   const handshakes = ofType(received, 'sync/hello', 'sync/status').filter(({ from, message }) =>
     ofType(sent, message.type === 'sync/hello' ? 'sync/status' : 'sync/hello').some(({ to }) => to === from),
   )

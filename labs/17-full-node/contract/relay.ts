@@ -225,8 +225,12 @@ export const limitsUpload: Property<NodeEvidence> = {
   },
 }
 
+export function blocksIn(packet: Received): Block[] {
+  return itemsIn(packet).filter(isBlock)
+}
+
 /** Returns the unvalidated blocks or post in a `gossip/rumor` or `sync/blocks`. */
-export function itemsIn({ message }: Sent | Received): unknown[] {
+function itemsIn({ message }: Sent | Received): unknown[] {
   return message.type === 'gossip/rumor' ? [message['payload']] : [message['blocks']].flat()
 }
 

@@ -10,11 +10,12 @@ import {
   LocalSubject,
   nextPageSeed,
   publicDraw,
+  type Mistake,
 } from '@peerlab/engine/judging'
 import { build } from 'esbuild'
 import { describe, expect, test } from 'vitest'
 import { contract } from '../../../labs/16g-on-call/contract/index.ts'
-import { changes as alternative } from '../../../solutions/16g-on-call/alternative.ts'
+import { EdgeNode as AlternativeNode } from '../../../solutions/16g-on-call/alternative.ts'
 import { importLabCode } from '../../support/import-lab-code.ts'
 import { EdgeNode as FixedNode } from '../../../solutions/16g-on-call/edge-node.ts'
 import { check, incident, pages, play, scenario, solve } from './pages.ts'
@@ -22,7 +23,7 @@ import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
 
 const lateBlocks = (run: Run) => run.world.measures()['lateBlocks']!
 
-async function changedStarter(changes: typeof alternative) {
+async function changedStarter(changes: Record<string, Mistake['changes']>) {
   const load = ({ path }) => ({
     contents: applyMistake(readFileSync(path, 'utf8'), { name: path, changes: changes[basename(path)] ?? [] }),
     loader: 'ts',
@@ -39,7 +40,6 @@ async function changedStarter(changes: typeof alternative) {
 }
 
 const observeBefore = (code: string, metric: string) => [code, `this.#host.observe(${metric})\n${code}`] as const
-const AlternativeNode = await changedStarter(alternative)
 const MeasuringNode = await changedStarter({
   'edge-node.ts': [
     observeBefore('this.#seen.add', "'download', this.#host.now - message.block.producedAt"),
@@ -174,7 +174,8 @@ test.each([
 })
 
 test('in a class, a correct diagnosis of another seed fails every task and names the assigned seed', async () => {
-  const [seed, diagnosis] = [assignedSeed('s1'), solve(1006)]
+  const seed = assignedSeed('s1')
+  const diagnosis = solve(1006)
   for (const { id } of contract.tasks(publicDraw))
     expect((await check(id, diagnosis, FixedNode, [seed])).finding.note).toContain(`--save-seed ${seed}`)
   expect((await check('cause', solve(seed), FixedNode, [seed])).status).toBe('passed')

@@ -50,7 +50,7 @@ test('a parser that shares its buffer between connections fails', async () => {
 })
 
 test('the fuzzer passes the solution, and catches a header field that is read as signed', async () => {
-  expect((await contract.fuzzer!(await patched(), 1)).finding).toBeUndefined()
+  expect((await contract.fuzzer!(await patched(), 1, { runs: 20, passed: [] })).finding).toBeUndefined()
   const signed = await patched(['input.uint(4, 4)', 'input.uint(4, 4) | 0'])
   expect((await contract.fuzzer!(signed, 1)).finding?.rule).toBe('wire/frame-header')
 })

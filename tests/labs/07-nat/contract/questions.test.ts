@@ -2,7 +2,8 @@ import { contract } from '../../../../labs/07-nat/contract/index.ts'
 import { describeAnswers } from '../../describe-answers.ts'
 import { at, type Replay } from '../../replay.ts'
 
-const [alice, bob] = [1, 2]
+const alice = 1
+const bob = 2
 
 const firstProbe = ({ sent }: Replay, node: number) => sent('probe').find(({ from }) => from === node)!
 

@@ -1,0 +1,91 @@
+/** Rules for the search, which hold however late a message is. */
+import type { TracedEvent } from '@peerlab/engine'
+import { fieldsOf, ms, violation, type SentPacket } from '@peerlab/engine/judging'
+import { reportedPiece, type DownloadProperty } from './evidence.ts'
+import { maxRoundGapMs } from './round-properties.ts'
+
+export const bansOnlyMalicious: DownloadProperty = {
+  title: 'a node bans only neighbors that sent a corrupt piece',
+  check: ({ walk, run }) =>
+    walk(({ node, record, reports }) => {
+      const { addresses, topology } = run.session.simulation
+      for (const report of reports.filter(({ event }) => event === 'banned')) {
+        const peer = [...topology.neighbors(node)].find(
+          (each) => addresses.addressOf(each) === fieldsOf(report.detail).peer,
+        )
+        if (peer === undefined || record.malicious.has(peer)) continue
+        return violation('download/ban-only-malicious', {
+          should: `Node ${node} should ban only a neighbor that sent a corrupt piece`,
+          but: `it banned node ${peer}, which had sent none`,
+          report,
+        })
+      }
+      return undefined
+    }),
+}
+
+export const reportsLatePieces: DownloadProperty = {
+  title: 'a node reports a new piece that it requested, however late it arrives',
+  check: ({ walk }) =>
+    walk(({ event, record, message }) => {
+      if (message?.type !== 'piece' || record.owned.has(message.piece) || record.malicious.has(event.peer))
+        return undefined
+      const request = record.requests.findLast(({ piece, peer }) => piece === message.piece && peer === event.peer)
+      if (request === undefined) return undefined
+      return {
+        rule: 'download/report-late-piece',
+        reports: { name: 'piece', fields: { piece: message.piece } },
+        should: `report piece ${message.piece}, which is valid and new to it`,
+        related: [request.event],
+      }
+    }),
+}
+
+export const resumesWithEveryPiece: DownloadProperty = {
+  title: 'a restarted peer reports and announces every piece that it had',
+  check: ({ walk, run }) =>
+    walk(({ event, node, record, sent, reports }) => {
+      if (event.kind !== 'restart') return undefined
+      const neighbors = [...run.session.simulation.topology.neighbors(node)]
+      for (const piece of record.ownedBeforeRestart) {
+        const isReported = reports.some((report) => reportedPiece(report) === piece)
+        const unaware = neighbors.find((peer) => !announces(sent, peer, piece))
+        if (isReported && unaware === undefined) continue
+        return violation('download/resume-every-piece', {
+          should: `Node ${node} should report and announce piece ${piece}, which it had before its crash`,
+          but: isReported ? `it didn't tell node ${unaware}` : "it didn't report that piece",
+          mark: `omits piece ${piece}`,
+          method: null,
+        })
+      }
+      return undefined
+    }),
+}
+
+export const peersKeepAnnouncing: DownloadProperty = {
+  title: 'a peer keeps announcing all of its pieces',
+  check({ walk }) {
+    const lastRounds = new Map<number, TracedEvent>()
+    return walk(({ event, node, record, sent }) => {
+      const owned = [...record.owned.keys()]
+      const isFullList = sent.some(({ to }) => owned.every((piece) => announces(sent, to, piece)))
+      if (owned.length === 0 || isFullList) lastRounds.set(node, event)
+      const last = lastRounds.get(node) ?? event
+      if (event.time - last.time <= maxRoundGapMs) return undefined
+      return violation('download/peer-rounds', {
+        should: `Node ${node} should announce all of its pieces in every round`,
+        but: `it sent no full list for ${ms(Math.round(event.time - last.time))}`,
+        related: [last.number],
+        mark: 'still no full list',
+        method: 'onTimer',
+      })
+    })
+  },
+}
+
+function announces(sent: readonly SentPacket[], peer: number, piece: number): boolean {
+  return sent.some(({ to, message }) => {
+    const { pieces } = fieldsOf(message)
+    return to === peer && message.type === 'have' && Array.isArray(pieces) && pieces.includes(piece)
+  })
+}

@@ -1,0 +1,61 @@
+/** Rules for the search, which hold however late a message is. */
+import { fieldsOf, plural, violation } from '@peerlab/engine/judging'
+import type { DiscoveryProperty } from './evidence.ts'
+
+export const completesDialOnHello: DiscoveryProperty = {
+  title: 'a hello from a node that is being dialed opens an outbound connection',
+  check: ({ walk, options }) =>
+    walk(({ event: { peer, time }, nodeState, message }) => {
+      const dial = nodeState.pendingDials.get(peer)
+      if (message?.type !== 'hello' || dial === undefined || nodeState.connections.has(peer)) return undefined
+      if (time - dial.time >= options.dialTimeout - 1) return undefined
+      return {
+        rule: 'discovery/crossed-hellos',
+        sends: { to: peer, message: 'welcome' },
+        reports: { name: 'connected', fields: { isOutgoing: true } },
+        should: `welcome node ${peer}, which it's dialing, and report the connection with isOutgoing: true`,
+        related: [dial.event],
+      }
+    }),
+}
+
+export const keepsTargetOnHello: DiscoveryProperty = {
+  title: "a simultaneous dial doesn't take a node over its target",
+  check: ({ walk, options: { target } }) =>
+    walk(({ event: { peer }, node, nodeState, message, reports }) => {
+      const report = reports.find(({ event, detail }) => event === 'connected' && fieldsOf(detail).isOutgoing === true)
+      if (message?.type !== 'hello' || report === undefined) return undefined
+      const others = [...nodeState.connections].filter(([other, { isOutgoing }]) => isOutgoing && other !== peer)
+      if (others.length < target) return undefined
+      return violation('discovery/target-on-hello', {
+        should: `Node ${node} should have at most ${plural(target, 'outbound connection')}`,
+        but: `node ${peer}'s hello made it ${others.length + 1}`,
+        report,
+        mark: 'one too many',
+      })
+    }),
+}
+
+export const waitsForNewListing: DiscoveryProperty = {
+  title: "an address that has never answered isn't dialed again until a peer lists it again",
+  check({ walk, roles, nodeAt }) {
+    const lastListed = new Map<string, number>()
+    return walk(({ event, node, nodeState, message, sent }) => {
+      for (const address of message?.peers ?? []) lastListed.set(`${node}>${nodeAt(address)}`, event.number)
+      for (const packet of sent) {
+        const { to } = packet
+        const dial = nodeState.pendingDials.get(to)
+        if (packet.message.type !== 'hello' || dial === undefined || roles[to] === 'bootnode') continue
+        if (nodeState.verifiedPeers.has(to) || (lastListed.get(`${node}>${to}`) ?? 0) > dial.event) continue
+        return violation('discovery/wait-for-listing', {
+          should: `Node ${node} should leave node ${to}, which didn't answer, until a peer lists it again`,
+          but: 'it dialed that node before then',
+          packet,
+          mark: 'dialed again',
+          related: [dial.event],
+        })
+      }
+      return undefined
+    })
+  },
+}

@@ -1,0 +1,237 @@
+import type { Random, RunSpec } from '@peerlab/engine'
+import { act, captureMessages, ms, violation, type SearchTarget } from '@peerlab/engine/judging'
+import {
+  endsWithBye,
+  handlesSimultaneousDial,
+  persistsOnlyVerified,
+  suggestsPeersWhenFull,
+  waitsForIdleTimeout,
+} from './connection-properties.ts'
+import { mayBePending, type DiscoveryEvidence, type DiscoveryProperty, type NodeEvent } from './evidence.ts'
+import {
+  forgetsDeadAddresses,
+  ignoresUnsolicitedLists,
+  keepsLimits,
+  neverDialsTwice,
+  refusesLateWelcomes,
+  sharesOnlyVerified,
+} from './fault-properties.ts'
+import { answersPings, pingsOnlyIdlePeers } from './liveness-properties.ts'
+import { interruptedSaves, unorderedMessages } from './lone-node.ts'
+import { completesDialOnHello, keepsTargetOnHello, waitsForNewListing } from './ordering-properties.ts'
+import {
+  answersGetPeers,
+  answersHello,
+  joinsThroughBootnode,
+  neverDialsItself,
+  reportsConnections,
+  requestsPeersOnConnect,
+} from './properties.ts'
+import { run, type Actions } from './runs.ts'
+import { closesIdleConnections, keepsActivePeers } from './soak-properties.ts'
+
+export function searchTarget(always: readonly DiscoveryProperty[]): SearchTarget<DiscoveryEvidence> {
+  const faults = { until: 6000, delay: 4000, drop: true, duplicate: true }
+  return {
+    runs: 500,
+    optional: ['hearsay', 'silence', 'restart'],
+    cases({ seed, random, passes }) {
+      const network = (parameters: object, actions: Actions = []): RunSpec =>
+        run(seed, { size: 4, target: 2, joining: 500, duration: 11_000, ...parameters }, actions)
+      const rules = [
+        ...always,
+        neverDialsItself,
+        skipClosingEvents(neverDialsTwice),
+        answersHello,
+        welcomesAgain,
+        suggestsPeersWhenFull,
+        reportsConnections,
+        reportsEachChangeOnce,
+        requestsPeersOnConnect,
+        answersGetPeers,
+        handlesSimultaneousDial,
+        refusesLateWelcomes,
+        endsWithBye,
+        keepsLimits,
+        completesDialOnHello,
+        keepsTargetOnHello,
+        waitsForNewListing,
+        ...(passes('silence') ? [answersPings, keepsOpenConnections] : []),
+        ...(passes('hearsay') ? [sharesOnlyVerified, ignoresUnsolicitedLists, forgetsDeadAddresses] : []),
+      ].map(skipAmbiguousNodes)
+      const idleRules = [pingsOnlyIdlePeers, waitsForIdleTimeout, closesIdleConnections].map(skipAmbiguousNodes)
+      const crashes = { ...faults, crash: { downMs: 1500 } }
+      return [
+        {
+          spec: network({ size: 3 + random.integer(2), duration: 18_000 }),
+          safety: rules,
+          progress: [joinsThroughBootnode, skipAmbiguousNodes(keepsLooking)],
+          faults,
+          weight: 2,
+        },
+        { spec: network({ size: 5 + random.integer(2), limit: 3 }), safety: rules, faults, weight: 2 },
+        {
+          needs: ['silence'],
+          spec: network({ silence: 6000, duration: 16_000 }, [act(5000, 'crash', { node: 3 })]),
+          safety: [...rules, ...idleRules],
+          faults: { ...faults, until: 10_000 },
+        },
+        { needs: ['restart', 'hearsay'], spec: network({}), safety: [...rules, persistsOnlyVerified], faults: crashes },
+        {
+          needs: ['restart'],
+          spec: network({ duration: 26_000 }, [act(savedBy, 'crash', { node: 0 })]),
+          safety: [],
+          progress: [dialsSavedAddresses],
+          generators: [drawRestarts],
+        },
+        unorderedMessages(seed, { target: 1 + random.integer(2), limit: 3 }, [
+          ...rules,
+          skipAmbiguousNodes(keepsLooking),
+        ]),
+        {
+          ...unorderedMessages(seed, { target: 2, limit: 4, silence: 6000 }, [...rules, ...idleRules]),
+          needs: ['silence'],
+        },
+        interruptedSaves(seed),
+        { spec: network({}), safety: always, overhear: captureMessages },
+      ]
+    },
+  }
+}
+
+/** By this time, the nodes have met, and have had their ten rounds to save the addresses. */
+const savedBy = 15_000
+
+/** Restarts node 1 twice, the second time before any of its dials can have timed out. */
+function drawRestarts(_baseline: DiscoveryEvidence, random: Random): Actions {
+  return [savedBy, savedBy + 10 + random.integer(1900)].flatMap((time) => [
+    act(time, 'crash', { node: 1 }),
+    act(time + 1, 'restart', { node: 1 }),
+  ])
+}
+
+/**
+ * The README doesn't say whether a `bye` ends a pending dial, or whether a repeated `hello` may replace a connection.
+ * After either, we can't tell what state a node should be in.
+ */
+function skipAmbiguousNodes(property: DiscoveryProperty): DiscoveryProperty {
+  return {
+    ...property,
+    check(evidence) {
+      const ambiguous = new Set<number>()
+      return skipEvents(property, ({ node, event, nodeState, message, reports }) => {
+        if (message?.type === 'bye' && mayBePending(evidence.options, nodeState, event.peer, event.time))
+          ambiguous.add(node)
+        if (message?.type === 'hello' && reports.some((report) => report.event === 'disconnected')) ambiguous.add(node)
+        return ambiguous.has(node)
+      }).check(evidence)
+    },
+  }
+}
+
+/** A node may dial a peer again in the very event that ends their connection or dial. */
+function skipClosingEvents(property: DiscoveryProperty): DiscoveryProperty {
+  return skipEvents(
+    property,
+    ({ message, reports }) => message?.type === 'full' || reports.some(({ event }) => event === 'disconnected'),
+  )
+}
+
+function skipEvents(property: DiscoveryProperty, isSkipped: (event: NodeEvent) => boolean): DiscoveryProperty {
+  return {
+    ...property,
+    check: (evidence) =>
+      property.check({
+        ...evidence,
+        walk: (visit) => evidence.walk((event) => (isSkipped(event) ? undefined : visit(event))),
+      }),
+  }
+}
+
+/** Only a `bye` or the idle timeout ends a connection. */
+const keepsOpenConnections: DiscoveryProperty = {
+  title: keepsActivePeers.title,
+  check: (evidence) =>
+    skipEvents(keepsActivePeers, ({ event, message, nodeState: { connections, lastPacketFrom } }) => {
+      const isIdle = (peer: number): boolean => event.time - lastPacketFrom.get(peer)! >= evidence.options.silence - 1
+      return message?.type === 'bye' || [...connections.keys()].some(isIdle)
+    }).check(evidence),
+}
+
+const reportsEachChangeOnce: DiscoveryProperty = {
+  title: 'a repeated hello or bye is not reported again',
+  check: ({ walk }) =>
+    walk(({ event: { peer }, nodeState, message }) => {
+      const connection = nodeState.connections.get(peer)
+      const rule = 'discovery/report-changes-only'
+      if (message?.type === 'hello' && connection !== undefined)
+        return {
+          rule,
+          neverReports: 'connected',
+          should: `report its connection to node ${peer} only once`,
+          related: [connection.event],
+        }
+      if (message?.type === 'bye' && connection === undefined)
+        return { rule, neverReports: 'disconnected', should: `ignore a bye from node ${peer}, which isn't connected` }
+      return undefined
+    }),
+}
+
+const welcomesAgain: DiscoveryProperty = {
+  title: 'a hello from a connected peer needs no slot, so it gets a welcome',
+  check: ({ walk }) =>
+    walk(({ event: { peer }, node, nodeState, message, sent }) => {
+      const connection = nodeState.connections.get(peer)
+      if (message?.type !== 'hello' || connection === undefined) return undefined
+      const answer = sent.find((packet) => packet.to === peer && ['welcome', 'full'].includes(packet.message.type))
+      if (answer?.message.type === 'welcome') return undefined
+      return violation('discovery/welcome-again', {
+        should: `Node ${node} should welcome node ${peer}, which is already connected and needs no new slot`,
+        but: answer === undefined ? "it didn't answer the hello" : 'it sent full',
+        packet: answer ?? { to: peer, message: 'welcome' },
+        related: [connection.event],
+      })
+    }),
+}
+
+const maxIdleRounds = 5
+
+/** Faults can leave a correct node short of its target, so we only require that it keeps trying. */
+const keepsLooking: DiscoveryProperty = {
+  title: 'a node that is short of its target keeps dialing or asking for addresses',
+  check({ walk, options: { target, period } }) {
+    const idleSince = new Map<number, number>()
+    return walk(({ event: { time }, node, nodeState, sent }) => {
+      const outbound = [...nodeState.connections.values()].filter(({ isOutgoing }) => isOutgoing).length
+      const isLooking = sent.some(({ message }) => message.type === 'hello' || message.type === 'get-peers')
+      if (isLooking || outbound >= target || nodeState.connections.size === 0) idleSince.set(node, time)
+      const idleMs = time - (idleSince.get(node) ?? time)
+      if (idleMs <= maxIdleRounds * period) return undefined
+      return violation('discovery/keep-looking', {
+        should: `Node ${node} should send get-peers in every round while it has ${outbound} of ${target} outbound connections`,
+        but: `it sent none for ${ms(Math.round(idleMs))}`,
+        packet: 'get-peers',
+      })
+    })
+  },
+}
+
+const dialsSavedAddresses: DiscoveryProperty = {
+  title: 'a restarted node dials its saved addresses',
+  check({ trace, sent, roles, isCounted }) {
+    const restart = [...trace.events()].findLast(({ kind }) => kind === 'restart')
+    if (restart === undefined || !isCounted(restart.node)) return undefined
+    const { node, number } = restart
+    const handshakes = sent.filter(
+      ({ from, to, message }) =>
+        from === node && roles[to] !== 'bootnode' && ['hello', 'welcome'].includes(message.type),
+    )
+    if (handshakes.length === 0 || handshakes.some(({ cause }) => cause >= number)) return undefined
+    return violation('discovery/dial-saved-address', {
+      should: `Node ${node} should dial an address that it had verified`,
+      but: 'it dialed none of them',
+      at: number,
+      mark: 'no such dial follows',
+    })
+  },
+}

@@ -1,0 +1,13 @@
+/** The parts of the student's state to show with a failure, under the names from the hints and their usual synonyms. */
+import type { ViolationFacts } from '@peerlab/engine/judging'
+
+type Selection = Pick<ViolationFacts, 'state' | 'fields'>
+
+export const bucketState: Selection = {
+  state: ['bucket', 'account', 'peers'],
+  fields: ['#level', '#tokens', '#filledAt'],
+}
+export const accountState: Selection = { ...bucketState, fields: ['score', '#level', '#tokens', '#filledAt'] }
+export const newcomersState: Selection = { state: ['new'], fields: ['#level', '#tokens'] }
+export const scoreState: Selection = { state: ['score', 'account', 'peers'], fields: ['score', 'second'] }
+export const partsState: Selection = { state: ['part', 'pending', 'request'], fields: ['parts', 'next', 'received'] }

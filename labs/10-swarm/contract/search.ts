@@ -1,0 +1,34 @@
+import { captureMessages, type SearchTarget } from '@peerlab/engine/judging'
+import { roundMs, run, type SwarmEvidence } from './evidence.ts'
+import {
+  fillsSlots,
+  neverIdles,
+  reciprocates,
+  requestsRarestFirst,
+  requestsUsefulPieces,
+  unchokesOnlyInterested,
+} from './properties.ts'
+
+/** The provided code never repeats a lost `have` or `unchoke`, so we check each decision, but not that peers finish. */
+export const searchTarget: SearchTarget<SwarmEvidence> = {
+  runs: 300,
+  cases({ seed, random }) {
+    const spec = run(seed, { size: 5 + random.integer(2), pieces: 5, slots: 2, duration: 4 * roundMs })
+    return [
+      {
+        spec,
+        safety: [
+          requestsUsefulPieces,
+          neverIdles,
+          requestsRarestFirst,
+          unchokesOnlyInterested,
+          fillsSlots,
+          reciprocates,
+        ],
+        faults: { until: 3 * roundMs, delay: 2 * roundMs, drop: true, duplicate: true, crash: { downMs: 1000 } },
+        weight: 4,
+      },
+      { spec, safety: [], overhear: (evidence) => captureMessages(evidence, [2, 3]) },
+    ]
+  },
+}
