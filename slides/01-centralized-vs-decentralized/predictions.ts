@@ -1,5 +1,5 @@
 /** Audience predictions. Each answer matches the demo that follows it. */
-import type { Prediction } from '../../ui/votes/prediction.ts'
+import type { Prediction } from '@peerlab/ui/components'
 
 export const chosenKills: Prediction = {
   id: 'architectures-chosen',

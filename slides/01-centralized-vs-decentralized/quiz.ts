@@ -1,5 +1,5 @@
 /** Two warm-up questions on prior knowledge, and five review questions on this module. */
-import type { QuizQuestion } from '../../ui/votes/quiz-question.ts'
+import type { QuizQuestion } from '@peerlab/ui/components'
 
 export const priorKnowledge: readonly QuizQuestion[] = [
   {

@@ -1,6 +1,6 @@
 /** The numbers that the deck's captions and results derive from a run. */
 import { findScenario } from '@peerlab/engine'
-import type { BeatRun, BeatValues } from '../../ui/player/beat-runs.ts'
+import type { BeatRun, BeatValues } from '@peerlab/ui/player'
 
 export const values: BeatValues = {
   messagesPerSearch: (run) => Math.round(run.metric('perSearch')),

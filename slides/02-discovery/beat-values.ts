@@ -1,5 +1,5 @@
 import { findScenario } from '@peerlab/engine'
-import type { BeatRun, BeatValues } from '../../ui/player/beat-runs.ts'
+import type { BeatRun, BeatValues } from '@peerlab/ui/player'
 import { networksAt } from './views/networks.ts'
 
 const componentsOf = ({ recording, spec, time }: BeatRun) =>

@@ -1,5 +1,5 @@
 /** The audience's predictions in this deck. The numbers match the demos that follow them. */
-import type { Prediction } from '../../ui/votes/prediction.ts'
+import type { Prediction } from '@peerlab/ui/components'
 
 export const fanoutTwo: Prediction = {
   id: 'gossip-fanout-2',

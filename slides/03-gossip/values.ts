@@ -1,6 +1,6 @@
 /** The numbers that the deck's captions and results derive from a run. */
 import { findScenario } from '@peerlab/engine'
-import type { BeatRun, BeatValues } from '../../ui/player/beat-runs.ts'
+import type { BeatRun, BeatValues } from '@peerlab/ui/player'
 import { hasRumor } from './views/spread.ts'
 
 export const values: BeatValues = {

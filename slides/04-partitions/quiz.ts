@@ -1,5 +1,5 @@
 /** This deck's quizzes: two warm-up questions, and six review questions on this module and earlier ones. */
-import type { QuizQuestion } from '../../ui/votes/quiz-question.ts'
+import type { QuizQuestion } from '@peerlab/ui/components'
 
 export const priorKnowledge: readonly QuizQuestion[] = [
   {

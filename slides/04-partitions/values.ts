@@ -1,6 +1,6 @@
 /** The values that this deck's captions and results derive from a run. */
 import { findScenario } from '@peerlab/engine'
-import type { BeatValues } from '../../ui/player/beat-runs.ts'
+import type { BeatValues } from '@peerlab/ui/player'
 
 export const values: BeatValues = {
   merged: ({ spec, recording, time }) => {

@@ -1,5 +1,5 @@
 /** This deck's quizzes: two warm-up questions and five review questions. */
-import type { QuizQuestion } from '../../ui/votes/quiz-question.ts'
+import type { QuizQuestion } from '@peerlab/ui/components'
 
 export const priorKnowledge: readonly QuizQuestion[] = [
   {

@@ -1,5 +1,5 @@
 /** The values that this deck's captions and results derive from a run. */
-import type { BeatRun, BeatValues } from '../../ui/player/beat-runs.ts'
+import type { BeatRun, BeatValues } from '@peerlab/ui/player'
 import { capturedOf, pictureOf, victimAt } from './views/victim.ts'
 
 const dollars = (run: BeatRun): string => `$${(run.metric('bill') || 0).toLocaleString('en')}`

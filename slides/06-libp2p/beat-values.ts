@@ -1,4 +1,4 @@
-import type { BeatValues } from '../../ui/player/beat-runs.ts'
+import type { BeatValues } from '@peerlab/ui/player'
 
 export const lookupValues: BeatValues = {
   /** The time that the lookup has taken. Before it starts, it's the round-trip time straight to its target. */

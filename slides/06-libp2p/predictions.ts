@@ -1,5 +1,5 @@
 /** The audience predictions in this deck. The answers come from the demos that follow them. */
-import type { Prediction } from '../../ui/votes/prediction.ts'
+import type { Prediction } from '@peerlab/ui/components'
 
 export const withoutPeerId: Prediction = {
   id: 'libp2p-without-peer-id',

@@ -1,5 +1,5 @@
 /** Two warm-up questions, followed by a review with four questions on this module and two on earlier ones. */
-import type { QuizQuestion } from '../../ui/votes/quiz-question.ts'
+import type { QuizQuestion } from '@peerlab/ui/components'
 
 export const priorKnowledge: readonly QuizQuestion[] = [
   {

@@ -1,5 +1,5 @@
 /** The audience's predictions for this deck. The demo after each one shows the answer. */
-import type { Prediction } from '../../ui/votes/prediction.ts'
+import type { Prediction } from '@peerlab/ui/components'
 
 export const bothCall: Prediction = {
   id: 'nat-both-call',

@@ -1,5 +1,5 @@
 /** Two warm-up questions on prerequisites, and six review questions on this module and earlier ones. */
-import type { QuizQuestion } from '../../ui/votes/quiz-question.ts'
+import type { QuizQuestion } from '@peerlab/ui/components'
 
 export const priorKnowledge: readonly QuizQuestion[] = [
   {

@@ -32,7 +32,10 @@ export const rewriting: Scene = {
   label: 'The NAT replaces the private source of Alice’s packet with a public one, and reverses that for the reply.',
   houseWidth: 400,
   houses: [
-    { ...alice, card: { title: '10.0.0.2:4001 becomes 198.51.100.1:10731', tone: 'c', lines: ['one NAT mapping'] } },
+    {
+      ...alice,
+      card: { title: '10.0.0.2:4001 becomes 198.51.100.1:10731', tone: 'second', lines: ['one NAT mapping'] },
+    },
   ],
   trips: [
     {
@@ -57,10 +60,13 @@ export const rewriting: Scene = {
 export const behaviors: Scene = {
   label: 'Alice’s NAT uses a new port for a second peer. Bob’s NAT accepts only the peer that he contacted.',
   houses: [
-    { ...alice, card: { title: 'Mapping: which port?', tone: 'c', lines: ['one for all peers, or one for each'] } },
+    {
+      ...alice,
+      card: { title: 'Mapping: which port?', tone: 'second', lines: ['one for all peers, or one for each'] },
+    },
     {
       ...bob,
-      card: { title: 'Filtering: who gets in?', tone: 'b', lines: ['anyone, or only peers that you contacted'] },
+      card: { title: 'Filtering: who gets in?', tone: 'bad', lines: ['anyone, or only peers that you contacted'] },
     },
   ],
   trips: [
@@ -76,7 +82,7 @@ export const stun: Scene = {
   label: 'A STUN server replies to Alice with the public address and port that her request came from.',
   houseWidth: 400,
   houses: [
-    { ...alice, card: { title: '198.51.100.1:10731', tone: 'a', lines: ['Alice now knows her public endpoint'] } },
+    { ...alice, card: { title: '198.51.100.1:10731', tone: 'good', lines: ['Alice now knows her public endpoint'] } },
   ],
   trips: [
     {

@@ -1,5 +1,5 @@
 /** The values that the deck's captions take from a run. */
-import type { BeatRun, BeatValues } from '../../ui/player/beat-runs.ts'
+import type { BeatRun, BeatValues } from '@peerlab/ui/player'
 import { mappingRowsOf, peerAt, peers } from './views/nat-snapshot.ts'
 
 const newestPort =

@@ -1,5 +1,5 @@
 /** The audience's predictions for this deck. The numbers match the demos that follow them. */
-import type { Prediction } from '../../ui/votes/prediction.ts'
+import type { Prediction } from '@peerlab/ui/components'
 
 export const oneLimit: Prediction = {
   id: 'dos-one-limit',

@@ -1,6 +1,6 @@
 /** The values that the deck's captions and results take from a run. */
 import type { ScoreOverview } from '@peerlab/engine/scenarios'
-import type { BeatRun, BeatValues } from '../../ui/player/beat-runs.ts'
+import type { BeatRun, BeatValues } from '@peerlab/ui/player'
 import { formatPoints } from './components/score-steps.ts'
 import { serverAt } from './views/flood-rates.ts'
 import { rateAt } from './views/flows.ts'
@@ -11,7 +11,8 @@ const parameter = (run: BeatRun, name: string): number => Number(run.parameter(n
 function servedShare(run: BeatRun, who: 'honest' | 'flood'): number {
   const server = serverAt(run.recording, run.time)
   if (!server?.beforeFlood) return who === 'honest' ? run.metric('served') : NaN
-  const [before, now] = [server.beforeFlood[who], server.requests[who]]
+  const before = server.beforeFlood[who]
+  const now = server.requests[who]
   // A request that arrived before the flood may be served during it.
   return Math.min(1, (now.served - before.served) / (now.asked - before.asked))
 }

@@ -1,5 +1,5 @@
 import type { SecretSumOverview } from '@peerlab/engine/scenarios'
-import type { BeatValues } from '../../ui/player/beat-runs.ts'
+import type { BeatValues } from '@peerlab/ui/player'
 
 /** The `sum` metric keeps its value after a failed round, so we read the current round's from the overview. */
 export const roundValues: BeatValues = {

@@ -1,5 +1,5 @@
 /** This deck's quizzes: two questions on prerequisites, three on this module, and two on earlier modules. */
-import type { QuizQuestion } from '../../ui/votes/quiz-question.ts'
+import type { QuizQuestion } from '@peerlab/ui/components'
 
 export const priorKnowledge: readonly QuizQuestion[] = [
   {

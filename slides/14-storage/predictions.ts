@@ -1,5 +1,5 @@
 /** This deck's audience predictions. The numbers match the demos that follow them. */
-import type { Prediction } from '../../ui/votes/prediction.ts'
+import type { Prediction } from '@peerlab/ui/components'
 
 export const page: Prediction = {
   id: 'storage-page',

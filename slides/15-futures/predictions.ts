@@ -1,5 +1,5 @@
 /** Audience predictions. Each answer matches the demo or calculation that goes with it. */
-import type { Prediction } from '../../ui/votes/prediction.ts'
+import type { Prediction } from '@peerlab/ui/components'
 
 export const takedownVote: Prediction = {
   id: 'futures-takedown',

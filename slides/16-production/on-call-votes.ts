@@ -1,6 +1,6 @@
 /** The audience's votes on the cause of each incident. The options are those of the labs' own diagnosis. */
 import { findScenario, type Incident } from '@peerlab/engine'
-import type { QuizQuestion } from '../../ui/votes/quiz-question.ts'
+import type { QuizQuestion } from '@peerlab/ui/components'
 
 /** A slide has room for four options, so we keep the cause and the three most tempting alternatives. */
 function voteOn(id: string, cause: string, alternatives: readonly string[], because: string): readonly QuizQuestion[] {

@@ -19,19 +19,19 @@ export interface Choice {
 
 const total: Graph = { panel: 'late-blocks', line: 'edge-b', showsLatest: true }
 const cpu: Graph = { panel: 'cpu', title: 'CPU of edge-b, by type of work', of: 'types' }
-const received: Graph = { panel: 'blocks-received', title: 'Blocks that edge-b receives', of: 'peers', tone: 'd' }
+const received: Graph = { panel: 'blocks-received', title: 'Blocks that edge-b receives', of: 'peers', tone: 'special' }
 
 const graphs: readonly Choice[] = [
   { label: 'CPU, by type of work', graph: cpu, finding: 'Blocks fill the CPU, and queries take little of it.' },
   {
     label: 'Requests, by peer',
-    graph: { panel: 'block-requests', title: 'Blocks that edge-b requests', of: 'peers', tone: 'd' },
+    graph: { panel: 'block-requests', title: 'Blocks that edge-b requests', of: 'peers', tone: 'special' },
     finding: 'Most requests now go to one peer.',
   },
   { label: 'Blocks received, by peer', graph: received, finding: 'One peer now sends most of the blocks.' },
   {
     label: 'Write time, by client',
-    graph: { panel: 'write-time', title: 'Time that edge-b takes to write a block', of: 'clients', tone: 'a' },
+    graph: { panel: 'write-time', title: 'Time that edge-b takes to write a block', of: 'clients', tone: 'good' },
     finding: 'One client is slower than the rest, but it always was.',
   },
 ]

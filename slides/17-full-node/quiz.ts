@@ -1,4 +1,4 @@
-import type { QuizQuestion } from '../../ui/votes/quiz-question.ts'
+import type { QuizQuestion } from '@peerlab/ui/components'
 
 export const review: readonly QuizQuestion[] = [
   {

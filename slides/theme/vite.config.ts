@@ -12,6 +12,7 @@ import { hookFiltersPlugin } from './plugins/hook-filters-plugin.ts'
 import { moduleComponentsPlugin } from './plugins/module-components-plugin.ts'
 import { slidevPatchesPlugin } from './plugins/slidev-patches.ts'
 import { sharedComponentDirs } from '../../course/modules/shared-components.ts'
+import { entryPointsPlugin } from '../../ui/build/entry-points-plugin.ts'
 
 const slides = join(dirname(fileURLToPath(import.meta.url)), '..')
 const slidev = dirname(createRequire(import.meta.url).resolve('@slidev/client/package.json'))
@@ -21,12 +22,14 @@ export default {
     components: {
       dirs: [join(slidev, 'builtin'), ...sharedComponentDirs.map((dir) => join(slides, '..', dir))],
       // Slidev would also turn each script into a tag, such as `<Strings>`. Parentheses are special in a glob.
-      globsExclude: [join(join(slides, '..').replace(/[()]/g, '[$&]'), 'ui/**/*.ts')],
+      globsExclude: ['ui/**/*.ts', 'ui/compat/**'].map((glob) =>
+        join(join(slides, '..').replace(/[()]/g, '[$&]'), glob),
+      ),
       // Otherwise, an unknown `<Citation>` would be taken for the icon `ci:tation`, and fail the whole course's build.
       resolvers: [iconsResolver({ prefix: '', strict: true })],
     },
   },
-  plugins: [slidevPatchesPlugin, moduleComponentsPlugin(slides), hookFiltersPlugin],
+  plugins: [slidevPatchesPlugin, entryPointsPlugin(), moduleComponentsPlugin(slides), hookFiltersPlugin],
   optimizeDeps: { include: [...demoDependencies] },
   // One style sheet loads faster than twenty small ones, even though the first slide doesn't need all of it.
   build: { cssCodeSplit: false, reportCompressedSize: false },

@@ -28,7 +28,7 @@ async function draw(id: string, task: string, directory: string, overrides = {})
   const marks = scene.viewProps
     ?.gridOf?.(run)
     .rows.flatMap((row) => row.cells.map((tone) => ({ text: row.label, tone })))
-  const orange = [...parts, ...cells, ...(marks ?? [])].filter(({ tone }) => tone === 'b').map(({ text }) => text)
+  const orange = [...parts, ...cells, ...(marks ?? [])].filter(({ tone }) => tone === 'bad').map(({ text }) => text)
   return {
     caption: parts.map(({ text }) => text).join(''),
     numbers: cells.map(({ text }) => text),
@@ -50,7 +50,8 @@ describe.each(labs)('$id', (lab) => {
   })
 
   test.each(tasks)('the picture for %s marks a fault in the starter and none in the solution', async (task) => {
-    const [starter, solution] = [await draw(lab.id, task, 'labs'), await draw(lab.id, task, 'solutions')]
+    const starter = await draw(lab.id, task, 'labs')
+    const solution = await draw(lab.id, task, 'solutions')
     expect(starter.stoppedBy).toBeUndefined()
     expect(solution.stoppedBy).toBeUndefined()
     expect(starter.caption + solution.caption).not.toMatch(/NaN|undefined|Infinity|–|\]\(/)

@@ -88,7 +88,8 @@ export class ReplayFigure {
       if (at > time) break
       shares.set(node, share)
       if (at < since || from < 0) continue
-      const [a, b] = [this.#dots[from]!, this.#dots[node]!]
+      const a = this.#dots[from]!
+      const b = this.#dots[node]!
       const stroke = colorOf(this.#replay.nodes[from] ?? -1)
       lines.push(svgElement('line', { x1: a.x, y1: a.y, x2: b.x, y2: b.y, stroke }))
     }
@@ -111,14 +112,16 @@ function layOutNodes(nodes: ArenaReplay['nodes'], files: readonly number[]): rea
   const radius = Math.max(3, Math.min(16, 43 / Math.sqrt(largestCluster), maxExtent / extentInRadii))
   // Keep every cluster and its label inside the view box.
   const extent = radius * extentInRadii
-  const [orbitX, orbitY] = [width / 2 - extent - 24, height / 2 - extent - labelSize]
+  const orbitX = width / 2 - extent - 24
+  const orbitY = height / 2 - extent - labelSize
   const count = new Map<number | null, number>()
   return nodes.map((each) => {
     const file = each ?? -1
     const i = count.get(each) ?? 0
     count.set(each, i + 1)
     const clusterAngle = (2 * Math.PI * submissions.indexOf(file)) / submissions.length - Math.PI / 2
-    const [x, y] = file < 0 ? [0, 0] : [orbitX * Math.cos(clusterAngle), orbitY * Math.sin(clusterAngle)]
+    const x = file < 0 ? 0 : orbitX * Math.cos(clusterAngle)
+    const y = file < 0 ? 0 : orbitY * Math.sin(clusterAngle)
     // A sunflower spiral gives every node the same amount of space.
     const spread = file < 0 || largestCluster === 1 ? 0 : 1.6 * radius * Math.sqrt(i + 0.6)
     const angle = 2.399963 * i

@@ -2,8 +2,9 @@ import type { ArenaResult, ArenaRow, ArenaTable } from '@peerlab/engine/judging'
 import { element } from './element.ts'
 import { formatRank, formatScore, scoreHeading } from './format.ts'
 
-/** The limits on how much of a leaderboard fits on one slide in a font that's legible from the back of a room. */
-const [rowsPerColumn, maxColumns] = [10, 4]
+// The limits on how much of a leaderboard fits on one slide in a font that's legible from the back of a room.
+const rowsPerColumn = 10
+const maxColumns = 4
 
 const podiumSize = 3
 

@@ -7,13 +7,13 @@ import type { Bar } from './chart.ts'
 const {
   series,
   rows,
-  tone = 'a',
+  tone = 'good',
 } = defineProps<{
   /** The name of each series. With two, the first is outlined and the second is solid. */
   series: readonly string[]
   /** Each row's name, then one value per series. A bar's length is the number that its value starts with. */
   rows: readonly (readonly [name: string, ...values: string[]])[]
-  tone?: 'a' | 'b'
+  tone?: 'good' | 'bad' | 'a' | 'b'
 }>()
 
 const bars = computed(() =>

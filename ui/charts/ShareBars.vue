@@ -2,12 +2,12 @@
 <script setup lang="ts">
 import BarChart from './BarChart.vue'
 
-const { tone = 'b' } = defineProps<{
+const { tone = 'bad' } = defineProps<{
   rows: readonly { readonly name: string; readonly share: number }[]
   /** The heading of the label column. `shares` labels the axis. */
   names: string
   shares: string
-  tone?: 'a' | 'b'
+  tone?: 'good' | 'bad' | 'a' | 'b'
 }>()
 </script>
 

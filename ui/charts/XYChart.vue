@@ -159,7 +159,7 @@ function placeLabel(mark: Mark): object {
       <g
         v-for="(mark, i) of marks"
         :key="i"
-        v-bind="styleOf(mark, mark.x === undefined || mark.y === undefined ? 'idle' : 'a')"
+        v-bind="styleOf(mark, mark.x === undefined || mark.y === undefined ? 'idle' : 'good')"
       >
         <path v-if="mark.y === undefined" class="rule" :d="`M${toX(mark.x!)} ${plot.top}V${plot.bottom}`" />
         <path v-else-if="mark.x === undefined" class="rule" :d="`M${plot.left} ${toY(mark.y)}H${plot.right}`" />

@@ -11,7 +11,8 @@ export interface Axis {
  * means no data.
  */
 export function computeAxis(curves: readonly ArrayLike<number>[], isShare: boolean): Axis {
-  let [bottom, top] = [0, isShare ? 1 : 1e-9]
+  let bottom = 0
+  let top = isShare ? 1 : 1e-9
   for (const curve of curves) {
     for (let i = 0; i < curve.length; i++) {
       if (curve[i]! < bottom) bottom = curve[i]!

@@ -1,6 +1,7 @@
 <!-- Holds the dashboard's rare controls. Pressing one of its buttons, Escape, or anything outside closes it. -->
 <script setup lang="ts">
-import { onBeforeUnmount, onMounted, useTemplateRef } from 'vue'
+import { useEventListener } from '@vueuse/core'
+import { useTemplateRef } from 'vue'
 import { strings } from './strings.ts'
 
 const menu = useTemplateRef('menu')
@@ -9,11 +10,9 @@ function close(): void {
   menu.value!.querySelector('summary')!.focus()
 }
 
-function closeIfOutside({ target }: Event): void {
-  if (!menu.value!.contains(target as Node)) menu.value!.open = false
-}
-onMounted(() => addEventListener('pointerdown', closeIfOutside))
-onBeforeUnmount(() => removeEventListener('pointerdown', closeIfOutside))
+useEventListener('pointerdown', ({ target }) => {
+  if (menu.value?.open && !menu.value.contains(target as Node)) menu.value.open = false
+})
 </script>
 
 <template>

@@ -17,7 +17,7 @@ const {
 } = defineProps<{
   scenario: Incident
   /** Default: the seed in the diagnosis. */
-  seed?: number
+  seed?: number | undefined
   /** The commands to replay if the diagnosis has none. */
   mitigation?: string
   lab?: string | undefined

@@ -39,7 +39,7 @@ defineProps<{ debrief: Debrief }>()
 }
 .time {
   grid-area: time;
-  background: color-mix(in srgb, var(--tone-a) 14%, transparent);
+  background: color-mix(in srgb, var(--tone-good) 14%, transparent);
   font-variant-numeric: tabular-nums;
   text-align: center;
 }

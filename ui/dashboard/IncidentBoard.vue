@@ -51,7 +51,9 @@ const {
   openDebugger,
 } = useIncident(props, view)
 
-const change = (changed: BoardView): void => void (view.value = { ...view.value, ...changed })
+const change = (changed: BoardView): void => {
+  view.value = { ...view.value, ...changed }
+}
 const incident = computed(() => (takesCommands.value && !props.isSlide ? scenario.value?.incident : undefined))
 const runLabel = computed(
   () =>
@@ -207,7 +209,7 @@ function goBack(): void {
   z-index: 3;
   top: 0;
   padding: 8px 14px;
-  border: 2px solid var(--tone-b);
+  border: 2px solid var(--tone-bad);
   border-radius: 10px;
   background: var(--panel);
   font-size: 18px;

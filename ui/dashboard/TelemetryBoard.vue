@@ -24,7 +24,9 @@ const { telemetry, baseline, now, endsNow, isSlide } = defineProps<{
   isSlide?: boolean
 }>()
 const view = defineModel<BoardView>('view', { default: () => ({}) })
-const change = (changed: BoardView): void => void (view.value = { ...view.value, ...changed })
+const change = (changed: BoardView): void => {
+  view.value = { ...view.value, ...changed }
+}
 
 const panelsPerPage = 4
 const maxLabels = { slide: 3, page: 5 }

@@ -40,7 +40,7 @@ const lines = computed(() =>
   selection.value.series.map(({ name, values }) => {
     const isHighlighted = name === highlighted.value
     const isLabeled = isHighlighted || labeledNames.includes(name)
-    const color = isHighlighted ? colorOf('d') : (colors.get(name) ?? gray)
+    const color = isHighlighted ? colorOf('special') : (colors.get(name) ?? gray)
     const visible = inRange(values)
     const segments = segmentsOf(visible, timeline.range[0], timeline.stepMs)
     return { name, values: visible, segments, isLabeled, color: isLabeled ? color : gray }

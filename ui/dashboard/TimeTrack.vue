@@ -11,7 +11,8 @@ const dragStart = ref<{ readonly time: number; readonly clientX: number }>()
 const cursor = computed(() => cursorStep(timeline, view)?.[1])
 
 function span(from: number, to = from): Record<string, string> {
-  const [a, b] = [percentAt(timeline, from), percentAt(timeline, to)]
+  const a = percentAt(timeline, from)
+  const b = percentAt(timeline, to)
   return { left: `${Math.min(a, b)}%`, width: `${Math.abs(a - b)}%` }
 }
 

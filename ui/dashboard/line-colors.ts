@@ -5,8 +5,10 @@ import { standouts } from './plot.ts'
 /** A graph with more lines than this labels only those that stand out. */
 export const maxPlainLines = 3
 
-/** Tone D is reserved for the name that the user has highlighted. */
-const palette = ['tone-a', 'tone-c', 'tone-b', 'series-violet', 'series-gold', 'ink'].map((name) => `var(--${name})`)
+/** The special tone is reserved for the name that the user has highlighted. */
+const palette = ['tone-good', 'tone-second', 'tone-bad', 'series-violet', 'series-gold', 'ink'].map(
+  (name) => `var(--${name})`,
+)
 
 /**
  * Returns the names to label in each graph. The most unusual line of one graph is also labeled in the others, so that

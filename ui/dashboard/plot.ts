@@ -40,7 +40,8 @@ export function standouts(series: readonly TelemetrySeries[]): TelemetrySeries[]
 export function stopsAt(values: Values): number | undefined {
   const last = values.findLastIndex((value) => value !== null)
   // Laplace's rule of succession estimates how often a step is empty.
-  const [steps, gaps] = [last + 1, last + 1 - measured(values).length]
+  const steps = last + 1
+  const gaps = last + 1 - measured(values).length
   const chance = ((gaps + 1) / (steps + 2)) ** (values.length - steps)
   return last >= 0 && chance < maxChanceOfGap ? last : undefined
 }
@@ -66,7 +67,8 @@ export function segmentsOf(values: Values, fromMs: number, stepMs: number): Poin
 
 /** Returns a y-axis for the values. It includes the limit, unless that's so distant that it would flatten them. */
 export function valueScale(values: Values, limit = 0): Scale {
-  const [min = 0, max = 0] = [extremeOf(values, 'min'), extremeOf(values, 'max')]
+  const min = extremeOf(values, 'min') ?? 0
+  const max = extremeOf(values, 'max') ?? 0
   const isOdometer = min < max && min > 0.99 * max
   // A block height or the like would be a flat line on an axis that starts at 0.
   if (isOdometer) return createScale({ domain: [min, max] }, [], 2)

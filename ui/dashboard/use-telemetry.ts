@@ -34,7 +34,9 @@ export function useTelemetry(
   let attempts = 0
 
   async function load(): Promise<void> {
-    const [attempt, requested, requestedKey] = [++attempts, source.value, key.value]
+    const attempt = ++attempts
+    const requested = source.value
+    const requestedKey = key.value
     // A sandbox keeps the code that it started with, so every run needs a new one.
     client.dispose()
     problem.value = undefined

@@ -47,8 +47,8 @@ li {
 ins {
   padding: 1px 4px;
   border-radius: 5px;
-  background: color-mix(in srgb, var(--tone-a) 12%, transparent);
-  color: var(--tone-a);
+  background: color-mix(in srgb, var(--tone-good) 12%, transparent);
+  color: var(--tone-good);
   text-decoration: none;
 }
 </style>

@@ -63,7 +63,8 @@ function onKey(event: KeyboardEvent): void {
   if (altKey || ctrlKey || metaKey || defaultPrevented) return
   if (target instanceof HTMLInputElement || target instanceof HTMLSelectElement) return
   const last = (steps.value?.length ?? 0) - 1
-  const [earlier, later] = [index.value - 1, index.value + 1]
+  const earlier = index.value - 1
+  const later = index.value + 1
   const next = { ArrowUp: earlier, ArrowLeft: earlier, ArrowDown: later, ArrowRight: later, Home: 0, End: last }[key]
   if (next === undefined) return
   event.preventDefault()

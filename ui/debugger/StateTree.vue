@@ -88,13 +88,13 @@ del {
   color: var(--soft);
 }
 .added {
-  background: color-mix(in srgb, var(--tone-c) 18%, transparent);
+  background: color-mix(in srgb, var(--tone-second) 18%, transparent);
 }
 .changed:not(.is-expanded) {
-  background: color-mix(in srgb, var(--tone-a) 18%, transparent);
+  background: color-mix(in srgb, var(--tone-good) 18%, transparent);
 }
 .removed {
-  background: color-mix(in srgb, var(--tone-b) 14%, transparent);
+  background: color-mix(in srgb, var(--tone-bad) 14%, transparent);
 }
 .removed .entry {
   text-decoration: line-through;

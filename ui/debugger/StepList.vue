@@ -62,7 +62,7 @@ watchPostEffect(() => {
   font-variant-numeric: tabular-nums;
 }
 .step-list .is-failing {
-  color: var(--tone-b);
+  color: var(--tone-bad);
   font-weight: 700;
 }
 .step-list [aria-current='true'] {

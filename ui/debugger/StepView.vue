@@ -135,7 +135,7 @@ code {
   margin-top: 4px;
 }
 .error {
-  color: var(--tone-b);
+  color: var(--tone-bad);
   font-weight: 600;
   overflow-wrap: anywhere;
 }

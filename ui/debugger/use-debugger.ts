@@ -91,7 +91,15 @@ export function useDebugger(player: Player, link: RunLink) {
   }
 
   // Saving the file produces a new recording, in which the events may differ.
-  watch(player.recording, () => (labNodes.value = timeline.value = shown.value = undefined), { flush: 'sync' })
+  watch(
+    player.recording,
+    () => {
+      shown.value = undefined
+      timeline.value = undefined
+      labNodes.value = undefined
+    },
+    { flush: 'sync' },
+  )
   watch([player.recording, node, index], () => void refresh())
 
   return { labNodes, start, node, steps, index, shown, problem, goTo, goToStep, select }

@@ -230,7 +230,7 @@ svg {
   width: 3px;
   height: 36px;
   margin-left: -1.5px;
-  background: var(--tone-b);
+  background: var(--tone-bad);
   pointer-events: none;
 }
 .scrubber {

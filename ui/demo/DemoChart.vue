@@ -47,7 +47,7 @@ const series = computed((): Series[] => {
   const measured = Array.from(samples?.values[measure] ?? [], (sample, i): Point => [samples!.time[i]!, sample])
   return [
     { points: extendToEnd(formula.value?.points ?? []), tone: 'idle', isDashed: true },
-    { points: extendToEnd(measured), tone: 'a' },
+    { points: extendToEnd(measured), tone: 'good' },
   ]
 })
 
@@ -107,7 +107,7 @@ header {
   white-space: nowrap;
 }
 .number {
-  color: var(--tone-a);
+  color: var(--tone-good);
   font-family: var(--font-heading);
   font-size: 60px;
   font-weight: 700;
@@ -151,7 +151,7 @@ header {
   height: 12px;
   margin: -6px;
   border-radius: 50%;
-  background: var(--tone-a);
+  background: var(--tone-good);
 }
 .legend {
   display: flex;

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { SentPacket } from '@peerlab/engine/measures'
 import { computed, nextTick, onMounted, ref } from 'vue'
+import { toneName } from '../../recording/tones.ts'
 import { useReturnFocus } from '../page/return-focus.ts'
 import { clock, strings } from '../player/strings.ts'
 import type { Player } from '../player/use-player.ts'
@@ -104,13 +105,13 @@ onMounted(() => void nextTick(() => panel.value?.querySelector<HTMLElement>('[ro
       <DemoNumbers v-else-if="tab === 'table'" :player="player" />
       <ul v-else class="legend">
         <li v-for="state in player.scenario.value.states" :key="state.id">
-          <i :class="`node ${state.tone}`" /><span>{{ state.label }}</span>
+          <i :class="`node ${toneName(state.tone)}`" /><span>{{ state.label }}</span>
         </li>
         <li v-for="kind in player.scenario.value.presentation.messages" :key="kind.type">
-          <i :class="`packet ${kind.tone}`" /><span>{{ kind.label }}</span>
+          <i :class="`packet ${toneName(kind.tone)}`" /><span>{{ kind.label }}</span>
         </li>
         <li v-for="mark in player.scenario.value.presentation.marks" :key="mark.report">
-          <i :class="`packet marked ${mark.tone}`" /><span>{{ mark.label }}</span>
+          <i :class="`packet marked ${toneName(mark.tone)}`" /><span>{{ mark.label }}</span>
         </li>
         <li><i class="packet lost" /><span>{{ strings.lostInTransit }}</span></li>
       </ul>
@@ -208,27 +209,27 @@ th {
   height: 18px;
   flex: none;
   border-radius: 50%;
-  background: var(--tone-a);
+  background: var(--tone-good);
 }
 .legend i.packet {
   width: 10px;
   height: 10px;
   margin: 4px;
 }
-.legend i.b {
-  background: var(--tone-b);
+.legend i.bad {
+  background: var(--tone-bad);
 }
-.legend i.c {
-  background: var(--tone-c);
+.legend i.second {
+  background: var(--tone-second);
 }
-.legend i.node.c {
+.legend i.node.second {
   border-radius: 0;
 }
-.legend i.d {
-  background: var(--tone-d);
+.legend i.special {
+  background: var(--tone-special);
 }
-.legend i.node.d {
-  outline: 3px solid var(--tone-d);
+.legend i.node.special {
+  outline: 3px solid var(--tone-special);
   outline-offset: 2px;
   transform: scale(0.6);
 }
@@ -252,8 +253,8 @@ th {
 }
 .legend i.lost {
   background:
-    linear-gradient(45deg, transparent 38%, var(--tone-b) 38% 62%, transparent 62%),
-    linear-gradient(-45deg, transparent 38%, var(--tone-b) 38% 62%, transparent 62%);
+    linear-gradient(45deg, transparent 38%, var(--tone-bad) 38% 62%, transparent 62%),
+    linear-gradient(-45deg, transparent 38%, var(--tone-bad) 38% 62%, transparent 62%);
 }
 .remark {
   color: var(--soft);

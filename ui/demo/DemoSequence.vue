@@ -88,11 +88,11 @@ text {
 }
 line,
 path {
-  stroke: var(--tone-a);
+  stroke: var(--tone-good);
   stroke-width: 2;
 }
 circle {
-  fill: var(--tone-a);
+  fill: var(--tone-good);
 }
 .hit {
   fill: transparent;
@@ -114,9 +114,9 @@ circle {
 .fate-1 line,
 .fate-2 line,
 .fate-2 path {
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
 }
 .fate-1 circle {
-  fill: var(--tone-b);
+  fill: var(--tone-bad);
 }
 </style>

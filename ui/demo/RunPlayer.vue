@@ -98,7 +98,7 @@ const { labels = [], costs = [] } = defineProps<{
   position: absolute;
   z-index: 3;
   padding: 12px 16px;
-  border: 2px solid var(--tone-b);
+  border: 2px solid var(--tone-bad);
   border-radius: var(--radius);
   background: var(--panel);
   inset: 12px 12px auto;

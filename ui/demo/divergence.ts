@@ -31,7 +31,8 @@ function eventColumns({ log: { time, node, peer, text } }: RecordingData): Colum
 }
 
 function firstDifference(left: Columns, right: Columns): number | undefined {
-  const [a, b] = [left.time, right.time]
+  const a = left.time
+  const b = right.time
   const columns = Object.keys(left).map((name) => [left[name]!, right[name]!] as const)
   const shorter = Math.min(a.length, b.length)
   for (let i = 0; i < shorter; i++) {

@@ -12,7 +12,7 @@ import FigurePanel from './FigurePanel.vue'
 const {
   units = {},
   bars = [],
-  tone = 'b',
+  tone = 'bad',
 } = defineProps<{
   belief: string
   /** Describes the drawing for screen readers. */
@@ -21,8 +21,8 @@ const {
   units?: { readonly [tone in Tone]?: number }
   /** A baseline and a result, in the same unit. A bar's length is the number that its value starts with. */
   bars?: readonly (readonly [name: string, value: string])[]
-  /** The tone of the result's bar. The default is `b`, for attacks and losses. */
-  tone?: 'a' | 'b'
+  /** The tone of the result's bar. The default is `bad`, for attacks and losses. */
+  tone?: 'good' | 'bad' | 'a' | 'b'
 }>()
 
 const nodes = computed(() => {

@@ -24,7 +24,8 @@ const {
 const clearance = 12
 
 function isClear(from: Point, to: Point): boolean {
-  const [dx, dy] = [to.x - from.x, to.y - from.y]
+  const dx = to.x - from.x
+  const dy = to.y - from.y
   return obstacles.every(({ x, y }) => {
     const share = Math.max(0, Math.min(1, ((x - from.x) * dx + (y - from.y) * dy) / (dx * dx + dy * dy)))
     return Math.hypot(from.x + share * dx - x, from.y + share * dy - y) > clearance
@@ -32,7 +33,8 @@ function isClear(from: Point, to: Point): boolean {
 }
 
 const placement = computed(() => {
-  const [isLeft, isTop] = [corner.endsWith('left'), corner.startsWith('top')]
+  const isLeft = corner.endsWith('left')
+  const isTop = corner.startsWith('top')
   const at = { x: isLeft ? 8 : box.width - 8, y: isTop ? 26 : box.height - 10 }
   const start = { x: at.x + (isLeft ? 40 : -40), y: at.y + (isTop ? 10 : -24) }
   const distanceTo = ({ x, y }: Point): number => Math.hypot(x - start.x, y - start.y)

@@ -18,13 +18,17 @@ const props = withDefaults(
   { kind: 'way', gap: 24 },
 )
 
-const headClass = { way: 'head-a', names: 'head-c', question: 'head-d', attack: 'fill-b' } as const
+const headClass = { way: 'head-good', names: 'head-second', question: 'head-special', attack: 'fill-bad' } as const
 
 const line = computed(() => {
   const { x1, y1, x2, y2, gap } = props
   const length = Math.hypot(x2 - x1, y2 - y1)
-  const [dx, dy] = [(x2 - x1) / length, (y2 - y1) / length]
-  const [fromX, fromY, toX, toY] = [x1 + gap * dx, y1 + gap * dy, x2 - gap * dx, y2 - gap * dy]
+  const dx = (x2 - x1) / length
+  const dy = (y2 - y1) / length
+  const fromX = x1 + gap * dx
+  const fromY = y1 + gap * dy
+  const toX = x2 - gap * dx
+  const toY = y2 - gap * dy
   const head = `M${toX} ${toY}l${-16 * dx - 8 * dy} ${-16 * dy + 8 * dx}l${16 * dy} ${-16 * dx}z`
   return { fromX, fromY, toX: toX - 12 * dx, toY: toY - 12 * dy, head }
 })

@@ -1,7 +1,7 @@
 <!--
   Builds up a formula, one term per click. The slot holds the formula and a numbered list that explains each term. Write
-  a term as `\term{2}{b}{f}` (its step, its tone, and its math), and give the matching part of the slide's figure the
-  classes `term-2 term-b`. The slide needs one click for each step after the first. Omit the list if the formula
+  a term as `\term{2}{bad}{f}` (its step, its tone, and its math), and give the matching part of the slide's figure the
+  classes `term-2 term-bad`. The slide needs one click for each step after the first. Omit the list if the formula
   labels its own terms.
 -->
 <script setup lang="ts">

@@ -53,11 +53,11 @@ const { peers, links, packets } = layOutNetwork({
 }
 
 .figure-packet {
-  fill: var(--tone-a);
+  fill: var(--tone-good);
 }
 
 .figure-duplicate {
-  fill: var(--tone-b);
+  fill: var(--tone-bad);
 }
 
 .is-idle {
@@ -67,11 +67,11 @@ const { peers, links, packets } = layOutNetwork({
 }
 
 .is-informed {
-  fill: var(--tone-a);
+  fill: var(--tone-good);
 }
 
 .is-publisher {
-  fill: var(--tone-d);
+  fill: var(--tone-special);
 }
 
 .is-dead {
@@ -82,7 +82,7 @@ const { peers, links, packets } = layOutNetwork({
 
 .figure-publisher {
   fill: none;
-  stroke: var(--tone-d);
+  stroke: var(--tone-special);
   stroke-width: 3.5;
 }
 </style>

@@ -82,7 +82,10 @@ function samplePoints({ peers, inside, width, height }: NetworkOptions, random: 
       if (!inside(point)) continue
       candidates += 1
       const distance = Math.min(Infinity, ...points.map((other) => distanceBetween(point, other)))
-      if (distance > bestDistance) [best, bestDistance] = [point, distance]
+      if (distance > bestDistance) {
+        best = point
+        bestDistance = distance
+      }
     }
     if (best === undefined) throw new RangeError(`There's no room for a peer in ${width} × ${height} pixels.`)
     points.push(best)

@@ -1,4 +1,5 @@
-import { onBeforeUnmount, onMounted, ref, toValue, type MaybeRefOrGetter, type Ref } from 'vue'
+import { useResizeObserver } from '@vueuse/core'
+import { ref, toValue, type MaybeRefOrGetter, type Ref } from 'vue'
 
 /** The share of a stretched figure's box that we fill, which leaves some padding on both sides. */
 const fillShare = 0.94
@@ -16,16 +17,11 @@ export function useFigureWidth(
   height: MaybeRefOrGetter<number>,
 ): Ref<number> {
   const fitted = ref(width)
-  let observer: ResizeObserver | undefined
-  onMounted(() => {
-    observer = new ResizeObserver(([entry]) => {
-      const box = entry!.contentRect
-      // A figure on a hidden slide measures zero, so keep the last known width.
-      if (box.height > 0)
-        fitted.value = Math.max(width, Math.floor((fillShare * toValue(height) * box.width) / box.height))
-    })
-    observer.observe(svg.value!)
+  useResizeObserver(svg, ([entry]) => {
+    const box = entry!.contentRect
+    // A figure on a hidden slide measures zero, so keep the last known width.
+    if (box.height > 0)
+      fitted.value = Math.max(width, Math.floor((fillShare * toValue(height) * box.width) / box.height))
   })
-  onBeforeUnmount(() => observer?.disconnect())
   return fitted
 }

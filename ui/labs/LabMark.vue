@@ -61,12 +61,12 @@ const statusText = computed(() => {
 }
 
 .lab-mark .lab-share {
-  fill: var(--tone-a);
+  fill: var(--tone-good);
   stroke: none;
 }
 
 .lab-mark circle {
-  fill: var(--tone-a);
+  fill: var(--tone-good);
   stroke: none;
 }
 </style>

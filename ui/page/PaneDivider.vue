@@ -8,7 +8,8 @@ const { orientation, initial } = defineProps<{
 }>()
 const share = defineModel<number>({ required: true })
 
-const [minShare, maxShare] = [20, 80]
+const minShare = 20
+const maxShare = 80
 const keyStep = 4
 
 function resize(next: number): void {
@@ -28,7 +29,8 @@ function drag({ currentTarget, pointerId, clientX, clientY }: PointerEvent): voi
 }
 
 function onKey(event: KeyboardEvent): void {
-  const [shrink, grow] = orientation === 'vertical' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown']
+  const shrink = orientation === 'vertical' ? 'ArrowLeft' : 'ArrowUp'
+  const grow = orientation === 'vertical' ? 'ArrowRight' : 'ArrowDown'
   const step = { [shrink]: -keyStep, [grow]: keyStep, Home: -100, End: 100 }[event.key]
   if (step === undefined) return
   event.preventDefault()
@@ -69,7 +71,7 @@ function onKey(event: KeyboardEvent): void {
   opacity: 0.5;
 }
 .pane-divider:hover::before {
-  background: var(--tone-a);
+  background: var(--tone-good);
   opacity: 1;
 }
 .pane-divider[aria-orientation='horizontal'] {

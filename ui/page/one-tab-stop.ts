@@ -33,9 +33,9 @@ export const vOneTabStop: ObjectDirective<HTMLElement> = {
       buttons.at(to % buttons.length)!.focus()
     })
 
-    // The `updated` hook would miss the buttons that a child component adds.
+    // The `updated` hook would miss the buttons that a child component adds or disables.
     const observer = new MutationObserver(update)
-    observer.observe(group, { childList: true, subtree: true })
+    observer.observe(group, { childList: true, subtree: true, attributeFilter: ['disabled'] })
     observers.set(group, observer)
     update()
   },
@@ -44,6 +44,7 @@ export const vOneTabStop: ObjectDirective<HTMLElement> = {
 
 function indexAfter({ key, altKey, ctrlKey, metaKey }: KeyboardEvent, index: number): number | undefined {
   if (altKey || ctrlKey || metaKey) return undefined
-  const [previous, next] = [index - 1, index + 1]
+  const previous = index - 1
+  const next = index + 1
   return { ArrowLeft: previous, ArrowUp: previous, ArrowRight: next, ArrowDown: next, Home: 0, End: -1 }[key]
 }

@@ -1,3 +1,4 @@
+import { useEventListener } from '@vueuse/core'
 import { onBeforeUnmount, onMounted } from 'vue'
 
 const localHosts = new Set(['localhost', '127.0.0.1', '[::1]'])
@@ -48,18 +49,13 @@ export function useBuildStatus(root: string): void {
     if (key === 'Escape') hide()
   }
 
-  const listeners = new AbortController()
   onMounted(() => {
     if (!localHosts.has(location.hostname)) return
-    const { signal } = listeners
-    document.addEventListener('click', onClick, { signal })
-    window.addEventListener('keydown', onKeydown, { signal })
-    window.addEventListener('pagehide', hide, { signal })
+    useEventListener(document, 'click', onClick)
+    useEventListener('keydown', onKeydown)
+    useEventListener('pagehide', hide)
   })
-  onBeforeUnmount(() => {
-    listeners.abort()
-    hide()
-  })
+  onBeforeUnmount(hide)
 }
 
 /** Returns the URL that a click opens in this tab, if any. */

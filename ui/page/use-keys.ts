@@ -1,4 +1,5 @@
-import { onScopeDispose, type Ref } from 'vue'
+import { useEventListener } from '@vueuse/core'
+import { type Ref } from 'vue'
 import { shortcutFor, type Shortcuts } from './keys.ts'
 import { useHost } from './host.ts'
 
@@ -15,9 +16,7 @@ export function useKeys(shortcuts: Shortcuts, isShown?: Readonly<Ref<boolean>>):
   if (!useHost().hasShortcuts) return
   const isEnabled = (): boolean =>
     isShown === undefined || (isShown.value && document.querySelector(overlaySelector) === null)
-  const onKey = (event: KeyboardEvent): void => {
+  useEventListener('keydown', (event) => {
     if (!event.repeat && isEnabled()) shortcutFor(event, shortcuts)?.()
-  }
-  addEventListener('keydown', onKey)
-  onScopeDispose(() => removeEventListener('keydown', onKey))
+  })
 }

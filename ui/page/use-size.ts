@@ -1,4 +1,5 @@
-import { onBeforeUnmount, ref, watch, type Ref } from 'vue'
+import { useResizeObserver } from '@vueuse/core'
+import { ref, watch, type Ref } from 'vue'
 
 /** Tracks an element's size in slide pixels, which are unaffected by the slide's scale. */
 export function useSize(
@@ -10,16 +11,7 @@ export function useSize(
     // An element on a hidden slide measures zero, so keep the last known size.
     if (width > 0 && (width !== size.value.width || height !== size.value.height)) size.value = { width, height }
   }
-  const observer = new ResizeObserver(measure)
-  watch(
-    element,
-    (current) => {
-      observer.disconnect()
-      if (current !== undefined && current !== null) observer.observe(current)
-      measure()
-    },
-    { flush: 'post' },
-  )
-  onBeforeUnmount(() => observer.disconnect())
+  useResizeObserver(element, measure)
+  watch(element, measure, { flush: 'post' })
   return size
 }

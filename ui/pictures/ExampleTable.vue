@@ -41,7 +41,7 @@ const index = computed(() => rows.value.findIndex(({ isCorrect }, i, all) => !is
           v-for="({ label, expected, actual, isCorrect }, i) of rows"
           :key="i"
           :class="{ 'is-drawn': figure && i === index }"
-          :style="{ '--verdict': `var(--tone-${isCorrect ? 'a' : 'b'})` }"
+          :style="{ '--verdict': `var(--tone-${isCorrect ? 'good' : 'bad'})` }"
         >
           <td class="mark">
             <svg width="14" height="14" role="img" :aria-label="isCorrect ? 'correct' : 'wrong'">

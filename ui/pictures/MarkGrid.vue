@@ -8,7 +8,9 @@ import type { Grid } from './scenes.ts'
 
 const { run, gridOf } = defineProps<{ run: PictureRun; gridOf: (run: PictureRun) => Grid }>()
 
-const [top, keyHeight, characterWidth] = [58, 38, 8]
+const top = 58
+const keyHeight = 38
+const characterWidth = 8
 
 const grid = computed(() => gridOf(run))
 const description = computed(() => {
@@ -23,7 +25,8 @@ const description = computed(() => {
 function layout(width: number, height: number) {
   const { columns, rows } = grid.value
   const left = 8 + characterWidth * Math.max(...rows.map(({ label }) => label.length))
-  const [column, row] = [(width - left) / columns.length, (height - top - keyHeight) / rows.length]
+  const column = (width - left) / columns.length
+  const row = (height - top - keyHeight) / rows.length
   return {
     left,
     row,

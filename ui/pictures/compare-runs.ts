@@ -24,7 +24,7 @@ export function compareRuns(runs: readonly PictureRun[]): Comparison[] {
       cells: readings.map(({ text, number }, i) => ({
         text,
         share: Math.max(0, number / max) || 0,
-        tone: runs[i]!.goalTone(column.value) ?? column.tone ?? 'a',
+        tone: runs[i]!.goalTone(column.value) ?? column.tone ?? 'good',
       })),
     }
   })

@@ -110,7 +110,7 @@ export class PictureRun extends BeatRun {
   /** Returns the tone that says whether a value meets its goal, or undefined if it has none. */
   goalTone(value: string): Tone | undefined {
     const goal = this.scene.goals?.[value]
-    return goal && (goal(this.read({ value }).number, this) ? 'a' : 'b')
+    return goal && (goal(this.read({ value }).number, this) ? 'good' : 'bad')
   }
 
   caption(): ReturnType<typeof renderCaption> {

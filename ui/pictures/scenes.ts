@@ -52,7 +52,7 @@ export const resultOf = (reply: CallReply | undefined): unknown => (reply?.ok ? 
 
 /** Returns caption markup such as "3 of 5", in the tone of a failure unless the two are equal. */
 export const outOf = (count: number, total: number, noun = ''): string =>
-  `[${`${count} of ${total} ${noun}`.trim()}](${count === total ? 'a' : 'b'})`
+  `[${`${count} of ${total} ${noun}`.trim()}](${count === total ? 'good' : 'bad'})`
 
 /** Lists what the code did beside what it should do. `describe` receives the score, such as "3 of 5". */
 export function examplesScene(

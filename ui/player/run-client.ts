@@ -161,12 +161,11 @@ export class RunClient {
   #resetWatchdog(): void {
     if (this.#pending.size === 0) return this.#watchdog.stop()
     const timeoutMs = Math.max(...[...this.#pending.values()].map((pending) => pending.timeoutMs))
-    const [delayMs, problem] = this.#runWorker?.isReady
-      ? [timeoutMs, `The code didn't respond within ${timeoutMs / 1000} s. Check it for an infinite loop.`]
-      : [
-          workerLoadTimeoutMs,
-          `The simulator didn't load within ${workerLoadTimeoutMs / 1000} s. Check that the slide server is still running.`,
-        ]
+    const isReady = this.#runWorker?.isReady
+    const delayMs = isReady ? timeoutMs : workerLoadTimeoutMs
+    const problem = isReady
+      ? `The code didn't respond within ${delayMs / 1000} s. Check it for an infinite loop.`
+      : `The simulator didn't load within ${delayMs / 1000} s. Check that the slide server is still running.`
     this.#watchdog.restart(delayMs, () => this.#failAll(new Error(problem)))
   }
 

@@ -132,7 +132,10 @@ async function runTo(id: number, spec: RunSpec, time: number): Promise<NonNullab
   if (queryRun?.key !== key) {
     const lab = spec.lab === undefined ? undefined : await loadLab(spec.lab)
     let trace = new Trace()
-    const observe = () => [(trace = new Trace())]
+    const observe = () => {
+      trace = new Trace()
+      return [trace]
+    }
     queryRun = { key, run: new Run(spec, { substitute: lab?.substitute, observe }), trace: () => trace }
   }
   if (time < queryRun.run.session.simulation.now) queryRun.run.session.seek(0)
@@ -142,7 +145,8 @@ async function runTo(id: number, spec: RunSpec, time: number): Promise<NonNullab
 }
 
 function reportProgress(id: number, { session: { simulation } }: Run): void {
-  send((latestProgress = { kind: 'progress', id, events: simulation.events, time: simulation.now }))
+  latestProgress = { kind: 'progress', id, events: simulation.events, time: simulation.now }
+  send(latestProgress)
 }
 
 /** Tells the page that the current request is still making progress, which resets its watchdog. */

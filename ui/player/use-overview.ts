@@ -1,5 +1,6 @@
 import type { State } from '@peerlab/engine'
 import { computed, type ComputedRef } from 'vue'
+import { withToneNames } from '../../recording/tones.ts'
 import { overviewNode } from '../../recording/inspections.ts'
 import type { Player } from './use-player.ts'
 
@@ -20,11 +21,9 @@ export function useHistory<T>(player: Player): ComputedRef<T | undefined> {
 
 /** Returns each node's state at the player's current time. It's empty until the run is recorded. */
 export function useStates(player: Player): ComputedRef<readonly State[]> {
+  const states = computed(() => withToneNames(player.scenario.value.states))
   return computed(() =>
-    Array.from(
-      player.recording.value?.statesAt(player.readout.value) ?? [],
-      (state) => player.scenario.value.states[state]!,
-    ),
+    Array.from(player.recording.value?.statesAt(player.readout.value) ?? [], (state) => states.value[state]!),
   )
 }
 

@@ -123,7 +123,10 @@ export function usePlayer(
     // Set the spec before clearing the recording. Otherwise the demo sync, which watches the spec and the recording,
     // would restore the old run.
     spec.value = next
-    if (isNewScenario) recording.value = recordedSpec.value = undefined
+    if (isNewScenario) {
+      recordedSpec.value = undefined
+      recording.value = undefined
+    }
     clearTimeout(timer)
     if (!isActive.value) return
     if (cache.get(next) !== undefined) void computeRun()
@@ -167,7 +170,8 @@ export function usePlayer(
       const run = prefetch.find((each) => runKey(each) === runKey(spec.value)) ?? prefetch[0] ?? initial
       for (const each of cache.missing) cache.add(each, await fetchRecorded(each))
       recording.value = cache.get(run) ?? cache.add(run, await fetchRecorded(run))
-      spec.value = recordedSpec.value = run
+      recordedSpec.value = run
+      spec.value = run
       problem.value = undefined
       isRecorded.value = true
       clock.seek(0)
@@ -246,7 +250,9 @@ export function usePlayer(
     setSeed,
     reset,
     /** Replaces the scripted actions for future runs. Call this when switching to a different scenario. */
-    setScript: (actions: RunSpec['actions']) => void (script = actions),
+    setScript: (actions: RunSpec['actions']) => {
+      script = actions
+    },
     perform,
     step,
     retry: () => void computeRun(),

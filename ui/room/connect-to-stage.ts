@@ -28,7 +28,8 @@ export function connectToStage(onMessage: (message: ServerMessage) => void): (ch
   function open(): void {
     lastMessageMs = Date.now()
     unacknowledged.clear()
-    const currentSocket = (socket = new WebSocket(new URL(roomPath, location.href.replace(/^http/, 'ws'))))
+    const currentSocket = new WebSocket(new URL(roomPath, location.href.replace(/^http/, 'ws')))
+    socket = currentSocket
     currentSocket.onmessage = ({ data }: MessageEvent<string>) => {
       if (currentSocket !== socket) return
       lastMessageMs = Date.now()

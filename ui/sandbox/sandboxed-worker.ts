@@ -74,7 +74,10 @@ export class SandboxedWorker {
     const second = Math.floor(performance.now() / 1000)
     if (second !== this.#currentSecond) this.#messageCount = 0
     this.#currentSecond = second
-    if (++this.#messageCount <= maxMessagesPerSecond) return void this.onmessage?.call(this as never, event)
+    if (++this.#messageCount <= maxMessagesPerSecond) {
+      this.onmessage?.call(this as never, event)
+      return
+    }
     this.terminate()
     this.#fail('The code was stopped because it sent too many messages.')
   }

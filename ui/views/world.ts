@@ -51,7 +51,8 @@ function regionLayout(names: readonly string[], width: number): { count: Map<str
 export function placeOnMap({ size, regions: names = [] }: RecordingData, width: number, height: number): Places {
   const toMap = projectionFor(width, height)
   const { step } = regionLayout(names, width)
-  const [x, y] = [new Float32Array(size), new Float32Array(size)]
+  const x = new Float32Array(size)
+  const y = new Float32Array(size)
   const placed = new Map<string, number>()
   for (const [node, name] of names.entries()) {
     const index = placed.get(name) ?? 0

@@ -72,7 +72,10 @@ usePublishedQuestion(
 function choose(option: number | undefined): void {
   if (isRevealed.value || option === undefined) return
   // A participant only votes. The presenter's next click reveals the answer.
-  if (canVote.value) return void vote(option)
+  if (canVote.value) {
+    vote(option)
+    return
+  }
   selectedOption.value = option
   next()
 }
@@ -201,8 +204,8 @@ useKeys(
   z-index: -1;
   inset: 0 auto 0 0;
   width: calc(100% * var(--share));
-  border-bottom: 8px solid var(--bar, var(--tone-a));
-  background: color-mix(in srgb, var(--bar, var(--tone-a)) 24%, var(--panel));
+  border-bottom: 8px solid var(--bar, var(--tone-good));
+  background: color-mix(in srgb, var(--bar, var(--tone-good)) 24%, var(--panel));
   content: '';
 }
 

@@ -34,7 +34,7 @@ defineProps<{
   width: calc(var(--share) * (100% - 5.2em)); /* Leaves room for the numbers. */
   height: 100%;
   border-radius: 0 6px 6px 0;
-  background: var(--tone-a);
+  background: var(--tone-good);
 }
 .is-empty {
   border: 0;

@@ -59,7 +59,8 @@ const ticks = computed(() => {
 
 const mark = computed(() => {
   if (result === undefined || chart.value.markAt === undefined) return undefined
-  const [x, text] = [xOf(chart.value.markAt), strings.votes.result(numberText(result, unit))]
+  const x = xOf(chart.value.markAt)
+  const text = strings.votes.result(numberText(result, unit))
   const halfWidth = 8 * text.length
   return { x, text, labelX: Math.min(Math.max(x, halfWidth), width - halfWidth) }
 })
@@ -106,7 +107,7 @@ const description = computed(() => {
   overflow: visible;
 }
 rect {
-  fill: var(--tone-a);
+  fill: var(--tone-good);
 }
 .is-outlier {
   fill: var(--idle);

@@ -49,7 +49,7 @@ i {
   border-radius: 50%;
 }
 .has-answered {
-  border-color: var(--tone-a);
-  background: var(--tone-a);
+  border-color: var(--tone-good);
+  background: var(--tone-good);
 }
 </style>

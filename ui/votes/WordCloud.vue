@@ -1,6 +1,7 @@
 <!-- Shows free-text answers as a word cloud. A word's size and color reflect how many people sent it. -->
 <script setup lang="ts">
-import { computed, onMounted, ref } from 'vue'
+import { useEventListener } from '@vueuse/core'
+import { computed, ref } from 'vue'
 import { countWords, type WordCount } from '../../shared/count-words.ts'
 import { strings } from './strings.ts'
 import { countFontSize, layOutCloud, lineHeight } from './cloud-layout.ts'
@@ -12,7 +13,7 @@ const fontFamily = "'Bricolage Grotesque Variable', 'Atkinson Hyperlegible Next 
 const canvas = document.createElement('canvas').getContext('2d')
 /** A web font loads one script at a time, on first use, and each load changes the measurements. */
 const fontLoads = ref(0)
-onMounted(() => document.fonts?.addEventListener('loadingdone', () => fontLoads.value++))
+useEventListener(document.fonts, 'loadingdone', () => fontLoads.value++)
 
 function measure(text: string): number {
   if (canvas === null) return 0.6 * text.length
@@ -90,10 +91,10 @@ text {
   user-select: none;
 }
 .is-top {
-  fill: var(--tone-a);
+  fill: var(--tone-good);
 }
 .is-repeated {
-  fill: var(--tone-c);
+  fill: var(--tone-second);
 }
 .line {
   unicode-bidi: plaintext;

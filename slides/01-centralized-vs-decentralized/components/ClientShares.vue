@@ -1,7 +1,6 @@
 <!-- The same bug in a network with one implementation, and in one with four. -->
 <script setup lang="ts">
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { FigureNode, SlideFigure } from '@peerlab/ui/components'
 
 const networks = [
   { title: 'One implementation', clients: ['A'], running: 0 },
@@ -16,7 +15,7 @@ const width = 912
       <text class="big-text" y="26" text-anchor="start">{{ title }}</text>
       <g v-for="(client, i) of clients" :key="client" :transform="`translate(${(i * width) / clients.length} 44)`">
         <rect :class="i === 0 ? 'attack-area' : 'area'" :width="width / clients.length - 12" height="184" rx="14" />
-        <text v-if="i === 0" class="bold-text fill-b" x="16" y="36" text-anchor="start">client A crashes</text>
+        <text v-if="i === 0" class="bold-text fill-bad" x="16" y="36" text-anchor="start">client A crashes</text>
         <text v-else x="16" y="36" text-anchor="start">client {{ client }}</text>
       </g>
       <FigureNode
@@ -25,9 +24,9 @@ const width = 912
         :x="32 + 76 * Math.floor(i / 2)"
         :y="126 + 62 * (i % 2)"
         :r="20"
-        :tone="i < 24 - running ? 'dead' : 'a'"
+        :tone="i < 24 - running ? 'dead' : 'good'"
       />
-      <text class="huge-text" :class="running ? 'fill-a' : 'fill-b'" x="1040" y="136">{{ running }} of 24</text>
+      <text class="huge-text" :class="running ? 'fill-good' : 'fill-bad'" x="1040" y="136">{{ running }} of 24</text>
       <text x="1040" y="172">nodes keep running</text>
     </g>
   </SlideFigure>

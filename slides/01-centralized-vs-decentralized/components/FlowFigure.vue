@@ -1,7 +1,7 @@
 <!-- A sequence diagram of two users downloading the same file. -->
 <script setup lang="ts">
+import { FigureArrow } from '@peerlab/ui/components'
 import { computed } from 'vue'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
 
 interface Step {
   readonly from: number

@@ -20,7 +20,7 @@ const label = `A server does ${jobs.length} jobs: ${jobs.map(({ job, module, nam
       <circle class="idle" r="9" cx="300" :cy="y(index)" />
       <text class="job" x="328" :y="y(index) + 8">{{ job }}</text>
       <line class="formula" x1="650" x2="770" :y1="y(index)" :y2="y(index)" />
-      <text class="job bold-text fill-a" x="790" :y="y(index) + 8">Module {{ module }}</text>
+      <text class="job bold-text fill-good" x="790" :y="y(index) + 8">Module {{ module }}</text>
       <text class="job" x="920" :y="y(index) + 8">{{ name }}</text>
     </g>
     <circle class="hole" r="62" cx="92" cy="234" />

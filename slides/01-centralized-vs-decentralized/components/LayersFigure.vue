@@ -1,7 +1,6 @@
 <!-- An overlay drawn above its underlay, showing that two overlay hops can be a long physical path. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureArrow, FigureNode } from '@peerlab/ui/components'
 
 const peers = [
   { name: 'A', overlay: { x: 384, y: 85 }, underlay: { x: 250, y: 300 } },
@@ -23,7 +22,7 @@ const layers = ['overlay', 'underlay'] as const
     <text class="big-text" y="40">Overlay: two hops</text>
     <text class="big-text" y="215">Underlay: two ocean crossings</text>
     <path class="area" d="M0 235H340V480H0zM880 235H1168V480H880z" />
-    <path class="fill-a" d="M340 235H880V480H340z" opacity="0.18" />
+    <path class="fill-good" d="M340 235H880V480H340z" opacity="0.18" />
     <text x="60" y="363">same city</text>
     <text x="610" y="460" text-anchor="middle">ocean</text>
     <text x="1024" y="460" text-anchor="middle">another continent</text>
@@ -38,7 +37,7 @@ const layers = ['overlay', 'underlay'] as const
         :gap="40"
       />
       <g v-for="peer of peers" :key="peer.name">
-        <FigureNode v-bind="peer[layer]" tone="a" :r="28" />
+        <FigureNode v-bind="peer[layer]" tone="good" :r="28" />
         <text class="inverse-text" v-bind="peer[layer]" dy="0.35em" text-anchor="middle">{{ peer.name }}</text>
       </g>
     </g>

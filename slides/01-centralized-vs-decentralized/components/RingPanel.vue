@@ -1,15 +1,15 @@
 <!-- A `FigurePanel` that sketches a network as a ring of users. The slot is its caption. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { FigurePanel } from '@peerlab/ui/components'
+import { panelWidthKey, panelWidths } from '@peerlab/ui/figures'
 import { computed, inject } from 'vue'
-import FigurePanel from '../../../ui/figures/FigurePanel.vue'
-import { panelWidthKey, panelWidths } from '../../../ui/figures/panel-widths.ts'
 import { layOutUsers, type Link } from './user-ring.ts'
 import UserRing from './UserRing.vue'
 
 const {
   hubs = [],
-  users = ['a'],
+  users = ['good'],
   count = 24,
   strides = [],
   height = 370,

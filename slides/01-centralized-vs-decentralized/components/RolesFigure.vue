@@ -1,7 +1,6 @@
 <!-- Request and response flows between a server and its clients, or between peers. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureArrow, FigureNode } from '@peerlab/ui/components'
 
 defineProps<{ kind: 'server' | 'peers' }>()
 
@@ -16,7 +15,8 @@ const peers = [
 /** Returns two parallel arrows in opposite directions. */
 function pair(a: { x: number; y: number }, b: { x: number; y: number }) {
   const length = Math.hypot(b.x - a.x, b.y - a.y)
-  const [dx, dy] = [(9 * (b.y - a.y)) / length, (-9 * (b.x - a.x)) / length]
+  const dx = (9 * (b.y - a.y)) / length
+  const dy = (-9 * (b.x - a.x)) / length
   return {
     there: { x1: a.x + dx, y1: a.y + dy, x2: b.x + dx, y2: b.y + dy },
     back: { x1: b.x - dx, y1: b.y - dy, x2: a.x - dx, y2: a.y - dy },
@@ -40,7 +40,7 @@ const sides = peers.map((peer, index) => pair(peer, peers[(index + 1) % peers.le
       <FigureArrow v-bind="there" kind="question" :gap="34" />
       <FigureArrow v-bind="back" :gap="34" />
     </g>
-    <FigureNode v-bind="server" tone="d" :r="22" />
+    <FigureNode v-bind="server" tone="special" :r="22" />
     <text x="282" y="66">server</text>
     <text class="soft-text" x="126" y="162" text-anchor="end">request</text>
     <text class="soft-text" x="354" y="162">response</text>
@@ -59,11 +59,11 @@ const sides = peers.map((peer, index) => pair(peer, peers[(index + 1) % peers.le
       <FigureArrow v-bind="there" kind="question" :gap="30" />
       <FigureArrow v-bind="back" :gap="30" />
     </g>
-    <FigureNode v-for="peer of peers" :key="`${peer.x} ${peer.y}`" v-bind="peer" tone="a" :r="19" />
+    <FigureNode v-for="peer of peers" :key="`${peer.x} ${peer.y}`" v-bind="peer" tone="good" :r="19" />
     <text
       v-for="{ x, y } of peers"
       :key="x + y"
-      class="bold-text fill-a"
+      class="bold-text fill-good"
       :x
       :y="y + (y < 160 ? -36 : 48)"
       text-anchor="middle"

@@ -1,6 +1,6 @@
 <!-- The closing exercise: a mesh of scooters that depends on one directory. -->
 <script setup lang="ts">
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureNode } from '@peerlab/ui/components'
 
 const list = { x: 310, y: 84 }
 const scooters = [
@@ -55,9 +55,9 @@ const talks = [
       :x2="scooters[b]!.x"
       :y2="scooters[b]!.y"
     />
-    <FigureNode v-for="(scooter, i) of scooters" :key="i" v-bind="scooter" tone="a" :r="14" />
+    <FigureNode v-for="(scooter, i) of scooters" :key="i" v-bind="scooter" tone="good" :r="14" />
     <circle class="hole" r="36" :cx="list.x" :cy="list.y" />
-    <FigureNode v-bind="list" tone="d" :r="24" />
+    <FigureNode v-bind="list" tone="special" :r="24" />
     <text :x="list.x + 48" :y="list.y - 28">directory of scooters</text>
     <text class="soft-text" :x="list.x + 48" :y="list.y - 2">queried once an hour</text>
     <text x="310" y="452" text-anchor="middle">scooters talk to each other directly</text>

@@ -6,7 +6,7 @@ import UserRing from './UserRing.vue'
 
 const links = Array.from({ length: 39 }, (_, i): Link => [0, i + 1])
 const layout = layOutUsers({ size: 40, hubs: 1, links }, 600, 600)
-const tones: Tone[] = ['dead', ...links.map((): Tone => 'a')]
+const tones: Tone[] = ['dead', ...links.map((): Tone => 'good')]
 </script>
 
 <template>

@@ -1,6 +1,6 @@
 <!-- The same users in four architectures. -->
 <script setup lang="ts">
-import FigurePanels from '../../../ui/figures/FigurePanels.vue'
+import { FigurePanels } from '@peerlab/ui/components'
 import RingPanel from './RingPanel.vue'
 
 const shapes = [
@@ -8,13 +8,13 @@ const shapes = [
     title: 'Central index',
     place: 'On one server',
     text: 'Napster',
-    ring: { hubs: ['d'], middle: 'index' },
+    ring: { hubs: ['special'], middle: 'index' },
   },
   {
     title: 'Supernodes',
     place: 'On a few peers',
     text: 'Kazaa',
-    ring: { hubs: ['d', 'd', 'd', 'd'] },
+    ring: { hubs: ['special', 'special', 'special', 'special'] },
   },
   {
     title: 'Unstructured',
@@ -26,7 +26,7 @@ const shapes = [
     title: 'Structured',
     place: 'A slice on every peer',
     text: 'BitTorrent’s DHT',
-    ring: { users: ['d'], strides: [[1]], middle: 'shared index' },
+    ring: { users: ['special'], strides: [[1]], middle: 'shared index' },
   },
 ] as const
 </script>

@@ -1,10 +1,7 @@
 <!-- One operator deletes a malicious file, first from a server and then from one of eight peers. -->
 <script setup lang="ts">
-import { polyline, ring, spokes } from '../../../ui/figures/figure-points.ts'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import FigurePanel from '../../../ui/figures/FigurePanel.vue'
-import FigurePanels from '../../../ui/figures/FigurePanels.vue'
-import { panelWidths } from '../../../ui/figures/panel-widths.ts'
+import { FigureNode, FigurePanel, FigurePanels } from '@peerlab/ui/components'
+import { panelWidths, polyline, ring, spokes } from '@peerlab/ui/figures'
 
 const height = 380
 const center = { x: panelWidths[2].drawn / 2, y: 208 }
@@ -27,11 +24,11 @@ const deleter = users[0]!
       <path class="link" :d="polyline([...users, deleter])" />
       <g v-for="(user, i) of users" :key="i">
         <FigureNode v-bind="user" :r="27" />
-        <FigureNode v-bind="user" :tone="user === deleter ? 'dead' : 'b'" />
+        <FigureNode v-bind="user" :tone="user === deleter ? 'dead' : 'bad'" />
       </g>
       <text class="bold-text" :x="center.x" y="34">one peer deletes the file</text>
-      <text class="huge-text fill-b" v-bind="center">{{ users.length - 1 }} copies</text>
-      <text class="bold-text fill-b" v-bind="center" dy="1.4em">remain</text>
+      <text class="huge-text fill-bad" v-bind="center">{{ users.length - 1 }} copies</text>
+      <text class="bold-text fill-bad" v-bind="center" dy="1.4em">remain</text>
       <template #caption>Each node has to check what it receives.</template>
     </FigurePanel>
   </FigurePanels>

@@ -1,10 +1,9 @@
 <!-- Who uploads to six users in a CDN, and who does in a swarm. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { FigureArrow, FigureNode, SlideFigure } from '@peerlab/ui/components'
 
-const [serverY, userY] = [110, 330]
+const serverY = 110
+const userY = 330
 const userX = (user: number): number => 84 * user
 const designs = [
   { name: 'CDN', x: 150, servers: [0.5, 2.5, 4.5], usersUpload: false },
@@ -23,7 +22,7 @@ const designs = [
     <g v-for="{ name, x, servers, usersUpload } of designs" :key="name" :transform="`translate(${x} 0)`">
       <text class="big-text" x="210" y="32">{{ name }}</text>
       <g v-for="server of servers" :key="server">
-        <FigureNode :x="userX(server)" :y="serverY" :r="32" tone="c" />
+        <FigureNode :x="userX(server)" :y="serverY" :r="32" tone="second" />
         <FigureArrow
           v-for="user of [server - 0.5, server + 0.5]"
           :key="user"
@@ -35,13 +34,13 @@ const designs = [
         />
       </g>
       <g v-for="(_, user) of 6" :key="user" :transform="`translate(${userX(user)} ${userY})`">
-        <FigureNode :x="0" :y="0" :r="20" :tone="usersUpload ? 'a' : 'idle'" />
+        <FigureNode :x="0" :y="0" :r="20" :tone="usersUpload ? 'good' : 'idle'" />
         <template v-if="usersUpload && user < 5">
           <FigureArrow :x1="0" :y1="-12" :x2="userX(1)" :y2="-12" :gap="22" />
           <FigureArrow :x1="userX(1)" :y1="12" :x2="0" :y2="12" :gap="22" />
         </template>
       </g>
-      <text class="huge-text" :class="usersUpload ? 'fill-a' : 'fill-c'" x="210" y="446">{{
+      <text class="huge-text" :class="usersUpload ? 'fill-good' : 'fill-second'" x="210" y="446">{{
         usersUpload ? 'every user uploads' : 'only servers upload'
       }}</text>
       <text x="210" y="484">Capacity grows with {{ usersUpload ? 'the audience' : 'the budget' }}.</text>

@@ -1,11 +1,10 @@
 <!-- The module's main picture: a ring of users, with whatever they depend on in the middle. It goes in an `svg.figure`. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { CornerLabel, FigureNode } from '@peerlab/ui/components'
+import { failureMark, polyline, toneName, type Point } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import CornerLabel from '../../../ui/figures/CornerLabel.vue'
-import { polyline, type Point } from '../../../ui/figures/figure-points.ts'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { failureMark } from '../../../ui/views/marks.ts'
+import { keyByToneName } from '../../../recording/tones.ts'
 import type { UserRingLayout } from './user-ring.ts'
 
 const {
@@ -14,7 +13,7 @@ const {
   labels = {},
 } = defineProps<{
   layout: UserRingLayout
-  /** Each node's state. Tone `b` is a node that's failing. */
+  /** Each node's state. Tone `bad` is a node that's failing. */
   tones: readonly Tone[]
   /** The label in the middle of the ring. */
   middle?: string | undefined
@@ -22,10 +21,11 @@ const {
   labels?: { readonly [tone in Tone]?: string } | undefined
 }>()
 
-const corners = { dead: 'top-left', a: 'top-right', b: 'bottom-left', idle: 'bottom-right' } as const
+const corners = { dead: 'top-left', good: 'top-right', bad: 'bottom-left', idle: 'bottom-right' } as const
 
 const pointOf = (node: number): Point => ({ x: layout.x[node]!, y: layout.y[node]! })
-const pointsOf = (tone: Tone): Point[] => [...tones.keys()].filter((node) => tones[node] === tone).map(pointOf)
+const pointsOf = (tone: Tone): Point[] =>
+  [...tones.keys()].filter((node) => toneName(tones[node]!) === tone).map(pointOf)
 /** A line from the corner to a hub would cross the ring, so a hub that's down is labeled in place. */
 const deadHub = computed(() => tones.slice(0, layout.hubs).lastIndexOf('dead'))
 const hubRadius = computed(() => Math.min(layout.width, layout.height) / (layout.hubs === 1 ? 14 : 18 + layout.hubs))
@@ -47,8 +47,8 @@ const linksWhere = (isBroken: boolean): string =>
       v-bind="{ corner, tone }"
       :box="layout"
       :points="pointsOf(tone)"
-      :obstacles="[...tones.keys()].filter((node) => tones[node] !== tone).map(pointOf)"
-      :text="tone === 'dead' && deadHub >= 0 ? undefined : labels[tone]"
+      :obstacles="[...tones.keys()].filter((node) => toneName(tones[node]!) !== tone).map(pointOf)"
+      :text="tone === 'dead' && deadHub >= 0 ? undefined : keyByToneName(labels)[tone]"
     />
     <g v-for="(tone, node) of tones" :key="node" :class="{ hub: node < layout.hubs }">
       <circle
@@ -58,7 +58,11 @@ const linksWhere = (isBroken: boolean): string =>
         :cy="layout.y[node]"
         :r="1.25 * hubRadius"
       />
-      <path v-if="tone === 'b'" class="attack" :d="failureMark(layout.x[node]!, layout.y[node]!, radiusOf(node))" />
+      <path
+        v-if="toneName(tone) === 'bad'"
+        class="attack"
+        :d="failureMark(layout.x[node]!, layout.y[node]!, radiusOf(node))"
+      />
       <FigureNode v-else v-bind="pointOf(node)" :tone="tone" :r="radiusOf(node)" />
     </g>
     <text

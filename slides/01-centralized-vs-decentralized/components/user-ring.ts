@@ -1,5 +1,5 @@
 /** Places users on a ring, around the servers or supernodes that they depend on. */
-import { ring } from '../../../ui/figures/figure-points.ts'
+import { ring } from '@peerlab/ui/figures'
 import type { Places } from '../../../ui/views/network/places.ts'
 
 export type Link = readonly [number, number]
@@ -22,7 +22,8 @@ export function layOutUsers(network: RingNetwork, width: number, height: number)
   const radius = Math.min(13, width / 22, (0.95 * Math.min(width, height)) / users.length)
   const ry = Math.min(width, height) / 2 - radius - 10
   const rx = Math.min(width / 2 - radius - 10, 1.15 * ry)
-  const [x, y] = [new Float32Array(size), new Float32Array(size)]
+  const x = new Float32Array(size)
+  const y = new Float32Array(size)
   const place = (node: number, turns: number, distance: number): void => {
     const [point] = ring(1, { x: 0, y: 0 }, distance, turns)
     x[node] = width / 2 + rx * point!.x

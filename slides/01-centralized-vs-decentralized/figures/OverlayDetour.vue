@@ -1,11 +1,8 @@
 <!-- The reader rewires an overlay that spans three continents, and Ana's message crosses it after each move. -->
 <script setup lang="ts">
+import { FigureArrow, LiveFigure, TapTarget } from '@peerlab/ui/components'
+import { between, polyline, ring, useLive } from '@peerlab/ui/figures'
 import { computed, ref } from 'vue'
-import { between, polyline, ring } from '../../../ui/figures/figure-points.ts'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import RingAndChart from './RingAndChart.vue'
 import { arbitraryPeers, directMs, nearestPeers, people, regions, WorldFlood } from './world-flood.ts'
 
@@ -95,7 +92,7 @@ function stateOf(node: number): string {
         <circle
           v-for="{ id, from, to, progress } of model.packets"
           :key="id"
-          class="fill-d"
+          class="fill-special"
           :cx="between(places[from]!, places[to]!, progress).x"
           :cy="between(places[from]!, places[to]!, progress).y"
           r="8"
@@ -110,23 +107,23 @@ function stateOf(node: number): string {
           @press="press(node)"
         >
           <circle v-if="node === selected" class="publisher-ring" r="27" />
-          <circle :class="node === 0 ? 'fill-d' : model.arrivals.has(node) ? 'fill-a' : 'idle'" r="22" />
+          <circle :class="node === 0 ? 'fill-special' : model.arrivals.has(node) ? 'fill-good' : 'idle'" r="22" />
           <text :class="{ 'inverse-text': model.arrivals.has(node) }" y="5" text-anchor="middle">{{
             people[node]
           }}</text>
         </TapTarget>
         <template #chart>
           <text class="bold-text" y="14"
-            >Delay from Ana: <tspan class="fill-a">direct</tspan> + <tspan class="fill-b">detour</tspan></text
+            >Delay from Ana: <tspan class="fill-good">direct</tspan> + <tspan class="fill-bad">detour</tspan></text
           >
           <g v-for="node of people.length - 1" :key="node" :transform="`translate(42 ${4 + 21 * node})`">
             <text class="soft-text" x="-42" y="13">{{ people[node] }}</text>
             <template v-if="model.arrivals.has(node)">
-              <rect class="fill-b" y="4" :width="barWidth(model.arrivals.get(node)!)" height="8" />
-              <rect class="fill-a" :width="barWidth(directMs(0, node))" height="16" />
+              <rect class="fill-bad" y="4" :width="barWidth(model.arrivals.get(node)!)" height="8" />
+              <rect class="fill-good" :width="barWidth(directMs(0, node))" height="16" />
               <text :x="barWidth(model.arrivals.get(node)!) + 6" y="13">{{ model.arrivals.get(node) }} ms</text>
             </template>
-            <text v-else-if="model.isIdle" class="bold-text fill-b" y="13">never</text>
+            <text v-else-if="model.isIdle" class="bold-text fill-bad" y="13">never</text>
           </g>
         </template>
       </RingAndChart>

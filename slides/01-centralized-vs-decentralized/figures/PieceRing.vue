@@ -1,13 +1,9 @@
 <!-- The reader switches machines on and off, and the users fill with pieces that show where they came from. -->
 <script setup lang="ts">
 import { groupBy } from '@peerlab/engine'
+import { LiveFigure, TapTarget } from '@peerlab/ui/components'
+import { between, colorOf, grid, listOf, polyline, ring, useLive } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import { between, grid, polyline, ring } from '../../../ui/figures/figure-points.ts'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
-import { listOf } from '../../../ui/figures/describe.ts'
 import RingAndChart from './RingAndChart.vue'
 import { names, pieceCount, server, SongSwarm } from './song-swarm.ts'
 import SongPiece from './SongPiece.vue'
@@ -39,7 +35,7 @@ const supplyLines = computed(() =>
       groupBy(pieces.values(), ({ from }) => from),
       ([from, sent]) => ({
         d: polyline([places[from]!, places[node]!]),
-        stroke: colorOf(from === server ? 'd' : 'a'),
+        stroke: colorOf(from === server ? 'special' : 'good'),
         'stroke-width': 1.5 * sent.length,
       }),
     ),
@@ -104,7 +100,7 @@ function stateOf(node: number): string {
         >
           <rect class="machine" :class="{ 'is-off': !isUp(node) }" x="-41" y="-33" width="82" height="66" rx="9" />
           <text
-            :class="isUp(node) ? ['bold-text', node === server ? 'fill-d' : 'fill-a'] : 'soft-text'"
+            :class="isUp(node) ? ['bold-text', node === server ? 'fill-special' : 'fill-good'] : 'soft-text'"
             y="-14"
             text-anchor="middle"
           >
@@ -115,7 +111,12 @@ function stateOf(node: number): string {
             <SongPiece v-for="(cell, piece) of cells" :key="piece" v-bind="cell" :from="senderOf(node, piece)" />
           </g>
         </TapTarget>
-        <text v-if="queued > 0" class="bold-text halo-text fill-b" :x="center.x" :y="center.y + 52" text-anchor="middle"
+        <text
+          v-if="queued > 0"
+          class="bold-text halo-text fill-bad"
+          :x="center.x"
+          :y="center.y + 52"
+          text-anchor="middle"
           >{{ queued }} in line</text
         >
         <SongPiece
@@ -132,7 +133,7 @@ function stateOf(node: number): string {
             <rect
               v-for="[piece, arrival] of pieces"
               :key="piece"
-              :class="arrival.from === server ? 'fill-d' : 'fill-a'"
+              :class="arrival.from === server ? 'fill-special' : 'fill-good'"
               :x="barWidth(arrival.waitMs) - 4"
               width="4"
               height="16"

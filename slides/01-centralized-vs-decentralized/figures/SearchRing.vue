@@ -1,12 +1,8 @@
 <!-- The reader switches off machines, and Ana searches again after each move. -->
 <script setup lang="ts">
+import { FigureChoice, LiveFigure, TapTarget } from '@peerlab/ui/components'
+import { between, facts, linkedTo, listOf, polyline, useLive, type Point } from '@peerlab/ui/figures'
 import { computed, reactive, ref, watch } from 'vue'
-import { between, polyline, type Point } from '../../../ui/figures/figure-points.ts'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import { facts, linkedTo, listOf } from '../../../ui/figures/describe.ts'
 import { layOutUsers } from '../components/user-ring.ts'
 import RingAndChart from './RingAndChart.vue'
 import { designs, dhtIdOf, songKey, SongSearch, usersCutOff, type Design } from './song-search.ts'
@@ -41,11 +37,11 @@ const hasLostCopy = computed(() => model.value.holders.some((node) => off.has(no
 const machines = computed(() => {
   const { network, searcher, holders, indexes, result } = model.value
   return Array.from({ length: network.size }, (_, node) => {
-    if (node === searcher) return { text: 'Ana', fill: result === 'not-found' ? 'fill-b' : 'fill-a' }
-    if (holders.includes(node)) return { text: 'song', fill: 'fill-c' }
+    if (node === searcher) return { text: 'Ana', fill: result === 'not-found' ? 'fill-bad' : 'fill-good' }
+    if (holders.includes(node)) return { text: 'song', fill: 'fill-second' }
     const id = design.value === 'DHT' ? String(dhtIdOf(node)) : ''
-    if (indexes.includes(node)) return { text: id || 'index', fill: 'fill-d' }
-    return cutOff.value.includes(node) ? { text: 'lost', fill: 'fill-b' } : { text: id, fill: undefined }
+    if (indexes.includes(node)) return { text: id || 'index', fill: 'fill-special' }
+    return cutOff.value.includes(node) ? { text: 'lost', fill: 'fill-bad' } : { text: id, fill: undefined }
   })
 })
 
@@ -147,14 +143,14 @@ const stateOf = (node: number): string =>
         <template #chart>
           <text class="bold-text" y="14">Messages per search</text>
           <g v-for="({ name, messages }, i) of costs" :key="name" :transform="`translate(0 ${40 + 44 * i})`">
-            <text :class="name === design ? 'bold-text fill-a' : 'soft-text'">{{ name }}</text>
-            <text v-if="records.has(name)" class="bold-text fill-b" x="116"
+            <text :class="name === design ? 'bold-text fill-good' : 'soft-text'">{{ name }}</text>
+            <text v-if="records.has(name)" class="bold-text fill-bad" x="116"
               >broke with {{ records.get(name) }} off</text
             >
             <rect
               v-for="n of messages"
               :key="n"
-              :class="name === design ? 'fill-a' : 'fill-idle'"
+              :class="name === design ? 'fill-good' : 'fill-idle'"
               :x="6.5 * (n - 1)"
               y="6"
               width="5"
@@ -162,7 +158,7 @@ const stateOf = (node: number): string =>
             />
             <text :x="6.5 * messages + 5" y="20">{{ messages }}</text>
           </g>
-          <text v-if="design === 'DHT'" class="bold-text fill-d" :y="40 + 44 * costs.length">
+          <text v-if="design === 'DHT'" class="bold-text fill-special" :y="40 + 44 * costs.length">
             The song’s key is {{ songKey }}, so {{ model.indexes.map(dhtIdOf).join(' and ') }} index it
           </text>
         </template>
@@ -177,11 +173,11 @@ const stateOf = (node: number): string =>
 <style scoped>
 .packet {
   paint-order: stroke;
-  stroke: var(--tone-a);
+  stroke: var(--tone-good);
   stroke-linejoin: round;
   stroke-width: 12;
 }
 .is-reply {
-  stroke: var(--tone-c);
+  stroke: var(--tone-second);
 }
 </style>

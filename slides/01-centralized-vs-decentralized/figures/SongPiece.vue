@@ -8,7 +8,7 @@ defineProps<{ x: number; y: number; from: number | undefined }>()
 <template>
   <g :transform="`translate(${x} ${y})`" pointer-events="none">
     <rect
-      :class="from === undefined ? 'area' : from === server ? 'fill-d' : 'fill-a'"
+      :class="from === undefined ? 'area' : from === server ? 'fill-special' : 'fill-good'"
       x="-8.5"
       y="-8.5"
       width="17"

@@ -1,7 +1,7 @@
 /** One search for a song among twelve users, in any of the chapter's four designs. */
 import { type Address, constantLatency, topologyFromEdges, type Host, type Protocol } from '@peerlab/engine'
 import { closestContacts, DhtSearch, idOf, IndexSearch } from '@peerlab/engine/protocols'
-import { LiveNetwork, type LivePacket } from '../../../ui/figures/live/live-network.ts'
+import { LiveNetwork, type LivePacket } from '@peerlab/ui/figures'
 import type { Link, RingNetwork } from '../components/user-ring.ts'
 
 export const designs = ['Central index', 'Supernodes', 'Flooding', 'DHT'] as const

@@ -1,7 +1,7 @@
 /** A server and eight users who download one song. Every machine has the same upload bandwidth. */
 import { complete, constantLatency, sha256, star, type Millis } from '@peerlab/engine'
 import { Download, randomFile } from '@peerlab/engine/protocols'
-import { LiveNetwork, type MovingPacket } from '../../../ui/figures/live/live-network.ts'
+import { LiveNetwork, type MovingPacket } from '@peerlab/ui/figures'
 
 export const names = ['server', 'Ana', 'Ben', 'Cleo', 'Dev', 'Eli', 'Fay', 'Gus', 'Hal']
 export const server = 0

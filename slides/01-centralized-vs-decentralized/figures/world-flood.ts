@@ -1,7 +1,7 @@
 /** Floods a message from Ana through nine nodes on three continents. Each node dials one peer. */
 import { bitcoinRegions2019, topologyFromEdges, type Millis } from '@peerlab/engine'
 import { Flooding } from '@peerlab/engine/protocols'
-import { LiveNetwork } from '../../../ui/figures/live/live-network.ts'
+import { LiveNetwork } from '@peerlab/ui/figures'
 
 export const regions = ['Europe', 'North America', 'Australia']
 export const people = ['Ana', 'Ben', 'Cleo', 'Dev', 'Eli', 'Fay', 'Gus', 'Hal', 'Ivy']

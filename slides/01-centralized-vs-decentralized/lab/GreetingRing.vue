@@ -1,10 +1,8 @@
 <!-- The greeter and its neighbors, with an arrow for each hello and each welcome. -->
 <script setup lang="ts">
-import { ring } from '../../../ui/figures/figure-points.ts'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import type { PictureRun } from '../../../ui/pictures/lab-picture.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
+import { FigureArrow, FigureNode, ViewArea } from '@peerlab/ui/components'
+import { ring } from '@peerlab/ui/figures'
+import type { PictureRun } from '@peerlab/ui/pictures'
 
 const { run } = defineProps<{ run: PictureRun }>()
 defineEmits<{ why: [node: number] }>()
@@ -15,7 +13,8 @@ const hasReplied = (node: number): boolean => run.packets('welcome', node).some(
 function layout(width: number, height: number) {
   const count = run.recording.data.size - 1
   return ring(count, { x: 0, y: 0 }, 1, count / 4).map((direction, i) => {
-    const [x, y] = [direction.x * (width / 2 - 42), direction.y * (height / 2 - 20)]
+    const x = direction.x * (width / 2 - 42)
+    const y = direction.y * (height / 2 - 20)
     return { node: i + 1, x, y, length: Math.hypot(x, y), degrees: (180 * Math.atan2(y, x)) / Math.PI }
   })
 }
@@ -39,15 +38,15 @@ function layout(width: number, height: number) {
           <FigureArrow v-if="hasReplied(node)" :x1="length" :y1="9" :x2="14" :y2="9" />
           <path v-else class="formula" :d="`M38 9H${length - 24}`" />
         </g>
-        <FigureNode :x :y :r="17" :tone="hasReplied(node) ? 'a' : 'idle'" />
+        <FigureNode :x :y :r="17" :tone="hasReplied(node) ? 'good' : 'idle'" />
       </g>
       <text class="bold-text" :x="plan[0]!.x" y="-32">your node</text>
-      <text class="bold-text of-d" :x="plan[0]!.x / 2" y="-20">hello</text>
-      <text class="bold-text" :class="hasReplied(1) ? 'of-a' : 'of-b'" :x="plan[0]!.x / 2 + 6" y="34">{{
+      <text class="bold-text of-special" :x="plan[0]!.x / 2" y="-20">hello</text>
+      <text class="bold-text" :class="hasReplied(1) ? 'of-good' : 'of-bad'" :x="plan[0]!.x / 2 + 6" y="34">{{
         hasReplied(1) ? 'welcome' : 'no welcome'
       }}</text>
-      <FigureNode :x="0" :y="0" :r="17" tone="d" />
-      <text class="bold-text of-d" x="-56" dy="0.35em" text-anchor="end">greeter</text>
+      <FigureNode :x="0" :y="0" :r="17" tone="special" />
+      <text class="bold-text of-special" x="-56" dy="0.35em" text-anchor="end">greeter</text>
     </g>
   </ViewArea>
 </template>

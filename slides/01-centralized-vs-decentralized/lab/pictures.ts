@@ -1,10 +1,20 @@
 import { inject, plural } from '@peerlab/engine/judging'
+import {
+  atLeast,
+  crash,
+  exactly,
+  malformedScene,
+  outOf,
+  range,
+  restart,
+  type LabPictures,
+  type PictureColumn,
+  type PictureRun,
+} from '@peerlab/ui/pictures'
 import { defineAsyncComponent } from 'vue'
-import { atLeast, exactly } from '../../../ui/pictures/goals.ts'
-import type { LabPictures, PictureColumn, PictureRun } from '../../../ui/pictures/lab-picture.ts'
-import { crash, malformedScene, outOf, range, restart } from '../../../ui/pictures/scenes.ts'
 
-const [peers, pieces] = [6, 12]
+const peers = 6
+const pieces = 12
 
 const complete = (run: PictureRun): string => outOf(run.metric('complete'), peers, 'peers')
 const served = (run: PictureRun): number =>
@@ -16,11 +26,11 @@ const perPiece = (run: PictureRun): number => run.metric('messages') / run.repor
 const sentToRestarted = (run: PictureRun): number => run.packets('piece').filter(({ to }) => to === 1).length
 
 const received: PictureColumn = { value: 'received', label: 'pieces received' }
-const time: PictureColumn = { value: 'time', label: 'download time', tone: 'c', missing: 'never' }
+const time: PictureColumn = { value: 'time', label: 'download time', tone: 'second', missing: 'never' }
 const describeSpeed = (run: PictureRun): string =>
   Number.isNaN(run.metric('time'))
     ? `Only ${complete(run)} finish the download.`
-    : 'The last peer [finishes after {time}](c), and a server alone would need {serverTime}.'
+    : 'The last peer [finishes after {time}](second), and a server alone would need {serverTime}.'
 
 export const pictures: LabPictures = {
   '00-hello': {
@@ -31,7 +41,7 @@ export const pictures: LabPictures = {
     view: defineAsyncComponent(() => import('./GreetingRing.vue')),
     caption(run) {
       const count = run.packets('welcome', 1).length
-      return `Node 1 gets one hello, and [sends ${plural(count, 'welcome')}](${count === 1 ? 'a' : 'b'}).`
+      return `Node 1 gets one hello, and [sends ${plural(count, 'welcome')}](${count === 1 ? 'good' : 'bad'}).`
     },
     columns: [{ value: 'answers', max: 5 }],
     results: { title: (run) => `The greeter hears from ${run.metric('answers')} of 5 nodes` },
@@ -96,17 +106,17 @@ export const pictures: LabPictures = {
         seed: 3,
         actions: [...crash(3500, [1]), ...restart(3600, [1])],
         caption: (run) =>
-          `Node 1 restarts during its download. For a file of ${pieces} pieces, it’s [sent ${sentToRestarted(run)}](d).`,
-        columns: [received, { value: 'sentToRestarted', label: 'sent to node 1', tone: 'd' }],
+          `Node 1 restarts during its download. For a file of ${pieces} pieces, it’s [sent ${sentToRestarted(run)}](special).`,
+        columns: [received, { value: 'sentToRestarted', label: 'sent to node 1', tone: 'special' }],
       },
       cost: {
-        caption: (run) => `${complete(run)} get the whole file, with [{messages} packets](d) in all.`,
-        columns: [received, { value: 'perPiece', label: 'packets per piece', tone: 'd' }],
+        caption: (run) => `${complete(run)} get the whole file, with [{messages} packets](special) in all.`,
+        columns: [received, { value: 'perPiece', label: 'packets per piece', tone: 'special' }],
       },
     },
     results: {
       title: (run) => `Your swarm gets the file to ${run.metric('complete')} of ${peers} peers`,
-      caption: () => 'The server sends [{fromServer} of the pieces](d).',
+      caption: () => 'The server sends [{fromServer} of the pieces](special).',
       columns: [
         { ...time, label: 'Download time', note: 'for the last peer' },
         { value: 'fromServer', label: 'Sent by the server', note: 'of all pieces' },

@@ -1,11 +1,9 @@
 <!-- One file per peer, which fills with the pieces that came from the server and from other peers. -->
 <script setup lang="ts">
+import { packGrid, useSize } from '@peerlab/ui/figures'
+import { parameterOf, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
 import { fates } from '../../../recording/recording.ts'
-import { packGrid } from '../../../ui/figures/figure-points.ts'
-import { useSize } from '../../../ui/page/use-size.ts'
-import { parameterOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 
 const { player, capacity = 1 } = defineProps<{
   player: Player
@@ -45,8 +43,8 @@ const lines = computed(() => {
   if (total('all') === 0) return [{ fill: 'soft-text', text: `${counts.value.length} peers, no pieces yet` }]
   const percent = Math.round((100 * total('server')) / total('all'))
   return [
-    { fill: 'fill-a', text: `${100 - percent}% from other peers` },
-    { fill: 'fill-d', text: `${percent}% from the server` },
+    { fill: 'fill-good', text: `${100 - percent}% from other peers` },
+    { fill: 'fill-special', text: `${percent}% from the server` },
   ]
 })
 
@@ -80,7 +78,7 @@ const files = computed(() => {
       <text v-for="({ fill, text }, i) of lines" :key="i" :class="fill" x="8" :y="files.top - 40 + 28 * i">
         {{ text }}
       </text>
-      <path class="fill-a" :d="files.all" />
+      <path class="fill-good" :d="files.all" />
       <path class="from-server" :d="files.server" />
       <path class="link" :d="files.outline" />
     </svg>
@@ -90,6 +88,6 @@ const files = computed(() => {
 <style scoped>
 /* Lighter than the peers' pieces, so that the two differ by more than hue. */
 .from-server {
-  fill: color-mix(in srgb, var(--tone-d) 50%, var(--panel));
+  fill: color-mix(in srgb, var(--tone-special) 50%, var(--panel));
 }
 </style>

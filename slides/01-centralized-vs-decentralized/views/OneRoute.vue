@@ -1,11 +1,9 @@
 <!-- The numbered hops that bring a message to one peer in the sender's region. Peers in other regions are islands. -->
 <script setup lang="ts">
+import { FigureArrow, FigureNode, ViewArea } from '@peerlab/ui/components'
+import { between } from '@peerlab/ui/figures'
+import type { Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { between } from '../../../ui/figures/figure-points.ts'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import { findLocalRoute } from './local-route.ts'
 
 const { player } = defineProps<{ player: Player }>()
@@ -49,23 +47,23 @@ function layout(width: number, height: number) {
   <ViewArea v-slot="{ width, height, plan }" :label :layout>
     <text v-if="route.length === 0" :y="homeY">No peer nearby receives it.</text>
     <g v-else text-anchor="middle">
-      <rect class="fill-a" :width :height rx="14" opacity="0.09" />
+      <rect class="fill-good" :width :height rx="14" opacity="0.09" />
       <rect class="land" :width :height="shoreY" rx="14" />
       <text class="big-text" :x="width / 2" y="36">{{ home }}</text>
       <text class="soft-text" :x="width / 2" :y="shoreY + 40">ocean</text>
-      <text class="bold-text fill-d" :x="margin" :y="homeY - 32">sender</text>
-      <text class="bold-text fill-a" :x="width - margin" :y="homeY - 32">receiver</text>
+      <text class="bold-text fill-special" :x="margin" :y="homeY - 32">sender</text>
+      <text class="bold-text fill-good" :x="width - margin" :y="homeY - 32">receiver</text>
       <g v-for="({ point, region, isAbroad, isReached }, i) of plan.stops" :key="i">
         <circle v-if="isAbroad" class="land" :cx="point.x" :cy="point.y" r="32" />
         <text v-if="isAbroad" :x="point.x" :y="point.y + 32">
           <tspan v-for="word of region.split(' ')" :key="word" :x="point.x" dy="0.9em">{{ word }}</tspan>
         </text>
-        <FigureNode v-bind="point" :tone="i === 0 ? 'd' : isReached ? 'a' : 'idle'" />
+        <FigureNode v-bind="point" :tone="i === 0 ? 'special' : isReached ? 'good' : 'idle'" />
       </g>
       <g v-for="({ line, middle, isAbroad }, i) of plan.hops" :key="i">
         <FigureArrow v-bind="line" :kind="isAbroad ? 'attack' : 'way'" :gap="22" />
         <rect
-          :class="isAbroad ? 'fill-b' : 'fill-a'"
+          :class="isAbroad ? 'fill-bad' : 'fill-good'"
           :x="middle.x - 15"
           :y="middle.y - 16"
           width="30"

@@ -1,11 +1,9 @@
 <!-- Peers around a server, each filling with pieces whose color says where they came from. -->
 <script setup lang="ts">
+import { FigureNode, ViewArea } from '@peerlab/ui/components'
+import { packGrid, polyline, ring } from '@peerlab/ui/figures'
+import { parameterOf, useStates, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { packGrid, polyline, ring } from '../../../ui/figures/figure-points.ts'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { parameterOf, useStates } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import FileSwarm from './FileSwarm.vue'
 import { receivedPieces } from './received-pieces.ts'
 
@@ -14,7 +12,8 @@ defineEmits<{ why: [node: number, byKeyboard: boolean] }>()
 
 const server = 0
 const maxMachines = 7
-const [nameHeight, keyHeight] = [26, 30]
+const nameHeight = 26
+const keyHeight = 30
 
 const states = useStates(player)
 const machines = computed(() => {
@@ -25,9 +24,9 @@ const machines = computed(() => {
     const name = state === 'liar' ? 'malicious' : node === server ? 'server' : `node ${node}`
     const tones = Array.from({ length: parameterOf(player, 'pieces') }, (_, i) => {
       const piece = pieces.get(i)
-      if (state === 'liar') return 'b'
-      if (node === server || piece?.from === server) return 'd'
-      return piece && (piece.isCorrupt ? 'b' : 'a')
+      if (state === 'liar') return 'bad'
+      if (node === server || piece?.from === server) return 'special'
+      return piece && (piece.isCorrupt ? 'bad' : 'good')
     })
     const senders = new Set(Array.from(pieces.values(), ({ from }) => from))
     return { name: state === 'down' ? `${name} off` : name, state, tones, senders }
@@ -37,7 +36,7 @@ const label = computed(
   () =>
     `Pieces received: ${machines.value.map(({ name, tones }) => `${name}, ${tones.filter(Boolean).length}`).join('; ')}`,
 )
-const hasTone = (tone: 'a' | 'b'): boolean => machines.value.some(({ tones }) => tones.includes(tone))
+const hasTone = (tone: 'good' | 'bad'): boolean => machines.value.some(({ tones }) => tones.includes(tone))
 
 function layout(width: number, fullHeight: number) {
   const height = fullHeight - keyHeight
@@ -64,7 +63,7 @@ function layout(width: number, fullHeight: number) {
         v-for="from of senders"
         :key="from"
         :d="polyline([places[from]!, places[node]!])"
-        :stroke="`var(--tone-${from === server ? 'd' : 'a'})`"
+        :stroke="`var(--tone-${from === server ? 'special' : 'good'})`"
       />
     </g>
     <g
@@ -74,13 +73,17 @@ function layout(width: number, fullHeight: number) {
       @click="$emit('why', node, false)"
     >
       <rect class="machine" :class="`is-${state}`" :x="-box.width / 2" :y="-box.height / 2" v-bind="box" rx="10" />
-      <text :class="{ 'of-b bold-text': state === 'liar' }" :y="-box.height / 2 + 15" dy="0.3em" text-anchor="middle">{{
-        name
-      }}</text>
+      <text
+        :class="{ 'of-bad bold-text': state === 'liar' }"
+        :y="-box.height / 2 + 15"
+        dy="0.3em"
+        text-anchor="middle"
+        >{{ name }}</text
+      >
       <g v-for="({ x, y }, piece) of points" :key="piece" :style="{ opacity: state === 'down' ? 0.3 : 1 }">
         <rect
-          v-if="tones[piece] === 'd'"
-          class="fill-d"
+          v-if="tones[piece] === 'special'"
+          class="fill-special"
           :x="x - 0.4 * step"
           :y="y - 0.4 * step"
           :width="0.8 * step"
@@ -90,9 +93,9 @@ function layout(width: number, fullHeight: number) {
       </g>
     </g>
     <text :x="width / 2" :y="height - 5" text-anchor="middle">
-      <tspan class="of-d">■ from the server</tspan>
-      <tspan v-if="hasTone('a')" class="of-a" dx="1em">● from a peer</tspan>
-      <tspan v-if="hasTone('b')" class="of-b" dx="1em">◆ corrupt</tspan>
+      <tspan class="of-special">■ from the server</tspan>
+      <tspan v-if="hasTone('good')" class="of-good" dx="1em">● from a peer</tspan>
+      <tspan v-if="hasTone('bad')" class="of-bad" dx="1em">◆ corrupt</tspan>
     </text>
   </ViewArea>
 </template>
@@ -111,7 +114,7 @@ function layout(width: number, fullHeight: number) {
   stroke-dasharray: 4 4;
 }
 .is-liar {
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-width: 3;
 }
 </style>

@@ -1,12 +1,9 @@
 <!-- An overlay's regions as islands, with the links between them. -->
 <script setup lang="ts">
+import { DemoNetwork, FigureNode } from '@peerlab/ui/components'
+import { packGrid, polyline, ring, useSize, type Point } from '@peerlab/ui/figures'
+import { useStates, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
-import { packGrid, polyline, ring, type Point } from '../../../ui/figures/figure-points.ts'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { useSize } from '../../../ui/page/use-size.ts'
-import { useStates } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import DemoNetwork from '../../../ui/views/network/DemoNetwork.vue'
 
 const { player } = defineProps<{ player: Player; active: boolean }>()
 defineEmits<{ why: [node: number, byKeyboard: boolean] }>()
@@ -68,12 +65,12 @@ const links = computed(() => {
       @why="(node, byKeyboard) => $emit('why', node, byKeyboard)"
     >
       <svg v-if="data && box.width > 0" class="figure view-figure" v-bind="box" text-anchor="middle" aria-hidden="true">
-        <rect class="fill-a" v-bind="box" rx="14" opacity="0.09" />
+        <rect class="fill-good" v-bind="box" rx="14" opacity="0.09" />
         <text class="soft-text" x="48" :y="box.height - 12">ocean</text>
         <path class="axis" :d="links" />
         <g v-for="({ x, y, labelOffset }, i) of islands" :key="i">
           <circle class="island" :cx="x" :cy="y" :r="islandRadius" />
-          <text :class="{ 'bold-text fill-d': i === regions[sender] }" :x="x" :y="y + labelOffset" dy="0.3em">
+          <text :class="{ 'bold-text fill-special': i === regions[sender] }" :x="x" :y="y + labelOffset" dy="0.3em">
             {{ i === regions[sender] ? `sender in ${names[i]!}` : names[i] }}
           </text>
         </g>
@@ -83,7 +80,7 @@ const links = computed(() => {
           :x="places.x[node]!"
           :y="places.y[node]!"
           :r="places.radius"
-          :tone="tone === 'b' || tone === 'c' ? 'a' : tone"
+          :tone="tone === 'bad' || tone === 'second' ? 'good' : tone"
         />
       </svg>
     </DemoNetwork>

@@ -1,13 +1,11 @@
 <!-- A search network as a ring of users. The network view on top adds packets, name tags, and clicks. -->
 <script setup lang="ts">
 import { groupBy, type Tone } from '@peerlab/engine'
+import { DemoNetwork } from '@peerlab/ui/components'
+import { packGrid, useSize } from '@peerlab/ui/figures'
+import { valueOf, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
 import { countUpTo, fates } from '../../../recording/recording.ts'
-import { packGrid } from '../../../ui/figures/figure-points.ts'
-import { useSize } from '../../../ui/page/use-size.ts'
-import { valueOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import DemoNetwork from '../../../ui/views/network/DemoNetwork.vue'
 import { layOutUsers, type Link } from '../components/user-ring.ts'
 import UserRing from '../components/UserRing.vue'
 
@@ -31,7 +29,7 @@ const middle = computed(() => middleLabels[valueOf(player, 'architecture') as ke
 
 const layout = computed(() => {
   const { size = 0, links: ends = [], changes } = data.value ?? {}
-  const hubs = 1 + Math.max(-1, ...(changes?.node.filter((_, i) => toneOf(changes.state[i]!) === 'd') ?? []))
+  const hubs = 1 + Math.max(-1, ...(changes?.node.filter((_, i) => toneOf(changes.state[i]!) === 'special') ?? []))
   const links = Array.from({ length: ends.length / 2 }, (_, i): Link => [ends[2 * i]!, ends[2 * i + 1]!])
   // Random links between users would only be a tangle, and the packets already show them.
   const network = { size, hubs, links: links.filter((link) => showsUserLinks || Math.min(...link) < hubs) }
@@ -45,23 +43,23 @@ const tones = computed(() => {
   const latest = new Array<Tone>(size).fill('idle')
   for (const [i, node] of changes.node.subarray(0, countUpTo(changes.time, player.readout.value)).entries()) {
     const tone = toneOf(changes.state[i]!)
-    if (tone !== 'c') latest[node] = tone
+    if (tone !== 'second') latest[node] = tone
   }
   for (const [user, links] of groupBy(layout.value.links, (link) => Math.max(...link))) {
     const isCutOff =
       user >= layout.value.hubs &&
       links.every((link) => Math.min(...link) < layout.value.hubs && latest[Math.min(...link)] === 'dead')
-    if (isCutOff && latest[user] !== 'dead') latest[user] = 'b'
+    if (isCutOff && latest[user] !== 'dead') latest[user] = 'bad'
   }
-  return latest.map((tone) => (showsOutcomes || tone === 'd' || tone === 'dead' ? tone : 'a'))
+  return latest.map((tone) => (showsOutcomes || tone === 'special' || tone === 'dead' ? tone : 'good'))
 })
 
 /** A rare outcome is usually far from the label's corner, where the label would seem to name the wrong users. */
 const outcomeLabels = computed(() => {
   const isRare = (tone: Tone): boolean => tones.value.filter((each) => each === tone).length < tones.value.length / 10
   return {
-    a: 'search works',
-    b: isRare('b') ? '' : 'search fails',
+    good: 'search works',
+    bad: isRare('bad') ? '' : 'search fails',
     dead: 'down',
     idle: isRare('idle') ? '' : 'no search yet',
   }
@@ -88,7 +86,8 @@ const envelopes = computed(() => {
   const { width, height } = box.value
   const side = Math.min(0.6 * Math.min(width, height), 24 * Math.ceil(Math.sqrt(count)))
   const { points, step } = packGrid(count, { x: width / 2, y: height / 2 + 8 }, 1.15 * side, 0.9 * side)
-  const [w, h] = [0.4 * step, 0.3 * step]
+  const w = 0.4 * step
+  const h = 0.3 * step
   const path = points.map(({ x, y }) => `M${x - w} ${y - h}H${x + w}V${y + h}H${x - w}zL${x} ${y}L${x + w} ${y - h}`)
   return { path: path.join(''), top: (points[0]?.y ?? height / 2) - 20 }
 })
@@ -103,7 +102,7 @@ const envelopes = computed(() => {
       @why="(node, byKeyboard) => $emit('why', node, byKeyboard)"
     >
       <svg v-if="data && box.width > 0" class="figure view-figure" v-bind="box" aria-hidden="true">
-        <g v-if="focus === undefined || focus === 'load'" :class="focus ? 'fill-b' : 'fill-idle'" opacity="0.35">
+        <g v-if="focus === undefined || focus === 'load'" :class="focus ? 'fill-bad' : 'fill-idle'" opacity="0.35">
           <circle v-for="(disc, node) of discs" :key="node" v-bind="disc" />
         </g>
         <UserRing
@@ -123,7 +122,7 @@ const envelopes = computed(() => {
         </text>
         <g v-if="focus === 'messages'">
           <path class="envelopes" :d="envelopes.path" />
-          <text class="bold-text fill-b" :x="box.width / 2" :y="envelopes.top" text-anchor="middle">one search</text>
+          <text class="bold-text fill-bad" :x="box.width / 2" :y="envelopes.top" text-anchor="middle">one search</text>
         </g>
       </svg>
     </DemoNetwork>
@@ -136,7 +135,7 @@ const envelopes = computed(() => {
 }
 .envelopes {
   fill: none;
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-linejoin: round;
   stroke-width: 1.8;
 }

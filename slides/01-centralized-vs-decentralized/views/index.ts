@@ -1,6 +1,4 @@
-import { strings } from '../../../ui/player/strings.ts'
-import { sketchView } from '../../../ui/views/sketch/sketch-view.ts'
-import { network, world, type Views } from '../../../ui/views/view.ts'
+import { network, sketchView, world, type Views } from '@peerlab/ui/components'
 import FileSwarm from './FileSwarm.vue'
 import OneRoute from './OneRoute.vue'
 import PieceMachines from './PieceMachines.vue'
@@ -9,12 +7,9 @@ import SearchLoad from './SearchLoad.vue'
 import { drawSearch } from './one-search.ts'
 
 export const views: Views = {
-  architectures: [
-    { id: 'load', label: strings.views.load, component: SearchLoad },
-    sketchView('one-search', drawSearch),
-  ],
+  architectures: [{ id: 'load', label: 'load', component: SearchLoad }, sketchView('one-search', drawSearch)],
   'file-distribution': [
-    { id: 'swarm', label: strings.views.swarm, component: FileSwarm },
+    { id: 'swarm', label: 'time', component: FileSwarm },
     { id: 'pieces', label: 'pieces', component: PieceMachines },
     network,
   ],

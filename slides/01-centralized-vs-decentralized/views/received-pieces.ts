@@ -15,7 +15,8 @@ export function receivedPieces(
   for (const [i, text] of log.text.entries()) {
     const piece = Number(/^piece (\d+)/.exec(text)?.[1])
     if (log.kind[i] !== 'message' || log.time[i]! > until || Number.isNaN(piece)) continue
-    const [from, pieces] = [log.peer[i]!, nodes[log.node[i]!]!]
+    const from = log.peer[i]!
+    const pieces = nodes[log.node[i]!]!
     if (pieces.get(piece)?.isCorrupt === false) continue
     pieces.set(piece, { from, isCorrupt: isMalicious(from) || nodes[from]?.get(piece)?.isCorrupt === true })
   }

@@ -1,7 +1,6 @@
 <!-- Three kinds of bad address, with the symptom and the defense for each. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureArrow, FigureNode } from '@peerlab/ui/components'
 
 const rows = [
   { name: 'Dead', symptom: 'no response', defense: 'time out and forget the address' },
@@ -32,9 +31,9 @@ const rowY = (row: number): number => 62 + row * 180
         :x2="190"
         :y2="rowY(row) + 14"
       />
-      <FigureNode :x="560" :y="rowY(row)" :r="18" :tone="(['dead', 'a', 'b'] as const)[row]!" />
+      <FigureNode :x="560" :y="rowY(row)" :r="18" :tone="(['dead', 'good', 'bad'] as const)[row]!" />
       <text class="soft-text" x="375" :y="rowY(row) + 46" text-anchor="middle">{{ symptom }}</text>
-      <text class="fill-d" x="375" :y="rowY(row) - 26" text-anchor="middle">hello</text>
+      <text class="fill-special" x="375" :y="rowY(row) - 26" text-anchor="middle">hello</text>
       <text class="does" x="640" :y="rowY(row) + 9">{{ defense }}</text>
     </g>
   </svg>

@@ -1,6 +1,6 @@
 <!-- Five sources of a bootstrap address, each with an example. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
+import { FigureArrow } from '@peerlab/ui/components'
 
 const ways = [
   { name: 'Built into the client', what: 'bootnodes, fixed seeds' },
@@ -30,7 +30,7 @@ const rowY = (row: number): number => 46 + row * 92
     <rect
       v-for="row of 4"
       :key="row"
-      :class="row === 1 ? 'fill-a' : 'formula'"
+      :class="row === 1 ? 'fill-good' : 'formula'"
       x="860"
       :y="134 + 68 * row"
       width="300"

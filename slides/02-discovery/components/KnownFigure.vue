@@ -1,6 +1,6 @@
 <!-- One address book, sorted by how much the node knows about each entry. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
+import { FigureArrow } from '@peerlab/ui/components'
 
 const stages = [
   {
@@ -11,7 +11,7 @@ const stages = [
     next: 'it responds',
   },
   { name: 'verified', hosts: [58, 120, 33, 191], shape: 'way', about: 'you share these', next: 'you pick it' },
-  { name: 'connected', hosts: [25, 148, 96], shape: 'fill-a', about: 'in use right now' },
+  { name: 'connected', hosts: [25, 148, 96], shape: 'fill-good', about: 'in use right now' },
 ]
 </script>
 

@@ -33,7 +33,7 @@ const path = ([from, to]: (typeof arcs)[number]): string =>
     <g v-for="arc of arcs" :key="arc[0]">
       <path class="way" :d="path(arc)" />
       <path
-        class="head-a"
+        class="head-good"
         d="M0 0l-16-8v16z"
         :transform="`translate(${at(arc[1]).x} ${at(arc[1]).y}) rotate(${arc[1] - 2})`"
       />

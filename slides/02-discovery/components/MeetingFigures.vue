@@ -1,11 +1,7 @@
 <!-- mDNS, rendezvous, and peer exchange, side by side. -->
 <script setup lang="ts">
-import { grid, spokes } from '../../../ui/figures/figure-points.ts'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import FigureNodes from '../../../ui/figures/FigureNodes.vue'
-import FigurePanel from '../../../ui/figures/FigurePanel.vue'
-import FigurePanels from '../../../ui/figures/FigurePanels.vue'
+import { FigureArrow, FigureNode, FigureNodes, FigurePanel, FigurePanels } from '@peerlab/ui/components'
+import { grid, spokes } from '@peerlab/ui/figures'
 
 const ways = [
   { name: 'mDNS', others: 'machines on your LAN', via: '', needs: 'Needs a shared local network' },
@@ -25,11 +21,11 @@ const middle = { x: 186, y: 200 }
       :height="400"
       :label="`You learn the addresses of ${others}.`"
     >
-      <rect v-if="name === 'Peer exchange'" class="fill-a" width="100%" height="100%" opacity="0.14" />
+      <rect v-if="name === 'Peer exchange'" class="fill-good" width="100%" height="100%" opacity="0.14" />
       <text x="186" y="42">{{ others }}</text>
       <template v-if="via">
         <path class="link" :d="spokes(middle, peers)" />
-        <FigureNode v-bind="middle" :r="18" :tone="via === 'directory' ? 'd' : 'a'" />
+        <FigureNode v-bind="middle" :r="18" :tone="via === 'directory' ? 'special' : 'good'" />
         <text class="bold-text" x="220" y="210" text-anchor="start">{{ via }}</text>
       </template>
       <FigureArrow
@@ -42,8 +38,8 @@ const middle = { x: 186, y: 200 }
         :y2="344"
         :gap="32"
       />
-      <text class="fill-c" x="280" y="290">addresses</text>
-      <FigureNodes :points="peers" tone="a" :r="18" />
+      <text class="fill-second" x="280" y="290">addresses</text>
+      <FigureNodes :points="peers" tone="good" :r="18" />
       <FigureNode :x="186" :y="344" :r="18">you</FigureNode>
       <template #caption><b>{{ needs }}</b></template>
     </FigurePanel>

@@ -4,9 +4,8 @@
 -->
 <script setup lang="ts">
 import { groupBy, type Tone } from '@peerlab/engine'
+import { colorOf, failureMark, mark, toneName } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
-import { failureMark, mark } from '../../../ui/views/marks.ts'
 
 const {
   width,
@@ -23,11 +22,11 @@ const {
   tones: readonly Tone[]
   /** Pairs of indexes into `tones`. */
   links?: readonly (readonly [number, number])[]
-  /** Each node's addresses. Tones `b` and `dead` stand out, and any other is an ordinary entry. */
+  /** Each node's addresses. Tones `bad` and `dead` stand out, and any other is an ordinary entry. */
   books?: readonly (readonly Tone[])[]
   /** The number of addresses that fill `depth`. */
   bookSize?: number
-  /** True if tone `b` is an isolated node. The diamond is reserved for attackers. */
+  /** True if tone `bad` is an isolated node. The diamond is reserved for attackers. */
   marksIsolated?: boolean
 }>()
 
@@ -49,7 +48,7 @@ const arcs = computed(() =>
     links.map(([a, b]) => {
       const span = Math.abs(a - b)
       return [
-        tones[a]!,
+        toneName(tones[a]!),
         `M${x(Math.min(a, b))} 0a${(span * step.value) / 2} ${(depth * span) / (span + 5)} 0 0 0 ${span * step.value} 0`,
       ]
     }),
@@ -58,9 +57,9 @@ const arcs = computed(() =>
 const nodes = computed(() => {
   const r = radius.value
   return merge(
-    tones.map((tone, i) => {
-      if (tone === 'b' && marksIsolated) return [tone, failureMark(x(i), 0, 0.9 * r)]
-      return [tone, tone === 'c' ? box(x(i), 0, 1.8 * r, 1.8 * r) : mark(tone, x(i), 0, r)]
+    tones.map(toneName).map((tone, i) => {
+      if (tone === 'bad' && marksIsolated) return [tone, failureMark(x(i), 0, 0.9 * r)]
+      return [tone, tone === 'second' ? box(x(i), 0, 1.8 * r, 1.8 * r) : mark(tone, x(i), 0, r)]
     }),
   )
 })
@@ -69,11 +68,11 @@ const entries = computed(() => {
   const r = Math.min(0.55 * pitch, 0.45 * step.value)
   return merge(
     books.flatMap((book, i) =>
-      book.map((tone, row): [Tone, string] => {
+      book.map(toneName).map((tone, row): [Tone, string] => {
         const y = 24 + (row + 0.5) * pitch
-        return tone === 'b' || tone === 'dead'
+        return tone === 'bad' || tone === 'dead'
           ? [tone, mark(tone, x(i), y, r)]
-          : ['a', box(x(i), y, 0.7 * step.value, 0.7 * pitch)]
+          : ['good', box(x(i), y, 0.7 * step.value, 0.7 * pitch)]
       }),
     ),
   )
@@ -96,14 +95,14 @@ const classOf = (tone: Tone): string => (tone === 'idle' || tone === 'dead' ? to
       :key="`entries ${tone}`"
       :d
       :class="tone === 'dead' ? 'attack' : classOf(tone)"
-      :opacity="tone === 'a' ? 0.35 : 1"
+      :opacity="tone === 'good' ? 0.35 : 1"
     />
     <slot :x="x" />
     <path
       v-for="{ tone, d } of nodes"
       :key="tone"
       :d
-      :class="tone === 'b' && marksIsolated ? 'attack' : classOf(tone)"
+      :class="tone === 'bad' && marksIsolated ? 'attack' : classOf(tone)"
     />
   </g>
 </template>

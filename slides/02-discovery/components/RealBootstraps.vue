@@ -1,10 +1,7 @@
 <!-- How three clients find peers, in the same two steps. -->
 <script setup lang="ts">
-import { grid, spokes } from '../../../ui/figures/figure-points.ts'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import FigureNodes from '../../../ui/figures/FigureNodes.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { FigureArrow, FigureNode, FigureNodes, SlideFigure } from '@peerlab/ui/components'
+import { grid, spokes } from '@peerlab/ui/figures'
 
 const clients = [
   { name: 'Bitcoin', source: 'DNS seeds', request: 'getaddr', response: 'up to 1,000 addresses' },
@@ -22,28 +19,28 @@ const others = grid(3, 1, { x: 1120, y: -38 }, 38)
 
 <template>
   <SlideFigure :label>
-    <rect class="fill-d" x="160" width="410" height="490" rx="14" opacity="0.09" />
-    <rect class="fill-a" x="670" width="494" height="490" rx="14" opacity="0.09" />
-    <text class="huge-text fill-d" x="365" y="56">1. A built-in list</text>
-    <text class="huge-text fill-a" x="917" y="56">2. Their peers</text>
+    <rect class="fill-special" x="160" width="410" height="490" rx="14" opacity="0.09" />
+    <rect class="fill-good" x="670" width="494" height="490" rx="14" opacity="0.09" />
+    <text class="huge-text fill-special" x="365" y="56">1. A built-in list</text>
+    <text class="huge-text fill-good" x="917" y="56">2. Their peers</text>
     <g
       v-for="({ name, source, request, response }, row) of clients"
       :key="name"
       :transform="`translate(0 ${150 + 135 * row})`"
     >
       <text class="big-text" y="10" text-anchor="start">{{ name }}</text>
-      <FigureNode :x="210" :y="0" :r="22" tone="d" />
-      <text class="bold-text fill-d" x="400" y="-16">{{ source }}</text>
+      <FigureNode :x="210" :y="0" :r="22" tone="special" />
+      <text class="bold-text fill-special" x="400" y="-16">{{ source }}</text>
       <FigureArrow kind="names" :x1="216" :y1="0" :x2="620" :y2="0" :gap="32" />
-      <text class="fill-c" x="400" y="32">first addresses</text>
+      <text class="fill-second" x="400" y="32">first addresses</text>
       <FigureNode :x="620" :y="0" :r="20">you</FigureNode>
       <text class="mono-text bold-text" x="830" y="-24">{{ request }}</text>
       <FigureArrow kind="question" :x1="620" :y1="-11" :x2="peer.x" :y2="-11" :gap="32" />
       <FigureArrow kind="names" :x1="peer.x" :y1="11" :x2="620" :y2="11" :gap="32" />
-      <text class="fill-c" x="830" y="42">{{ response }}</text>
+      <text class="fill-second" x="830" y="42">{{ response }}</text>
       <path class="link" :d="spokes(peer, others)" />
-      <FigureNode v-bind="peer" :r="22" tone="a" />
-      <FigureNodes :points="others" tone="a" />
+      <FigureNode v-bind="peer" :r="22" tone="good" />
+      <FigureNodes :points="others" tone="good" />
     </g>
   </SlideFigure>
 </template>

@@ -2,12 +2,12 @@
 <script setup lang="ts">
 const fields = { seq: '1', ip: '127.0.0.1', udp: '30303', 'public key': '03ca634c…', signature: '7098ad86…' }
 const copies = [
-  { title: 'As the node signed it', fields, verdict: 'valid signature', fill: 'fill-a', stroke: 'way' },
+  { title: 'As the node signed it', fields, verdict: 'valid signature', fill: 'fill-good', stroke: 'way' },
   {
     title: 'After a peer changes the IP',
     fields: { ...fields, ip: '203.0.113.66' },
     verdict: 'invalid: discarded',
-    fill: 'fill-b',
+    fill: 'fill-bad',
     stroke: 'attack',
   },
 ]

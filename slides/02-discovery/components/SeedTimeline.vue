@@ -1,6 +1,6 @@
 <!-- When a restarted Bitcoin node falls back to each source of addresses. -->
 <script setup lang="ts">
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { SlideFigure } from '@peerlab/ui/components'
 
 const sources = [
   { name: 'Saved peers', seconds: 0, origin: 'from the previous run', condition: 'always' },
@@ -19,7 +19,7 @@ const sources = [
       <text class="big-text" :y="y + 42">{{ name }}</text>
       <text class="soft-text" :y="y + 76">{{ origin }}</text>
       <path class="formula" :d="`M${x} ${y}V428`" />
-      <path class="fill-a" :d="`M${x} ${y}H1128l40 50-40 50H${x}z`" />
+      <path class="fill-good" :d="`M${x} ${y}H1128l40 50-40 50H${x}z`" />
       <text class="inverse-text" :x="x + 24" :y="y + 58">{{ condition }}</text>
       <text class="huge-text" :x y="470" text-anchor="middle">{{ seconds }} s</text>
     </g>

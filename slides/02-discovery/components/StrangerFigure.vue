@@ -1,7 +1,7 @@
 <!-- An isolated node next to a connected network. -->
 <script setup lang="ts">
-import { layOutNetwork } from '../../../ui/figures/network.ts'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureNode } from '@peerlab/ui/components'
+import { layOutNetwork } from '@peerlab/ui/figures'
 
 const { peers, links } = layOutNetwork({
   seed: 11,
@@ -26,7 +26,7 @@ const { peers, links } = layOutNetwork({
   >
     <g transform="translate(150 20)">
       <line v-for="([a, b], i) of links" :key="i" class="link" :x1="a.x" :y1="a.y" :x2="b.x" :y2="b.y" />
-      <FigureNode v-for="(peer, i) of peers" :key="`peer ${i}`" :x="peer.x" :y="peer.y" :r="12" tone="a" />
+      <FigureNode v-for="(peer, i) of peers" :key="`peer ${i}`" :x="peer.x" :y="peer.y" :r="12" tone="good" />
     </g>
     <FigureNode :x="44" :y="280" :r="17">you</FigureNode>
   </svg>

@@ -1,8 +1,8 @@
 <!-- An address in a book, or a message in flight. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { colorOf } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
 
 const { text } = defineProps<{ x: number; y: number; text: string; tone: Tone; isHollow?: boolean }>()
 const width = computed(() => Math.max(36, 8.5 * text.length + 8))

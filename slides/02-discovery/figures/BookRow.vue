@@ -1,8 +1,7 @@
 <!-- The deck's row of nodes as buttons, with connections above and address books below. The row is at y = 0. -->
 <script setup lang="ts">
-import type { Point } from '../../../ui/figures/figure-points.ts'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { facts, linkedTo, listOf } from '../../../ui/figures/describe.ts'
+import { TapTarget } from '@peerlab/ui/components'
+import { facts, linkedTo, listOf, type Point } from '@peerlab/ui/figures'
 import NodeRow from '../components/NodeRow.vue'
 import AddressChip from './AddressChip.vue'
 import type { Column, RowPacket } from './row.ts'

@@ -1,10 +1,9 @@
 <!-- The reader starts and stops nodes, first to strand a newcomer and then to split the network. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { FigureChoice, LiveFigure } from '@peerlab/ui/components'
+import { useLive } from '@peerlab/ui/figures'
 import { computed, ref, watch } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import BookRow from './BookRow.vue'
 import { BootnodeOutage } from './bootnode-outage.ts'
 import { bootnode, describeMessage, nameOf } from './peer-exchange.ts'
@@ -22,14 +21,18 @@ const isUp = (node: number): boolean => model.value.simulation.isUp(node)
 const networks = computed(() => model.value.networks.filter((group) => group.length > 1))
 
 function toneOf(node: number): Tone {
-  if (node === bootnode) return isUp(node) ? 'd' : 'dead'
+  if (node === bootnode) return isUp(node) ? 'special' : 'dead'
   if (!isUp(node)) return 'idle'
   const network = networks.value.findIndex((group) => group.includes(node))
-  if (network < 0) return 'b'
-  return network === 0 ? 'a' : 'c'
+  if (network < 0) return 'bad'
+  return network === 0 ? 'good' : 'second'
 }
 
-const states: Partial<Record<Tone, string>> = { a: 'in the first network', b: 'alone', c: 'in another network' }
+const states: Partial<Record<Tone, string>> = {
+  good: 'in the first network',
+  bad: 'alone',
+  second: 'in another network',
+}
 const columns = computed(() =>
   rowNodes.map((node) => ({
     name: nameOf(node),
@@ -46,7 +49,7 @@ const packets = computed(() =>
 )
 const status = computed(() => {
   const alone = rowNodes
-    .filter((node) => toneOf(node) === 'b')
+    .filter((node) => toneOf(node) === 'bad')
     .map(nameOf)
     .join(', ')
   if (networks.value.length > 1)

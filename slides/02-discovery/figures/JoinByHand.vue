@@ -1,10 +1,9 @@
 <!-- The reader runs the discovery loop, and each dial adds a line to a sequence diagram. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { FigureArrow, LiveFigure } from '@peerlab/ui/components'
+import { useLive } from '@peerlab/ui/figures'
 import { computed, ref } from 'vue'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import AddressChip from './AddressChip.vue'
 import BookRow from './BookRow.vue'
 import { ManualJoin, you } from './manual-join.ts'
@@ -25,9 +24,9 @@ const name = (node: number): string => (node === you ? 'you' : nameOf(node))
 const peerCount = computed(() => model.value.connected.size - 1)
 
 function toneOf(node: number): Tone {
-  if (node === you) return 'c'
-  if (node === bootnode) return 'd'
-  if (model.value.connected.has(node)) return 'a'
+  if (node === you) return 'second'
+  if (node === bootnode) return 'special'
+  if (model.value.connected.has(node)) return 'good'
   return model.value.dials.some((dial) => dial.peer === node && !model.value.isPending(dial)) ? 'dead' : 'idle'
 }
 
@@ -95,7 +94,7 @@ function press(node: number): void {
               :x="Math.min(x(you) - 64, x((dial.peer + you) / 2))"
               :y="0"
               :text="`try ${dial.addresses.map(name).join(', ') || 'later'}`"
-              tone="a"
+              tone="good"
             />
           </template>
           <template v-else>
@@ -110,7 +109,7 @@ function press(node: number): void {
             />
             <text
               v-if="!model.isPending(dial)"
-              class="bold-text halo-text fill-b"
+              class="bold-text halo-text fill-bad"
               :x="x(dial.peer) - 8"
               y="5"
               text-anchor="end"

@@ -1,11 +1,9 @@
 <!-- The reader takes over nodes, and plants dead or live addresses in the other nodes' books. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { FigureChoice, FigureNode, LiveFigure } from '@peerlab/ui/components'
+import { useLive } from '@peerlab/ui/figures'
 import { computed, ref, watch } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import AddressChip from './AddressChip.vue'
 import BookRow from './BookRow.vue'
 import { bootnode, describeMessage, nameOf } from './peer-exchange.ts'
@@ -24,7 +22,7 @@ watch(isOnline, () => act((poisoning) => poisoning.setPlantedOnline(isOnline.val
 
 const name = (node: number): string => (planted.includes(node) ? `x${planted.indexOf(node) + 1}` : nameOf(node))
 const isYours = (node: number): boolean => planted.includes(node) || model.value.attackers.has(node)
-const toneOf = (node: number): Tone => (isYours(node) ? 'b' : node === bootnode ? 'd' : 'a')
+const toneOf = (node: number): Tone => (isYours(node) ? 'bad' : node === bootnode ? 'special' : 'good')
 
 const columns = computed(() =>
   rowNodes.map((node) => ({
@@ -44,7 +42,7 @@ const captured = computed(() => model.value.links.filter(([, to]) => planted.inc
 const packets = computed(() =>
   model.value.packets
     .filter(({ from, message }) => model.value.attackers.has(from) && message.type === 'peers')
-    .map((packet) => ({ ...packet, text: describeMessage(packet.message, name), tone: 'b' as const })),
+    .map((packet) => ({ ...packet, text: describeMessage(packet.message, name), tone: 'bad' as const })),
 )
 const status = computed(() => {
   const { attackers, vouching, honest } = model.value
@@ -91,13 +89,13 @@ function startOver(): void {
           :d="`M${x(from)} -17L${x(2 * planted.indexOf(to) + 0.5)} -116`"
         />
         <g v-for="(node, i) of planted" :key="node" :transform="`translate(${x(2 * i + 0.5)} -116)`">
-          <FigureNode :x="0" :y="0" :r="13" :tone="isOnline ? 'b' : 'dead'" />
-          <text :class="isOnline ? 'bold-text fill-b' : 'soft-text'" y="-20" text-anchor="middle">
+          <FigureNode :x="0" :y="0" :r="13" :tone="isOnline ? 'bad' : 'dead'" />
+          <text :class="isOnline ? 'bold-text fill-bad' : 'soft-text'" y="-20" text-anchor="middle">
             {{ name(node) }} {{ isOnline ? 'live' : 'dead' }}
           </text>
         </g>
-        <AddressChip :x="width / 2 - 92" :y="186" text="unverified" tone="b" is-hollow />
-        <AddressChip :x="width / 2 + 54" :y="186" text="verified and shared" tone="b" />
+        <AddressChip :x="width / 2 - 92" :y="186" text="unverified" tone="bad" is-hollow />
+        <AddressChip :x="width / 2 + 54" :y="186" text="verified and shared" tone="bad" />
       </BookRow>
     </template>
     <template #controls>

@@ -2,9 +2,9 @@
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
 import type { Shuffle } from '@peerlab/engine/protocols'
+import { LiveFigure } from '@peerlab/ui/components'
+import { useLive } from '@peerlab/ui/figures'
 import { computed, ref } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import BookRow from './BookRow.vue'
 import { deadNode, ManualShuffle, viewSize } from './manual-shuffle.ts'
 import { letterOf, rowNodes } from './row.ts'
@@ -21,7 +21,7 @@ const { model, act, reset } = useLive(() => {
   return new ManualShuffle()
 })
 
-const toneOf = (node: number): Tone => (node === deadNode ? 'b' : node === followed.value ? 'c' : 'a')
+const toneOf = (node: number): Tone => (node === deadNode ? 'bad' : node === followed.value ? 'second' : 'good')
 const signed = (sign: string, peers: number[]): string => (peers.length > 0 ? sign + peers.map(letterOf).join('') : '')
 const columns = computed(() =>
   rowNodes.map((node) => ({
@@ -95,7 +95,7 @@ function shuffleAll(): void {
           <text :y="-12 * model.inDegreeOf(node) - 5" text-anchor="middle">{{ model.inDegreeOf(node) }}</text>
         </g>
         <g v-for="node of traders" :key="node" :transform="`translate(${x(node)} 139)`" text-anchor="middle">
-          <text class="bold-text fill-c">{{ signed('+', model.tradeOf(node).gained) }}</text>
+          <text class="bold-text fill-second">{{ signed('+', model.tradeOf(node).gained) }}</text>
           <text class="bold-text soft-text" y="19">{{ signed('−', model.tradeOf(node).lost) }}</text>
         </g>
         <text class="soft-text" :x="width / 2" :y="traders.length > 0 ? 180 : 142" text-anchor="middle"

@@ -1,7 +1,7 @@
 /** CYCLON nodes that shuffle on command. They all start with the same few addresses, one of which is dead. */
 import { constantLatency, topologyFromEdges } from '@peerlab/engine'
 import { Cyclon } from '@peerlab/engine/protocols'
-import { LiveNetwork } from '../../../ui/figures/live/live-network.ts'
+import { LiveNetwork } from '@peerlab/ui/figures'
 import { rowNodes } from './row.ts'
 
 export const viewSize = 3

@@ -1,7 +1,7 @@
 /** A bootnode and a few nodes that run the discovery loop. The chapter's figures each add a twist. */
 import { constantLatency, topologyFromEdges, type Host, type Protocol } from '@peerlab/engine'
 import { Bootnode, Discovery, type DiscoveryMessage, type DiscoveryOptions } from '@peerlab/engine/protocols'
-import { LiveNetwork } from '../../../ui/figures/live/live-network.ts'
+import { LiveNetwork } from '@peerlab/ui/figures'
 import { letterOf, rowNodes } from './row.ts'
 
 export const bootnode = 0

@@ -1,9 +1,8 @@
 <!-- One node's reply to each of four peers. A wrong reply is orange, and a missing one is also dashed. -->
 <script setup lang="ts">
+import { FigureNode, ViewArea } from '@peerlab/ui/components'
+import type { PictureRun } from '@peerlab/ui/pictures'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import type { PictureRun } from '../../../ui/pictures/lab-picture.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import { dialers, hasReplied, listener } from './handshakes.ts'
 
 const { run, expected } = defineProps<{
@@ -21,8 +20,8 @@ const exchanges = computed(() =>
   dialers.map((node, i) => {
     const wanted = expected(run, i)
     const reply = ['welcome', 'full', 'bye'].filter((each) => hasReplied(run, node, each)).join(' and ')
-    if (reply === wanted) return { node, text: reply, tone: 'a', isMissing: false }
-    return { node, text: reply ? `${reply} instead of ${wanted}` : `no ${wanted}`, tone: 'b', isMissing: !reply }
+    if (reply === wanted) return { node, text: reply, tone: 'good', isMissing: false }
+    return { node, text: reply ? `${reply} instead of ${wanted}` : `no ${wanted}`, tone: 'bad', isMissing: !reply }
   }),
 )
 const description = computed(() => exchanges.value.map(({ node, text }) => `Node ${node} gets ${text}.`).join(' '))
@@ -34,7 +33,7 @@ function layout(width: number, height: number) {
 
 <template>
   <ViewArea v-slot="{ width, height, plan: { rowHeight, arrowsRight } }" :label="description" :layout>
-    <rect class="fill-a" :x="width - listenerWidth" y="12" :width="listenerWidth" :height="height - 24" rx="12" />
+    <rect class="fill-good" :x="width - listenerWidth" y="12" :width="listenerWidth" :height="height - 24" rx="12" />
     <text class="inverse-text" :x="width - listenerWidth / 2" :y="height / 2" dy="0.35em" text-anchor="middle"
       >node {{ listener }}</text
     >

@@ -1,4 +1,4 @@
-import type { PictureRun } from '../../../ui/pictures/lab-picture.ts'
+import type { PictureRun } from '@peerlab/ui/pictures'
 
 /** The node that runs the student's code, and the ones that the test plays. */
 export const listener = 1

@@ -1,8 +1,18 @@
 import { inject, plural } from '@peerlab/engine/judging'
+import {
+  atLeast,
+  crash,
+  exactly,
+  malformedScene,
+  outOf,
+  range,
+  restart,
+  type LabPictures,
+  type PictureColumn,
+  type PictureRun,
+  type Scene,
+} from '@peerlab/ui/pictures'
 import { defineAsyncComponent } from 'vue'
-import { atLeast, exactly } from '../../../ui/pictures/goals.ts'
-import type { LabPictures, PictureColumn, PictureRun, Scene } from '../../../ui/pictures/lab-picture.ts'
-import { crash, malformedScene, outOf, range, restart } from '../../../ui/pictures/scenes.ts'
 import { connectionsAt, type Connection } from '../views/connections.ts'
 import { dialers, hasReplied, listener } from './handshakes.ts'
 
@@ -25,7 +35,7 @@ const fakeDials = (run: PictureRun): number => run.packets('hello').filter(({ to
 
 const joinedColumn: PictureColumn = { value: 'joined', label: 'nodes with a peer', max: nodes.length }
 const linksColumn: PictureColumn = { value: 'links', label: 'peer connections' }
-const linksAnd = (value: string, label: string): PictureColumn[] => [linksColumn, { value, label, tone: 'd' }]
+const linksAnd = (value: string, label: string): PictureColumn[] => [linksColumn, { value, label, tone: 'special' }]
 
 const handshakeView = defineAsyncComponent(() => import('./HandshakeReplies.vue'))
 
@@ -80,7 +90,8 @@ export const pictures: LabPictures = {
         // Noticing that a connected peer has crashed is a later task.
         viewProps: { toleratesStale: true },
         actions: crash(4000, crashed),
-        caption: (run) => `Two nodes crash, and the others go on to [dial them ${plural(deadDials(run), 'time')}](d).`,
+        caption: (run) =>
+          `Two nodes crash, and the others go on to [dial them ${plural(deadDials(run), 'time')}](special).`,
         columns: linksAnd('deadDials', 'dials to dead nodes'),
       },
       slow: {
@@ -132,7 +143,7 @@ export const pictures: LabPictures = {
       },
       cost: {
         caption: (run) =>
-          `The nodes open [${plural(links(run), 'connection')}](links) to each other, with [{messages} packets](d) in all.`,
+          `The nodes open [${plural(links(run), 'connection')}](links) to each other, with [{messages} packets](special) in all.`,
         columns: linksAnd('messages', 'packets'),
       },
     },
@@ -152,9 +163,10 @@ export const pictures: LabPictures = {
     parameters: { size: 13, joining: 3000, loss: 0.1, duration: 25_000 },
     actions: [...crash(10_000, [0]), ...crash(12_000, crashed)],
     view: 'beliefs',
-    caption: () => 'The bootnode and two peers crash. In the end, [{deadEntries} of the known addresses](d) are dead.',
+    caption: () =>
+      'The bootnode and two peers crash. In the end, [{deadEntries} of the known addresses](special) are dead.',
     columns: [
-      { value: 'deadEntries', label: 'dead addresses', tone: 'd', missing: 'none' },
+      { value: 'deadEntries', label: 'dead addresses', tone: 'special', missing: 'none' },
       { value: 'messages', label: 'packets' },
     ],
   },

@@ -1,10 +1,9 @@
 <!-- Each honest node's address book as a column, with the attackers' addresses and the dead ones on top. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { useSize } from '@peerlab/ui/figures'
+import { useStates, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
-import { useSize } from '../../../ui/page/use-size.ts'
-import { useStates } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import NodeRow from '../components/NodeRow.vue'
 import { beliefsAt } from './beliefs.ts'
 
@@ -18,7 +17,7 @@ const at = (time: number) =>
   player.recording.value ? beliefsAt(player.recording.value, player.scenario.value, time) : []
 /** The layout comes from the end of the run, so that the columns stay in place while they fill. */
 const final = computed(() => at(player.end.value))
-const rank = (tone: Tone): number => ['dead', 'b'].indexOf(tone)
+const rank = (tone: Tone): number => ['dead', 'bad'].indexOf(tone)
 
 const row = computed(() => {
   const now = new Map(at(player.readout.value).map(({ node, entries }) => [node, entries.map(({ tone }) => tone)]))
@@ -26,14 +25,14 @@ const row = computed(() => {
   return {
     books,
     tones: final.value.map(({ node }): Tone =>
-      ['absent', 'alone', 'down'].includes(states.value[node]!.id) ? 'idle' : 'a',
+      ['absent', 'alone', 'down'].includes(states.value[node]!.id) ? 'idle' : 'good',
     ),
     bookSize: Math.max(8, ...final.value.map(({ entries }) => entries.length), ...books.map(({ length }) => length)),
   }
 })
 const labels = computed(() => {
   const has = (tone: Tone): boolean => row.value.books.some((book) => book.includes(tone))
-  return [...(has('b') ? ['attacker'] : []), ...(has('dead') ? ['dead'] : []), 'good']
+  return [...(has('bad') ? ['attacker'] : []), ...(has('dead') ? ['dead'] : []), 'good']
 })
 const badCount = computed(() => row.value.books.filter((book) => book.some((tone) => rank(tone) >= 0)).length)
 </script>
@@ -50,11 +49,11 @@ const badCount = computed(() => row.value.books.filter((book) => book.some((tone
       <text class="soft-text" x="8" y="26">
         {{ final.length > 0 ? 'one address book per honest node' : 'No node has reported any addresses.' }}
       </text>
-      <text class="bold-text fill-a" x="8" y="64">nodes</text>
+      <text class="bold-text fill-good" x="8" y="64">nodes</text>
       <text
         v-for="(label, i) of labels"
         :key="label"
-        :class="label === 'good' ? 'fill-a' : 'fill-b'"
+        :class="label === 'good' ? 'fill-good' : 'fill-bad'"
         x="8"
         :y="100 + Math.min(72, (size.height - 100) / labels.length) * i"
       >

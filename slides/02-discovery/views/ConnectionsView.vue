@@ -1,10 +1,8 @@
 <!-- The nodes in a row below the bootnode, with an arc for every connection between them. -->
 <script setup lang="ts">
+import { FigureNode, ViewArea } from '@peerlab/ui/components'
+import { parameterOf, useStates, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { parameterOf, useStates } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import { connectionsAt, type Connection } from './connections.ts'
 
 const { player, hidesBootnodeLinks } = defineProps<{
@@ -16,7 +14,8 @@ const { player, hidesBootnodeLinks } = defineProps<{
 }>()
 defineEmits<{ why: [node: number, byKeyboard: boolean] }>()
 
-const [bandHeight, rowY] = [40, 100]
+const bandHeight = 40
+const rowY = 100
 
 const states = useStates(player)
 const first = computed(() => parameterOf(player, 'bootnodes'))
@@ -33,7 +32,8 @@ function layout(width: number, height: number) {
   const step = width / Math.max(1, states.value.length - first.value)
   const x = (node: number): number => step * (node - first.value + 0.5)
   function pathOf({ from, to }: Connection): string {
-    const [left, right] = [x(Math.min(from, to)), x(Math.max(from, to))]
+    const left = x(Math.min(from, to))
+    const right = x(Math.max(from, to))
     if (left < 0) return `M${right} ${bandHeight}V${rowY}`
     const depth = (height - rowY - 20) * ((right - left) / width) ** 0.7
     return `M${left} ${rowY}A${(right - left) / 2} ${depth} 0 0 0 ${right} ${rowY}`
@@ -49,24 +49,31 @@ function layout(width: number, height: number) {
     :layout
   >
     <g fill="none" stroke-width="2.5">
-      <path :d="mutual.map(pathOf).join('')" stroke="var(--tone-a)" />
+      <path :d="mutual.map(pathOf).join('')" stroke="var(--tone-good)" />
       <path
         :d="oneSided.map(pathOf).join('')"
-        :stroke="toleratesStale ? 'var(--idle)' : 'var(--tone-b)'"
+        :stroke="toleratesStale ? 'var(--idle)' : 'var(--tone-bad)'"
         stroke-dasharray="6 5"
       />
     </g>
-    <rect :class="isBootnodeUp ? 'fill-d' : 'formula'" x="1" y="1" :width="width - 2" :height="bandHeight" rx="10" />
+    <rect
+      :class="isBootnodeUp ? 'fill-special' : 'formula'"
+      x="1"
+      y="1"
+      :width="width - 2"
+      :height="bandHeight"
+      rx="10"
+    />
     <g text-anchor="middle">
       <text :class="{ 'inverse-text': isBootnodeUp }" :x="width / 2" :y="bandHeight / 2" dy="0.38em">{{
         isBootnodeUp ? 'bootnode' : 'bootnode down'
       }}</text>
       <g v-for="({ tone }, i) of states.slice(first)" :key="i" @click="$emit('why', first + i, false)">
         <circle :cx="x(first + i)" :cy="rowY" :r fill="var(--paper)" />
-        <FigureNode :x="x(first + i)" :y="rowY" :r :tone="tone === 'c' ? 'idle' : tone" />
+        <FigureNode :x="x(first + i)" :y="rowY" :r :tone="tone === 'second' ? 'idle' : tone" />
         <text
           v-if="r > 11 && tone !== 'dead'"
-          :class="{ 'inverse-text': tone === 'a' || tone === 'b' }"
+          :class="{ 'inverse-text': tone === 'good' || tone === 'bad' }"
           :x="x(first + i)"
           :y="rowY"
           dy="0.35em"
@@ -77,7 +84,7 @@ function layout(width: number, height: number) {
         >no connections</text
       >
     </g>
-    <text v-if="oneSided.length > 0" :class="toleratesStale ? 'soft-text' : 'of-b'" :y="height - 6"
+    <text v-if="oneSided.length > 0" :class="toleratesStale ? 'soft-text' : 'of-bad'" :y="height - 6"
       >dashed: open at only one end</text
     >
   </ViewArea>

@@ -1,15 +1,16 @@
 <!-- The addresses that the first bootnode added to its list most recently. It sends a welcome for each one. -->
 <script setup lang="ts">
+import { FigureArrow, FigureNode } from '@peerlab/ui/components'
+import { useSize } from '@peerlab/ui/figures'
+import { useStates, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { useSize } from '../../../ui/page/use-size.ts'
-import { useStates } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 
 const { player } = defineProps<{ player: Player; active: boolean }>()
 
-const [top, rowHeight, listX, footerHeight] = [48, 46, 130, 92]
+const top = 48
+const rowHeight = 46
+const listX = 130
+const footerHeight = 92
 const box = ref<HTMLElement>()
 const size = useSize(box)
 const states = useStates(player)
@@ -29,8 +30,8 @@ const accepted = computed(() => {
   const nodes = welcomes.value.filter(({ time }) => time <= player.readout.value).map(({ node }) => node)
   return [...new Set(nodes)].map((node) => {
     const { tone } = states.value[node]!
-    const problem = tone === 'b' ? 'attacker' : tone === 'dead' ? 'offline' : undefined
-    return { node, problem, tone: problem ? tone : 'a' }
+    const problem = tone === 'bad' ? 'attacker' : tone === 'dead' ? 'offline' : undefined
+    return { node, problem, tone: problem ? tone : 'good' }
   })
 })
 const badCount = computed(() => accepted.value.filter(({ problem }) => problem).length)
@@ -47,7 +48,7 @@ const badCount = computed(() => accepted.value.filter(({ problem }) => problem).
       text-anchor="middle"
     >
       <text :x="listX / 2" y="32">hello</text>
-      <text class="bold-text fill-d" :x="listX + listWidth / 2" y="32">listed, never checked</text>
+      <text class="bold-text fill-special" :x="listX + listWidth / 2" y="32">listed, never checked</text>
       <rect
         class="publisher-ring"
         :x="listX"
@@ -71,7 +72,14 @@ const badCount = computed(() => accepted.value.filter(({ problem }) => problem).
           :y2="0"
           :gap="6"
         />
-        <rect :class="problem ? 'fill-b' : 'area'" :x="listX + 8" y="-20" :width="listWidth - 16" height="40" rx="6" />
+        <rect
+          :class="problem ? 'fill-bad' : 'area'"
+          :x="listX + 8"
+          y="-20"
+          :width="listWidth - 16"
+          height="40"
+          rx="6"
+        />
         <text :class="{ 'inverse-text': problem }" :x="listX + listWidth / 2" y="8">
           node {{ node }}{{ problem && `: ${problem}` }}
         </text>
@@ -79,7 +87,7 @@ const badCount = computed(() => accepted.value.filter(({ problem }) => problem).
       <text :x="size.width - 8" :y="size.height - 58" text-anchor="end">Newcomers get this list:</text>
       <text
         class="huge-text"
-        :class="{ 'fill-b': badCount > 0 }"
+        :class="{ 'fill-bad': badCount > 0 }"
         :x="size.width - 8"
         :y="size.height - 12"
         text-anchor="end"

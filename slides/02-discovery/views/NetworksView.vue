@@ -1,13 +1,10 @@
 <!-- The nodes in order of arrival, below the bootnode that each one dialed, and the networks that they form. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { spreadLabels } from '@peerlab/ui/charts'
+import { colorOf, mark, useSize } from '@peerlab/ui/figures'
+import { parameterOf, useStates, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
-import { spreadLabels } from '../../../ui/charts/chart.ts'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
-import { useSize } from '../../../ui/page/use-size.ts'
-import { parameterOf, useStates } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import { mark } from '../../../ui/views/marks.ts'
 import NodeRow from '../components/NodeRow.vue'
 import { levelsOf, networksAt } from './networks.ts'
 
@@ -38,11 +35,11 @@ const groups = computed(() => {
   const [first = [], ...later] = components.filter(({ length }) => length > 1)
   const isJoining = !firstCrash.value && player.readout.value < player.end.value
   const all: { nodes: readonly number[]; tone: Tone; text: string }[] = [
-    { nodes: first, tone: 'a', text: later.length > 0 ? 'in one network' : 'connected' },
-    { nodes: later.flat(), tone: 'c', text: later.length > 1 ? `in ${later.length} others` : 'in another' },
+    { nodes: first, tone: 'good', text: later.length > 0 ? 'in one network' : 'connected' },
+    { nodes: later.flat(), tone: 'second', text: later.length > 1 ? `in ${later.length} others` : 'in another' },
     {
       nodes: components.filter(({ length }) => length === 1).flat(),
-      tone: isJoining ? 'idle' : 'b',
+      tone: isJoining ? 'idle' : 'bad',
       text: isJoining ? 'joining' : 'isolated',
     },
   ]
@@ -58,7 +55,7 @@ const groups = computed(() => {
 
 const nodeTones = computed(() => {
   // Orange means isolated here, so an attacker gets the cross of a node that's no use as a peer.
-  const tones = states.value.map(({ tone }): Tone => (tone === 'b' ? 'dead' : tone))
+  const tones = states.value.map(({ tone }): Tone => (tone === 'bad' ? 'dead' : tone))
   for (const { nodes, tone } of groups.value) for (const node of nodes) tones[node] = tone
   return tones
 })
@@ -69,7 +66,9 @@ const links = computed(() => {
   const pitch = (size.value.height - rowY.value - (isWide.value ? 124 : 144)) / Math.max(5, ...levels)
   const paths = new Map<Tone, string>()
   for (const [i, link] of networks.value.links.entries()) {
-    const [left, right, y] = [x(Math.min(...link)), x(Math.max(...link)), 20 + pitch * levels[i]!]
+    const left = x(Math.min(...link))
+    const right = x(Math.max(...link))
+    const y = 20 + pitch * levels[i]!
     const r = Math.min(14, (right - left) / 2)
     const tone = nodeTones.value[link[0]]!
     paths.set(tone, `${paths.get(tone) ?? ''}M${left} 0V${y - r}q0 ${r} ${r} ${r}H${right - r}q${r} 0 ${r} ${-r}V0`)
@@ -79,7 +78,8 @@ const links = computed(() => {
 
 /** One band for the nodes that had joined when a bootnode first crashed, and another for the rest. */
 const bands = computed(() => {
-  const [first, end] = [bootnodeCount.value, states.value.length]
+  const first = bootnodeCount.value
+  const end = states.value.length
   const crash = firstCrash.value
   if (crash === undefined) return [bandOf(first, end, first > 1 ? `${first} bootnodes` : 'one bootnode', true)]
   const lastJoined = player.recording
@@ -106,7 +106,7 @@ function bandOf(from: number, to: number, text: string, isUp: boolean) {
   const hasLink = (node: number): boolean => (recording.connected?.at(node, player.readout.value).length ?? 0) > 0
   const lines = dialers.filter(hasLink).map((node) => `M${x(node)} 100V${rowY.value}`)
   const failures = dialers
-    .filter((node) => !isUp && nodeTones.value[node] === 'b')
+    .filter((node) => !isUp && nodeTones.value[node] === 'bad')
     .map((node) => `M${x(node)} ${rowY.value - 16}V124${mark('dead', x(node), 112, 12)}`)
   return {
     failures,
@@ -131,18 +131,18 @@ function bandOf(from: number, to: number, text: string, isUp: boolean) {
       <g transform="translate(8 0)" text-anchor="middle">
         <text class="soft-text" y="30" text-anchor="start">nodes in order of arrival →</text>
         <g v-for="band of bands" :key="band.left">
-          <path :d="band.lines" stroke="var(--tone-d)" stroke-width="1.5" />
-          <path :d="band.failures.join('')" stroke="var(--tone-b)" stroke-width="2.5" />
+          <path :d="band.lines" stroke="var(--tone-special)" stroke-width="1.5" />
+          <path :d="band.failures.join('')" stroke="var(--tone-bad)" stroke-width="2.5" />
           <text
             v-if="band.failures.length > 0 && band.width > 560"
-            class="big-text fill-b"
+            class="big-text fill-bad"
             :x="band.left + band.width / 2"
             :y="rowY + 120"
           >
             the only address they know is dead
           </text>
           <rect
-            :class="band.isUp ? 'fill-d' : 'formula'"
+            :class="band.isUp ? 'fill-special' : 'formula'"
             :x="band.left"
             y="46"
             :width="band.width"

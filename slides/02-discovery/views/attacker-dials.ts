@@ -1,7 +1,5 @@
 /** A close-up of how one attacker spreads its own address, by dialing every node that it learns of. */
-import type { BeatRun } from '../../../ui/player/beat-runs.ts'
-import { packetsOf, statesOf } from '../../../ui/views/sketch/run-events.ts'
-import { point, type Sketch } from '../../../ui/views/sketch/sketch.ts'
+import { packetsOf, point, statesOf, type BeatRun, type Sketch } from '@peerlab/ui/player'
 
 /** `source` is the attacker to follow. */
 export function drawAttackerDials(sketch: Sketch, runs: readonly BeatRun[], { source }: { source: number }): void {
@@ -12,14 +10,14 @@ export function drawAttackerDials(sketch: Sketch, runs: readonly BeatRun[], { so
   const attacker = point(580, 100)
 
   sketch.label(580, 22, `Attacker ${source} dials every node that it learns of`, { font: 'big' })
-  sketch.node(attacker, 'b', 34)
+  sketch.node(attacker, 'bad', 34)
   for (const [column, node] of honest.entries()) {
     const place = point((1160 * (column + 0.5)) / honest.length, 380)
     const [dial] = packetsOf(run, { from: source, to: node, type: 'hello' })
-    if (dial) sketch.packet(dial, run.time, [attacker, point(place.x, 360)], 'b', 0, 0.7)
-    sketch.node(place, states[node]!.id === 'absent' ? 'idle' : 'a', 13)
+    if (dial) sketch.packet(dial, run.time, [attacker, point(place.x, 360)], 'bad', 0, 0.7)
+    sketch.node(place, states[node]!.id === 'absent' ? 'idle' : 'good', 13)
     sketch.box(place.x - 17, 404, 34, 56, 'idle')
-    if (poisoned.includes(node)) sketch.node(point(place.x, 432), 'b', 11)
+    if (poisoned.includes(node)) sketch.node(point(place.x, 432), 'bad', 11)
   }
-  sketch.label(580, 496, `${poisoned.length} of ${honest.length} address books list it`, { tone: 'b', font: 'big' })
+  sketch.label(580, 496, `${poisoned.length} of ${honest.length} address books list it`, { tone: 'bad', font: 'big' })
 }

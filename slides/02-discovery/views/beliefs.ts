@@ -17,18 +17,18 @@ export interface Belief {
   readonly wrong: number
 }
 
-/** Returns the table of every online honest node at a given time. Tone `b` marks attackers, and `d` marks bootnodes. */
+/** Returns the table of every online honest node at a given time. Tone `bad` marks attackers, and `special` marks bootnodes. */
 export function beliefsAt(recording: Recording, scenario: Scenario, time: number): readonly Belief[] {
   const { known } = recording
   if (known === undefined) return []
   const tones = Array.from(recording.statesAt(time), (state) => scenario.states[state]!.tone)
   return tones.flatMap((tone, node) => {
-    if (tone === 'b' || tone === 'd' || tone === 'dead' || known.at(node, time).length === 0) return []
+    if (tone === 'bad' || tone === 'special' || tone === 'dead' || known.at(node, time).length === 0) return []
     const entries = Array.from(known.at(node, time), (peer): Entry => ({
       node: peer,
       tone: tones[peer] ?? 'dead',
     }))
-    const wrong = entries.filter(({ tone: each }) => each === 'b' || each === 'dead').length
+    const wrong = entries.filter(({ tone: each }) => each === 'bad' || each === 'dead').length
     return [{ node, entries, right: entries.length - wrong, wrong }]
   })
 }

@@ -1,15 +1,13 @@
 /** A close-up of the first bootnode's list before a crash, during it, and after the restart. */
-import { grid } from '../../../ui/figures/figure-points.ts'
-import { formatCount } from '../../../ui/figures/format-count.ts'
-import type { BeatRun } from '../../../ui/player/beat-runs.ts'
-import { packetsOf, statesOf } from '../../../ui/views/sketch/run-events.ts'
-import { point, type Sketch } from '../../../ui/views/sketch/sketch.ts'
+import { formatCount, grid } from '@peerlab/ui/figures'
+import { packetsOf, point, statesOf, type BeatRun, type Sketch } from '@peerlab/ui/player'
 
 export function drawMemory(sketch: Sketch, runs: readonly BeatRun[]): void {
   const run = runs.at(-1)!
   const timeOf = (action: string): number =>
     run.spec.actions?.find(({ input }) => input.action === action)?.time ?? Infinity
-  const [crash, restart] = [timeOf('crash'), timeOf('restart')]
+  const crash = timeOf('crash')
+  const restart = timeOf('restart')
   const welcomes = packetsOf(run, { from: 0, type: 'welcome' })
   const listedIn = (from: number, until: number): number[] => [
     ...new Set(welcomes.filter(({ sent }) => sent >= from && sent <= Math.min(until, run.time)).map(({ to }) => to)),
@@ -26,23 +24,23 @@ export function drawMemory(sketch: Sketch, runs: readonly BeatRun[]): void {
     const x = 185 + 395 * i
     const listed = listedIn(from, until).sort((a, b) => a - b)
     sketch.label(x, 20, title, { font: 'big' })
-    sketch.node(point(x, 84), from === crash ? 'dead' : 'd', 26)
-    sketch.box(x - 180, 130, 360, 300, from === crash ? 'idle' : 'd')
+    sketch.node(point(x, 84), from === crash ? 'dead' : 'special', 26)
+    sketch.box(x - 180, 130, 360, 300, from === crash ? 'idle' : 'special')
     sketch.label(x, 156, 'its list, in memory only')
     for (const [slot, place] of grid(listed.length, 5, point(x - 136, 212), 68, 58).entries()) {
-      sketch.node(place, isOld(listed[slot]!) ? 'a' : 'c', 24)
+      sketch.node(place, isOld(listed[slot]!) ? 'good' : 'second', 24)
       sketch.label(place.x, place.y, String(listed[slot]), { font: 'inverse' })
     }
     if (from === crash) {
-      sketch.label(x, 290, 'erased', { tone: 'b', font: 'huge' })
+      sketch.label(x, 290, 'erased', { tone: 'bad', font: 'huge' })
       continue
     }
     const oldCount = listed.filter(isOld).length
     if (from === restart && oldCount === 0) {
-      sketch.label(580, 460, 'old nodes have enough peers,', { tone: 'a' })
-      sketch.label(580, 492, 'so they don’t dial it again', { tone: 'a' })
+      sketch.label(580, 460, 'old nodes have enough peers,', { tone: 'good' })
+      sketch.label(580, 492, 'so they don’t dial it again', { tone: 'good' })
     }
-    sketch.label(x, 456, `hands out ${formatCount(oldCount, 'old node')}`, { tone: 'a', font: 'big' })
-    sketch.label(x, 494, `and ${formatCount(listed.length - oldCount, 'newcomer')}`, { tone: 'c', font: 'big' })
+    sketch.label(x, 456, `hands out ${formatCount(oldCount, 'old node')}`, { tone: 'good', font: 'big' })
+    sketch.label(x, 494, `and ${formatCount(listed.length - oldCount, 'newcomer')}`, { tone: 'second', font: 'big' })
   }
 }

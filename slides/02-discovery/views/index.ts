@@ -1,5 +1,4 @@
-import { sketchView } from '../../../ui/views/sketch/sketch-view.ts'
-import { network, type View, type Views } from '../../../ui/views/view.ts'
+import { network, sketchView, type View, type Views } from '@peerlab/ui/components'
 import BeliefView from './BeliefView.vue'
 import ConnectionsView from './ConnectionsView.vue'
 import ListView from './ListView.vue'

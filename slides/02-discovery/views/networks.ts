@@ -10,10 +10,15 @@ export interface Networks {
 
 /** Finds the components with Kruskal's algorithm. Nodes are numbered in order of arrival. */
 export function networksAt(recording: Recording, scenario: Scenario, time: number): Networks {
-  const isMember = Array.from(recording.statesAt(time), (state) => 'ac'.includes(scenario.states[state]!.tone))
+  const isMember = Array.from(recording.statesAt(time), (state) =>
+    ['good', 'second'].includes(scenario.states[state]!.tone),
+  )
   const members = [...isMember.keys()].filter((node) => isMember[node])
   const parents = [...isMember.keys()]
-  const rootOf = (node: number): number => (parents[node] === node ? node : (parents[node] = rootOf(parents[node]!)))
+  const rootOf = (node: number): number => {
+    if (parents[node] !== node) parents[node] = rootOf(parents[node]!)
+    return parents[node]!
+  }
   const candidates = members
     .flatMap((node) => Array.from(recording.connected?.at(node, time) ?? [], (peer) => [node, peer] as const))
     .filter(([, peer]) => isMember[peer])

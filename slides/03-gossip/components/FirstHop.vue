@@ -8,7 +8,7 @@ import { layOutRings } from './ring-layout.ts'
 const parents = Array.from({ length: 57 }, (_, peer) =>
   peer === 0 ? undefined : Math.max(0, Math.floor((peer - 7) / 2)),
 )
-const tones = parents.map((parent): Tone => (parent === undefined ? 'd' : parent === 0 ? 'a' : 'idle'))
+const tones = parents.map((parent): Tone => (parent === undefined ? 'special' : parent === 0 ? 'good' : 'idle'))
 const layout = layOutRings({ publisher: 0, parents }, 560, 580)
 </script>
 
@@ -16,7 +16,7 @@ const layout = layOutRings({ publisher: 0, parents }, 560, 580)
   <HopRings
     :layout="layout"
     :tones="tones"
-    :labels="{ d: 'you', idle: 'strangers' }"
+    :labels="{ special: 'you', idle: 'strangers' }"
     role="img"
     aria-label="You can send a message to your eight neighbors, but not to the rings of strangers beyond them."
   />

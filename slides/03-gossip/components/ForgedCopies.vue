@@ -1,8 +1,6 @@
 <!-- The packets that one forged message causes among 60 peers with a fanout of 3. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import PeerBust from '../../../ui/figures/PeerBust.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { FigureArrow, PeerBust, SlideFigure } from '@peerlab/ui/components'
 
 const peers = Array.from({ length: 60 }, (_, i) => ({ x: 220 + 50 * (i % 15), y: 72 + 46 * Math.floor(i / 15) }))
 const cases = [
@@ -17,19 +15,19 @@ const cases = [
   >
     <g v-for="({ title, angles, total, unit }, row) of cases" :key="title" :transform="`translate(0 ${264 * row})`">
       <text class="big-text" y="26" text-anchor="start">{{ title }}</text>
-      <PeerBust :x="50" :y="118" :scale="1.6" tone="b" name="attacker" />
+      <PeerBust :x="50" :y="118" :scale="1.6" tone="bad" name="attacker" />
       <FigureArrow :x1="70" :y1="118" :x2="220" :y2="118" :gap="16" kind="attack" />
       <g v-for="({ x, y }, i) of peers" :key="i" :transform="`translate(${x} ${y})`">
         <path
           v-for="angle of angles"
           :key="angle"
-          class="fill-b"
+          class="fill-bad"
           d="M10-1.5h14v-4l10 5.5-10 5.5v-4H10z"
           :transform="`rotate(${angle})`"
         />
         <circle class="idle" r="10" />
       </g>
-      <text class="huge-text fill-b" x="1070" y="140">{{ total }}</text>
+      <text class="huge-text fill-bad" x="1070" y="140">{{ total }}</text>
       <text x="1070" y="174">forged {{ unit }}</text>
     </g>
   </SlideFigure>

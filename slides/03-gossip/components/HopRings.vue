@@ -1,11 +1,10 @@
 <!-- The module's main picture. Each ring is a hop, each line is a first delivery, and each diamond is a duplicate. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { CornerLabel, FigureNode } from '@peerlab/ui/components'
+import { mark, polyline, toneName, type Point } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import CornerLabel from '../../../ui/figures/CornerLabel.vue'
-import { polyline, type Point } from '../../../ui/figures/figure-points.ts'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { mark } from '../../../ui/views/marks.ts'
+import { keyByToneName } from '../../../recording/tones.ts'
 import type { RingLayout } from './ring-layout.ts'
 
 const {
@@ -15,7 +14,7 @@ const {
   labels,
 } = defineProps<{
   layout: RingLayout
-  /** Each peer's state: `idle`, `a` if it was pushed the rumor, `c` if it fetched it, `d` if it published, or `dead`. */
+  /** Each peer's state: `idle`, `good` if it was pushed the rumor, `second` if it fetched it, `special` if it published, or `dead`. */
   tones: readonly Tone[]
   /** The number of duplicates that each peer has received. */
   duplicates?: readonly number[]
@@ -24,19 +23,19 @@ const {
 }>()
 
 const diamondsPerTurn = 10
-const corners = { dead: 'top-left', c: 'top-right', idle: 'bottom-left', b: 'bottom-right' } as const
+const corners = { dead: 'top-left', second: 'top-right', idle: 'bottom-left', bad: 'bottom-right' } as const
 
 const center = computed(() => ({ x: layout.width / 2, y: layout.height / 2 }))
 const pointOf = (peer: number): Point => ({ x: layout.x[peer]!, y: layout.y[peer]! })
-const peersOf = (tone: Tone): number[] => [...tones.keys()].filter((peer) => tones[peer] === tone)
-const pointsOf = (tone: Tone): Point[] => (tone === 'b' ? diamonds.value : peersOf(tone).map(pointOf))
+const peersOf = (tone: Tone): number[] => [...tones.keys()].filter((peer) => toneName(tones[peer]!) === tone)
+const pointsOf = (tone: Tone): Point[] => (tone === 'bad' ? diamonds.value : peersOf(tone).map(pointOf))
 
 const diamonds = computed(() =>
   duplicates.flatMap((count, peer) => {
     const { x, y } = pointOf(peer)
     // Lines run outward, so the diamonds go to the side.
     const side = Math.atan2(y - center.value.y, x - center.value.x) + Math.PI / 2
-    const distance = layout.radius * (tones[peer] === 'd' ? 2.5 : 1.65)
+    const distance = layout.radius * (toneName(tones[peer]!) === 'special' ? 2.5 : 1.65)
     return Array.from({ length: Math.min(count, diamondsPerTurn) }, (_, i) => {
       const angle = side + (2 * Math.PI * (i - (count - 1) / 2)) / diamondsPerTurn
       return { x: x + distance * Math.cos(angle), y: y + distance * Math.sin(angle) }
@@ -47,7 +46,7 @@ const diamonds = computed(() =>
 function marksOf(tone: Tone, scale: number): string {
   const r = scale * layout.radius
   return pointsOf(tone)
-    .map(({ x, y }) => (tone === 'c' ? `M${x - r} ${y - r}H${x + r}V${y + r}H${x - r}z` : mark(tone, x, y, r)))
+    .map(({ x, y }) => (tone === 'second' ? `M${x - r} ${y - r}H${x + r}V${y + r}H${x - r}z` : mark(tone, x, y, r)))
     .join('')
 }
 
@@ -73,20 +72,22 @@ function deliveriesTo(tone: Tone): string {
       v-bind="{ corner, tone }"
       :box="layout"
       :points="pointsOf(tone)"
-      :obstacles="tone === 'dead' ? pointsOf('a') : []"
-      :text="labels[tone]"
+      :obstacles="tone === 'dead' ? pointsOf('good') : []"
+      :text="keyByToneName(labels)[tone]"
     />
     <path class="link" :d="deliveriesTo('dead')" stroke-dasharray="3 5" />
-    <path class="way" :d="deliveriesTo('a')" />
-    <path class="names" :d="deliveriesTo('c')" />
+    <path class="way" :d="deliveriesTo('good')" />
+    <path class="names" :d="deliveriesTo('second')" />
     <path class="idle" :d="marksOf('idle', 0.85)" />
     <path class="dead" :d="marksOf('dead', 1.5)" />
-    <path class="fill-a" :d="marksOf('a', 1)" />
-    <path class="fill-c" :d="marksOf('c', 1)" />
-    <path class="fill-b" :d="marksOf('b', 0.55)" />
-    <g v-for="peer of peersOf('d')" :key="peer">
-      <FigureNode v-bind="pointOf(peer)" tone="d" :r="Math.max(8, 1.3 * layout.radius)" />
-      <text class="bold-text fill-d" v-bind="pointOf(peer)" dx="-26" dy="0.3em" text-anchor="end">{{ labels.d }}</text>
+    <path class="fill-good" :d="marksOf('good', 1)" />
+    <path class="fill-second" :d="marksOf('second', 1)" />
+    <path class="fill-bad" :d="marksOf('bad', 0.55)" />
+    <g v-for="peer of peersOf('special')" :key="peer">
+      <FigureNode v-bind="pointOf(peer)" tone="special" :r="Math.max(8, 1.3 * layout.radius)" />
+      <text class="bold-text fill-special" v-bind="pointOf(peer)" dx="-26" dy="0.3em" text-anchor="end">
+        {{ keyByToneName(labels).special }}
+      </text>
     </g>
     <text
       v-if="layout.rings.length > 0"

@@ -1,6 +1,6 @@
 <!-- The topology for the transfer exercise: five fully connected hubs, and many peers with a single link. -->
 <script setup lang="ts">
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureNode } from '@peerlab/ui/components'
 
 const center = { x: 300, y: 290 }
 const around = (count: number, turn: number, at: { x: number; y: number }, rx: number, ry: number) =>
@@ -45,7 +45,7 @@ const publisher = leaves[3]![5]!
       <circle class="idle" r="34" :cx="hub.x" :cy="hub.y" />
       <text :x="hub.x" :y="hub.y + 8" text-anchor="middle">hub</text>
     </template>
-    <FigureNode v-bind="publisher" tone="d" />
-    <text class="bold-text fill-d" :x="publisher.x" :y="publisher.y - 28" text-anchor="middle">publisher</text>
+    <FigureNode v-bind="publisher" tone="special" />
+    <text class="bold-text fill-special" :x="publisher.x" :y="publisher.y - 28" text-anchor="middle">publisher</text>
   </svg>
 </template>

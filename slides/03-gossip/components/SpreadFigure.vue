@@ -1,7 +1,7 @@
 <!-- The messages between a peer and its eight neighbors with flooding, push, or pull. -->
 <script setup lang="ts">
+import { FigureArrow } from '@peerlab/ui/components'
 import { computed } from 'vue'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
 
 const props = defineProps<{
   kind: 'flood' | 'push' | 'pull'
@@ -68,8 +68,8 @@ type Point = (typeof neighbors)[number]
     <template v-if="kind === 'pull'">
       <FigureArrow kind="question" :x1="center.x - 10" :y1="center.y - 10" :x2="queried.x - 10" :y2="queried.y - 10" />
       <FigureArrow :x1="queried.x + 10" :y1="queried.y + 10" :x2="center.x + 10" :y2="center.y + 10" />
-      <text class="bold-text fill-d" x="244" y="66">request</text>
-      <text class="bold-text fill-a" x="326" y="150">rumor</text>
+      <text class="bold-text fill-special" x="244" y="66">request</text>
+      <text class="bold-text fill-good" x="326" y="150">rumor</text>
     </template>
     <circle
       v-for="(peer, index) of neighbors"
@@ -88,7 +88,7 @@ type Point = (typeof neighbors)[number]
       />
       <FigureArrow :x1="sender.x" :y1="sender.y" :x2="center.x" :y2="center.y" />
       <text class="soft-text" :x="sender.x" :y="sender.y - 26" text-anchor="middle">sender</text>
-      <text class="bold-text fill-b" x="136" y="228" text-anchor="end">duplicate</text>
+      <text class="bold-text fill-bad" x="136" y="228" text-anchor="end">duplicate</text>
     </template>
   </svg>
 </template>

@@ -1,5 +1,5 @@
 /** Places a rumor's delivery tree on concentric rings, with one ring per hop. */
-import { spreadLabels } from '../../../ui/charts/chart.ts'
+import { spreadLabels } from '@peerlab/ui/charts'
 import type { Places } from '../../../ui/views/network/places.ts'
 
 export interface DeliveryTree {
@@ -29,7 +29,8 @@ export function layOutRings(
   const size = tree.parents.length
   const radius = Math.min(12, Math.max(6, height / 44), Math.max(1.5, 0.125 * Math.sqrt((width * height) / size)))
   const spacing = 2.8 * radius
-  const [x, y] = [new Float32Array(size).fill(width / 2), new Float32Array(size).fill(height / 2)]
+  const x = new Float32Array(size).fill(width / 2)
+  const y = new Float32Array(size).fill(height / 2)
   // Angles run clockwise from the left.
   const place = (peer: number, angle: number, { rx, ry }: RingLayout['rings'][number]): void => {
     x[peer] = width / 2 - rx * Math.cos(angle)
@@ -87,7 +88,8 @@ export function layOutSpreading(
     .filter((peer) => peer !== tree.publisher)
     .sort((a, b) => (angles.get(a) ?? fullTurn) - (angles.get(b) ?? fullTurn))
   return (isPlaced) => {
-    const [x, y] = [final.x.slice(), final.y.slice()]
+    const x = final.x.slice()
+    const y = final.y.slice()
     for (const [seat, peer] of seats.entries()) {
       if (angles.has(peer) && isPlaced(peer)) continue
       const angle = margin + ((fullTurn - 2 * margin) * (seat + 0.5)) / seats.length

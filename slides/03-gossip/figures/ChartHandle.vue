@@ -1,6 +1,6 @@
 <!-- Makes a chart's x axis a slider, with a handle under the chosen value. Coordinates are in `viewBox` units. -->
 <script setup lang="ts">
-import { useDrag } from '../../../ui/figures/live/use-drag.ts'
+import { useDrag } from '@peerlab/ui/figures'
 
 const { min, max, left, step } = defineProps<{
   label: string

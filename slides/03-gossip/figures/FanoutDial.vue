@@ -1,8 +1,7 @@
 <!-- The reader drags the fanout across a chart of misses and duplicates, and the delivery tree follows. -->
 <script setup lang="ts">
+import { FigureSlider, LiveFigure } from '@peerlab/ui/components'
 import { computed, ref } from 'vue'
-import FigureSlider from '../../../ui/figures/FigureSlider.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
 import HopRings from '../components/HopRings.vue'
 import { layOutRings } from '../components/ring-layout.ts'
 import ChartHandle from './ChartHandle.vue'
@@ -18,7 +17,9 @@ const runs = computed(() => fanouts.map((each) => runPush(seed.value, each, loss
 const run = computed(() => runs.value[fanout.value - 1]!)
 const isBest = computed(() => run.value === runs.value.find(({ deliveries }) => deliveries.missed === 0))
 const tones = computed(() =>
-  run.value.deliveries.times.map((time, node) => (node === run.value.publisher ? 'd' : time < Infinity ? 'a' : 'idle')),
+  run.value.deliveries.times.map((time, node) =>
+    node === run.value.publisher ? 'special' : time < Infinity ? 'good' : 'idle',
+  ),
 )
 const tree = computed(() => ({ publisher: run.value.publisher, parents: run.value.deliveries.parents }))
 const axisOf = (isNarrow: boolean): { x: number; y: number } => (isNarrow ? { x: 52, y: 450 } : { x: 440, y: 165 })
@@ -55,7 +56,7 @@ const description = computed(() =>
           :layout="isNarrow ? layOutRings(tree, 350, 350) : layOutRings(tree, 390, 390)"
           :tones
           :duplicates="run.deliveries.duplicates"
-          :labels="{ idle: 'missed', b: 'duplicates', d: 'publisher' }"
+          :labels="{ idle: 'missed', bad: 'duplicates', special: 'publisher' }"
         />
         <g :transform="`translate(${axisOf(isNarrow).x} ${axisOf(isNarrow).y})`">
           <rect class="area" :x="step * (fanout - 1.5)" y="-78" :width="step" height="190" rx="8" />
@@ -65,14 +66,14 @@ const description = computed(() =>
             :transform="`translate(${step * i})`"
             text-anchor="middle"
           >
-            <rect class="fill-a" x="-14" :y="0.9 * (missed - 60) - 1" width="28" :height="0.9 * (60 - missed)" />
+            <rect class="fill-good" x="-14" :y="0.9 * (missed - 60) - 1" width="28" :height="0.9 * (60 - missed)" />
             <text :y="0.9 * (missed - 60) - 6">{{ 60 - missed }}</text>
             <text v-if="Math.abs(fanouts[i]! - fanout) > 1" class="soft-text" y="121">{{ fanouts[i] }}</text>
-            <rect class="fill-b" x="-14" y="1" width="28" :height="duplicateCount / 5" />
+            <rect class="fill-bad" x="-14" y="1" width="28" :height="duplicateCount / 5" />
             <text :y="duplicateCount / 5 + 18">{{ duplicateCount }}</text>
           </g>
-          <text class="bold-text fill-a" x="-14" y="-83">nodes reached</text>
-          <text class="bold-text fill-b" x="-14" y="75">duplicates</text>
+          <text class="bold-text fill-good" x="-14" y="-83">nodes reached</text>
+          <text class="bold-text fill-bad" x="-14" y="75">duplicates</text>
         </g>
         <ChartHandle
           v-model="fanout"

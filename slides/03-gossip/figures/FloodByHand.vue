@@ -1,9 +1,8 @@
 <!-- The reader floods a message one node at a time, with or without deduplication. -->
 <script setup lang="ts">
+import { FigureChoice, LiveFigure } from '@peerlab/ui/components'
+import { useLive } from '@peerlab/ui/figures'
 import { computed, ref, watch } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import { ManualFlood } from './manual-flood.ts'
 import { nodes, publisher } from './small-network.ts'
 import SmallRings from './SmallRings.vue'
@@ -56,13 +55,13 @@ function startOver(): void {
       <SmallRings
         v-slot="{ node }"
         v-bind="layout"
-        :tones="model.senders.map((copies, i) => (i === publisher ? 'd' : copies.length > 0 ? 'a' : 'idle'))"
+        :tones="model.senders.map((copies, i) => (i === publisher ? 'special' : copies.length > 0 ? 'good' : 'idle'))"
         :parents="model.senders.map(([first]) => first)"
         :duplicates="model.duplicates"
         :packets="model.packets"
         :tallies="[
-          { label: 'Useful copies', tone: 'a', count: model.reached },
-          { label: 'Duplicates', tone: 'b', count: model.duplicates.reduce((sum, count) => sum + count) },
+          { label: 'Useful copies', tone: 'good', count: model.reached },
+          { label: 'Duplicates', tone: 'bad', count: model.duplicates.reduce((sum, count) => sum + count) },
         ]"
         :action-of="(i) => (model.canForward(i) ? `Forward from node ${i}` : `Node ${i} has nothing to forward`)"
         @press="press"
@@ -72,7 +71,7 @@ function startOver(): void {
           :transform="node === publisher ? 'translate(0 -24)' : undefined"
           d="M-15 -12v24h30v-24zl15 13l15 -13"
           fill="var(--panel)"
-          stroke="var(--tone-a)"
+          stroke="var(--tone-good)"
           stroke-width="2.5"
           stroke-linejoin="round"
         />

@@ -1,11 +1,8 @@
 <!-- The reader mines at either end of a slow network, and the block tree grows below it. -->
 <script setup lang="ts">
+import { FigureChoice, LiveFigure, TapTarget } from '@peerlab/ui/components'
+import { polyline, useLive, type Point } from '@peerlab/ui/figures'
 import { computed, shallowRef, watch } from 'vue'
-import { polyline, type Point } from '../../../ui/figures/figure-points.ts'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import { ana, ben, line, MiningRace, type MinedBlock, type Relay } from './mining-race.ts'
 
 const relays: [Relay, string][] = [
@@ -21,7 +18,7 @@ const openingHeight = model.value.tipOf(ana).height
 const slowestMs = model.value.crossingMs
 const blockStep = 58
 const nameOf = (miner: number): string => (miner === ana ? 'Ana' : 'Ben')
-const fillOf = (miner: number): string => (miner === ana ? 'fill-a' : 'fill-c')
+const fillOf = (miner: number): string => (miner === ana ? 'fill-good' : 'fill-second')
 const labelOf = ({ miner, height }: MinedBlock): string => `${nameOf(miner)[0]}${height}`
 const xOf = (width: number, node: number): number => 50 + (node * (width - 100)) / ben
 
@@ -38,9 +35,11 @@ const transfers = computed(() =>
 )
 const transferSize = computed(() => (relay.value.relay === 'block' ? Math.sqrt(relay.value.blockSize) / 36 : 6))
 const status = computed(() => {
-  const [ours, theirs] = [model.value.tipOf(ana), model.value.tipOf(ben)]
+  const ours = model.value.tipOf(ana)
+  const theirs = model.value.tipOf(ben)
   if (ours.height !== theirs.height) {
-    const [behind, news] = ours.height < theirs.height ? [ana, theirs] : [ben, ours]
+    const behind = ours.height < theirs.height ? ana : ben
+    const news = ours.height < theirs.height ? theirs : ours
     return `${nameOf(behind)} lacks ${labelOf(news)}, and is still mining on ${labelOf(model.value.tipOf(behind))}.`
   }
   if (ours !== theirs) return 'A fork. Each node keeps the block that it saw first, until one branch gets longer.'
@@ -109,7 +108,14 @@ function startOver(): void {
           Window for a fork: {{ (model.crossingMs / 1000).toFixed(1) }} s per block
         </text>
         <rect class="area" x="14" y="166" :width="width - 28" height="12" rx="4" />
-        <rect class="fill-b" x="14" y="166" :width="((width - 28) * model.crossingMs) / slowestMs" height="12" rx="4" />
+        <rect
+          class="fill-bad"
+          x="14"
+          y="166"
+          :width="((width - 28) * model.crossingMs) / slowestMs"
+          height="12"
+          rx="4"
+        />
         <path :d="`M0 192H${width}`" stroke="var(--hairline)" />
         <text class="bold-text" x="14" y="215" text-anchor="start">The chain</text>
         <path
@@ -124,7 +130,7 @@ function startOver(): void {
           :transform="`translate(${placeOf(width, block).x} ${placeOf(width, block).y})`"
         >
           <rect
-            :class="model.stale.includes(block) ? 'fill-b' : fillOf(block.miner)"
+            :class="model.stale.includes(block) ? 'fill-bad' : fillOf(block.miner)"
             x="-19"
             y="-17"
             width="38"
@@ -132,7 +138,7 @@ function startOver(): void {
             rx="4"
           />
           <text class="inverse-text" y="5">{{ labelOf(block) }}</text>
-          <text v-if="model.stale.includes(block)" class="bold-text fill-b" :y="block.miner === ana ? -23 : 34">
+          <text v-if="model.stale.includes(block)" class="bold-text fill-bad" :y="block.miner === ana ? -23 : 34">
             stale
           </text>
         </g>

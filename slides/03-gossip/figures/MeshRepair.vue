@@ -1,10 +1,9 @@
 <!-- The reader silences nodes in a GossipSub mesh, and runs the heartbeats that repair the damage. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { FigureChoice, LiveFigure } from '@peerlab/ui/components'
+import { useLive } from '@peerlab/ui/figures'
 import { computed, reactive, ref, watch } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import { ManualMesh } from './manual-mesh.ts'
 import { nodes, publisher } from './small-network.ts'
 import SmallRings from './SmallRings.vue'
@@ -17,10 +16,10 @@ watch(floodPublish, publish, { flush: 'sync' })
 
 const tones = computed(() =>
   nodes.map((node): Tone => {
-    if (node === publisher) return 'd'
+    if (node === publisher) return 'special'
     if (silent.has(node)) return 'dead'
     if (model.value.deliveries.times[node] === Infinity) return 'idle'
-    return model.value.requesters.has(node) ? 'c' : 'a'
+    return model.value.requesters.has(node) ? 'second' : 'good'
   }),
 )
 const count = (tone: Tone): number => tones.value.filter((each) => each === tone).length
@@ -36,7 +35,7 @@ const status = computed(() => {
   if (packets.value.length > 0) return 'The message is on its way.'
   if (count('idle') > 0)
     return `Stranded: ${count('idle')}. A heartbeat can help if a dotted link leads to a node with the message.`
-  if (count('c') > 0) return 'Rescued. It took a heartbeat and three trips across a link, but everyone has it.'
+  if (count('second') > 0) return 'Rescued. It took a heartbeat and three trips across a link, but everyone has it.'
   return 'The mesh, drawn with wide links, reached everyone. Tap a node to make it swallow messages.'
 })
 
@@ -56,7 +55,12 @@ playOnClicks([() => press(1), (mesh) => mesh.heartbeat()], restore)
 </script>
 
 <template>
-  <LiveFigure goal="Strand a node, then rescue it with a heartbeat" :status :is-done="count('c') > 0" @reset="restore">
+  <LiveFigure
+    goal="Strand a node, then rescue it with a heartbeat"
+    :status
+    :is-done="count('second') > 0"
+    @reset="restore"
+  >
     <template #default="layout">
       <SmallRings
         v-bind="layout"
@@ -66,8 +70,8 @@ playOnClicks([() => press(1), (mesh) => mesh.heartbeat()], restore)
         :parents="[...model.deliveries.parents]"
         :duplicates="[]"
         :tallies="[
-          { label: 'Pushed', tone: 'a', count: count('a') },
-          { label: 'Fetched with IWANT', tone: 'c', count: count('c') },
+          { label: 'Pushed', tone: 'good', count: count('good') },
+          { label: 'Fetched with IWANT', tone: 'second', count: count('second') },
           { label: 'Still waiting', tone: 'idle', count: count('idle') },
         ]"
         :action-of="

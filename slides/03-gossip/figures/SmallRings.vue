@@ -1,12 +1,19 @@
 <!-- Draws the small network on the deck's hop rings, with a button for each node and tallies next to it. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { FigureNode, TapTarget } from '@peerlab/ui/components'
+import {
+  between,
+  facts,
+  grid,
+  linkedTo,
+  listOf,
+  polyline,
+  ring,
+  toneName,
+  type MovingPacket,
+} from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import { between, grid, polyline, ring } from '../../../ui/figures/figure-points.ts'
-import type { MovingPacket } from '../../../ui/figures/live/live-network.ts'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { facts, linkedTo, listOf } from '../../../ui/figures/describe.ts'
 import HopRings from '../components/HopRings.vue'
 import { links } from './small-network.ts'
 
@@ -56,8 +63,8 @@ function transformOf({ from, to, progress }: MovingPacket): string {
 const stateOf = (node: number): string =>
   facts(
     tones[node] === 'idle' && 'lacks the message',
-    tones[node] === 'a' && `got it from node ${parents[node]}`,
-    tones[node] === 'c' && `fetched it from node ${parents[node]}`,
+    toneName(tones[node]!) === 'good' && `got it from node ${parents[node]}`,
+    toneName(tones[node]!) === 'second' && `fetched it from node ${parents[node]}`,
     Boolean(duplicates[node]) && `duplicates: ${duplicates[node]}`,
     mesh.length > 0 && `mesh peers: ${listOf(linkedTo(node, mesh))}`,
     `neighbors: ${listOf(linkedTo(node, links))}`,
@@ -71,11 +78,11 @@ const stateOf = (node: number): string =>
     role="group"
     aria-label="A publisher and 15 nodes"
   >
-    <path :d="pathOf(mesh)" stroke="var(--tone-a)" stroke-width="11" opacity="0.2" />
+    <path :d="pathOf(mesh)" stroke="var(--tone-good)" stroke-width="11" opacity="0.2" />
     <path class="link" :d="pathOf(links)" :stroke-dasharray="mesh.length > 0 ? '2 5' : undefined" />
     <HopRings :layout :tones :duplicates :labels="{}" />
     <g :transform="`translate(${size / 2} ${size / 2})`">
-      <rect class="fill-d" x="-49" y="-21" width="98" height="42" rx="21" />
+      <rect class="fill-special" x="-49" y="-21" width="98" height="42" rx="21" />
       <text class="inverse-text" y="5" text-anchor="middle">publisher</text>
     </g>
     <TapTarget
@@ -92,13 +99,13 @@ const stateOf = (node: number): string =>
     <g v-for="(packet, i) of packets" :key="packet.id" :transform="transformOf(packet)" pointer-events="none">
       <path
         v-if="'payload' in packet.message"
-        class="fill-a"
+        class="fill-good"
         d="M-10 -7v14h20v-14zl10 8l10 -8"
         stroke="var(--panel)"
         stroke-width="1.5"
       />
-      <circle v-else-if="i % 3 > 0" class="fill-c" r="6" />
-      <text v-else class="bold-text halo-text fill-c" y="5" text-anchor="middle">
+      <circle v-else-if="i % 3 > 0" class="fill-second" r="6" />
+      <text v-else class="bold-text halo-text fill-second" y="5" text-anchor="middle">
         {{ packet.message.type.toUpperCase() }}
       </text>
     </g>

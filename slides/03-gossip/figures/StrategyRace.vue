@@ -1,19 +1,17 @@
 <!-- Push, pull, and push-pull on one chart. The reader drags through the rounds. -->
 <script setup lang="ts">
+import { FigureNode, LiveFigure } from '@peerlab/ui/components'
+import { colorOf, polyline, ring, type Point } from '@peerlab/ui/figures'
 import { computed, ref } from 'vue'
-import { polyline, ring, type Point } from '../../../ui/figures/figure-points.ts'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
 import ChartHandle from './ChartHandle.vue'
 import { maxRounds, roundMs, runRounds } from './gossip-runs.ts'
 
 const rounds = Array.from({ length: maxRounds + 1 }, (_, i) => i)
 const racers = (
   [
-    ['push', 'a'],
-    ['pull', 'c'],
-    ['push-pull', 'd'],
+    ['push', 'good'],
+    ['pull', 'second'],
+    ['push-pull', 'special'],
   ] as const
 ).map(([name, tone]) => {
   const { times, parents } = runRounds(name).deliveries
@@ -91,7 +89,7 @@ const description = computed(() =>
           <g :transform="`translate(${(width * (i + 0.5)) / 3} 18)`" text-anchor="middle">
             <text class="bold-text" :class="`fill-${tone}`">{{ name }}</text>
             <text v-if="round >= lastRound" class="bold-text" y="20">{{ lastRound }} rounds</text>
-            <text v-else y="20" :class="{ 'bold-text fill-b': counts[round]! >= nearlyAll }">
+            <text v-else y="20" :class="{ 'bold-text fill-bad': counts[round]! >= nearlyAll }">
               {{ 100 - counts[round]! }} waiting
             </text>
             <g :transform="`translate(0 28) scale(${isNarrow ? 1 : 1.5}) translate(0 54)`">
@@ -108,7 +106,7 @@ const description = computed(() =>
                   :cy="seatOf(rank).y"
                   r="4"
                   fill="none"
-                  stroke="var(--tone-b)"
+                  stroke="var(--tone-bad)"
                   stroke-width="2"
                 />
                 <circle

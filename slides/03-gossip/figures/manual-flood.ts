@@ -1,7 +1,7 @@
 /** A flood in which each node holds the message until the reader tells it to forward. */
 import type { Address } from '@peerlab/engine'
 import { Flooding, type Rumor } from '@peerlab/engine/protocols'
-import { LiveNetwork } from '../../../ui/figures/live/live-network.ts'
+import { LiveNetwork } from '@peerlab/ui/figures'
 import { nodes, publisher, smallNetwork } from './small-network.ts'
 
 const rumor: Rumor = { type: 'rumor', id: 'news', payload: null, ttl: 255 }

@@ -1,7 +1,7 @@
 /** One GossipSub message on the small network, with a mesh degree of 2 and heartbeats that run on command. */
 import { type Address, drop, pass } from '@peerlab/engine'
 import { defaultTopic, GossipSub, type GossipSubOptions, type PublishTo } from '@peerlab/engine/protocols'
-import { LiveNetwork } from '../../../ui/figures/live/live-network.ts'
+import { LiveNetwork } from '@peerlab/ui/figures'
 import { Deliveries } from './deliveries.ts'
 import { links, nodes, publisher, smallNetwork } from './small-network.ts'
 

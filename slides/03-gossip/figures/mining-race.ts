@@ -1,10 +1,11 @@
 /** Two miners at the ends of a line of relays. They find a block whenever the reader says so. */
 import { constantLatency, topologyFromEdges } from '@peerlab/engine'
 import { BlockPropagation, type BlockHeader, type BlockPropagationSettings } from '@peerlab/engine/protocols'
-import { LiveNetwork } from '../../../ui/figures/live/live-network.ts'
+import { LiveNetwork } from '@peerlab/ui/figures'
 
 export const line = [0, 1, 2, 3]
-export const [ana, ben] = [0, 3]
+export const ana = 0
+export const ben = 3
 
 export type Relay = Pick<BlockPropagationSettings, 'relay' | 'blockSize'>
 export type MinedBlock = BlockHeader & { readonly id: string }

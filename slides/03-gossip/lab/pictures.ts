@@ -1,8 +1,7 @@
 import { deriveWords, findScenario } from '@peerlab/engine'
 import { act, inject, plural } from '@peerlab/engine/judging'
-import { between, exactly } from '../../../ui/pictures/goals.ts'
-import type { LabPictures, PictureColumn, Scene } from '../../../ui/pictures/lab-picture.ts'
-import type { BeatRun } from '../../../ui/player/beat-runs.ts'
+import { between, exactly, type LabPictures, type PictureColumn, type Scene } from '@peerlab/ui/pictures'
+import type { BeatRun } from '@peerlab/ui/player'
 import { spreadOf, type Spread } from '../views/spread.ts'
 
 const seed = 1
@@ -42,17 +41,18 @@ const invalidCopies = (run: BeatRun): number => rumorPackets(run).filter(({ sent
 
 function describeSpread(run: BeatRun): string {
   const missed = size - reached(run)
-  if (missed === size - 1) return `Only [the publisher](d) has the rumor, and [${missed} nodes never deliver it](b).`
+  if (missed === size - 1)
+    return `Only [the publisher](special) has the rumor, and [${missed} nodes never deliver it](bad).`
   if (missed === 0)
-    return `The rumor [reaches all ${size}](a), at a cost of [${plural(duplicates(run), 'duplicate')}](b).`
+    return `The rumor [reaches all ${size}](good), at a cost of [${plural(duplicates(run), 'duplicate')}](bad).`
   return `The rumor [stops at hop {hops}](reached), so it misses ${plural(missed, 'node')}.`
 }
 
 function describeRepair(run: BeatRun): string {
   const found = repaired(run)
-  const push = `Your [push reaches ${reached(run) - found}](a) of ${size} nodes`
+  const push = `Your [push reaches ${reached(run) - found}](good) of ${size} nodes`
   if (found === 0) return `${push}, and [repair finds no more](reached).`
-  return `${push}, and [repair finds ${reached(run) === size ? `the last ${found}` : `${found} more`}](c).`
+  return `${push}, and [repair finds ${reached(run) === size ? `the last ${found}` : `${found} more`}](second).`
 }
 
 const reachedColumn: PictureColumn = { value: 'reached', max: size }
@@ -66,7 +66,7 @@ const lossy: Partial<Scene> = {
   settings: 'Fanout 2, 10% loss',
   viewProps: { hidesDuplicates: true, minRings: 6 },
   caption: describeRepair,
-  columns: reachedAnd({ value: 'repaired', label: 'found by repair', tone: 'c' }),
+  columns: reachedAnd({ value: 'repaired', label: 'found by repair', tone: 'second' }),
 }
 
 export const pictures: LabPictures = {
@@ -92,7 +92,7 @@ export const pictures: LabPictures = {
       lastPacket: between(1, quietAfterMs),
     },
     caption: describeSpread,
-    columns: reachedAnd({ value: 'duplicates', tone: 'b' }),
+    columns: reachedAnd({ value: 'duplicates', tone: 'bad' }),
     tasks: {
       deliver: {
         parameters: { ttl: 1 },
@@ -147,15 +147,15 @@ export const pictures: LabPictures = {
         ...lossy,
         caption: (run) =>
           lastPacket(run) > quietAfterMs
-            ? 'After almost a minute, the nodes are [still sending](b).'
+            ? 'After almost a minute, the nodes are [still sending](bad).'
             : 'The rumor [reaches {reached}](reached), and the network is [quiet after {lastPacket}](lastPacket).',
         columns: reachedAnd({ value: 'lastPacket', label: 'last packet', unit: 'ms', max: 60_000 }),
       },
       cost: {
         parameters: { repairRounds: 6 },
         caption: (run) =>
-          `The rumor [reaches {reached}](reached), with [${plural(run.metric('messages'), 'packet')}](d) in all.`,
-        columns: reachedAnd({ value: 'messages', label: 'packets', tone: 'd' }),
+          `The rumor [reaches {reached}](reached), with [${plural(run.metric('messages'), 'packet')}](special) in all.`,
+        columns: reachedAnd({ value: 'messages', label: 'packets', tone: 'special' }),
       },
     },
     results: {

@@ -1,11 +1,9 @@
 <!-- The share of informed peers over time, with a line for each beat so far and a band for a partition. -->
 <script setup lang="ts">
+import type { Mark, Point, Series } from '@peerlab/ui/charts'
+import { XYChart } from '@peerlab/ui/components'
+import { useBeatRuns, valueOf, type BeatRun, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import type { Mark, Point, Series } from '../../../ui/charts/chart.ts'
-import XYChart from '../../../ui/charts/XYChart.vue'
-import { useBeatRuns, type BeatRun } from '../../../ui/player/beat-runs.ts'
-import { valueOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 
 const { player, goal } = defineProps<{
   player: Player
@@ -30,7 +28,7 @@ const partition = computed(() => {
 
 const lines = computed(() =>
   runs.value.map((run, i, all) => {
-    const tone = i === all.length - 1 ? 'a' : 'idle'
+    const tone = i === all.length - 1 ? 'good' : 'idle'
     // A map keeps only the last sample of each round.
     const points: Point[] = [...new Map(run.series('coverage').map(([time, share]) => [toAxis(time, run), share]))]
     const marks = repairMarks(run)
@@ -92,7 +90,7 @@ function repairMarks(run: BeatRun): Mark[] {
   padding: 16px 8px 8px;
 }
 .partition {
-  fill: var(--tone-b);
+  fill: var(--tone-bad);
   font-weight: 700;
 }
 </style>

@@ -1,11 +1,9 @@
 <!-- The latest rumor's path between phones. The center of a star is a cell tower, and a crashed node is under water. -->
 <script setup lang="ts">
+import { FigureCallout, ViewArea } from '@peerlab/ui/components'
+import { calloutTo, polyline, ring } from '@peerlab/ui/figures'
+import { useStates, valueOf, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { calloutTo, polyline, ring } from '../../../ui/figures/figure-points.ts'
-import FigureCallout from '../../../ui/figures/FigureCallout.vue'
-import { useStates, valueOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import { layOutRings } from '../components/ring-layout.ts'
 import { hasRumor, publicationsOf, spreadOf } from './spread.ts'
 
@@ -46,7 +44,7 @@ function layout(width: number, height: number) {
   )
   const flooded = nodes.filter(({ tone, isTower }) => tone === 'dead' && !isTower)
   const [callout] = calloutTo(flooded, { x: width, y: 22 })
-  return { isStar, nodes, lines: lines.join(''), callout, sender: nodes.find(({ tone }) => tone === 'd') }
+  return { isStar, nodes, lines: lines.join(''), callout, sender: nodes.find(({ tone }) => tone === 'special') }
 }
 </script>
 
@@ -57,7 +55,7 @@ function layout(width: number, height: number) {
     :layout="layout"
   >
     <template v-if="plan">
-      <path :d="plan.lines" stroke="var(--tone-a)" stroke-width="2" />
+      <path :d="plan.lines" stroke="var(--tone-good)" stroke-width="2" />
       <FigureCallout v-if="plan.callout" v-bind="plan.callout" tone="dead" anchor="end">under water</FigureCallout>
       <g v-for="({ x, y, tone, isTower }, i) of plan.nodes" :key="i" :transform="`translate(${x} ${y})`">
         <path v-if="isTower" :d="tower" fill="none" stroke="var(--ink)" stroke-width="4" stroke-linejoin="round" />
@@ -67,7 +65,7 @@ function layout(width: number, height: number) {
         </template>
         <path
           v-if="tone === 'dead'"
-          class="fill-c"
+          class="fill-second"
           fill-opacity="0.45"
           :d="water"
           :transform="`scale(${isTower ? 3.6 : 1})`"
@@ -75,7 +73,7 @@ function layout(width: number, height: number) {
       </g>
       <text
         v-if="plan.sender"
-        class="of-d bold-text halo-text"
+        class="of-special bold-text halo-text"
         :x="Math.max(84, plan.sender.x + (plan.isStar ? 50 : -14))"
         :y="plan.sender.y + (plan.isStar ? -20 : 8)"
         text-anchor="end"

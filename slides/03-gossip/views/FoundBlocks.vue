@@ -1,11 +1,9 @@
 <!-- Shows the settled blocks by region. Stale blocks come first, crossed out in orange, and the rest are pale. -->
 <script setup lang="ts">
 import type { FoundBlocks } from '@peerlab/engine/scenarios'
+import { shelfOf, useSize } from '@peerlab/ui/figures'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import { shelfOf } from '../../../ui/views/shelf.ts'
-import { useSize } from '../../../ui/page/use-size.ts'
 
 const { player } = defineProps<{ player: Player; active: boolean }>()
 defineEmits<{ why: [node: number, byKeyboard: boolean] }>()
@@ -49,7 +47,7 @@ const label = computed(() => `Blocks by region. ${shown.value[0]!.text}; ${shown
       <g v-for="{ id, side, top, blocks, text } of shown" :key="id">
         <text :x="margin" :y="top">{{ text }}</text>
         <g v-for="({ isStale, x, y }, i) of blocks" :key="i" :transform="`translate(${x} ${y})`">
-          <rect :class="isStale ? 'attack' : 'fill-a'" :opacity="isStale ? 1 : 0.3" :width="side" :height="side" />
+          <rect :class="isStale ? 'attack' : 'fill-good'" :opacity="isStale ? 1 : 0.3" :width="side" :height="side" />
           <path v-if="isStale" class="attack" :d="`M0 0L${side} ${side}M${side} 0L0 ${side}`" />
         </g>
       </g>

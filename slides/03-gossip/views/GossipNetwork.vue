@@ -1,7 +1,7 @@
 <!-- The network view for gossip, which sorts the peers of a large random network by when the rumor reaches them. -->
 <script setup lang="ts">
-import DemoNetwork from '../../../ui/views/network/DemoNetwork.vue'
-import type { Player } from '../../../ui/player/use-player.ts'
+import { DemoNetwork } from '@peerlab/ui/components'
+import type { Player } from '@peerlab/ui/player'
 import { isTangled, placeByArrival } from './arrival-order.ts'
 
 defineProps<{ player: Player; active: boolean }>()

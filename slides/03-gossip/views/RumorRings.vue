@@ -1,12 +1,10 @@
 <!-- The latest rumor as rings of hops. The network view on top adds packets, name tags, and clicks. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { DemoNetwork } from '@peerlab/ui/components'
+import { formatCount, useSize } from '@peerlab/ui/figures'
+import { parameterOf, useStates, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
-import { formatCount } from '../../../ui/figures/format-count.ts'
-import { useSize } from '../../../ui/page/use-size.ts'
-import { parameterOf, useStates } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import DemoNetwork from '../../../ui/views/network/DemoNetwork.vue'
 import HopRings from '../components/HopRings.vue'
 import { layOutSpreading } from '../components/ring-layout.ts'
 import { placeByArrival } from './arrival-order.ts'
@@ -62,7 +60,8 @@ const lastCopy = computed(() => {
   if (time === undefined || others.length > 0 || time !== arrival.at(-1) || time > player.readout.value)
     return undefined
   const { x, y, radius } = layout.value
-  const [sender, receiver] = [from.at(-1)!, to.at(-1)!]
+  const sender = from.at(-1)!
+  const receiver = to.at(-1)!
   const bend = { x: (x[sender]! + x[receiver]!) / 2, y: y[receiver]! + 130 }
   return `M${x[sender]} ${y[sender]! + radius}Q${bend.x} ${bend.y} ${x[receiver]} ${y[receiver]! + 2.5 * radius}`
 })
@@ -72,8 +71,8 @@ const picture = computed(() => {
   const { fetched, duplicates: arrivals } = spread.value
   const tones = states.value.map(({ tone }, peer): Tone => {
     // Here, a diamond is always a duplicate, so a peer without mesh links looks like any other that's waiting.
-    if (tone === 'b') return 'idle'
-    return tone === 'a' && fetched.has(peer) ? 'c' : tone
+    if (tone === 'bad') return 'idle'
+    return tone === 'good' && fetched.has(peer) ? 'second' : tone
   })
   const duplicates = hidesDuplicates
     ? []
@@ -82,14 +81,14 @@ const picture = computed(() => {
   const labels = {
     idle: `${count('idle')} ${box.value.width < 600 ? 'waiting' : 'unreached'}`,
     dead: `${count('dead')} crashed`,
-    b: lastCopy.value
+    bad: lastCopy.value
       ? ''
       : formatCount(
           duplicates.reduce((sum, each) => sum + each, 0),
           'duplicate',
         ),
-    c: `${count('c')} fetched it`,
-    d: box.value.width < 500 ? '' : 'publisher',
+    second: `${count('second')} fetched it`,
+    special: box.value.width < 500 ? '' : 'publisher',
     // On a small ring, this label would cover the publisher or its name.
     ring:
       (layout.value.rings.at(-1)?.rx ?? 0) < (box.value.width < 500 ? 80 : 200)
@@ -110,7 +109,7 @@ const picture = computed(() => {
       <HopRings v-if="picture" class="view-figure" v-bind="picture" aria-hidden="true">
         <g v-if="lastCopy" text-anchor="middle">
           <path class="attack" :d="lastCopy" stroke-dasharray="4 8" />
-          <text class="bold-text halo-text fill-b" :y="box.height / 2 + 108">
+          <text class="bold-text halo-text fill-bad" :y="box.height / 2 + 108">
             <tspan :x="0.6 * box.width">a duplicate isn’t forwarded,</tspan>
             <tspan :x="0.6 * box.width" dy="1.2em">so the rumor ends</tspan>
           </text>

@@ -1,7 +1,7 @@
+import { shelfOf } from '@peerlab/ui/figures'
 import type { RecordingData } from '../../../recording/recording.ts'
 import { linkOpacity } from '../../../ui/views/network/link-opacity.ts'
 import { footer, margin, maxDots, placesIn, type Places } from '../../../ui/views/network/places.ts'
-import { shelfOf } from '../../../ui/views/shelf.ts'
 
 /** Returns true if a network has too many links to draw, so that its layout would tell the viewer nothing. */
 export function isTangled(data: RecordingData, width: number, height: number): boolean {
@@ -21,7 +21,8 @@ export function placeByArrival(data: RecordingData, width: number, height: numbe
     dx: (i % columns) - (columns - 1) / 2,
     dy: Math.floor(i / columns) - (rows - 1) / 2,
   })).sort((a, b) => Math.hypot(a.dx, a.dy) - Math.hypot(b.dx, b.dy))
-  const [x, y] = [new Float32Array(size), new Float32Array(size)]
+  const x = new Float32Array(size)
+  const y = new Float32Array(size)
   // Changes are in time order, and a set keeps each node's first position. Peers that never change come last.
   for (const [rank, node] of [...new Set([...changes.node, ...x.keys()])].entries()) {
     x[node] = width / 2 + cells[rank]!.dx * cell

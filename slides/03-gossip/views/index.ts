@@ -1,5 +1,4 @@
-import { sketchView } from '../../../ui/views/sketch/sketch-view.ts'
-import { network, world, type View, type Views } from '../../../ui/views/view.ts'
+import { network, sketchView, world, type View, type Views } from '@peerlab/ui/components'
 import CoverageCurves from './CoverageCurves.vue'
 import FloodedPhones from './FloodedPhones.vue'
 import FoundBlocks from './FoundBlocks.vue'

@@ -1,8 +1,6 @@
 /** A close-up of one block on its way to a distant miner, which is about to find a block of its own. */
 import type { Tone } from '@peerlab/engine'
-import type { BeatRun } from '../../../ui/player/beat-runs.ts'
-import { packetsOf } from '../../../ui/views/sketch/run-events.ts'
-import { point, type Sketch } from '../../../ui/views/sketch/sketch.ts'
+import { packetsOf, point, type BeatRun, type Sketch } from '@peerlab/ui/player'
 import type { FoundBlocks } from '@peerlab/engine/scenarios'
 
 /** Follows the first block after `at` ms, for `spanMs`, with one timeline per run. */
@@ -13,7 +11,8 @@ export function drawBlock(
 ): void {
   const x = (time: number): number => 190 + (960 * (time - at)) / spanMs
   for (const [row, run] of runs.entries()) {
-    const [top, bottom] = [270 * row + 70, 270 * row + 196]
+    const top = 270 * row + 70
+    const bottom = 270 * row + 196
     const [first, next] = (run.recording.data.history as FoundBlocks).filter(({ time }) => time >= at)
     if (!first || !next) continue
     const arrival = deliveryTime(run, first.time, next.time)
@@ -31,23 +30,23 @@ export function drawBlock(
       sketch.box(x(at), y - 1, 960, 2, 'idle', 0.6)
     }
     if (run.time < first.time || arrival === undefined) continue
-    drawSquare(first.time, top, 'A', 'a')
+    drawSquare(first.time, top, 'A', 'good')
     const trip = [point(x(first.time) + 24, top), point(x(arrival), bottom - 40)] as const
-    sketch.packet({ sent: first.time, arrival, isLost: false }, run.time, trip, 'a', 0)
-    sketch.box(x(first.time), bottom - 20, x(Math.min(arrival, run.time)) - x(first.time), 40, 'b', 0.16)
-    sketch.label(x(first.time), bottom + 42, 'hasn’t seen A', { tone: 'b', anchor: 'start' })
+    sketch.packet({ sent: first.time, arrival, isLost: false }, run.time, trip, 'good', 0)
+    sketch.box(x(first.time), bottom - 20, x(Math.min(arrival, run.time)) - x(first.time), 40, 'bad', 0.16)
+    sketch.label(x(first.time), bottom + 42, 'hasn’t seen A', { tone: 'bad', anchor: 'start' })
     if (run.time >= arrival) {
       sketch.path(`M${x(arrival)} ${bottom - 40}v60`, 'way')
       sketch.label(x(arrival) + 12, bottom - 56, `A arrives after ${((arrival - first.time) / 1000).toFixed(1)} s`, {
-        tone: 'a',
+        tone: 'good',
         anchor: 'start',
       })
     }
     if (run.time < next.time) continue
-    const tone = next.fate === 'lost' ? 'b' : 'c'
+    const tone = next.fate === 'lost' ? 'bad' : 'second'
     const relation = arrival < next.time ? 'mines B on top of A' : 'mines B as a rival to A'
     drawSquare(next.time, bottom, 'B', tone)
-    sketch.label(x(next.time), bottom + 44, `${relation}: ${tone === 'b' ? 'B goes stale' : 'B counts'}`, {
+    sketch.label(x(next.time), bottom + 44, `${relation}: ${tone === 'bad' ? 'B goes stale' : 'B counts'}`, {
       tone,
       font: 'big',
     })

@@ -1,9 +1,7 @@
 /** A close-up of one peer that forwards the rumor: the neighbors that it picks, and what becomes of each copy. */
 import type { Tone } from '@peerlab/engine'
-import { between, polyline } from '../../../ui/figures/figure-points.ts'
-import type { BeatRun } from '../../../ui/player/beat-runs.ts'
-import { packetsOf, statesOf, type Packet } from '../../../ui/views/sketch/run-events.ts'
-import { point, type Sketch } from '../../../ui/views/sketch/sketch.ts'
+import { between, polyline } from '@peerlab/ui/figures'
+import { packetsOf, point, statesOf, type BeatRun, type Packet, type Sketch } from '@peerlab/ui/player'
 
 export function drawForward(sketch: Sketch, runs: readonly BeatRun[], { peer }: { peer: number }): void {
   for (const [panel, run] of runs.entries()) {
@@ -18,14 +16,14 @@ export function drawForward(sketch: Sketch, runs: readonly BeatRun[], { peer }: 
       font: 'big',
       anchor: 'start',
     })
-    sketch.node(sender, 'a', 26)
+    sketch.node(sender, 'good', 26)
     for (const [i, neighbor] of neighbors.entries()) {
       const place = point(left + 270, 54 + (472 * (i + 0.5)) / neighbors.length)
       const copy = copies.find(({ to }) => to === neighbor)
       const { tone } = before[neighbor]!
       const hasArrived = copy !== undefined && copy.arrival <= run.time
       const [text, outcome] = outcomeOf(copy)
-      sketch.node(place, tone === 'd' || (hasArrived && !copy.isLost) ? 'a' : tone)
+      sketch.node(place, tone === 'special' || (hasArrived && !copy.isLost) ? 'good' : tone)
       if (copy && run.time > copy.sent) sketch.packet(copy, run.time, [sender, place], outcome)
       else sketch.path(polyline([sender, between(sender, place, 0.93)]), 'link')
       if (hasArrived || (!copy && run.time > (copies[0]?.sent ?? Infinity)))
@@ -36,6 +34,6 @@ export function drawForward(sketch: Sketch, runs: readonly BeatRun[], { peer }: 
 
 function outcomeOf(copy: Packet | undefined): [string, Tone] {
   if (copy === undefined) return ['not picked', 'idle']
-  if (copy.isLost) return ['crashed: copy lost', 'b']
-  return copy.isMarked ? ['had it: a duplicate', 'b'] : ['new: will forward it', 'a']
+  if (copy.isLost) return ['crashed: copy lost', 'bad']
+  return copy.isMarked ? ['had it: a duplicate', 'bad'] : ['new: will forward it', 'good']
 }

@@ -1,10 +1,7 @@
 /** A close-up of one peer whose pushed copies are lost, and which fetches the message after an announcement. */
 import type { Tone } from '@peerlab/engine'
-import { between, polyline } from '../../../ui/figures/figure-points.ts'
-import { formatCount } from '../../../ui/figures/format-count.ts'
-import type { BeatRun } from '../../../ui/player/beat-runs.ts'
-import { packetsOf, replyTo, statesOf } from '../../../ui/views/sketch/run-events.ts'
-import { point, type Sketch } from '../../../ui/views/sketch/sketch.ts'
+import { between, formatCount, polyline } from '@peerlab/ui/figures'
+import { packetsOf, point, replyTo, statesOf, type BeatRun, type Sketch } from '@peerlab/ui/player'
 import { hasRumor } from './spread.ts'
 
 const protocols = {
@@ -31,15 +28,15 @@ export function drawRepair(sketch: Sketch, runs: readonly BeatRun[], { peer }: {
   const { time, recording } = run
   const names = protocols[run.spec.scenario as keyof typeof protocols]
   const states = statesOf(run)
-  const toneOf = (node: number): Tone => (hasRumor(states[node]?.tone) ? 'a' : 'idle')
+  const toneOf = (node: number): Tone => (hasRumor(states[node]?.tone) ? 'good' : 'idle')
   const center = point(560, 280)
   const lost = packetsOf(run, { to: peer, type: names.content, isLost: true })
   // The recording lists only working mesh links, so the whole mesh is the list from just before they fail.
   const mesh = recording.connected?.at(peer, Number(run.parameter('warmUp')) - 1)
   const pushers = [...(mesh ?? lost.map(({ from }) => from))]
 
-  sketch.box(0, 0, 470, 530, 'a', 0.07)
-  sketch.label(235, 26, names.pushers, { tone: 'a', font: 'big' })
+  sketch.box(0, 0, 470, 530, 'good', 0.07)
+  sketch.label(235, 26, names.pushers, { tone: 'good', font: 'big' })
   let broken = 0
   for (const [i, pusher] of pushers.entries()) {
     const place = point(50, 70 + (420 * (i + 0.5)) / pushers.length)
@@ -47,7 +44,7 @@ export function drawRepair(sketch: Sketch, runs: readonly BeatRun[], { peer }: {
     const push = lost.find(({ from, sent }) => from === pusher && sent < time)
     broken += Number(isBroken)
     if (!push) sketch.path(polyline([place, between(place, center, isBroken ? 0.5 : 0.6)]), 'axis')
-    else sketch.packet(push, time, [place, center], 'a')
+    else sketch.packet(push, time, [place, center], 'good')
     sketch.path(polyline([between(place, center, 0.6), center]), 'axis')
     sketch.node(place, toneOf(pusher), 22)
   }
@@ -55,22 +52,22 @@ export function drawRepair(sketch: Sketch, runs: readonly BeatRun[], { peer }: {
   const losses = `${formatCount(dropped, 'packet')} lost`
   if (broken + dropped > 0)
     sketch.label(235, 504, mesh ? `${formatCount(broken, 'link')} broken, ${losses}` : losses, {
-      tone: 'b',
+      tone: 'bad',
       font: 'big',
     })
 
-  const hasIt = toneOf(peer) === 'a'
-  sketch.node(center, hasIt ? 'c' : 'idle', 44)
+  const hasIt = toneOf(peer) === 'good'
+  sketch.node(center, hasIt ? 'second' : 'idle', 44)
   sketch.label(center.x, 204, 'one peer', { font: 'bold' })
-  sketch.label(center.x, 356, hasIt ? 'has it' : 'lacks it', { tone: hasIt ? 'c' : 'idle', font: 'big' })
+  sketch.label(center.x, 356, hasIt ? 'has it' : 'lacks it', { tone: hasIt ? 'second' : 'idle', font: 'big' })
 
   const [offer] = packetsOf(run, { to: peer, type: names.have, isLost: false })
   if (offer === undefined) return
   const request = replyTo(run, offer)
-  sketch.box(650, 0, 510, 530, 'c', 0.07)
-  sketch.label(905, 26, names.announcer, { tone: 'c', font: 'big' })
+  sketch.box(650, 0, 510, 530, 'second', 0.07)
+  sketch.label(905, 26, names.announcer, { tone: 'second', font: 'big' })
   sketch.node(point(1105, center.y), toneOf(offer.from), 32)
-  sketch.message(offer, time, [1060, 660], 200, `1. ${names.offer}`, 'c')
-  sketch.message(request, time, [660, 1060], 280, `2. ${names.request}`, 'd')
-  sketch.message(replyTo(run, request), time, [1060, 660], 360, '3. the full message', 'a')
+  sketch.message(offer, time, [1060, 660], 200, `1. ${names.offer}`, 'second')
+  sketch.message(request, time, [660, 1060], 280, `2. ${names.request}`, 'special')
+  sketch.message(replyTo(run, request), time, [1060, 660], 360, '3. the full message', 'good')
 }

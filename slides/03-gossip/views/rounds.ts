@@ -1,11 +1,7 @@
 /** Pictures of push and pull gossip in synchronous rounds. */
 import { groupBy } from '@peerlab/engine'
-import { ring } from '../../../ui/figures/figure-points.ts'
-import { formatCount } from '../../../ui/figures/format-count.ts'
-import type { BeatRun } from '../../../ui/player/beat-runs.ts'
-import { mark } from '../../../ui/views/marks.ts'
-import { packetsOf, statesOf, type Packet } from '../../../ui/views/sketch/run-events.ts'
-import { point, type Sketch } from '../../../ui/views/sketch/sketch.ts'
+import { formatCount, mark, ring } from '@peerlab/ui/figures'
+import { packetsOf, point, statesOf, type BeatRun, type Packet, type Sketch } from '@peerlab/ui/player'
 import { hasRumor } from './spread.ts'
 
 const styleNames: { readonly [style: string]: string } = { rumor: 'Push', pull: 'Pull', 'push-pull': 'Push-pull' }
@@ -42,9 +38,9 @@ export function drawRound(sketch: Sketch, runs: readonly BeatRun[], { rounds }: 
     const pulls = contacts.filter(({ from }) => !had[from])
 
     sketch.label(x, 20, `${styleNames[style]}, round ${round}`, { font: 'big' })
-    sketch.label(x, 54, `${had.filter(Boolean).length} of ${had.length} had the rumor`, { tone: 'a' })
+    sketch.label(x, 54, `${had.filter(Boolean).length} of ${had.length} had the rumor`, { tone: 'good' })
     for (const contact of [...pushes, ...pulls]) {
-      const tone = had[contact.from] === had[contact.to] ? 'idle' : had[contact.from] ? 'a' : 'c'
+      const tone = had[contact.from] === had[contact.to] ? 'idle' : had[contact.from] ? 'good' : 'second'
       sketch.packet(
         contact,
         run.time,
@@ -56,16 +52,16 @@ export function drawRound(sketch: Sketch, runs: readonly BeatRun[], { rounds }: 
     }
     for (const [peer, place] of places.entries()) {
       const gain = gains.find(({ to }) => to === peer)
-      sketch.node(place, had[peer] ? 'a' : 'idle', 15)
-      if (gain) sketch.path(mark('a', place.x, place.y, 24), gain.isPulled ? 'names' : 'way')
+      sketch.node(place, had[peer] ? 'good' : 'idle', 15)
+      if (gain) sketch.path(mark('good', place.x, place.y, 24), gain.isPulled ? 'names' : 'way')
     }
     if (contacts.some(({ arrival }) => arrival > run.time)) continue
 
     const hits = (all: Packet[]): string =>
       `${all.filter(({ from, to }) => had[from] !== had[to]).length} of ${all.length}`
     const tallies = [
-      { tone: 'a', all: pushes, noun: 'pushes', target: 'hit a peer that lacks it' },
-      { tone: 'c', all: pulls, noun: 'pulls', target: 'hit a peer that has it' },
+      { tone: 'good', all: pushes, noun: 'pushes', target: 'hit a peer that lacks it' },
+      { tone: 'second', all: pulls, noun: 'pulls', target: 'hit a peer that has it' },
     ] as const
     for (const [i, { tone, all, noun, target }] of tallies.entries()) {
       if (style === 'push-pull') sketch.label(x, 474 + 36 * i, `${hits(all)} ${noun} ${target}`, { tone })
@@ -100,10 +96,10 @@ export function drawRounds(
     const pulledCount = copies.filter(({ isPulled }) => isPulled).length
     const last = roundOf(run, copies.at(-1)?.arrival ?? 0)
     sketch.label(0, top + 16, run.label ?? '', { font: 'big', anchor: 'start' })
-    if (pulledCount > 0) sketch.label(0, top + 50, `${pulledCount} peers by pull`, { tone: 'c', anchor: 'start' })
+    if (pulledCount > 0) sketch.label(0, top + 50, `${pulledCount} peers by pull`, { tone: 'second', anchor: 'start' })
     if (copies.length > pulledCount)
       sketch.label(0, top + (pulledCount > 0 ? 80 : 50), `${copies.length - pulledCount} peers by push`, {
-        tone: 'a',
+        tone: 'good',
         anchor: 'start',
       })
     for (let round = 1; round <= last; round++) {
@@ -112,8 +108,8 @@ export function drawRounds(
       const total = (height * soFar.length) / (size - 1)
       const pulled = (height * soFar.filter(({ isPulled }) => isPulled).length) / (size - 1)
       sketch.box(x, top, step - 6, height, 'idle')
-      sketch.path(`M${x} ${bottom}v${pulled - total}h${step - 6}V${bottom}z`, 'fill-a')
-      sketch.path(`M${x} ${bottom - total}v${pulled}h${step - 6}v${-pulled}z`, 'fill-c')
+      sketch.path(`M${x} ${bottom}v${pulled - total}h${step - 6}V${bottom}z`, 'fill-good')
+      sketch.path(`M${x} ${bottom - total}v${pulled}h${step - 6}v${-pulled}z`, 'fill-second')
     }
 
     const isDone = copies.length === size - 1

@@ -17,7 +17,7 @@ export interface Spread extends DeliveryTree {
 const contentTypes = new Set(['rumor', 'publish'])
 const requestTypes = new Set(['want', 'iwant'])
 
-export const hasRumor = (tone: Tone | undefined): boolean => tone === 'a' || tone === 'c' || tone === 'd'
+export const hasRumor = (tone: Tone | undefined): boolean => tone === 'good' || tone === 'second' || tone === 'special'
 
 /** Returns when each rumor was published, and by which peer. */
 export function publicationsOf({ changes }: RecordingData, states: readonly State[]): [time: number, peer: number][] {
@@ -26,7 +26,7 @@ export function publicationsOf({ changes }: RecordingData, states: readonly Stat
   let publisher = -1
   for (const [i, peer] of changes.node.entries()) {
     const { tone } = states[changes.state[i]!]!
-    const isNewPublisher = tone === 'd' && peer !== publisher
+    const isNewPublisher = tone === 'special' && peer !== publisher
     // States refer to the latest rumor, so when a peer publishes twice in a row, only the others change.
     const isReset = hasRumor(tones[peer]) && !hasRumor(tone) && tone !== 'dead'
     if (isNewPublisher) publisher = peer
@@ -59,7 +59,9 @@ export function spreadOf(data: RecordingData, states: readonly State[], index: n
   const sentAt = new Map<number, number>()
   for (const [row, to] of packets.to.entries()) {
     if (packets.sent[row]! < start) continue
-    const [from, arrival, type] = [packets.from[row]!, packets.arrival[row]!, messageTypes[packets.type[row]!]!]
+    const from = packets.from[row]!
+    const arrival = packets.arrival[row]!
+    const type = messageTypes[packets.type[row]!]!
     if (packets.fate[row] === fates.lost) {
       if (!contentTypes.has(type) || !crashed.has(to) || to === publisher || sentAt.has(to)) continue
       deadEnds.set(to, from)

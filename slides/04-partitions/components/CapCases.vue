@@ -3,9 +3,9 @@
 import SplitPicture from './SplitPicture.vue'
 
 const cases = [
-  { title: 'No partition: keep both', isCut: false, reply: { text: 'x = 2', detail: 'correct', tone: 'c' } },
-  { title: 'Keep consistency (C)', isCut: true, reply: { text: 'no response', detail: 'unavailable', tone: 'b' } },
-  { title: 'Keep availability (A)', isCut: true, reply: { text: 'x = 1', detail: 'stale', tone: 'b' } },
+  { title: 'No partition: keep both', isCut: false, reply: { text: 'x = 2', detail: 'correct', tone: 'second' } },
+  { title: 'Keep consistency (C)', isCut: true, reply: { text: 'no response', detail: 'unavailable', tone: 'bad' } },
+  { title: 'Keep availability (A)', isCut: true, reply: { text: 'x = 1', detail: 'stale', tone: 'bad' } },
 ] as const
 </script>
 
@@ -15,7 +15,7 @@ const cases = [
       <text class="big-text" y="-16">{{ title }}</text>
       <SplitPicture
         :label="`The read is ${reply.detail}.`"
-        :near="{ name: 'write', cards: [{ text: 'x = 2', tone: 'c' }] }"
+        :near="{ name: 'write', cards: [{ text: 'x = 2', tone: 'second' }] }"
         :far="{ name: 'then read', cards: [reply] }"
         :is-cut="isCut"
         :width="360"

@@ -1,8 +1,7 @@
 <!-- The cover figure: a network partitioned into two halves. -->
 <script setup lang="ts">
-import { layOutNetwork } from '../../../ui/figures/network.ts'
-import type { Point } from '../../../ui/figures/network.ts'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureNode } from '@peerlab/ui/components'
+import { layOutNetwork, type Point } from '@peerlab/ui/figures'
 
 /** The partition line is slightly slanted, and the layout keeps peers away from it. */
 const cutAt = (y: number): number => 1010 + 0.16 * (y - 400)
@@ -44,7 +43,7 @@ const broken = links
       :x="peer.x"
       :y="peer.y"
       :r="isFar(peer) ? 11 : 13"
-      :tone="isFar(peer) ? 'd' : 'c'"
+      :tone="isFar(peer) ? 'special' : 'second'"
     />
   </svg>
 </template>

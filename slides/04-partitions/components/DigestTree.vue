@@ -48,11 +48,11 @@ const links = [
         <text class="mono-text" :x="cell.x" :y="row.y + 7" text-anchor="middle">{{ cell.text }}</text>
       </g>
     </g>
-    <text class="fill-b bold-text" x="630" y="46">the digests of the two stores differ</text>
+    <text class="fill-bad bold-text" x="630" y="46">the digests of the two stores differ</text>
     <text class="soft-text" x="1136" y="248" text-anchor="end">15 of 16 ranges match: skip them</text>
     <text class="soft-text" x="32" y="398">15 of 16 match again</text>
     <line class="attack" :x1="x(differs[1])" :x2="x(differs[1])" y1="364" y2="424" />
-    <text class="fill-b big-text" :x="x(differs[1])" y="460" text-anchor="middle">
+    <text class="fill-bad big-text" :x="x(differs[1])" y="460" text-anchor="middle">
       send the few entries in this range
     </text>
   </svg>
@@ -67,7 +67,7 @@ const links = [
 
 .differs {
   fill: var(--panel);
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-width: 5;
 }
 </style>

@@ -1,7 +1,7 @@
 <!-- Shows which nodes can still reach each other during a partition. -->
 <script setup lang="ts">
+import { FigureNode } from '@peerlab/ui/components'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
 
 const props = defineProps<{
   /** `server` shows a client-server network, and `overlay` shows a peer-to-peer one. */
@@ -85,8 +85,8 @@ const labels = {
 
 <template>
   <svg class="figure" width="490" height="380" viewBox="0 0 490 380" role="img" :aria-label="labels[kind]">
-    <rect class="fill-a" x="-16" y="28" width="250" height="312" rx="14" opacity="0.1" />
-    <rect v-if="!isServer" class="fill-c" x="274" y="28" width="206" height="312" rx="14" opacity="0.1" />
+    <rect class="fill-good" x="-16" y="28" width="250" height="312" rx="14" opacity="0.1" />
+    <rect v-if="!isServer" class="fill-second" x="274" y="28" width="206" height="312" rx="14" opacity="0.1" />
     <line
       v-for="(link, i) in links"
       :key="i"
@@ -102,17 +102,23 @@ const labels = {
       v-for="(peer, i) in left"
       :key="`l${i}`"
       v-bind="peer"
-      :tone="isServer && i === server ? 'd' : 'a'"
+      :tone="isServer && i === server ? 'special' : 'good'"
       :r="isServer && i === server ? 22 : 14"
     />
-    <FigureNode v-for="(peer, i) in right" :key="`r${i}`" v-bind="peer" :tone="isServer ? 'idle' : 'c'" :r="14" />
-    <text v-if="isServer" class="bold-text fill-d" :x="left[server].x - 34" :y="left[server].y + 6" text-anchor="end">
+    <FigureNode v-for="(peer, i) in right" :key="`r${i}`" v-bind="peer" :tone="isServer ? 'idle' : 'second'" :r="14" />
+    <text
+      v-if="isServer"
+      class="bold-text fill-special"
+      :x="left[server].x - 34"
+      :y="left[server].y + 6"
+      text-anchor="end"
+    >
       server
     </text>
     <g text-anchor="middle">
-      <text class="fill-b" :x="cut" y="20">partition</text>
-      <text class="big-text fill-a" x="124" y="372">working</text>
-      <text class="big-text" :class="isServer ? 'soft-text' : 'fill-c'" x="376" y="372">
+      <text class="fill-bad" :x="cut" y="20">partition</text>
+      <text class="big-text fill-good" x="124" y="372">working</text>
+      <text class="big-text" :class="isServer ? 'soft-text' : 'fill-second'" x="376" y="372">
         {{ isServer ? 'no service' : 'also working' }}
       </text>
     </g>

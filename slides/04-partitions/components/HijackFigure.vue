@@ -1,14 +1,12 @@
 <!-- A BGP hijack that diverts and drops the traffic between two groups of miners. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { FigureArrow, FigureNode, SlideFigure } from '@peerlab/ui/components'
 
 const cableY = 150
 const attacker = { x: 584, y: 350 }
 const sides = [
-  { name: 'your miners', tone: 'c', x: 90, routerX: 280, labelX: 340 },
-  { name: 'other miners', tone: 'd', x: 1078, routerX: 888, labelX: 828 },
+  { name: 'your miners', tone: 'second', x: 90, routerX: 280, labelX: 340 },
+  { name: 'other miners', tone: 'special', x: 1078, routerX: 888, labelX: 828 },
 ] as const
 </script>
 
@@ -28,9 +26,9 @@ const sides = [
       <FigureArrow kind="attack" :x1="routerX" :y1="cableY" :x2="attacker.x" :y2="attacker.y" :gap="48" />
       <rect class="idle" :x="routerX - 60" :y="cableY - 34" width="120" height="68" rx="12" />
       <text :x="routerX" :y="cableY + 8">router</text>
-      <text class="bold-text fill-b" :x="labelX" y="280">false route</text>
+      <text class="bold-text fill-bad" :x="labelX" y="280">false route</text>
     </g>
-    <FigureNode v-bind="attacker" tone="b" :r="40" />
-    <text class="huge-text fill-b" :x="attacker.x" y="450">the attacker drops all the traffic</text>
+    <FigureNode v-bind="attacker" tone="bad" :r="40" />
+    <text class="huge-text fill-bad" :x="attacker.x" y="450">the attacker drops all the traffic</text>
   </SlideFigure>
 </template>

@@ -1,12 +1,12 @@
 <!-- Uses sets to illustrate that a CRDT merge is commutative, associative, and idempotent. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
+import { FigureArrow } from '@peerlab/ui/components'
 import SideCards from './SideCards.vue'
 import type { Card } from './sides.ts'
 
-const milk: Card = { text: 'milk', tone: 'c' }
-const eggs: Card = { text: 'eggs', tone: 'd' }
-const tea: Card = { text: 'tea', tone: 'a' }
+const milk: Card = { text: 'milk', tone: 'second' }
+const eggs: Card = { text: 'eggs', tone: 'special' }
+const tea: Card = { text: 'tea', tone: 'good' }
 const rows = [
   { name: 'Commutative', meaning: 'in any order', cards: [tea, eggs, milk] },
   { name: 'Associative', meaning: 'in any grouping', cards: [milk, eggs, tea] },

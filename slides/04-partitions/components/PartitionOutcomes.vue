@@ -1,7 +1,7 @@
 <!-- What four systems do before, during, and after a partition, on one time axis. -->
 <script setup lang="ts">
-import FigureNodes from '../../../ui/figures/FigureNodes.vue'
-import { polyline } from '../../../ui/figures/figure-points.ts'
+import { FigureNodes } from '@peerlab/ui/components'
+import { polyline } from '@peerlab/ui/figures'
 
 /** The position of a block or write at a time step, on one side of the partition (-1 or 1) or on both (0). */
 const at = (step: number, side = 0) => ({ x: 250 + 70 * step, y: 22 * side })
@@ -50,13 +50,13 @@ const systems = [
     <rect class="attack-area" x="355" width="280" height="490" rx="14" />
     <g text-anchor="middle">
       <text class="soft-text" x="285" y="28">before</text>
-      <text class="fill-b bold-text" x="495" y="28">partition</text>
+      <text class="fill-bad bold-text" x="495" y="28">partition</text>
       <text class="soft-text" x="705" y="28">after</text>
     </g>
     <g v-for="(system, i) of systems" :key="system.name" :transform="`translate(0 ${94 + 112 * i})`">
       <text class="big-text" y="10">{{ system.name }}</text>
       <path class="link" :d="system.lines.map(polyline).join('')" />
-      <FigureNodes :points="system.kept" tone="a" :r="14" />
+      <FigureNodes :points="system.kept" tone="good" :r="14" />
       <FigureNodes :points="system.lost" tone="dead" :r="15" />
       <text x="495" y="8" text-anchor="middle">{{ system.during }}</text>
       <text class="big-text" x="790" y="-4">{{ system.verdict }}</text>

@@ -14,7 +14,8 @@ const pieces = computed(() => Array.from(peers[0]?.has ?? '', (_, piece) => piec
 const lost = computed(() => pieces.value.filter((piece) => peers.every(({ has }) => has[piece] !== '1')))
 const cellWidth = computed(() => (width - margin) / pieces.value.length)
 const paths = computed(() => {
-  const [w, h] = [cellWidth.value, (height - 2 * margin) / peers.length]
+  const w = cellWidth.value
+  const h = (height - 2 * margin) / peers.length
   const cells = { own: '', fetched: '' }
   for (const [row, { has, had }] of peers.entries()) {
     const strip = (from: number, length: number): string =>
@@ -39,19 +40,19 @@ const labelX = computed(() => Math.max(130, Math.min(lost.value[0]! * cellWidth.
   <g :transform="`translate(${margin} ${margin})`" text-anchor="middle">
     <text class="soft-text" :x="(width - margin) / 2" y="-10">{{ pieces.length }} pieces</text>
     <text class="soft-text" transform="rotate(-90)" :x="margin - height / 2" y="-12">{{ peers.length }} peers</text>
-    <path class="fill-a" fill-opacity="0.35" :d="paths.own" />
-    <path class="fill-c" :d="paths.fetched" />
+    <path class="fill-good" fill-opacity="0.35" :d="paths.own" />
+    <path class="fill-second" :d="paths.fetched" />
     <path class="attack" :d="paths.lost" />
     <g v-if="fullCopy">
-      <rect class="fill-d" v-bind="fullCopy" :width="width - margin" />
-      <text class="fill-d bold-text halo-text" :x="(width - margin) / 2" :y="Math.max(margin, fullCopy.y - 8)"
+      <rect class="fill-special" v-bind="fullCopy" :width="width - margin" />
+      <text class="fill-special bold-text halo-text" :x="(width - margin) / 2" :y="Math.max(margin, fullCopy.y - 8)"
         >full copy</text
       >
     </g>
-    <text v-if="lost.length > 0" class="fill-b bold-text" :x="labelX" :y="height - margin - 6">
+    <text v-if="lost.length > 0" class="fill-bad bold-text" :x="labelX" :y="height - margin - 6">
       no peer has {{ lost.length === 1 ? 'this piece' : `these ${lost.length}` }}
     </text>
-    <text v-else-if="paths.fetched" class="fill-c bold-text" :x="(width - margin) / 2" :y="height - margin - 6">
+    <text v-else-if="paths.fetched" class="fill-second bold-text" :x="(width - margin) / 2" :y="height - margin - 6">
       gaps filled by other peers
     </text>
   </g>

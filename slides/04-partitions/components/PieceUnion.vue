@@ -1,6 +1,6 @@
 <!-- Three partial copies that add up to a whole file. -->
 <script setup lang="ts">
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { SlideFigure } from '@peerlab/ui/components'
 
 const peers = [
   [1, 2, 5, 7],
@@ -8,8 +8,8 @@ const peers = [
   [4, 6, 7, 8],
 ]
 const rows = [
-  ...peers.map((pieces, i) => ({ name: `peer ${i + 1}`, pieces: new Set(pieces), y: 110 * i, fill: 'fill-a' })),
-  { name: 'together', pieces: new Set(peers.flat()), y: 390, fill: 'fill-c' },
+  ...peers.map((pieces, i) => ({ name: `peer ${i + 1}`, pieces: new Set(pieces), y: 110 * i, fill: 'fill-good' })),
+  { name: 'together', pieces: new Set(peers.flat()), y: 390, fill: 'fill-second' },
 ]
 </script>
 

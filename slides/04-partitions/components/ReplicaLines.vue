@@ -13,7 +13,8 @@ const { objects, repairs, end, time, width, height } = defineProps<{
   height: number
 }>()
 
-const [top, axisHeight] = [44, 34]
+const top = 44
+const axisHeight = 34
 /** Beyond this many objects, a line is too thin to show its replica count. */
 const maxDetailedLines = 100
 const clip = useId()
@@ -39,18 +40,18 @@ const lostCount = computed(() => objects.filter(({ lost = Infinity }) => lost <=
 <template>
   <g>
     <clipPath :id="clip"><rect :width="x(time)" :height="height" /></clipPath>
-    <text v-if="repairs.length > 0" class="fill-c" y="22">repairs</text>
-    <text class="fill-b bold-text" :x="width" y="22" text-anchor="end"
+    <text v-if="repairs.length > 0" class="fill-second" y="22">repairs</text>
+    <text class="fill-bad bold-text" :x="width" y="22" text-anchor="end"
       >{{ lostCount }} of {{ objects.length }} lost</text
     >
     <path class="names" :d="paths.repairs" />
     <g :clip-path="`url(#${clip})`">
-      <path class="fill-a" fill-opacity="0.25" :d="paths.stored" />
-      <path class="fill-b" :d="paths.lost" />
+      <path class="fill-good" fill-opacity="0.25" :d="paths.stored" />
+      <path class="fill-bad" :d="paths.lost" />
     </g>
     <g :transform="`translate(0 ${height - axisHeight + 3})`">
       <rect x="8" y="-44" width="190" height="34" rx="8" fill="var(--paper)" />
-      <text class="fill-a bold-text" x="103" y="-19" text-anchor="middle">stored objects</text>
+      <text class="fill-good bold-text" x="103" y="-19" text-anchor="middle">stored objects</text>
       <path class="axis" :d="`M0 6V0H${width / 2}v6v-6H${width}v6`" />
       <text
         v-for="(anchor, i) of ['start', 'middle', 'end']"

@@ -1,6 +1,7 @@
 <!-- The entries in one side's store. A stored entry is filled, and a missing or lost one is a dashed outline. -->
 <script setup lang="ts">
 import { computed } from 'vue'
+import { toneName } from '@peerlab/ui/figures'
 import type { Card } from './sides.ts'
 
 const { cards, width, height } = defineProps<{ cards: readonly Card[]; width: number; height: number }>()
@@ -9,7 +10,9 @@ const gap = 10
 const box = computed(() => ({ width: (width + gap) / cards.length - gap, height: Math.min(height, 130) }))
 const classesOf = ({ tone }: Card): { box: string; text: string } => {
   if (tone === undefined) return { box: 'formula', text: 'soft-text' }
-  return tone === 'b' ? { box: 'attack lost', text: 'fill-b' } : { box: `fill-${tone}`, text: 'inverse-text' }
+  return toneName(tone) === 'bad'
+    ? { box: 'attack lost', text: 'fill-bad' }
+    : { box: `fill-${tone}`, text: 'inverse-text' }
 }
 </script>
 
@@ -27,7 +30,7 @@ const classesOf = ({ tone }: Card): { box: string; text: string } => {
 
 <style scoped>
 .figure .lost {
-  fill: color-mix(in srgb, var(--tone-b) 18%, transparent);
+  fill: color-mix(in srgb, var(--tone-bad) 18%, transparent);
   stroke-width: 6;
   stroke-dasharray: 9 8;
 }

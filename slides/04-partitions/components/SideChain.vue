@@ -1,7 +1,7 @@
 <!-- One side's blocks in a row. Blocks at the same height share their column, and discarded ones are crossed out. -->
 <script setup lang="ts">
+import { mark, toneName } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import { mark } from '../../../ui/views/marks.ts'
 import type { ChainBlock } from './sides.ts'
 
 const { blocks, columns, width, height } = defineProps<{
@@ -24,7 +24,7 @@ const placed = computed(() =>
 )
 const hasSharedLabel = computed(
   () =>
-    blocks.some(({ tone }) => tone === 'a') &&
+    blocks.some(({ tone }) => toneName(tone) === 'good') &&
     2 * step.value > sharedLabelWidth &&
     !blocks.some((block) => block.label && block.height < 3),
 )
@@ -34,17 +34,17 @@ const link = computed(() => placed.value.map(({ x }, i) => `${i > 0 ? 'L' : 'M'}
 <template>
   <g :transform="`translate(0 ${(height - labelHeight - size) / 2})`">
     <path class="axis" :d="link" />
-    <text v-if="hasSharedLabel" class="fill-a" :y="size + labelHeight">shared</text>
+    <text v-if="hasSharedLabel" class="fill-good" :y="size + labelHeight">shared</text>
     <g v-for="({ x, y, edge, tone, label }, i) of placed" :key="i" :transform="`translate(${x} 0)`">
       <rect
-        :class="tone === 'b' ? 'discarded' : `fill-${tone}`"
+        :class="toneName(tone) === 'bad' ? 'discarded' : `fill-${tone}`"
         :x="-edge / 2"
         :y="y"
         :width="edge"
         :height="edge"
         :rx="edge / 8"
       />
-      <path v-if="tone === 'b'" class="discarded" :d="mark('dead', 0, y + edge / 2, 0.55 * edge)" />
+      <path v-if="toneName(tone) === 'bad'" class="discarded" :d="mark('dead', 0, y + edge / 2, 0.55 * edge)" />
       <template v-if="label">
         <path class="axis" :d="`M0 ${size}v12`" />
         <text
@@ -64,7 +64,7 @@ const link = computed(() => placed.value.map(({ x }, i) => `${i > 0 ? 'L' : 'M'}
 <style scoped>
 .discarded {
   fill: var(--panel);
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-width: 3;
 }
 </style>

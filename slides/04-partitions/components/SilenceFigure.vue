@@ -1,7 +1,6 @@
 <!-- Three causes of a timeout that the requester can't tell apart. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureArrow, FigureNode } from '@peerlab/ui/components'
 
 const columns = [
   { x: 190, name: 'Peer crashed', reason: 'dead' },
@@ -21,7 +20,7 @@ const columns = [
   >
     <line v-for="x of [387, 781]" :key="x" class="link" :x1="x" :x2="x" y1="20" y2="500" />
     <g v-for="{ x, name, reason } of columns" :key="reason">
-      <FigureNode :x="x" :y="66" tone="a" :r="20" />
+      <FigureNode :x="x" :y="66" tone="good" :r="20" />
       <text class="big-text" :x="x" y="26" text-anchor="middle">You see: no response</text>
       <text :x="x - 30" y="150" text-anchor="end">request</text>
       <text v-if="reason === 'slow'" :x="x + 30" y="300">late response</text>
@@ -36,7 +35,7 @@ const columns = [
         stroke-dasharray="14 10"
       />
       <FigureArrow v-if="reason === 'slow'" :x1="x + 14" :x2="x + 14" :y1="390" :y2="200" :gap="30" />
-      <FigureNode :x="x" :y="390" :tone="reason === 'dead' ? 'dead' : 'a'" :r="20" />
+      <FigureNode :x="x" :y="390" :tone="reason === 'dead' ? 'dead' : 'good'" :r="20" />
       <text class="big-text" :x="x" y="474" text-anchor="middle">{{ name }}</text>
     </g>
   </svg>

@@ -53,7 +53,7 @@ const crack = computed(() => `M0 4${'l12 -8l12 8'.repeat(Math.max(0, (width - 11
     <g v-for="(side, i) of [near, far]" :key="i" :transform="`translate(0 ${i * (sideHeight + gap)})`">
       <rect class="side" :width="width" :height="sideHeight" rx="14" />
       <text class="bold-text" :x="padding" y="29">{{ isCrowded(side) ? '' : side.name }}</text>
-      <text :class="side.loss ? 'fill-b bold-text' : 'soft-text'" :x="width - padding" y="29" text-anchor="end">
+      <text :class="side.loss ? 'fill-bad bold-text' : 'soft-text'" :x="width - padding" y="29" text-anchor="end">
         {{ side.loss || side.note }}
       </text>
       <g :transform="`translate(${padding} ${nameHeight})`">
@@ -65,7 +65,7 @@ const crack = computed(() => `M0 4${'l12 -8l12 8'.repeat(Math.max(0, (width - 11
       <path class="cable" :d="`M${width / 2} ${-gap / 2}V-11${isCut ? 'm0 22' : ''}V${gap / 2}`" />
       <template v-if="isCut">
         <path class="attack" :d="crack" />
-        <text class="fill-b bold-text" :x="width" dy="0.33em" text-anchor="end">partition</text>
+        <text class="fill-bad bold-text" :x="width" dy="0.33em" text-anchor="end">partition</text>
       </template>
       <text v-else class="soft-text" :x="width / 2 + (cableLength ? 34 : 16)" dy="0.33em">connected</text>
     </g>

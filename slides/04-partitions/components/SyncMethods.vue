@@ -55,14 +55,14 @@ const methods = [
       <rect
         v-for="(x, i) of blocks"
         :key="x"
-        :class="checked.includes(i) ? 'fill-a' : 'idle'"
+        :class="checked.includes(i) ? 'fill-good' : 'idle'"
         :x="x"
         y="-17"
         width="34"
         height="34"
         rx="4"
       />
-      <text class="fill-a" x="806" y="48" text-anchor="end">{{ how }}</text>
+      <text class="fill-good" x="806" y="48" text-anchor="end">{{ how }}</text>
       <text class="big-text" x="840" y="10">{{ trusts }}</text>
     </g>
   </svg>

@@ -1,7 +1,7 @@
 /** The data that `SplitPicture` draws. */
 
-/** Data from before the partition is `a`, the near side's is `c`, and the far side's is `d`. `b` is a loss. */
-export type Origin = 'a' | 'b' | 'c' | 'd'
+/** Data from before the partition is `good`, the near side's is `second`, and the far side's is `special`. `bad` is a loss. */
+export type Origin = 'good' | 'bad' | 'second' | 'special'
 
 export interface Side {
   readonly name: string
@@ -31,7 +31,7 @@ export interface Card {
 export function forkedChain(tone: Origin, length: number, label: string): ChainBlock[] {
   return Array.from({ length: 2 + length }, (_, i) => ({
     height: i + 1,
-    tone: i < 2 ? 'a' : tone,
+    tone: i < 2 ? 'good' : tone,
     label: i === 2 ? label : undefined,
   }))
 }

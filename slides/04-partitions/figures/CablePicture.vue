@@ -1,7 +1,6 @@
 <!-- `SplitPicture` with packets on its cable, which the reader can cut. -->
 <script setup lang="ts">
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
+import { PacketTrail, TapTarget } from '@peerlab/ui/components'
 import SplitPicture from '../components/SplitPicture.vue'
 import type { Side } from '../components/sides.ts'
 import { sideTones, type Crossing } from './cable-network.ts'
@@ -18,7 +17,8 @@ defineProps<{
 }>()
 defineEmits<{ toggle: [] }>()
 
-const [height, cableLength] = [380, 120]
+const height = 380
+const cableLength = 120
 </script>
 
 <template>

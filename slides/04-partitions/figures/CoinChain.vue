@@ -23,12 +23,12 @@ const branch = computed(() => discarded.map(({ height }) => x(height)))
     <path class="axis" :d="`M${x(1)} 0H${x(chain.length)}`" />
     <template v-if="discarded.length > 0">
       <path class="attack" :d="`M${branch[0]! - pitch} 0L${branch[0]} 44H${branch.at(-1)}`" />
-      <text class="bold-text fill-b" :x="branch[0]! - 24 * scale" y="54" text-anchor="end">stale</text>
+      <text class="bold-text fill-bad" :x="branch[0]! - 24 * scale" y="54" text-anchor="end">stale</text>
     </template>
     <template v-for="(blocks, row) of [chain, discarded]" :key="row">
       <g v-for="({ height, tone, label }, i) of blocks" :key="i" :transform="`translate(${x(height)} ${44 * row})`">
         <g :transform="`scale(${scale})`">
-          <rect :class="`fill-${row ? 'b' : tone}`" x="-19" y="-19" width="38" height="38" rx="5" />
+          <rect :class="`fill-${row ? 'bad' : tone}`" x="-19" y="-19" width="38" height="38" rx="5" />
           <CoinMark v-if="label" />
           <text v-else class="inverse-text" y="5">{{ height }}</text>
         </g>

@@ -1,10 +1,8 @@
 <!-- The reader sells seats on both sides of a partition, and anti-entropy merges the results. -->
 <script setup lang="ts">
+import { LiveFigure, TapTarget } from '@peerlab/ui/components'
+import { facts, useLive } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import { facts } from '../../../ui/figures/describe.ts'
 import type { Side } from '../components/sides.ts'
 import CablePicture from './CablePicture.vue'
 import { shops } from './cable-network.ts'
@@ -29,7 +27,8 @@ function sideOf(side: number): Side {
 const soldBy = (side: number): string[] => seats.filter((seat) => model.value.sellerOn(side, seat) === side)
 const hasLoss = computed(() => shops.some((_, side) => model.value.lostOn(side).length > 0))
 const status = computed(() => {
-  const [byAna, byBen] = [soldBy(0), soldBy(1)]
+  const byAna = soldBy(0)
+  const byBen = soldBy(1)
   const twice = byAna.filter((seat) => byBen.includes(seat)).join(', ')
   if (model.value.isCut)
     return twice

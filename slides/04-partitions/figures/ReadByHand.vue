@@ -1,9 +1,8 @@
 <!-- The CAP theorem with two replicas: the reader writes on one side and reads on the other. -->
 <script setup lang="ts">
+import { LiveFigure, PictureButton } from '@peerlab/ui/components'
+import { useLive } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PictureButton from '../../../ui/figures/live/PictureButton.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import type { Card } from '../components/sides.ts'
 import CablePicture from './CablePicture.vue'
 import { SharedPrice } from './shared-price.ts'
@@ -20,8 +19,8 @@ const { model, act, reset } = useLive(() => {
 const quote = computed((): Card => {
   const { ben, isStale } = model.value
   if (ben.answer === undefined) return { text: 'Price?', detail: '' }
-  if (ben.answer === 'waiting') return { text: 'Wait…', detail: 'no answer yet', tone: 'b' }
-  return { text: `“$${ben.answer}”`, detail: isStale ? 'stale answer' : 'right answer', tone: isStale ? 'b' : 'a' }
+  if (ben.answer === 'waiting') return { text: 'Wait…', detail: 'no answer yet', tone: 'bad' }
+  return { text: `“$${ben.answer}”`, detail: isStale ? 'stale answer' : 'right answer', tone: isStale ? 'bad' : 'good' }
 })
 const status = computed(() => {
   const { ana, ben, isCut, isStale } = model.value
@@ -47,7 +46,7 @@ const status = computed(() => {
           :y="26"
           :width="150"
           text="Raise the price"
-          tone="c"
+          tone="second"
           @press="act((it) => it.raise())"
         />
         <CablePicture
@@ -62,17 +61,17 @@ const status = computed(() => {
           @toggle="act((it) => it.toggleCable())"
         />
         <g :transform="`translate(${width / 2} 0)`" text-anchor="middle">
-          <ShopFront transform="translate(0 96)" :price="model.ana.price" tone="c" />
+          <ShopFront transform="translate(0 96)" :price="model.ana.price" tone="second" />
           <g :transform="`translate(${width < 400 ? -98 : 0} 346)`">
-            <ShopFront :price="model.ben.price" tone="d" />
-            <g :class="`fill-${quote.tone ?? 'a'}`">
+            <ShopFront :price="model.ben.price" tone="special" />
+            <g :class="`fill-${quote.tone ?? 'good'}`">
               <rect x="78" y="8" width="96" height="40" rx="14" />
               <path :d="model.ben.answer === undefined ? 'M172 20l18 10-18 6z' : 'M80 20l-18 16 18 0z'" />
               <circle cx="218" cy="26" r="12" />
               <path d="M197 62a21 21 0 0 1 42 0z" />
             </g>
             <text class="inverse-text" x="126" y="33">{{ quote.text }}</text>
-            <text class="bold-text" :class="`fill-${quote.tone ?? 'a'}`" x="126" y="70">{{ quote.detail }}</text>
+            <text class="bold-text" :class="`fill-${quote.tone ?? 'good'}`" x="126" y="70">{{ quote.detail }}</text>
             <text class="soft-text" x="218" y="80">customer</text>
           </g>
         </g>
@@ -82,7 +81,7 @@ const status = computed(() => {
             :y="0"
             :width="140"
             text="Answer now"
-            tone="d"
+            tone="special"
             @press="act((it) => it.readLocally())"
           />
           <PictureButton
@@ -90,7 +89,7 @@ const status = computed(() => {
             :y="0"
             :width="140"
             text="Ask Ana first"
-            tone="d"
+            tone="special"
             @press="act((it) => it.askFirst())"
           />
         </g>

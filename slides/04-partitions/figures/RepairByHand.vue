@@ -1,12 +1,12 @@
 <!-- The reader drags the repair interval, and sees which files outlive their peers. -->
 <script setup lang="ts">
+import { FigureChoice, LiveFigure, SliderHandle } from '@peerlab/ui/components'
 import { computed, ref } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import SliderHandle from '../../../ui/figures/live/SliderHandle.vue'
 import { duration, fileCount, lifeOf, repairTimes } from './replica-lives.ts'
 
-const [left, top, rowHeight] = [54, 52, 42]
+const left = 54
+const top = 52
+const rowHeight = 42
 const bottom = top + fileCount * rowHeight
 const interval = ref(20)
 const copies = ref(3)
@@ -38,13 +38,13 @@ const description = computed(() =>
   <LiveFigure goal="Keep every file, with as few repairs as you can" :description :is-done="lost === 0">
     <template #default="{ width }">
       <svg class="figure" :viewBox="`0 0 ${width} ${bottom + 26}`" role="group" aria-label="Replicas over time">
-        <path :d="repairs.map((time) => `M${xOf(time, width)} 38V${bottom}`).join('')" stroke="var(--tone-c)" />
+        <path :d="repairs.map((time) => `M${xOf(time, width)} 38V${bottom}`).join('')" stroke="var(--tone-second)" />
         <g
           v-for="({ replicas, lostAt }, file) of files"
           :key="file"
           :transform="`translate(0 ${top + (file + 0.5) * rowHeight})`"
         >
-          <text :class="lostAt ? 'fill-b' : 'soft-text'" x="8" y="5">file {{ file + 1 }}</text>
+          <text :class="lostAt ? 'fill-bad' : 'soft-text'" x="8" y="5">file {{ file + 1 }}</text>
           <path
             class="way"
             :d="
@@ -56,7 +56,7 @@ const description = computed(() =>
           <g v-if="lostAt" :transform="`translate(${xOf(lostAt, width)} 0)`">
             <rect class="attack-area" y="-14" :width="xOf(duration, width) - xOf(lostAt, width)" height="28" />
             <path class="attack" d="M-7-7 7 7M7-7-7 7" />
-            <text v-if="lostAt < 50" class="fill-b bold-text" x="14" y="5">lost</text>
+            <text v-if="lostAt < 50" class="fill-bad bold-text" x="14" y="5">lost</text>
           </g>
         </g>
         <path class="axis" :d="`M${left} ${bottom}H${xOf(duration, width)}`" />
@@ -76,7 +76,7 @@ const description = computed(() =>
           :y="24"
           :width="114"
           :text="`repair ${interval} s`"
-          tone="c"
+          tone="second"
           :max="50"
           :value-at="({ x }) => (x - left) / scaleOf(width)"
           @update:model-value="interval = Math.max(1, $event)"

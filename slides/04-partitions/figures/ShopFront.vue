@@ -1,7 +1,7 @@
 <!-- A shop with a price or the slot's content in its window. The origin is the middle of its roof. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
+import { colorOf } from '@peerlab/ui/figures'
 
 defineProps<{ price?: number; tone: Tone }>()
 </script>

@@ -1,10 +1,9 @@
 <!-- The reader cuts the cable, spends one coin on both sides, and decides who mines each block. -->
 <script setup lang="ts">
 import type { PaymentBlock } from '@peerlab/engine/protocols'
+import { LiveFigure, PictureButton } from '@peerlab/ui/components'
+import { useLive } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PictureButton from '../../../ui/figures/live/PictureButton.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import type { ChainBlock, Side } from '../components/sides.ts'
 import CablePicture from './CablePicture.vue'
 import { shops, sideTones } from './cable-network.ts'
@@ -25,13 +24,15 @@ const { model, act, reset } = useLive(() => {
 const columns = computed(() => Math.max(4, ...shops.map((_, side) => model.value.chainOf(side).length)))
 const draw = (block: PaymentBlock): ChainBlock => ({
   height: block.height,
-  tone: model.value.contested.has(block) ? sideTones[block.miner]! : 'a',
+  tone: model.value.contested.has(block) ? sideTones[block.miner]! : 'good',
   label: block.payments[0] && `pays ${block.payments[0].to}`,
 })
 
 function sideOf(side: number): Side {
   const ledger = model.value
-  const [shop, owner, pending] = [shops[side]!, ledger.ownerOn(side), ledger.pendingOn(side)]
+  const shop = shops[side]!
+  const owner = ledger.ownerOn(side)
+  const pending = ledger.pendingOn(side)
   return {
     name: `${shop}’s side`,
     note: pending ? `mempool: pay ${pending}` : owner === shop ? 'paid, goods shipped' : '',

@@ -1,6 +1,6 @@
 <!-- A seat, with a customer in it once it's sold. The origin is the middle of its top edge. -->
 <script setup lang="ts">
-import { colorOf } from '../../../ui/figures/tone-color.ts'
+import { colorOf } from '@peerlab/ui/figures'
 import { shops, sideTones } from './cable-network.ts'
 
 defineProps<{
@@ -22,7 +22,7 @@ defineProps<{
       <path d="M-14 46V33q0-12 14-12t14 12V46h-3V64h-8V48h-6V64h-8V46z" />
     </g>
     <text :class="seller === undefined ? 'bold-text' : 'inverse-text'" y="40">{{ name }}</text>
-    <g v-if="hasLostSale" class="fill-b" transform="translate(38 0)">
+    <g v-if="hasLostSale" class="fill-bad" transform="translate(38 0)">
       <circle cy="6" r="8" />
       <path d="M-10 44V26q0-10 10-10t10 10V44h-2V64h-6V46h-4V64h-6V44z" />
       <text class="inverse-text" y="37">{{ name }}</text>

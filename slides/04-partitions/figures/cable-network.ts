@@ -1,9 +1,9 @@
 import { complete, constantLatency, partition, type Host, type Millis, type Protocol } from '@peerlab/engine'
-import { LiveNetwork } from '../../../ui/figures/live/live-network.ts'
+import { LiveNetwork } from '@peerlab/ui/figures'
 
 /** The shop on each side of the cable. */
 export const shops = ['Ana', 'Ben']
-export const sideTones = ['c', 'd'] as const
+export const sideTones = ['second', 'special'] as const
 
 export interface Crossing {
   readonly from: number

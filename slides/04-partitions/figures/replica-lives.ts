@@ -24,7 +24,10 @@ export function lifeOf(file: number, copies: number, repairs: readonly number[])
   for (const time of repairs) {
     const missing = current.filter(({ to }) => to < time)
     if (missing.length === copies) break
-    for (const { lane } of missing) replicas.push((current[lane] = place(lane, time)))
+    for (const { lane } of missing) {
+      current[lane] = place(lane, time)
+      replicas.push(current[lane])
+    }
   }
   const end = Math.max(...current.map(({ to }) => to))
   return { replicas, lostAt: end < duration ? end : undefined }

@@ -1,10 +1,9 @@
 <!-- The two sides of a call to `merge`, with a card for each entry. Those in the result are filled. -->
 <script setup lang="ts">
 import { show } from '@peerlab/engine/judging'
+import { ViewArea } from '@peerlab/ui/components'
+import { resultOf, type PictureRun } from '@peerlab/ui/pictures'
 import { fieldsOf, itemsOf } from '../../../recording/transcript.ts'
-import type { PictureRun } from '../../../ui/pictures/lab-picture.ts'
-import { resultOf } from '../../../ui/pictures/scenes.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import type { Card, Side } from '../components/sides.ts'
 import SplitPicture from '../components/SplitPicture.vue'
 import { formatEntry } from './entries.ts'
@@ -13,7 +12,7 @@ const { run, index } = defineProps<{ run: PictureRun; index: number }>()
 
 const label = 'The entries that merge receives, and which of them it keeps.'
 
-function sideOf(name: string, argument: number, tone: 'c' | 'd'): Side {
+function sideOf(name: string, argument: number, tone: 'second' | 'special'): Side {
   const kept = itemsOf(resultOf(run.replies[index])).map(formatEntry)
   const cards = itemsOf(run.scene.calls![index]![argument]).map((entry): Card => {
     const { time, writer } = fieldsOf(entry)
@@ -26,6 +25,6 @@ function sideOf(name: string, argument: number, tone: 'c' | 'd'): Side {
 
 <template>
   <ViewArea v-slot="{ width, height }" :label>
-    <SplitPicture :label :width :height :near="sideOf('mine', 1, 'c')" :far="sideOf('theirs', 2, 'd')" />
+    <SplitPicture :label :width :height :near="sideOf('mine', 1, 'second')" :far="sideOf('theirs', 2, 'special')" />
   </ViewArea>
 </template>

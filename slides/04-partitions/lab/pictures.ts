@@ -1,12 +1,10 @@
 import { act, plural } from '@peerlab/engine/judging'
 import type { PartitionOverview } from '@peerlab/engine/scenarios'
-import { defineAsyncComponent } from 'vue'
-import { fieldsOf, itemsOf } from '../../../recording/transcript.ts'
-import { atLeast, exactly } from '../../../ui/pictures/goals.ts'
-import type { LabPictures, PictureColumn, PictureRun, Scene } from '../../../ui/pictures/lab-picture.ts'
 import {
+  atLeast,
   callsScene,
   crash,
+  exactly,
   examplesScene,
   gridScene,
   outOf,
@@ -17,19 +15,24 @@ import {
   type Example,
   type ExampleCall,
   type Grid,
-} from '../../../ui/pictures/scenes.ts'
+  type LabPictures,
+  type PictureColumn,
+  type PictureRun,
+  type Scene,
+} from '@peerlab/ui/pictures'
+import { defineAsyncComponent } from 'vue'
+import { fieldsOf, itemsOf } from '../../../recording/transcript.ts'
 import { formatEntries } from './entries.ts'
 
 const size = 6
 const entry = (key: string, value: string | null, time: number, writer: number) => ({ key, value, time, writer })
 type Entry = ReturnType<typeof entry>
-const [bob, eve] = [entry('a', 'Bob', 1, 2), entry('b', 'Eve', 1, 1)]
-const [newer, concurrent, tied, deleted] = [
-  entry('a', 'Eve', 2, 1),
-  entry('a', 'Ann', 1, 3),
-  entry('a', 'Eve', 1, 2),
-  entry('a', null, 2, 1),
-]
+const bob = entry('a', 'Bob', 1, 2)
+const eve = entry('bad', 'Eve', 1, 1)
+const newer = entry('a', 'Eve', 2, 1)
+const concurrent = entry('a', 'Ann', 1, 3)
+const tied = entry('a', 'Eve', 1, 2)
+const deleted = entry('a', null, 2, 1)
 const figure = defineAsyncComponent(() => import('./MergedEntries.vue'))
 
 function merged(label: string, mine: Entry, theirs: Entry, kept: readonly Entry[]): ExampleCall {
@@ -95,9 +98,9 @@ function largestPackets(run: PictureRun): Grid {
     columns: range(26, 1).map((count) => (count % 5 === 0 ? String(count) : '')),
     rows: range(8).map((i) => ({
       label: `${i + 1}.`,
-      cells: (packets[i] ?? []).slice(0, 26).map((sent) => (isNew(sent) ? 'a' : 'idle')),
+      cells: (packets[i] ?? []).slice(0, 26).map((sent) => (isNew(sent) ? 'good' : 'idle')),
     })),
-    key: { a: 'new write', idle: 'older entry' },
+    key: { good: 'new write', idle: 'older entry' },
   }
 }
 
@@ -106,10 +109,10 @@ const largeStore: Partial<Scene> = {
   parameters: { earlier: 24, duration: 8000 },
   goals: { everywhere: exactly(26) },
   caption: (run) =>
-    `After 2 new writes to a store of 24, the nodes [send ${plural(entriesSent(run), 'entry', 'entries')}](d).`,
+    `After 2 new writes to a store of 24, the nodes [send ${plural(entriesSent(run), 'entry', 'entries')}](special).`,
   columns: [
     { ...everywhereColumn, max: 26 },
-    { value: 'entriesSent', label: 'entries sent', tone: 'd' },
+    { value: 'entriesSent', label: 'entries sent', tone: 'special' },
   ],
 }
 const noNetwork = { duration: 1 }

@@ -1,11 +1,10 @@
 <!-- Shows the history of each object’s replicas, up to the playhead. -->
 <script setup lang="ts">
 import type { ChurnOverview } from '@peerlab/engine/scenarios'
+import { ViewArea } from '@peerlab/ui/components'
+import { parameterOf, valueOf, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
 import { overviewNode } from '../../../recording/inspections.ts'
-import { parameterOf, valueOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import ReplicaLines from '../components/ReplicaLines.vue'
 import { objectHistories } from './copies.ts'
 

@@ -1,10 +1,9 @@
 <!-- Shows each side's ledger during a partition, and the result after it heals. -->
 <script setup lang="ts">
 import type { PartitionOverview } from '@peerlab/engine/scenarios'
+import { ViewArea } from '@peerlab/ui/components'
+import { useOverview, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { useOverview } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import SplitPicture from '../components/SplitPicture.vue'
 import { sideOf } from './partition.ts'
 

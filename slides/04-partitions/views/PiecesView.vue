@@ -1,11 +1,10 @@
 <!-- Shows which pieces each online peer started with, and which it has fetched since. -->
 <script setup lang="ts">
 import type { LastCopyOverview } from '@peerlab/engine/scenarios'
+import { ViewArea } from '@peerlab/ui/components'
+import { useOverview, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
 import { overviewNode } from '../../../recording/inspections.ts'
-import { useOverview } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import PieceGrid from '../components/PieceGrid.vue'
 
 const { player } = defineProps<{ player: Player }>()

@@ -1,5 +1,4 @@
-import { sketchView } from '../../../ui/views/sketch/sketch-view.ts'
-import { network, type Views } from '../../../ui/views/view.ts'
+import { network, sketchView, type Views } from '@peerlab/ui/components'
 import CopiesView from './CopiesView.vue'
 import PartitionView from './PartitionView.vue'
 import PiecesView from './PiecesView.vue'

@@ -1,6 +1,5 @@
 /** A close-up of one object's replicas, with one timeline per run and a bar for each peer that holds one. */
-import type { BeatRun } from '../../../ui/player/beat-runs.ts'
-import { point, type Sketch } from '../../../ui/views/sketch/sketch.ts'
+import { point, type BeatRun, type Sketch } from '@peerlab/ui/player'
 
 interface Replica {
   readonly node: number
@@ -27,17 +26,17 @@ export function drawObject(
     const intervalMs = Number(run.parameter('repairInterval')) || Infinity
     sketch.label(0, top + 18, titles[row]!, { font: 'big', anchor: 'start' })
     sketch.label(1150, top + 18, `one object, ${Math.round(run.time / 1000)} s`, { tone: 'idle', anchor: 'end' })
-    sketch.label(0, top + 56, 'repairs', { tone: 'c', anchor: 'start' })
+    sketch.label(0, top + 56, 'repairs', { tone: 'second', anchor: 'start' })
     for (let lane = 0; lane < lanes; lane++) sketch.label(0, y(lane), `replica ${lane + 1}`, { anchor: 'start' })
     for (let at = intervalMs; at < until; at += intervalMs) {
-      sketch.node(point(x(at), top + 56), 'c', 8)
-      sketch.box(x(at) - 1, top + 56, 2, 168, 'c', 0.35)
+      sketch.node(point(x(at), top + 56), 'second', 8)
+      sketch.box(x(at) - 1, top + 56, 2, 168, 'second', 0.35)
     }
     for (const { lane, from, to, source } of replicas) {
       const end = Math.min(to, run.time)
       const width = x(end) - x(from)
       const hasLasted = end - from > 0.95 * until
-      sketch.box(x(from), y(lane) - 16, width, 32, 'a', hasLasted ? 1 : 0.3)
+      sketch.box(x(from), y(lane) - 16, width, 32, 'good', hasLasted ? 1 : 0.3)
       if (hasLasted) sketch.label(x(end) - 12, y(lane), 'one long-lived peer', { font: 'inverse', anchor: 'end' })
       if (to === end) sketch.node(point(x(to), y(lane)), 'dead', 14)
       if (source && from >= intervalMs)
@@ -45,7 +44,7 @@ export function drawObject(
           { sent: 0, arrival: from, isLost: false },
           run.time,
           [point(x(from), y(source.lane)), point(x(from), y(lane))],
-          'c',
+          'second',
           0,
         )
     }
@@ -53,7 +52,7 @@ export function drawObject(
     if (departure) sketch.label(x(departure.to), y(departure.lane) + 34, 'its peer leaves', { tone: 'idle' })
     const lostAt = Math.max(...replicas.map(({ to }) => to))
     if (!Number.isFinite(lostAt)) continue
-    sketch.box(x(lostAt) + 16, y(0) - 16, x(until) - x(lostAt) - 16, 140, 'b', 1)
+    sketch.box(x(lostAt) + 16, y(0) - 16, x(until) - x(lostAt) - 16, 140, 'bad', 1)
     sketch.label(x((lostAt + until) / 2), y(1) - 16, 'Lost: all left between repairs,', { font: 'inverse' })
     sketch.label(x((lostAt + until) / 2), y(1) + 16, 'so there’s nothing to copy', { font: 'inverse' })
   }

@@ -1,7 +1,5 @@
 /** A close-up of one anti-entropy exchange between a node from each side. */
-import type { BeatRun } from '../../../ui/player/beat-runs.ts'
-import { packetsOf, replyTo, statesOf } from '../../../ui/views/sketch/run-events.ts'
-import type { Sketch } from '../../../ui/views/sketch/sketch.ts'
+import { packetsOf, replyTo, statesOf, type BeatRun, type Sketch } from '@peerlab/ui/player'
 import { payees } from './partition.ts'
 
 /** Follows the first exchange that the node `far` starts with the node `near` after `at` ms. */
@@ -22,15 +20,15 @@ export function drawSync(
     sketch.box(x - 180, 56, 360, 460, 'idle')
     sketch.label(x, 90, hasOneKey ? 'keeps one value per coin' : 'keeps every write')
     for (const [origin, tone, y] of [
-      ['near', 'c', 130],
-      ['far', 'd', 320],
+      ['near', 'second', 130],
+      ['far', 'special', 320],
     ] as const) {
       const isHeld = state === origin || state === 'merged'
       const isOwn = origin === side
       if (!isHeld && !isOwn) continue
-      const style = isHeld ? ({ font: 'inverse' } as const) : ({ tone: 'b', font: 'big' } as const)
+      const style = isHeld ? ({ font: 'inverse' } as const) : ({ tone: 'bad', font: 'big' } as const)
       const arrived = hasOneKey ? 'counts as the later write' : 'copied just now'
-      sketch.box(x - 160, y, 320, 170, isHeld ? tone : 'b', isHeld ? 1 : 0.16)
+      sketch.box(x - 160, y, 320, 170, isHeld ? tone : 'bad', isHeld ? 1 : 0.16)
       sketch.label(x, y + 66, `coin → ${payees[origin]}`, style)
       sketch.label(x, y + 104, isHeld ? (isOwn ? 'written during the split' : arrived) : 'overwritten', style)
       if (!isHeld) sketch.path(`M${x - 100} ${y + 68}h200`, 'attack')
@@ -38,14 +36,14 @@ export function drawSync(
   }
   const digest = packetsOf(run, { from: far, to: near, type: 'compare' }).find(({ sent }) => sent >= at)
   const range = replyTo(run, digest)
-  sketch.message(digest, run.time, [790, 370], 110, '1. “Here’s a hash of my store”', 'a')
-  sketch.message(range, run.time, [370, 790], 230, '2. “Mine differs. I have this”', 'c')
+  sketch.message(digest, run.time, [790, 370], 110, '1. “Here’s a hash of my store”', 'good')
+  sketch.message(range, run.time, [370, 790], 230, '2. “Mine differs. I have this”', 'second')
   sketch.message(
     replyTo(run, range),
     run.time,
     [790, 370],
     410,
     hasOneKey ? '3. “My write sorts last”' : '3. “And you’re missing this”',
-    'd',
+    'special',
   )
 }

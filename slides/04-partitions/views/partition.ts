@@ -1,8 +1,8 @@
 import type { PartitionOverview } from '@peerlab/engine/scenarios'
-import { formatCount } from '../../../ui/figures/format-count.ts'
+import { formatCount } from '@peerlab/ui/figures'
 import type { Card, ChainBlock, Side } from '../components/sides.ts'
 
-const tones = { common: 'a', near: 'c', far: 'd' } as const
+const tones = { common: 'good', near: 'second', far: 'special' } as const
 
 /** The two recipients of a double spend. */
 export const payees = { near: 'Ana', far: 'Ben' } as const
@@ -20,7 +20,7 @@ export function sideOf(overview: PartitionOverview, side: 'near' | 'far', maxCar
       const text = describe(payment)
       if (payment[side] > 0)
         return { text, detail: `on ${formatCount(payment[side], 'node')}`, tone: tones[payment.from] }
-      return payment.hasVanished ? { text, detail: 'overwritten', tone: 'b' } : { text, detail: 'missing' }
+      return payment.hasVanished ? { text, detail: 'overwritten', tone: 'bad' } : { text, detail: 'missing' }
     })
     return { name, cards, note: formatCount(overview[side], 'node') }
   }
@@ -44,7 +44,7 @@ export function sideOf(overview: PartitionOverview, side: 'near' | 'far', maxCar
     loss: followers === 0 && discarded > 0 ? `${formatCount(discarded, 'block')} discarded` : '',
     blocks: own.map((block): ChainBlock => ({
       height: block.height,
-      tone: block.isHeld ? tones[block.branch] : 'b',
+      tone: block.isHeld ? tones[block.branch] : 'bad',
       label: block === labeled ? `${describe(payment!)}${block.isHeld ? '' : ': reversed'}` : undefined,
     })),
   }

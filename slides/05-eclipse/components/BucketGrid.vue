@@ -1,8 +1,7 @@
 <!-- A table of open-topped buckets, with one mark per address. -->
 <script setup lang="ts">
+import { grid, mark } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import { grid } from '../../../ui/figures/figure-points.ts'
-import { mark } from '../../../ui/views/marks.ts'
 import { placeAddresses, type Buckets } from './buckets.ts'
 
 const { buckets, columns, width, height, slots } = defineProps<{
@@ -20,7 +19,7 @@ const paths = computed(() => {
   const gap = 0.07 * Math.min(w, h)
   const corners = grid(buckets.length, columns, { x: gap, y: 3 * gap }, w, h)
   const walls = corners.map(({ x, y }) => `M${x} ${y}l${gap} ${h - 3.5 * gap}h${w - 4 * gap}l${gap} ${3.5 * gap - h}`)
-  const marks = { a: '', b: '', dead: '', idle: '' }
+  const marks = { good: '', bad: '', dead: '', idle: '' }
   for (const { owner, x, y, r } of placeAddresses(buckets, columns, cell.value, slots))
     marks[owner] += mark(owner, x, y, owner === 'dead' ? 1.4 * r : r)
   return { ...marks, walls: walls.join('') }
@@ -30,8 +29,8 @@ const paths = computed(() => {
 <template>
   <g>
     <path class="area" :class="{ walls: cell.width > 15 }" :d="paths.walls" />
-    <path class="fill-a" :d="paths.a" />
-    <path class="fill-b" :d="paths.b" />
+    <path class="fill-good" :d="paths.good" />
+    <path class="fill-bad" :d="paths.bad" />
     <path class="axis" :d="paths.dead + paths.idle" />
   </g>
 </template>

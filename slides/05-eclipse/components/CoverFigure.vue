@@ -1,11 +1,9 @@
 <!-- The cover figure: one attacker behind hundreds of addresses. -->
 <script setup lang="ts">
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureNode } from '@peerlab/ui/components'
 
-const [node, attacker] = [
-  { x: 40, y: 290 },
-  { x: 560, y: 290 },
-]
+const node = { x: 40, y: 290 }
+const attacker = { x: 560, y: 290 }
 /** The attacker's addresses, in columns that are taller in the middle. The victim sees only the first column. */
 const columns = Array.from({ length: 13 }, (_, column) => {
   const count = column === 0 ? 8 : 30 - Math.abs(column - 6) * 2
@@ -30,11 +28,11 @@ const strings = hidden
     <path class="strings" :d="strings" />
     <line v-for="{ y, x } of seen" :key="y" class="link" :x1="node.x" :y1="node.y" :x2="x" :y2="y" />
     <template v-for="(column, i) of hidden" :key="i">
-      <FigureNode v-for="{ x, y } of column" :key="y" tone="b" :x="x" :y="y" :r="5" />
+      <FigureNode v-for="{ x, y } of column" :key="y" tone="bad" :x="x" :y="y" :r="5" />
     </template>
-    <FigureNode v-for="{ x, y } of seen" :key="y" tone="a" :x="x" :y="y" :r="16" />
-    <FigureNode tone="d" :x="node.x" :y="node.y" :r="20" />
-    <FigureNode tone="b" :x="attacker.x" :y="attacker.y" :r="42" />
+    <FigureNode v-for="{ x, y } of seen" :key="y" tone="good" :x="x" :y="y" :r="16" />
+    <FigureNode tone="special" :x="node.x" :y="node.y" :r="20" />
+    <FigureNode tone="bad" :x="attacker.x" :y="attacker.y" :r="42" />
   </svg>
 </template>
 
@@ -47,7 +45,7 @@ const strings = hidden
 }
 .strings {
   fill: none;
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-width: 1.2;
 }
 </style>

@@ -1,12 +1,12 @@
 <!-- Shows how a netgroup and the node's secret key select four of the 64 tried buckets. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
+import { FigureArrow } from '@peerlab/ui/components'
 import BucketGrid from './BucketGrid.vue'
 import type { Owner } from './buckets.ts'
 
 /** Four arbitrary buckets that stand in for the output of the keyed hash. */
 const reached = [4, 6, 9, 12]
-const buckets = Array.from({ length: 64 }, (_, i) => Array<Owner>(reached.includes(i) ? 9 : 0).fill('b'))
+const buckets = Array.from({ length: 64 }, (_, i) => Array<Owner>(reached.includes(i) ? 9 : 0).fill('bad'))
 </script>
 
 <template>

@@ -1,7 +1,6 @@
 <!-- What an attacker needs for four identities, under each kind of limit. -->
 <script setup lang="ts">
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { FigureNode, SlideFigure } from '@peerlab/ui/components'
 
 const identities = [1, 2, 3, 4]
 const limits = [
@@ -19,7 +18,7 @@ const width = 640
     label="Four identities take one host if a node counts keys, but otherwise four subnets, netgroups, or stakes."
   >
     <text class="soft-text" y="22" text-anchor="start">your limit</text>
-    <text class="bold-text fill-b" x="584" y="22">one attacker’s identities</text>
+    <text class="bold-text fill-bad" x="584" y="22">one attacker’s identities</text>
     <text class="soft-text" x="1044" y="22">their price</text>
     <g
       v-for="({ unit, system, boxes, price }, row) of limits"
@@ -32,8 +31,8 @@ const width = 640
         <rect class="area" :width="width / boxes.length - 12" height="106" rx="14" />
         <text :x="width / boxes.length / 2 - 6" y="92">{{ box }}</text>
       </g>
-      <FigureNode v-for="i of identities" :key="i" :x="184 + 160 * i" :y="36" :r="21" tone="b" />
-      <text :class="row === 0 ? 'huge-text fill-b' : 'big-text'" x="1044" y="64">{{ price }}</text>
+      <FigureNode v-for="i of identities" :key="i" :x="184 + 160 * i" :y="36" :r="21" tone="bad" />
+      <text :class="row === 0 ? 'huge-text fill-bad' : 'big-text'" x="1044" y="64">{{ price }}</text>
     </g>
   </SlideFigure>
 </template>

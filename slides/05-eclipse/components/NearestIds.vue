@@ -1,8 +1,6 @@
 <!-- The network for the transfer exercise: the nodes closest to a record's key store it. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { FigureArrow, FigureNode, SlideFigure } from '@peerlab/ui/components'
 
 const count = 56
 const nodes = Array.from({ length: count }, (_, i) => {
@@ -18,7 +16,7 @@ const nodes = Array.from({ length: count }, (_, i) => {
     :height="580"
     label="Nodes in order of their IDs. The 20 closest to a record’s key store the record."
   >
-    <text class="big-text fill-d" x="300" y="26">the record’s key</text>
+    <text class="big-text fill-special" x="300" y="26">the record’s key</text>
     <FigureArrow :x1="300" :y1="38" :x2="300" :y2="92" :gap="0" kind="question" />
     <FigureNode
       v-for="({ x, y, isClosest }, i) of nodes"
@@ -26,10 +24,10 @@ const nodes = Array.from({ length: count }, (_, i) => {
       :x
       :y
       :r="isClosest ? 12 : 8"
-      :tone="isClosest ? 'a' : 'idle'"
+      :tone="isClosest ? 'good' : 'idle'"
     />
-    <text class="huge-text fill-a" x="300" y="210">20 closest</text>
-    <text class="fill-a" x="300" y="246">store the record</text>
+    <text class="huge-text fill-good" x="300" y="210">20 closest</text>
+    <text class="fill-good" x="300" y="246">store the record</text>
     <text class="big-text soft-text" x="300" y="440">24,980 others</text>
     <text class="soft-text" x="300" y="474">in order of node ID</text>
   </SlideFigure>

@@ -1,8 +1,8 @@
 <!-- A node, its outbound slots, and who is at the other end of each connection. -->
 <script setup lang="ts">
+import { FigureNode } from '@peerlab/ui/components'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import type { Owner } from './buckets.ts'
+import { ownerName, type Owner } from './buckets.ts'
 
 const {
   peers,
@@ -26,6 +26,7 @@ const {
 const minSlots = 8
 const tagHeight = 38
 const isNarrow = computed(() => width < 480)
+const owners = computed(() => peers.map(ownerName))
 const count = computed(() => Math.max(minSlots, peers.length))
 const edge = computed(() => Math.min(60, (0.8 * width) / count.value, 0.24 * height))
 const slotTop = computed(() => (height - edge.value) / 2)
@@ -35,22 +36,25 @@ const slots = computed(() =>
   Array.from({ length: count.value }, (_, i) => {
     const x = ((i + 0.5) * width) / count.value
     const offset = (i + 0.5) / count.value - 0.5
-    const endX = (peers[i] === 'b' ? 0.75 * width : networkX.value) + 0.8 * offset * tagWidth.value
+    const endX = (owners.value[i] === 'bad' ? 0.75 * width : networkX.value) + 0.8 * offset * tagWidth.value
     const dial = `M${width / 2 + 110 * offset} ${tagHeight}L${x} ${slotTop.value}`
-    return { x, owner: peers[i], path: `${dial}m0 ${edge.value}L${endX} ${height - tagHeight}` }
+    return { x, owner: owners.value[i], path: `${dial}m0 ${edge.value}L${endX} ${height - tagHeight}` }
   }),
 )
 const tags = computed(() => {
   const bottom = { y: height - tagHeight, width: tagWidth.value }
-  const [node, honest] = isNarrow.value ? ['you', 'honest'] : ['your node', 'honest network']
-  const network = showsAttacker ? honest : peers.includes('idle') ? 'the network?' : 'the network'
+  const node = isNarrow.value ? 'you' : 'your node'
+  const honest = isNarrow.value ? 'honest' : 'honest network'
+  const network = showsAttacker ? honest : owners.value.includes('idle') ? 'the network?' : 'the network'
   return [
     { text: name ?? node, x: width / 2, y: 0, width: Math.min(140, 0.3 * width), fill: 'node' },
-    { text: network, x: networkX.value, ...bottom, fill: peers.includes('a') && 'fill-a' },
-    ...(showsAttacker ? [{ text: 'attacker', x: 0.75 * width, ...bottom, fill: peers.includes('b') && 'fill-b' }] : []),
+    { text: network, x: networkX.value, ...bottom, fill: owners.value.includes('good') && 'fill-good' },
+    ...(showsAttacker
+      ? [{ text: 'attacker', x: 0.75 * width, ...bottom, fill: owners.value.includes('bad') && 'fill-bad' }]
+      : []),
   ]
 })
-const lineClasses = { a: 'way', b: 'attack', dead: 'link', idle: 'axis' }
+const lineClasses = { good: 'way', bad: 'attack', dead: 'link', idle: 'axis' }
 </script>
 
 <template>

@@ -14,9 +14,9 @@ const releases = [
     <g v-for="({ name, buckets, anchors }, i) of releases" :key="name" :transform="`translate(${618 * i} 44)`">
       <text y="-16" class="big-text">{{ name }}</text>
       <VictimPicture
-        :tried="sampleBuckets(buckets, ['a', 'a', undefined])"
+        :tried="sampleBuckets(buckets, ['good', 'good', undefined])"
         :tried-note="`${(64 * buckets).toLocaleString('en')} entries`"
-        :peers="Array(8 + anchors).fill('a')"
+        :peers="Array(8 + anchors).fill('good')"
         :anchors="anchors"
         :width="550"
         :height="440"

@@ -1,13 +1,14 @@
 <!-- A double spend across the network's chain and the fork that an eclipsed node is shown. -->
 <script setup lang="ts">
 const blocks = { common: 2, network: 6, shown: 3 }
-const [edge, step] = [76, 122]
+const edge = 76
+const step = 122
 const from = 0
 const x = (block: number): number => from + block * step
 const rows = [
   {
     y: 60,
-    tone: 'a',
+    tone: 'good',
     title: 'the network',
     first: blocks.common,
     last: blocks.common + blocks.network,
@@ -15,7 +16,7 @@ const rows = [
   },
   {
     y: 300,
-    tone: 'b',
+    tone: 'bad',
     title: 'the eclipsed store',
     first: blocks.common,
     last: blocks.common + blocks.shown,
@@ -65,21 +66,21 @@ const rows = [
         />
       </template>
       <text class="big-text" :x="x(row.first) + edge / 2" :y="row.y + 48" text-anchor="middle">tx</text>
-      <text :x="x(row.first)" :y="row.tone === 'a' ? row.y - 16 : row.y + edge + 30">{{ row.word }}</text>
+      <text :x="x(row.first)" :y="row.tone === 'good' ? row.y - 16 : row.y + edge + 30">{{ row.word }}</text>
       <text :x="x(row.last) + 6" :y="row.y + 48" class="big-text">{{ row.title }}</text>
     </g>
   </svg>
 </template>
 
 <style scoped>
-.outline-a,
-.outline-b {
+.outline-good,
+.outline-bad {
   fill: var(--panel);
-  stroke: var(--tone-a);
+  stroke: var(--tone-good);
   stroke-width: 3.5;
 }
-.outline-b {
-  stroke: var(--tone-b);
+.outline-bad {
+  stroke: var(--tone-bad);
   stroke-dasharray: 9 6;
 }
 </style>

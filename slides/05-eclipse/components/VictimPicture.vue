@@ -4,6 +4,7 @@
 -->
 <script setup lang="ts">
 import { computed } from 'vue'
+import { toneName } from '@peerlab/ui/figures'
 import BucketGrid from './BucketGrid.vue'
 import OutboundSlots from './OutboundSlots.vue'
 import type { Buckets, Owner } from './buckets.ts'
@@ -32,7 +33,7 @@ const {
 }>()
 
 const layout = computed(() => victimLayout(height, newTable !== undefined))
-const countOf = (owner: Owner): number => tried.flat().filter((each) => each === owner).length
+const countOf = (owner: Owner): number => tried.flat().filter((each) => toneName(each) === owner).length
 const columnsFor = ({ length }: Buckets, aspectRatio: number): number => Math.ceil(Math.sqrt(aspectRatio * length))
 </script>
 
@@ -54,8 +55,8 @@ const columnsFor = ({ length }: Buckets, aspectRatio: number): number => Math.ce
       triedNote
     }}</text>
     <text v-else class="bold-text" :x="width" :y="layout.triedTop - 8" text-anchor="end">
-      <tspan class="fill-a">{{ countOf('a') }} honest,</tspan>
-      <tspan class="fill-b" dx="8">{{ countOf('b') }} attacker’s</tspan>
+      <tspan class="fill-good">{{ countOf('good') }} honest,</tspan>
+      <tspan class="fill-bad" dx="8">{{ countOf('bad') }} attacker’s</tspan>
     </text>
     <BucketGrid
       :transform="`translate(0 ${layout.triedTop})`"

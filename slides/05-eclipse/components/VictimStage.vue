@@ -10,21 +10,21 @@ const unverified = { newTable: sampleBuckets(64, [...times(5, 'idle'), undefined
 const stages = {
   healthy: {
     ...unverified,
-    tried: sampleBuckets(64, ['a', 'a', undefined]),
+    tried: sampleBuckets(64, ['good', 'good', undefined]),
     triedNote: 'connected before',
-    peers: times(8, 'a'),
+    peers: times(8, 'good'),
   },
   eclipsed: {
     newTable: sampleBuckets(64, ['dead']),
     newNote: 'dead addresses',
-    tried: sampleBuckets(64, [...times(9, 'b'), 'a', undefined]),
-    peers: times(8, 'b'),
+    tried: sampleBuckets(64, [...times(9, 'bad'), 'good', undefined]),
+    peers: times(8, 'bad'),
     showsAttacker: true,
   },
   defended: {
     ...unverified,
-    tried: sampleBuckets(64, ['a', 'a', 'b']),
-    peers: [...times(7, 'a'), ...times(3, 'b')],
+    tried: sampleBuckets(64, ['good', 'good', 'bad']),
+    peers: [...times(7, 'good'), ...times(3, 'bad')],
     anchors: 2,
     showsAttacker: true,
   },
@@ -48,13 +48,13 @@ const stages = {
 
 <style scoped>
 .victim-stage {
-  --accent: var(--tone-a);
+  --accent: var(--tone-good);
   display: grid;
   grid-template-columns: 700px 1fr;
   gap: 24px;
 }
 .eclipsed {
-  --accent: var(--tone-b);
+  --accent: var(--tone-bad);
 }
 .victim-stage :deep(ul) {
   display: grid;

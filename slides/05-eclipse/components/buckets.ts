@@ -1,5 +1,10 @@
-/** Who is behind an address: an honest node (`a`), the attacker (`b`), nobody (`dead`), or unverified (`idle`). */
-export type Owner = 'a' | 'b' | 'dead' | 'idle'
+import { toneName } from '@peerlab/ui/figures'
+
+/** Who is behind an address: an honest node (`good`), the attacker (`bad`), nobody (`dead`), or unverified (`idle`). */
+export type Owner = 'good' | 'bad' | 'dead' | 'idle'
+
+/** A deck may write an owner's tone as a letter. */
+export const ownerName = (owner: Owner): Owner => toneName(owner) as Owner
 export type Buckets = readonly (readonly Owner[])[]
 
 export interface AddressMark {
@@ -23,15 +28,17 @@ export function placeAddresses(
 ): AddressMark[] {
   const capacity = Math.max(slots, ...buckets.map(({ length }) => length))
   const inset = 0.1 * Math.min(cell.width, cell.height)
-  const [width, height] = [cell.width - 2 * inset, cell.height - 2 * inset]
+  const width = cell.width - 2 * inset
+  const height = cell.height - 2 * inset
   const perRow = Math.min(capacity, Math.max(1, Math.round(Math.sqrt((capacity * width) / height))))
-  const [stepX, stepY] = [width / perRow, height / Math.ceil(capacity / perRow)]
+  const stepX = width / perRow
+  const stepY = height / Math.ceil(capacity / perRow)
   return buckets.flatMap((owners, bucket) =>
-    owners.map((owner, slot) => ({
+    owners.map(ownerName).map((owner, slot) => ({
       owner,
       x: (bucket % columns) * cell.width + inset + ((slot % perRow) + 0.5) * stepX,
       y: (Math.floor(bucket / columns) + 1) * cell.height - inset / 2 - (Math.floor(slot / perRow) + 0.5) * stepY,
-      r: Math.min(stepX, stepY) * (owner === 'a' || owner === 'idle' ? 0.36 : 0.48),
+      r: Math.min(stepX, stepY) * (owner === 'good' || owner === 'idle' ? 0.36 : 0.48),
     })),
   )
 }

@@ -1,20 +1,18 @@
 <!-- The reader dials in from a few netgroups, and each turns out to reach at most four buckets. -->
 <script setup lang="ts">
+import { LiveFigure, PacketTrail, PictureButton } from '@peerlab/ui/components'
+import { useLive, type Point } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PictureButton from '../../../ui/figures/live/PictureButton.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import type { Point } from '../../../ui/figures/network.ts'
 import BucketGrid from '../components/BucketGrid.vue'
 import FlyingAddress from './FlyingAddress.vue'
 import { ManualAttack } from './manual-attack.ts'
 
 const netgroups = ['84.12', '23.5', '61.9', '45.80', '99.3']
-const [top, bucketSize] = [30, 4]
+const top = 30
+const bucketSize = 4
 const { model, act, reset } = useLive(() => new ManualAttack({ bucketSize }).dial(netgroups[0]).settle())
 const tried = computed(() => model.value.buckets('tried'))
-const reached = computed(() => tried.value.filter((owners) => owners.includes('b')).length)
+const reached = computed(() => tried.value.filter((owners) => owners.includes('bad')).length)
 const targets = computed(() => new Set(model.value.dials.get(model.value.netgroup)))
 const status = computed(() => {
   const { netgroup, dials } = model.value
@@ -53,7 +51,7 @@ function sourceAt(netgroup: string, width: number): Point {
         aria-label="The tried table"
       >
         <text x="12" y="20">tried table</text>
-        <text class="bold-text fill-b" :x="width - 12" y="20" text-anchor="end">
+        <text class="bold-text fill-bad" :x="width - 12" y="20" text-anchor="end">
           you’re in {{ reached }} of 64 buckets
         </text>
         <BucketGrid :transform="`translate(10 ${top})`" v-bind="gridOf(width)" :buckets="tried" :slots="bucketSize" />
@@ -62,7 +60,7 @@ function sourceAt(netgroup: string, width: number): Point {
           :key="bucket"
           :from="sourceAt(model.netgroup!, width)"
           :to="bucketAt(bucket, width)"
-          tone="b"
+          tone="bad"
           opacity="0.5"
         />
         <FlyingAddress
@@ -71,7 +69,7 @@ function sourceAt(netgroup: string, width: number): Point {
           :from="sourceAt(netgroup!, width)"
           :to="bucketAt(bucket, width)"
           :progress
-          tone="b"
+          tone="bad"
         />
         <PictureButton
           v-for="netgroup of netgroups"
@@ -79,7 +77,7 @@ function sourceAt(netgroup: string, width: number): Point {
           v-bind="sourceAt(netgroup, width)"
           :width="isNarrow ? 61 : 124"
           :text="isNarrow ? netgroup : `${netgroup}.0.0/16`"
-          tone="b"
+          tone="bad"
           @press="act((it) => it.dial(netgroup))"
         />
         <text class="soft-text" :x="width / 2" :y="gridOf(width).height + 145" text-anchor="middle">

@@ -1,9 +1,7 @@
 <!-- The reader switches countermeasures on, and sees the same attack's table and many restarts at once. -->
 <script setup lang="ts">
+import { FigureNode, LiveFigure, PictureButton } from '@peerlab/ui/components'
 import { computed, reactive } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PictureButton from '../../../ui/figures/live/PictureButton.vue'
 import BucketGrid from '../components/BucketGrid.vue'
 import { restartCount, runDefenses, type Defense, type DefenseTrial } from './defense-trial.ts'
 
@@ -15,7 +13,7 @@ const switches: readonly { id: Defense; text: string; effect: string }[] = [
   { id: 'anchors', text: 'Anchors', effect: 'Two old peers come back first, whatever is in the table.' },
 ]
 const enabled = reactive(new Set<Defense>())
-const eclipsesIn = ({ restarts }: DefenseTrial): number => restarts.filter((peers) => !peers.includes('a')).length
+const eclipsesIn = ({ restarts }: DefenseTrial): number => restarts.filter((peers) => !peers.includes('good')).length
 const trial = computed(() => runDefenses(enabled))
 const undefended = eclipsesIn(trial.value)
 const status = computed(() => {
@@ -38,7 +36,7 @@ function toggle(id: Defense): void {
 }
 
 const description = computed(() => {
-  const honest = (owners: readonly string[]): number => owners.filter((owner) => owner === 'a').length
+  const honest = (owners: readonly string[]): number => owners.filter((owner) => owner === 'good').length
   const tried = trial.value.tried.flat()
   return `${honest(tried)} of ${tried.length} tried addresses are honest. Honest peers after each restart: ${trial.value.restarts.map(honest).join(', ')}.`
 })
@@ -71,7 +69,7 @@ const description = computed(() => {
           :key="i"
           :transform="`translate(${((i + 0.5) * (width - 20)) / restartCount} 174)`"
         >
-          <template v-if="!peers.includes('a')">
+          <template v-if="!peers.includes('good')">
             <rect class="attack-area" :x="-width / 56" :width="width / 28" height="190" rx="6" />
             <path class="attack" d="M-4 176l8 8m0-8l-8 8" />
           </template>
@@ -80,12 +78,12 @@ const description = computed(() => {
             :key="slot"
             :x="0"
             :y="((slot + 0.5) * 170) / peers.length"
-            :r="(tone === 'a' ? 6 : 4.5) + (isNarrow ? 0 : 1)"
+            :r="(tone === 'good' ? 6 : 4.5) + (isNarrow ? 0 : 1)"
             :tone
-            :opacity="tone === 'b' && peers.includes('a') ? 0.35 : 1"
+            :opacity="tone === 'bad' && peers.includes('good') ? 0.35 : 1"
           />
         </g>
-        <text class="bold-text" :class="eclipsesIn(trial) > 0 ? 'fill-b' : 'fill-a'" y="384">
+        <text class="bold-text" :class="eclipsesIn(trial) > 0 ? 'fill-bad' : 'fill-good'" y="384">
           eclipsed in {{ eclipsesIn(trial) }} of {{ restartCount }} restarts
         </text>
         <PictureButton
@@ -96,7 +94,7 @@ const description = computed(() => {
           :text="enabled.has(id) ? `✓ ${text}` : text"
           :label="text"
           :aria-pressed="enabled.has(id)"
-          :tone="enabled.has(id) ? 'c' : 'a'"
+          :tone="enabled.has(id) ? 'second' : 'good'"
           @press="toggle(id)"
         />
       </svg>

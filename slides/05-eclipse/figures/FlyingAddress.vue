@@ -1,8 +1,8 @@
 <!-- An address on its way between two points. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import type { Point } from '../../../ui/figures/network.ts'
+import { FigureNode } from '@peerlab/ui/components'
+import type { Point } from '@peerlab/ui/figures'
 
 defineProps<{ from: Point; to: Point; progress: number; tone: Tone }>()
 </script>

@@ -1,11 +1,8 @@
 <!-- The reader plays the attacker against the victim's address table. -->
 <script setup lang="ts">
+import { LiveFigure, PacketTrail, PictureButton } from '@peerlab/ui/components'
+import { useLive, type Point } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PictureButton from '../../../ui/figures/live/PictureButton.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import type { Point } from '../../../ui/figures/network.ts'
 import VictimPicture from '../components/VictimPicture.vue'
 import type { Owner } from '../components/buckets.ts'
 import { labelHeight, newHeight, victimLayout } from '../components/victim-layout.ts'
@@ -26,7 +23,7 @@ const moves = [
 const { model, act, reset } = useLive(() => new ManualAttack().dial().settle())
 
 const count = (owners: readonly Owner[], owner: Owner): number => owners.filter((each) => each === owner).length
-const captured = computed(() => count(model.value.peers, 'b'))
+const captured = computed(() => count(model.value.peers, 'bad'))
 const status = computed(() => {
   const { lastMove, peers } = model.value
   if (lastMove === 'dial') return 'Your botnet dials in and lands in the tried table. The outbound peers don’t budge.'
@@ -54,7 +51,7 @@ const description = computed(() =>
   })
     .map(
       ([name, owners]) =>
-        `${name}: ${count(owners, 'a')} honest, ${count(owners, 'b')} yours, ${count(owners, 'dead')} dead.`,
+        `${name}: ${count(owners, 'good')} honest, ${count(owners, 'bad')} yours, ${count(owners, 'dead')} dead.`,
     )
     .join(' '),
 )
@@ -70,7 +67,7 @@ const description = computed(() =>
           :peers="[...model.peers]"
           :width="width - 20"
           :height
-          :new-note="`${count(model.buckets('new').flat(), 'a')} honest`"
+          :new-note="`${count(model.buckets('new').flat(), 'good')} honest`"
           name="victim"
           shows-attacker
         />
@@ -88,7 +85,7 @@ const description = computed(() =>
           :x="(isNarrow ? 0.5 : 0.75) * (width - 20) + 112 * (i - 1)"
           :y="height + 34"
           :text
-          tone="b"
+          tone="bad"
           @press="act((it) => it[move]())"
         />
       </svg>

@@ -1,16 +1,15 @@
 <!-- The reader fills geth's routing table with free keys, with and without subnet limits. -->
 <script setup lang="ts">
+import { FigureChoice, FigureNode, LiveFigure, PictureButton } from '@peerlab/ui/components'
+import { useLive } from '@peerlab/ui/figures'
 import { computed, ref, watch } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PictureButton from '../../../ui/figures/live/PictureButton.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import FlyingAddress from './FlyingAddress.vue'
 import { SybilTable } from './sybil-table.ts'
 
-const [hostCount, dollarsPerHost] = [5, 5]
-const [floor, hostY] = [274, 360]
+const hostCount = 5
+const dollarsPerHost = 5
+const floor = 274
+const hostY = 360
 const options = [
   [false, 'Off'],
   [true, 'On'],
@@ -19,7 +18,7 @@ const isLimited = ref(false)
 const { model, act, reset } = useLive(() => new SybilTable(isLimited.value).join(1).settle())
 watch(isLimited, reset)
 
-const held = computed(() => model.value.buckets.flat().filter((owner) => owner === 'b').length)
+const held = computed(() => model.value.buckets.flat().filter((owner) => owner === 'bad').length)
 const status = computed(() => {
   const bill = `You hold ${held.value} slots for $${dollarsPerHost * model.value.slots.size} a month.`
   return `${bill} ${isLimited.value ? 'After ten from one subnet, every key is refused.' : 'Tap the same host again. Keys are free.'}`
@@ -43,7 +42,7 @@ function startOver(): void {
     <template #default="{ width, isNarrow }">
       <svg class="figure" :viewBox="`0 0 ${width} 410`" role="group" aria-label="A routing table">
         <text x="12" y="20">17 buckets of 16 slots</text>
-        <text class="bold-text fill-a" :x="width - 12" y="20" text-anchor="end">honest nodes</text>
+        <text class="bold-text fill-good" :x="width - 12" y="20" text-anchor="end">honest nodes</text>
         <g
           v-for="(owners, bucket) of model.buckets"
           :key="bucket"
@@ -55,7 +54,7 @@ function startOver(): void {
         </g>
         <text
           v-if="model.isIdle && model.refusing.size > 0"
-          class="fill-b"
+          class="fill-bad"
           :x="width / 2"
           :y="floor + 38"
           text-anchor="middle"
@@ -68,7 +67,7 @@ function startOver(): void {
           :from="{ x: hostX(host, width), y: hostY }"
           :to="{ x: bucketX(bucket, width), y: floor + 10 }"
           :progress
-          tone="b"
+          tone="bad"
         />
         <g v-for="host of hostCount" :key="host" :transform="`translate(${hostX(host, width)} ${hostY})`">
           <PictureButton
@@ -76,7 +75,7 @@ function startOver(): void {
             :y="0"
             :width="isNarrow ? 61 : 110"
             :text="`host ${host}`"
-            tone="b"
+            tone="bad"
             @press="act((it) => it.join(host))"
           />
           <text class="soft-text" y="42" text-anchor="middle">

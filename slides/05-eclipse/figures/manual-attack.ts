@@ -43,8 +43,8 @@ export class ManualAttack extends Flights<Transfer> {
     super()
     const parameters = { ...bitcoind093Table, bucketSize: 1, newBuckets: 64, ...overrides }
     this.#table = new AddressTable({ random: this.#random, now: () => this.#now, parameters })
-    for (let i = 0; i < addressesPerMove * parameters.bucketSize; i++) this.#connect(this.#createAddress('a'))
-    this.#advertise('a', addressesPerMove)
+    for (let i = 0; i < addressesPerMove * parameters.bucketSize; i++) this.#connect(this.#createAddress('good'))
+    this.#advertise('good', addressesPerMove)
     this.restart()
     this.settle()
   }
@@ -62,10 +62,10 @@ export class ManualAttack extends Flights<Transfer> {
     const buckets = this.dials.get(netgroup) ?? []
     this.dials.set(netgroup, buckets)
     for (let i = 0; i < addressesPerMove; i++) {
-      const address = this.#createAddress('b', netgroup)
+      const address = this.#createAddress('bad', netgroup)
       const bucket = this.#table.store.placement.triedBucket(address)
       buckets.push(bucket)
-      this.launch({ owner: 'b', table: 'tried', bucket, netgroup }, 30 * i, () => this.#connect(address))
+      this.launch({ owner: 'bad', table: 'tried', bucket, netgroup }, 30 * i, () => this.#connect(address))
     }
     return this
   }
@@ -110,7 +110,8 @@ export class ManualAttack extends Flights<Transfer> {
 
   #advertise(owner: Owner, count: number): void {
     for (let i = 0; i < count; i++) {
-      const [address, source] = [this.#createAddress(owner), this.#createAddress(owner === 'a' ? 'a' : 'b')]
+      const address = this.#createAddress(owner)
+      const source = this.#createAddress(owner === 'good' ? 'good' : 'bad')
       const bucket = this.#table.store.placement.newBucket(address, source)
       this.launch({ owner, table: 'new', bucket }, 12 * i, () => this.#table.add(address, source, this.#now))
     }

@@ -23,7 +23,7 @@ export class SybilTable extends Flights<{ readonly host: number; readonly bucket
     this.#table = new GethTable(new Uint8Array(idBytes), hasSubnetLimits ? gethLimits : unlimited)
     for (let i = 0; i < honestNodes; i++) {
       const node = this.#createNode(`23.5.${i}.1`)
-      if (this.#table.add(node) === 'added') this.buckets[this.#table.bucketOf(node.id)]!.push('a')
+      if (this.#table.add(node) === 'added') this.buckets[this.#table.bucketOf(node.id)]!.push('good')
     }
   }
 
@@ -39,7 +39,7 @@ export class SybilTable extends Flights<{ readonly host: number; readonly bucket
         const result = this.#table.add(node)
         if (result === 'subnet-limit') this.refusing.add(bucket)
         if (result !== 'added') return
-        this.buckets[bucket]!.push('b')
+        this.buckets[bucket]!.push('bad')
         this.slots.set(host, (this.slots.get(host) ?? 0) + 1)
       })
     }

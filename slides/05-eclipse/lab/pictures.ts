@@ -1,7 +1,15 @@
 import { plural } from '@peerlab/engine/judging'
-import { atLeast, atMost, exactly } from '../../../ui/pictures/goals.ts'
-import type { LabPictures, PictureColumn, PictureRun } from '../../../ui/pictures/lab-picture.ts'
-import { crash, range, restart } from '../../../ui/pictures/scenes.ts'
+import {
+  atLeast,
+  atMost,
+  crash,
+  exactly,
+  range,
+  restart,
+  type LabPictures,
+  type PictureColumn,
+  type PictureRun,
+} from '@peerlab/ui/pictures'
 import { pictureOf, victimAt, type Victim } from '../views/victim.ts'
 
 const triedPerGroup = 4
@@ -15,7 +23,7 @@ const honest = (run: PictureRun): number => tried(run).filter(({ is }) => is ===
 const repeats = (run: PictureRun): number =>
   tried(run).length - new Set(tried(run).map(({ endpoint }) => endpoint)).size
 const peers = ({ recording, time }: PictureRun): readonly string[] => pictureOf(victimAt(recording, time), true).peers
-const captured = (run: PictureRun): number => peers(run).filter((owner) => owner === 'b').length
+const captured = (run: PictureRun): number => peers(run).filter((owner) => owner === 'bad').length
 const heard = ({ recording, time }: PictureRun): number => victimAt(recording, time).new ?? 0
 
 /** Counts the addresses that are in the same slot as before the restart. */
@@ -25,11 +33,11 @@ function unmoved(run: PictureRun): number {
 }
 
 const describeOutcome = (run: PictureRun): string =>
-  captured(run) < peers(run).length ? '[still has an honest peer](a)' : '[has no honest peer](b)'
+  captured(run) < peers(run).length ? '[still has an honest peer](good)' : '[has no honest peer](bad)'
 
 const honestColumn: PictureColumn = { value: 'honest', label: 'honest in tried' }
-const hostileColumn: PictureColumn = { value: 'hostile', label: 'attacker’s in tried', tone: 'd' }
-const unmovedColumn: PictureColumn = { value: 'unmoved', label: 'in the same slot', tone: 'c' }
+const hostileColumn: PictureColumn = { value: 'hostile', label: 'attacker’s in tried', tone: 'special' }
+const unmovedColumn: PictureColumn = { value: 'unmoved', label: 'in the same slot', tone: 'second' }
 const beforeRestart = { strike: 0, duration: 80_000 }
 const botnet = { perGroup: 1 }
 
@@ -57,7 +65,7 @@ export const pictures: LabPictures = {
     },
     caption: (run) =>
       `After a restart, the attacker holds {captured} of ${peers(run).length} outbound connections, so the node ${describeOutcome(run)}.`,
-    columns: [hostileColumn, { value: 'captured', label: 'connections captured', tone: 'd', max: 8 }],
+    columns: [hostileColumn, { value: 'captured', label: 'connections captured', tone: 'special', max: 8 }],
     tasks: {
       place: {
         parameters: { ...beforeRestart, size: 37, round: 30_000 },
@@ -77,7 +85,7 @@ export const pictures: LabPictures = {
         parameters: { size: 37, start: 200_000, strike: 0 },
         actions: [...crash(restartMs, range(12)), ...restart(restartMs + 1, range(12))],
         caption: (run) =>
-          `A new key moves almost every address. After a crash, [{unmoved} of ${tried(run).length} addresses](c) land in the same slot again.`,
+          `A new key moves almost every address. After a crash, [{unmoved} of ${tried(run).length} addresses](second) land in the same slot again.`,
         columns: [unmovedColumn],
       },
       restart: {

@@ -1,11 +1,9 @@
 <!-- Sorts the tried table by age, below the chance that the node accepts an address of that age when it draws one. -->
 <script setup lang="ts">
 import type { EclipseHistory } from '@peerlab/engine/scenarios'
+import { FigureNode, ViewArea } from '@peerlab/ui/components'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 
 const { player } = defineProps<{ player: Player; active: boolean }>()
 
@@ -18,22 +16,23 @@ const history = useHistory<EclipseHistory>(player)
 const entries = computed(() => history.value?.findLast(({ time }) => time <= player.readout.value)?.tried ?? [])
 const binOf = (ageMs: number): number => Math.min(binCount - 1, Math.floor(ageMs / 60_000 / binMinutes))
 const groups = computed(() =>
-  (['b', 'a'] as const).flatMap((tone) => {
-    const own = entries.value.filter(({ isAttacker }) => isAttacker === (tone === 'b'))
+  (['bad', 'good'] as const).flatMap((tone) => {
+    const own = entries.value.filter(({ isAttacker }) => isAttacker === (tone === 'bad'))
     const mean = (key: 'age' | 'chance'): number => own.reduce((sum, entry) => sum + entry[key], 0) / own.length
-    const name = `${tone === 'b' ? 'the attacker’s' : 'honest'}: ${Math.round(mean('age') / 60_000)} min old`
+    const name = `${tone === 'bad' ? 'the attacker’s' : 'honest'}: ${Math.round(mean('age') / 60_000)} min old`
     return own.length === 0 ? [] : { tone, name, chance: `${Math.round(100 * mean('chance'))}%` }
   }),
 )
 
 function layOut(width: number, height: number) {
-  const [binWidth, floor] = [width / binCount, height - 64]
+  const binWidth = width / binCount
+  const floor = height - 64
   const bins = Array.from({ length: binCount }, (_, bin) => entries.value.filter(({ age }) => binOf(age) === bin))
   const step = binWidth / (perRow + 0.2)
   const rowStep = Math.min(step, (floor - 160) / Math.ceil(Math.max(...bins.map(({ length }) => length)) / perRow))
   const marks = bins.flatMap((bin, column) =>
     bin.map(({ isAttacker, chance }, i) => ({
-      tone: isAttacker ? ('b' as const) : ('a' as const),
+      tone: isAttacker ? ('bad' as const) : ('good' as const),
       x: column * binWidth + ((i % perRow) + 0.6) * step,
       y: floor - (Math.floor(i / perRow) + 0.7) * rowStep,
       r: 0.45 * step * Math.sqrt(chance),
@@ -52,7 +51,7 @@ function layOut(width: number, height: number) {
     <g
       v-for="{ tone, name, chance } of groups"
       :key="tone"
-      :transform="`translate(${tone === 'b' ? 0 : 0.58 * width} 0)`"
+      :transform="`translate(${tone === 'bad' ? 0 : 0.58 * width} 0)`"
     >
       <text class="big-text" :class="`of-${tone}`" y="36">{{ name }}</text>
       <svg y="52" :width="0.42 * width" height="34">
@@ -67,8 +66,8 @@ function layOut(width: number, height: number) {
       :transform="`translate(${plan.binWidth + 12} ${plan.floor - 130})`"
     >
       <path class="attack" d="M0 60h40a30 30 0 0 0 0-60H12" />
-      <path class="fill-b" d="M0 0l16-8v16z" />
-      <text class="bold-text of-b" x="86" y="38">each redial resets the age</text>
+      <path class="fill-bad" d="M0 0l16-8v16z" />
+      <text class="bold-text of-bad" x="86" y="38">each redial resets the age</text>
     </g>
     <path class="axis" :d="`M0 ${plan.floor}H${width}`" />
     <text v-for="(_, bin) of binCount" :key="bin" class="soft-text" :x="bin * plan.binWidth" :y="plan.floor + 28">

@@ -4,11 +4,9 @@
 -->
 <script setup lang="ts">
 import { countermeasureNames } from '@peerlab/engine/protocols'
+import { inUnit } from '@peerlab/ui/figures'
+import { beatRunsKey, parameterOf, valueOf, type Player } from '@peerlab/ui/player'
 import { computed, inject, shallowReactive, watch } from 'vue'
-import { beatRunsKey } from '../../../ui/player/beat-runs.ts'
-import { inUnit } from '../../../ui/player/strings.ts'
-import { parameterOf, valueOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 
 type Name = (typeof countermeasureNames)[number]
 interface Result {
@@ -175,13 +173,13 @@ b {
   left: 0;
   height: 4px;
   margin-top: -2px;
-  background: var(--tone-b);
+  background: var(--tone-bad);
 }
 .dot {
   display: inline-block;
   width: 13px;
   height: 13px;
-  background: var(--tone-b);
+  background: var(--tone-bad);
   transform: rotate(45deg);
 }
 .scale .dot {

@@ -1,12 +1,9 @@
 <!-- Follows the attacker's first addresses, from their inbound connections to their buckets in the tried table. -->
 <script setup lang="ts">
+import { FigureArrow, FigureNode, PacketTrail, ViewArea } from '@peerlab/ui/components'
+import { formatCount } from '@peerlab/ui/figures'
+import type { Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { formatCount } from '../../../ui/figures/format-count.ts'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import BucketGrid from '../components/BucketGrid.vue'
 import { bucketCenter } from '../components/buckets.ts'
 import { inboundDialsOf } from './inbound-dials.ts'
@@ -39,7 +36,8 @@ const verdict = computed(() => {
 
 function layOut(width: number, height: number) {
   const table = { width: 0.38 * width, height: height - top - 66, columns: Math.ceil(Math.sqrt(buckets.value.length)) }
-  const [nodeX, tableX] = [0.38 * width, width - table.width]
+  const nodeX = 0.38 * width
+  const tableX = width - table.width
   const rows = firstDials.value.map((dial, i) => {
     const y = ((i + 0.5) * table.height) / count
     const center = dial.bucket === undefined ? undefined : bucketCenter(dial.bucket, buckets.value.length, table)
@@ -56,28 +54,28 @@ function layOut(width: number, height: number) {
 
 <template>
   <ViewArea v-slot="{ plan, width, height }" :layout="layOut" :label="`The attacker dials the victim. ${verdict}`">
-    <text class="bold-text of-b" y="24">the attacker dials from</text>
+    <text class="bold-text of-bad" y="24">the attacker dials from</text>
     <text class="bold-text" :x="plan.nodeX" y="24" text-anchor="middle">your node</text>
     <text :x="plan.tableX" y="24">tried table: {{ buckets.length }} buckets</text>
     <g :transform="`translate(0 ${top})`">
       <BucketGrid :transform="`translate(${plan.tableX} 0)`" :buckets v-bind="plan.table" />
       <g v-for="{ netgroup, host, y, hasDialed, target } of plan.rows" :key="y">
-        <FigureNode :x="18" :y tone="b" />
+        <FigureNode :x="18" :y tone="bad" />
         <text x="46" :y dy="0.33em">
-          <tspan class="of-b">{{ netgroup }}</tspan>
-          <tspan :class="showsNetgroups ? 'soft-text' : 'of-b'">.{{ host }}</tspan>
+          <tspan class="of-bad">{{ netgroup }}</tspan>
+          <tspan :class="showsNetgroups ? 'soft-text' : 'of-bad'">.{{ host }}</tspan>
         </text>
         <FigureArrow v-if="hasDialed" kind="attack" :x1="0.21 * width" :y1="y" :x2="plan.nodeX" :y2="y" :gap="20" />
         <FigureArrow v-if="hasDialed && target" kind="attack" :x1="plan.nodeX" :y1="y" v-bind="target" :gap="16" />
         <template v-else-if="hasDialed">
-          <PacketTrail :from="{ x: plan.nodeX, y }" :to="{ x: plan.tableX - 8, y }" tone="b" :scale="2" is-dropped />
+          <PacketTrail :from="{ x: plan.nodeX, y }" :to="{ x: plan.tableX - 8, y }" tone="bad" :scale="2" is-dropped />
           <text :x="plan.nodeX + 50" :y="y - 12">not stored</text>
         </template>
       </g>
       <rect :x="plan.nodeX - 18" width="36" :height="plan.table.height" rx="14" fill="var(--ink)" />
     </g>
     <text
-      :class="[width > 1000 ? 'huge-text' : 'big-text', reached > 0 ? 'of-b' : 'of-a']"
+      :class="[width > 1000 ? 'huge-text' : 'big-text', reached > 0 ? 'of-bad' : 'of-good']"
       :x="width / 2"
       :y="height - 12"
       text-anchor="middle"

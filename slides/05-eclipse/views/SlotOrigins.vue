@@ -1,12 +1,9 @@
 <!-- Links each outbound slot to where a restart found its peer: an entry in the table, or the saved anchors. -->
 <script setup lang="ts">
+import { FigureArrow, FigureNode, ViewArea } from '@peerlab/ui/components'
+import { formatCount } from '@peerlab/ui/figures'
+import { parameterOf, valueOf, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { formatCount } from '../../../ui/figures/format-count.ts'
-import { parameterOf, valueOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import BucketGrid from '../components/BucketGrid.vue'
 import { bucketCenter } from '../components/buckets.ts'
 import { slotOriginsAt } from './slot-origins.ts'
@@ -20,7 +17,7 @@ const restartTime = computed(() => parameterOf(player, 'strike') || Infinity)
 const hasRestarted = computed(() => player.readout.value >= restartTime.value)
 const buckets = computed(() => pictureOf(victimAt(player.recording.value, player.readout.value), true).tried)
 const peers = computed(() => slotOriginsAt(player.recording.value, player.readout.value, restartTime.value))
-const honest = computed(() => peers.value.filter(({ owner }) => owner === 'a').length)
+const honest = computed(() => peers.value.filter(({ owner }) => owner === 'good').length)
 const verdict = computed(() => (honest.value > 0 ? formatCount(honest.value, 'honest peer') : 'No honest peer'))
 const selection = computed(() =>
   valueOf(player, 'randomSelection') === true
@@ -48,7 +45,7 @@ function layOut(width: number, height: number) {
 <template>
   <ViewArea v-slot="{ plan, width, height }" :layout="layOut" :label="`The victim’s outbound slots: ${verdict}.`">
     <text :x="plan.left" y="22">tried table</text>
-    <text class="of-b" :x="width" y="22" text-anchor="end">{{ capturedOf(buckets.flat()) }} are the attacker’s</text>
+    <text class="of-bad" :x="width" y="22" text-anchor="end">{{ capturedOf(buckets.flat()) }} are the attacker’s</text>
     <g :transform="`translate(0 ${top})`" text-anchor="middle">
       <BucketGrid
         :transform="`translate(${plan.left} 0)`"
@@ -61,7 +58,7 @@ function layOut(width: number, height: number) {
         <text
           v-for="(line, i) of ['anchors:', 'old peers,', 'on disk']"
           :key="line"
-          class="bold-text of-a"
+          class="bold-text of-good"
           :x="plan.left / 2 - 6"
           :y="12 + 28 * i"
         >
@@ -85,7 +82,7 @@ function layOut(width: number, height: number) {
             :r="isAnchor ? plan.r : (0.33 * plan.table.width) / plan.table.columns"
           />
           <FigureArrow
-            :kind="owner === 'a' ? 'way' : 'attack'"
+            :kind="owner === 'good' ? 'way' : 'attack'"
             :x1="from.x"
             :y1="from.y"
             :x2="x"
@@ -103,7 +100,7 @@ function layOut(width: number, height: number) {
       <text
         v-if="plan.hasVerdict && peers.length > 0"
         class="huge-text"
-        :class="honest > 0 ? 'of-a' : 'of-b'"
+        :class="honest > 0 ? 'of-good' : 'of-bad'"
         :x="width / 2"
         :y="height - top - 12"
       >

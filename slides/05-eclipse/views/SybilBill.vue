@@ -2,13 +2,10 @@
 <script setup lang="ts">
 import { gethLimits } from '@peerlab/engine/protocols'
 import type { SybilTable } from '@peerlab/engine/scenarios'
+import { FigureArrow, ViewArea } from '@peerlab/ui/components'
+import { formatCount, packGrid } from '@peerlab/ui/figures'
+import { parameterOf, useStates, valueOf, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { packGrid } from '../../../ui/figures/figure-points.ts'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import { formatCount } from '../../../ui/figures/format-count.ts'
-import { parameterOf, useStates, valueOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import BucketGrid from '../components/BucketGrid.vue'
 import { owners, victim } from './victim.ts'
 
@@ -45,12 +42,12 @@ function layOut(width: number, height: number) {
     :label="`The routing table: one attacker holds ${metric('places')} of its ${buckets.length * slots} slots.`"
   >
     <template #default="{ width, height, plan: { middle, reach, subnets, edge, gateX, tableX } }">
-      <text v-if="subnets.length > 0" class="of-b bold-text" y="22"
+      <text v-if="subnets.length > 0" class="of-bad bold-text" y="22"
         >the attacker rents {{ formatCount(subnets.length, 'subnet') }}</text
       >
       <g text-anchor="middle">
         <g v-for="({ x, y }, i) of subnets" :key="i">
-          <rect class="fill-b" :x="x - edge / 2" :y="y - edge / 2" :width="edge" :height="edge" rx="14" />
+          <rect class="fill-bad" :x="x - edge / 2" :y="y - edge / 2" :width="edge" :height="edge" rx="14" />
           <text class="inverse-text" :class="{ 'huge-text': edge > 80 }" :x :y dy="0.33em">
             ${{ parameterOf(player, 'subnetPrice') }}
           </text>
@@ -66,10 +63,10 @@ function layOut(width: number, height: number) {
             :y2="middle + offset"
             :gap="10"
           />
-          <text class="of-b bold-text" :x="0.35 * width" :y="middle - reach - 20">{{
+          <text class="of-bad bold-text" :x="0.35 * width" :y="middle - reach - 20">{{
             formatCount(metric('keys'), 'free key')
           }}</text>
-          <text class="of-b bold-text" :x="0.52 * width" :y="middle - reach - 20">{{ metric('places') }} get in</text>
+          <text class="of-bad bold-text" :x="0.52 * width" :y="middle - reach - 20">{{ metric('places') }} get in</text>
         </template>
         <path
           v-if="hasLimits"
@@ -82,7 +79,7 @@ function layOut(width: number, height: number) {
         </text>
       </g>
       <text :x="tableX" y="22">your routing table</text>
-      <text class="of-a bold-text" :x="width" y="22" text-anchor="end">{{ metric('honestPlaces') }} honest</text>
+      <text class="of-good bold-text" :x="width" y="22" text-anchor="end">{{ metric('honestPlaces') }} honest</text>
       <BucketGrid
         :transform="`translate(${tableX} 32)`"
         v-bind="{ buckets, slots }"

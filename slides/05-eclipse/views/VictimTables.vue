@@ -1,8 +1,8 @@
 <!-- Draws the victim's tables and outbound slots, as the victim sees them or with their true owners. -->
 <script setup lang="ts">
+import { ViewArea } from '@peerlab/ui/components'
+import type { Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import { victimLayout } from '../components/victim-layout.ts'
 import VictimPicture from '../components/VictimPicture.vue'
 import { capturedOf, pictureOf, victim, victimAt } from './victim.ts'
@@ -64,7 +64,7 @@ const verdict = computed(() => {
       <text
         v-if="hasVerdict"
         class="big-text"
-        :class="isTruth ? 'of-b' : 'of-a'"
+        :class="isTruth ? 'of-bad' : 'of-good'"
         :style="{ fontSize: `${Math.min(54, width / 9)}px` }"
         :x="width / 2"
         text-anchor="middle"

@@ -1,5 +1,5 @@
+import { network, type Views } from '@peerlab/ui/components'
 import { defineAsyncComponent, h, type Component } from 'vue'
-import { network, type Views } from '../../../ui/views/view.ts'
 
 const victimTables: Component = defineAsyncComponent(() => import('./VictimTables.vue'))
 

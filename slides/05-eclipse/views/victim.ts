@@ -11,21 +11,22 @@ export function victimAt(recording: Recording | undefined, time: number): Victim
   return (recording?.inspectionAt(victim, time) as Victim | undefined) ?? { links: [] }
 }
 
-export const owners = { honest: 'a', attacker: 'b', nobody: 'dead' } as const
-const ownersByLetter: { readonly [letter: string]: Owner } = { h: 'a', a: 'b', n: 'dead' }
+export const owners = { honest: 'good', attacker: 'bad', nobody: 'dead' } as const
+const ownerOrder: readonly Owner[] = ['good', 'bad', 'dead']
+const ownersByLetter: { readonly [letter: string]: Owner } = { h: 'good', a: 'bad', n: 'dead' }
 
 /** Returns the props of `VictimPicture`. Without `isTruth`, they show only what the victim can know. */
 export function pictureOf(
   { links, tried = [], triedBuckets = 64, newBuckets = '' }: Victim,
   isTruth: boolean,
 ): { newTable: Buckets; tried: Buckets; peers: Owner[]; anchors: number } {
-  const ownerOf = ({ is }: Pick<EclipseInspection, 'is'>): Owner => (isTruth ? owners[is] : 'a')
+  const ownerOf = ({ is }: Pick<EclipseInspection, 'is'>): Owner => (isTruth ? owners[is] : 'good')
   // Sorting puts honest peers on the honest network's side, so that the connections don't cross.
   const peersOf = (kind: string): Owner[] =>
     links
       .filter((link) => link.kind === kind)
       .map(ownerOf)
-      .sort()
+      .sort((first, second) => ownerOrder.indexOf(first) - ownerOrder.indexOf(second))
   const anchors = peersOf('block-only')
   const buckets = Array.from({ length: triedBuckets }, (): Owner[] => [])
   for (const entry of tried) buckets[entry.bucket % triedBuckets]?.push(ownerOf(entry))
@@ -39,5 +40,5 @@ export function pictureOf(
 
 /** Describes the attacker's part of a list, as in "1 of 8". */
 export function capturedOf(all: readonly Owner[]): string {
-  return `${all.filter((owner) => owner === 'b').length} of ${all.length}`
+  return `${all.filter((owner) => owner === 'bad').length} of ${all.length}`
 }

@@ -12,7 +12,7 @@ const placed = computed(() => {
   return parts.map((part) => {
     const width = characterWidth * part.text.length
     end += width
-    const fill = part.isGone ? 'fill-b bold-text' : part.text.startsWith('/p2p/') ? 'fill-a bold-text' : ''
+    const fill = part.isGone ? 'fill-bad bold-text' : part.text.startsWith('/p2p/') ? 'fill-good bold-text' : ''
     return { ...part, left: end - width, width, fill }
   })
 })

@@ -1,6 +1,6 @@
 <!-- The layers of libp2p and their interchangeable modules, with one node's selection highlighted. -->
 <script setup lang="ts">
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { SlideFigure } from '@peerlab/ui/components'
 
 const rows = [
   { layer: 'protocol', chosen: ['ping', 'identify', 'kad-dht'], others: ['GossipSub', 'your own'] },
@@ -29,7 +29,7 @@ function layOut(names: readonly string[], left: number, span: number, isChosen: 
     label="Four layers, each with several interchangeable modules. One node uses TCP as its transport, Noise for security, yamux as its stream multiplexer, and the ping, identify, and kad-dht protocols."
   >
     <rect class="way" x="156" y="4" width="380" height="476" rx="18" />
-    <text class="big-text fill-a" x="346" y="48">one node’s picks</text>
+    <text class="big-text fill-good" x="346" y="48">one node’s picks</text>
     <text class="big-text soft-text" x="866" y="48">other options</text>
     <g v-for="({ layer, chosen, others }, row) of rows" :key="layer" :transform="`translate(0 ${72 + 102 * row})`">
       <text class="big-text" y="53" text-anchor="start">{{ layer }}</text>
@@ -37,7 +37,7 @@ function layOut(names: readonly string[], left: number, span: number, isChosen: 
         v-for="{ name, isChosen, x, width } of [...layOut(chosen, 170, 352, true), ...layOut(others, 564, 604, false)]"
         :key="name"
       >
-        <rect :class="isChosen ? 'fill-a' : 'area'" :x :width height="88" rx="10" />
+        <rect :class="isChosen ? 'fill-good' : 'area'" :x :width height="88" rx="10" />
         <text :class="{ 'inverse-text': isChosen }" :x="x + width / 2" y="53">{{ name }}</text>
       </g>
     </g>

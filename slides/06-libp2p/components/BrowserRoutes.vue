@@ -1,7 +1,6 @@
 <!-- Which transports get from a web page to a libp2p node. -->
 <script setup lang="ts">
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { FigureNode, SlideFigure } from '@peerlab/ui/components'
 
 const routes = [
   { name: '1. Secure WebSocket', upgrade: '+ Noise + yamux' },
@@ -33,7 +32,7 @@ const routes = [
         <FigureNode :x="460" :y="14" tone="dead" />
         <text class="soft-text" x="490" y="22">{{ obstacle }}</text>
       </template>
-      <path v-else class="fill-a" d="M0-46H800l38 38-38 38H0z" />
+      <path v-else class="fill-good" d="M0-46H800l38 38-38 38H0z" />
       <text :class="obstacle ? 'soft-text' : 'inverse-text'" x="24"
         ><tspan class="big-text">{{ name }}</tspan> <tspan dx="10">{{ upgrade }}</tspan></text
       >

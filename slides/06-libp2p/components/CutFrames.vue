@@ -1,7 +1,7 @@
 <!-- Chunks become frames, and frames become streams. The chapter, the deck, and the lab all draw this picture. -->
 <script setup lang="ts">
+import { SliderHandle } from '@peerlab/ui/components'
 import { computed } from 'vue'
-import SliderHandle from '../../../ui/figures/live/SliderHandle.vue'
 import ByteTape from './ByteTape.vue'
 import CutLens from './CutLens.vue'
 import {
@@ -59,8 +59,8 @@ const rows = computed(() => {
 })
 
 const streams = computed(() => [
-  { id: 1, name: 'ping', tone: 'c', from: 0, to: innerWidth.value / 2 - 6 },
-  { id: 3, name: 'identify', tone: 'd', from: innerWidth.value / 2 + 6, to: innerWidth.value },
+  { id: 1, name: 'ping', tone: 'second', from: 0, to: innerWidth.value / 2 - 6 },
+  { id: 3, name: 'identify', tone: 'special', from: innerWidth.value / 2 + 6, to: innerWidth.value },
 ])
 
 const frames = computed(() => {
@@ -134,7 +134,7 @@ const frames = computed(() => {
         </template>
         <g v-else :transform="`translate(0 ${rows.frames})`">
           <rect class="lost" v-bind="toBox(frame.box)" :height="rowHeight" />
-          <text class="bold-text fill-b" :x="middle(frame.box)" :y="rowHeight / 2" dy="0.35em">
+          <text class="bold-text fill-bad" :x="middle(frame.box)" :y="rowHeight / 2" dy="0.35em">
             {{ isNarrow ? 'lost' : 'frame lost' }}
           </text>
         </g>
@@ -173,12 +173,12 @@ const frames = computed(() => {
           :y="rows.chunks - 18"
           :width="44"
           :text="`Cut ${i + 1}`"
-          tone="a"
+          tone="good"
           :max="allBytes.to - 1"
           :value-at="offsetAt"
           @update:model-value="onMove(i, Math.max(1, $event))"
         >
-          <path class="live-button fill-a" d="M-15-5l-6 6 6 6zM15-5l6 6-6 6z" />
+          <path class="live-button fill-good" d="M-15-5l-6 6 6 6zM15-5l6 6-6 6z" />
           <path class="scissors" :d="scissors" />
         </SliderHandle>
         <path v-else class="scissors" :d="scissors" :transform="`translate(${cutX(cut)} ${rows.chunks - 18})`" />
@@ -196,7 +196,7 @@ const frames = computed(() => {
 }
 .lost {
   fill: none;
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-dasharray: 5 4;
   stroke-width: 2;
 }

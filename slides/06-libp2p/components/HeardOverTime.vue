@@ -1,8 +1,8 @@
 <!-- How many nodes have received a message over time, in the simulator and over real connections. -->
 <script setup lang="ts">
+import type { Series } from '@peerlab/ui/charts'
+import { XYChart } from '@peerlab/ui/components'
 import { computed } from 'vue'
-import type { Series } from '../../../ui/charts/chart.ts'
-import XYChart from '../../../ui/charts/XYChart.vue'
 import { useLiveRun } from './live-run.ts'
 
 const { hidesResult } = defineProps<{
@@ -26,8 +26,8 @@ const total = (times: readonly number[]): number => times.reduce((sum, time) => 
 const series = computed((): Series[] => {
   const { simulated, measured } = run.value.heard
   const both: Series[] = [
-    { ...seriesOf(simulated, 'simulator'), tone: 'c', isDashed: true },
-    { ...seriesOf(measured, 'real TCP'), tone: 'a' },
+    { ...seriesOf(simulated, 'simulator'), tone: 'second', isDashed: true },
+    { ...seriesOf(measured, 'real TCP'), tone: 'good' },
   ]
   // The faster run is the upper line, so its label goes on top.
   return total(simulated) <= total(measured) ? both : both.toReversed()

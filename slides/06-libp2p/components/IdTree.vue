@@ -4,9 +4,9 @@
 -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { FigureNode } from '@peerlab/ui/components'
+import { colorOf } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
 import { centerOf, leftOf, placeOnLeaves, prefixesOf, treeDepth, widthOf } from './id-tree.ts'
 
 const {
@@ -43,7 +43,9 @@ const y = (level: number): number => 4 + ((height - 14) * level) / depth
 const routeTo = (id: string): string[] => prefixesOf(id.slice(0, depth))
 
 function branchTo(prefix: string): string {
-  const [from, to, top] = [x(prefix.slice(0, -1)), x(prefix), y(prefix.length - 1)]
+  const from = x(prefix.slice(0, -1))
+  const to = x(prefix)
+  const top = y(prefix.length - 1)
   const bend = Math.min(8, Math.abs(to - from))
   return `M${from} ${top}H${to - Math.sign(to - from) * bend}Q${to} ${top} ${to} ${top + bend}V${y(prefix.length)}`
 }

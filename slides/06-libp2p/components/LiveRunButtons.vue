@@ -39,9 +39,9 @@ watch($clicks, (clicks) => {
 
 .live-run button {
   padding: 6px 18px;
-  border: 2px solid var(--tone-a);
+  border: 2px solid var(--tone-good);
   border-radius: var(--radius);
-  color: var(--tone-a);
+  color: var(--tone-good);
   font-weight: 600;
 }
 

@@ -1,13 +1,13 @@
 <!-- You and Bob take turns sending messages, from top to bottom. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
+import { FigureArrow } from '@peerlab/ui/components'
 import PeerPerson from './PeerPerson.vue'
 
 defineProps<{
-  messages: readonly { readonly text: string; readonly note: string; readonly tone?: 'b' | 'c' }[]
+  messages: readonly { readonly text: string; readonly note: string; readonly tone?: 'bad' | 'second' }[]
 }>()
 
-const arrowKinds = { a: 'way', b: 'attack', c: 'names' } as const
+const arrowKinds = { good: 'way', bad: 'attack', second: 'names', b: 'attack', c: 'names' } as const
 </script>
 
 <template>
@@ -28,7 +28,7 @@ const arrowKinds = { a: 'way', b: 'attack', c: 'names' } as const
     >
       <text :class="tone ? `huge-text fill-${tone}` : 'big-text'" y="-16">{{ text }}</text>
       <FigureArrow
-        :kind="arrowKinds[tone ?? 'a']"
+        :kind="arrowKinds[tone ?? 'good']"
         :x1="i % 2 ? 454 : -454"
         :x2="i % 2 ? -454 : 454"
         :y1="0"

@@ -23,7 +23,7 @@ const steps = [
       <text class="what" x="0" y="43">{{ what }}</text>
       <rect class="box" x="230" y="2" width="600" height="66" rx="10" />
       <text class="mono-text" x="806" y="43" text-anchor="end">
-        {{ prefix }} <tspan class="bold-text fill-a">{{ short(testKey) }}</tspan>
+        {{ prefix }} <tspan class="bold-text fill-good">{{ short(testKey) }}</tspan>
       </text>
       <text class="soft-text" x="860" y="43">{{ note }}</text>
       <path class="axis" d="M530 70v32m-8-10 8 10 8-10" />
@@ -44,7 +44,7 @@ const steps = [
   stroke-width: 2;
 }
 .id {
-  fill: var(--tone-a);
+  fill: var(--tone-good);
 }
 .figure .on-id {
   fill: var(--panel);

@@ -2,7 +2,7 @@
 <script setup lang="ts">
 defineProps<{ name: 'You' | 'Bob' | 'Eve'; hidesName?: boolean }>()
 
-const fills = { You: 'var(--ink)', Bob: 'var(--tone-a)', Eve: 'var(--tone-b)' }
+const fills = { You: 'var(--ink)', Bob: 'var(--tone-good)', Eve: 'var(--tone-bad)' }
 </script>
 
 <template>

@@ -1,6 +1,6 @@
 <!-- Where a Substrate node learns addresses, what it records about a peer, and which protocols it then opens. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
+import { FigureArrow } from '@peerlab/ui/components'
 
 const sources = {
   bootnodes: 'hard-coded',
@@ -24,7 +24,7 @@ const protocols = {
     aria-label="Bootnodes, reserved peers, the DHT, mDNS, and authority discovery supply addresses. The node stores them by peer ID, and dials them to run notification protocols, request-response protocols, and ping."
   >
     <g v-for="(detail, name, i) in sources" :key="name" text-anchor="end">
-      <text class="big-text fill-c" x="280" :y="66 + 118 * i">{{ name }}</text>
+      <text class="big-text fill-second" x="280" :y="66 + 118 * i">{{ name }}</text>
       <text x="280" :y="98 + 118 * i">{{ detail }}</text>
       <FigureArrow kind="names" :x1="290" :y1="70 + 118 * i" :x2="410" :y2="142 + 70 * i" :gap="8" />
     </g>
@@ -34,10 +34,10 @@ const protocols = {
       <text class="soft-text" x="440" :y="184 + 94 * i">{{ name }}</text>
       <text class="mono-text" x="440" :y="218 + 94 * i">{{ value }}</text>
     </g>
-    <text class="bold-text fill-a" x="806" y="236">dial</text>
+    <text class="bold-text fill-good" x="806" y="236">dial</text>
     <g v-for="(detail, name, i) in protocols" :key="name">
       <FigureArrow :x1="770" :y1="180 + 70 * i" :x2="894" :y2="120 + 130 * i" :gap="8" />
-      <text class="big-text fill-a" x="904" :y="116 + 130 * i">{{ name }}</text>
+      <text class="big-text fill-good" x="904" :y="116 + 130 * i">{{ name }}</text>
       <text x="904" :y="148 + 130 * i">{{ detail }}</text>
     </g>
   </svg>

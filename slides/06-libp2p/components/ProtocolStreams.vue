@@ -1,7 +1,6 @@
 <!-- One connection with three streams, each with its protocol ID and one exchange. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { FigureArrow, SlideFigure } from '@peerlab/ui/components'
 import PeerPerson from './PeerPerson.vue'
 
 const streams = [
@@ -34,7 +33,9 @@ const messageX = (exchange.left + exchange.right) / 2
     >
       <rect :width="lane.width" :height="lane.height" rx="14" fill="var(--panel)" />
       <text class="big-text" :x="lane.padding" y="52" text-anchor="start">{{ name }}</text>
-      <text class="mono-text bold-text fill-c protocol-id" :x="lane.padding" y="98" text-anchor="start">{{ id }}</text>
+      <text class="mono-text bold-text fill-second protocol-id" :x="lane.padding" y="98" text-anchor="start">{{
+        id
+      }}</text>
       <g :transform="`translate(0 ${exchange.requestY})`">
         <text :x="messageX" y="-12">{{ request }}</text>
         <FigureArrow kind="question" :x1="exchange.left" :x2="exchange.right" :y1="0" :y2="0" :gap="0" />

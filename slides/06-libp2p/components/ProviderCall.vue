@@ -1,10 +1,7 @@
 <!-- What one call to the DHT exchanges with the peers closest to a CID. -->
 <script setup lang="ts">
-import { grid } from '../../../ui/figures/figure-points.ts'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import PeerBust from '../../../ui/figures/PeerBust.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { FigureArrow, FigureNode, PeerBust, SlideFigure } from '@peerlab/ui/components'
+import { grid } from '@peerlab/ui/figures'
 
 defineProps<{ call: 'provide' | 'find' }>()
 
@@ -19,8 +16,8 @@ const wire = { left: 110, middle: 250, right: 390 }
 <template>
   <SlideFigure :width="520" :height="340" :label="labels[call]">
     <PeerBust :x="50" :y="150" :scale="2.4" :name="call === 'provide' ? 'Ann' : 'You'" />
-    <FigureNode v-for="peer of closestPeers" :key="peer.y" v-bind="peer" tone="c" :r="24" />
-    <text class="bold-text fill-c" :x="closestPeers[0]!.x" y="280">closest peers</text>
+    <FigureNode v-for="peer of closestPeers" :key="peer.y" v-bind="peer" tone="second" :r="24" />
+    <text class="bold-text fill-second" :x="closestPeers[0]!.x" y="280">closest peers</text>
     <template v-if="call === 'provide'">
       <text class="big-text" :x="wire.middle" y="132">I have this CID</text>
       <FigureArrow :x1="wire.left" :x2="wire.right" :y1="150" :y2="150" :gap="0" />

@@ -5,7 +5,9 @@ defineProps<{ isAsked?: boolean }>()
 
 const networks = ['files', 'money', 'chat']
 const parts = ['addresses', 'identities', 'encryption', 'streams', 'peer discovery', 'NAT traversal']
-const [width, height, gap] = [176, 58, 16]
+const width = 176
+const height = 58
+const gap = 16
 const questionLabel = 'Three networks, for file sharing, payments, and chat. Which components do they all need?'
 const answerLabel = `Three networks, for file sharing, payments, and chat. Each needs the same six components: ${parts.join(', ')}.`
 </script>
@@ -40,7 +42,7 @@ const answerLabel = `Three networks, for file sharing, payments, and chat. Each 
 }
 .figure .part {
   fill: var(--panel);
-  stroke: var(--tone-a);
+  stroke: var(--tone-good);
   stroke-width: 2.5;
 }
 </style>

@@ -1,8 +1,6 @@
 <!-- A directory of addresses that's split over four peers by the first bits of each key. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { FigureArrow, FigureNode, SlideFigure } from '@peerlab/ui/components'
 import PeerPerson from './PeerPerson.vue'
 
 const wantedKey = '110110'
@@ -24,7 +22,7 @@ const holderX = table.step * slices.findIndex(({ hasKey }) => hasKey) + table.wi
   >
     <PeerPerson name="You" :transform="`translate(${table.width / 2} 150)`" />
     <text class="big-text" x="610" :y="requestY - 20">Where is Carol? Her key is {{ wantedKey }}.</text>
-    <text class="fill-d" x="610" :y="requestY + 36">Ask the peer whose ID starts the same way.</text>
+    <text class="fill-special" x="610" :y="requestY + 36">Ask the peer whose ID starts the same way.</text>
     <path class="question" :d="`M${table.width - 66} ${requestY}H${holderX}`" />
     <FigureArrow kind="question" :x1="holderX" :x2="holderX" :y1="requestY" :y2="peerY - 30" :gap="0" />
     <g
@@ -32,14 +30,14 @@ const holderX = table.step * slices.findIndex(({ hasKey }) => hasKey) + table.wi
       :key="peer"
       :transform="`translate(${2 + i * table.step} 0)`"
     >
-      <FigureNode :x="table.width / 2" :y="peerY" :r="24" :tone="hasKey ? 'a' : 'idle'" />
-      <text class="big-text" :class="{ 'fill-a': hasKey }" :x="table.width / 2" :y="table.top - 18"
+      <FigureNode :x="table.width / 2" :y="peerY" :r="24" :tone="hasKey ? 'good' : 'idle'" />
+      <text class="big-text" :class="{ 'fill-good': hasKey }" :x="table.width / 2" :y="table.top - 18"
         >peer {{ peer }}</text
       >
       <rect class="area" :y="table.top" :width="table.width" :height="table.height" rx="14" />
       <text :x="table.width / 2" :y="table.top + 40">keys that start with {{ peer.slice(0, 2) }}</text>
       <g v-for="(key, row) of keys" :key :transform="`translate(0 ${table.top + 94 + row * table.rowStep})`">
-        <rect v-if="key === wantedKey" class="fill-a" x="6" y="-31" :width="table.width - 12" height="46" rx="8" />
+        <rect v-if="key === wantedKey" class="fill-good" x="6" y="-31" :width="table.width - 12" height="46" rx="8" />
         <text
           class="mono-text bold-text"
           :class="{ 'inverse-text': key === wantedKey }"

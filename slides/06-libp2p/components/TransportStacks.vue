@@ -1,6 +1,6 @@
 <!-- What a libp2p connection needs, and which layer provides it over TCP, plain UDP, and QUIC. -->
 <script setup lang="ts">
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { SlideFigure } from '@peerlab/ui/components'
 
 const needs = ['Many streams', 'Encryption', 'Reliable delivery', 'Packets to a port']
 /** Each layer covers `rows` of the needs, starting at the index `firstRow`. */
@@ -8,20 +8,20 @@ const stacks = [
   {
     title: 'TCP: add two layers',
     layers: [
-      { name: 'yamux', detail: 'labels each stream', tone: 'c', firstRow: 0, rows: 1 },
-      { name: 'Noise', detail: 'proves the peer ID', tone: 'c', firstRow: 1, rows: 1 },
-      { name: 'TCP', detail: 'resends, keeps order', tone: 'a', firstRow: 2, rows: 2 },
+      { name: 'yamux', detail: 'labels each stream', tone: 'second', firstRow: 0, rows: 1 },
+      { name: 'Noise', detail: 'proves the peer ID', tone: 'second', firstRow: 1, rows: 1 },
+      { name: 'TCP', detail: 'resends, keeps order', tone: 'good', firstRow: 2, rows: 2 },
     ],
   },
   {
     title: 'UDP: not enough',
-    layers: [{ name: 'UDP', detail: 'may lose or reorder', tone: 'a', firstRow: 3, rows: 1 }],
+    layers: [{ name: 'UDP', detail: 'may lose or reorder', tone: 'good', firstRow: 3, rows: 1 }],
   },
   {
     title: 'QUIC: complete',
     layers: [
-      { name: 'QUIC', detail: 'all three built in', tone: 'd', firstRow: 0, rows: 3 },
-      { name: 'UDP', detail: 'may lose or reorder', tone: 'a', firstRow: 3, rows: 1 },
+      { name: 'QUIC', detail: 'all three built in', tone: 'special', firstRow: 0, rows: 3 },
+      { name: 'UDP', detail: 'may lose or reorder', tone: 'good', firstRow: 3, rows: 1 },
     ],
   },
 ]

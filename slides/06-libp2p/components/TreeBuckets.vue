@@ -4,13 +4,13 @@ import { exampleNetwork, prefixesOf } from './id-tree.ts'
 import IdTree from './IdTree.vue'
 
 const { ids, you, contacts } = exampleNetwork
-const tones = { ...Object.fromEntries(contacts.map((id) => [id, 'c' as const])), [you]: 'd' as const }
+const tones = { ...Object.fromEntries(contacts.map((id) => [id, 'second' as const])), [you]: 'special' as const }
 const buckets = prefixesOf(you).map((own, level) => {
   const prefix = own.slice(0, -1) + (own.endsWith('0') ? '1' : '0')
   const count = (among: readonly string[]): number => among.filter((id) => id.startsWith(prefix)).length
   return {
     prefix,
-    tone: 'c' as const,
+    tone: 'second' as const,
     bottom: [400, 400, 400, 426, 462, 426][level]!,
     text: `${count(contacts)} of ${count(ids)}`,
   }
@@ -30,24 +30,24 @@ const buckets = prefixesOf(you).map((own, level) => {
       :height="280"
       :ids
       :tones
-      :paths="[{ id: you, tone: 'd', label: 'you' }]"
+      :paths="[{ id: you, tone: 'special', label: 'you' }]"
       :subtrees="buckets"
       shows-bits
     >
       <g v-for="{ prefix, text } of buckets.slice(0, 3)" :key="prefix">
         <text :x="x(prefix)" y="336">you know</text>
-        <text class="huge-text fill-c" :x="x(prefix)" y="384">{{ text }}</text>
+        <text class="huge-text fill-second" :x="x(prefix)" y="384">{{ text }}</text>
       </g>
       <text
         v-for="({ prefix, bottom, text }, i) of buckets.slice(3)"
         :key="prefix"
-        class="bold-text fill-c"
+        class="bold-text fill-second"
         :x="x(prefix) + 14 * (i - 1)"
         :y="bottom + 26"
       >
         {{ text }}
       </text>
-      <text class="huge-text fill-c" x="370" y="492" text-anchor="start">← all 4 neighbors</text>
+      <text class="huge-text fill-second" x="370" y="492" text-anchor="start">← all 4 neighbors</text>
       <text :x="x('1')" y="434">one k-bucket for the entire far half</text>
     </IdTree>
   </svg>

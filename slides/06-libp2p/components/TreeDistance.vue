@@ -6,8 +6,8 @@ import IdTree from './IdTree.vue'
 const { ids, key } = exampleNetwork
 const peers = (
   [
-    { id: '010110', tone: 'd', label: 'far' },
-    { id: '110010', tone: 'c', label: 'near' },
+    { id: '010110', tone: 'special', label: 'far' },
+    { id: '110010', tone: 'second', label: 'near' },
   ] as const
 ).map((peer) => ({ ...peer, distance: Number.parseInt(peer.id, 2) ^ Number.parseInt(key, 2) }))
 </script>
@@ -24,7 +24,7 @@ const peers = (
       :height="290"
       :ids
       :tones="Object.fromEntries(peers.map(({ id, tone }) => [id, tone]))"
-      :paths="[...peers, { id: key, tone: 'a', label: 'key' }]"
+      :paths="[...peers, { id: key, tone: 'good', label: 'key' }]"
       shows-bits
     />
     <text class="soft-text" y="326">peers, sorted by ID</text>
@@ -35,7 +35,7 @@ const peers = (
         :transform="`translate(0 ${40 * row})`"
       >
         <text>{{ name }}</text>
-        <text class="big-text mono-text" :class="['fill-a', `fill-${tone}`][row]" x="66">{{ bits }}</text>
+        <text class="big-text mono-text" :class="['fill-good', `fill-${tone}`][row]" x="66">{{ bits }}</text>
       </g>
       <path class="axis" d="M0 50h184" />
       <text x="214" y="28">{{ sharedPrefix(id, key).length }}-bit shared prefix</text>

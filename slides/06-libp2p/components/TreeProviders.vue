@@ -1,8 +1,8 @@
 <!-- A provider record on the two peers closest to a key, and what happens once Sybils are closer. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { FigureArrow } from '@peerlab/ui/components'
 import { computed } from 'vue'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
 import { exampleNetwork } from './id-tree.ts'
 import IdTree from './IdTree.vue'
 
@@ -15,7 +15,7 @@ const closest = computed(() =>
     ? ({
         ids: ['110110', '110111'],
         prefix: '11011',
-        tone: 'b',
+        tone: 'bad',
         name: '2 Sybils',
         record: 'drop it',
         reply: 'No one does',
@@ -23,15 +23,15 @@ const closest = computed(() =>
     : ({
         ids: ['110010', '110100'],
         prefix: '110',
-        tone: 'c',
+        tone: 'second',
         name: '2 closest peers',
         record: 'store “Ann has it”',
         reply: 'Ann does',
       } as const),
 )
 const tones = computed((): Record<string, Tone> => ({
-  [you]: 'd',
-  [provider]: 'a',
+  [you]: 'special',
+  [provider]: 'good',
   ...Object.fromEntries(closest.value.ids.map((id) => [id, closest.value.tone])),
 }))
 </script>
@@ -49,12 +49,12 @@ const tones = computed((): Record<string, Tone> => ({
       :height="170"
       :ids="[...new Set([...ids, ...closest.ids])].sort()"
       :tones
-      :paths="[{ id: key, tone: 'a' }]"
+      :paths="[{ id: key, tone: 'good' }]"
       :subtrees="[{ ...closest, bottom: 184 }]"
     >
-      <text class="bold-text fill-a" x="1030" y="20">path to the file’s key</text>
-      <text class="big-text fill-d" :x="x(you)" y="214">you</text>
-      <text class="big-text fill-a" :x="x(provider)" y="214">Ann</text>
+      <text class="bold-text fill-good" x="1030" y="20">path to the file’s key</text>
+      <text class="big-text fill-special" :x="x(you)" y="214">you</text>
+      <text class="big-text fill-good" :x="x(provider)" y="214">Ann</text>
       <text class="big-text" :class="`fill-${closest.tone}`" :x="x(closest.prefix)" y="214">{{ closest.name }}</text>
       <path v-for="id of [you, provider, closest.prefix]" :key="id" class="link" :d="`M${x(id)} 228V496`" />
       <FigureArrow :x1="x(provider)" :x2="x(closest.prefix)" :y1="270" :y2="270" :gap="2" />
@@ -73,9 +73,9 @@ const tones = computed((): Record<string, Tone> => ({
         :gap="2"
       />
       <text x="780" y="370">3. {{ closest.reply }}</text>
-      <text v-if="hasSybils" class="huge-text fill-b" x="438" y="466">file not found</text>
+      <text v-if="hasSybils" class="huge-text fill-bad" x="438" y="466">file not found</text>
       <template v-else>
-        <path class="fill-a" :d="`M${x(you)} 452l44-42v16H${x(provider)}v52H${x(you) + 44}v16z`" />
+        <path class="fill-good" :d="`M${x(you)} 452l44-42v16H${x(provider)}v52H${x(you) + 44}v16z`" />
         <text class="big-text inverse-text" x="450" y="462">4. the file itself</text>
       </template>
     </IdTree>

@@ -12,7 +12,7 @@ export interface RecordedFrame extends wire.YamuxFrame, Span {
   readonly bodyFrom: number
   /** The multistream-select line in the body. */
   readonly text: string
-  readonly tone: 'c' | 'd'
+  readonly tone: 'second' | 'special'
 }
 
 export const recordedBytes: Uint8Array = wire.recording.confirmations
@@ -21,7 +21,7 @@ export const recordedFrames: readonly RecordedFrame[] = wire.decodeFrames(record
   const from = all.slice(0, i).reduce((sum, { length }) => sum + wire.headerBytes + length, 0)
   const bodyFrom = from + wire.headerBytes
   const text = wire.bytesToAscii(frame.body.subarray(1, -1))
-  return { ...frame, from, bodyFrom, to: bodyFrom + frame.length, text, tone: frame.id === 1 ? 'c' : 'd' }
+  return { ...frame, from, bodyFrom, to: bodyFrom + frame.length, text, tone: frame.id === 1 ? 'second' : 'special' }
 })
 
 /** Returns whether a parser's output has each recorded frame intact. */

@@ -30,7 +30,10 @@ const playbackSeconds = 5
 
 function play(): void {
   cancelAnimationFrame(frame)
-  if (matchMedia('(prefers-reduced-motion: reduce)').matches) return void (playhead.value = Infinity)
+  if (matchMedia('(prefers-reduced-motion: reduce)').matches) {
+    playhead.value = Infinity
+    return
+  }
   const startedAt = performance.now()
   const move = (now: number): void => {
     playhead.value = ((now - startedAt) / 1000 / playbackSeconds) * end.value

@@ -1,12 +1,8 @@
 <!-- A multiaddr as directions: a host, a door, and an ID check. The reader edits it by tapping those things. -->
 <script setup lang="ts">
+import { LiveFigure, PacketTrail, PeerBust, PictureButton, TapTarget } from '@peerlab/ui/components'
 import { computed, ref } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PictureButton from '../../../ui/figures/live/PictureButton.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
 import { bobsId, dialOutcome } from './dial-outcome.ts'
-import PeerBust from '../../../ui/figures/PeerBust.vue'
 
 const doors = [
   { name: 'QUIC', host: '/ip4/198.51.100.7', path: '/udp/4001/quic-v1' },
@@ -59,8 +55,8 @@ const description = computed(
       >
         <text class="mono-text bold-text" :x="width / 2" :y="isNarrow ? 18 : 28">
           <tspan>{{ door.host }}</tspan>
-          <tspan class="fill-c">{{ door.path }}</tspan>
-          <tspan v-if="hasPeerId" class="fill-d" v-bind="isNarrow ? { x: width / 2, dy: 22 } : {}"
+          <tspan class="fill-second">{{ door.path }}</tspan>
+          <tspan v-if="hasPeerId" class="fill-special" v-bind="isNarrow ? { x: width / 2, dy: 22 } : {}"
             >/p2p/{{ bobsId }}</tspan
           >
         </text>
@@ -87,35 +83,35 @@ const description = computed(
         >
           <path
             d="M-32 26V-6q0-20 32-20t32 20v32z"
-            :fill="i === chosen ? 'var(--tone-c)' : 'var(--panel)'"
-            stroke="var(--tone-c)"
+            :fill="i === chosen ? 'var(--tone-second)' : 'var(--panel)'"
+            stroke="var(--tone-second)"
             stroke-width="2"
           />
-          <text :class="i === chosen ? 'inverse-text' : 'bold-text fill-c'" y="9">{{ name }}</text>
+          <text :class="i === chosen ? 'inverse-text' : 'bold-text fill-second'" y="9">{{ name }}</text>
         </TapTarget>
         <g v-for="{ outcome, side, isOutside } of dials" :key="side">
           <PacketTrail
             :from="{ x: width / 2 + 50 * side, y: 118 }"
             :to="{ x: doorX(chosen, width) + 14 * side, y: 179 }"
-            tone="a"
+            tone="good"
             :is-dropped="isOutside"
           />
           <template v-if="!isOutside">
             <path
               :d="`M${doorX(chosen, width) + 14 * side} 233L${width / 2 + 10 * side} 272`"
-              stroke="var(--tone-a)"
+              stroke="var(--tone-good)"
               stroke-width="2.5"
             />
             <PacketTrail
               :from="{ x: width / 2 + 10 * side, y: 272 }"
               :to="{ x: width / 2 + 10 * side, y: outcome === 'wrong ID' ? 302 : 346 }"
-              tone="a"
+              tone="good"
               :is-dropped="outcome === 'wrong ID'"
             />
           </template>
           <text
             class="bold-text"
-            :class="outcome === 'verified' ? 'fill-a' : 'fill-b'"
+            :class="outcome === 'verified' ? 'fill-good' : 'fill-bad'"
             :x="width / 2 + 122 * side"
             y="78"
           >
@@ -123,12 +119,12 @@ const description = computed(
           </text>
         </g>
         <g :transform="`translate(${width / 2} 0)`">
-          <PeerBust :x="-50" :y="74" name="Alice" tone="a" />
+          <PeerBust :x="-50" :y="74" name="Alice" tone="good" />
           <path class="way" d="M28 58h40v32H28zm0 8h40" />
-          <text class="bold-text fill-a" x="48" y="111">browser</text>
+          <text class="bold-text fill-good" x="48" y="111">browser</text>
           <path class="barrier" :class="{ 'is-raised': !hasPeerId }" d="M-44 308H40" />
-          <circle class="fill-d" cx="-44" cy="308" r="8" />
-          <text class="bold-text fill-d" x="-58" y="313" text-anchor="end">
+          <circle class="fill-special" cx="-44" cy="308" r="8" />
+          <text class="bold-text fill-special" x="-58" y="313" text-anchor="end">
             {{ hasPeerId ? 'ID check' : 'no check' }}
           </text>
           <PictureButton
@@ -136,16 +132,16 @@ const description = computed(
             :y="308"
             :width="112"
             :text="hasPeerId ? 'Drop /p2p' : 'Add /p2p'"
-            tone="d"
+            tone="special"
             @press="hasPeerId = !hasPeerId"
           />
-          <PeerBust :x="0" :y="372" :name="isImpostor ? 'Eve' : 'Bob'" :tone="isImpostor ? 'b' : 'd'" />
+          <PeerBust :x="0" :y="372" :name="isImpostor ? 'Eve' : 'Bob'" :tone="isImpostor ? 'bad' : 'special'" />
           <PictureButton
             :x="106"
             :y="376"
             :width="112"
             :text="isImpostor ? 'Swap in Bob' : 'Swap in Eve'"
-            tone="b"
+            tone="bad"
             @press="isImpostor = !isImpostor"
           />
         </g>
@@ -156,7 +152,7 @@ const description = computed(
 
 <style scoped>
 .barrier {
-  stroke: var(--tone-d);
+  stroke: var(--tone-special);
   stroke-dasharray: 14 3;
   stroke-width: 7;
   transform-origin: -44px 308px;

@@ -1,8 +1,7 @@
 <!-- The routing table of any peer, with each k-bucket under the subtree that it covers. -->
 <script setup lang="ts">
+import { FigureChoice, LiveFigure } from '@peerlab/ui/components'
 import { computed, ref } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
 import { centerOf } from '../components/id-tree.ts'
 import DhtTree from './DhtTree.vue'
 import LeafHandle from './LeafHandle.vue'
@@ -17,7 +16,7 @@ const isLeft = computed(() => you.value < leaves.length / 2)
 const rows = computed(() =>
   bucketsOf(you.value, k.value).map(({ prefix, population, contacts: known }, level) => ({
     prefix,
-    tone: population > 0 ? ('c' as const) : ('idle' as const),
+    tone: population > 0 ? ('second' as const) : ('idle' as const),
     bottom: 42 + 27 * level,
     middle: leaves.length * centerOf(prefix) - 0.5,
     text: population > 0 ? `know ${known.length} of ${population}` : 'empty',
@@ -34,10 +33,10 @@ const rows = computed(() =>
         :below="198"
         label="Each k-bucket covers half as much of the tree as the one before."
         :marks="[
-          [contacts, 'c'],
-          [[you], 'd'],
+          [contacts, 'second'],
+          [[you], 'special'],
         ]"
-        :paths="[{ id: bits(you), tone: 'd' }]"
+        :paths="[{ id: bits(you), tone: 'special' }]"
         :shaded="rows"
       >
         <g
@@ -51,10 +50,10 @@ const rows = computed(() =>
           </template>
           <text :x="width / 2 + (isLeft ? 8 : -8)" y="5" :text-anchor="isLeft ? 'start' : 'end'">
             <tspan class="mono-text soft-text">{{ prefix.padEnd(5, '·') }}</tspan>
-            <tspan :class="tone === 'c' ? 'bold-text fill-c' : 'soft-text'" dx="8">{{ text }}</tspan>
+            <tspan :class="tone === 'second' ? 'bold-text fill-second' : 'soft-text'" dx="8">{{ text }}</tspan>
           </text>
         </g>
-        <LeafHandle v-model="you" :x :y="174" text="you" owns-leaves tone="d" :stops="peers" />
+        <LeafHandle v-model="you" :x :y="174" text="you" owns-leaves tone="special" :stops="peers" />
       </DhtTree>
     </template>
     <template #controls>

@@ -1,23 +1,19 @@
 <!-- A cutaway of one connection, which the reader builds layer by layer while an eavesdropper takes notes. -->
 <script setup lang="ts">
+import { LiveFigure, PacketTrail, PeerBust, PictureButton } from '@peerlab/ui/components'
+import { colorOf, useLive } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PictureButton from '../../../ui/figures/live/PictureButton.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
 import { layerOrder, ManualUpgrade, secret } from './manual-upgrade.ts'
-import PeerBust from '../../../ui/figures/PeerBust.vue'
 
 const layers = [
   { job: 'transport', tone: 'idle' },
-  { job: 'security', tone: 'c' },
-  { job: 'multiplexer', tone: 'a' },
+  { job: 'security', tone: 'second' },
+  { job: 'multiplexer', tone: 'good' },
 ] as const
 const parts = [
-  ['TLS', 'c'],
-  ['yamux', 'a'],
-  ['Noise', 'c'],
+  ['TLS', 'second'],
+  ['yamux', 'good'],
+  ['Noise', 'second'],
 ] as const
 const { model, act, reset } = useLive(() => new ManualUpgrade())
 
@@ -65,23 +61,23 @@ const packetX = (progress: number, width: number): number =>
           :key="stream"
           :transform="`translate(0 ${154 + 28 * i})`"
         >
-          <rect x="44" y="-11" :width="width - 88" height="22" rx="11" fill="var(--panel)" stroke="var(--tone-a)" />
-          <text class="fill-a" :x="width / 2" y="5">{{ stream }}</text>
+          <rect x="44" y="-11" :width="width - 88" height="22" rx="11" fill="var(--panel)" stroke="var(--tone-good)" />
+          <text class="fill-good" :x="width / 2" y="5">{{ stream }}</text>
         </g>
-        <PeerBust :x="23" :y="176" name="Alice" tone="a" />
-        <PeerBust :x="width - 23" :y="176" name="Bob" tone="d" />
+        <PeerBust :x="23" :y="176" name="Alice" tone="good" />
+        <PeerBust :x="width - 23" :y="176" name="Bob" tone="special" />
         <g v-if="model.inFlight" :transform="`translate(${packetX(model.inFlight.progress, width)} 182)`">
-          <rect :class="isReturning ? 'fill-d' : 'fill-a'" x="-60" y="-15" width="120" height="30" rx="6" />
+          <rect :class="isReturning ? 'fill-special' : 'fill-good'" x="-60" y="-15" width="120" height="30" rx="6" />
           <path v-if="model.inFlight.ciphertext" class="names" d="M-9-15v-6a9 9 0 0 1 18 0v6" />
           <text class="inverse-text" y="5">{{ model.inFlight.meaning }}</text>
         </g>
         <g :transform="`translate(${width / 2} 284)`">
           <path class="attack" d="M80-33v17" />
-          <circle class="fill-b" cx="80" cy="-33" r="5" />
+          <circle class="fill-bad" cx="80" cy="-33" r="5" />
           <rect class="attack-area" x="18" y="-17" width="124" height="164" rx="10" />
           <text class="bold-text" x="-76" y="2">They say</text>
-          <text class="bold-text fill-b" x="80" y="2">Eve reads</text>
-          <PeerBust v-if="notes.length <= 2" :x="80" :y="96" name="Eve" tone="b" />
+          <text class="bold-text fill-bad" x="80" y="2">Eve reads</text>
+          <PeerBust v-if="notes.length <= 2" :x="80" :y="96" name="Eve" tone="bad" />
           <g
             v-for="({ meaning, ciphertext, direction }, i) of notes"
             :key="i"
@@ -90,10 +86,10 @@ const packetX = (progress: number, width: number): number =>
             <PacketTrail
               :from="{ x: -134 - 14 * direction, y: -5 }"
               :to="{ x: -134 + 14 * direction, y: -5 }"
-              :tone="direction > 0 ? 'a' : 'd'"
+              :tone="direction > 0 ? 'good' : 'special'"
             />
             <text x="-108" text-anchor="start">{{ meaning }}</text>
-            <text :class="ciphertext ? 'mono-text soft-text' : { 'bold-text fill-b': meaning === secret }" x="80">
+            <text :class="ciphertext ? 'mono-text soft-text' : { 'bold-text fill-bad': meaning === secret }" x="80">
               {{ ciphertext ?? meaning }}
             </text>
           </g>

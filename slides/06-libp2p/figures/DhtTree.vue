@@ -20,7 +20,9 @@ const {
   shaded?: readonly { readonly prefix: string; readonly tone: Tone; readonly bottom: number }[]
 }>()
 
-const [margin, top, height] = [8, 14, 164]
+const margin = 8
+const top = 14
+const height = 164
 const leafWidth = computed(() => (width - 2 * margin) / leaves.length)
 const tones = computed(() => Object.fromEntries(marks.flatMap(([ids, tone]) => ids.map((id) => [bits(id), tone]))))
 const ids = computed(() => leaves.filter((id) => peers.includes(id) || bits(id) in tones.value).map(bits))

@@ -1,12 +1,12 @@
 <!-- Hops against network size, next to one lookup in which each bar magnifies a part of the bar above. -->
 <script setup lang="ts">
+import { FigureChoice, LiveFigure, SliderHandle } from '@peerlab/ui/components'
 import { computed, ref } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import SliderHandle from '../../../ui/figures/live/SliderHandle.vue'
 import { idealLookups } from './ideal-lookups.ts'
 
-const [smallest, maxDoublings, barWidth] = [16, 20, 190]
+const smallest = 16
+const maxDoublings = 20
+const barWidth = 190
 /** Where the key lies in the ID space, from 0 to 1. */
 const keyPosition = 0.6789
 const curves = [2, 8, 20].map((k) => ({
@@ -55,7 +55,7 @@ const pitch = computed(() => Math.min(56, 216 / (bars.value.length - 1)))
             :points="results.map(({ mean }, i) => `${x(i)},${y(mean)}`).join(' ')"
           />
           <text
-            :class="k === bucketSize ? 'bold-text fill-a' : 'soft-text'"
+            :class="k === bucketSize ? 'bold-text fill-good' : 'soft-text'"
             :x="x(maxDoublings) + 10"
             :y="y(results.at(-1)!.mean) + 5"
           >
@@ -63,13 +63,13 @@ const pitch = computed(() => Math.min(56, 216 / (bars.value.length - 1)))
           </text>
         </g>
         <g text-anchor="middle">
-          <path :d="`M${x(doublings)} ${y(result.mean)}V204`" stroke="var(--tone-a)" stroke-width="2" />
+          <path :d="`M${x(doublings)} ${y(result.mean)}V204`" stroke="var(--tone-good)" stroke-width="2" />
           <text v-for="[step, text] of ticks" :key="step" class="soft-text halo-text" :x="x(step)" y="220">
             {{ text }}
           </text>
-          <circle class="fill-a" :cx="x(doublings)" :cy="y(result.mean)" r="6" />
+          <circle class="fill-good" :cx="x(doublings)" :cy="y(result.mean)" r="6" />
           <text
-            class="bold-text halo-text fill-a"
+            class="bold-text halo-text fill-good"
             :x="x(Math.min(doublings, maxDoublings - 1))"
             :y="y(result.mean) - 13"
           >
@@ -81,7 +81,7 @@ const pitch = computed(() => Math.min(56, 216 / (bars.value.length - 1)))
             :y="248"
             text="peers"
             :aria-valuetext="size.toLocaleString('en')"
-            tone="a"
+            tone="good"
             :max="maxDoublings"
             :value-at="(point) => (point.x - x(0)) / (x(1) - x(0))"
           />
@@ -91,7 +91,7 @@ const pitch = computed(() => Math.min(56, 216 / (bars.value.length - 1)))
           <text class="soft-text" x="284" y="18" text-anchor="end">peers left</text>
           <g v-for="({ count, left, span }, hop) of bars" :key="hop" :transform="`translate(0 ${34 + pitch * hop})`">
             <text class="soft-text" x="-52" y="11">{{ hop ? `hop ${hop}` : 'start' }}</text>
-            <text class="bold-text fill-a" x="284" y="11" text-anchor="end">{{ count.toLocaleString('en') }}</text>
+            <text class="bold-text fill-good" x="284" y="11" text-anchor="end">{{ count.toLocaleString('en') }}</text>
             <template v-if="count > 1">
               <path
                 :d="`M0 6h${barWidth}`"
@@ -100,9 +100,9 @@ const pitch = computed(() => Math.min(56, 216 / (bars.value.length - 1)))
                 :stroke-dasharray="`${Math.max(1, barWidth / count - 1)} 1`"
                 opacity="0.6"
               />
-              <path class="fill-a" :d="`M${left} 12h${span}L${barWidth} ${pitch}H0z`" opacity="0.15" />
+              <path class="fill-good" :d="`M${left} 12h${span}L${barWidth} ${pitch}H0z`" opacity="0.15" />
             </template>
-            <rect class="fill-a" :x="left" :width="Math.max(2, span)" height="12" />
+            <rect class="fill-good" :x="left" :width="Math.max(2, span)" height="12" />
           </g>
         </g>
       </svg>

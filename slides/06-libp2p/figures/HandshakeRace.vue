@@ -1,15 +1,12 @@
 <!-- Three handshakes bounce between Alice and Bob on one time axis. The reader can lose a packet in each. -->
 <script setup lang="ts">
+import { FigureSlider, LiveFigure, PacketTrail, TapTarget } from '@peerlab/ui/components'
+import { colorOf } from '@peerlab/ui/figures'
 import { computed, ref } from 'vue'
-import FigureSlider from '../../../ui/figures/FigureSlider.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
 import { runHandshake } from './handshake.ts'
 import { spread } from './spread.ts'
 
-const tones = { TCP: 'idle', select: 'c', Noise: 'c', yamux: 'a', QUIC: 'c' } as const
+const tones = { TCP: 'idle', select: 'second', Noise: 'second', yamux: 'good', QUIC: 'second' } as const
 const stacks = [
   {
     name: 'TCP, as you built it',
@@ -80,7 +77,7 @@ function startOver(): void {
           :transform="`translate(0 ${36 + 140 * lane})`"
         >
           <text class="bold-text" x="8" y="-18" text-anchor="start">{{ name }}</text>
-          <text class="bold-text fill-d" :x="width - 8" y="-18" text-anchor="end">
+          <text class="bold-text fill-special" :x="width - 8" y="-18" text-anchor="end">
             first byte: {{ total.toLocaleString('en') }} ms
           </text>
           <text class="soft-text" x="26" y="7">Alice</text>
@@ -91,10 +88,10 @@ function startOver(): void {
             <PacketTrail
               :from="{ x: x(lostAt, width), y: 0 }"
               :to="{ x: x(lostAt + roundTripMs / 3, width), y: 40 }"
-              tone="b"
+              tone="bad"
               is-dropped
             />
-            <text class="bold-text fill-b" :x="x(lostAt + 550, width)" y="31">timeout</text>
+            <text class="bold-text fill-bad" :x="x(lostAt + 550, width)" y="31">timeout</text>
           </g>
           <g v-for="{ step, flight, at, tone, middle, labelX } of withLabels(trips, width)" :key="step">
             <rect
@@ -127,13 +124,13 @@ function startOver(): void {
                 height="28"
                 rx="8"
                 fill="var(--panel)"
-                :stroke="colorOf(losses[lane] === flight ? 'b' : tone)"
+                :stroke="colorOf(losses[lane] === flight ? 'bad' : tone)"
                 stroke-width="2"
               />
               <text :x="labelX" y="87">{{ step }}</text>
             </TapTarget>
           </g>
-          <path class="fill-d" :d="`M${x(total, width)} 52V-10l18 9-15 8v45z`" />
+          <path class="fill-special" :d="`M${x(total, width)} 52V-10l18 9-15 8v45z`" />
         </g>
         <path class="axis" :d="`M50 428v-5H${width - 20}`" />
         <text v-for="tick of ticks" :key="tick" class="soft-text" :x="x(tick, width)" y="444">{{ tick / 1000 }} s</text>

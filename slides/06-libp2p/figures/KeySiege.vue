@@ -1,8 +1,8 @@
 <!-- The reader places two Sybils. Bob then publishes his record, and Alice looks for it. -->
 <script setup lang="ts">
+import { LiveFigure } from '@peerlab/ui/components'
+import { listOf } from '@peerlab/ui/figures'
 import { computed, ref } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import { listOf } from '../../../ui/figures/describe.ts'
 import DhtTree from './DhtTree.vue'
 import LeafHandle from './LeafHandle.vue'
 import QueryRows from './QueryRows.vue'
@@ -32,14 +32,14 @@ const description = computed(
         :below="132 + 46 * Math.max(4, dht.queries.length)"
         label="Two Sybils next to a key receive both copies of its record."
         :marks="[
-          [dht.holders, 'a'],
-          [sybils, 'b'],
-          [[alice], 'd'],
+          [dht.holders, 'good'],
+          [sybils, 'bad'],
+          [[alice], 'special'],
         ]"
-        :paths="[{ id: bits(fileKey), tone: 'a' }]"
+        :paths="[{ id: bits(fileKey), tone: 'good' }]"
       >
-        <path :d="`M${x(alice)} 36V128`" stroke="var(--tone-d)" stroke-width="2" />
-        <text class="bold-text fill-a" :x="x(fileKey + 2.5) + 28" y="-142">key</text>
+        <path :d="`M${x(alice)} 36V128`" stroke="var(--tone-special)" stroke-width="2" />
+        <text class="bold-text fill-good" :x="x(fileKey + 2.5) + 28" y="-142">key</text>
         <QueryRows :x :y="128" :queries="dht.queries" :target="fileKey" />
         <LeafHandle
           v-for="i of [1, 0]"
@@ -48,11 +48,11 @@ const description = computed(
           :x
           :y="58 + 44 * i"
           :text="`Sybil ${i + 1}`"
-          tone="b"
+          tone="bad"
           :stops="vacantFor(i)"
         />
-        <text class="bold-text halo-text fill-d" :x="x(alice)" y="28">Alice</text>
-        <text v-for="id of dht.holders" :key="id" class="bold-text halo-text fill-a" :x="x(id)" y="28">copy</text>
+        <text class="bold-text halo-text fill-special" :x="x(alice)" y="28">Alice</text>
+        <text v-for="id of dht.holders" :key="id" class="bold-text halo-text fill-good" :x="x(id)" y="28">copy</text>
       </DhtTree>
     </template>
     <template #status>

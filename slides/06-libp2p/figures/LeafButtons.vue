@@ -1,9 +1,9 @@
 <!-- Buttons that hang from leaves of the ID tree, fanned out so that a finger can tell them apart. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { TapTarget } from '@peerlab/ui/components'
+import { colorOf } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
 import { bits } from './small-dht.ts'
 import { spread } from './spread.ts'
 

@@ -1,11 +1,9 @@
 <!-- A handle that hangs from a leaf of the ID tree, and moves from leaf to leaf. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { SliderHandle } from '@peerlab/ui/components'
+import { colorOf, useDrag, type Point } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import SliderHandle from '../../../ui/figures/live/SliderHandle.vue'
-import { useDrag } from '../../../ui/figures/live/use-drag.ts'
-import type { Point } from '../../../ui/figures/network.ts'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
 import { bits, leaves } from './small-dht.ts'
 
 const { x, stops = leaves } = defineProps<{

@@ -1,8 +1,8 @@
 <!-- The reader chooses every query of a lookup, and the engine's Kademlia nodes answer. -->
 <script setup lang="ts">
+import { LiveFigure } from '@peerlab/ui/components'
+import { useLive } from '@peerlab/ui/figures'
 import { computed, ref } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import { sharedPrefix } from '../components/id-tree.ts'
 import DhtTree from './DhtTree.vue'
 import LeafButtons from './LeafButtons.vue'
@@ -29,7 +29,7 @@ const buttons = computed(() =>
     text: String(id),
     note: `d${id ^ target.value}`,
     state: latest.value?.reply?.contacts.includes(id) ? 'just suggested' : '',
-    tone: 'c' as const,
+    tone: 'second' as const,
     isFilled: latest.value?.reply?.contacts.includes(id) ?? false,
   })),
 )
@@ -72,21 +72,21 @@ const description = computed(
         :below="(isNarrow ? 170 : 120) + 46 * Math.max(1, asked.length)"
         label="Each reply narrows the search to a smaller branch."
         :marks="[
-          [[...model.candidates, ...asked], 'c'],
-          [model.isFound ? model.holders : [], 'a'],
-          [[alice], 'd'],
+          [[...model.candidates, ...asked], 'second'],
+          [model.isFound ? model.holders : [], 'good'],
+          [[alice], 'special'],
         ]"
-        :paths="[{ id: bits(target), tone: 'a' }]"
-        :shaded="[{ prefix, tone: 'a', bottom: 14 }]"
+        :paths="[{ id: bits(target), tone: 'good' }]"
+        :shaded="[{ prefix, tone: 'good', bottom: 14 }]"
       >
         <QueryRows :x :y="isNarrow ? 166 : 116" :queries="model.queries" :target :known />
         <LeafButtons :x :width :buttons :reserved="others" @press="(id) => act((dht) => dht.ask(id))" />
-        <text class="bold-text halo-text fill-d" :x="x(alice)" y="-16">you</text>
-        <text class="bold-text fill-a" :x="target < 16 ? x(7.5) - 28 : x(23.5) + 28" y="-142">key</text>
+        <text class="bold-text halo-text fill-special" :x="x(alice)" y="-16">you</text>
+        <text class="bold-text fill-good" :x="target < 16 ? x(7.5) - 28 : x(23.5) + 28" y="-142">key</text>
         <g :transform="`translate(${width / 2} ${isNarrow ? 154 : 104})`">
           <text class="soft-text halo-text"
             >d is the XOR distance to
-            <tspan class="bold-text fill-a">key {{ target }} ({{ bits(target) }})</tspan></text
+            <tspan class="bold-text fill-good">key {{ target }} ({{ bits(target) }})</tspan></text
           >
           <text v-if="!latest" y="36">Tap any contact to send it a query.</text>
         </g>

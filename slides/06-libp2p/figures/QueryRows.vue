@@ -1,7 +1,7 @@
 <!-- Alice's queries, one row each. A row's band is the smallest subtree that holds both the queried peer and the key. -->
 <script setup lang="ts">
+import { PacketTrail } from '@peerlab/ui/components'
 import { computed } from 'vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
 import { sharedPrefix } from '../components/id-tree.ts'
 import { alice, bits, idBits, type Query } from './small-dht.ts'
 
@@ -32,7 +32,7 @@ const rows = computed(() => {
       : closest < before
         ? advice
         : `${advice} (${before ^ target} is closest)`
-    const tone = reply?.hasRecord ? 'a' : closest < before ? 'c' : 'b'
+    const tone = reply?.hasRecord ? 'good' : closest < before ? 'second' : 'bad'
     const band = { x: x(target - (target % size) - 0.5), width: x(size) - x(0) }
     return {
       peer,
@@ -53,14 +53,14 @@ const rows = computed(() => {
     :key="peer"
     :transform="`translate(0 ${y + 46 * i})`"
   >
-    <rect class="fill-a" v-bind="band" height="42" rx="8" opacity="0.1" />
+    <rect class="fill-good" v-bind="band" height="42" rx="8" opacity="0.1" />
     <path :d="`M${x(peer)} 16V${-y - 46 * i}`" stroke="var(--idle)" stroke-dasharray="2 4" />
     <text class="soft-text" :x="x(alice) - 8" y="39" text-anchor="end">hop {{ i + 1 }}</text>
-    <path :d="`M${x(alice)} 0v46`" stroke="var(--tone-d)" stroke-width="2" />
+    <path :d="`M${x(alice)} 0v46`" stroke="var(--tone-special)" stroke-width="2" />
     <PacketTrail
       :from="{ x: x(alice), y: 6 }"
       :to="{ x: x(peer), y: 11 }"
-      tone="d"
+      tone="special"
       :progress="Math.min(1, 2 * progress)"
       :is-dropped="isLost"
     />
@@ -68,7 +68,7 @@ const rows = computed(() => {
       v-if="progress > 0.5 && !isLost"
       :from="{ x: x(peer), y: 16 }"
       :to="{ x: x(alice), y: 21 }"
-      :tone="reply?.hasRecord ? 'a' : 'c'"
+      :tone="reply?.hasRecord ? 'good' : 'second'"
       :progress="2 * progress - 1"
     />
     <text class="bold-text halo-text" :class="`fill-${tone}`" :x="x(alice) + 14" y="39" text-anchor="start">{{

@@ -1,7 +1,7 @@
 <!-- The reader switches peers off, and sees at once how Alice's lookup would go. -->
 <script setup lang="ts">
+import { LiveFigure } from '@peerlab/ui/components'
 import { computed, shallowRef } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
 import DhtTree from './DhtTree.vue'
 import LeafButtons from './LeafButtons.vue'
 import QueryRows from './QueryRows.vue'
@@ -32,7 +32,7 @@ const buttons = computed(() =>
       text: String(id),
       note: isOff(id) ? 'off' : 'on',
       state: dht.value.holders.includes(id) ? 'holds the record' : 'has no record',
-      tone: dht.value.holders.includes(id) ? ('a' as const) : ('idle' as const),
+      tone: dht.value.holders.includes(id) ? ('good' as const) : ('idle' as const),
       isFilled: !isOff(id),
     })),
 )
@@ -69,14 +69,14 @@ function toggle(peer: number): void {
         :below="112 + 46 * Math.max(reservedRows, dht.queries.length)"
         label="A record lives on the peers closest to its key."
         :marks="[
-          [dht.holders, 'a'],
+          [dht.holders, 'good'],
           [offline, 'dead'],
-          [[alice], 'd'],
+          [[alice], 'special'],
         ]"
-        :paths="[{ id: bits(fileKey), tone: 'a' }]"
+        :paths="[{ id: bits(fileKey), tone: 'good' }]"
       >
-        <text class="bold-text fill-d" :x="x(alice)" y="99">Alice</text>
-        <text class="bold-text fill-a" :x="x(fileKey + 2.5) + 28" y="-142">key</text>
+        <text class="bold-text fill-special" :x="x(alice)" y="99">Alice</text>
+        <text class="bold-text fill-good" :x="x(fileKey + 2.5) + 28" y="-142">key</text>
         <QueryRows :x :y="108" :queries="dht.queries" :target="fileKey" />
         <LeafButtons :x :width :buttons @press="toggle" />
       </DhtTree>

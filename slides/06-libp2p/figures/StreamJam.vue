@@ -1,10 +1,8 @@
 <!-- The finished connection in use, over TCP and over QUIC. A tap loses the same frame on both. -->
 <script setup lang="ts">
+import { LiveFigure, TapTarget } from '@peerlab/ui/components'
+import { facts, useLive } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import { facts } from '../../../ui/figures/describe.ts'
 import { LossyStreams } from './lossy-streams.ts'
 
 const { model, act } = useLive(() => {
@@ -48,22 +46,22 @@ const stateOf = ({ frames, heldCount }: ReturnType<LossyStreams['lanesOf']>[numb
           :transform="isNarrow ? `translate(0 ${280 * i})` : `translate(${8 + 374 * i} 0)`"
         >
           <text class="bold-text" x="14" y="18">{{ transport === 'TCP' ? 'yamux over TCP' : transport }}</text>
-          <text :class="stalled ? 'bold-text fill-b' : 'soft-text'" x="336" y="18" text-anchor="end">
+          <text :class="stalled ? 'bold-text fill-bad' : 'soft-text'" x="336" y="18" text-anchor="end">
             {{ stalled }} of 5 stalled
           </text>
           <rect
-            class="fill-a"
+            class="fill-good"
             x="68"
             y="28"
             width="200"
             height="244"
             rx="14"
             fill-opacity="0.14"
-            stroke="var(--tone-a)"
+            stroke="var(--tone-good)"
             stroke-width="2"
           />
           <g class="soft-text" text-anchor="middle">
-            <text class="fill-a" x="168" y="47">Alice → Bob</text>
+            <text class="fill-good" x="168" y="47">Alice → Bob</text>
             <text class="soft-text" x="304" y="47">held up</text>
           </g>
           <TapTarget
@@ -82,13 +80,13 @@ const stateOf = ({ frames, heldCount }: ReturnType<LossyStreams['lanesOf']>[numb
               height="32"
               rx="16"
               fill="var(--panel)"
-              :stroke="heldCount ? 'var(--tone-b)' : 'var(--tone-a)'"
+              :stroke="heldCount ? 'var(--tone-bad)' : 'var(--tone-good)'"
             />
             <text x="16" y="5">{{ name }}</text>
             <path
               v-for="{ id, progress, isResent } of frames"
               :key="id"
-              :class="isResent ? 'fill-c' : 'fill-a'"
+              :class="isResent ? 'fill-second' : 'fill-good'"
               :transform="`translate(${x(progress)} 0) scale(${isResent ? 1.5 : 1})`"
               d="M-9-9h12l7 9-7 9h-12z"
             />
@@ -101,7 +99,7 @@ const stateOf = ({ frames, heldCount }: ReturnType<LossyStreams['lanesOf']>[numb
             <rect
               v-for="slot of Math.min(6, heldCount)"
               :key="slot"
-              class="fill-b"
+              class="fill-bad"
               :x="334 - 10 * slot"
               y="-9"
               width="8"

@@ -1,10 +1,9 @@
 <!-- The reader cuts bytes that were recorded from js-libp2p, and chooses the parser that has to find the frames. -->
 <script setup lang="ts">
 import { wire } from '@peerlab/engine/protocols'
+import { FigureChoice, LiveFigure } from '@peerlab/ui/components'
+import { useSlide } from '@peerlab/ui/figures'
 import { computed, ref, watch } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import { useSlide } from '../../../ui/page/host.ts'
 import CutFrames from '../components/CutFrames.vue'
 import { findWhole, parseEachChunk, parseWithQueue, recordedBytes, recordedFrames } from '../components/cut-frames.ts'
 

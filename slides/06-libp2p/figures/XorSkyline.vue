@@ -1,7 +1,7 @@
 <!-- The XOR distance from a key to every leaf of the ID tree. -->
 <script setup lang="ts">
+import { LiveFigure } from '@peerlab/ui/components'
 import { computed, ref } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
 import { sharedPrefix } from '../components/id-tree.ts'
 import DhtTree from './DhtTree.vue'
 import LeafHandle from './LeafHandle.vue'
@@ -15,9 +15,9 @@ const isDone = computed(() => Math.abs(target.value - peer.value) === 1 && share
 const sum = computed(
   () =>
     [
-      ['key', target.value, 'a'],
-      ['peer', peer.value, 'd'],
-      ['XOR', distance.value, 'b'],
+      ['key', target.value, 'good'],
+      ['peer', peer.value, 'special'],
+      ['XOR', distance.value, 'bad'],
     ] as const,
 )
 const status = computed(() => {
@@ -40,17 +40,17 @@ const hasRoom = (id: number): boolean => (id ^ target.value) % 4 === 3 && Math.a
         :width
         :below="266"
         label="Distance jumps at every fork of the ID tree."
-        :marks="[[[peer], 'd']]"
+        :marks="[[[peer], 'special']]"
         :paths="[
-          { id: bits(peer), tone: 'd' },
-          { id: bits(target), tone: 'a' },
+          { id: bits(peer), tone: 'special' },
+          { id: bits(target), tone: 'good' },
         ]"
-        :shaded="[{ prefix: shared, tone: 'a', bottom: 12 }]"
+        :shaded="[{ prefix: shared, tone: 'good', bottom: 12 }]"
       >
-        <LeafHandle v-model="peer" :x :y="170" text="peer" owns-leaves tone="d" />
+        <LeafHandle v-model="peer" :x :y="170" text="peer" owns-leaves tone="special" />
         <g v-for="id of leaves" :key="id">
           <rect
-            :class="id === peer ? 'fill-b' : 'fill-idle'"
+            :class="id === peer ? 'fill-bad' : 'fill-idle'"
             :x="x(id - 0.42)"
             y="16"
             :width="x(0.84) - x(0)"
@@ -59,14 +59,14 @@ const hasRoom = (id: number): boolean => (id ^ target.value) % 4 === 3 && Math.a
           />
           <text
             v-if="id === peer || (id !== target && (!isNarrow || hasRoom(id)))"
-            :class="id === peer ? 'bold-text halo-text fill-b' : 'soft-text'"
+            :class="id === peer ? 'bold-text halo-text fill-bad' : 'soft-text'"
             :x="x(id)"
             :y="32 + 2.2 * (id ^ target)"
             >{{ id ^ target }}</text
           >
         </g>
         <text class="soft-text halo-text" :x="x(target < 16 ? 24.5 : 6.5)" y="120">distance to key</text>
-        <LeafHandle v-model="target" :x :y="126" text="key" tone="a" />
+        <LeafHandle v-model="target" :x :y="126" text="key" tone="good" />
         <g :transform="`translate(${width / 2 - 44} 210)`">
           <rect
             v-if="distance"
@@ -82,7 +82,7 @@ const hasRoom = (id: number): boolean => (id ^ target.value) % 4 === 3 && Math.a
             <text class="mono-text bold-text" :class="`fill-${tone}`" x="0 22 44 66 88">{{ bits(value) }}</text>
           </g>
           <path class="axis" d="M-10 29h108" />
-          <text class="bold-text fill-b" x="122" y="46">= {{ distance }}</text>
+          <text class="bold-text fill-bad" x="122" y="46">= {{ distance }}</text>
         </g>
       </DhtTree>
     </template>

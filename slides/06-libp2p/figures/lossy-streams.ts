@@ -1,7 +1,7 @@
 /** The same streams over TCP (nodes 0 and 1) and over QUIC (nodes 2 and 3), slow enough to pick off a packet. */
 import { constantLatency, topologyFromEdges, type Host, type Millis, type Protocol } from '@peerlab/engine'
 import { StreamReceiver, StreamSender, type StreamFrame } from '@peerlab/engine/protocols'
-import { LiveNetwork, type MovingPacket } from '../../../ui/figures/live/live-network.ts'
+import { LiveNetwork, type MovingPacket } from '@peerlab/ui/figures'
 
 export const streamNames = ['blocks', 'votes', 'DHT', 'chat', 'ping']
 const receivers = { TCP: 1, QUIC: 3 } as const

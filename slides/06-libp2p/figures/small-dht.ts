@@ -9,13 +9,15 @@ import {
   type Millis,
 } from '@peerlab/engine'
 import { Kademlia, RoutingTable, type KademliaMessage } from '@peerlab/engine/protocols'
-import { LiveNetwork } from '../../../ui/figures/live/live-network.ts'
+import { LiveNetwork } from '@peerlab/ui/figures'
 import { bitsOf, prefixesOf } from '../components/id-tree.ts'
 
 export const idBits = 5
 export const leaves = Array.from({ length: 2 ** idBits }, (_, id) => id)
 export const peers = [0, 2, 5, 6, 7, 9, 11, 14, 17, 18, 19, 22, 25, 27, 28, 31]
-export const [alice, bob, fileKey] = [5, 11, 21]
+export const alice = 5
+export const bob = 11
+export const fileKey = 21
 export const bits = (id: number): string => bitsOf(id, idBits)
 
 export interface Query {

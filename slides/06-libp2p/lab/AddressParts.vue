@@ -1,9 +1,8 @@
 <!-- One call, with its input and its result as boxes. If it returns an error, the input is marked at that offset. -->
 <script setup lang="ts">
+import { resultOf, type PictureRun } from '@peerlab/ui/pictures'
 import { computed } from 'vue'
 import { fieldsOf } from '../../../recording/transcript.ts'
-import type { PictureRun } from '../../../ui/pictures/lab-picture.ts'
-import { resultOf } from '../../../ui/pictures/scenes.ts'
 import { partsOf } from './address-parts.ts'
 
 const { run, index } = defineProps<{ run: PictureRun; index: number }>()
@@ -58,10 +57,10 @@ const output = computed(() => (result.value === undefined ? [] : partsOf(result.
   border-radius: 8px;
 }
 .output span:not(.is-error) {
-  color: var(--tone-a);
+  color: var(--tone-good);
 }
 .is-error {
-  background: var(--tone-b);
+  background: var(--tone-bad);
   color: var(--paper);
 }
 @media (max-height: 800px) {

@@ -1,15 +1,16 @@
 <!-- The IDs of one call as rows of bits, with their common prefix shaded and the result below them. -->
 <script setup lang="ts">
 import { show } from '@peerlab/engine/judging'
+import { ViewArea } from '@peerlab/ui/components'
+import { resultOf, type PictureRun } from '@peerlab/ui/pictures'
 import { computed } from 'vue'
-import type { PictureRun } from '../../../ui/pictures/lab-picture.ts'
-import { resultOf } from '../../../ui/pictures/scenes.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import { bitsOf, sharedPrefix } from '../components/id-tree.ts'
 
 const { run, index } = defineProps<{ run: PictureRun; index: number }>()
 
-const [left, rowHeight, bitCount] = [58, 36, 16]
+const left = 58
+const rowHeight = 36
+const bitCount = 16
 const bitsIn = (id: Uint8Array): string => Array.from(id.subarray(0, 2), (byte) => bitsOf(byte, 8)).join('')
 
 const call = computed(() => run.scene.calls![index]!)
@@ -43,7 +44,7 @@ const layout =
       >
       <path class="link" :d="`M${x(8)} -26V${rows.length * rowHeight}`" />
       <template v-if="shared !== undefined">
-        <rect class="fill-a" :x="left" :width="x(shared) - left" :height="2 * rowHeight" rx="8" opacity="0.15" />
+        <rect class="fill-good" :x="left" :width="x(shared) - left" :height="2 * rowHeight" rx="8" opacity="0.15" />
         <rect
           v-if="shared < bitCount"
           :x="x(shared)"
@@ -53,7 +54,7 @@ const layout =
           fill="none"
           stroke="var(--ink)"
         />
-        <text class="big-text of-a" :x="left" :y="3 * rowHeight">shared bits: {{ shared }}</text>
+        <text class="big-text of-good" :x="left" :y="3 * rowHeight">shared bits: {{ shared }}</text>
       </template>
       <g v-for="({ name, bits }, row) of rows" :key="name" :transform="`translate(0 ${row * rowHeight + 25})`">
         <text class="bold-text">{{ name }}</text>
@@ -62,8 +63,8 @@ const layout =
           :key="i"
           class="mono-text bit"
           :class="{
-            'bold-text of-a': name === 'yours' || i < (shared ?? 0),
-            'of-b': name === 'yours' && bit !== xorAt(i),
+            'bold-text of-good': name === 'yours' || i < (shared ?? 0),
+            'of-bad': name === 'yours' && bit !== xorAt(i),
           }"
           :x="x(i + 0.5)"
           >{{ bit }}</text
@@ -71,7 +72,7 @@ const layout =
       </g>
       <text
         v-if="rows.at(-1)!.name !== 'yours'"
-        :class="{ 'of-b': shared !== undefined && result !== shared }"
+        :class="{ 'of-bad': shared !== undefined && result !== shared }"
         class="bold-text"
         :x="left"
         :y="4 * rowHeight"

@@ -1,8 +1,8 @@
 <!-- The chapter's picture, with the run's cuts and the student's parser. -->
 <script setup lang="ts">
+import { useSize } from '@peerlab/ui/figures'
+import type { PictureRun } from '@peerlab/ui/pictures'
 import { computed, useTemplateRef, type Ref } from 'vue'
-import { useSize } from '../../../ui/page/use-size.ts'
-import type { PictureRun } from '../../../ui/pictures/lab-picture.ts'
 import CutFrames from '../components/CutFrames.vue'
 import { findWhole, recordedFrames } from '../components/cut-frames.ts'
 import { sentChunks } from './wire-lanes.ts'

@@ -1,8 +1,8 @@
 <!-- The ID tree, with the path to a key and the contacts that the student's code returned for it. -->
 <script setup lang="ts">
+import { ViewArea } from '@peerlab/ui/components'
+import type { PictureRun } from '@peerlab/ui/pictures'
 import { computed } from 'vue'
-import type { PictureRun } from '../../../ui/pictures/lab-picture.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import IdTree from '../components/IdTree.vue'
 import { leadingBits } from '../views/lookup-hops.ts'
 import { contacts, queriesOf } from './small-network.ts'
@@ -13,8 +13,8 @@ const ids = contacts.map(({ id }) => leadingBits(id))
 const marks = computed(() => {
   const { key = 0, returned = [] } = queriesOf(run)[index] ?? {}
   return {
-    paths: [{ id: ids[key] ?? '', tone: 'a' as const }],
-    tones: Object.fromEntries(ids.filter((_, node) => returned.includes(node)).map((id) => [id, 'c' as const])),
+    paths: [{ id: ids[key] ?? '', tone: 'good' as const }],
+    tones: Object.fromEntries(ids.filter((_, node) => returned.includes(node)).map((id) => [id, 'second' as const])),
   }
 })
 </script>
@@ -37,7 +37,8 @@ const marks = computed(() => {
       <text v-for="(id, node) of ids" :key="id" :x="x(id)" :y="height - 44">{{ node }}</text>
     </IdTree>
     <text :y="height - 10"
-      ><tspan class="of-a">path to the key</tspan><tspan class="of-c" dx="1.5em">■ returned by your code</tspan></text
+      ><tspan class="of-good">path to the key</tspan
+      ><tspan class="of-second" dx="1.5em">■ returned by your code</tspan></text
     >
   </ViewArea>
 </template>

@@ -1,6 +1,6 @@
 <!-- What each side sent, in order from left to right. -->
 <script setup lang="ts">
-import type { PictureRun } from '../../../ui/pictures/lab-picture.ts'
+import type { PictureRun } from '@peerlab/ui/pictures'
 import type { Lane } from './wire-lanes.ts'
 
 defineProps<{ run: PictureRun; toLanes: (run: PictureRun) => readonly Lane[] }>()

@@ -1,10 +1,9 @@
 import { act, plural, show } from '@peerlab/engine/judging'
 import { closestContacts, commonPrefixLength, xorDistance } from '@peerlab/engine/protocols'
 import { fullTable, type KademliaHistory } from '@peerlab/engine/scenarios'
-import { defineAsyncComponent } from 'vue'
-import { atLeast, between } from '../../../ui/pictures/goals.ts'
-import type { LabPicture, PictureColumn, PictureRun, Scene } from '../../../ui/pictures/lab-picture.ts'
 import {
+  atLeast,
+  between,
   callsScene,
   crash,
   examplesScene,
@@ -13,13 +12,19 @@ import {
   type Actions,
   type Example,
   type ExampleCall,
-} from '../../../ui/pictures/scenes.ts'
+  type LabPicture,
+  type PictureColumn,
+  type PictureRun,
+  type Scene,
+} from '@peerlab/ui/pictures'
+import { defineAsyncComponent } from 'vue'
 import { formatParts } from './address-parts.ts'
 import { contacts, nodesIn, parameters, queriesOf, seed } from './small-network.ts'
 
 const bits = defineAsyncComponent(() => import('./IdBits.vue'))
 const tree = defineAsyncComponent(() => import('./ReturnedContacts.vue'))
 
+/** The examples use 16-bit IDs, which are short enough to draw bit by bit. */
 const id = (value: number): Uint8Array => Uint8Array.of(value >> 8, value & 0xff)
 const own = 0xb26c
 const formatNodes = (nodes: readonly number[]): string =>
@@ -50,9 +55,11 @@ const xors = [0x35e8, 0xb2d1].map(id).map((other): ExampleCall => ({
   expected: formatParts(xorDistance(id(own), other)),
   format: formatParts,
 }))
+/** Its top bit is set, so shifting it right by n and XORing it into an ID keeps exactly the first n bits. */
+const flippedBits = 0xb500
 const prefixes = [0, 3, 16, 8, 11].map((shared): ExampleCall => ({
   label: shared === 16 ? 'none' : `byte ${shared >> 3}, bit ${shared % 8}`,
-  call: ['commonPrefixLength', id(own), id(own ^ (0xb500 >> shared))],
+  call: ['commonPrefixLength', id(own), id(own ^ (flippedBits >> shared))],
   expected: String(shared),
 }))
 const closest = [1, 4, 8].map((key, i): ExampleCall => ({
@@ -68,10 +75,17 @@ function farBucket(perBucket: number): Record<'known' | 'unknown', number[]> {
   const known = nodesIn(fullTable(contacts, 0, perBucket, seed)).filter(isFar)
   return { known, unknown: range(contacts.length).filter((node) => isFar(node) && !known.includes(node)) }
 }
-const [sparse, full] = [farBucket(1), farBucket(2)]
+const sparse = farBucket(1)
+const full = farBucket(2)
 const neighbor = 1
 
-type Request = readonly [from: number, key: number, isKnown: boolean]
+interface Request {
+  readonly from: number
+  /** The node whose ID is requested. */
+  readonly key: number
+  /** Whether the response should include that node. */
+  readonly expected: 'lists' | 'omits'
+}
 
 /** Asks node 0 for nodes by their IDs, so that each response shows whether its routing table has that node. */
 function requestsScene(
@@ -79,23 +93,23 @@ function requestsScene(
   requests: readonly Request[],
   before: Actions = [],
 ): Partial<Scene> {
-  const examplesOf = (run: PictureRun): Example[] =>
-    requests.map(([from, key, isKnown], i) => {
+  const listExamples = (run: PictureRun): Example[] =>
+    requests.map(({ from, key, expected }, i) => {
       const returned = queriesOf(run)[i]?.returned
-      const format = (isListed: boolean): string => `${isListed ? 'lists' : 'omits'} node ${key}`
+      const actual = returned?.includes(key) ? 'lists' : 'omits'
       return {
         label: `node ${from} asks for node ${key}`,
-        expected: format(isKnown),
-        actual: returned ? format(returned.includes(key)) : 'no response',
+        expected: `${expected} node ${key}`,
+        actual: returned ? `${actual} node ${key}` : 'no response',
       }
     })
   return {
-    ...examplesScene(describe, examplesOf, { heading: 'find-node, in order', figure: tree }),
+    ...examplesScene(describe, listExamples, { heading: 'find-node, in order', figure: tree }),
     seed,
     parameters,
     actions: [
       ...before,
-      ...requests.map(([from, key], i) => act(100 + 3000 * i, 'find', { from, to: 0, key, isNode: true })),
+      ...requests.map(({ from, key }, i) => act(100 + 3000 * i, 'find', { from, to: 0, key, isNode: true })),
     ],
   }
 }
@@ -103,25 +117,24 @@ function requestsScene(
 const queries = (run: PictureRun): KademliaHistory[number]['asked'] =>
   (run.recording.data.history as KademliaHistory)[0]?.asked ?? []
 const queried = (run: PictureRun): number => queries(run).length
-const inFlight = (run: PictureRun): number =>
-  Math.max(
-    0,
-    ...queries(run).map(
-      ({ sent }, _, all) => all.filter((other) => other.sent <= sent && (other.answered ?? Infinity) > sent).length,
-    ),
-  )
 
-function describeLookup(run: PictureRun): string {
-  const outcome =
-    run.metric('correct') === 1
-      ? '[finds the {k} closest](a)'
-      : run.metric('done') > 0
-        ? '[doesn’t return the {k} closest](b)'
-        : '[never reports a result](b)'
-  return `The lookup queries ${plural(queried(run), 'node')}, and ${outcome}.`
+function inFlight(run: PictureRun): number {
+  const countAt = (time: number): number =>
+    queries(run).filter(({ sent, answered }) => sent <= time && time < (answered ?? Infinity)).length
+  return Math.max(0, ...queries(run).map(({ sent }) => countAt(sent)))
 }
 
-const time: PictureColumn = { value: 'time', label: 'lookup time', tone: 'c', missing: 'never' }
+function describeOutcome(run: PictureRun): string {
+  if (run.metric('correct') === 1) return '[finds the {k} closest](good)'
+  if (run.metric('done') > 0) return '[doesn’t return the {k} closest](bad)'
+  return '[never reports a result](bad)'
+}
+
+function describeLookup(run: PictureRun): string {
+  return `The lookup queries ${plural(queried(run), 'node')}, and ${describeOutcome(run)}.`
+}
+
+const time: PictureColumn = { value: 'time', label: 'lookup time', tone: 'second', missing: 'never' }
 
 export const kademlia: LabPicture = {
   seed: 15_914,
@@ -151,9 +164,9 @@ export const kademlia: LabPicture = {
     answer: requestsScene(
       (score) => `Node 0 answers ${score} requests as expected.`,
       [
-        [neighbor, full.known[0]!, true],
-        [neighbor, neighbor, false],
-        [neighbor, full.known[1]!, true],
+        { from: neighbor, key: full.known[0]!, expected: 'lists' },
+        { from: neighbor, key: neighbor, expected: 'omits' },
+        { from: neighbor, key: full.known[1]!, expected: 'lists' },
       ],
     ),
     table: {
@@ -161,9 +174,9 @@ export const kademlia: LabPicture = {
         (score) =>
           `Node 0 should remember node ${sparse.unknown[0]} after its request. It answers ${score} requests as expected.`,
         [
-          [neighbor, sparse.unknown[0]!, false],
-          [sparse.unknown[0]!, sparse.known[0]!, true],
-          [neighbor, sparse.unknown[0]!, true],
+          { from: neighbor, key: sparse.unknown[0]!, expected: 'omits' },
+          { from: sparse.unknown[0]!, key: sparse.known[0]!, expected: 'lists' },
+          { from: neighbor, key: sparse.unknown[0]!, expected: 'lists' },
         ],
       ),
       parameters: { ...parameters, tables: 'sparse' },
@@ -190,9 +203,9 @@ export const kademlia: LabPicture = {
       (score) =>
         `Node ${full.known[0]} is down, so node ${full.unknown[0]} should take its place in a full bucket. Node 0 answers ${score} requests as expected.`,
       [
-        [full.unknown[0]!, full.known[1]!, true],
-        [neighbor, full.known[0]!, false],
-        [neighbor, full.unknown[0]!, true],
+        { from: full.unknown[0]!, key: full.known[1]!, expected: 'lists' },
+        { from: neighbor, key: full.known[0]!, expected: 'omits' },
+        { from: neighbor, key: full.unknown[0]!, expected: 'lists' },
       ],
       crash(1, [full.known[0]!]),
     ),

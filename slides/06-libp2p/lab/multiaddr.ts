@@ -8,11 +8,9 @@ import {
   parseMultiaddr,
 } from '@peerlab/engine/protocols'
 import type { DialerInspection } from '@peerlab/engine/scenarios'
+import { atLeast, callsScene, outOf, type ExampleCall, type LabPicture, type PictureRun } from '@peerlab/ui/pictures'
 import { defineAsyncComponent } from 'vue'
 import { fieldsOf, itemsOf } from '../../../recording/transcript.ts'
-import { atLeast } from '../../../ui/pictures/goals.ts'
-import type { LabPicture, PictureRun } from '../../../ui/pictures/lab-picture.ts'
-import { callsScene, outOf, type ExampleCall } from '../../../ui/pictures/scenes.ts'
 import { formatParts, textOf } from './address-parts.ts'
 
 const addresses = ['/ip4/1.2.3.4/tcp/80', '/udp/443/quic-v1', '/dns4/a.io/tcp/80/ws']

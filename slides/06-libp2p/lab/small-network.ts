@@ -1,8 +1,7 @@
 /** A network that's small enough to name every node on the ID tree. */
 import { kademliaContacts } from '@peerlab/engine/scenarios'
+import { resultOf, type PictureRun } from '@peerlab/ui/pictures'
 import { fieldsOf, itemsOf } from '../../../recording/transcript.ts'
-import type { PictureRun } from '../../../ui/pictures/lab-picture.ts'
-import { resultOf } from '../../../ui/pictures/scenes.ts'
 
 /** We chose this seed because its IDs are far enough apart for their labels. */
 export const seed = 3849

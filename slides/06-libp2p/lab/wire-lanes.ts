@@ -1,9 +1,9 @@
 /** Turns a run of the wire lab into rows of decoded boxes, one row for each direction of a stream. */
 import type { Tone } from '@peerlab/engine'
 import { wire } from '@peerlab/engine/protocols'
+import type { PictureRun } from '@peerlab/ui/pictures'
 import { joinBytes } from '../../../labs/06c-wire/contract/pipe-rules.ts'
 import { itemsOf } from '../../../recording/transcript.ts'
-import type { PictureRun } from '../../../ui/pictures/lab-picture.ts'
 
 export interface Lane {
   readonly label: string
@@ -39,7 +39,7 @@ export function pipeLane(run: PictureRun, sender: Sender): Lane {
     return { text: isText ? text : formatBytes(chunk.length), bytes: chunk.length }
   })
   const fin = run.packets('close', nodes[sender]).map(() => ({ text: 'FIN' }))
-  return { label: labels[sender], tone: sender === 'you' ? 'a' : 'd', boxes: [...boxes, ...fin] }
+  return { label: labels[sender], tone: sender === 'you' ? 'good' : 'special', boxes: [...boxes, ...fin] }
 }
 
 export function frameLane(run: PictureRun, sender: Sender, id: number): Lane {
@@ -53,7 +53,7 @@ export function frameLane(run: PictureRun, sender: Sender, id: number): Lane {
       const amount = { text: message.type === 'DATA' ? formatBytes(bytes) : `${formatBytes(bytes)} of credit`, bytes }
       return bytes > 0 ? [...flags, amount] : flags
     })
-  return { label: labels[sender], tone: sender === 'you' ? 'a' : 'd', boxes }
+  return { label: labels[sender], tone: sender === 'you' ? 'good' : 'special', boxes }
 }
 
 /** What the application got out of a stream. */
@@ -63,7 +63,7 @@ export function readLane(run: PictureRun, id: number): Lane {
   const end = reported('ended').map(() => ({ text: 'end' }))
   return {
     label: 'app reads',
-    tone: 'c',
+    tone: 'second',
     boxes: [...reads.map((bytes) => ({ text: formatBytes(bytes), bytes })), ...end],
   }
 }
@@ -81,7 +81,7 @@ export function conversationLanes(run: PictureRun): Lane[] {
     const senders: Sender[] = id % 2 === 1 ? ['you', 'peer'] : ['peer', 'you']
     return senders.map((sender) => ({
       label: `stream ${id}: ${sender}`,
-      tone: sender === 'you' ? 'a' : 'd',
+      tone: sender === 'you' ? 'good' : 'special',
       boxes: entries[sender].filter(({ frame }) => frame?.id === id).flatMap(toBoxes),
     }))
   })

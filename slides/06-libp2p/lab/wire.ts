@@ -1,11 +1,10 @@
 import { wire } from '@peerlab/engine/protocols'
+import { between, exactly, type Goal, type LabPicture, type PictureRun, type Scene } from '@peerlab/ui/pictures'
 import { defineAsyncComponent } from 'vue'
 import { joinBytes } from '../../../labs/06c-wire/contract/pipe-rules.ts'
 import { toSpec, type Step } from '../../../labs/06c-wire/contract/script.ts'
 import { data, open, read, stall, update, write } from '../../../labs/06c-wire/contract/streams.ts'
 import { itemsOf } from '../../../recording/transcript.ts'
-import { between, exactly } from '../../../ui/pictures/goals.ts'
-import type { Goal, LabPicture, PictureRun, Scene } from '../../../ui/pictures/lab-picture.ts'
 import { findWhole, recordedBytes } from '../components/cut-frames.ts'
 import { conversationLanes, formatBytes, frameLane, pipeLane, readLane, sentChunks, type Lane } from './wire-lanes.ts'
 
@@ -49,7 +48,7 @@ const storedProtocols = (run: PictureRun): string[] =>
 const handedOver = (run: PictureRun): number => joinBytes([run.reports('input').at(-1)?.detail['bytes']]).length
 
 function resultLane(label: string, texts: readonly string[]): Lane {
-  return { label, tone: 'c', boxes: texts.map((text) => ({ text, bytes: text.length })) }
+  return { label, tone: 'second', boxes: texts.map((text) => ({ text, bytes: text.length })) }
 }
 
 const frames: Partial<Scene> = {

@@ -1,8 +1,8 @@
 <!-- Every route from a dialer to Bob or Dave, as a wire that stays broken until the dial connects. -->
 <script setup lang="ts">
 import type { DialerInspection } from '@peerlab/engine/scenarios'
+import type { Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import type { Player } from '../../../ui/player/use-player.ts'
 import { dialTargets } from './dial-targets.ts'
 
 const { player } = defineProps<{
@@ -96,11 +96,11 @@ b {
   content: '';
 }
 .wire[data-result='fails'] {
-  color: var(--tone-b);
+  color: var(--tone-bad);
 }
 .wire[data-result='connects'] {
   --line: 8px solid;
-  color: var(--tone-a);
+  color: var(--tone-good);
 }
 .is-compact {
   line-height: 1;

@@ -2,8 +2,8 @@
 <script setup lang="ts">
 import { describeDialFailure } from '@peerlab/engine/protocols'
 import type { DialerInspection } from '@peerlab/engine/scenarios'
+import type { Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
-import type { Player } from '../../../ui/player/use-player.ts'
 import { dialTargets } from './dial-targets.ts'
 
 type Dial = DialerInspection['dials'][number]
@@ -99,15 +99,15 @@ function toggle(index: number): void {
 }
 .dial[data-result='connected'],
 .dial[data-result='unverified'] {
-  background: var(--tone-a);
+  background: var(--tone-good);
   color: var(--panel);
 }
 .dial[data-result='unverified'] {
-  background: var(--tone-d);
+  background: var(--tone-special);
 }
 .dial[data-result='missed'] {
   border: 2px dashed;
-  color: var(--tone-b);
+  color: var(--tone-bad);
 }
 button {
   padding: 2px 6px;

@@ -1,15 +1,13 @@
 <!-- A lookup's queries on a world map. Each region lists the round-trip time of the last query that went there. -->
 <script setup lang="ts">
 import { kademliaContacts, type KademliaHistory } from '@peerlab/engine/scenarios'
+import { DemoNetwork, FigureNode } from '@peerlab/ui/components'
+import { useSize } from '@peerlab/ui/figures'
+import { parameterOf, useHistory, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { useSize } from '../../../ui/page/use-size.ts'
-import { parameterOf, useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import { lookupAt } from './kademlia-lookup.ts'
 import { keyBitsOf, leadingBits } from './lookup-hops.ts'
 import { sharedPrefix } from '../components/id-tree.ts'
-import DemoNetwork from '../../../ui/views/network/DemoNetwork.vue'
 import { isOnMap, landOutline, placeOnMap } from '../../../ui/views/world.ts'
 
 const { player } = defineProps<{ player: Player; active: boolean }>()
@@ -75,23 +73,23 @@ const queries = computed(() => {
       <path class="area" :d="land" />
       <g v-for="({ to, id, arc, share, lines, labelY }, i) of queries" :key="i">
         <path class="attack" :d="arc" pathLength="1" :stroke-dasharray="`${share} 1`" />
-        <FigureNode v-bind="to" tone="c" :r="8" />
-        <text v-for="(line, row) of lines" :key="row" class="bold-text fill-b" :x="to.x" :y="labelY + 26 * row">
+        <FigureNode v-bind="to" tone="second" :r="8" />
+        <text v-for="(line, row) of lines" :key="row" class="bold-text fill-bad" :x="to.x" :y="labelY + 26 * row">
           {{ line }}
         </text>
         <text v-if="lines.length > 0" :x="to.x" :y="labelY + 54">
-          ID <tspan class="of-a" text-decoration="underline">{{ id.match }}</tspan
+          ID <tspan class="of-good" text-decoration="underline">{{ id.match }}</tspan
           ><tspan class="soft-text">{{ id.rest }}</tspan>
         </text>
       </g>
       <text v-if="size.width > 700" :x="0.65 * size.width" :y="size.height - 12">
-        Each hop asks the known ID that best matches the key, <tspan class="of-a">{{ key }}</tspan>
+        Each hop asks the known ID that best matches the key, <tspan class="of-good">{{ key }}</tspan>
       </text>
-      <FigureNode v-if="lookup.goal.length > 0" v-bind="at(lookup.goal[0]!)" tone="a" :r="8">
-        <tspan class="fill-a">target</tspan>
+      <FigureNode v-if="lookup.goal.length > 0" v-bind="at(lookup.goal[0]!)" tone="good" :r="8">
+        <tspan class="fill-good">target</tspan>
       </FigureNode>
-      <FigureNode v-bind="you" tone="d" :r="8" />
-      <text class="bold-text fill-d halo-text" v-bind="you" dy="-22">you</text>
+      <FigureNode v-bind="you" tone="special" :r="8" />
+      <text class="bold-text fill-special halo-text" v-bind="you" dy="-22">you</text>
     </svg>
   </div>
 </template>

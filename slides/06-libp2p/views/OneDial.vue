@@ -2,9 +2,8 @@
 <script setup lang="ts">
 import { describeDialFailure } from '@peerlab/engine/protocols'
 import type { DialerInspection } from '@peerlab/engine/scenarios'
+import { useBeatRuns, type BeatRun, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { useBeatRuns, type BeatRun } from '../../../ui/player/beat-runs.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import AddressLine from '../components/AddressLine.vue'
 import PeerPerson from '../components/PeerPerson.vue'
 
@@ -26,7 +25,8 @@ function outcomeOf(run: BeatRun) {
     label: isGone && protocol === 'p2p' ? 'anyone may answer' : purposes[i]!,
     isGone,
   }))
-  const [fill, stroke] = peer === 'Eve' ? ['fill-b', 'attack'] : ['fill-a', 'way']
+  const fill = peer === 'Eve' ? 'fill-bad' : 'fill-good'
+  const stroke = peer === 'Eve' ? 'attack' : 'way'
   const pending = { label: run.label, peer, parts, fill, stroke, check: '', state: '', text: '' }
   if (dial?.ended == null) return pending
   if (dial.connected) {

@@ -1,17 +1,16 @@
 <!-- The receiver's buffers after a loss. Frames queue behind a missing one: all of them in TCP, and one stream's in QUIC. -->
 <script setup lang="ts">
 import type { MultiplexingHistory } from '@peerlab/engine/scenarios'
+import { FigureArrow, ViewArea } from '@peerlab/ui/components'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import { queuesAt } from './stream-lanes.ts'
 
 const { player } = defineProps<{ player: Player; active: boolean }>()
 
-/** How many frames fit on each side of the application's edge. */
-const [maxQueued, maxDelivered] = [12, 5]
+// How many frames fit on each side of the application's edge.
+const maxQueued = 12
+const maxDelivered = 5
 const history = useHistory<MultiplexingHistory>(player)
 const queues = computed(() => (history.value ? queuesAt(history.value, player.playhead.value) : []))
 /** The audience predicts what a loss does, so the queues stay hidden until the first frame arrives. */
@@ -48,8 +47,8 @@ function layOut(width: number, height: number) {
       >
       <FigureArrow :x1="edge" :x2="edge + 1.4 * step" :y1="0.44 * pitch" :y2="0.44 * pitch" :gap="12" />
     </g>
-    <text class="of-a" :x="width" y="38" text-anchor="end">delivered to the app</text>
-    <text v-if="rows[0]?.isBlocked" class="bold-text of-b" :x="edge" :y="pitch + 76" text-anchor="end">
+    <text class="of-good" :x="width" y="38" text-anchor="end">delivered to the app</text>
+    <text v-if="rows[0]?.isBlocked" class="bold-text of-bad" :x="edge" :y="pitch + 76" text-anchor="end">
       frames wait behind the gap
     </text>
     <g v-for="{ y, isBlocked, frames } of rows" :key="y" :transform="`translate(0 ${y})`" text-anchor="middle">
@@ -57,7 +56,7 @@ function layOut(width: number, height: number) {
       <FigureArrow v-if="!isBlocked" :x1="0" :x2="edge + 1.4 * step" :y1="0.44 * pitch" :y2="0.44 * pitch" :gap="12" />
       <g v-for="{ x, stream, fate } of frames" :key="x">
         <rect
-          :class="fate === 'delivered' ? 'fill-a' : fate === 'waiting' ? 'fill-b' : 'formula'"
+          :class="fate === 'delivered' ? 'fill-good' : fate === 'waiting' ? 'fill-bad' : 'formula'"
           :x
           :y="0.06 * pitch"
           :width="step - 6"

@@ -1,11 +1,10 @@
 <!-- A timeline of what the application receives on each stream, over TCP (top) and QUIC (bottom). -->
 <script setup lang="ts">
 import type { MultiplexingHistory } from '@peerlab/engine/scenarios'
+import { createScale } from '@peerlab/ui/charts'
+import { useSize } from '@peerlab/ui/figures'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
-import { createScale } from '../../../ui/charts/chart.ts'
-import { useSize } from '../../../ui/page/use-size.ts'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import { framesAt, senders } from './stream-lanes.ts'
 
 const { player } = defineProps<{
@@ -19,7 +18,8 @@ const transports = [
   { name: 'TCP', sender: senders.tcp, metric: 'tcpStalled' },
   { name: 'QUIC', sender: senders.quic, metric: 'quicStalled' },
 ]
-const [headingHeight, axisHeight] = [70, 40]
+const headingHeight = 70
+const axisHeight = 40
 const box = ref<HTMLElement>()
 const size = useSize(box)
 const isWide = computed(() => size.value.width > 1000)
@@ -36,7 +36,8 @@ const left = computed(() => (hasLabels.value ? 110 : 28))
 const x = (time: number): number => left.value + scale.value.share(time) * (size.value.width - left.value - 46)
 
 const connections = computed(() => {
-  const [timeline, now] = [history.value, player.playhead.value]
+  const timeline = history.value
+  const now = player.playhead.value
   if (timeline === undefined) return []
   const frameWidth = 0.7 * (x(timeline.interval * timeline.streams) - x(0))
   return transports.map(({ name, sender, metric }) => {
@@ -78,9 +79,9 @@ const connections = computed(() => {
         :transform="`translate(0 ${headingHeight + i * sectionHeight})`"
       >
         <text :class="isWide ? 'huge-text' : 'bold-text'" x="10" y="-14">
-          {{ name }}: <tspan :class="{ 'fill-b': stalls.length > 0 }">{{ result }}</tspan>
+          {{ name }}: <tspan :class="{ 'fill-bad': stalls.length > 0 }">{{ result }}</tspan>
         </text>
-        <text v-if="hasLabels && delivered" class="fill-a" :x="size.width - 14" y="-12" text-anchor="end">
+        <text v-if="hasLabels && delivered" class="fill-good" :x="size.width - 14" y="-12" text-anchor="end">
           frames delivered to the app
         </text>
         <text
@@ -92,9 +93,9 @@ const connections = computed(() => {
         >
           stream {{ stream }}
         </text>
-        <path class="fill-a" :d="delivered" opacity="0.55" />
+        <path class="fill-good" :d="delivered" opacity="0.55" />
         <g v-for="({ bar, isLost }, key) of stalls" :key>
-          <rect class="fill-b" v-bind="bar" />
+          <rect class="fill-bad" v-bind="bar" />
           <text
             v-if="hasLabels && bar.width > (isWide ? 140 : 100)"
             class="inverse-text"

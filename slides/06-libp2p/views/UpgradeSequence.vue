@@ -1,13 +1,11 @@
 <!-- The round trips that TCP and QUIC spend before the first application byte, with time running downward. -->
 <script setup lang="ts">
 import type { UpgradeHistory } from '@peerlab/engine/scenarios'
+import { createScale } from '@peerlab/ui/charts'
+import { FigureArrow, FigureNode } from '@peerlab/ui/components'
+import { useSize } from '@peerlab/ui/figures'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
-import { createScale } from '../../../ui/charts/chart.ts'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { useSize } from '../../../ui/page/use-size.ts'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 
 type Flight = UpgradeHistory['flights'][number]
 
@@ -73,7 +71,8 @@ function arrowOf(flight: Flight, dialer: number, now: number) {
   const reach = flight.lost !== null && flight.arrived === null ? 0.5 : 1
   const share = Math.min((now - flight.sent) / oneWayMs.value, reach)
   const sent = flight.sent - start.value
-  const [x1, x2] = flight.from === dialer ? [0, share * width.value] : [width.value, (1 - share) * width.value]
+  const x1 = flight.from === dialer ? 0 : width.value
+  const x2 = flight.from === dialer ? share * width.value : (1 - share) * width.value
   const hasLabel = flight.from === dialer && reach === 1 && y(oneWayMs.value) - y(0) > 14
   return {
     line: { x1, x2, y1: y(sent), y2: y(sent + share * oneWayMs.value) },
@@ -100,7 +99,7 @@ function arrowOf(flight: Flight, dialer: number, now: number) {
       </g>
       <g v-for="({ heading, arrows }, i) of columns" :key="i" :transform="`translate(${left + i * (width + gap)} 0)`">
         <text
-          class="fill-a"
+          class="fill-good"
           :class="isWide ? 'huge-text' : 'bold-text'"
           :x="width / 2"
           :y="size.height - (isWide ? 12 : 34)"
@@ -114,7 +113,12 @@ function arrowOf(flight: Flight, dialer: number, now: number) {
         <g v-for="({ line, isData, isLost, label, labelY }, key) of arrows" :key>
           <FigureArrow v-bind="line" :kind="isData ? 'names' : 'way'" :gap="0" />
           <FigureNode v-if="isLost" :x="line.x2" :y="line.y2" tone="dead" />
-          <text class="halo-text" :class="isData ? ['fill-c', isWide && 'big-text'] : 'fill-a'" x="10" :y="labelY">
+          <text
+            class="halo-text"
+            :class="isData ? ['fill-second', isWide && 'big-text'] : 'fill-good'"
+            x="10"
+            :y="labelY"
+          >
             {{ label }}
           </text>
         </g>

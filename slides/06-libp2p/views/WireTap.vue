@@ -1,15 +1,14 @@
 <!-- The application messages on the TCP connection as an on-path router sees them, with one log per beat. -->
 <script setup lang="ts">
 import type { UpgradeHistory } from '@peerlab/engine/scenarios'
+import { useBeatRuns, useHistory, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { useBeatRuns } from '../../../ui/player/beat-runs.ts'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import PeerPerson from '../components/PeerPerson.vue'
 
 const { player } = defineProps<{ player: Player; active: boolean }>()
 
-const [dialer, listener] = [1, 2]
+const dialer = 1
+const listener = 2
 const runs = useBeatRuns(player)
 const history = useHistory<UpgradeHistory>(player)
 
@@ -46,14 +45,14 @@ const packets = computed(() => {
       :aria-label="`Eve’s router has read ${logs.at(-1)?.readCount ?? 0} of the messages between you and Bob.`"
     >
       <path class="way" d="M124 124H1044" />
-      <circle v-for="(share, i) of packets" :key="i" class="fill-a" :cx="124 + 920 * share" cy="124" r="13" />
+      <circle v-for="(share, i) of packets" :key="i" class="fill-good" :cx="124 + 920 * share" cy="124" r="13" />
       <PeerPerson
         v-for="(name, i) of ['You', 'Eve', 'Bob'] as const"
         :key="name"
         :name
         :transform="`translate(${60 + 524 * i} 150)`"
       />
-      <text class="bold-text fill-b" x="632" y="64">runs a router on the path</text>
+      <text class="bold-text fill-bad" x="632" y="64">runs a router on the path</text>
       <g v-for="({ label, lines, readCount }, i) of logs" :key="i" :transform="`translate(${4 + 596 * i} 220)`">
         <path class="formula" :d="`M282 0L${580 - 596 * i} -64`" />
         <rect :class="readCount > 0 ? 'attack' : 'axis'" width="564" height="306" rx="14" />
@@ -68,11 +67,17 @@ const packets = computed(() => {
             height="48"
             rx="8"
           />
-          <text class="mono-text bold-text" :class="isSealed ? 'soft-text' : 'fill-b'" x="70">
+          <text class="mono-text bold-text" :class="isSealed ? 'soft-text' : 'fill-bad'" x="70">
             {{ isSealed ? '#'.repeat(text.length) : text }}
           </text>
         </g>
-        <text v-if="lines.length > 0" class="huge-text" :class="readCount > 0 ? 'fill-b' : 'fill-a'" x="24" y="272">
+        <text
+          v-if="lines.length > 0"
+          class="huge-text"
+          :class="readCount > 0 ? 'fill-bad' : 'fill-good'"
+          x="24"
+          y="272"
+        >
           Eve reads {{ readCount }} of {{ lines.length }}
         </text>
       </g>

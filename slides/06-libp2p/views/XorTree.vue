@@ -5,13 +5,10 @@
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
 import { kademliaContacts, type KademliaHistory } from '@peerlab/engine/scenarios'
+import { FigureArrow, FigureNodes } from '@peerlab/ui/components'
+import { useKeyHere, useSize } from '@peerlab/ui/figures'
+import { parameterOf, useHistory, type Player } from '@peerlab/ui/player'
 import { computed, ref, watch } from 'vue'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNodes from '../../../ui/figures/FigureNodes.vue'
-import { useKeyHere } from '../../../ui/page/keys.ts'
-import { useSize } from '../../../ui/page/use-size.ts'
-import { parameterOf, useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import { judge, lookupAt, nextAsk, type Verdict } from './kademlia-lookup.ts'
 import { leftOf, placeOnLeaves, treeDepth, widthOf } from '../components/id-tree.ts'
 import IdTree from '../components/IdTree.vue'
@@ -55,12 +52,12 @@ const known = computed(() =>
 const tree = computed(() => {
   const you = ids.value[lookup.value!.node]!
   const tones: Record<string, Tone> = {
-    ...Object.fromEntries(known.value.map((node) => [ids.value[node]!, 'c'])),
-    [you]: 'd',
+    ...Object.fromEntries(known.value.map((node) => [ids.value[node]!, 'second'])),
+    [you]: 'special',
   }
   const paths = [
-    { id: you, tone: 'd', label: 'you' },
-    { id: keyBitsOf(lookup.value!.target), tone: 'a', label: 'key' },
+    { id: you, tone: 'special', label: 'you' },
+    { id: keyBitsOf(lookup.value!.target), tone: 'good', label: 'key' },
   ] as const
   return { ids: ids.value, width: width.value, height: leavesY.value, tones, paths }
 })
@@ -78,7 +75,8 @@ function exchangesOf({ queries }: Hop, hop: number) {
   return queries
     .filter(({ node }) => node in ids.value && node !== lookup.value!.node)
     .map(({ node, sent, answered }, i) => {
-      const [to, y] = [positions.value[node]!, rowTop(hop) + (2 * i + 1) * step]
+      const to = positions.value[node]!
+      const y = rowTop(hop) + (2 * i + 1) * step
       const legs = answered === null ? 1 : (2 * (player.playhead.value - sent)) / (answered - sent)
       const leg = (x1: number, x2: number, y1: number, share: number) =>
         share > 0 ? { x1, x2: x1 + (x2 - x1) * Math.min(1, share), y1, y2: y1, gap: 0 } : undefined
@@ -101,7 +99,10 @@ const prompt = computed(() =>
       ? ''
       : 'Click the peer to query next.',
 )
-watch(player.recording, () => (chosen.value = lastGuess.value = undefined))
+watch(player.recording, () => {
+  lastGuess.value = undefined
+  chosen.value = undefined
+})
 
 function guess(node: number): void {
   const next = nextAsk(history.value ?? [], player.playhead.value)
@@ -151,7 +152,7 @@ function onKey(event: KeyboardEvent): void {
           <text
             v-for="(word, i) of ['closer', 'peers', 'left']"
             :key="word"
-            class="bold-text fill-a"
+            class="bold-text fill-good"
             :x="size.width - left - 8"
             :y="leavesY - 14 + 26 * i"
             text-anchor="end"
@@ -160,7 +161,7 @@ function onKey(event: KeyboardEvent): void {
           </text>
           <g v-for="({ prefix, closerCount }, i) of hops" :key="i" :transform="`translate(0 ${rowTop(i)})`">
             <rect
-              class="fill-a"
+              class="fill-good"
               :x="width * leftOf(prefix.slice(0, treeDepth))"
               :width="width * widthOf(prefix.slice(0, treeDepth))"
               :height="0.92 * rowHeight"
@@ -170,7 +171,7 @@ function onKey(event: KeyboardEvent): void {
             <g dominant-baseline="central" :transform="`translate(0 ${0.46 * rowHeight})`">
               <text :x="6 - left">{{ i === 0 ? 'start' : `hop ${i}` }}</text>
               <text
-                class="fill-a"
+                class="fill-good"
                 :class="isWide && rowHeight > 44 ? 'huge-text' : 'bold-text'"
                 :x="size.width - left - 8"
                 text-anchor="end"
@@ -181,13 +182,13 @@ function onKey(event: KeyboardEvent): void {
           </g>
           <path class="publisher-ring" :d="`M${positions[lookup.node]} ${rowTop(0)}V${rowTop(hops.length) - 6}`" />
           <g v-for="({ stem, query, reply, learned }, i) of hops.flatMap(exchangesOf)" :key="i">
-            <path :d="stem" stroke="var(--tone-c)" />
+            <path :d="stem" stroke="var(--tone-second)" />
             <FigureArrow v-if="query" v-bind="query" kind="question" />
             <FigureArrow v-if="reply" v-bind="reply" kind="names" />
-            <FigureNodes :points="learned" tone="c" :r="9" />
+            <FigureNodes :points="learned" tone="second" :r="9" />
             <text
               v-if="i === 0 && reply && learned[0] && learned[0].x > Math.max(reply.x1, reply.x2) + 220"
-              class="fill-c"
+              class="fill-second"
               v-bind="learned[0]"
               dx="-18"
               dy="6"
@@ -199,13 +200,13 @@ function onKey(event: KeyboardEvent): void {
               v-if="i === 0 && query && query.x1 > 80 && query.x2 > query.x1 && hops[1]?.queries.length === 1"
               text-anchor="end"
             >
-              <text class="fill-d" :x="query.x1 - 10" :y="query.y1 + 3">query</text>
-              <text v-if="reply" class="fill-c" :x="query.x1 - 10" :y="query.y1 + 31">reply</text>
+              <text class="fill-special" :x="query.x1 - 10" :y="query.y1 + 3">query</text>
+              <text v-if="reply" class="fill-second" :x="query.x1 - 10" :y="query.y1 + 31">reply</text>
             </g>
           </g>
           <text
             v-if="isWide && hops[0]!.prefix === '' && positions[lookup.node]! > 170"
-            class="fill-a"
+            class="fill-good"
             x="14"
             :y="rowTop(0.46) + 8"
           >
@@ -216,8 +217,8 @@ function onKey(event: KeyboardEvent): void {
             <text class="soft-text" :x="width / 2" :y="rowTop(2.6)" text-anchor="middle">no queries yet</text>
           </g>
           <g v-if="isWide" :transform="`translate(${10 - left} 0)`">
-            <FigureNodes :points="[{ x: 0, y: 0 }]" tone="c" :r="8" />
-            <text class="fill-c" x="16" y="8">peers you know</text>
+            <FigureNodes :points="[{ x: 0, y: 0 }]" tone="second" :r="8" />
+            <text class="fill-second" x="16" y="8">peers you know</text>
             <FigureNodes :points="[{ x: 0, y: 28 }]" :r="6" />
             <text class="soft-text" x="16" y="36">others</text>
           </g>

@@ -1,6 +1,5 @@
+import { network, world, type Views } from '@peerlab/ui/components'
 import { defineAsyncComponent } from 'vue'
-import { strings } from '../../../ui/player/strings.ts'
-import { network, world, type Views } from '../../../ui/views/view.ts'
 import DialRoutes from './DialRoutes.vue'
 import DialTable from './DialTable.vue'
 import OneDial from './OneDial.vue'
@@ -11,12 +10,12 @@ import XorTree from './XorTree.vue'
 
 export const views: Views = {
   'connection-upgrade': [
-    { id: 'sequence', label: strings.views.sequence, component: UpgradeSequence },
+    { id: 'sequence', label: 'sequence', component: UpgradeSequence },
     { id: 'wiretap', label: 'wiretap', component: WireTap, leastWidth: 760 },
     network,
   ],
   multiplexing: [
-    { id: 'streams', label: strings.views.streams, component: StreamLanes },
+    { id: 'streams', label: 'streams', component: StreamLanes },
     {
       id: 'queues',
       label: 'queues',

@@ -1,7 +1,6 @@
 <!-- The four classic NAT types as a series of sieves, each of which stops one more kind of packet. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { FigureArrow, SlideFigure } from '@peerlab/ui/components'
 import NatWall from './NatWall.vue'
 
 const wallX = (index: number): number => 430 + 190 * index
@@ -26,9 +25,14 @@ const walls = ['full cone', 'restricted cone', 'port-restricted', 'symmetric'].m
     <g v-for="{ sender, y, end, isDropped } of packets" :key="sender">
       <text class="bold-text" :y="y - 14" text-anchor="start">{{ sender }}</text>
       <FigureArrow :x1="0" :y1="y" :x2="end" :y2="y" :gap="0" :kind="isDropped ? 'attack' : 'way'" />
-      <text class="bold-text" :class="isDropped ? 'fill-b' : 'fill-a'" :x="end - 14" :y="y - 16" text-anchor="end">{{
-        isDropped ? 'dropped' : 'gets in'
-      }}</text>
+      <text
+        class="bold-text"
+        :class="isDropped ? 'fill-bad' : 'fill-good'"
+        :x="end - 14"
+        :y="y - 16"
+        text-anchor="end"
+        >{{ isDropped ? 'dropped' : 'gets in' }}</text
+      >
     </g>
     <path class="axis" d="M430 442v12H866v-12M1000 442v12h56v-12" />
     <text x="648" y="486">one public port for all peers</text>

@@ -3,9 +3,8 @@
   `behind` slot draws under the packets, and the default slot over them.
 -->
 <script setup lang="ts">
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PeerBust from '../../../ui/figures/PeerBust.vue'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
+import { PacketTrail, PeerBust } from '@peerlab/ui/components'
+import { colorOf } from '@peerlab/ui/figures'
 import type { Picture } from './nat-picture.ts'
 import NatWall from './NatWall.vue'
 
@@ -34,7 +33,16 @@ const { scale = 1 } = defineProps<{
     >
       <rect class="building" :x="-width / 2" :y="-height / 2" :width :height rx="14" />
       <template v-if="hasRack">
-        <rect v-for="row of 3" :key="row" class="fill-c" x="-21" :y="13 * row - 41" width="42" height="11" rx="3" />
+        <rect
+          v-for="row of 3"
+          :key="row"
+          class="fill-second"
+          x="-21"
+          :y="13 * row - 41"
+          width="42"
+          height="11"
+          rx="3"
+        />
         <path d="M-16-22.5h4m-4 13h4m-4 13h4" stroke="var(--panel)" stroke-width="4" />
       </template>
       <text class="bold-text" y="9" :dy="hasRack ? '1em' : 0">{{ name }}</text>

@@ -46,7 +46,7 @@ const cardWidth = computed(() => (plan.value.picture.width + cardGap) / scene.ho
         <text v-if="path.inside" :x="plan.houseWidth - 14" text-anchor="end">{{ path.inside }}</text>
         <text
           v-if="path.sent"
-          class="bold-text fill-c"
+          class="bold-text fill-second"
           :x="path.sentX"
           :text-anchor="path.direction > 0 ? 'start' : 'end'"
         >

@@ -30,7 +30,7 @@ const plates = computed(() =>
         <path class="names" :d="`M-3 ${top}H${width + 3}M-3 ${bottom}H${width + 3}`" /> </g
     ></g>
     <g v-for="({ port, plate }, i) of plates" :key="i">
-      <rect class="fill-c" v-bind="plate" />
+      <rect class="fill-second" v-bind="plate" />
       <text class="inverse-text" :x="plate.x + plate.width / 2" :y="plate.y + plate.height - 6">{{ port }}</text>
     </g>
     <text v-if="name" class="soft-text bold-text" :x="x + width / 2" :y="y - 9">{{ name }}</text>
@@ -46,6 +46,6 @@ const plates = computed(() =>
   stroke-width: 2;
 }
 .hole {
-  fill: color-mix(in srgb, var(--tone-c) 12%, var(--paper));
+  fill: color-mix(in srgb, var(--tone-second) 12%, var(--paper));
 }
 </style>

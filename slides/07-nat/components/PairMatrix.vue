@@ -1,12 +1,13 @@
 <!-- Shows which NAT pairs can connect directly. Each cell is the result of a simulation. -->
 <script setup lang="ts">
+import { useFigureWidth } from '@peerlab/ui/figures'
 import { computed, ref } from 'vue'
-import { useFigureWidth } from '../../../ui/figures/use-figure-width.ts'
 import { isDirect, natKinds } from './pairs.ts'
 
 const svg = ref<SVGSVGElement>()
 const figureWidth = useFigureWidth(svg, 630, 380)
-const [left, height] = [170, 80]
+const left = 170
+const height = 80
 const width = computed(() => (figureWidth.value - left) / natKinds.length)
 const failing = natKinds.flatMap(({ name }, row) =>
   natKinds.slice(row).flatMap((other, i) => (isDirect[row]![row + i] ? [] : [`${name} and ${other.name}`])),
@@ -39,8 +40,8 @@ const failing = natKinds.flatMap(({ name }, row) =>
         :key="column"
         :transform="`translate(${left + column * width} ${i * height})`"
       >
-        <rect :class="isOpen ? 'area' : 'fill-b'" x="3" y="3" :width="width - 6" :height="height - 6" rx="14" />
-        <text :class="isOpen ? 'fill-a' : 'big-text inverse-text'" :x="width / 2" :y="height / 2 + 9">
+        <rect :class="isOpen ? 'area' : 'fill-bad'" x="3" y="3" :width="width - 6" :height="height - 6" rx="14" />
+        <text :class="isOpen ? 'fill-good' : 'big-text inverse-text'" :x="width / 2" :y="height / 2 + 9">
           {{ isOpen ? 'direct' : 'fails' }}
         </text>
       </g>

@@ -1,8 +1,6 @@
 <!-- A node behind a closed port, whose own dials succeed while dials to it are dropped. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { FigureArrow, FigureNode, SlideFigure } from '@peerlab/ui/components'
 import NatWall from './NatWall.vue'
 
 const outbound = [80, 150, 220]
@@ -19,9 +17,9 @@ const holes = outbound.map((y) => ({ top: y - 18, bottom: y + 18 }))
     <FigureArrow v-for="y of inbound" :key="y" :x1="770" :y1="y" :x2="434" :y2="y" :gap="0" kind="attack" />
     <FigureNode v-for="y of [...outbound, ...inbound]" :key="y" :x="800" :y :r="24" />
     <text class="soft-text bold-text" x="800" y="27">peers</text>
-    <text class="huge-text fill-a" x="1010" y="150">3 outbound</text>
+    <text class="huge-text fill-good" x="1010" y="150">3 outbound</text>
     <text x="1010" y="186">your dials get through</text>
-    <text class="huge-text fill-b" x="1010" y="390">0 inbound</text>
+    <text class="huge-text fill-bad" x="1010" y="390">0 inbound</text>
     <text x="1010" y="426">their dials are dropped</text>
   </SlideFigure>
 </template>

@@ -1,6 +1,6 @@
 <!-- The network for the closing exercise: many phones behind a carrier's symmetric NAT, and a few home laptops. -->
 <script setup lang="ts">
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureNode } from '@peerlab/ui/components'
 import NatWall from './NatWall.vue'
 
 const phones = Array.from({ length: 40 }, (_, i) => ({ x: 60 + (i % 5) * 40, y: 64 + Math.floor(i / 5) * 50 }))
@@ -22,7 +22,7 @@ const laptops = Array.from({ length: 10 }, (_, i) => ({ x: 540, y: 64 + i * 39 }
       <NatWall :x="x - 52" :y="y - 15" :width="26" :height="30" />
       <circle class="idle" r="12" :cx="x" :cy="y" />
     </g>
-    <FigureNode :x="400" :y="236" tone="d" :r="20">one relay</FigureNode>
+    <FigureNode :x="400" :y="236" tone="special" :r="20">one relay</FigureNode>
     <text x="140" y="464" text-anchor="middle">40 phones</text>
     <text x="526" y="464" text-anchor="middle">10 laptops</text>
     <text class="soft-text" x="516" y="492" text-anchor="middle">each behind its own</text>

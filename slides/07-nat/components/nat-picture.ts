@@ -1,6 +1,6 @@
 /** What `NatPicture` draws. The deck lays it out by time, and the chapter by mapping. Lengths are in SVG pixels. */
 import type { Tone } from '@peerlab/engine'
-import type { Point } from '../../../ui/figures/network.ts'
+import type { Point } from '@peerlab/ui/figures'
 
 export interface Box extends Point {
   readonly width: number
@@ -15,7 +15,9 @@ export interface Hole {
   readonly plate?: Box
 }
 
-export interface Wall extends Point {
+export interface Wall {
+  readonly x: number
+  readonly y: number
   readonly width?: number
   readonly height: number
   readonly holes?: readonly Hole[]

@@ -77,14 +77,15 @@ export function layOutScene({ houses, trips, width = 1168, height = 480, houseWi
 
   const paths = trips.map((trip) => {
     const direction = sideOf(trip.from) === 0 || sideOf(trip.to) === 1 ? 1 : -1
-    const [from, to] = [endsOf(trip.from, direction), endsOf(trip.to, -direction)]
+    const from = endsOf(trip.from, direction)
+    const to = endsOf(trip.to, -direction)
     const end = trip.endX ?? (trip.isDropped ? to.outer : to.inner)
     const xAt = (share: number): number => from.inner + share * (end - from.inner)
     const { progress = 1, inFlight = [] } = trip
     return {
       ...trip,
       direction,
-      tone: trip.isDropped && progress === 1 ? ('b' as const) : ('a' as const),
+      tone: trip.isDropped && progress === 1 ? ('bad' as const) : ('good' as const),
       y: rowY(trip.row),
       start: from.inner,
       tip: xAt(progress),
@@ -132,7 +133,7 @@ export function layOutScene({ houses, trips, width = 1168, height = 480, houseWi
       from: { x: start, y },
       to: { x: tip, y },
       tone,
-      isDropped: tone === 'b',
+      isDropped: tone === 'bad',
       isHeavy,
     })),
     envelopes: paths.flatMap(({ envelopes, y, tone }) => envelopes.map((x) => ({ x, y, tone }))),

@@ -1,7 +1,7 @@
 <!-- Names a NAT, and lists the sources that each of its holes accepts. -->
 <script setup lang="ts">
 import type { Millis } from '@peerlab/engine'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
+import { colorOf } from '@peerlab/ui/figures'
 import { cellHeight, tones, type WallLayout } from './nat-layout.ts'
 import { publicIps } from './nat-network.ts'
 

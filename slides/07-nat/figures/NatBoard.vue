@@ -1,8 +1,8 @@
 <!-- Adds the reader's buttons and the chapter's labels to `NatPicture`. -->
 <script setup lang="ts">
 import type { Millis } from '@peerlab/engine'
-import PictureButton from '../../../ui/figures/live/PictureButton.vue'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
+import { PictureButton } from '@peerlab/ui/components'
+import { colorOf } from '@peerlab/ui/figures'
 import NatPicture from '../components/NatPicture.vue'
 import MappingLabels from './MappingLabels.vue'
 import { tones, type layOutNetwork } from './nat-layout.ts'
@@ -29,7 +29,7 @@ defineEmits<{ send: [move: Move] }>()
       />
       <path v-if="plan.tag" :d="plan.tag.leader" :stroke="colorOf(plan.tag.tone)" opacity="0.4" pointer-events="none" />
     </template>
-    <text v-for="({ label, drop }, i) of plan.drops" :key="i" class="bold-text halo-text fill-b" v-bind="label">{{
+    <text v-for="({ label, drop }, i) of plan.drops" :key="i" class="bold-text halo-text fill-bad" v-bind="label">{{
       drop
     }}</text>
     <g v-if="plan.tag" :transform="`translate(${plan.tag.x} ${plan.tag.y})`">

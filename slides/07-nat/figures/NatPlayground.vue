@@ -1,9 +1,8 @@
 <!-- The chapter's main figure. The reader sends every packet, and the engine's NATs decide what becomes of it. -->
 <script setup lang="ts">
+import { FigureChoice, LiveFigure } from '@peerlab/ui/components'
+import { useLive } from '@peerlab/ui/figures'
 import { ref, watch } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import { layOutNetwork } from './nat-layout.ts'
 import { lessons } from './nat-lessons.ts'
 import { NatNetwork, type Move } from './nat-network.ts'

@@ -1,9 +1,8 @@
 <!-- Birthday punching by hand, next to the odds. Earlier hits stay on the chart. -->
 <script setup lang="ts">
 import { birthdayPunchOdds } from '@peerlab/engine/measures'
+import { FigureChoice, LiveFigure } from '@peerlab/ui/components'
 import { computed, ref, shallowRef, triggerRef, watch } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
 import { PortSearch } from './port-search.ts'
 import PortWall from './PortWall.vue'
 
@@ -93,7 +92,7 @@ const description = computed(() => {
           <g v-for="open of counts" :key="open">
             <polyline :class="open === openCount ? 'names' : 'link'" :points="curve(open, isNarrow)" />
             <text
-              :class="open === openCount ? 'bold-text fill-c' : 'soft-text'"
+              :class="open === openCount ? 'bold-text fill-second' : 'soft-text'"
               x="298"
               :y="y(birthdayPunchOdds(open, axisEnd), isNarrow) - 7"
             >
@@ -103,14 +102,14 @@ const description = computed(() => {
           <circle
             v-for="(hit, i) of hits"
             :key="i"
-            class="fill-c"
+            class="fill-second"
             :cx="x(hit.probes)"
             :cy="y(birthdayPunchOdds(hit.open, hit.probes), isNarrow)"
             r="6"
           />
           <g :transform="`translate(${x(probes)} ${y(birthdayPunchOdds(openCount, probes), isNarrow)})`">
             <circle class="attack" r="8" />
-            <text v-if="x(probes) < 185" class="bold-text halo-text fill-b" x="40" y="-6">you</text>
+            <text v-if="x(probes) < 185" class="bold-text halo-text fill-bad" x="40" y="-6">you</text>
           </g>
         </g>
       </svg>

@@ -1,14 +1,14 @@
 <!-- DCUtR, with time running down the two walls. The reader decides how long Bob waits after sending SYNC. -->
 <script setup lang="ts">
+import { FigureSlider, LiveFigure, PacketTrail, SliderHandle } from '@peerlab/ui/components'
 import { computed, ref } from 'vue'
-import FigureSlider from '../../../ui/figures/FigureSlider.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import SliderHandle from '../../../ui/figures/live/SliderHandle.vue'
 import NatWall from '../components/NatWall.vue'
 import { directMs, getsThrough } from './punch-timing.ts'
 
-const [top, bottom, wallWidth, pixelsPerMs] = [44, 440, 26, 0.85]
+const top = 44
+const bottom = 440
+const wallWidth = 26
+const pixelsPerMs = 0.85
 const roundTripMs = ref(200)
 const waitMs = ref(40)
 const y = (millis: number): number => top + pixelsPerMs * millis
@@ -16,10 +16,11 @@ const y = (millis: number): number => top + pixelsPerMs * millis
 const face = (side: number, width: number): number => width * (side === 0 ? 0.22 : 0.7)
 
 const dials = computed(() => {
-  const [alice, bob] = [1.5 * roundTripMs.value, roundTripMs.value + waitMs.value]
+  const alice = 1.5 * roundTripMs.value
+  const bob = roundTripMs.value + waitMs.value
   return [
-    { name: 'Alice', tone: 'a', at: alice, isDropped: !getsThrough(alice, bob) },
-    { name: 'Bob', tone: 'd', at: bob, isDropped: !getsThrough(bob, alice) },
+    { name: 'Alice', tone: 'good', at: alice, isDropped: !getsThrough(alice, bob) },
+    { name: 'Bob', tone: 'special', at: bob, isDropped: !getsThrough(bob, alice) },
   ] as const
 })
 const status = computed(() => {
@@ -40,7 +41,7 @@ const status = computed(() => {
         aria-label="The timing of a hole punch"
         text-anchor="middle"
       >
-        <text class="bold-text fill-c" :x="0.46 * width" y="20">via relay</text>
+        <text class="bold-text fill-second" :x="0.46 * width" y="20">via relay</text>
         <g
           v-for="({ name, tone, at }, side) of dials"
           :key="name"
@@ -63,16 +64,16 @@ const status = computed(() => {
           <PacketTrail
             :from="{ x: face(1 - (i % 2), width), y: y((i * roundTripMs) / 2) }"
             :to="{ x: face(i % 2, width), y: y(((i + 1) * roundTripMs) / 2) }"
-            tone="c"
+            tone="second"
           />
-          <text class="bold-text halo-text fill-c" :x="0.46 * width" :y="y(((i + 0.5) * roundTripMs) / 2) - 4">
+          <text class="bold-text halo-text fill-second" :x="0.46 * width" :y="y(((i + 0.5) * roundTripMs) / 2) - 4">
             {{ message }}
           </text>
         </g>
         <g :transform="`translate(${face(0, width) - wallWidth - 25} 0)`">
           <text class="soft-text" :y="top + 10">time</text>
           <PacketTrail :from="{ x: 0, y: top + 20 }" :to="{ x: 0, y: top + 70 }" tone="idle" />
-          <text class="bold-text fill-a" :y="y(dials[0].at) + 5">dials</text>
+          <text class="bold-text fill-good" :y="y(dials[0].at) + 5">dials</text>
         </g>
         <g :transform="`translate(${face(1, width) + wallWidth + 4} 0)`">
           <path class="axis" :d="`M0 ${top}h5V${y(roundTripMs)}h-5`" />
@@ -86,7 +87,7 @@ const status = computed(() => {
           >
             {{ word }}
           </text>
-          <text class="bold-text fill-d" x="36" :y="y(dials[1].at) + 44">+{{ waitMs }} ms</text>
+          <text class="bold-text fill-special" x="36" :y="y(dials[1].at) + 44">+{{ waitMs }} ms</text>
           <SliderHandle
             v-model="waitMs"
             :x="36"
@@ -95,7 +96,7 @@ const status = computed(() => {
             text="dials"
             aria-label="Bob dials"
             :aria-valuetext="`${waitMs} ms after he sends SYNC`"
-            tone="d"
+            tone="special"
             :max="170"
             :step="5"
             :value-at="(point) => (point.y - top) / pixelsPerMs - roundTripMs"

@@ -1,9 +1,9 @@
 /** The geometry of `NatPlayground`. Packets travel sideways on a wide screen, and up and down on a narrow one. */
-import type { Point } from '../../../ui/figures/network.ts'
+import type { Point } from '@peerlab/ui/figures'
 import { houseOutline, type Picture, type Wall } from '../components/nat-picture.ts'
 import { publicIps, type Datagram, type Move, type Name, type NatNetwork } from './nat-network.ts'
 
-export const tones = { Alice: 'a', Bob: 'd', server: 'c' } as const
+export const tones = { Alice: 'good', Bob: 'special', server: 'second' } as const
 const plateHeight = 22
 export const cellHeight = 44
 export type WallLayout = ReturnType<typeof layOutWall>
@@ -37,7 +37,8 @@ export function layOutNetwork(network: NatNetwork, moves: readonly Move[], isNar
   }
 
   function endsOf({ from, fromPort, to, toPort, leg }: Datagram, isDropped = false): [Point, Point] {
-    const [exit, entry] = [gate(from, fromPort, to, toPort), gate(to, toPort, isDropped ? undefined : from, fromPort)]
+    const exit = gate(from, fromPort, to, toPort)
+    const entry = gate(to, toPort, isDropped ? undefined : from, fromPort)
     if (leg === 'entering') return [entry, homes[to]]
     if (leg === 'leaving') return [homes[from], walls.find(({ owner }) => owner === from)!.exitTo(to, toPort)]
     // The two directions run next to each other.

@@ -1,6 +1,6 @@
 /** Alice, Bob, and a public server. Each NAT is a node of its own, so that a packet visibly travels to it and beyond. */
 import { complete, deriveStream, NatBox, type Endpoint, type Host, type Millis, type NatOptions } from '@peerlab/engine'
-import { LiveNetwork } from '../../../ui/figures/live/live-network.ts'
+import { LiveNetwork } from '@peerlab/ui/figures'
 
 export const natTypes = {
   'full cone': { filtering: 'endpoint-independent' },

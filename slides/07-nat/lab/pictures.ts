@@ -1,8 +1,16 @@
 import { act, inject } from '@peerlab/engine/judging'
+import {
+  atLeast,
+  atMost,
+  exactly,
+  outOf,
+  range,
+  type Actions,
+  type LabPictures,
+  type PictureColumn,
+  type PictureRun,
+} from '@peerlab/ui/pictures'
 import { fieldsOf, itemsOf } from '../../../recording/transcript.ts'
-import { atLeast, atMost, exactly } from '../../../ui/pictures/goals.ts'
-import type { LabPictures, PictureColumn, PictureRun } from '../../../ui/pictures/lab-picture.ts'
-import { outOf, range, type Actions } from '../../../ui/pictures/scenes.ts'
 import { peerAt, peers, portOf } from '../views/nat-snapshot.ts'
 
 const { alice, bob } = peers
@@ -25,14 +33,14 @@ function describeOffer(run: PictureRun): string {
     .packets('circuit-data', bob)
     .map(({ message }) => fieldsOf(message['message']))
     .find(({ type }) => type === 'punch-connect')
-  if (offer === undefined) return 'Alice dials Bob through the relay, but Bob [sends no punch-connect](b).'
+  if (offer === undefined) return 'Alice dials Bob through the relay, but Bob [sends no punch-connect](bad).'
   const addresses = itemsOf(offer['addresses'])
-  if (addresses.length === 0) return 'Bob sends a punch-connect [without an address](b).'
+  if (addresses.length === 0) return 'Bob sends a punch-connect [without an address](bad).'
   const isPublic = run.reports('reserved', bob).some(({ detail }) => addresses.includes(detail['observed']))
   // An address doesn't encode its port, so read it from Bob's first NAT mapping, which leads to the relay.
   const mapping = peerAt(run.recording, bob, run.time)?.table[0]
-  if (!isPublic || mapping === undefined) return 'Bob sends a punch-connect [without his public address](b).'
-  return `Through the relay, Bob tells Alice to reach him [on port ${portOf(mapping.outside)}](a).`
+  if (!isPublic || mapping === undefined) return 'Bob sends a punch-connect [without his public address](bad).'
+  return `Through the relay, Bob tells Alice to reach him [on port ${portOf(mapping.outside)}](good).`
 }
 
 const describeDirect = (run: PictureRun): string => `${outOf(direct(run), 2, 'peers')} connect directly`
@@ -58,13 +66,13 @@ export const pictures: LabPictures = {
       carried: atLeast(1),
     },
     caption: (run) => `Starting from the relay, ${describeDirect(run)}.`,
-    columns: [directColumn, { value: 'time', label: 'time to connect', tone: 'c', missing: 'never' }],
+    columns: [directColumn, { value: 'time', label: 'time to connect', tone: 'second', missing: 'never' }],
     tasks: {
       endpoint: { parameters: { duration: 450 }, caption: describeOffer, columns: [{ value: 'carried' }] },
       moment: {
         caption: (run) =>
           Number.isNaN(skew(run))
-            ? 'At least one peer [never sends a probe](b).'
+            ? 'At least one peer [never sends a probe](bad).'
             : 'Alice and Bob send their first probes [{skew} apart](skew).',
         columns: [{ value: 'skew', label: 'between the first probes', unit: 'ms' }],
       },
@@ -80,7 +88,7 @@ export const pictures: LabPictures = {
           `These NATs block a direct path. In the end, ${outOf(relayed(run), 2, 'peers')} fall back to the relay.`,
         columns: [
           { value: 'relayed', label: 'peers that fall back', max: 2 },
-          { value: 'attempts', tone: 'c' },
+          { value: 'attempts', tone: 'second' },
         ],
       },
       loss: {
@@ -105,8 +113,8 @@ export const pictures: LabPictures = {
       cost: {
         parameters: { duration: 61_000 },
         caption: (run) =>
-          `In one minute, ${describeDirect(run)}, and the circuit [${run.packets('circuit-close').length > 0 ? 'is closed](a)' : 'stays open](b)'}.`,
-        columns: [directColumn, { value: 'messages', label: 'packets from all hosts', tone: 'd' }],
+          `In one minute, ${describeDirect(run)}, and the circuit [${run.packets('circuit-close').length > 0 ? 'is closed](good)' : 'stays open](bad)'}.`,
+        columns: [directColumn, { value: 'messages', label: 'packets from all hosts', tone: 'special' }],
       },
     },
     results: {

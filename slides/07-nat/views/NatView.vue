@@ -1,11 +1,9 @@
 <!-- Plays a run in the module's main picture. `topic` selects the packets to draw, and the summary below each house. -->
 <script setup lang="ts">
+import { FigureNode } from '@peerlab/ui/components'
+import { useKeyHere, useSize } from '@peerlab/ui/figures'
+import { useStates, type Player } from '@peerlab/ui/player'
 import { computed, onBeforeUnmount, ref } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { useKeyHere } from '../../../ui/page/keys.ts'
-import { useSize } from '../../../ui/page/use-size.ts'
-import { useStates } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import { rowCapacity, type Scene, type Trip } from '../components/nat-scene.ts'
 import NatScene from '../components/NatScene.vue'
 import { captionOf } from './nat-caption.ts'

@@ -1,10 +1,9 @@
 <!-- Bob's NAT seen from the front: a wall of 65,536 ports, with his open ports as holes and Alice's probes as crosses. -->
 <script setup lang="ts">
+import { FigureNode } from '@peerlab/ui/components'
+import { useSize } from '@peerlab/ui/figures'
+import { useStates, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { useSize } from '../../../ui/page/use-size.ts'
-import { useStates } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import { cellOf, marksOf, portsAt } from './ports-field.ts'
 
 const { player } = defineProps<{ player: Player; active: boolean }>()
@@ -44,9 +43,9 @@ const pitch = computed(() => wall.value.width / Math.max(20, pairs.value.length)
     >
       <g transform="translate(12 44)">
         <rect class="area" v-bind="wall" />
-        <text class="bold-text fill-c" y="-20">{{ field.open.length }} open ports</text>
+        <text class="bold-text fill-second" y="-20">{{ field.open.length }} open ports</text>
         <path class="names" :d="leader(field.open, 70) + marksOf(field.open, wall, 'm-4-4h8v8h-8z')" />
-        <text class="bold-text fill-b" :x="wall.width" y="-20" text-anchor="end">
+        <text class="bold-text fill-bad" :x="wall.width" y="-20" text-anchor="end">
           {{ field.probed.length }} random probes
         </text>
         <path
@@ -56,20 +55,20 @@ const pitch = computed(() => wall.value.width / Math.max(20, pairs.value.length)
         <g v-if="hit" :transform="`translate(${hit.x} ${hit.y})`">
           <circle class="hit" r="16" />
           <g :transform="`translate(${hit.x > wall.width / 2 ? -90 : 90} 0)`">
-            <rect class="fill-a" x="-74" y="-20" width="148" height="40" rx="14" />
+            <rect class="fill-good" x="-74" y="-20" width="148" height="40" rx="14" />
             <text class="inverse-text" y="8" text-anchor="middle">hit: {{ field.hit }}</text>
           </g>
         </g>
         <g :transform="`translate(0 ${wall.height})`">
           <text class="soft-text" :x="wall.width" y="26" text-anchor="end">Bob’s 65,535 ports{{ odds }}</text>
-          <text class="bold-text fill-a" y="58">{{ connected }} of {{ pairs.length }} such pairs connected</text>
+          <text class="bold-text fill-good" y="58">{{ connected }} of {{ pairs.length }} such pairs connected</text>
           <FigureNode
             v-for="i of pairs.length"
             :key="i"
             :x="(i - 0.5) * pitch"
             :y="85"
             :r="Math.min(15, 0.36 * pitch)"
-            :tone="i <= connected ? 'a' : 'idle'"
+            :tone="i <= connected ? 'good' : 'idle'"
           />
         </g>
       </g>
@@ -90,7 +89,7 @@ const pitch = computed(() => wall.value.width / Math.max(20, pairs.value.length)
 }
 .hit {
   fill: none;
-  stroke: var(--tone-a);
+  stroke: var(--tone-good);
   stroke-width: 6;
 }
 </style>

@@ -1,10 +1,9 @@
 <!-- One line per pair of peers, which grows with each probe and ends at the probe that hits an open port. -->
 <script setup lang="ts">
+import type { Series } from '@peerlab/ui/charts'
+import { XYChart } from '@peerlab/ui/components'
+import { parameterOf, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import type { Series } from '../../../ui/charts/chart.ts'
-import XYChart from '../../../ui/charts/XYChart.vue'
-import { parameterOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import { pairsAt } from './probing-pairs.ts'
 
 const { player } = defineProps<{ player: Player; active: boolean }>()
@@ -16,7 +15,8 @@ const pairs = computed(() => {
 const hits = computed(() => pairs.value.filter(({ isConnected }) => isConnected))
 const maxProbes = computed(() => Math.max(1, parameterOf(player, 'probes'), ...pairs.value.map(({ probes }) => probes)))
 const series = computed((): Series[] => {
-  const [all, connected] = [pairs.value.length, hits.value.length]
+  const all = pairs.value.length
+  const connected = hits.value.length
   const labelOf = (row: number): string | undefined => {
     if (row === Math.floor((connected + all) / 2)) return `${all - connected} with no hit`
     return row === connected - 1 ? `${connected} hit a port` : undefined
@@ -29,7 +29,7 @@ const series = computed((): Series[] => {
           [0, row + 1],
           [probes, row + 1],
         ],
-        tone: isConnected ? 'a' : 'idle',
+        tone: isConnected ? 'good' : 'idle',
         isDashed: !isConnected,
         ...(label && { label }),
       }

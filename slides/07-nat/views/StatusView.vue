@@ -1,8 +1,8 @@
 <!-- Each node's own count of outbound and inbound connections. Dials that its NAT drops never show up here. -->
 <script setup lang="ts">
+import { FigureNode } from '@peerlab/ui/components'
+import type { Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import type { Player } from '../../../ui/player/use-player.ts'
 import { connectionCountsAt, capitalize, packetsOf, peerAt, peers } from './nat-snapshot.ts'
 
 const { player } = defineProps<{ player: Player; active: boolean }>()
@@ -39,7 +39,7 @@ const screens = computed(() => {
         <span>{{ what }}</span>
         <b>{{ count }}</b>
         <svg class="figure" width="180" height="36" viewBox="0 0 180 36" aria-hidden="true">
-          <FigureNode v-for="i of Math.min(count, 6)" :key="i" :x="i * 30 - 12" :y="18" :r="11" tone="a" />
+          <FigureNode v-for="i of Math.min(count, 6)" :key="i" :x="i * 30 - 12" :y="18" :r="11" tone="good" />
         </svg>
       </p>
     </section>

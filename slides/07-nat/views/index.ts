@@ -1,4 +1,4 @@
-import type { Views } from '../../../ui/views/view.ts'
+import type { Views } from '@peerlab/ui/components'
 import NatView from './NatView.vue'
 import PortsView from './PortsView.vue'
 import ProbingPairs from './ProbingPairs.vue'

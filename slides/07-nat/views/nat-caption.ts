@@ -47,7 +47,8 @@ function hasRefused(host: NatPeerData, sender: NatPeerData): boolean {
 
 /** Explains why the NAT in front of `host` dropped a packet from `sender`, if it did. */
 function explainDrop(host: NatPeerData, sender: NatPeerData): string | undefined {
-  const [hostName, senderName] = [capitalize(host.name), capitalize(sender.name)]
+  const hostName = capitalize(host.name)
+  const senderName = capitalize(sender.name)
   const ip = ipOf(sender.outside)
   const targeted = host.table.find(({ refused }) => refused.some(({ from }) => ipOf(from) === ip))
   if (targeted === undefined) return undefined

@@ -22,15 +22,19 @@ export function cardOf(
   if (topic === 'inbound') {
     return {
       title: `${received.length} inbound`,
-      tone: received.length > 0 ? 'a' : 'b',
+      tone: received.length > 0 ? 'good' : 'bad',
       lines: [`listening on ${peer.inside}`],
     }
   }
   if (topic === 'connection' || topic === 'strangers') {
     const isDirect = peer.state === 'direct'
-    return { title: isDirect ? 'Direct connection' : 'No direct connection', tone: isDirect ? 'a' : 'b', lines: latest }
+    return {
+      title: isDirect ? 'Direct connection' : 'No direct connection',
+      tone: isDirect ? 'good' : 'bad',
+      lines: latest,
+    }
   }
-  if (topic === 'punch' && isBlocked) return { title: `Nothing reaches ${name}`, tone: 'b', lines: latest }
+  if (topic === 'punch' && isBlocked) return { title: `Nothing reaches ${name}`, tone: 'bad', lines: latest }
   if (!peer.nat && topic === 'stun' && sent.length > 0) {
     return { title: `${name} has no NAT`, lines: ['STUN 1 sees the local address, so that’s enough'] }
   }
@@ -38,14 +42,14 @@ export function cardOf(
   if ((topic === 'stun' || topic === 'ports') && new Set(sent.map(({ to }) => to)).size > 1) {
     const [first, second] = new Set(sent.map(({ source }) => portOf(source)))
     return second === undefined
-      ? { title: `Same port: ${first}`, tone: 'a', lines: ['a cone NAT keeps its port'] }
-      : { title: `New port: ${second}`, tone: 'b', lines: [`a symmetric NAT doesn’t reuse ${first}`] }
+      ? { title: `Same port: ${first}`, tone: 'good', lines: ['a cone NAT keeps its port'] }
+      : { title: `New port: ${second}`, tone: 'bad', lines: [`a symmetric NAT doesn’t reuse ${first}`] }
   }
   if (topic === 'mapping' && sent.length > 0 && table.length === 1) {
-    return { title: '1 mapping, created from the inside', tone: 'c', lines: latest }
+    return { title: '1 mapping, created from the inside', tone: 'second', lines: latest }
   }
   if (topic === 'punch' && sent.length > 0 && table.length === 1 && peer.nat.filtering !== 'endpoint-independent') {
-    return { title: `Opened by ${name}`, tone: 'c', lines: latest }
+    return { title: `Opened by ${name}`, tone: 'second', lines: latest }
   }
   if (topic !== 'punch' && sent.length === 0) return { title: `${name}’s NAT`, lines: ['no mappings yet'] }
   if (topic === 'stun') return { title: `${name}’s NAT`, lines: [`port ${portOf(sent[0]!.source)} so far`] }

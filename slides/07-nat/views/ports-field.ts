@@ -9,8 +9,9 @@ export interface PortsField {
   readonly hit: number | undefined
 }
 
-/** The view shows the first pair in the run. */
-const [hard, easy] = [0, 1]
+// The view shows the first pair in the run.
+const hard = 0
+const easy = 1
 const cells = 256
 
 export function portsAt(recording: Recording, time: number): PortsField | undefined {

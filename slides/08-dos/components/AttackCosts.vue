@@ -1,7 +1,6 @@
 <!-- How many addresses it takes to saturate a server, without and with a limit per address. -->
 <script setup lang="ts">
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { FigureNode, SlideFigure } from '@peerlab/ui/components'
 
 const cases = [
   { title: 'No limit', side: 1, rate: 100, price: '1 address' },
@@ -17,15 +16,15 @@ const offsetOf = (index: number, side: number): number => 38 * (index - (side - 
     <g v-for="({ title, side, rate, price }, row) of cases" :key="title" :transform="`translate(0 ${130 + 260 * row})`">
       <text class="big-text" y="-110" text-anchor="start">{{ title }}</text>
       <text y="-22" text-anchor="start">the attacker needs</text>
-      <text class="huge-text fill-b" y="28" text-anchor="start">{{ price }}</text>
+      <text class="huge-text fill-bad" y="28" text-anchor="start">{{ price }}</text>
       <FigureNode
         v-for="(_, i) of side ** 2"
         :key="i"
         :x="420 + offsetOf(i % side, side)"
         :y="offsetOf(Math.floor(i / side), side)"
-        tone="b"
+        tone="bad"
       />
-      <path class="fill-b" d="M540-36H880l40 36-40 36H540z" />
+      <path class="fill-bad" d="M540-36H880l40 36-40 36H540z" />
       <text class="inverse-text" x="716" y="8">{{ side ** 2 }} × {{ rate }} requests/s</text>
       <rect class="idle" x="930" y="-80" width="236" height="160" rx="14" />
       <text class="big-text" x="1048" y="-6">your node</text>

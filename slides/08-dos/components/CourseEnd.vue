@@ -1,8 +1,7 @@
 <!-- The cover’s flood again, now held outside a wall, with one honest link for each core module. -->
 <script setup lang="ts">
-import { ring, spokes } from '../../../ui/figures/figure-points.ts'
-import FigureNodes from '../../../ui/figures/FigureNodes.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { FigureNodes, SlideFigure } from '@peerlab/ui/components'
+import { ring, spokes } from '@peerlab/ui/figures'
 
 const skills = [
   'needs no server',
@@ -24,7 +23,7 @@ const flood = [5, 6, 7, 8].flatMap((perSector) =>
 
 <template>
   <SlideFigure :height="540" :label="`Your peer keeps eight honest links through a flood. It ${skills.join(', ')}.`">
-    <FigureNodes :points="flood" tone="b" :r="7" opacity="0.7" />
+    <FigureNodes :points="flood" tone="bad" :r="7" opacity="0.7" />
     <circle
       :cx="you.x"
       :cy="you.y"
@@ -36,9 +35,9 @@ const flood = [5, 6, 7, 8].flatMap((perSector) =>
       stroke-dasharray="7.2 2.8"
       stroke-dashoffset="3.6"
     />
-    <path :d="spokes(you, peers)" stroke="var(--tone-a)" stroke-width="8" />
-    <FigureNodes :points="peers" tone="a" :r="25" />
-    <FigureNodes :points="[you]" tone="a" :r="68" />
+    <path :d="spokes(you, peers)" stroke="var(--tone-good)" stroke-width="8" />
+    <FigureNodes :points="peers" tone="good" :r="25" />
+    <FigureNodes :points="[you]" tone="good" :r="68" />
     <text class="huge-text inverse-text" v-bind="you" dy="0.25em">you</text>
     <g v-for="(peer, i) of peers" :key="i" dominant-baseline="central">
       <text class="inverse-text" v-bind="peer">{{ i + 1 }}</text>

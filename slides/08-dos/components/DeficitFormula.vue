@@ -18,12 +18,12 @@ const columns = [
 
 <template>
   <g text-anchor="middle">
-    <rect width="280" height="72" rx="10" fill="var(--panel)" stroke="var(--tone-b)" />
+    <rect width="280" height="72" rx="10" fill="var(--panel)" stroke="var(--tone-bad)" />
     <template v-for="{ x, lines, sign } of columns" :key="x">
       <text
         v-for="(line, i) of lines"
         :key="i"
-        :class="i > 0 ? 'soft-text' : ['bold-text', { 'fill-b': !sign }]"
+        :class="i > 0 ? 'soft-text' : ['bold-text', { 'fill-bad': !sign }]"
         :x
         :y="23 + 19 * i"
         >{{ line }}</text

@@ -1,6 +1,6 @@
 <!-- The cover image: one node, with a few legitimate packets lost in a flood. -->
 <script setup lang="ts">
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureNode } from '@peerlab/ui/components'
 
 const center = 300
 /** A golden-angle spiral, which spreads the packets evenly over the disc. */
@@ -25,9 +25,9 @@ const packets = Array.from({ length: 230 }, (_, i) => {
       :key="i"
       :x="x"
       :y="y"
-      :tone="isLegitimate ? 'a' : 'b'"
+      :tone="isLegitimate ? 'good' : 'bad'"
       :r="isLegitimate ? 8 : 7"
     />
-    <FigureNode :x="center" :y="center" tone="d" :r="34" />
+    <FigureNode :x="center" :y="center" tone="special" :r="34" />
   </svg>
 </template>

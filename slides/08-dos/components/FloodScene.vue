@@ -4,9 +4,8 @@
   lane's label.
 -->
 <script setup lang="ts">
+import { FigureArrow, FigureNode } from '@peerlab/ui/components'
 import { computed } from 'vue'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
 import { bucketPath, layOutScene, type Scene } from './flood-scene.ts'
 
 const { scene, nodeName = 'your node' } = defineProps<{
@@ -64,15 +63,15 @@ const plan = computed(() => layOutScene(scene))
               :x="0.18 * ((token % 3) - 1)"
               :y="0.28 - 0.18 * Math.floor(token / 3)"
               :r="0.085"
-              tone="c"
+              tone="second"
             />
           </template>
-          <path v-else :class="`fill-${tone ?? 'c'}`" :d="bucketPath(levels[i]!)" />
+          <path v-else :class="`fill-${tone ?? 'second'}`" :d="bucketPath(levels[i]!)" />
           <path class="bucket" :d="bucketPath(1)" :stroke-width="3 / size" />
         </g>
         <text
           v-if="!tone && !capacity && Math.max(...levels) < emptyLevel && cells[0]"
-          class="bold-text fill-b"
+          class="bold-text fill-bad"
           :x="center"
           :y="cells[0].y + size / 2 + 20"
         >

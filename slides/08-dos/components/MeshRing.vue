@@ -1,8 +1,8 @@
 <!-- A topic's mesh. Lost links are dotted. The latest message came from the square, and missed the hollow nodes. -->
 <script setup lang="ts">
 import type { MeshSample, ScoreSample } from '@peerlab/engine/scenarios'
+import { FigureNode } from '@peerlab/ui/components'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
 
 const { mesh, before, pair, width, height } = defineProps<{
   mesh: MeshSample
@@ -41,7 +41,7 @@ const pathOf = (links: MeshSample['links']): string =>
     <text
       v-if="mesh.reached.length > 0"
       class="bold-text"
-      :class="mesh.reached.length < mesh.size ? 'fill-b' : 'fill-a'"
+      :class="mesh.reached.length < mesh.size ? 'fill-bad' : 'fill-good'"
       :x="width / 2"
       y="34"
       text-anchor="middle"
@@ -49,20 +49,20 @@ const pathOf = (links: MeshSample['links']): string =>
       {{ mesh.reached.length - 1 }} of {{ mesh.size - 1 }}
       {{ mesh.links.length === 0 && mesh.reached.length > 1 ? 'via gossip' : 'get a block' }}
     </text>
-    <path :d="pathOf(lost)" stroke="var(--tone-b)" stroke-dasharray="2 4" opacity="0.6" />
-    <path :d="pathOf(mesh.links)" stroke="var(--tone-a)" stroke-width="1.3" />
+    <path :d="pathOf(lost)" stroke="var(--tone-bad)" stroke-dasharray="2 4" opacity="0.6" />
+    <path :d="pathOf(mesh.links)" stroke="var(--tone-good)" stroke-width="1.3" />
     <FigureNode
       v-for="(_, node) of mesh.size"
       :key="node"
       v-bind="place(node)"
       :r="6"
-      :tone="node === mesh.reached[0] ? 'c' : mesh.reached.includes(node) ? 'a' : 'idle'"
+      :tone="node === mesh.reached[0] ? 'second' : mesh.reached.includes(node) ? 'good' : 'idle'"
     />
     <text
       v-for="(node, i) of [pair.node, pair.peer]"
       :key="i"
       class="bold-text halo-text"
-      :class="{ 'fill-d': i === 1 }"
+      :class="{ 'fill-special': i === 1 }"
       v-bind="place(node)"
       :dx="place(node).x < width / 2 ? -10 : 10"
       dy="5"

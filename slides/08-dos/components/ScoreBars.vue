@@ -32,7 +32,8 @@ const levels = computed(() => [0, ...range, ...bars.value.map(({ to }) => to)])
 const x = (column: number): number => Math.round((column + 0.5) * pitch.value)
 
 function y(score: number): number {
-  const [top, bottom] = [Math.max(...levels.value), Math.min(...levels.value)]
+  const top = Math.max(...levels.value)
+  const bottom = Math.min(...levels.value)
   return Math.round(headerHeight + ((top - score) / (top - bottom)) * (height - headerHeight - 30))
 }
 
@@ -67,7 +68,7 @@ const totals = computed(() => [
       <text
         v-for="(line, i) of label"
         :key="i"
-        :class="to === from ? 'soft-text' : ['bold-text', to > from ? 'fill-a' : 'fill-b']"
+        :class="to === from ? 'soft-text' : ['bold-text', to > from ? 'fill-good' : 'fill-bad']"
         :y="15 + 18 * i"
       >
         {{ line }}
@@ -75,7 +76,7 @@ const totals = computed(() => [
       <path class="link" :d="column < steps.length ? `M0 ${y(to)}h${pitch}` : `M0 ${y(from)}h${-pitch}`" />
       <template v-if="to !== from">
         <rect
-          :class="to > from ? 'fill-a' : 'fill-b'"
+          :class="to > from ? 'fill-good' : 'fill-bad'"
           :x="-half"
           :y="Math.min(y(from), y(to))"
           :width="2 * half"
@@ -85,7 +86,7 @@ const totals = computed(() => [
         <text v-if="Math.abs(y(to) - y(from)) >= 20" class="inverse-text" :y="(y(from) + y(to)) / 2 + 5">
           {{ (to > from ? '+' : '') + formatPoints(to - from) }}
         </text>
-        <text v-else class="bold-text" :class="to > from ? 'fill-a' : 'fill-b'" :y="Math.min(y(from), y(to)) - 5">
+        <text v-else class="bold-text" :class="to > from ? 'fill-good' : 'fill-bad'" :y="Math.min(y(from), y(to)) - 5">
           {{ (to > from ? '+' : '') + formatPoints(to - from) }}
         </text>
       </template>
@@ -93,7 +94,7 @@ const totals = computed(() => [
     <text
       v-for="(line, i) of [`${name}’s`, 'score']"
       :key="i"
-      class="bold-text fill-d"
+      class="bold-text fill-special"
       :x="x(steps.length)"
       :y="15 + 18 * i"
       >{{ line }}</text
@@ -103,7 +104,7 @@ const totals = computed(() => [
       :key="column"
       :transform="`translate(${x(column)} ${y(score) + shift})`"
     >
-      <rect class="fill-d" :x="-half - 1" y="-13" :width="2 * half + 2" height="26" rx="13" />
+      <rect class="fill-special" :x="-half - 1" y="-13" :width="2 * half + 2" height="26" rx="13" />
       <text class="inverse-text" y="5">{{ formatPoints(score) }}</text>
     </g>
     <slot :x :y />

@@ -1,7 +1,6 @@
 /** The data and geometry of `FloodScene`. All lengths are in the SVG's own pixels. */
 import type { Tone } from '@peerlab/engine'
-import { grid } from '../../../ui/figures/figure-points.ts'
-import { mark } from '../../../ui/views/marks.ts'
+import { grid, mark } from '@peerlab/ui/figures'
 import { band } from '../views/flows.ts'
 
 /** One kind of traffic. `offered` and `served` are the widths of its arrows, from 0 to 1. */
@@ -21,7 +20,7 @@ export interface Buckets {
   readonly label: string
   /** How full each bucket is, from 0 to 1. */
   readonly levels: readonly number[]
-  /** Defaults to `c`, for tokens. */
+  /** Defaults to `second`, for tokens. */
   readonly tone?: Tone
   /** The number of tokens in a full bucket, up to 9. If it's set, the tokens are drawn one by one. */
   readonly capacity?: number
@@ -56,7 +55,8 @@ const markPitch = 17
 
 /** Returns the outline of a bucket up to `level`, in a cell that's one unit wide. */
 export function bucketPath(level: number): string {
-  const [x, y] = [0.28 + 0.12 * level, 0.4 - 0.8 * level]
+  const x = 0.28 + 0.12 * level
+  const y = 0.4 - 0.8 * level
   return `M${-x} ${y}L-.28 .4H.28L${x} ${y}`
 }
 
@@ -69,7 +69,7 @@ function requestsIn({ x, y, width, height }: Box, tone: Tone, refused = 0) {
   const points = grid(rows * columns, columns, first, step, markPitch).sort((a, b) => a.x - b.x)
   const crossed = points.splice(0, Math.round(refused * points.length))
   return {
-    requests: points.map((point) => mark(tone, point.x, point.y, tone === 'b' ? 7 : 6)).join(''),
+    requests: points.map((point) => mark(tone, point.x, point.y, tone === 'bad' ? 7 : 6)).join(''),
     crosses: crossed.map((point) => mark('dead', point.x, point.y, 9)).join(''),
   }
 }
@@ -78,7 +78,8 @@ export function layOutScene({ lanes, buckets = [], queue, width = 1168, height =
   const hasOutput = lanes.some(({ served }) => served)
   /** A wide picture has room to follow the traffic through the node. */
   const isRouted = width > 700 && lanes.some(({ bucket }) => bucket !== undefined)
-  const [inlet, outlet] = isRouted && buckets.length > 0 ? [70, 30] : [0, 0]
+  const inlet = isRouted && buckets.length > 0 ? 70 : 0
+  const outlet = isRouted && buckets.length > 0 ? 30 : 0
   const left = width * (hasOutput ? (isRouted ? 0.26 : 0.29) : 0.5)
   const right = hasOutput ? width * (isRouted ? 0.87 : 0.81) : width - 2
   const inner = {

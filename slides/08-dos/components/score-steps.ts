@@ -15,8 +15,10 @@ export const formatPoints = (points: number): string => points.toFixed(Math.abs(
 export function scoreSteps({ topics, p5, p7, total }: ScoreTerms, idle: readonly string[]): ScoreStep[] {
   const steps: ScoreStep[] = []
   let level = 0
-  const add = (points: number, ...label: string[]): void =>
-    void steps.push({ label, from: level, to: (level += points) })
+  const add = (points: number, ...label: string[]): void => {
+    steps.push({ label, from: level, to: level + points })
+    level += points
+  }
   const sum = (term: keyof TopicScoreTerms): number => Object.values(topics).reduce((all, each) => all + each[term], 0)
   if (p5 !== 0) add(p5, 'app', 'score')
   add(sum('p1'), 'time in', 'mesh')

@@ -1,8 +1,7 @@
 <!-- The reader repeats Optimism's change of April 2025. Each switch reruns the network. -->
 <script setup lang="ts">
+import { LiveFigure, TapTarget } from '@peerlab/ui/components'
 import { computed, ref } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
 import DeficitFormula from '../components/DeficitFormula.vue'
 import MeshRing from '../components/MeshRing.vue'
 import { formatPoints } from '../components/score-steps.ts'

@@ -1,11 +1,8 @@
 <!-- The reader floods a rate limiter, and sees each request take a token or bounce off. -->
 <script setup lang="ts">
+import { FigureNode, LiveFigure, PictureButton, SliderHandle } from '@peerlab/ui/components'
+import { useLive } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PictureButton from '../../../ui/figures/live/PictureButton.vue'
-import SliderHandle from '../../../ui/figures/live/SliderHandle.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import type { Plan, Scene } from '../components/flood-scene.ts'
 import FloodScene from '../components/FloodScene.vue'
 import {
@@ -24,7 +21,8 @@ import {
 const { limit } = defineProps<{ limit: Limit }>()
 
 const isShared = limit === 'overall'
-const [maxRate, trackInset] = [60, 84]
+const maxRate = 60
+const trackInset = 84
 /** The scene is laid out for a slide's 24 px text, and the book's is 16 px. */
 const zoom = 1.5
 const { model, act } = useLive(() => new LiveFlood(limit, isShared ? 4 : 24))
@@ -38,7 +36,7 @@ const status = computed(() => {
   return 'Each new token goes to the next request to arrive. The more you send, the likelier that it’s yours.'
 })
 
-const toneOf = (sender: number): 'a' | 'b' => (sender === attacker ? 'b' : 'a')
+const toneOf = (sender: number): 'good' | 'bad' => (sender === attacker ? 'bad' : 'good')
 
 function sceneOf(width: number): Scene {
   const flood = model.value
@@ -47,7 +45,8 @@ function sceneOf(width: number): Scene {
     width: zoom * (width - 16),
     height: 520,
     lanes: senders.map((name, sender) => {
-      const [rate, count] = [sender === attacker ? flood.rate : honestRate, flood.servedOf(sender)]
+      const rate = sender === attacker ? flood.rate : honestRate
+      const count = flood.servedOf(sender)
       const offered = rate / maxRate
       const served = { share: (offered * count) / historyLength, note: `${count}/${historyLength}` }
       return { name, note: `${rate} requests/s`, tone: toneOf(sender), offered, served }
@@ -78,7 +77,8 @@ function routeOf(sender: number, plan: Plan): string {
 function markOf({ sender, source, jitter, age, isAdmitted }: FloodRequest, plan: Plan) {
   const { lanes, left, right, width } = plan
   const { entry, exit, y } = bucketFor(source, plan)
-  const [lane, progress] = [lanes[sender]!, (age % tripMs) / tripMs]
+  const lane = lanes[sender]!
+  const progress = (age % tripMs) / tripMs
   if (isAdmitted === false)
     return {
       tone: 'dead' as const,
@@ -151,7 +151,7 @@ const description = computed(() =>
           :y="26"
           :width="148"
           :text="`you send ${model.rate}/s`"
-          tone="b"
+          tone="bad"
           :max="maxRate"
           :step="4"
           :value-at="({ x }) => (maxRate * (x - trackInset)) / (width - 2 * trackInset)"

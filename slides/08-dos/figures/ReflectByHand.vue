@@ -1,14 +1,13 @@
 <!-- The reader sends forged queries to honest servers. One square is the size of a query. -->
 <script setup lang="ts">
+import { FigureChoice, FigureNode, LiveFigure, PictureButton } from '@peerlab/ui/components'
+import { useLive } from '@peerlab/ui/figures'
 import { computed, ref, watch } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PictureButton from '../../../ui/figures/live/PictureButton.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import { queueCapacity, Reflection, servers, type Burst } from './reflection.ts'
 
-const [attackerY, serverY, linkY] = [44, 150, 320]
+const attackerY = 44
+const serverY = 150
+const linkY = 320
 const options = [
   [false, 'Off'],
   [true, 'On'],
@@ -51,7 +50,8 @@ function squares(count: number, columns: number, pitch: number): string {
 
 function positionOf({ server, isQuery, progress }: Burst, width: number): string {
   const spread = (serverX(server, width) - width / 2) * (isQuery ? progress : 1 - 0.7 * progress)
-  const [from, to] = isQuery ? [attackerY, serverY - 22] : [serverY + 50, linkY + 20]
+  const from = isQuery ? attackerY : serverY + 50
+  const to = isQuery ? serverY - 22 : linkY + 20
   return `translate(${width / 2 + spread} ${from + progress * (to - from)})`
 }
 
@@ -76,7 +76,7 @@ function startOver(): void {
           <path
             :d="`M${serverX(i, width)} ${serverY}v50L${0.35 * width + 0.3 * serverX(i, width)} ${linkY + 20}`"
             fill="none"
-            stroke="var(--tone-b)"
+            stroke="var(--tone-bad)"
             :stroke-width="isValidating ? 3 : factor"
             stroke-linejoin="round"
             opacity="0.18"
@@ -86,17 +86,17 @@ function startOver(): void {
         <path
           v-for="({ sent, reflected }, server) of model.bursts.length > 0 ? [] : model.totals"
           :key="server"
-          class="fill-b"
+          class="fill-bad"
           :transform="positionOf({ server, isQuery: false, size: 0, progress: 0.48 }, width)"
           :d="squares(reflected / sent, Math.ceil(Math.sqrt(reflected / sent)), 10)"
           opacity="0.45"
         />
-        <text class="bold-text fill-b" :x="width / 2" y="18">you, posing as the victim</text>
-        <FigureNode :x="width / 2" :y="attackerY" tone="b" />
+        <text class="bold-text fill-bad" :x="width / 2" y="18">you, posing as the victim</text>
+        <FigureNode :x="width / 2" :y="attackerY" tone="bad" />
         <path
           v-for="(burst, i) of model.bursts"
           :key="i"
-          class="fill-b"
+          class="fill-bad"
           :transform="positionOf(burst, width)"
           :d="squares(burst.size, Math.ceil(Math.sqrt(burst.size)), 10)"
         />
@@ -106,7 +106,7 @@ function startOver(): void {
             :y="0"
             :text="name"
             :label="`Query server ${i + 1}, ${name}`"
-            tone="c"
+            tone="second"
             @press="query(i)"
           />
           <text v-if="model.totals[i]!.reflected" class="halo-text" y="42">
@@ -117,12 +117,12 @@ function startOver(): void {
           <path
             d="M-124-62V4H124V-62"
             fill="var(--panel)"
-            stroke="var(--tone-a)"
+            stroke="var(--tone-good)"
             stroke-width="4"
             stroke-linejoin="round"
           />
-          <path class="fill-b" :d="squares(model.queued, 20, 12)" />
-          <text class="bold-text fill-a" y="28">
+          <path class="fill-bad" :d="squares(model.queued, 20, 12)" />
+          <text class="bold-text fill-good" y="28">
             the victim’s link: {{ Math.round((100 * model.queued) / queueCapacity) }}% full
           </text>
         </g>

@@ -1,10 +1,7 @@
 <!-- The reader plays an on-off attacker, one second at a time. Changing the decay replays the same moves. -->
 <script setup lang="ts">
+import { FigureChoice, FigureNode, LiveFigure, PictureButton } from '@peerlab/ui/components'
 import { computed, ref } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PictureButton from '../../../ui/figures/live/PictureButton.vue'
 import { accidents, scorePeer, seconds, threshold, type ScoredSecond } from './score-trial.ts'
 
 const target = 12
@@ -22,8 +19,8 @@ const honest = computed(() => scorePeer(accidents, decay.value))
 const lines = computed(
   () =>
     [
-      { tone: 'a', stroke: 'way', points: honest.value },
-      { tone: 'b', stroke: 'attack', points: yours.value },
+      { tone: 'good', stroke: 'way', points: honest.value },
+      { tone: 'bad', stroke: 'attack', points: yours.value },
     ] as const,
 )
 const harm = computed(() => yours.value.reduce((sum, second) => sum + second.scores.length - 1, 0))
@@ -89,7 +86,7 @@ const description = computed(
         >
           {{ time }} s
         </text>
-        <g v-for="{ tone, stroke, points } of lines" :key="tone" :opacity="tone === 'a' ? 0.6 : 1">
+        <g v-for="{ tone, stroke, points } of lines" :key="tone" :opacity="tone === 'good' ? 0.6 : 1">
           <path :class="stroke" :d="`M48 ${yOf(0)}` + points.map((point, i) => stepOf(point, i + 1, width)).join('')" />
           <template v-for="({ scores }, i) of points" :key="i">
             <FigureNode
@@ -97,20 +94,20 @@ const description = computed(
               :key="n"
               :x="xOf(i + 1, width)"
               :y="yOf(score)"
-              :r="tone === 'b' ? 8 : 5"
+              :r="tone === 'bad' ? 8 : 5"
               :tone
             />
           </template>
         </g>
-        <text class="bold-text fill-a" :x="xOf(2, width)" y="26">Ana, honest but unlucky</text>
+        <text class="bold-text fill-good" :x="xOf(2, width)" y="26">Ana, honest but unlucky</text>
         <text
-          class="bold-text halo-text fill-b"
+          class="bold-text halo-text fill-bad"
           :x="xOf(moves.length, width) + 11"
           :y="yOf(yours.at(-1)!.scores.at(-1)!) + 4"
         >
           you
         </text>
-        <text class="bold-text fill-b" :x="width / 2" y="340" text-anchor="middle">
+        <text class="bold-text fill-bad" :x="width / 2" y="340" text-anchor="middle">
           invalid messages in: {{ harm }}
         </text>
         <FigureNode
@@ -119,10 +116,10 @@ const description = computed(
           :x="width / 2 + 25 * (n - (target + 1) / 2)"
           :y="360"
           :r="n <= harm ? 10 : 5"
-          :tone="n <= harm ? 'b' : 'idle'"
+          :tone="n <= harm ? 'bad' : 'idle'"
         />
-        <PictureButton :x="width / 2 - 76" :y="406" :width="140" text="Send garbage" tone="b" @press="play(true)" />
-        <PictureButton :x="width / 2 + 76" :y="406" :width="140" text="Behave" tone="c" @press="play(false)" />
+        <PictureButton :x="width / 2 - 76" :y="406" :width="140" text="Send garbage" tone="bad" @press="play(true)" />
+        <PictureButton :x="width / 2 + 76" :y="406" :width="140" text="Behave" tone="second" @press="play(false)" />
       </svg>
     </template>
     <template #controls><FigureChoice v-model="decay" label="Decay factor" :options /></template>

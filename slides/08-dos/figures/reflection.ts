@@ -10,7 +10,7 @@ import {
   type Protocol,
 } from '@peerlab/engine'
 import { Reflector } from '@peerlab/engine/protocols'
-import { LiveNetwork } from '../../../ui/figures/live/live-network.ts'
+import { LiveNetwork } from '@peerlab/ui/figures'
 
 /** The factors are from US-CERT alert TA14-017A. A server's index is also its node number. */
 export const servers = [
@@ -71,7 +71,8 @@ export class Reflection extends LiveNetwork {
   get bursts(): Burst[] {
     const bursts = new Map<string, Burst>()
     for (const { from, to, sentAt, message, progress } of this.packets) {
-      const [key, isQuery] = [`${from} ${to} ${sentAt}`, to !== victim]
+      const key = `${from} ${to} ${sentAt}`
+      const isQuery = to !== victim
       bursts.set(key, {
         server: isQuery ? to : from,
         isQuery,

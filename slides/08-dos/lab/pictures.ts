@@ -1,9 +1,18 @@
 import type { Tone } from '@peerlab/engine'
 import { inject } from '@peerlab/engine/judging'
 import { TokenBucket } from '@peerlab/engine/protocols'
-import { atLeast, atMost, exactly } from '../../../ui/pictures/goals.ts'
-import type { LabPictures, PictureColumn, PictureRun, Scene } from '../../../ui/pictures/lab-picture.ts'
-import { crash, gridScene, range } from '../../../ui/pictures/scenes.ts'
+import {
+  atLeast,
+  atMost,
+  crash,
+  exactly,
+  gridScene,
+  range,
+  type LabPictures,
+  type PictureColumn,
+  type PictureRun,
+  type Scene,
+} from '@peerlab/ui/pictures'
 import { flood } from '../values.ts'
 import { scoringPicture } from './scoring-picture.ts'
 
@@ -47,8 +56,8 @@ function requestsScene(heading: string, rounds: readonly (readonly number[])[]):
     run.packets('response', server).some(({ message }) => message['number'] === number)
   const times = rounds.flat()
   const tone = (run: PictureRun, time: number): Tone => {
-    if (isServed(run, time) !== admissible(run, times).includes(time)) return 'b'
-    return isServed(run, time) ? 'a' : 'idle'
+    if (isServed(run, time) !== admissible(run, times).includes(time)) return 'bad'
+    return isServed(run, time) ? 'good' : 'idle'
   }
   return {
     ...gridScene((run) => ({
@@ -58,7 +67,7 @@ function requestsScene(heading: string, rounds: readonly (readonly number[])[]):
         label: `at ${round[0]! / 1000} s`,
         cells: round.map((time) => tone(run, time)),
       })),
-      key: { a: 'served', idle: 'not served', b: 'wrong decision' },
+      key: { good: 'served', idle: 'not served', bad: 'wrong decision' },
     })),
     actions: [
       ...crash(0, range(4, 1)),

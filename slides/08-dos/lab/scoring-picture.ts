@@ -1,7 +1,13 @@
 import type { ScoreOverview } from '@peerlab/engine/scenarios'
+import {
+  atLeast,
+  exactly,
+  type LabPicture,
+  type PictureColumn,
+  type PictureRun,
+  type Scene,
+} from '@peerlab/ui/pictures'
 import { conditions, network, trialsByTask, type Trial } from '../../../labs/08b-scoring/contract/trials.ts'
-import { atLeast, exactly } from '../../../ui/pictures/goals.ts'
-import type { LabPicture, PictureColumn, PictureRun, Scene } from '../../../ui/pictures/lab-picture.ts'
 
 const wronged: PictureColumn = { value: 'belowZero', label: 'honest scores below 0' }
 const kept: PictureColumn = { value: 'outlierMeshes', label: 'attacker’s mesh links', max: network.size - 1 }
@@ -10,8 +16,8 @@ const degree: PictureColumn = { value: 'meshDegree', label: 'mesh size', max: ne
 function caption(run: PictureRun): string {
   const { lowest, attacker } = run.overview() as ScoreOverview
   if (lowest !== null && lowest.terms.total < 0)
-    return `At ${Math.round(lowest.time / 1000)} s, node ${lowest.node} scores [honest node ${lowest.peer} below 0](b).`
-  if (attacker === null) return 'Even the lowest honest score [never falls below 0](a).'
+    return `At ${Math.round(lowest.time / 1000)} s, node ${lowest.node} scores [honest node ${lowest.peer} below 0](bad).`
+  if (attacker === null) return 'Even the lowest honest score [never falls below 0](good).'
   const meshes = run.metric('outlierMeshes')
   return `The attacker, node ${attacker.peer}, ends up in [${meshes} of ${network.size - 1} meshes](outlierMeshes).`
 }

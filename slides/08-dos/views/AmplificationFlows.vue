@@ -3,12 +3,10 @@
   Every service uses the same scale so that runs are comparable. A flow that's wider than the view is clipped.
 -->
 <script setup lang="ts">
+import { FigureNode } from '@peerlab/ui/components'
+import { formatCount, useSize } from '@peerlab/ui/figures'
+import { parameterOf, useStates, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
-import { formatCount } from '../../../ui/figures/format-count.ts'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { parameterOf, useStates } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import { useSize } from '../../../ui/page/use-size.ts'
 import { band, rateAt } from './flows.ts'
 
 const { player, isAveraged } = defineProps<{
@@ -46,7 +44,8 @@ const states = useStates(player)
 
 const plan = computed(() => {
   const { width, height } = size.value
-  const [top, bottom] = [40, height - 14]
+  const top = 40
+  const bottom = height - 14
   return {
     top,
     bottom,
@@ -66,7 +65,8 @@ const reflectors = computed(() => {
   const nodes = states.value.flatMap(({ id }, node) => (id === 'reflector' ? [node] : []))
   const step = (bottom - top) / nodes.length
   const { sent = 0, reflected = 0 } = rates.value ?? {}
-  const [queryWidth, responseWidth] = [(sent * scale) / nodes.length, (reflected * scale) / nodes.length]
+  const queryWidth = (sent * scale) / nodes.length
+  const responseWidth = (reflected * scale) / nodes.length
   return nodes.map((node, i) => {
     const y = top + (i + 0.5) * step
     const from = (i + 0.5 - nodes.length / 2) * queryWidth
@@ -93,7 +93,8 @@ const wallTop = 48
 const gate = computed(() => {
   const { gate: x, middle, bottom, scale } = plan.value
   const half = (downlinkBytesPerSec.value * scale) / 2
-  const [upper, lower] = [middle - half, middle + half]
+  const upper = middle - half
+  const lower = middle + half
   // If the bandwidth exceeds the view's scale, the barrier falls outside the view.
   return `M${x - 16} ${upper}h16V${Math.min(wallTop, upper)}M${x - 16} ${lower}h16V${Math.max(bottom, lower)}`
 })
@@ -110,17 +111,17 @@ const label = computed(() => describeView(speed(rates.value?.sent ?? 0), speed(r
       role="img"
       :aria-label="label"
     >
-      <path v-for="each of reflectors" :key="`asked ${each.node}`" class="fill-b" :d="each.query" />
-      <path v-for="each of reflectors" :key="`answered ${each.node}`" class="fill-b answered" :d="each.response" />
-      <FigureNode v-for="{ node, x, y, r } of reflectors" :key="node" tone="c" :x="x" :y="y" :r="r" />
-      <text class="bold-text fill-c" :x="plan.reflectors" y="28" text-anchor="middle">
+      <path v-for="each of reflectors" :key="`asked ${each.node}`" class="fill-bad" :d="each.query" />
+      <path v-for="each of reflectors" :key="`answered ${each.node}`" class="fill-bad answered" :d="each.response" />
+      <FigureNode v-for="{ node, x, y, r } of reflectors" :key="node" tone="second" :x="x" :y="y" :r="r" />
+      <text class="bold-text fill-second" :x="plan.reflectors" y="28" text-anchor="middle">
         {{ formatCount(reflectors.length, 'reflector') }}
       </text>
       <text :x="plan.gate + 12" :y="plan.bottom - 32">link limit</text>
       <text :x="plan.gate + 12" :y="plan.bottom - 4">{{ speed(downlinkBytesPerSec) }}</text>
       <path class="gate" :d="gate" />
-      <FigureNode tone="b" :x="plan.attacker" :y="plan.middle" :r="15" />
-      <FigureNode tone="a" :x="plan.victim" :y="plan.middle" :r="17" />
+      <FigureNode tone="bad" :x="plan.attacker" :y="plan.middle" :r="15" />
+      <FigureNode tone="good" :x="plan.victim" :y="plan.middle" :r="17" />
       <text class="speed" :x="plan.attacker - 28" :y="plan.middle - 40">{{ speed(rates.sent) }}</text>
       <text :x="plan.attacker - 28" :y="plan.middle + 48">attacker</text>
       <text class="speed" :x="plan.victim" :y="plan.middle - 40" text-anchor="middle">

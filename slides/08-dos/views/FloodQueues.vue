@@ -1,10 +1,8 @@
 <!-- Plays a flood in the module's main picture. -->
 <script setup lang="ts">
+import { formatCount, useSize } from '@peerlab/ui/figures'
+import { parameterOf, useStates, valueOf, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
-import { formatCount } from '../../../ui/figures/format-count.ts'
-import { useSize } from '../../../ui/page/use-size.ts'
-import { parameterOf, useStates, valueOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import type { Lane, Scene } from '../components/flood-scene.ts'
 import FloodScene from '../components/FloodScene.vue'
 import { bucketsOf, ratesAt, serverAt } from './flood-rates.ts'
@@ -50,7 +48,8 @@ const isFlooder = (node: number): boolean => states.value[node]?.id === 'flooder
 const parameter = (name: string): number => parameterOf(player, name)
 
 const scene = computed((): Scene | undefined => {
-  const [recording, time] = [player.recording.value, player.readout.value]
+  const recording = player.recording.value
+  const time = player.readout.value
   const server = recording && serverAt(recording, time)
   if (!recording || !server) return undefined
   const { asked, served } = ratesAt(recording, time, isAveraged ? parameter('start') : undefined)
@@ -66,7 +65,7 @@ const scene = computed((): Scene | undefined => {
   const lane = (who: 'honest' | 'flood', name: string): Lane => ({
     name,
     note: `${formatCount(asked[who], 'request')}/s`,
-    tone: who === 'honest' ? 'a' : flooders > 0 ? 'b' : 'idle',
+    tone: who === 'honest' ? 'good' : flooders > 0 ? 'bad' : 'idle',
     bucket: who === 'flood' && hasOwnBuckets ? 1 : 0,
     offered: asked[who] / fullRate,
     served: { share: served[who] / fullRate, note: `${served[who]}/s` },
@@ -74,7 +73,7 @@ const scene = computed((): Scene | undefined => {
   const slotCount = Math.min(maxSlots, parameter('queue'))
   const slots = Array.from({ length: slotCount }, (_, i) => {
     const sender = server.queue[Math.floor((i * parameter('queue')) / slotCount)]
-    return sender === undefined ? undefined : isFlooder(sender) ? 'b' : 'a'
+    return sender === undefined ? undefined : isFlooder(sender) ? 'bad' : 'good'
   })
   return {
     ...size.value,

@@ -1,13 +1,13 @@
 <!-- Follows the attacker's first query to a reflector, and the response to the victim. -->
 <script setup lang="ts">
+import { valueOf, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { valueOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import SpoofedQuery from '../components/SpoofedQuery.vue'
 
 const { player } = defineProps<{ player: Player; active: boolean }>()
 
-const [attacker, victim] = [0, 1]
+const attacker = 0
+const victim = 1
 
 const exchange = computed(() => {
   const recording = player.recording.value

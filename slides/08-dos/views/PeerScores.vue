@@ -1,11 +1,9 @@
 <!-- Plots one node's scores for its peers: each attacker, the honest peers' mean, and any that it wrongly graylists. -->
 <script setup lang="ts">
+import type { Point, Series } from '@peerlab/ui/charts'
+import { XYChart } from '@peerlab/ui/components'
+import { parameterOf, useBeatRuns, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import type { Point, Series } from '../../../ui/charts/chart.ts'
-import XYChart from '../../../ui/charts/XYChart.vue'
-import { useBeatRuns } from '../../../ui/player/beat-runs.ts'
-import { parameterOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import { scoreAt, scoreLines, type ScoreLine } from './score-lines.ts'
 
 const { player, maxAttackers } = defineProps<{
@@ -33,7 +31,7 @@ const domain = computed(() => {
   ] as const
 })
 
-function seriesOf(kind: 'isAttacker' | 'isFalsePositive', label: string, tone: 'b' | 'd'): Series[] {
+function seriesOf(kind: 'isAttacker' | 'isFalsePositive', label: string, tone: 'bad' | 'special'): Series[] {
   const pointsOf = ({ time, score }: ScoreLine): Point[] =>
     time.filter((at) => at <= player.readout.value).map((at, i) => [at / 1000, score[i]!])
   return lines.value
@@ -50,8 +48,8 @@ const series = computed((): Series[] => [
         ?.series('honestScore')
         .map(([at, score]): Point => [at / 1000, score]) ?? [],
   },
-  ...seriesOf('isFalsePositive', 'unlucky', 'd'),
-  ...seriesOf('isAttacker', 'attacker', 'b').slice(0, maxAttackers),
+  ...seriesOf('isFalsePositive', 'unlucky', 'special'),
+  ...seriesOf('isAttacker', 'attacker', 'bad').slice(0, maxAttackers),
 ])
 
 const label = computed(() => {

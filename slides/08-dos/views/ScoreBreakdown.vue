@@ -1,10 +1,9 @@
 <!-- One peer's score by term, next to the mesh before and after the trouble. -->
 <script setup lang="ts">
 import type { ScoreOverview } from '@peerlab/engine/scenarios'
+import { useSize } from '@peerlab/ui/figures'
+import { useOverview, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
-import { useSize } from '../../../ui/page/use-size.ts'
-import { useOverview } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import DeficitFormula from '../components/DeficitFormula.vue'
 import MeshRing from '../components/MeshRing.vue'
 import { formatPoints } from '../components/score-steps.ts'
@@ -61,7 +60,7 @@ const sample = computed(() => {
         >
           <text
             v-if="followsBea && negativeShare > 0 && sample.terms.total >= 0"
-            class="bold-text fill-b"
+            class="bold-text fill-bad"
             :x="x(4.2)"
             :y="y(-5) + 5"
           >

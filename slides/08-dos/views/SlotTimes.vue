@@ -1,14 +1,16 @@
 <!-- Follows one honest request and one of the attacker's, part by part, for as long as each holds a queue slot. -->
 <script setup lang="ts">
+import { FigureNode, ViewArea } from '@peerlab/ui/components'
+import { parameterOf, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { parameterOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import { arrivalsOf, slotUseOf } from './arrivals.ts'
 
 const { player } = defineProps<{ player: Player; active: boolean }>()
 
+const roles = [
+  { isAttacker: false, name: 'An honest request', tone: 'good', radius: 11 },
+  { isAttacker: true, name: 'The attacker’s request', tone: 'bad', radius: 16 },
+] as const
 const seconds = 4
 /** The share of the axis to keep clear on the left. */
 const margin = 0.02
@@ -21,14 +23,15 @@ const requests = computed(() => {
     ({ time, part, outcome }) => shareOf(time) > margin && part === 1 && outcome === 'admitted',
   )
   const firstFlooder = parameter('size') - parameter('flooders')
-  return (['a', 'b'] as const).flatMap((tone) => {
-    const first = starts.find(({ sender }) => (sender < firstFlooder ? 'a' : 'b') === tone)
-    return first ? { tone, total: first.parts, ...slotUseOf(arrivals, first, parameter('pace')) } : []
+  const isFlooder = (node: number): boolean => node >= firstFlooder
+  return roles.flatMap((role) => {
+    const first = starts.find(({ sender }) => isFlooder(sender) === role.isAttacker)
+    return first ? { ...role, total: first.parts, ...slotUseOf(arrivals, first, parameter('pace')) } : []
   })
 })
 const rows = computed(() => {
   const now = Math.min(1, shareOf(player.playhead.value))
-  return requests.value.map(({ tone, total, partTimes, end, isComplete }) => {
+  return requests.value.map(({ name, tone, radius, total, partTimes, end, isComplete }) => {
     const parts = partTimes.map(shareOf).filter((share) => share <= now)
     const ending = isComplete
       ? `all ${total} parts are in, so it frees its slot`
@@ -37,10 +40,10 @@ const rows = computed(() => {
       shareOf(end) <= now
         ? ending
         : `${parts.length} of ${total.toLocaleString('en')} parts are in, so it keeps its slot`
-    const name = tone === 'a' ? 'An honest request' : 'The attacker’s request'
     const isEvicted = !isComplete && shareOf(end) <= now
     return {
       tone,
+      radius,
       parts,
       isEvicted,
       end: Math.min(now, shareOf(end)),
@@ -53,7 +56,7 @@ const rows = computed(() => {
 <template>
   <ViewArea v-slot="{ width, height }" :label="rows.map(({ text }) => text).join('. ')">
     <g
-      v-for="({ tone, parts, isEvicted, end, text }, row) of rows"
+      v-for="({ tone, radius, parts, isEvicted, end, text }, row) of rows"
       :key="tone"
       :transform="`translate(0 ${(0.14 + 0.42 * row) * height})`"
     >
@@ -68,20 +71,13 @@ const rows = computed(() => {
         rx="14"
         opacity="0.25"
       />
-      <FigureNode
-        v-for="(share, i) of parts"
-        :key="i"
-        :x="share * width"
-        :y="0.08 * height"
-        :tone
-        :r="tone === 'a' ? 11 : 16"
-      >
+      <FigureNode v-for="(share, i) of parts" :key="i" :x="share * width" :y="0.08 * height" :tone :r="radius">
         <tspan>{{ i + 1 }}</tspan>
       </FigureNode>
       <g v-if="isEvicted" :transform="`translate(${end * width} 0)`">
-        <rect class="fill-d" x="-3" width="6" :height="0.22 * height" />
+        <rect class="fill-special" x="-3" width="6" :height="0.22 * height" />
         <FigureNode :x="34" :y="0.11 * height" tone="dead" :r="16" />
-        <text class="bold-text fill-d" x="66" :y="0.125 * height"
+        <text class="bold-text fill-special" x="66" :y="0.125 * height"
           >evicted at the {{ parameter('pace') }} ms deadline</text
         >
       </g>

@@ -1,11 +1,8 @@
 <!-- Follows ten consecutive requests to the token bucket that each one draws on. -->
 <script setup lang="ts">
+import { FigureNode, PacketTrail, ViewArea } from '@peerlab/ui/components'
+import { useStates, valueOf, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import { useStates, valueOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import { bucketPath } from '../components/flood-scene.ts'
 import { arrivalsOf, type Arrival } from './arrivals.ts'
 import { serverAt } from './flood-rates.ts'
@@ -60,7 +57,7 @@ function layOut(width: number, height: number) {
       name: isShared ? `one bucket: ${valueOf(player, 'allowed')} new tokens/s` : `${nameOf(sender)}’s bucket`,
       label: isShared ? { x: to.x, y: rowY(4.5) - size / 2 } : { x: to.x + size + 14, y: to.y },
     }
-    const tone = isFlooder(sender) ? ('b' as const) : ('a' as const)
+    const tone = isFlooder(sender) ? ('bad' as const) : ('good' as const)
     return { arrival, tone, y: rowY(row), to, bucket: firstUse === row && showsBuckets.value ? bucket : undefined }
   })
 }
@@ -78,9 +75,11 @@ function layOut(width: number, height: number) {
       <text :class="`of-${tone}`" x="46" :y>
         {{ nameOf(arrival.sender) }}
       </text>
-      <FigureNode :x="0.23 * width" :y :tone="arrival.outcome === 'admitted' ? 'c' : 'dead'" :r="13" />
+      <FigureNode :x="0.23 * width" :y :tone="arrival.outcome === 'admitted' ? 'second' : 'dead'" :r="13" />
       <text
-        :class="arrival.outcome === 'admitted' ? 'bold-text of-c' : tone === 'a' ? 'bold-text of-a' : 'soft-text'"
+        :class="
+          arrival.outcome === 'admitted' ? 'bold-text of-second' : tone === 'good' ? 'bold-text of-good' : 'soft-text'
+        "
         :x="0.23 * width + 24"
         :y
       >
@@ -91,11 +90,11 @@ function layOut(width: number, height: number) {
         :from="{ x: 0.4 * width, y }"
         :to
         :tone
-        v-bind="arrival.outcome === 'refused' && tone === 'b' ? { opacity: 0.35 } : { scale: 1.8 }"
+        v-bind="arrival.outcome === 'refused' && tone === 'bad' ? { opacity: 0.35 } : { scale: 1.8 }"
       />
       <template v-if="bucket">
         <g :transform="bucket.transform">
-          <path class="fill-c" :d="bucketPath(bucket.level)" />
+          <path class="fill-second" :d="bucketPath(bucket.level)" />
           <path :d="bucketPath(1)" fill="none" stroke="var(--ink)" :stroke-width="3 / bucket.size" />
         </g>
         <text v-bind="bucket.label">{{ bucket.name }}</text>

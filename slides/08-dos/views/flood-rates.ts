@@ -1,5 +1,5 @@
 import type { FloodServerInspection } from '@peerlab/engine/scenarios'
-import { formatCount } from '../../../ui/figures/format-count.ts'
+import { formatCount } from '@peerlab/ui/figures'
 import type { Recording } from '../../../recording/recording.ts'
 import type { Buckets } from '../components/flood-scene.ts'
 

@@ -16,7 +16,8 @@ export function rateAt(recording: Recording, metric: string, time: number, since
 /** Returns the SVG path of a curved band between two vertical edges. */
 export function band(x1: number, y1: number, w1: number, x2: number, y2: number, w2: number): string {
   const middle = (x1 + x2) / 2
-  const [top, bottom] = [-0.5, 0.5]
+  const top = -0.5
+  const bottom = 0.5
   const point = (x: number, y: number): string => `${x.toFixed(1)} ${y.toFixed(2)}`
   const curve = (toX: number, fromY: number, toY: number): string =>
     `C${point(middle, fromY)} ${point(middle, toY)} ${point(toX, toY)}`

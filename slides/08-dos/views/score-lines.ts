@@ -21,7 +21,10 @@ export function scoreLines(recording: Recording): ScoreLine[] {
     if (!('scores' in snapshot)) continue
     for (const { node, score, state } of snapshot.scores) {
       let line = lines.get(node)
-      if (line === undefined) lines.set(node, (line = { time: [], score: [], states: new Set() }))
+      if (line === undefined) {
+        line = { time: [], score: [], states: new Set() }
+        lines.set(node, line)
+      }
       line.states.add(state)
       // Skip unchanged scores, since a step line doesn't need them.
       if (score === line.score.at(-1) && i < snapshots.data.length - 1) continue

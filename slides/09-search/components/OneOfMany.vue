@@ -1,6 +1,6 @@
 <!-- A grid of 500 nodes that highlights the requester and the one node that has the item. -->
 <script setup lang="ts">
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureNode } from '@peerlab/ui/components'
 
 defineProps<{
   /** The accessible description of the figure. */
@@ -41,8 +41,8 @@ const isPlain = (node: number): boolean => node !== requester && node !== holder
     <template v-if="neighbors">
       <FigureNode v-for="node of neighborNodes" :key="node" :r="11" v-bind="positionOf(node)" />
     </template>
-    <FigureNode tone="a" :r="10" v-bind="positionOf(holder)" />
-    <FigureNode tone="d" :r="12" v-bind="positionOf(requester)" />
+    <FigureNode tone="good" :r="10" v-bind="positionOf(holder)" />
+    <FigureNode tone="special" :r="12" v-bind="positionOf(requester)" />
   </svg>
 </template>
 

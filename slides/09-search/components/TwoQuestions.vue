@@ -1,7 +1,6 @@
 <!-- The two steps of a search: from keywords to a hash, and from the hash to its providers. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureArrow, FigureNode } from '@peerlab/ui/components'
 
 const files = [
   { hash: '7f3a…', y: 96 },
@@ -29,7 +28,7 @@ const holders = [46, 146, 246]
     </g>
     <g v-for="y of holders" :key="y">
       <FigureArrow kind="names" :x1="660" :y1="96" :x2="960" :y2="y" :gap="22" />
-      <FigureNode tone="a" :x="960" :y="y" :r="18" />
+      <FigureNode tone="good" :x="960" :y="y" :r="18" />
     </g>
     <text class="big-text" x="345" y="396" text-anchor="middle">1. Which file?</text>
     <text class="soft-text" x="345" y="428" text-anchor="middle">keyword search: many possible matches</text>

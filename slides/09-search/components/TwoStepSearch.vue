@@ -1,13 +1,10 @@
 <!-- How four networks get from keywords to a file, and from the file to the nodes that have it. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import FigureNodes from '../../../ui/figures/FigureNodes.vue'
-import FigurePanel from '../../../ui/figures/FigurePanel.vue'
-import FigurePanels from '../../../ui/figures/FigurePanels.vue'
-import { grid, polyline, ring, spokes } from '../../../ui/figures/figure-points.ts'
+import { FigureArrow, FigureNode, FigureNodes, FigurePanel, FigurePanels } from '@peerlab/ui/components'
+import { grid, polyline, ring, spokes } from '@peerlab/ui/figures'
 
-const [topY, bottomY] = [82, 252]
+const topY = 82
+const bottomY = 252
 const networks = [
   {
     name: 'Gnutella',
@@ -66,7 +63,7 @@ const dhtsOf = (first: string, second: string) => [
       <text class="soft-text" x="137" y="28">{{ first === 'chain' ? 'an exact name' : 'keywords' }}</text>
       <g v-for="center of dhtsOf(first, second)" :key="center.y">
         <circle class="link" :cx="center.x" :cy="center.y" r="34" />
-        <FigureNodes :points="ring(8, center, 34)" tone="a" :r="7" />
+        <FigureNodes :points="ring(8, center, 34)" tone="good" :r="7" />
       </g>
       <template v-if="first === 'flood'">
         <path class="question" :d="spokes({ x: 137, y: topY }, ultrapeers)" />
@@ -76,18 +73,18 @@ const dhtsOf = (first: string, second: string) => [
           class="link"
           :d="spokes(parent, leaves.slice(2 * index, 2 * index + 2))"
         />
-        <FigureNodes :points="[{ x: 137, y: topY }, ...ultrapeers]" tone="a" :r="16" />
-        <FigureNodes :points="leaves" tone="a" :r="8" />
+        <FigureNodes :points="[{ x: 137, y: topY }, ...ultrapeers]" tone="good" :r="16" />
+        <FigureNodes :points="leaves" tone="good" :r="8" />
       </template>
       <template v-else>
         <FigureArrow kind="names" :x1="137" :y1="128" :x2="137" :y2="206" :gap="0" />
         <text class="bold-text" x="152" y="172" text-anchor="start">{{ id }}</text>
       </template>
-      <FigureNode v-if="first === 'server'" :x="137" :y="topY" tone="d" :r="24" />
-      <FigureNode v-if="second === 'both'" :x="190" :y="bottomY" tone="d" :r="24" />
+      <FigureNode v-if="first === 'server'" :x="137" :y="topY" tone="special" :r="24" />
+      <FigureNode v-if="second === 'both'" :x="190" :y="bottomY" tone="special" :r="24" />
       <template v-if="first === 'chain'">
         <path class="axis" :d="polyline(chain)" />
-        <FigureNodes :points="chain" tone="c" :r="15" />
+        <FigureNodes :points="chain" tone="second" :r="15" />
       </template>
       <text class="soft-text" x="137" y="324">nodes with the file</text>
       <template #caption><b>{{ how }}</b> <span>{{ next }}</span></template>

@@ -1,8 +1,7 @@
 <!-- Six search methods, each drawn on the same seven nodes. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureArrow, FigureNode } from '@peerlab/ui/components'
 
 /** Node positions in each diagram. Node 0 is the requester, and node 6 has the song. */
 const positions = [
@@ -125,9 +124,9 @@ function arcOf(radius: number): string {
 
 /** Legend entries, with x offsets tuned to the width of each label. */
 const legend = [
-  { text: 'requester', tone: 'd', x: 14 },
-  { text: 'has the song', tone: 'a', x: 164 },
-  { text: 'index node', tone: 'c', x: 346 },
+  { text: 'requester', tone: 'special', x: 14 },
+  { text: 'has the song', tone: 'good', x: 164 },
+  { text: 'index node', tone: 'second', x: 346 },
 ] as const
 const arrows = [
   { text: 'query', kind: 'question', x: 566 },
@@ -141,7 +140,7 @@ const ends = ([from, to]: readonly [number, number]) => ({
   y2: positions[to]![1],
 })
 const toneOf = ({ indexes = [] }: Way, node: number): Tone =>
-  node === 0 ? 'd' : node === 6 ? 'a' : indexes.includes(node) ? 'c' : 'idle'
+  node === 0 ? 'special' : node === 6 ? 'good' : indexes.includes(node) ? 'second' : 'idle'
 </script>
 
 <template>

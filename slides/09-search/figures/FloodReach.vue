@@ -1,9 +1,8 @@
 <!-- The reader chooses the TTL of each flood, without knowing how far away the song is. -->
 <script setup lang="ts">
+import { LiveFigure, SceneWithPanel } from '@peerlab/ui/components'
+import { useLive } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import SceneWithPanel from '../../../ui/figures/live/SceneWithPanel.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import { BlindSearch, SearchLog } from './blind-search.ts'
 import OverlayMap from './OverlayMap.vue'
 import QueryBar from './QueryBar.vue'
@@ -56,7 +55,7 @@ const status = computed(() => {
         <OverlayMap v-bind="model.picture" :holders="model.latest.hit ? model.latest.holders : []" :is-narrow />
         <template #panel="{ width }">
           <text class="bold-text" y="14"
-            ><tspan class="fill-c">new</tspan> + <tspan class="fill-b">duplicate</tspan> queries</text
+            ><tspan class="fill-second">new</tspan> + <tspan class="fill-bad">duplicate</tspan> queries</text
           >
           <QueryBar :y="26" :width name="one flood, TTL 7" :probes="fullFlood.probes" :max="budget" />
           <QueryBar
@@ -69,7 +68,7 @@ const status = computed(() => {
             :max="budget"
             :is-current="i === found"
           />
-          <text class="big-text" :class="{ 'fill-b': spent > budget }" y="210">{{ spent }} of {{ budget }}</text>
+          <text class="big-text" :class="{ 'fill-bad': spent > budget }" y="210">{{ spent }} of {{ budget }}</text>
         </template>
       </SceneWithPanel>
     </template>

@@ -1,14 +1,8 @@
 <!-- The reader builds a query from a title's words, and sees which DHT node its hash leads to. -->
 <script setup lang="ts">
+import { FigureChoice, LiveFigure, PacketTrail, PictureButton, SceneWithPanel } from '@peerlab/ui/components'
+import { between, shorten, Tween, useLive } from '@peerlab/ui/figures'
 import { computed, ref, shallowRef } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PictureButton from '../../../ui/figures/live/PictureButton.vue'
-import SceneWithPanel from '../../../ui/figures/live/SceneWithPanel.vue'
-import { Tween } from '../../../ui/figures/live/tween.ts'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import { between, shorten } from '../../../ui/figures/figure-points.ts'
 import { positionOf } from './overlay.ts'
 import OverlayMap from './OverlayMap.vue'
 import { keyOf, lookUp, nodeOf, publish, wantedTitle } from './title-index.ts'
@@ -26,7 +20,7 @@ const nodes = computed(() => publish(indexesWords.value))
 const query = computed(() => chosen.value.join(' '))
 const key = computed(() => keyOf(query.value).toString(16).padStart(4, '0'))
 const hits = computed(() => lookUp(nodes.value, query.value))
-const tone = computed(() => (hits.value.length > 0 ? 'c' : 'b'))
+const tone = computed(() => (hits.value.length > 0 ? 'second' : 'bad'))
 
 function toggle(word: string): void {
   chosen.value = words.filter((each) => chosen.value.includes(each) !== (each === word))
@@ -68,7 +62,7 @@ const status = computed(() => {
             :key="i"
             v-bind="positionOf(node, isNarrow)"
             :transform="`translate(-14 ${2 - 5 * i})`"
-            :fill="record.title === wantedTitle ? 'var(--tone-a)' : 'var(--soft)'"
+            :fill="record.title === wantedTitle ? 'var(--tone-good)' : 'var(--soft)'"
             stroke="var(--panel)"
             width="28"
             height="10"
@@ -78,7 +72,7 @@ const status = computed(() => {
         <text
           v-for="term of indexesWords ? [wantedTitle, ...words] : [wantedTitle]"
           :key="term"
-          class="bold-text halo-text fill-a"
+          class="bold-text halo-text fill-good"
           v-bind="positionOf(nodeOf(term), isNarrow)"
           dy="28"
           text-anchor="middle"
@@ -109,7 +103,7 @@ const status = computed(() => {
             :y="22 + (isNarrow ? 0 : 52 * i)"
             :width="isNarrow ? 100 : 160"
             :text="word"
-            :tone="chosen.includes(word) ? 'd' : 'idle'"
+            :tone="chosen.includes(word) ? 'special' : 'idle'"
             :text-decoration="chosen.includes(word) ? 'none' : 'line-through'"
             :aria-pressed="chosen.includes(word)"
             @press="toggle(word)"

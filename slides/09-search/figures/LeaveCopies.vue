@@ -1,9 +1,8 @@
 <!-- The reader searches from any node, and each hit leaves replicas on its way back. -->
 <script setup lang="ts">
+import { LiveFigure, SceneWithPanel } from '@peerlab/ui/components'
+import { useLive } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import SceneWithPanel from '../../../ui/figures/live/SceneWithPanel.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import { BlindSearch, SearchLog } from './blind-search.ts'
 import { nodes } from './overlay.ts'
 import OverlayMap from './OverlayMap.vue'
@@ -48,9 +47,9 @@ const status = computed(() => {
       <SceneWithPanel label="Path replication among 40 nodes" :is-narrow :height="370" :panel-height="214">
         <OverlayMap v-bind="model.picture" :is-narrow :label-of @press="searchFrom" />
         <template #panel="{ width }">
-          <text class="big-text fill-a" y="24">{{ replicas }} of {{ nodes.length }} nodes</text>
+          <text class="big-text fill-good" y="24">{{ replicas }} of {{ nodes.length }} nodes</text>
           <text class="bold-text" y="50"
-            ><tspan class="fill-c">new</tspan> + <tspan class="fill-b">duplicate</tspan> probes</text
+            ><tspan class="fill-second">new</tspan> + <tspan class="fill-bad">duplicate</tspan> probes</text
           >
           <QueryBar
             v-for="({ label, search }, i) of [{ label: 1, search: { probes: firstWalk } }, ...model.entries.slice(-3)]"

@@ -1,12 +1,8 @@
 <!-- The chapter's picture: 40 laptops, the songs that they store, and the path of a search. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
-import type { MovingPacket } from '../../../ui/figures/live/live-network.ts'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
-import { between } from '../../../ui/figures/figure-points.ts'
-import type { Point } from '../../../ui/figures/network.ts'
-import { facts } from '../../../ui/figures/describe.ts'
+import { PictureIcon, TapTarget } from '@peerlab/ui/components'
+import { between, facts, type MovingPacket, type Point } from '@peerlab/ui/figures'
 import { isQuery, type Probe } from './blind-search.ts'
 import { links, nodes, positionOf } from './overlay.ts'
 
@@ -40,17 +36,17 @@ const note = 'M2 3V-8l5 3M2 3a2.5 2 0 1 0 0 .1'
 const star = 'M0-7l1.5 4H6L2.5 0l1 4L0 1.5-3.5 4l1-4L-6-3h4.5z'
 
 function toneOf(node: number): Tone {
-  if (holders.includes(node)) return 'a'
-  if (node === requester || rareHolders.includes(node)) return 'd'
-  return probes.some(({ to }) => to === node) ? 'c' : 'idle'
+  if (holders.includes(node)) return 'good'
+  if (node === requester || rareHolders.includes(node)) return 'special'
+  return probes.some(({ to }) => to === node) ? 'second' : 'idle'
 }
 
-const stateOf = (node: number): string => facts(node === requester && 'you', toneOf(node) === 'c' && 'probed')
+const stateOf = (node: number): string => facts(node === requester && 'you', toneOf(node) === 'second' && 'probed')
 </script>
 
 <template>
   <path class="link" opacity="0.5" :d="links.map((link) => line(...link)).join('')" />
-  <path :d="pathOf(true)" stroke="var(--tone-b)" stroke-width="2" stroke-dasharray="2 5" />
+  <path :d="pathOf(true)" stroke="var(--tone-bad)" stroke-width="2" stroke-dasharray="2 5" />
   <path class="names" :d="pathOf(false)" />
 
   <component
@@ -62,12 +58,12 @@ const stateOf = (node: number): string => facts(node === requester && 'you', ton
     :transform="`translate(${at(node).x} ${at(node).y})`"
     @press="$emit('press', node)"
   >
-    <circle r="23" :fill="node === requester ? 'var(--tone-d)' : 'transparent'" opacity="0.2" />
+    <circle r="23" :fill="node === requester ? 'var(--tone-special)' : 'transparent'" opacity="0.2" />
     <PictureIcon
       shape="laptop"
       :tone="toneOf(node)"
-      :is-filled="['a', 'd'].includes(toneOf(node))"
-      :scale="['a', 'd'].includes(toneOf(node)) ? 1 : 0.75"
+      :is-filled="['good', 'special'].includes(toneOf(node))"
+      :scale="['good', 'special'].includes(toneOf(node)) ? 1 : 0.75"
     />
     <path
       v-if="holders.includes(node) || rareHolders.includes(node)"
@@ -84,11 +80,11 @@ const stateOf = (node: number): string => facts(node === requester && 'you', ton
       v-bind="between(at(from), at(to), progress)"
       shape="envelope"
       :scale="0.65"
-      :tone="isQuery(message) ? 'c' : message.type === 'hit' ? 'a' : 'idle'"
+      :tone="isQuery(message) ? 'second' : message.type === 'hit' ? 'good' : 'idle'"
     />
     <text
       v-if="requester !== undefined"
-      class="bold-text halo-text fill-d"
+      class="bold-text halo-text fill-special"
       v-bind="at(requester)"
       dy="28"
       text-anchor="middle"

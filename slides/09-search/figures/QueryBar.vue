@@ -20,7 +20,12 @@ const unit = computed(() => width / Math.max(max, probes.length))
     <text y="14" :class="isCurrent ? 'bold-text' : 'soft-text'">{{ name }}</text>
     <text y="14" :x="width" class="bold-text" text-anchor="end">{{ probes.length || '' }}</text>
     <rect class="area" y="21" :width height="10" />
-    <rect class="fill-b" y="23" :width="unit * probes.length" height="6" />
-    <rect class="fill-c" y="21" :width="unit * probes.filter(({ isDuplicate }) => !isDuplicate).length" height="10" />
+    <rect class="fill-bad" y="23" :width="unit * probes.length" height="6" />
+    <rect
+      class="fill-second"
+      y="21"
+      :width="unit * probes.filter(({ isDuplicate }) => !isDuplicate).length"
+      height="10"
+    />
   </g>
 </template>

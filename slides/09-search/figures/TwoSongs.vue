@@ -1,15 +1,15 @@
 <!-- The reader divides the nodes between a popular and an unpopular song, and traces out what a search costs. -->
 <script setup lang="ts">
+import { LiveFigure, PictureIcon, SceneWithPanel, SliderHandle } from '@peerlab/ui/components'
+import { polyline } from '@peerlab/ui/figures'
 import { computed, ref, shallowRef } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
-import SliderHandle from '../../../ui/figures/live/SliderHandle.vue'
-import SceneWithPanel from '../../../ui/figures/live/SceneWithPanel.vue'
-import { polyline } from '../../../ui/figures/figure-points.ts'
 import { nodes } from './overlay.ts'
 import { meanProbes } from './two-songs.ts'
 
-const [fewest, even, best, proportional] = [14, 20, 30, 36]
+const fewest = 14
+const even = 20
+const best = 30
+const proportional = 36
 const splits = nodes.filter((count) => count >= fewest && count <= proportional && count % 2 === 0)
 const replicas = ref(even)
 const tried = shallowRef(new Set([even]))
@@ -29,7 +29,8 @@ const margin = 14
 const unit = (width: number): number => (width - 2 * margin) / nodes.length
 const shelfX = (count: number, width: number): number => margin + count * unit(width)
 
-const [floor, probeHeight] = [316, 18]
+const floor = 316
+const probeHeight = 18
 /** The mean probes for each of ten searches. The last one is for the rarity. */
 const searches = computed(() =>
   Array.from({ length: 10 }, (_, i) => nodes.length / (i < 9 ? replicas.value : nodes.length - replicas.value)),
@@ -62,8 +63,8 @@ const status = computed(() => {
         :panel-height="184"
       >
         <template #default="{ width }">
-          <text class="bold-text fill-a" :x="margin" y="16">{{ replicas }} have the favorite ♪</text>
-          <text class="bold-text fill-d" :x="width - margin" y="16" text-anchor="end"
+          <text class="bold-text fill-good" :x="margin" y="16">{{ replicas }} have the favorite ♪</text>
+          <text class="bold-text fill-special" :x="width - margin" y="16" text-anchor="end"
             >{{ nodes.length - replicas }} the rarity ★</text
           >
           <PictureIcon
@@ -73,7 +74,7 @@ const status = computed(() => {
             :x="shelfX(node - (node % 2) + 1, width)"
             :y="38 + 20 * (node % 2)"
             :scale="unit(width) / 20"
-            :tone="node < replicas ? 'a' : 'd'"
+            :tone="node < replicas ? 'good' : 'special'"
             :is-filled="node < replicas"
           />
           <path :d="`M${shelfX(replicas, width)} 24V80`" stroke="var(--ink)" stroke-width="2" />
@@ -84,7 +85,7 @@ const status = computed(() => {
             text="split"
             aria-label="Replicas of the favorite"
             :aria-valuemin="fewest"
-            tone="a"
+            tone="good"
             :max="proportional"
             :step="2"
             :value-at="({ x }) => (x - margin) / unit(width)"
@@ -108,11 +109,11 @@ const status = computed(() => {
                 :x="14"
                 :y="(probes - probe + 0.5) * probeHeight"
                 :scale="0.76"
-                :tone="i < 9 ? 'a' : 'd'"
+                :tone="i < 9 ? 'good' : 'special'"
               />
             </svg>
             <text :y="-6 - probes * probeHeight">{{ probes.toFixed(1) }}</text>
-            <text :class="i < 9 ? 'fill-a' : 'fill-d'" y="20">{{ i < 9 ? '♪' : '★' }}</text>
+            <text :class="i < 9 ? 'fill-good' : 'fill-special'" y="20">{{ i < 9 ? '♪' : '★' }}</text>
           </g>
         </template>
         <template #panel="{ width }">

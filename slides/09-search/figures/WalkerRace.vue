@@ -1,10 +1,8 @@
 <!-- The reader looks for a number of walkers that's both quick and cheap. -->
 <script setup lang="ts">
+import { LiveFigure, SceneWithPanel, SliderHandle } from '@peerlab/ui/components'
+import { useLive } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import SceneWithPanel from '../../../ui/figures/live/SceneWithPanel.vue'
-import SliderHandle from '../../../ui/figures/live/SliderHandle.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import { BlindSearch, hopMs, SearchLog } from './blind-search.ts'
 import OverlayMap from './OverlayMap.vue'
 
@@ -83,11 +81,11 @@ const status = computed(() => {
         <template #panel="{ width, left }">
           <text class="bold-text" y="12">queries against time</text>
           <path
-            class="fill-c"
+            class="fill-second"
             opacity="0.2"
             :d="`M${plot.left} ${yOf(limit.queries)}H${xOf(limit.ms, width)}V${plot.bottom}H${plot.left}z`"
           />
-          <text class="bold-text fill-c" :x="plot.left + 4" :y="plot.bottom - 7">goal</text>
+          <text class="bold-text fill-second" :x="plot.left + 4" :y="plot.bottom - 7">goal</text>
           <path class="axis" fill="none" :d="`M${plot.left} ${yOf(maxQueries)}V${plot.bottom}H${width}`" />
           <g text-anchor="end">
             <text
@@ -108,15 +106,15 @@ const status = computed(() => {
             >
           </g>
           <g :transform="`translate(${xOf(flood.hit!.time, width)} ${yOf(flood.probes.length)})`">
-            <path class="fill-b" d="M0-8 8 0 0 8-8 0z" />
-            <text class="bold-text fill-b" x="22" y="5">flood</text>
+            <path class="fill-bad" d="M0-8 8 0 0 8-8 0z" />
+            <text class="bold-text fill-bad" x="22" y="5">flood</text>
           </g>
           <g
             v-for="({ label, ms, queries, isLatest }, i) of runs"
             :key="i"
             :transform="`translate(${xOf(ms, width)} ${yOf(queries)})`"
           >
-            <circle :class="isLatest ? 'fill-d' : 'fill-idle'" :r="isLatest ? 13 : 4" />
+            <circle :class="isLatest ? 'fill-special' : 'fill-idle'" :r="isLatest ? 13 : 4" />
             <text v-if="isLatest" class="inverse-text" y="6" text-anchor="middle">{{ label }}</text>
             <text v-else-if="runs.length <= 4" class="soft-text" x="7" y="10">{{ label }}</text>
           </g>
@@ -137,7 +135,7 @@ const status = computed(() => {
               :text="`${teamSize}`"
               aria-label="Walkers"
               :aria-valuemin="1"
-              tone="d"
+              tone="special"
               :max="maxWalkers"
               :value-at="({ x }) => 1 + (x - left - handleWidth / 2) / stepOf(width)"
               @update:model-value="resize(Math.max(1, $event))"

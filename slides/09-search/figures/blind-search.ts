@@ -1,6 +1,6 @@
 import { constantLatency, type Host, type Message, type Protocol } from '@peerlab/engine'
 import { Flooding, RandomWalk } from '@peerlab/engine/protocols'
-import { LiveNetwork } from '../../../ui/figures/live/live-network.ts'
+import { LiveNetwork } from '@peerlab/ui/figures'
 import { topology, you } from './overlay.ts'
 
 export type Method =

@@ -1,6 +1,6 @@
 /** The 40 nodes that every figure in the chapter searches. */
 import { deriveStream, topologyFromEdges } from '@peerlab/engine'
-import type { Point } from '../../../ui/figures/network.ts'
+import type { Point } from '@peerlab/ui/figures'
 
 const columns = 8
 export const nodes = Array.from({ length: 5 * columns }, (_, node) => node)

@@ -7,7 +7,7 @@ export interface TitleRecord {
   readonly title: string
 }
 
-const nodeCount = overlayNodes.length
+export const nodeCount = overlayNodes.length
 export const keyCount = 2 ** 16
 export const wantedTitle = 'yellow submarine live'
 const otherSongs = ['help', 'something', 'yesterday', 'get back', 'rain', 'hey jude', 'michelle']

@@ -1,7 +1,14 @@
 import { plural } from '@peerlab/engine/judging'
-import { atLeast, atMost, between } from '../../../ui/pictures/goals.ts'
-import type { LabPictures, PictureColumn, PictureRun, Scene } from '../../../ui/pictures/lab-picture.ts'
-import { malformedScene } from '../../../ui/pictures/scenes.ts'
+import {
+  atLeast,
+  atMost,
+  between,
+  malformedScene,
+  type LabPictures,
+  type PictureColumn,
+  type PictureRun,
+  type Scene,
+} from '@peerlab/ui/pictures'
 
 const neverCheck = 1000
 
@@ -16,22 +23,23 @@ const perWalker = (run: PictureRun, parameter: string): number =>
   Number(run.parameter('walkers')) * Number(run.parameter(parameter))
 
 function describeOutcome(run: PictureRun): string {
-  const [found, missed] = [run.reports('found').length, run.reports('not-found').length]
-  if (found + missed > 1) return `[reports ${found + missed} results](b)`
+  const found = run.reports('found').length
+  const missed = run.reports('not-found').length
+  if (found + missed > 1) return `[reports ${found + missed} results](bad)`
   return found > 0
-    ? '[reports the song as found](a)'
+    ? '[reports the song as found](good)'
     : missed > 0
-      ? '[reports not-found](a)'
-      : '[never reports a result](b)'
+      ? '[reports not-found](good)'
+      : '[never reports a result](bad)'
 }
 
-const steps: PictureColumn = { value: 'walked', label: 'steps in all', tone: 'c' }
+const steps: PictureColumn = { value: 'walked', label: 'steps in all', tone: 'second' }
 const found: PictureColumn = { value: 'found', label: 'songs found', missing: '0%' }
 const manySearches: Partial<Scene> = {
   parameters: { searches: 24, interval: 2000, checkEvery: 4, steps: 256, copying: 0.3, duration: 60_000 },
   caption: () =>
-    '{searches} searches [find {found} of the songs](found), with [{perSearch} messages](c) each. This is the last one.',
-  columns: [found, { value: 'perSearch', label: 'messages per search', tone: 'c' }],
+    '{searches} searches [find {found} of the songs](found), with [{perSearch} messages](second) each. This is the last one.',
+  columns: [found, { value: 'perSearch', label: 'messages per search', tone: 'second' }],
 }
 
 export const pictures: LabPictures = {
@@ -59,7 +67,7 @@ export const pictures: LabPictures = {
       lateSteps: atMost((run) => perWalker(run, 'checkEvery')),
     },
     caption: (run) =>
-      `The walkers visit [${plural(visited(run), 'node')}](c), and the requester ${describeOutcome(run)}.`,
+      `The walkers visit [${plural(visited(run), 'node')}](second), and the requester ${describeOutcome(run)}.`,
     columns: [found, steps],
     tasks: {
       walk: {
@@ -79,7 +87,7 @@ export const pictures: LabPictures = {
         parameters: { steps: 64, checkEvery: 4 },
         caption: (run) =>
           run.reports('found').length === 0
-            ? 'The search [doesn’t find the song](b).'
+            ? 'The search [doesn’t find the song](bad).'
             : `After the song is found, your walkers [take ${plural(lateSteps(run), 'more step')}](lateSteps).`,
         columns: [steps, { value: 'lateSteps', label: 'after the hit' }],
       },
@@ -92,8 +100,8 @@ export const pictures: LabPictures = {
       'way-back': {
         parameters: { copying: 1e-9 },
         caption: (run) =>
-          `Hits [travel ${plural(hits(run), 'hop')}](c) in all, and the requester ${describeOutcome(run)}.`,
-        columns: [found, { value: 'hits', label: 'hops back', tone: 'c' }],
+          `Hits [travel ${plural(hits(run), 'hop')}](second) in all, and the requester ${describeOutcome(run)}.`,
+        columns: [found, { value: 'hits', label: 'hops back', tone: 'second' }],
       },
       copies: {
         parameters: { copying: 1 },

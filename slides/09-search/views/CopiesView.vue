@@ -2,11 +2,10 @@
 <script setup lang="ts">
 import { Zipf } from '@peerlab/engine/measures'
 import type { CopiesOverview } from '@peerlab/engine/scenarios'
+import type { Series } from '@peerlab/ui/charts'
+import { XYChart } from '@peerlab/ui/components'
+import { parameterOf, useOverview, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import type { Series } from '../../../ui/charts/chart.ts'
-import XYChart from '../../../ui/charts/XYChart.vue'
-import { parameterOf, useOverview } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 
 const { player, isPlain } = defineProps<{
   player: Player
@@ -40,7 +39,7 @@ const optimum = computed((): Series => ({
   label: 'optimum',
   labelAt: [1.5 * Math.sqrt(best.value.length) + 1, 0.9 * best.value[0]!],
   points: best.value.map((count, i) => [i + 1, count]),
-  tone: 'd',
+  tone: 'special',
   isDashed: true,
 }))
 </script>
@@ -60,7 +59,7 @@ const optimum = computed((): Series => ({
       :series="isPlain ? [] : [optimum]"
     >
       <path
-        fill="var(--tone-a)"
+        fill="var(--tone-good)"
         :d="copies.map((count, i) => `M${x(i + 0.6)} ${y(0)}V${y(count)}H${x(i + 1.4)}V${y(0)}z`).join('')"
       />
     </XYChart>

@@ -2,8 +2,8 @@
 <script setup lang="ts">
 import { idOf } from '@peerlab/engine/protocols'
 import type { SearchHistory } from '@peerlab/engine/scenarios'
+import { FigureNode } from '@peerlab/ui/components'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
 
 const { searches, ended, width, height } = defineProps<{
   searches: SearchHistory
@@ -31,15 +31,17 @@ const rows = computed(() =>
   <g v-for="(row, i) of rows" :key="i" :transform="`translate(0 ${row.y})`">
     <text dy="0.35em">“{{ row.query }}”</text>
     <path class="link" :d="`M${left} 0H${right}`" />
-    <FigureNode tone="a" :x="row.recordX" :y="0" :r="9" />
-    <text v-if="i === 0" class="of-a bold-text" :x="row.recordX" y="-24" text-anchor="middle">the song’s record</text>
+    <FigureNode tone="good" :x="row.recordX" :y="0" :r="9" />
+    <text v-if="i === 0" class="of-good bold-text" :x="row.recordX" y="-24" text-anchor="middle"
+      >the song’s record</text
+    >
     <circle class="publisher-ring" :cx="row.lookupX" r="15" />
-    <text v-if="i === rows.length - 1" class="of-d bold-text" :x="row.lookupX" y="38" text-anchor="middle"
+    <text v-if="i === rows.length - 1" class="of-special bold-text" :x="row.lookupX" y="38" text-anchor="middle"
       >hash of the query</text
     >
     <text
       v-if="row.hasEnded"
-      :class="['bold-text', row.found ? 'of-a' : 'of-b']"
+      :class="['bold-text', row.found ? 'of-good' : 'of-bad']"
       :x="width"
       dy="0.35em"
       text-anchor="end"

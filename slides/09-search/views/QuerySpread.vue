@@ -1,13 +1,10 @@
 <!-- One search as a tree that grows outward from the requester. Nodes that it hasn't reached wait on the rim. -->
 <script setup lang="ts">
 import type { SearchHistory } from '@peerlab/engine/scenarios'
+import { FigureCallout, FigureNode } from '@peerlab/ui/components'
+import { calloutTo, mark, type Point } from '@peerlab/ui/figures'
+import { useStates, valueOf, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { calloutTo, type Point } from '../../../ui/figures/figure-points.ts'
-import FigureCallout from '../../../ui/figures/FigureCallout.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { useStates, valueOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import { mark } from '../../../ui/views/marks.ts'
 import { maxQueries, queriesOf, queryTree, type Branch } from './query-tree.ts'
 
 const { player, search, width, height } = defineProps<{
@@ -77,14 +74,14 @@ const picture = computed(() => {
 const callouts = computed(() => {
   const { holders, queried, skipped, duplicates } = picture.value
   const corners = [
-    { marks: holders, text: 'has the song', tone: 'a', x: width, y: 30, anchor: 'end' },
-    { marks: queried, text: indexLabels[way.value] ?? 'queried', tone: 'c', x: 0, y: 30, anchor: 'start' },
+    { marks: holders, text: 'has the song', tone: 'good', x: width, y: 30, anchor: 'end' },
+    { marks: queried, text: indexLabels[way.value] ?? 'queried', tone: 'second', x: 0, y: 30, anchor: 'start' },
     { marks: skipped, text: 'not queried', tone: 'idle', x: 0, y: height, anchor: 'start' },
-    { marks: duplicates, text: 'duplicate', tone: 'b', x: width, y: height, anchor: 'end' },
+    { marks: duplicates, text: 'duplicate', tone: 'bad', x: width, y: height, anchor: 'end' },
   ] as const
   return corners.flatMap(({ marks, ...corner }) => calloutTo(marks, corner))
 })
-const marksOf = (points: readonly Point[], tone: 'a' | 'b', radius: number): string =>
+const marksOf = (points: readonly Point[], tone: 'good' | 'bad', radius: number): string =>
   points.map(({ x, y }) => mark(tone, x, y, radius)).join('')
 </script>
 
@@ -93,16 +90,16 @@ const marksOf = (points: readonly Point[], tone: 'a' | 'b', radius: number): str
     ><tspan>{{ text }}</tspan></FigureCallout
   >
   <path class="queries" :d="picture.lines" :stroke-width="r / 2" />
-  <path class="link" :d="marksOf(picture.skipped, 'a', r - 1)" />
+  <path class="link" :d="marksOf(picture.skipped, 'good', r - 1)" />
   <path
     class="queries"
     :d="picture.queried.map(({ x, y }) => `M${x} ${y}h0`).join('')"
     :stroke-width="way in indexLabels ? 20 : 2 * r"
   />
-  <path class="fill-b" :d="marksOf(picture.duplicates, 'b', r)" />
-  <path class="fill-a" :d="marksOf(picture.holders, 'a', 2 * r + 2)" />
-  <FigureNode tone="d" :x="width / 2" :y="height / 2" :r="9" />
-  <text class="of-d bold-text requester" :x="width / 2" :y="height / 2 + 30" text-anchor="middle">you</text>
+  <path class="fill-bad" :d="marksOf(picture.duplicates, 'bad', r)" />
+  <path class="fill-good" :d="marksOf(picture.holders, 'good', 2 * r + 2)" />
+  <FigureNode tone="special" :x="width / 2" :y="height / 2" :r="9" />
+  <text class="of-special bold-text requester" :x="width / 2" :y="height / 2 + 30" text-anchor="middle">you</text>
   <text v-if="queries.length === maxQueries" class="soft-text" :y="height"
     >first {{ maxQueries.toLocaleString('en') }} queries</text
   >
@@ -110,7 +107,7 @@ const marksOf = (points: readonly Point[], tone: 'a' | 'b', radius: number): str
 
 <style scoped>
 .queries {
-  stroke: var(--tone-c);
+  stroke: var(--tone-second);
   stroke-linecap: square;
 }
 .requester {

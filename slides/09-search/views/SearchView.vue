@@ -1,10 +1,9 @@
 <!-- A DHT looks up a key, while every other method spreads a query, so each gets its own picture. -->
 <script setup lang="ts">
 import type { SearchHistory } from '@peerlab/engine/scenarios'
+import { ViewFrame } from '@peerlab/ui/components'
+import { useHistory, valueOf, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { useHistory, valueOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
 import KeyLookups from './KeyLookups.vue'
 import QuerySpread from './QuerySpread.vue'
 

@@ -1,4 +1,4 @@
-import { network, type Views } from '../../../ui/views/view.ts'
+import { network, type Views } from '@peerlab/ui/components'
 import CopiesView from './CopiesView.vue'
 import SearchView from './SearchView.vue'
 

@@ -1,6 +1,6 @@
 <!-- Compares a home router's queue during a TCP upload and during a uTP upload. -->
 <script setup lang="ts">
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureNode } from '@peerlab/ui/components'
 
 const rows = [
   { y: 62, name: 'TCP', packets: 11, wait: 'seconds' },
@@ -24,13 +24,13 @@ const rows = [
       <rect
         v-for="packet of packets"
         :key="packet"
-        class="fill-a"
+        class="fill-good"
         :x="420 - 29 * packet - 2"
         :y="y + 2"
         width="24"
         height="36"
       />
-      <FigureNode tone="d" :r="13" :x="420 - 29 * packets - 24" :y="y + 20" />
+      <FigureNode tone="special" :r="13" :x="420 - 29 * packets - 24" :y="y + 20" />
       <path class="way" :d="`M426 ${y + 20}h52m-12 -8l12 8l-12 8`" />
     </g>
   </svg>

@@ -1,7 +1,6 @@
 <!-- Two ISPs, with cheap internal traffic and paid transit between them. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureArrow, FigureNode } from '@peerlab/ui/components'
 
 const groups = [95, 405].map((x) => ({
   x,
@@ -38,7 +37,7 @@ type Group = (typeof groups)[number]
       :y2="there.peers[0]!.y"
     />
     <template v-for="{ x, peers } of groups" :key="`peers ${x}`">
-      <FigureNode v-for="peer of peers" :key="peer.x" tone="a" v-bind="peer" />
+      <FigureNode v-for="peer of peers" :key="peer.x" tone="good" v-bind="peer" />
     </template>
     <text x="250" y="72" text-anchor="middle">transit</text>
     <text class="soft-text" x="95" y="292" text-anchor="middle">your ISP</text>

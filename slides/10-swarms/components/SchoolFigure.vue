@@ -18,7 +18,7 @@ const laptops = Array.from({ length: 24 }, (_, index) => ({
   >
     <path class="way" d="M300 12v86" />
     <text class="soft-text" x="318" y="50">one internet connection</text>
-    <rect class="fill-c" x="270" y="100" width="60" height="34" rx="4" />
+    <rect class="fill-second" x="270" y="100" width="60" height="34" rx="4" />
     <path class="axis" d="M55 178h490M300 134v44" />
     <g v-for="({ x, y, isClosed }, index) of laptops" :key="index" :transform="`translate(${x} ${y})`">
       <path class="idle" d="M-30 16h60" />
@@ -29,7 +29,7 @@ const laptops = Array.from({ length: 24 }, (_, index) => ({
 
 <style scoped>
 .open {
-  fill: var(--tone-a);
+  fill: var(--tone-good);
 }
 .figure .idle {
   stroke-width: 6;

@@ -42,7 +42,7 @@ const links = [
       <rect
         v-for="piece of steps"
         :key="piece"
-        :class="peer.pieces.includes(piece) ? 'fill-a' : 'missing'"
+        :class="peer.pieces.includes(piece) ? 'fill-good' : 'missing'"
         :x="14.5 * (piece % 3)"
         :y="14.5 * Math.floor(piece / 3)"
         width="12"
@@ -54,7 +54,7 @@ const links = [
       <rect
         v-for="piece of steps"
         :key="piece"
-        class="fill-d"
+        class="fill-special"
         :x="24 * (piece % 3)"
         :y="24 * Math.floor(piece / 3)"
         width="20"

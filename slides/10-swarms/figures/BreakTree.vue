@@ -1,14 +1,8 @@
 <!-- The reader closes viewers' laptops, and sees what's left of the stream on the other screens. -->
 <script setup lang="ts">
+import { FigureChoice, LiveFigure, PacketTrail, TapTarget } from '@peerlab/ui/components'
+import { between, shorten, Tween, useLive, type Point } from '@peerlab/ui/figures'
 import { computed, reactive, ref } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { Tween } from '../../../ui/figures/live/tween.ts'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import { between, shorten } from '../../../ui/figures/figure-points.ts'
-import type { Point } from '../../../ui/figures/network.ts'
 import { pieces } from './film.ts'
 import FilmPiece from './FilmPiece.vue'
 import PeerScreen from './PeerScreen.vue'
@@ -86,7 +80,7 @@ function isNameAbove(viewer: number, width: number): boolean {
         <g v-for="viewer of viewers" :key="viewer">
           <PacketTrail
             v-bind="shorten(at(parent(viewer), width), at(viewer, width), isNarrow ? 32 : 48, isNarrow ? 24 : 33)"
-            :tone="isFed(viewer) ? 'a' : 'b'"
+            :tone="isFed(viewer) ? 'good' : 'bad'"
             :is-dropped="!isFed(viewer)"
             :scale="isStriped || !isFed(viewer) ? 0.9 : 1.6"
           />
@@ -97,7 +91,7 @@ function isNameAbove(viewer: number, width: number): boolean {
             :width="11"
           />
         </g>
-        <PeerScreen v-bind="at(source, width)" :width="isNarrow ? 54 : 80" :has="pieces" tone="c" name="source" />
+        <PeerScreen v-bind="at(source, width)" :width="isNarrow ? 54 : 80" :has="pieces" tone="second" name="source" />
         <TapTarget
           v-for="viewer of viewers"
           :key="viewer"

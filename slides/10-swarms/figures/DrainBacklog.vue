@@ -1,13 +1,8 @@
 <!-- The reader asks finished peers to stay for one more upload, until no one is waiting for the last piece. -->
 <script setup lang="ts">
+import { LiveFigure, PacketTrail, SceneWithPanel, TapTarget } from '@peerlab/ui/components'
+import { between, shorten, useLive, type Point } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import SceneWithPanel from '../../../ui/figures/live/SceneWithPanel.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import { between, shorten } from '../../../ui/figures/figure-points.ts'
-import type { Point } from '../../../ui/figures/network.ts'
 import { pieces } from './film.ts'
 import FilmPiece from './FilmPiece.vue'
 import { LastPiece } from './last-piece.ts'
@@ -38,8 +33,8 @@ const status = computed(() => {
     <template #default="{ isNarrow }">
       <SceneWithPanel label="Peers that all lack the same piece" :is-narrow :height="354" :panel-height="146">
         <template #default="{ width }">
-          <PeerScreen v-bind="at(undefined, width)" :width="72" :has="pieces" tone="c"
-            ><text class="bold-text fill-c" x="48" y="5">seed</text></PeerScreen
+          <PeerScreen v-bind="at(undefined, width)" :width="72" :has="pieces" tone="second"
+            ><text class="bold-text fill-second" x="48" y="5">seed</text></PeerScreen
           >
           <template v-for="(state, seat) of model.seats" :key="seat">
             <PeerScreen
@@ -62,7 +57,7 @@ const status = computed(() => {
                 width="84"
                 height="82"
                 rx="10"
-                stroke="var(--tone-d)"
+                stroke="var(--tone-special)"
                 stroke-width="2"
                 :stroke-dasharray="state === 'staying' ? undefined : '4 4'"
               />
@@ -71,7 +66,7 @@ const status = computed(() => {
                 :width="62"
                 :has="model.isIdle ? pieces : pieces.slice(0, rare)"
                 :name="state"
-                :tone="state === 'staying' ? 'd' : 'idle'"
+                :tone="state === 'staying' ? 'special' : 'idle'"
               />
             </TapTarget>
             <PeerScreen
@@ -86,7 +81,7 @@ const status = computed(() => {
           <g v-for="{ from, to } of model.uploads" :key="to">
             <PacketTrail
               v-bind="shorten(at(from, width), at(to, width), 28, 22)"
-              :tone="from === undefined ? 'c' : 'd'"
+              :tone="from === undefined ? 'second' : 'special'"
               :progress="model.progress"
             />
             <FilmPiece
@@ -98,7 +93,7 @@ const status = computed(() => {
           </g>
         </template>
         <template #panel="{ width }">
-          <text class="big-text" :class="model.waiting > 0 ? 'fill-b' : 'fill-c'" y="22"
+          <text class="big-text" :class="model.waiting > 0 ? 'fill-bad' : 'fill-second'" y="22"
             >{{ model.waiting }} waiting</text
           >
           <g
@@ -106,7 +101,7 @@ const status = computed(() => {
             :key="i"
             :transform="`translate(${(width * (i + 0.5)) / 8} ${122 - heightOf(count)})`"
           >
-            <rect class="fill-b" x="-10" width="20" :height="heightOf(count)" />
+            <rect class="fill-bad" x="-10" width="20" :height="heightOf(count)" />
             <text y="-5" text-anchor="middle">{{ count }}</text>
           </g>
           <path class="axis" :d="`M0 122H${width}`" />

@@ -1,19 +1,17 @@
 <!-- The reader divides an uplink among five neighbors, each of which sends a piece to its three fastest uploaders. -->
 <script setup lang="ts">
+import { LiveFigure, PacketTrail, SliderHandle } from '@peerlab/ui/components'
+import { between, Tween, useLive } from '@peerlab/ui/figures'
 import { computed, shallowRef } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import SliderHandle from '../../../ui/figures/live/SliderHandle.vue'
-import { Tween } from '../../../ui/figures/live/tween.ts'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import { between } from '../../../ui/figures/figure-points.ts'
 import { pieces } from './film.ts'
 import FilmPiece from './FilmPiece.vue'
 import PeerScreen from './PeerScreen.vue'
 import { evenSplit, neighbors, rateToBeat, slotsWon, spareRate, uplink, withRate } from './upload-budget.ts'
 
 const rates = shallowRef(evenSplit)
-const startOver = (): void => void (rates.value = evenSplit)
+const startOver = (): void => {
+  rates.value = evenSplit
+}
 const { playOnClicks } = useLive(() => new Tween())
 playOnClicks([() => (rates.value = [40, 20, 0, 20, 20]), () => (rates.value = [40, 10, 0, 15, 30])], startOver)
 
@@ -52,7 +50,7 @@ const status = computed(() => {
         text-anchor="middle"
       >
         <text class="soft-text" :x="width / 2" y="15">
-          kB/s from three rivals, and from <tspan class="bold-text fill-d">you</tspan>
+          kB/s from three rivals, and from <tspan class="bold-text fill-special">you</tspan>
         </text>
         <g v-for="({ name, rivals }, i) of neighbors" :key="name">
           <g :transform="`translate(${x(i, width)} 0) scale(${stretch(width)} 1)`">
@@ -67,7 +65,7 @@ const status = computed(() => {
               :height="unit * rival"
             />
             <rect
-              :class="hasSlot[i] ? 'fill-d' : 'fill-b'"
+              :class="hasSlot[i] ? 'fill-special' : 'fill-bad'"
               :x="bar.center - bar.width / 2"
               :y="y(rates[i]!)"
               :width="bar.width"
@@ -76,13 +74,13 @@ const status = computed(() => {
             <path class="axis" :d="`M-31 ${baseline}h62`" />
             <path :d="`M-11 ${y(rateToBeat(i))}h32`" stroke="var(--ink)" stroke-dasharray="3 2" stroke-width="1.5" />
           </g>
-          <text :class="hasSlot[i] ? 'bold-text fill-a' : 'fill-b'" :x="x(i, width)" y="42">
+          <text :class="hasSlot[i] ? 'bold-text fill-good' : 'fill-bad'" :x="x(i, width)" y="42">
             beat {{ rateToBeat(i) }}
           </text>
-          <PeerScreen :x="x(i, width)" :y="220" :width="48" :has="pieces" :name :tone="hasSlot[i] ? 'a' : 'idle'" />
+          <PeerScreen :x="x(i, width)" :y="220" :width="48" :has="pieces" :name :tone="hasSlot[i] ? 'good' : 'idle'" />
           <PacketTrail
             v-bind="link(i, width)"
-            :tone="hasSlot[i] ? 'a' : 'b'"
+            :tone="hasSlot[i] ? 'good' : 'bad'"
             :is-dropped="!hasSlot[i]"
             :progress="hasSlot[i] ? 1 : 0.5"
           />
@@ -100,7 +98,7 @@ const status = computed(() => {
             :text="`${rates[i]}`"
             :aria-label="`Upload to ${name}`"
             :aria-valuetext="`${rates[i]} kB/s, against ${rateToBeat(i)} from the slowest rival`"
-            :tone="hasSlot[i] ? 'd' : 'b'"
+            :tone="hasSlot[i] ? 'special' : 'bad'"
             is-vertical
             grows-upward
             :max="uplink"
@@ -117,7 +115,7 @@ const status = computed(() => {
           </SliderHandle>
           <text
             class="bold-text"
-            :class="hasSlot[i] ? 'fill-d' : 'fill-b'"
+            :class="hasSlot[i] ? 'fill-special' : 'fill-bad'"
             :x="x(i, width) + bar.center * stretch(width)"
             :y="baseline + 18"
             pointer-events="none"
@@ -125,9 +123,9 @@ const status = computed(() => {
             {{ rates[i] }}
           </text>
         </g>
-        <PeerScreen :x="width / 2" :y="366" :width="92" :has="pieces.slice(0, slotCount)" tone="d">
-          <text class="bold-text fill-d" x="-60" y="6" text-anchor="end">you</text>
-          <text class="bold-text fill-b" x="60" y="6" text-anchor="start">
+        <PeerScreen :x="width / 2" :y="366" :width="92" :has="pieces.slice(0, slotCount)" tone="special">
+          <text class="bold-text fill-special" x="-60" y="6" text-anchor="end">you</text>
+          <text class="bold-text fill-bad" x="60" y="6" text-anchor="start">
             choked by {{ neighbors.length - slotCount }}
           </text>
         </PeerScreen>

@@ -7,9 +7,9 @@ const mountains = ['M0 60V42L16 22l9 11V60z', 'M0 60V33l6 7L25 13V60z', 'M0 60V1
 
 <template>
   <g :transform="`translate(${x} ${y}) scale(${width / 25}) translate(-12.5 -30)`" pointer-events="none">
-    <rect width="25" height="60" fill="color-mix(in srgb, var(--tone-a) 28%, var(--panel))" />
-    <path class="fill-a" :d="mountains[piece]" />
-    <circle v-if="piece === 3" class="fill-a" cx="12" cy="15" r="7" />
+    <rect width="25" height="60" fill="color-mix(in srgb, var(--tone-good) 28%, var(--panel))" />
+    <path class="fill-good" :d="mountains[piece]" />
+    <circle v-if="piece === 3" class="fill-good" cx="12" cy="15" r="7" />
     <rect width="25" height="60" fill="none" stroke="var(--panel)" stroke-width="0.8" />
   </g>
 </template>

@@ -1,8 +1,8 @@
 <!-- The chapter's picture: a laptop that shows the pieces that it has. The slot is drawn on top. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureNode } from '@peerlab/ui/components'
+import { colorOf } from '@peerlab/ui/figures'
 import FilmPiece from './FilmPiece.vue'
 
 const { tone = 'idle' } = defineProps<{
@@ -26,7 +26,7 @@ const { tone = 'idle' } = defineProps<{
       :width="width + 4"
       :height="0.6 * width + 4"
       rx="4"
-      :fill="marksGaps && !isOffline && has.length < 4 ? 'var(--tone-b)' : 'var(--panel)'"
+      :fill="marksGaps && !isOffline && has.length < 4 ? 'var(--tone-bad)' : 'var(--panel)'"
       :stroke="colorOf(tone)"
       stroke-width="3"
       :stroke-dasharray="isOffline ? '3 5' : undefined"

@@ -1,12 +1,8 @@
 <!-- The reader schedules every upload in a swarm of four, against the clock or before the seed leaves. -->
 <script setup lang="ts">
+import { LiveFigure, SceneWithPanel, TapTarget } from '@peerlab/ui/components'
+import { between, useLive, type Point } from '@peerlab/ui/figures'
 import { computed, ref } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import SceneWithPanel from '../../../ui/figures/live/SceneWithPanel.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import { between } from '../../../ui/figures/figure-points.ts'
-import type { Point } from '../../../ui/figures/network.ts'
 import { pieces } from './film.ts'
 import FilmPiece from './FilmPiece.vue'
 import PeerScreen from './PeerScreen.vue'
@@ -59,8 +55,10 @@ const slotAt = (peer: number, piece: number, width: number): Point => ({
 
 /** An upload leaves and enters a screen on the side that faces the other row. */
 function arrowOf({ from, to, piece }: Upload, width: number): string {
-  const [start, end] = [slotAt(from, piece, width), slotAt(to, piece, width)]
-  const [out, back] = [from < 2 ? 1 : -1, to < 2 ? 1 : -1]
+  const start = slotAt(from, piece, width)
+  const end = slotAt(to, piece, width)
+  const out = from < 2 ? 1 : -1
+  const back = to < 2 ? 1 : -1
   const curve = `M${start.x} ${start.y + 50 * out}C${start.x} ${start.y + 100 * out} ${end.x} ${end.y + 110 * back} ${end.x} ${end.y + 54 * back}`
   return `${curve}l-7 ${9 * back}m14 0l-7 ${-9 * back}`
 }
@@ -104,12 +102,16 @@ const status = computed(() => {
             v-bind="at(peer, width)"
             :width="4 * pieceWidth"
             :has="model.piecesOf(peer).filter((piece) => hasArrived(peer, piece))"
-            :tone="peer === 0 ? 'c' : 'idle'"
+            :tone="peer === 0 ? 'second' : 'idle'"
             :is-offline="peer === 0 && model.hasSeedLeft"
           >
-            <text class="bold-text" :class="{ 'fill-c': peer === 0 }" :y="peer < 2 ? -55 : 75" text-anchor="middle">{{
-              peer === 0 && seedLeaves ? 'seed, until round 2' : name
-            }}</text>
+            <text
+              class="bold-text"
+              :class="{ 'fill-second': peer === 0 }"
+              :y="peer < 2 ? -55 : 75"
+              text-anchor="middle"
+              >{{ peer === 0 && seedLeaves ? 'seed, until round 2' : name }}</text
+            >
             <TapTarget
               v-for="piece of peer === 0 ? [] : pieces"
               :key="piece"
@@ -126,9 +128,9 @@ const status = computed(() => {
                 height="86"
                 rx="3"
                 fill="transparent"
-                :class="{ area: model.canRequest(peer, piece), 'fill-b': model.copiesOf(piece) === 0 }"
+                :class="{ area: model.canRequest(peer, piece), 'fill-bad': model.copiesOf(piece) === 0 }"
               />
-              <text v-if="model.canRequest(peer, piece)" class="big-text fill-a" y="4">+</text>
+              <text v-if="model.canRequest(peer, piece)" class="big-text fill-good" y="4">+</text>
               <text
                 :class="
                   model.piecesOf(peer).includes(piece) || model.copiesOf(piece) === 0 ? 'inverse-text' : 'soft-text'
@@ -143,7 +145,7 @@ const status = computed(() => {
             :key="upload.from"
             :d="arrowOf(upload, width)"
             fill="none"
-            :stroke="upload.from === 0 ? 'var(--tone-c)' : 'var(--tone-d)'"
+            :stroke="upload.from === 0 ? 'var(--tone-second)' : 'var(--tone-special)'"
             stroke-width="3.5"
             stroke-linecap="round"
           />
@@ -161,7 +163,7 @@ const status = computed(() => {
             <FilmPiece v-for="copy of model.copiesOf(piece)" :key="copy" :piece :x="64 + 20 * copy" :width="14" />
             <text
               class="bold-text"
-              :class="{ 'fill-b': model.copiesOf(piece) < 2 }"
+              :class="{ 'fill-bad': model.copiesOf(piece) < 2 }"
               :x="width"
               y="5"
               text-anchor="end"
@@ -174,7 +176,7 @@ const status = computed(() => {
           <text v-for="(name, peer) of names" :key="name" :y="70 + 32 * peer">{{ name }}</text>
           <g v-for="round of rounds" :key="round" :transform="`translate(${48 + cell(width) * (round - 1)} 0)`">
             <text
-              :class="round > bestRounds ? 'fill-b' : 'soft-text'"
+              :class="round > bestRounds ? 'fill-bad' : 'soft-text'"
               :x="cell(width) / 2"
               y="42"
               text-anchor="middle"
@@ -197,7 +199,13 @@ const status = computed(() => {
             role="img"
             :aria-label="`Round ${round}: ${names[from]} sent piece ${piece + 1}`"
           >
-            <rect :class="from === 0 ? 'fill-c' : 'fill-d'" x="3" :width="cell(width) - 6" height="28" rx="4" />
+            <rect
+              :class="from === 0 ? 'fill-second' : 'fill-special'"
+              x="3"
+              :width="cell(width) - 6"
+              height="28"
+              rx="4"
+            />
             <text class="inverse-text" :x="cell(width) / 2" y="20" text-anchor="middle">{{ piece + 1 }}</text>
           </g>
         </template>

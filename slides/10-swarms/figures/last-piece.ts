@@ -1,4 +1,4 @@
-import { Tween } from '../../../ui/figures/live/tween.ts'
+import { Tween } from '@peerlab/ui/figures'
 
 export type Seat = 'empty' | 'waiting' | 'leaving' | 'staying'
 

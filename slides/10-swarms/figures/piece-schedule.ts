@@ -1,4 +1,4 @@
-import { Tween } from '../../../ui/figures/live/tween.ts'
+import { Tween } from '@peerlab/ui/figures'
 import { pieces } from './film.ts'
 
 export interface Upload {

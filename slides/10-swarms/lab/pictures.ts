@@ -1,11 +1,21 @@
 import { inject, plural } from '@peerlab/engine/judging'
-import { atLeast, between, exactly } from '../../../ui/pictures/goals.ts'
-import type { LabPictures, PictureRun, Scene } from '../../../ui/pictures/lab-picture.ts'
-import { crash, gridScene, outOf, range } from '../../../ui/pictures/scenes.ts'
+import {
+  atLeast,
+  between,
+  crash,
+  exactly,
+  gridScene,
+  outOf,
+  range,
+  type LabPictures,
+  type PictureRun,
+  type Scene,
+} from '@peerlab/ui/pictures'
 
 const peer = 2
 const neighbors = range(5, 3)
-const [rounds, roundMs] = [8, 5000]
+const rounds = 8
+const roundMs = 5000
 /** The test plays every other node. */
 const alone = crash(1, [0, 1, ...neighbors])
 
@@ -36,11 +46,11 @@ const picking = (acceptable: (offer: readonly number[]) => readonly number[]): P
       label: `node ${node}`,
       cells: range(10).map((piece) => {
         const isOffered = offers[i]!.includes(piece)
-        if (requested(run, node).includes(piece)) return acceptable(offers[i]!).includes(piece) ? 'a' : 'b'
+        if (requested(run, node).includes(piece)) return acceptable(offers[i]!).includes(piece) ? 'good' : 'bad'
         return isOffered ? 'idle' : undefined
       }),
     })),
-    key: { idle: 'has it', a: 'you request it', b: 'bad request' },
+    key: { idle: 'has it', good: 'you request it', bad: 'bad request' },
   })),
   parameters: { size: 8, pieces: 10, freeRiders: 0, duration: 1000 },
   actions: [
@@ -69,9 +79,9 @@ function choking(uploads: readonly number[]): Partial<Scene> {
       columns: range(rounds, 1).map(String),
       rows: neighbors.map((node, i) => ({
         label: `node ${node} sends ${uploads[i]}`,
-        cells: range(rounds, 1).map((round) => (isUnchoked(run, node, round) ? 'a' : 'idle')),
+        cells: range(rounds, 1).map((round) => (isUnchoked(run, node, round) ? 'good' : 'idle')),
       })),
-      key: { a: 'unchoked', idle: 'choked' },
+      key: { good: 'unchoked', idle: 'choked' },
     })),
     seed: 1,
     parameters: { size: 8, pieces: 48, freeRiders: 0, duration: (rounds + 0.5) * roundMs },
@@ -109,10 +119,10 @@ export const pictures: LabPictures = {
       givers: exactly(1),
       giversTime: atLeast(0),
     },
-    caption: () => 'Contributors get [{givers} of the file](givers), and free riders get [{riders}](d).',
+    caption: () => 'Contributors get [{givers} of the file](givers), and free riders get [{riders}](special).',
     columns: [
       { value: 'giversTime', label: 'contributors’ time', missing: 'never' },
-      { value: 'ridersTime', label: 'free riders’ time', tone: 'd', missing: 'never' },
+      { value: 'ridersTime', label: 'free riders’ time', tone: 'special', missing: 'never' },
     ],
     tasks: {
       ask: {

@@ -1,11 +1,9 @@
 <!-- One column per leecher, which grows until that peer has the whole file, and only then shows who it was. -->
 <script setup lang="ts">
 import type { ChokingHistory } from '@peerlab/engine/scenarios'
+import { FigureCallout, XYChart } from '@peerlab/ui/components'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import XYChart from '../../../ui/charts/XYChart.vue'
-import FigureCallout from '../../../ui/figures/FigureCallout.vue'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import { finishersOf } from './swarm-history.ts'
 
 const { player } = defineProps<{ player: Player }>()
@@ -16,15 +14,15 @@ const columns = computed(() =>
   finishers.value.map(({ timeMs, isFreeRider }, i) => ({
     rank: i + 1,
     seconds: Math.min(timeMs, player.readout.value) / 1000,
-    tone: timeMs > player.readout.value ? 'idle' : isFreeRider ? 'b' : 'a',
+    tone: timeMs > player.readout.value ? 'idle' : isFreeRider ? 'bad' : 'good',
     isDone: timeMs <= player.readout.value,
   })),
 )
 const doneCount = computed(() => columns.value.filter(({ isDone }) => isDone).length)
 /** Whole minutes, so that similar runs share an axis, plus room for the labels. */
 const maxSeconds = computed(() => 1.2 * 60 * Math.max(1, Math.ceil(player.end.value / 60_000)))
-const giver = computed(() => columns.value.find(({ tone }) => tone === 'a'))
-const rider = computed(() => columns.value.findLast(({ tone }) => tone === 'b'))
+const giver = computed(() => columns.value.find(({ tone }) => tone === 'good'))
+const rider = computed(() => columns.value.findLast(({ tone }) => tone === 'bad'))
 </script>
 
 <template>
@@ -47,12 +45,12 @@ const rider = computed(() => columns.value.findLast(({ tone }) => tone === 'b'))
         :key="rank"
         :d="`M${x(rank)} ${y(0)}V${y(seconds)}`"
         :stroke="`var(--tone-${tone}, var(--idle))`"
-        :stroke-width="(x(1) - x(0)) * (tone === 'b' ? 0.9 : 0.5)"
+        :stroke-width="(x(1) - x(0)) * (tone === 'bad' ? 0.9 : 0.5)"
         :style="{ opacity: isDone ? 1 : 0.3 }"
       />
       <FigureCallout
         v-if="giver"
-        tone="a"
+        tone="good"
         :x="plot.left + 10"
         :y="plot.top + 14"
         :to="{ x: x(giver.rank), y: y(giver.seconds) }"
@@ -60,7 +58,7 @@ const rider = computed(() => columns.value.findLast(({ tone }) => tone === 'b'))
       >
       <FigureCallout
         v-if="rider"
-        tone="b"
+        tone="bad"
         anchor="end"
         :x="plot.right"
         :y="plot.top + 14"

@@ -1,17 +1,17 @@
 <!-- Draws the match as a race that compares each player's steps with those that the host has counted. -->
 <script setup lang="ts">
 import type { GameHostOverview } from '@peerlab/engine/scenarios'
+import { FigureNode } from '@peerlab/ui/components'
+import { useSize } from '@peerlab/ui/figures'
+import { useOverview, useStates, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { useOverview, useStates } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import { useSize } from '../../../ui/page/use-size.ts'
 
 const { player } = defineProps<{ player: Player; active: boolean }>()
 defineEmits<{ why: [node: number, byKeyboard: boolean] }>()
 
 const maxTracks = 24
-const [margin, top] = [30, 64]
+const margin = 30
+const top = 64
 
 const frame = ref<HTMLElement>()
 const box = useSize(frame)
@@ -77,7 +77,7 @@ const head = computed(() =>
 
 <style scoped>
 .figure .alarm {
-  fill: var(--tone-b);
+  fill: var(--tone-bad);
   font-weight: 700;
 }
 .goal {
@@ -90,10 +90,10 @@ const head = computed(() =>
   stroke-width: 2;
 }
 .run {
-  stroke: color-mix(in srgb, var(--tone-a) 40%, var(--panel));
+  stroke: color-mix(in srgb, var(--tone-good) 40%, var(--panel));
 }
 .lost {
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-dasharray: 5 5;
   stroke-width: 4;
 }

@@ -1,12 +1,11 @@
 <!-- Plots the number of helpers online, with a mark for each download. The CDN serves the ones that fall into a gap. -->
 <script setup lang="ts">
 import type { OffloadHistory } from '@peerlab/engine/scenarios'
+import type { Point } from '@peerlab/ui/charts'
+import { XYChart } from '@peerlab/ui/components'
+import { mark } from '@peerlab/ui/figures'
+import { useBeatRuns, type BeatRun, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import type { Point } from '../../../ui/charts/chart.ts'
-import XYChart from '../../../ui/charts/XYChart.vue'
-import { useBeatRuns, type BeatRun } from '../../../ui/player/beat-runs.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import { mark } from '../../../ui/views/marks.ts'
 
 const { player } = defineProps<{ player: Player }>()
 
@@ -46,10 +45,12 @@ function chartOf(run: BeatRun) {
       :label-length="12"
     >
       <polygon fill="var(--hairline)" :points="outline.map(([time, count]) => `${x(time)},${y(count)}`).join(' ')" />
-      <g fill="var(--tone-b)" font-weight="700">
-        <path :d="fromCdn.map(({ came }) => mark('b', x(came / 1000), y(0), 10)).join('')" />
+      <g fill="var(--tone-bad)" font-weight="700">
+        <path :d="fromCdn.map(({ came }) => mark('bad', x(came / 1000), y(0), 10)).join('')" />
         <text :x="plot.right + 12" :y="y(0)" dy="0.35em">{{ fromCdn.length }} from CDN</text>
-        <text :x="plot.right + 12" :y="y(0)" dy="-1.2em" fill="var(--tone-a)">{{ fromPeers.length }} from peers</text>
+        <text :x="plot.right + 12" :y="y(0)" dy="-1.2em" fill="var(--tone-good)"
+          >{{ fromPeers.length }} from peers</text
+        >
       </g>
     </XYChart>
   </div>

@@ -1,10 +1,9 @@
 <!-- A grid with one column per peer and one row per piece, in which the missing piece appears as an empty row. -->
 <script setup lang="ts">
 import type { MissingPieceHistory } from '@peerlab/engine/scenarios'
+import { ViewFrame } from '@peerlab/ui/components'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
 import { swarmAt } from './swarm-history.ts'
 
 const { player } = defineProps<{ player: Player; active: boolean }>()
@@ -29,7 +28,8 @@ function layout(width: number, height: number) {
   const gap = (pieces - 0.4) * row
   const y = (piece: number): number =>
     piece === missing.value ? gap : (piece > missing.value ? piece - 1 : piece) * row
-  const [w, h] = [column > 4 ? column - 1.5 : column, row - 3]
+  const w = column > 4 ? column - 1.5 : column
+  const h = row - 3
   /** A single path, because there can be thousands of cells. */
   const held = peers.value
     .flatMap(({ has }, i) =>
@@ -58,9 +58,9 @@ function give(event: MouseEvent): void {
       <text class="soft-text" transform="rotate(-90)" :x="-plan.gap / 2" y="-14" text-anchor="middle"
         >pieces that it has</text
       >
-      <path class="fill-a" :d="plan.held" />
+      <path class="fill-good" :d="plan.held" />
       <rect class="gap" x="-4" :y="plan.gap - 4" :width="plan.width + 7" :height="plan.row + 5" />
-      <text class="of-b bold-text" :y="plan.gap + plan.row + 30">
+      <text class="of-bad bold-text" :y="plan.gap + plan.row + 30">
         {{
           holders === 0
             ? 'only the seed has this piece'
@@ -79,7 +79,7 @@ function give(event: MouseEvent): void {
 }
 .gap {
   fill: none;
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-width: 4;
 }
 </style>

@@ -1,12 +1,10 @@
 <!-- Shows every viewer's screen, with gaps where chunks missed their deadline. -->
 <script setup lang="ts">
 import type { LiveStreamOverview } from '@peerlab/engine/scenarios'
+import { FigureCallout, ViewFrame } from '@peerlab/ui/components'
+import { calloutTo } from '@peerlab/ui/figures'
+import { useOverview, useStates, type Player } from '@peerlab/ui/player'
 import { computed, useId } from 'vue'
-import { calloutTo } from '../../../ui/figures/figure-points.ts'
-import FigureCallout from '../../../ui/figures/FigureCallout.vue'
-import { useOverview, useStates } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
 import { missingTilesPath, wallOf } from './screens.ts'
 
 const { player } = defineProps<{ player: Player; active: boolean }>()
@@ -34,16 +32,14 @@ function layout(width: number, height: number) {
   // A frame is 4 units wide, and a tenth of each cell is left as a gap.
   const scale = (0.9 * wall.width) / 4
   const placed = screens.value.map((screen) => {
-    const [x, y] = [
-      left + (screen.node % wall.columns) * wall.width,
-      labelHeight + Math.floor(screen.node / wall.columns) * wall.height,
-    ]
+    const x = left + (screen.node % wall.columns) * wall.width
+    const y = labelHeight + Math.floor(screen.node / wall.columns) * wall.height
     return { ...screen, x: x + 2 * scale, y: y + 1.5 * scale, place: `translate(${x} ${y})scale(${scale})` }
   })
   const corners = [
-    { ids: ['source'], text: 'source', tone: 'c', x: left, y: 22, anchor: 'start' },
-    { ids: ['whole'], text: 'a viewer’s screen', tone: 'a', x: width - left, y: height, anchor: 'end' },
-    { ids: ['torn', 'dark'], text: 'lost video', tone: 'b', x: left, y: height, anchor: 'start' },
+    { ids: ['source'], text: 'source', tone: 'second', x: left, y: 22, anchor: 'start' },
+    { ids: ['whole'], text: 'a viewer’s screen', tone: 'good', x: width - left, y: height, anchor: 'end' },
+    { ids: ['torn', 'dark'], text: 'lost video', tone: 'bad', x: left, y: height, anchor: 'start' },
     { ids: ['down'], text: 'failed viewer', tone: 'dead', x: width - left, y: 22, anchor: 'end' },
   ] as const
   const callouts = corners.flatMap(({ ids, ...corner }) =>
@@ -104,16 +100,16 @@ function toggleNode(node: number, state: string): void {
   stroke-width: 0.08;
 }
 .sky {
-  fill: color-mix(in srgb, var(--tone-a) 22%, var(--panel));
+  fill: color-mix(in srgb, var(--tone-good) 22%, var(--panel));
 }
 .sun {
   fill: var(--panel);
 }
 .hill {
-  fill: color-mix(in srgb, var(--tone-a) 50%, var(--panel));
+  fill: color-mix(in srgb, var(--tone-good) 50%, var(--panel));
 }
 .hole {
-  fill: var(--tone-b);
+  fill: var(--tone-bad);
 }
 .cross {
   fill: none;
@@ -122,7 +118,7 @@ function toggleNode(node: number, state: string): void {
 }
 .camera {
   fill: none;
-  stroke: var(--tone-c);
+  stroke: var(--tone-second);
   stroke-width: 0.4;
 }
 </style>

@@ -1,4 +1,4 @@
-import { network, type Views } from '../../../ui/views/view.ts'
+import { network, type Views } from '@peerlab/ui/components'
 import FinishTimes from './FinishTimes.vue'
 import GameTracks from './GameTracks.vue'
 import HelperTimes from './HelperTimes.vue'

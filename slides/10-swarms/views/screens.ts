@@ -25,7 +25,8 @@ export function wallOf(screens: number, width: number, height: number): Wall {
 
 /** Returns an SVG path that covers the missing tiles of a 4 × 3 frame. */
 export function missingTilesPath(missing: readonly number[]): string {
-  const [width, height] = [4 / tilesPerRow, 3 / tilesPerRow]
+  const width = 4 / tilesPerRow
+  const height = 3 / tilesPerRow
   return missing
     .map(
       (part) =>

@@ -28,9 +28,12 @@ export function swarmAt(
   time: number,
 ): { readonly peers: readonly PeerInSwarm[]; readonly most: number } {
   const peers = new Map<number, boolean[]>()
-  let [present, most] = [0, 0]
+  let present = 0
+  let most = 0
   for (let i = 0; i < events.length; i += 3) {
-    const [at, node, code] = [events[i]!, events[i + 1]!, events[i + 2]!]
+    const at = events[i]!
+    const node = events[i + 1]!
+    const code = events[i + 2]!
     if (code < 0) present += code === -1 ? 1 : -1
     most = Math.max(most, present)
     if (at > time) continue

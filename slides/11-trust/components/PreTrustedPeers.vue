@@ -1,10 +1,7 @@
 <!-- Trust leaks to a clique, and restarts return it to three pre-trusted peers. The bars show what the clique keeps. -->
 <script setup lang="ts">
-import { grid } from '../../../ui/figures/figure-points.ts'
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
-import { inUnit } from '../../../ui/player/strings.ts'
+import { FigureArrow, FigureNode, SlideFigure } from '@peerlab/ui/components'
+import { grid, inUnit } from '@peerlab/ui/figures'
 import { cliqueShares } from './measured.ts'
 
 const restart = 0.1
@@ -12,15 +9,15 @@ const leakY = 76
 const restartY = 180
 const flow = { left: 276, right: 524, middle: 400 }
 const groups = [
-  { tone: 'a', name: '24 honest peers', label: { x: 130, y: 22 }, r: 11, points: grid(24, 8, { x: 25, y: 48 }, 30) },
+  { tone: 'good', name: '24 honest peers', label: { x: 130, y: 22 }, r: 11, points: grid(24, 8, { x: 25, y: 48 }, 30) },
   {
-    tone: 'c',
+    tone: 'second',
     name: '3 pre-trusted peers',
     label: { x: 130, y: 234 },
     r: 24,
     points: grid(3, 3, { x: 60, y: restartY }, 70),
   },
-  { tone: 'b', name: 'clique of 3', label: { x: 580, y: 22 }, r: 21, points: grid(3, 1, { x: 580, y: leakY }, 52) },
+  { tone: 'bad', name: 'clique of 3', label: { x: 580, y: 22 }, r: 21, points: grid(3, 1, { x: 580, y: leakY }, 52) },
 ] as const
 const bar = { left: 170, top: 300, width: 410, height: 36, step: 46 }
 const outcomes = cliqueShares.filter((row) => row.restart === 0 || row.restart === restart)
@@ -45,8 +42,8 @@ const outcomes = cliqueShares.filter((row) => row.restart === 0 || row.restart =
       <text class="soft-text" :x="bar.left" :y="bar.top - 12">the clique’s share of all trust</text>
       <g v-for="(row, i) of outcomes" :key="row.name" :transform="`translate(0 ${bar.top + i * bar.step})`">
         <text y="26">{{ row.restart === 0 ? 'without them' : 'with them' }}</text>
-        <rect class="fill-b" :x="bar.left" :width="row.share * bar.width" :height="bar.height" rx="4" />
-        <text class="big-text fill-b" :x="bar.left + row.share * bar.width + 12" y="28">{{
+        <rect class="fill-bad" :x="bar.left" :width="row.share * bar.width" :height="bar.height" rx="4" />
+        <text class="big-text fill-bad" :x="bar.left + row.share * bar.width + 12" y="28">{{
           inUnit(row.share, 'share')
         }}</text>
       </g>

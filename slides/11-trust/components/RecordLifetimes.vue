@@ -1,8 +1,6 @@
 <!-- Two BEP 44 records on one time axis. Each publication keeps a record for two more hours. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { FigureArrow, FigureNode, SlideFigure } from '@peerlab/ui/components'
 
 const lifetimeHours = 2
 const lastHour = 6
@@ -22,15 +20,15 @@ const x = (hour: number): number => 260 + 146 * hour
     <g v-for="{ name, y, publishedAt, storedUntil } of records" :key="name" :transform="`translate(0 ${y})`">
       <text class="big-text" :y="barHeight / 2" dy="0.35em" text-anchor="start">{{ name }}</text>
       <g v-for="hour of publishedAt" :key="hour">
-        <text class="bold-text fill-c" :x="x(hour)" y="-56">publish</text>
+        <text class="bold-text fill-second" :x="x(hour)" y="-56">publish</text>
         <FigureArrow kind="names" :x1="x(hour)" :x2="x(hour)" :y1="-48" :y2="0" :gap="3" />
       </g>
-      <rect class="fill-a" :x="x(0)" :width="x(storedUntil) - x(0)" :height="barHeight" rx="8" />
+      <rect class="fill-good" :x="x(0)" :width="x(storedUntil) - x(0)" :height="barHeight" rx="8" />
       <g :transform="`translate(0 ${barHeight / 2})`">
         <text class="big-text inverse-text" :x="x(storedUntil / 2)" dy="0.35em">readers find it</text>
         <template v-if="storedUntil < lastHour">
           <FigureNode tone="dead" :x="x(storedUntil) + 36" :y="0" :r="22" />
-          <text class="huge-text fill-b" :x="x(storedUntil) + 74" dy="0.35em" text-anchor="start">expired</text>
+          <text class="huge-text fill-bad" :x="x(storedUntil) + 74" dy="0.35em" text-anchor="start">expired</text>
         </template>
       </g>
     </g>

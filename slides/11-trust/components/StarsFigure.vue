@@ -1,7 +1,6 @@
 <!-- The figure for the closing exercise: one seller and 500 buyer accounts with no other history. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureArrow, FigureNode } from '@peerlab/ui/components'
 
 const buyers = Array.from({ length: 500 }, (_, i) => ({ x: 20 + (i % 25) * 24, y: 20 + Math.floor(i / 25) * 15 }))
 </script>

@@ -1,15 +1,10 @@
 <!-- Who vouches for a key in three systems, and how each one fails. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import FigurePanel from '../../../ui/figures/FigurePanel.vue'
-import FigurePanels from '../../../ui/figures/FigurePanels.vue'
-import { grid } from '../../../ui/figures/figure-points.ts'
+import { FigureArrow, FigureNode, FigurePanel, FigurePanels } from '@peerlab/ui/components'
+import { grid } from '@peerlab/ui/figures'
 
-const [you, peer] = [
-  { x: 50, y: 250 },
-  { x: 322, y: 250 },
-]
+const you = { x: 50, y: 250 }
+const peer = { x: 322, y: 250 }
 const digits = grid(60, 15, { x: 53, y: 84 }, 19, 24)
 const systems = [
   {
@@ -46,7 +41,7 @@ const systems = [
         <rect
           v-for="({ x, y }, index) of digits"
           :key="index"
-          class="fill-d"
+          class="fill-special"
           :x="x - 6"
           :y="y - 9"
           width="12"
@@ -56,7 +51,7 @@ const systems = [
         <FigureArrow v-for="{ x, y } of [you, peer]" :key="x" kind="question" :x1="x" :y1="y" :x2="x" :y2="152" />
       </template>
       <template v-else>
-        <FigureNode :x="186" :y="92" tone="d" :r="22" />
+        <FigureNode :x="186" :y="92" tone="special" :r="22" />
         <FigureArrow
           kind="question"
           :x1="186"
@@ -72,7 +67,7 @@ const systems = [
       <FigureArrow :x1="peer.x" :y1="peer.y" :x2="you.x" :y2="you.y" />
       <text x="186" y="280">“my key”</text>
       <FigureNode v-bind="you" :r="17">you</FigureNode>
-      <FigureNode v-bind="peer" tone="a" :r="17" />
+      <FigureNode v-bind="peer" tone="good" :r="17" />
       <template #caption><b>{{ vouches }}</b> <span>{{ fails }}</span></template>
     </FigurePanel>
   </FigurePanels>

@@ -1,7 +1,6 @@
 <!-- A rating graph of fourteen peers. Four form a clique that rates only itself, but they look like all the others. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureArrow, FigureNode } from '@peerlab/ui/components'
 
 /** The `cover` variant is sized for the cover slide. */
 const { kind = 'plain' } = defineProps<{ kind?: 'plain' | 'cover' }>()

@@ -1,12 +1,11 @@
 <!-- GnuPG considers a key valid if it has one fully trusted signature or three marginally trusted ones. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureArrow, FigureNode } from '@peerlab/ui/components'
 
 const cases = [
-  { friends: 1, tone: 'a', trust: 'one fully trusted signer', accepted: true },
-  { friends: 3, tone: 'c', trust: 'three marginal signers', accepted: true },
-  { friends: 2, tone: 'c', trust: 'two marginal signers', accepted: false },
+  { friends: 1, tone: 'good', trust: 'one fully trusted signer', accepted: true },
+  { friends: 3, tone: 'second', trust: 'three marginal signers', accepted: true },
+  { friends: 2, tone: 'second', trust: 'two marginal signers', accepted: false },
 ] as const
 const middle = 180
 </script>
@@ -44,8 +43,8 @@ const middle = 180
         />
         <FigureNode :x="170" :y="middle + (friend - (friends + 1) / 2) * 108" :tone="tone" :r="19" />
       </template>
-      <FigureNode :x="30" :y="middle" tone="d" :r="17">you</FigureNode>
-      <FigureNode :x="310" :y="middle" :tone="accepted ? 'a' : 'idle'" :r="19">key</FigureNode>
+      <FigureNode :x="30" :y="middle" tone="special" :r="17">you</FigureNode>
+      <FigureNode :x="310" :y="middle" :tone="accepted ? 'good' : 'idle'" :r="19">key</FigureNode>
       <text x="170" y="364" text-anchor="middle">{{ trust }}</text>
       <text class="big-text" x="170" y="408" text-anchor="middle">{{ accepted ? 'accepted' : 'not accepted' }}</text>
     </g>

@@ -1,31 +1,39 @@
 <!-- The reader takes over storage nodes, and the buyer takes the newest valid record among the first responses. -->
 <script setup lang="ts">
+import { FigureChoice, LiveFigure, PacketTrail, PictureIcon, TapTarget } from '@peerlab/ui/components'
+import { Tween, useLive } from '@peerlab/ui/figures'
 import { computed, ref, shallowRef } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { Tween } from '../../../ui/figures/live/tween.ts'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import { current, forged, listings, newestValid, stale, whole } from './listings.ts'
 import MarketScene from './MarketScene.vue'
 import PriceTag from './PriceTag.vue'
 
 const latencies = [70, 20, 140, 40]
 const opening = [current, stale, current, current]
+const goalQuorum = 3
 const served = shallowRef(opening)
-const quorum = ref(3)
+const quorum = ref(goalQuorum)
 const { model, act, reset } = useLive(() => {
   served.value = opening
-  quorum.value = 3
+  quorum.value = goalQuorum
   return new Tween()
 })
 const deadline = computed(() => latencies.toSorted((a, b) => a - b)[quorum.value - 1]!)
 const isInTime = (node: number): boolean => latencies[node]! <= deadline.value
 const responses = computed(() => served.value.filter((_, node) => isInTime(node)))
 const belief = computed(() => newestValid(responses.value))
-const y = (node: number): number => 66 + 80 * node
+
+// The storage nodes are stacked around x = 0, between the buyer at -edge and the seller at +edge.
+const card = { left: -64, right: 66, height: 74, tagX: -28, serverX: 35 }
+const sides = { captionY: 144, tagY: 186 }
+const rowY = (node: number): number => 66 + 80 * node
+const cardBox = (node: number) => ({
+  x: card.left,
+  y: rowY(node) - 36,
+  width: card.right - card.left,
+  height: card.height,
+})
+const sellerPort = (node: number, edge: number) => ({ x: edge - 34, y: 171 + 10 * node })
+const buyerPort = (node: number, edge: number) => ({ x: 36 - edge, y: 162 + 16 * node })
 
 function change(node: number): void {
   const cycle = [current, stale, forged, current]
@@ -49,7 +57,7 @@ const status = computed(() => {
   <LiveFigure
     goal="Fool a buyer who waits for three responses"
     :status
-    :is-done="belief === stale && quorum >= 3"
+    :is-done="belief === stale && quorum >= goalQuorum"
     @reset="reset"
   >
     <template #default="{ width, isNarrow }">
@@ -62,42 +70,40 @@ const status = computed(() => {
       >
         <g v-for="(listing, node) of served" :key="node">
           <PacketTrail
-            :from="{ x: edge - 34, y: 171 + 10 * node }"
-            :to="{ x: 66, y: y(node) }"
-            :tone="listing === current ? 'c' : 'idle'"
+            :from="sellerPort(node, edge)"
+            :to="{ x: card.right, y: rowY(node) }"
+            :tone="listing === current ? 'second' : 'idle'"
             :is-dropped="listing !== current"
             :scale="0.7"
           />
           <PacketTrail
-            :from="{ x: -62, y: y(node) }"
-            :to="{ x: 36 - edge, y: 162 + 16 * node }"
+            :from="{ x: card.left + 2, y: rowY(node) }"
+            :to="buyerPort(node, edge)"
             :tone="isInTime(node) ? listings[listing]!.tone : 'idle'"
             :progress="Math.min(1, (model.progress * deadline) / latencies[node]!)"
             :scale="isNarrow ? 1 : 1.3"
           />
-          <rect
-            :class="listing === current ? 'area' : 'attack-area'"
-            x="-64"
-            :y="y(node) - 36"
-            width="130"
-            height="74"
-            rx="10"
+          <rect :class="listing === current ? 'area' : 'attack-area'" v-bind="cardBox(node)" rx="10" />
+          <PriceTag :x="card.tagX" :y="rowY(node)" :splice="whole(listing)" :is-rejected="listing === forged" />
+          <PictureIcon
+            shape="server"
+            :tone="listing === current ? 'idle' : 'bad'"
+            :x="card.serverX"
+            :y="rowY(node) - 12"
           />
-          <PriceTag :x="-28" :y="y(node)" :splice="whole(listing)" :is-rejected="listing === forged" />
-          <PictureIcon shape="server" :tone="listing === current ? 'idle' : 'b'" :x="35" :y="y(node) - 12" />
-          <text x="35" :y="y(node) + 24">{{ isInTime(node) ? `${latencies[node]} ms` : 'late' }}</text>
+          <text :x="card.serverX" :y="rowY(node) + 24">{{ isInTime(node) ? `${latencies[node]} ms` : 'late' }}</text>
           <TapTarget
             :label="`Node ${node + 1}, ${latencies[node]} ms away, serves v${listings[listing]!.sequence}`"
             @press="change(node)"
           >
-            <rect x="-64" :y="y(node) - 36" width="130" height="74" fill="transparent" />
+            <rect v-bind="cardBox(node)" fill="transparent" />
           </TapTarget>
         </g>
-        <text :x="edge" y="144">signed</text>
-        <PriceTag :x="edge" :y="186" :splice="whole(current)" />
-        <text :x="-edge" y="144">believes</text>
-        <PriceTag v-if="belief !== undefined && model.isIdle" :x="-edge" :y="186" :splice="whole(belief)" />
-        <text v-else class="big-text" :x="-edge" y="196">?</text>
+        <text :x="edge" :y="sides.captionY">signed</text>
+        <PriceTag :x="edge" :y="sides.tagY" :splice="whole(current)" />
+        <text :x="-edge" :y="sides.captionY">believes</text>
+        <PriceTag v-if="belief !== undefined && model.isIdle" :x="-edge" :y="sides.tagY" :splice="whole(belief)" />
+        <text v-else class="big-text" :x="-edge" :y="sides.tagY + 10">?</text>
       </MarketScene>
     </template>
     <template #controls>

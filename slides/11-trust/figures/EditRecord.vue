@@ -1,14 +1,8 @@
 <!-- The reader plays a storage node that splices a record together from signed and invented parts. -->
 <script setup lang="ts">
+import { LiveFigure, PacketTrail, PictureIcon, TapTarget } from '@peerlab/ui/components'
+import { between, polyline, Tween, useLive, type Point } from '@peerlab/ui/figures'
 import { computed, shallowRef } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { Tween } from '../../../ui/figures/live/tween.ts'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import { between, polyline } from '../../../ui/figures/figure-points.ts'
-import type { Point } from '../../../ui/figures/network.ts'
 import { current, forged, listings, stale, verifies, whole } from './listings.ts'
 import MarketScene from './MarketScene.vue'
 import PriceTag from './PriceTag.vue'
@@ -52,7 +46,7 @@ const status = computed(() => {
         :height="360"
         label="Your node stands between a seller’s listings and a buyer"
       >
-        <PictureIcon shape="server" tone="b" :y="30" :scale="1.4">your node</PictureIcon>
+        <PictureIcon shape="server" tone="bad" :y="30" :scale="1.4">your node</PictureIcon>
         <path
           class="way"
           :d="polyline([{ x: -edge, y: 222 }, ...splice.map((listing, field) => partAt(field, listing, edge))])"
@@ -84,13 +78,13 @@ const status = computed(() => {
             <text :class="splice[field] === listing ? 'inverse-text' : `fill-${tone}`" y="6">{{ text }}</text>
           </TapTarget>
         </g>
-        <PictureIcon shape="key" tone="c" :x="-edge" :y="140">checks</PictureIcon>
+        <PictureIcon shape="key" tone="second" :x="-edge" :y="140">checks</PictureIcon>
         <PriceTag
           v-bind="between(partAt(0, splice[0]!, edge), { x: -edge, y: 222 }, model.progress)"
           :splice
           :is-rejected="!isAccepted && model.isIdle"
         />
-        <text v-if="model.isIdle" class="bold-text" :class="isAccepted ? 'fill-a' : 'fill-b'" :x="-edge" y="282">{{
+        <text v-if="model.isIdle" class="bold-text" :class="isAccepted ? 'fill-good' : 'fill-bad'" :x="-edge" y="282">{{
           isAccepted ? 'accepted' : 'rejected'
         }}</text>
       </MarketScene>

@@ -1,7 +1,7 @@
 <!-- The chapter's picture: a buyer, a seller, and whatever stands between them. The slot's `x` is 0 in the middle. -->
 <script setup lang="ts">
+import { PictureIcon } from '@peerlab/ui/components'
 import { computed } from 'vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
 
 const { width, hasClique } = defineProps<{
   width: number
@@ -37,8 +37,8 @@ const extraWidthOf = (side: number): number => (hasClique && side > 0 ? 0.17 * w
       :height
       rx="14"
     />
-    <PictureIcon shape="laptop" tone="a" :x="-edge" :y="30" :scale="1.4">buyer</PictureIcon>
-    <PictureIcon shape="shop" :tone="isYourShop ? 'b' : 'c'" :x="edge" :y="30" :scale="1.4">
+    <PictureIcon shape="laptop" tone="good" :x="-edge" :y="30" :scale="1.4">buyer</PictureIcon>
+    <PictureIcon shape="shop" :tone="isYourShop ? 'bad' : 'second'" :x="edge" :y="30" :scale="1.4">
       {{ hasClique ? 'clique' : 'seller' }}
     </PictureIcon>
     <text v-if="middle" class="soft-text" y="18">{{ middle }}</text>

@@ -1,15 +1,9 @@
 <!-- Trust flows along ratings. The reader first traps it in a clique, and then drains it with a pre-trusted peer. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { FigureChoice, LiveFigure, PacketTrail, TapTarget } from '@peerlab/ui/components'
+import { between, polyline, shorten, Tween, useLive, type Point } from '@peerlab/ui/figures'
 import { computed, shallowRef } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { Tween } from '../../../ui/figures/live/tween.ts'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import { between, polyline, shorten } from '../../../ui/figures/figure-points.ts'
-import type { Point } from '../../../ui/figures/network.ts'
 import MarketScene from './MarketScene.vue'
 import {
   cliqueShare,
@@ -58,7 +52,7 @@ const places = [
 ] as const
 const at = (peer: number, edge: number): Point => ({ x: places[peer]![0] * edge, y: places[peer]![1] })
 const arrow = ([from, to]: Rating, edge: number) => shorten(at(from, edge), at(to, edge), 29, 34)
-const toneOf = (peer: number): Tone => (peer === rules.value.preTrusted ? 'c' : peer >= seller ? 'b' : 'a')
+const toneOf = (peer: number): Tone => (peer === rules.value.preTrusted ? 'second' : peer >= seller ? 'bad' : 'good')
 const percent = (value: number): string => `${Math.round(100 * value)}%`
 const level = (peer: number): number => Math.min(60, 140 * scores.value[peer]!)
 /** The level that remains once the restart has taken its share for the pre-trusted peer. */
@@ -112,16 +106,16 @@ const description = computed(() =>
           <path
             :d="`M${0.06 * edge} 58V${at(rules.preTrusted, edge).y - 44}H${at(rules.preTrusted, edge).x + 18}v12m-5-6l5 6 5-6`"
             fill="none"
-            stroke="var(--tone-c)"
+            stroke="var(--tone-second)"
             stroke-width="3"
             stroke-linejoin="round"
           />
-          <text class="bold-text fill-c" y="48">{{ percent(rules.restart) }} of every tank</text>
+          <text class="bold-text fill-second" y="48">{{ percent(rules.restart) }} of every tank</text>
         </g>
         <g v-for="rating of [...fixedRatings, ...rules.ratings]" :key="rating.join()">
           <PacketTrail
             v-bind="arrow(rating, edge)"
-            :tone="rating[0] >= seller ? 'b' : 'a'"
+            :tone="rating[0] >= seller ? 'bad' : 'good'"
             :scale="0.7 + (isNarrow ? 0.25 : 0.6) * rating[2] * scores[rating[0]]!"
           />
           <circle
@@ -147,14 +141,14 @@ const description = computed(() =>
           />
           <g :transform="`translate(${0.05 * edge} ${between(at(rating[0], edge), at(rating[1], edge), 0.5).y})`">
             <circle r="24" fill="transparent" />
-            <circle class="fill-d" r="14" />
+            <circle class="fill-special" r="14" />
             <path :d="isOn(rating) ? 'M-7 0H7' : 'M-7 0H7M0-7V7'" stroke="var(--panel)" stroke-width="3" />
           </g>
         </TapTarget>
         <g v-for="(name, peer) of names" :key="name" :transform="`translate(${at(peer, edge).x} ${at(peer, edge).y})`">
           <rect x="-29" y="-30" width="58" height="60" fill="var(--panel)" />
           <rect
-            :class="peer >= seller ? 'fill-b' : 'fill-a'"
+            :class="peer >= seller ? 'fill-bad' : 'fill-good'"
             opacity="0.4"
             x="-29"
             :y="30 - keptLevel(peer)"
@@ -163,7 +157,7 @@ const description = computed(() =>
           />
           <rect
             v-if="rules.preTrusted !== undefined"
-            class="fill-c"
+            class="fill-second"
             opacity="0.55"
             x="-29"
             :y="30 - level(peer)"
@@ -188,10 +182,10 @@ const description = computed(() =>
             <rect x="-29" y="-30" width="58" height="60" fill="transparent" />
           </TapTarget>
         </g>
-        <rect class="fill-a" :x="-edge" y="380" :width="2 * edge" height="12" />
-        <rect class="fill-b" :x="edge * (1 - 2 * share)" y="380" :width="2 * edge * share" height="12" />
-        <text class="bold-text fill-a" :x="-edge" y="373" text-anchor="start">honest {{ percent(1 - share) }}</text>
-        <text class="bold-text fill-b" :x="edge" y="373" text-anchor="end">clique {{ percent(share) }}</text>
+        <rect class="fill-good" :x="-edge" y="380" :width="2 * edge" height="12" />
+        <rect class="fill-bad" :x="edge * (1 - 2 * share)" y="380" :width="2 * edge * share" height="12" />
+        <text class="bold-text fill-good" :x="-edge" y="373" text-anchor="start">honest {{ percent(1 - share) }}</text>
+        <text class="bold-text fill-bad" :x="edge" y="373" text-anchor="end">clique {{ percent(share) }}</text>
       </MarketScene>
     </template>
     <template v-if="isDefense" #controls>

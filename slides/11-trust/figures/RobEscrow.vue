@@ -1,15 +1,16 @@
 <!-- The reader plays a seller who wants the money in a 2-of-3 escrow without delivering. -->
 <script setup lang="ts">
+import {
+  FigureChoice,
+  LiveFigure,
+  PacketTrail,
+  PeerBust,
+  PictureButton,
+  PictureIcon,
+  TapTarget,
+} from '@peerlab/ui/components'
+import { Tween, useLive } from '@peerlab/ui/figures'
 import { computed, reactive, ref, watch } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PeerBust from '../../../ui/figures/PeerBust.vue'
-import PictureButton from '../../../ui/figures/live/PictureButton.vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { Tween } from '../../../ui/figures/live/tween.ts'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import MarketScene from './MarketScene.vue'
 
 const holders = [
@@ -24,14 +25,15 @@ const isShipped = ref(false)
 const isSybil = ref(false)
 const { model, act, reset, playOnClicks } = useLive(() => {
   asked.clear()
-  isShipped.value = isSybil.value = false
+  isSybil.value = false
+  isShipped.value = false
   return new Tween()
 })
 const isYours = (party: Party): boolean => party === 'seller' || (party === 'arbiter' && isSybil.value)
 const signs = (party: Party): boolean => asked.has(party) && (isShipped.value || isYours(party))
 const signers = computed(() => [...asked].filter(signs))
 const isOpen = computed(() => signers.value.length >= 2)
-const toneOf = (party: Party) => (isYours(party) ? 'b' : party === 'buyer' ? 'a' : 'd')
+const toneOf = (party: Party) => (isYours(party) ? 'bad' : party === 'buyer' ? 'good' : 'special')
 watch(isOpen, (opened) => opened && act((payment) => payment.play()), { flush: 'sync' })
 
 function ask(party: Party): void {
@@ -53,7 +55,7 @@ const status = computed(() => {
   <LiveFigure goal="Get paid, and keep the album" :status :is-done="isOpen && !isShipped" @reset="reset">
     <template #default="{ width }">
       <MarketScene v-slot="{ edge }" :width :height="390" label="A safe that opens with two of three keys" is-your-shop>
-        <PacketTrail v-if="isSybil" :from="{ x: edge - 30, y: 30 }" :to="{ x: 26, y: 30 }" tone="b" />
+        <PacketTrail v-if="isSybil" :from="{ x: edge - 30, y: 30 }" :to="{ x: 26, y: 30 }" tone="bad" />
         <PeerBust :x="0" :y="28" :tone="toneOf('arbiter')" :name="isSybil ? 'Sybil arbiter' : 'arbiter'" />
         <rect
           x="-62"
@@ -78,12 +80,12 @@ const status = computed(() => {
           v-if="isOpen"
           :from="{ x: 0, y: 266 }"
           :to="{ x: edge - 30, y: 266 }"
-          tone="c"
+          tone="second"
           :progress="model.progress"
           :scale="1.5"
         />
         <g :transform="`translate(${isOpen ? edge * model.progress : 0} 266)`">
-          <circle class="fill-c" r="26" />
+          <circle class="fill-second" r="26" />
           <text class="inverse-text" y="6">€8</text>
         </g>
         <path
@@ -119,14 +121,14 @@ const status = computed(() => {
         <PacketTrail
           :from="{ x: edge - 32, y: 348 }"
           :to="{ x: 32 - edge, y: 348 }"
-          :tone="isShipped ? 'a' : 'idle'"
+          :tone="isShipped ? 'good' : 'idle'"
           :opacity="isShipped ? 1 : 0.3"
         />
         <PictureButton
           :x="0"
           :y="348"
           :width="130"
-          tone="a"
+          tone="good"
           :text="isShipped ? 'Shipped' : 'Ship album'"
           @press="isShipped = !isShipped"
         />

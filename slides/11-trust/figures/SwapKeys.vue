@@ -1,18 +1,14 @@
 <!-- The reader plays a router that can replace the public keys in a key exchange. -->
 <script setup lang="ts">
+import { FigureChoice, LiveFigure, PacketTrail, PictureButton, PictureIcon } from '@peerlab/ui/components'
 import { computed, reactive, ref } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PictureButton from '../../../ui/figures/live/PictureButton.vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
 import MarketScene from './MarketScene.vue'
 import { exchangeKeys, type Party } from './key-swap.ts'
 
 /** `side` is the direction from the router, and `y` is the lane that the party's key travels in. */
 const ends = [
-  { party: 'buyer', other: 'seller', tone: 'a', side: -1, y: 116 },
-  { party: 'seller', other: 'buyer', tone: 'c', side: 1, y: 180 },
+  { party: 'buyer', other: 'seller', tone: 'good', side: -1, y: 116 },
+  { party: 'seller', other: 'buyer', tone: 'second', side: 1, y: 180 },
 ] as const
 const checks = [
   [false, 'nothing'],
@@ -69,13 +65,13 @@ function startOver(): void {
     <template #default="{ width }">
       <MarketScene v-slot="{ edge }" :width :height="350" label="A key exchange through your router">
         <rect class="attack-area" x="-50" width="100" height="350" rx="14" />
-        <PictureIcon shape="server" tone="b" :y="30" :scale="1.4">your router</PictureIcon>
+        <PictureIcon shape="server" tone="bad" :y="30" :scale="1.4">your router</PictureIcon>
         <g v-for="{ party, other, tone, side, y } of ends" :key="party">
           <PacketTrail :from="{ x: 0.42 * side * width, y }" :to="{ x: 44 * side, y }" :tone />
           <PacketTrail
             :from="{ x: -44 * side, y }"
             :to="{ x: -0.42 * side * width, y }"
-            :tone="swapped.has(party) ? 'b' : tone"
+            :tone="swapped.has(party) ? 'bad' : tone"
             :is-dropped="checksPeerIds && swapped.has(party)"
           />
           <g
@@ -83,14 +79,19 @@ function startOver(): void {
             :key="half"
             :transform="`translate(${half * (0.21 * width + 26)} ${y - 16})`"
           >
-            <PictureIcon shape="key" :scale="1.3" :tone="half !== side && swapped.has(party) ? 'b' : tone" is-filled />
+            <PictureIcon
+              shape="key"
+              :scale="1.3"
+              :tone="half !== side && swapped.has(party) ? 'bad' : tone"
+              is-filled
+            />
             <text class="soft-text" y="36">{{ half !== side && swapped.has(party) ? 'yours' : `${party}’s` }}</text>
           </g>
           <PictureButton
             :x="0"
             :y
             :width="84"
-            tone="b"
+            tone="bad"
             :text="swapped.has(party) ? 'Undo' : 'Swap'"
             :label="`Swap the ${party}’s key`"
             :aria-pressed="swapped.has(party)"
@@ -99,14 +100,14 @@ function startOver(): void {
           <g v-if="exchange.outcome !== 'refused'">
             <path
               :d="`M${side * edge} 236H${swapped.has(other) ? 24 * side : 0}`"
-              :stroke="`var(--tone-${swapped.has(other) ? 'b' : 'd'})`"
+              :stroke="`var(--tone-${swapped.has(other) ? 'bad' : 'special'})`"
               stroke-width="14"
               opacity="0.35"
             />
             <PictureIcon shape="lock" :x="side * edge" :y="232" :tone />
-            <PictureIcon v-if="swapped.has(other)" shape="lock" :x="24 * side" :y="232" tone="b" />
+            <PictureIcon v-if="swapped.has(other)" shape="lock" :x="24 * side" :y="232" tone="bad" />
             <text class="bold-text" :x="side * edge" y="268">secret {{ exchange.secrets[party] }}</text>
-            <text class="bold-text fill-b" :x="24 * side" y="268">
+            <text class="bold-text fill-bad" :x="24 * side" y="268">
               {{ swapped.has(other) ? exchange.secrets[party] : '?' }}
             </text>
             <PacketTrail
@@ -120,7 +121,7 @@ function startOver(): void {
         <g v-for="(reading, i) of readings" v-else :key="i" :transform="`translate(${edge * (i - 1)} 322)`">
           <text class="soft-text" y="-25">{{ ['reads', 'you read', 'writes'][i] }}</text>
           <rect x="-43" y="-18" width="86" height="36" rx="18" fill="var(--panel)" stroke="var(--idle)" />
-          <text y="5" :class="{ 'bold-text fill-b': reading === outcomes.intercepted.received }">{{ reading }}</text>
+          <text y="5" :class="{ 'bold-text fill-bad': reading === outcomes.intercepted.received }">{{ reading }}</text>
         </g>
       </MarketScene>
     </template>

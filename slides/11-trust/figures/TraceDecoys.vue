@@ -1,12 +1,8 @@
 <!-- A family tree of downloads. The reader picks who listens before resharing, and sees which later copies change. -->
 <script setup lang="ts">
+import { LiveFigure, PacketTrail, PictureIcon, TapTarget } from '@peerlab/ui/components'
+import { shorten, type Point } from '@peerlab/ui/figures'
 import { computed, reactive } from 'vue'
-import { shorten } from '../../../ui/figures/figure-points.ts'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import type { Point } from '../../../ui/figures/network.ts'
 
 /** `x` is a share of the picture's width. A user without a `source` downloads from the attacker. */
 const users: readonly { x: number; row: number; source?: number }[] = [
@@ -65,17 +61,17 @@ const explanation = computed(() => {
         aria-label="Who downloaded from whom"
         text-anchor="middle"
       >
-        <PictureIcon shape="server" tone="b" v-bind="at(undefined, width)" :scale="1.3" />
-        <text class="bold-text fill-b" v-bind="at(undefined, width)" dy="-28">attacker: noise</text>
-        <PictureIcon shape="shop" tone="a" v-bind="sellerAt(width)" :scale="1.3" />
-        <text class="bold-text fill-a" v-bind="sellerAt(width)" dy="-28">seller: the song</text>
+        <PictureIcon shape="server" tone="bad" v-bind="at(undefined, width)" :scale="1.3" />
+        <text class="bold-text fill-bad" v-bind="at(undefined, width)" dy="-28">attacker: noise</text>
+        <PictureIcon shape="shop" tone="good" v-bind="sellerAt(width)" :scale="1.3" />
+        <text class="bold-text fill-good" v-bind="sellerAt(width)" dy="-28">seller: the song</text>
         <g v-for="({ source }, user) of users" :key="user">
           <PacketTrail
             v-bind="shorten(at(source, width), at(user, width), 26, 24)"
-            :tone="hasSong(source) ? 'a' : 'b'"
+            :tone="hasSong(source) ? 'good' : 'bad'"
             :is-dropped="retries(user)"
           />
-          <PacketTrail v-if="retries(user)" v-bind="shorten(sellerAt(width), at(user, width), 26, 24)" tone="a" />
+          <PacketTrail v-if="retries(user)" v-bind="shorten(sellerAt(width), at(user, width), 26, 24)" tone="good" />
         </g>
         <TapTarget
           v-for="({ source }, user) of users"
@@ -87,9 +83,9 @@ const explanation = computed(() => {
           @press="toggle(user)"
         >
           <circle r="26" fill="transparent" />
-          <PictureIcon shape="laptop" :tone="hasSong(user) ? 'a' : 'b'" :scale="1.3" is-filled />
+          <PictureIcon shape="laptop" :tone="hasSong(user) ? 'good' : 'bad'" :scale="1.3" is-filled />
           <path :d="hasSong(user) ? note : noise" fill="none" stroke="var(--panel)" stroke-width="2" />
-          <text v-if="listeners.has(user)" class="bold-text halo-text fill-d" y="34">listens</text>
+          <text v-if="listeners.has(user)" class="bold-text halo-text fill-special" y="34">listens</text>
         </TapTarget>
       </svg>
     </template>

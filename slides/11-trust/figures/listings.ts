@@ -5,11 +5,13 @@ import { signRecord, verifyRecord } from '@peerlab/engine/protocols'
 export type Splice = readonly number[]
 
 export const listings = [
-  { name: 'today', price: '€8', sequence: 2, tone: 'c', signer: 'seller' },
-  { name: 'forged', price: '€99', sequence: 3, tone: 'b', signer: 'you' },
-  { name: 'last week', price: '€5', sequence: 1, tone: 'd', signer: 'seller' },
+  { name: 'today', price: '€8', sequence: 2, tone: 'second', signer: 'seller' },
+  { name: 'forged', price: '€99', sequence: 3, tone: 'bad', signer: 'you' },
+  { name: 'last week', price: '€5', sequence: 1, tone: 'special', signer: 'seller' },
 ] as const
-export const [current, forged, stale] = [0, 1, 2]
+export const current = 0
+export const forged = 1
+export const stale = 2
 export const whole = (listing: number): Splice => [listing, listing, listing]
 
 const records = listings.map(({ price, sequence, signer }) =>

@@ -5,7 +5,12 @@ export type Rating = readonly [from: number, to: number, goodDeals: number]
 
 export const names = ['buyer', 'Ann', 'Ben', 'Cem', 'seller', 'Sybil 1', 'Sybil 2']
 export const seller = 4
-const [buyer, ann, ben, cem, sybil1, sybil2] = [0, 1, 2, 3, 5, 6]
+const buyer = 0
+const ann = 1
+const ben = 2
+const cem = 3
+const sybil1 = 5
+const sybil2 = 6
 
 export const fixedRatings: readonly Rating[] = [
   [buyer, ann, 4],

@@ -1,6 +1,21 @@
 import { act, inject, plural, show } from '@peerlab/engine/judging'
 import type { RecordsHistory } from '@peerlab/engine/scenarios'
 import {
+  atLeast,
+  crash,
+  exactly,
+  examplesScene,
+  outOf,
+  range,
+  restart,
+  type Actions,
+  type Example,
+  type LabPictures,
+  type PictureColumn,
+  type PictureRun,
+  type Scene,
+} from '@peerlab/ui/pictures'
+import {
   ExternalOwner,
   hour,
   messageFor,
@@ -8,11 +23,9 @@ import {
   storageNode,
   type InjectedRequest,
 } from '../../../labs/11-records/contract/runs.ts'
-import { atLeast, exactly } from '../../../ui/pictures/goals.ts'
-import type { LabPictures, PictureColumn, PictureRun, Scene } from '../../../ui/pictures/lab-picture.ts'
-import { crash, examplesScene, outOf, range, restart, type Actions, type Example } from '../../../ui/pictures/scenes.ts'
 
-const [owner, stores] = [0, 5]
+const owner = 0
+const stores = 5
 const reader = stores + 1
 
 const reads = (run: PictureRun): RecordsHistory['reads'] => (run.recording.data.history as RecordsHistory).reads
@@ -136,9 +149,10 @@ export const pictures: LabPictures = {
         ],
         caption(run) {
           const signed = run.reports('signed', owner).map(({ detail }) => detail)
-          if (signed.length < 2) return 'The owner restarts, and [doesn’t sign a second version](b).'
-          const [first, last] = [signed[0]!, signed.at(-1)!]
-          const key = show(first['publicKey']) === show(last['publicKey']) ? '[the same key](a)' : '[a new key](b)'
+          if (signed.length < 2) return 'The owner restarts, and [doesn’t sign a second version](bad).'
+          const first = signed[0]!
+          const last = signed.at(-1)!
+          const key = show(first['publicKey']) === show(last['publicKey']) ? '[the same key](good)' : '[a new key](bad)'
           return `After a restart, the owner signs version ${Number(last['sequence'])} with ${key}.`
         },
         columns: [],

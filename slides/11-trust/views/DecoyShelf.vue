@@ -1,10 +1,9 @@
 <!-- Shows every copy of a song, and reveals which are decoys. To users, they all look the same. -->
 <script setup lang="ts">
 import type { PollutionOverview } from '@peerlab/engine/scenarios'
+import { ViewFrame } from '@peerlab/ui/components'
+import { useOverview, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { useOverview } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
 import MarkGroups, { type MarkGroup } from './MarkGroups.vue'
 
 const { player } = defineProps<{ player: Player }>()
@@ -15,9 +14,9 @@ const countReal = (copies: string): number => copies.split('r').length - 1
 const groups = computed((): MarkGroup[] => {
   const { copies, first } = now.value
   return [
-    { text: 'decoys from the attacker', count: countDecoys(copies.slice(0, first)), tone: 'b' },
-    { text: 'decoys reshared by users', count: countDecoys(copies.slice(first)), tone: 'b' },
-    { text: 'real copies', count: countReal(copies), tone: 'a' },
+    { text: 'decoys from the attacker', count: countDecoys(copies.slice(0, first)), tone: 'bad' },
+    { text: 'decoys reshared by users', count: countDecoys(copies.slice(first)), tone: 'bad' },
+    { text: 'real copies', count: countReal(copies), tone: 'good' },
   ]
 })
 </script>

@@ -1,15 +1,10 @@
 <!-- Shows the honest social graph on the left, the Sybil identities on the right, and the attack edges between them. -->
 <script setup lang="ts">
 import type { SocialSybilsOverview } from '@peerlab/engine/scenarios'
+import { FigureCallout, FigureNode, ViewFrame } from '@peerlab/ui/components'
+import { formatCount, mark, type Point } from '@peerlab/ui/figures'
+import { parameterOf, useOverview, useStates, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { formatCount } from '../../../ui/figures/format-count.ts'
-import type { Point } from '../../../ui/figures/figure-points.ts'
-import FigureCallout from '../../../ui/figures/FigureCallout.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { parameterOf, useOverview, useStates } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import { mark } from '../../../ui/views/marks.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
 
 const { player } = defineProps<{ player: Player }>()
 
@@ -38,7 +33,8 @@ function sunflower(count: number, x: number, y: number, radius: number): Point[]
 function layout(width: number, height: number) {
   const y = height / 2 - 15
   const radius = Math.max(1, Math.min(height / 2 - 55, 0.21 * width))
-  const [left, right] = [0.23 * width, 0.77 * width]
+  const left = 0.23 * width
+  const right = 0.77 * width
   const people = moveFriendsRight(sunflower(Math.max(states.value.length - 1, 0), left, y, radius))
   const gate = { x: right - radius, y }
   // The accepted Sybils come first, so they gather where the attack edges end.
@@ -47,7 +43,7 @@ function layout(width: number, height: number) {
     (a, b) => distance(a) - distance(b),
   )
   const size = Math.min(radius / Math.sqrt(identities.length), 12)
-  const marks = identities.map((at) => mark('b', at.x, at.y, size))
+  const marks = identities.map((at) => mark('bad', at.x, at.y, size))
   return {
     left,
     right,
@@ -56,7 +52,7 @@ function layout(width: number, height: number) {
     captions: y + radius + 38,
     people,
     r: (0.55 * radius) / Math.sqrt(people.length),
-    verifier: people[states.value.findIndex(({ tone }) => tone === 'c')],
+    verifier: people[states.value.findIndex(({ tone }) => tone === 'second')],
     attackEdges: now.value.friends
       .map((friend) => `M${people[friend]!.x} ${people[friend]!.y}L${gate.x} ${gate.y}`)
       .join(''),
@@ -72,7 +68,8 @@ function layout(width: number, height: number) {
 function moveFriendsRight(places: Point[]): readonly Point[] {
   const fromRight = places.toSorted((a, b) => b.x - a.x)
   now.value.friends.forEach((friend, i) => {
-    const [own, wanted] = [places[friend]!, fromRight[i]!]
+    const own = places[friend]!
+    const wanted = fromRight[i]!
     places[places.indexOf(wanted)] = own
     places[friend] = wanted
   })
@@ -93,29 +90,29 @@ function moveFriendsRight(places: Point[]): readonly Point[] {
     />
     <path class="identities" :d="plan.others" />
     <path class="identities accepted" :d="plan.accepted" />
-    <FigureCallout v-if="plan.verifier" tone="c" :x="0" :y="plan.top" :to="plan.verifier">verifier</FigureCallout>
-    <FigureCallout tone="b" :x="plan.gate.x - 70" :y="plan.top" :to="{ x: plan.gate.x - 30, y: plan.gate.y }"
+    <FigureCallout v-if="plan.verifier" tone="second" :x="0" :y="plan.top" :to="plan.verifier">verifier</FigureCallout>
+    <FigureCallout tone="bad" :x="plan.gate.x - 70" :y="plan.top" :to="{ x: plan.gate.x - 30, y: plan.gate.y }"
       ><tspan>{{ now.friends.length }} attack {{ now.friends.length === 1 ? 'edge' : 'edges' }}</tspan></FigureCallout
     >
     <g text-anchor="middle" :transform="`translate(0 ${plan.captions})`">
       <text :x="plan.left">honest nodes</text>
-      <text class="of-a bold-text" :x="plan.left" dy="1.2em">{{ honest }} accepted</text>
+      <text class="of-good bold-text" :x="plan.left" dy="1.2em">{{ honest }} accepted</text>
       <text :x="plan.right">{{ formatCount(sybils, 'Sybil') }}</text>
-      <text class="of-b bold-text" :x="plan.right" dy="1.2em">{{ accepted }} accepted</text>
+      <text class="of-bad bold-text" :x="plan.right" dy="1.2em">{{ accepted }} accepted</text>
     </g>
   </ViewFrame>
 </template>
 
 <style scoped>
 .attack-edges {
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-width: 5;
 }
 .identities {
   fill: var(--hairline);
 }
 .identities.accepted {
-  fill: var(--tone-b);
-  stroke: var(--tone-b);
+  fill: var(--tone-bad);
+  stroke: var(--tone-bad);
 }
 </style>

@@ -1,11 +1,9 @@
 <!-- One conversation as an encrypted tunnel, which either passes through the router or ends there, and what it sees. -->
 <script setup lang="ts">
 import type { ImpostorHistory } from '@peerlab/engine/scenarios'
+import { FigureNode, ViewFrame } from '@peerlab/ui/components'
+import { useHistory, valueOf, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { useHistory, valueOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
 
 const { player } = defineProps<{ player: Player; /** Hides the buttons. */ isPlain?: boolean }>()
 
@@ -13,9 +11,12 @@ const keyLabels = ['key 1', 'key 2']
 const names = ['Ann', 'Ben']
 const stateLabels = { encrypted: 'encrypted', refused: 'aborted', closed: 'closed', none: 'connecting' }
 
-/** We only show the first pair, since all pairs behave alike. */
-const [dialer, listener] = [1, 2]
-const [tunnelY, logTop, lineHeight] = [66, 136, 30]
+// We only show the first pair, since all pairs behave alike.
+const dialer = 1
+const listener = 2
+const tunnelY = 66
+const logTop = 136
+const lineHeight = 30
 
 const history = useHistory<ImpostorHistory>(player)
 const isImpostor = computed(() => valueOf(player, 'router') !== 'listens')
@@ -57,9 +58,9 @@ function layout(width: number, height: number) {
       :layout="layout"
     >
       <g :transform="`translate(${width / 2} 0)`" text-anchor="middle">
-        <text class="of-b bold-text" y="28">router</text>
+        <text class="of-bad bold-text" y="28">router</text>
         <path class="attack" :d="`M0 ${tunnelY}V${logTop}`" />
-        <FigureNode tone="b" :x="0" :y="tunnelY" :r="26" />
+        <FigureNode tone="bad" :x="0" :y="tunnelY" :r="26" />
         <rect
           :class="readCount > 0 ? 'attack-area' : 'area'"
           x="-150"
@@ -72,7 +73,7 @@ function layout(width: number, height: number) {
         <text
           v-for="({ text, isRead }, i) of plan.lines"
           :key="i"
-          :class="isRead ? 'of-b bold-text' : 'soft-text'"
+          :class="isRead ? 'of-bad bold-text' : 'soft-text'"
           :y="logTop + (i + 2) * lineHeight"
           >{{ text }}</text
         >
@@ -87,8 +88,8 @@ function layout(width: number, height: number) {
           text-anchor="middle"
           >{{ tunnelLabel }}</text
         >
-        <FigureNode tone="a" :x="x" :y="tunnelY" :r="22" />
-        <text class="of-a bold-text" v-bind="edge" y="28">{{ names[side] }}</text>
+        <FigureNode tone="good" :x="x" :y="tunnelY" :r="22" />
+        <text class="of-good bold-text" v-bind="edge" y="28">{{ names[side] }}</text>
         <text v-bind="edge" :y="tunnelY + 50">{{ stateLabels[state] }}</text>
       </g>
     </ViewFrame>
@@ -114,7 +115,7 @@ function layout(width: number, height: number) {
   position: static;
 }
 .tunnel {
-  stroke: color-mix(in srgb, var(--tone-a) 25%, var(--panel));
+  stroke: color-mix(in srgb, var(--tone-good) 25%, var(--panel));
   stroke-width: 32;
 }
 </style>

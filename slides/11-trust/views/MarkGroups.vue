@@ -1,13 +1,12 @@
 <!-- A unit chart: labeled groups from top to bottom, with one mark per item. -->
 <script setup lang="ts">
+import { mark, shelfOf, toneName } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import { mark } from '../../../ui/views/marks.ts'
-import { shelfOf } from '../../../ui/views/shelf.ts'
 
 export interface MarkGroup {
   readonly text: string
   readonly count: number
-  readonly tone: 'a' | 'b'
+  readonly tone: 'good' | 'bad'
   /** Draws crosses, because a diamond stands for the attacker and its data. */
   readonly isLost?: boolean
 }
@@ -37,7 +36,7 @@ const placed = computed(() => {
     const length = Math.ceil(group.count / itemsPerMark)
     const top = bottom + labelHeight
     bottom = top + Math.ceil(length / columns) * cell
-    const radius = (group.tone === 'b' ? 0.5 : 0.4) * cell
+    const radius = (toneName(group.tone) === 'bad' ? 0.5 : 0.4) * cell
     const marks = Array.from({ length }, (_, i) =>
       mark(
         group.isLost ? 'dead' : group.tone,

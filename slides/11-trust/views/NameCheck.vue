@@ -1,11 +1,9 @@
 <!-- The peer ID that Ann wants, next to the one that the key in the handshake gives, and what she does about it. -->
 <script setup lang="ts">
 import type { ImpostorHistory } from '@peerlab/engine/scenarios'
+import { PictureIcon, ViewFrame } from '@peerlab/ui/components'
+import { useHistory, valueOf, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
-import { useHistory, valueOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
 
 const { player } = defineProps<{ player: Player }>()
 
@@ -39,7 +37,7 @@ const abbreviate = (peerId: string | undefined): string =>
       <g :transform="`translate(0 ${rows.wanted * height})`">
         <text>Ben’s name</text>
         <rect class="area" x="-150" y="10" width="300" height="44" rx="8" />
-        <text class="mono-text bold-text of-a" y="40">{{ abbreviate(wantedId) }}</text>
+        <text class="mono-text bold-text of-good" y="40">{{ abbreviate(wantedId) }}</text>
       </g>
       <template v-if="state">
         <text v-if="isCompared" class="huge-text" :y="rows.comparison * height" dy="0.25em">{{
@@ -49,10 +47,12 @@ const abbreviate = (peerId: string | undefined): string =>
           state === 'refused' ? 'safety numbers differ' : 'never compared'
         }}</text>
         <g :transform="`translate(0 ${rows.offered * height})`">
-          <PictureIcon shape="key" :x="-130" :y="-8" :tone="isBen ? 'a' : 'b'" />
+          <PictureIcon shape="key" :x="-130" :y="-8" :tone="isBen ? 'good' : 'bad'" />
           <text x="20">{{ isBen ? 'Ben’s' : 'the router’s' }} key gives</text>
           <rect :class="isBen ? 'area' : 'attack-area'" x="-150" y="10" width="300" height="44" rx="8" />
-          <text class="mono-text bold-text" :class="isBen ? 'of-a' : 'of-b'" y="40">{{ abbreviate(offeredId) }}</text>
+          <text class="mono-text bold-text" :class="isBen ? 'of-good' : 'of-bad'" y="40">{{
+            abbreviate(offeredId)
+          }}</text>
         </g>
       </template>
       <text class="big-text" :y="rows.verdict * height">{{ verdict }}</text>

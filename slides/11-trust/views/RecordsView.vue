@@ -1,12 +1,10 @@
 <!-- One row per recent read: the version in each response, in order of arrival, and what the reader ended up with. -->
 <script setup lang="ts">
 import type { RecordsHistory } from '@peerlab/engine/scenarios'
+import { FigureNode, ViewFrame } from '@peerlab/ui/components'
+import { formatCount } from '@peerlab/ui/figures'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { formatCount } from '../../../ui/figures/format-count.ts'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
 
 const { player } = defineProps<{ player: Player; /** Hides the attack buttons. */ isPlain?: boolean }>()
 
@@ -52,12 +50,12 @@ function layout(width: number, height: number) {
       <g v-for="{ answers, newest, outcome, y } of rows" :key="y" :transform="`translate(0 ${y})`">
         <path class="link" :d="`M${step / 2} 0H${width - 76}`" />
         <g v-for="({ says }, i) of answers" :key="i" :transform="`translate(${(i + 0.5) * step} 0)`">
-          <FigureNode :x="0" :y="0" :r="r" :tone="Number(says) >= newest ? 'a' : 'b'" />
+          <FigureNode :x="0" :y="0" :r="r" :tone="Number(says) >= newest ? 'good' : 'bad'" />
           <text v-if="r > 10" class="inverse-text" dy="0.35em" text-anchor="middle">{{
             typeof says === 'number' ? says : invalidLabels[says]
           }}</text>
         </g>
-        <text :class="outcome === 'latest' ? 'of-a' : 'of-b bold-text'" :x="width" dy="0.35em" text-anchor="end">{{
+        <text :class="outcome === 'latest' ? 'of-good' : 'of-bad bold-text'" :x="width" dy="0.35em" text-anchor="end">{{
           outcome
         }}</text>
       </g>

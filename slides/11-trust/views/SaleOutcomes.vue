@@ -1,10 +1,9 @@
 <!-- Groups the settled sales by who released the money, and by whether that was a theft. -->
 <script setup lang="ts">
 import type { EscrowOverview } from '@peerlab/engine/scenarios'
+import { ViewFrame } from '@peerlab/ui/components'
+import { useOverview, valueOf, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { useOverview, valueOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
 import MarkGroups, { type MarkGroup } from './MarkGroups.vue'
 
 const { player } = defineProps<{ player: Player }>()
@@ -21,9 +20,9 @@ const groups = computed((): MarkGroup[] => {
   const judged = fair.filter(({ signed }) => signed.includes(thirdParty))
   const texts = valueOf(player, 'way') === 'custodian' ? custodianLabels : escrowLabels
   return [
-    { text: texts.stolen, count: settled.length - fair.length, tone: 'b', isLost: true },
-    { text: texts.judged, count: judged.length, tone: 'a' },
-    { text: 'settled by buyer and seller', count: fair.length - judged.length, tone: 'a' },
+    { text: texts.stolen, count: settled.length - fair.length, tone: 'bad', isLost: true },
+    { text: texts.judged, count: judged.length, tone: 'good' },
+    { text: 'settled by buyer and seller', count: fair.length - judged.length, tone: 'good' },
   ]
 })
 </script>

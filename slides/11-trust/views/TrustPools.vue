@@ -1,13 +1,10 @@
 <!-- Draws trust as a liquid in two tanks, one for the honest peers and one for the clique, with the flows between them. -->
 <script setup lang="ts">
 import type { ReputationOverview } from '@peerlab/engine/scenarios'
+import { FigureNode, ViewFrame } from '@peerlab/ui/components'
+import { inUnit, shelfOf } from '@peerlab/ui/figures'
+import { parameterOf, useOverview, useStates, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { inUnit } from '../../../ui/player/strings.ts'
-import { parameterOf, useOverview, useStates } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import { shelfOf } from '../../../ui/views/shelf.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
 
 const { player } = defineProps<{ player: Player }>()
 
@@ -21,11 +18,12 @@ const cliqueShare = computed(() => sum(now.value.trust.slice(honest.value)) / (s
 const percent = (share: number): string => inUnit(share, 'share')
 
 function layout(width: number, height: number) {
-  const [tankWidth, floor] = [0.32 * width, 0.84 * height - 36]
+  const tankWidth = 0.32 * width
+  const floor = 0.84 * height - 36
   // Without restarts, the pre-trusted peers are like any other.
   const peers = states.value.map(({ tone }, node) => ({
     node,
-    tone: tone === 'c' && parameterOf(player, 'restart') === 0 ? 'a' : tone,
+    tone: tone === 'second' && parameterOf(player, 'restart') === 0 ? 'good' : tone,
   }))
   const { columns, cell } = shelfOf(
     Math.min(Math.max(honest.value, peers.length - honest.value), maxPeersShown),
@@ -41,21 +39,22 @@ function layout(width: number, height: number) {
     }))
   const tanks = [
     {
-      tone: 'a',
+      tone: 'good',
       x: 0,
       share: 1 - cliqueShare.value,
       name: `${honest.value} honest peers`,
       peers: place(peers.slice(0, honest.value)),
     },
     {
-      tone: 'b',
+      tone: 'bad',
       x: width - tankWidth,
       share: cliqueShare.value,
       name: `clique of ${peers.length - honest.value}`,
       peers: place(peers.slice(honest.value)),
     },
   ]
-  const [left, right] = [tankWidth + 10, width - tankWidth - 10]
+  const left = tankWidth + 10
+  const right = width - tankWidth - 10
   const leak = now.value.deceived.length > 0 ? parameterOf(player, 'misplaced') : 0
   const flows = [
     { kind: 'attack', rate: leak, y: 0.35 * floor, arrow: `M${left} 0H${right}m-14 -9l14 9l-14 9` },

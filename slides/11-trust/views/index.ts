@@ -1,4 +1,4 @@
-import { network, type Views } from '../../../ui/views/view.ts'
+import { network, type Views } from '@peerlab/ui/components'
 import DecoyShelf from './DecoyShelf.vue'
 import FriendsAndSybils from './FriendsAndSybils.vue'
 import ImpostorView from './ImpostorView.vue'

@@ -1,11 +1,7 @@
 <!-- The first hops of a new transaction in Bitcoin and Monero. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import FigureNodes from '../../../ui/figures/FigureNodes.vue'
-import FigurePanel from '../../../ui/figures/FigurePanel.vue'
-import FigurePanels from '../../../ui/figures/FigurePanels.vue'
-import { grid, polyline } from '../../../ui/figures/figure-points.ts'
+import { FigureArrow, FigureNode, FigureNodes, FigurePanel, FigurePanels } from '@peerlab/ui/components'
+import { grid, polyline } from '@peerlab/ui/figures'
 
 const sender = { x: 44, y: 170 }
 const delayed = [
@@ -27,8 +23,8 @@ const fluff = grid(4, 1, { x: 334, y: 56 }, 70)
       label="The sender announces a transaction directly to all of its peers, each after a different delay."
     >
       <FigureArrow v-for="{ x, y } of delayed" :key="y" :x1="sender.x" :y1="sender.y" :x2="x" :y2="y" />
-      <FigureNodes :points="delayed" tone="a" :r="14" />
-      <FigureNode v-bind="sender" tone="d">you</FigureNode>
+      <FigureNodes :points="delayed" tone="good" :r="14" />
+      <FigureNode v-bind="sender" tone="special">you</FigureNode>
       <template #caption><b>To all peers</b> after random delays</template>
     </FigurePanel>
     <FigurePanel
@@ -44,10 +40,10 @@ const fluff = grid(4, 1, { x: 334, y: 56 }, 70)
         :x2="x"
         :y2="y"
       />
-      <rect class="fill-c" x="116" y="70" width="140" height="200" rx="14" />
+      <rect class="fill-second" x="116" y="70" width="140" height="200" rx="14" />
       <text class="inverse-text" x="186" y="177">Tor or I2P</text>
-      <FigureNodes :points="recipients" tone="a" :r="14" />
-      <FigureNode v-bind="sender" tone="d">you</FigureNode>
+      <FigureNodes :points="recipients" tone="good" :r="14" />
+      <FigureNode v-bind="sender" tone="special">you</FigureNode>
       <template #caption><b>Through Tor or I2P</b> over short-lived connections</template>
     </FigurePanel>
     <FigurePanel
@@ -56,8 +52,8 @@ const fluff = grid(4, 1, { x: 334, y: 56 }, 70)
     >
       <path class="question" :d="polyline(stem)" />
       <FigureArrow v-for="{ x, y } of fluff" :key="y" :x1="240" :y1="160" :x2="x" :y2="y" :gap="20" />
-      <FigureNodes :points="[...stem.slice(1), ...fluff]" tone="a" :r="14" />
-      <FigureNode v-bind="sender" tone="d">you</FigureNode>
+      <FigureNodes :points="[...stem.slice(1), ...fluff]" tone="good" :r="14" />
+      <FigureNode v-bind="sender" tone="special">you</FigureNode>
       <text x="150" y="312">stem</text>
       <text x="316" y="312">fluff</text>
       <template #caption><b>Along a Dandelion++ stem</b> and then to everyone</template>

@@ -1,6 +1,6 @@
 <!-- Four eavesdroppers, each connected to many nodes. -->
 <script setup lang="ts">
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureNode } from '@peerlab/ui/components'
 
 const place = (column: number, row: number) => ({ x: 60 + 100 * column, y: 70 + 120 * row })
 const nodes = Array.from({ length: 16 }, (_, i) => ({ column: i % 4, row: Math.floor(i / 4) }))
@@ -22,8 +22,8 @@ const links = nodes
     aria-label="Sixteen nodes, each connected to one of four eavesdroppers."
   >
     <path class="heard" :d="links" />
-    <FigureNode v-for="({ column, row }, i) of nodes" :key="i" tone="a" v-bind="place(column, row)" />
-    <FigureNode v-for="(listener, i) of listeners" :key="i" tone="b" :r="20" v-bind="listener" />
+    <FigureNode v-for="({ column, row }, i) of nodes" :key="i" tone="good" v-bind="place(column, row)" />
+    <FigureNode v-for="(listener, i) of listeners" :key="i" tone="bad" :r="20" v-bind="listener" />
     <text class="soft-text" x="210" y="490" text-anchor="middle">Bitcoin nodes</text>
     <text class="soft-text" x="616" y="490" text-anchor="end">eavesdroppers</text>
   </svg>
@@ -32,7 +32,7 @@ const links = nodes
 <style scoped>
 .heard {
   fill: none;
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-width: 2;
   stroke-dasharray: 5 8;
 }

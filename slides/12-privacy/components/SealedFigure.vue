@@ -23,7 +23,7 @@ const metadata = [
   >
     <rect class="envelope" x="3" y="60" width="574" height="340" rx="10" />
     <path class="flap" d="M6 68 290 222 574 68" />
-    <circle class="fill-b" cx="290" cy="222" r="34" />
+    <circle class="fill-bad" cx="290" cy="222" r="34" />
     <path class="lock" d="M278 220v-10a12 12 0 0 1 24 0v10M274 220h32v20h-32z" />
     <g
       v-for="({ name, value }, i) of metadata"

@@ -1,7 +1,6 @@
 <!-- The figure for the closing exercise: a tip reaches a newspaper through two volunteer relays. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureArrow, FigureNode } from '@peerlab/ui/components'
 
 const volunteers = Array.from({ length: 20 }, (_, i) => ({ x: 140 + (i % 5) * 85, y: 150 + Math.floor(i / 5) * 85 }))
 const malicious = [7, 15]
@@ -22,7 +21,7 @@ const path = [{ x: 310, y: 40 }, volunteers[6]!, volunteers[13]!, { x: 310, y: 5
       :key="i"
       :x="x"
       :y="y"
-      :tone="malicious.includes(i) ? 'b' : 'idle'"
+      :tone="malicious.includes(i) ? 'bad' : 'idle'"
     />
     <FigureArrow
       v-for="({ x, y }, i) of path.slice(1)"
@@ -32,7 +31,7 @@ const path = [{ x: 310, y: 40 }, volunteers[6]!, volunteers[13]!, { x: 310, y: 5
       :x2="x"
       :y2="y"
     />
-    <FigureNode v-for="i of [0, 3]" :key="`e${i}`" :x="path[i]!.x" :y="path[i]!.y" tone="a" />
+    <FigureNode v-for="i of [0, 3]" :key="`e${i}`" :x="path[i]!.x" :y="path[i]!.y" tone="good" />
     <text class="label" x="340" y="48">source</text>
     <text class="label" x="340" y="518">newspaper</text>
   </svg>

@@ -1,10 +1,8 @@
 <!-- The reader builds a circuit, and sees what the attacker's relays learn from it. -->
 <script setup lang="ts">
+import { LiveFigure, SceneWithPanel } from '@peerlab/ui/components'
+import { Tween, useLive } from '@peerlab/ui/figures'
 import { computed, shallowRef } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import SceneWithPanel from '../../../ui/figures/live/SceneWithPanel.vue'
-import { Tween } from '../../../ui/figures/live/tween.ts'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import RelayMap from './RelayMap.vue'
 import { ownsBothEnds } from './relays.ts'
 import SpyLog from './SpyLog.vue'
@@ -37,7 +35,8 @@ const lines = computed(() => {
   )
 })
 const finding = computed(() => {
-  const [entry, exit] = [circuit.value[0], circuit.value.at(-1)]
+  const entry = circuit.value[0]
+  const exit = circuit.value.at(-1)
   if (entry === undefined || exit === undefined)
     return { verdict: 'the site sees you', why: 'With no relay, the site sees your address.' }
   if (isLinked(circuit.value))

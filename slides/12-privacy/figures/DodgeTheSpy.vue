@@ -1,17 +1,9 @@
 <!-- The reader publishes from any node, and an eavesdropper accuses the first node that it hears from. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { FigureChoice, LiveFigure, PacketTrail, PictureIcon, SceneWithPanel, TapTarget } from '@peerlab/ui/components'
+import { facts, polyline, useLive, type Point } from '@peerlab/ui/figures'
 import { computed, ref } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
-import SceneWithPanel from '../../../ui/figures/live/SceneWithPanel.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import { polyline } from '../../../ui/figures/figure-points.ts'
-import type { Point } from '../../../ui/figures/network.ts'
-import { facts } from '../../../ui/figures/describe.ts'
 import { columns, links, nodes, SpiedBroadcast, spy, type Link, type Spreading } from './spied-broadcast.ts'
 import SpyLog from './SpyLog.vue'
 
@@ -54,9 +46,9 @@ function at(node: number, width: number): Point {
 const line = (link: Link, width: number): string => polyline(link.map((node) => at(node, width)))
 
 function toneOf(node: number): Tone {
-  if (node === model.value.source) return 'd'
+  if (node === model.value.source) return 'special'
   const hop = model.value.hops.find(({ link }) => link[1] === node)
-  return hop === undefined ? 'idle' : hop.isStem ? 'c' : 'a'
+  return hop === undefined ? 'idle' : hop.isStem ? 'second' : 'good'
 }
 
 const status = computed(() => {
@@ -71,7 +63,7 @@ const status = computed(() => {
   return 'You got away, because a relayed copy overtook your own. That was luck.'
 })
 
-const roles: Partial<Record<Tone, string>> = { d: 'you', c: 'on the stem', a: 'reached by the flood' }
+const roles: Partial<Record<Tone, string>> = { special: 'you', second: 'on the stem', good: 'reached by the flood' }
 const stateOf = (node: number): string => facts(roles[toneOf(node)], node === model.value.accused && 'accused')
 </script>
 
@@ -90,7 +82,7 @@ const stateOf = (node: number): string => facts(roles[toneOf(node)], node === mo
         :panel-height="196"
       >
         <template #default="{ width }">
-          <path :d="nodes.map((node) => line([node, spy], width)).join('')" stroke="var(--tone-b)" opacity="0.2" />
+          <path :d="nodes.map((node) => line([node, spy], width)).join('')" stroke="var(--tone-bad)" opacity="0.2" />
           <path class="link" :d="links.map((link) => line(link, width)).join('')" />
           <path
             v-for="({ link, isStem }, i) of model.hops.toReversed()"
@@ -104,11 +96,11 @@ const stateOf = (node: number): string => facts(roles[toneOf(node)], node === mo
             :from="at(from, width)"
             :to="at(to, width)"
             :progress
-            :tone="to === spy ? 'b' : message.type === 'stem' ? 'c' : 'a'"
+            :tone="to === spy ? 'bad' : message.type === 'stem' ? 'second' : 'good'"
             :opacity="model.isIdle ? 0.5 : 1"
           />
-          <PictureIcon shape="eye" v-bind="at(spy, width)" tone="b" :scale="1.7" />
-          <text class="bold-text fill-b" :x="width / 2 + 38" y="32">eavesdropper</text>
+          <PictureIcon shape="eye" v-bind="at(spy, width)" tone="bad" :scale="1.7" />
+          <text class="bold-text fill-bad" :x="width / 2 + 38" y="32">eavesdropper</text>
           <TapTarget
             v-for="node of nodes"
             :key="node"
@@ -132,10 +124,10 @@ const stateOf = (node: number): string => facts(roles[toneOf(node)], node === mo
             />
           </TapTarget>
           <g text-anchor="middle" pointer-events="none">
-            <text class="bold-text halo-text fill-d" v-bind="at(model.source, width)" dy="-17">you</text>
+            <text class="bold-text halo-text fill-special" v-bind="at(model.source, width)" dy="-17">you</text>
             <text
               v-if="model.accused !== undefined"
-              class="bold-text halo-text fill-b"
+              class="bold-text halo-text fill-bad"
               v-bind="at(model.accused, width)"
               dy="29"
               >accused</text

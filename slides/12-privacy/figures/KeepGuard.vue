@@ -1,12 +1,9 @@
 <!-- The reader picks an entry relay without knowing which are malicious, or rotates, and builds many circuits. -->
 <script setup lang="ts">
 import { deriveStream } from '@peerlab/engine'
+import { LiveFigure, SceneWithPanel } from '@peerlab/ui/components'
+import { polyline, Tween, useLive } from '@peerlab/ui/figures'
 import { computed, shallowRef } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import SceneWithPanel from '../../../ui/figures/live/SceneWithPanel.vue'
-import { Tween } from '../../../ui/figures/live/tween.ts'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import { polyline } from '../../../ui/figures/figure-points.ts'
 import RelayMap from './RelayMap.vue'
 import { drawCircuits, linkPoints, ownsBothEnds } from './relays.ts'
 import SpyLog from './SpyLog.vue'
@@ -96,7 +93,7 @@ const status = computed(() => {
             <rect
               v-for="(circuit, i) of built"
               :key="i"
-              :class="isLinked(circuit) ? 'fill-b' : 'fill-a'"
+              :class="isLinked(circuit) ? 'fill-bad' : 'fill-good'"
               :x="(width * i) / count"
               :y="52 * row + (isLinked(circuit) ? 54 : 61)"
               :width="width / count - 2"

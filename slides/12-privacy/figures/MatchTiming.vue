@@ -1,11 +1,7 @@
 <!-- The reader plays an observer at both ends, and shifts a site's traffic in time until it matches one client's. -->
 <script setup lang="ts">
+import { FigureChoice, LiveFigure, PictureIcon, SceneWithPanel, SliderHandle } from '@peerlab/ui/components'
 import { computed, ref } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
-import SliderHandle from '../../../ui/figures/live/SliderHandle.vue'
-import SceneWithPanel from '../../../ui/figures/live/SceneWithPanel.vue'
 import { arrivals, clients, duration, maxDelay, packetCount, step } from './packet-times.ts'
 import SpyLog from './SpyLog.vue'
 
@@ -51,7 +47,7 @@ const status = computed(() => {
             v-for="time of shifted"
             :key="time"
             :d="`M${x(time, width)} 4V290`"
-            stroke="var(--tone-c)"
+            stroke="var(--tone-second)"
             stroke-dasharray="3 3"
             opacity="0.6"
           />
@@ -66,7 +62,7 @@ const status = computed(() => {
               rx="10"
             />
             <path class="link" :d="`M52 0H${width - 10}`" />
-            <PictureIcon shape="laptop" :x="30" :scale="0.85" :tone="matches === packetCount ? 'b' : 'a'">{{
+            <PictureIcon shape="laptop" :x="30" :scale="0.85" :tone="matches === packetCount ? 'bad' : 'good'">{{
               name
             }}</PictureIcon>
             <path
@@ -80,7 +76,7 @@ const status = computed(() => {
           <PictureIcon v-for="i of 3" :key="i" shape="server" :x="60 + 32 * i" :y="239" :scale="0.8" />
           <text class="soft-text" x="180" y="245">{{ isMixed ? 'relays hold a batch' : 'three honest relays' }}</text>
           <path class="link" :d="`M52 290H${width - 10}`" />
-          <PictureIcon shape="shop" :x="30" :y="290" tone="c">site</PictureIcon>
+          <PictureIcon shape="shop" :x="30" :y="290" tone="second">site</PictureIcon>
           <path v-for="time of shifted" :key="time" class="names" :d="`M${x(time, width)} 274v32`" />
           <path class="axis" :d="`M${x(handleTime - maxDelay, width) - 50} 334H${x(handleTime, width) + 50}`" />
           <text class="soft-text" :x="width - 10" y="340" text-anchor="end">time</text>
@@ -92,7 +88,7 @@ const status = computed(() => {
             :text="`${delay} ms`"
             aria-label="Shift the site’s packets"
             :aria-valuetext="`${delay} ms earlier`"
-            tone="c"
+            tone="second"
             :max="maxDelay"
             :step
             :value-at="(point) => (point.x - x(handleTime - maxDelay, width)) / unit(width)"

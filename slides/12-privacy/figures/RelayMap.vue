@@ -1,13 +1,9 @@
 <!-- A circuit from you to a site. The request loses one ring of encryption at each relay. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { PacketTrail, PictureIcon, TapTarget } from '@peerlab/ui/components'
+import { colorOf, polyline, type Point } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { polyline } from '../../../ui/figures/figure-points.ts'
-import type { Point } from '../../../ui/figures/network.ts'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
 import { linkPoints, middleY, positionOf, relays } from './relays.ts'
 
 const {
@@ -45,8 +41,8 @@ const hops = computed(() =>
 )
 
 function relayTone(relay: string): Tone {
-  if (exposed.includes(relay)) return 'b'
-  return circuit.includes(relay) ? 'a' : 'idle'
+  if (exposed.includes(relay)) return 'bad'
+  return circuit.includes(relay) ? 'good' : 'idle'
 }
 </script>
 
@@ -60,11 +56,11 @@ function relayTone(relay: string): Tone {
     :ry="middleY - at('E').y"
   />
   <g v-for="({ shaft, tip }, i) of hops" :key="i">
-    <path :d="polyline(shaft)" fill="none" stroke="var(--tone-a)" stroke-width="2.5" />
-    <PacketTrail v-bind="tip" tone="a" />
+    <path :d="polyline(shaft)" fill="none" stroke="var(--tone-good)" stroke-width="2.5" />
+    <PacketTrail v-bind="tip" tone="good" />
   </g>
-  <PictureIcon shape="laptop" tone="d" v-bind="at('you')" :scale="1.2" is-filled>you</PictureIcon>
-  <PictureIcon shape="shop" tone="c" v-bind="at('site')" :scale="1.2">site</PictureIcon>
+  <PictureIcon shape="laptop" tone="special" v-bind="at('you')" :scale="1.2" is-filled>you</PictureIcon>
+  <PictureIcon shape="shop" tone="second" v-bind="at('site')" :scale="1.2">site</PictureIcon>
   <TapTarget
     v-for="relay of relays"
     :key="relay"
@@ -100,9 +96,9 @@ function relayTone(relay: string): Tone {
       :key="layer"
       :r="10 + 4 * (layers - layer)"
       fill="var(--panel)"
-      stroke="var(--tone-a)"
+      stroke="var(--tone-good)"
       stroke-width="2"
     />
-    <PictureIcon shape="envelope" tone="d" :scale="layers > 0 ? 0.45 : 0.7" />
+    <PictureIcon shape="envelope" tone="special" :scale="layers > 0 ? 0.45 : 0.7" />
   </g>
 </template>

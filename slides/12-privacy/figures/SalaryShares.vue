@@ -1,16 +1,8 @@
 <!-- Three people add up their salaries with secret shares. The reader opens their envelopes to learn Ann's. -->
 <script setup lang="ts">
+import { LiveFigure, PacketTrail, PictureIcon, SceneWithPanel, SliderHandle, TapTarget } from '@peerlab/ui/components'
+import { between, shorten, Tween, useLive, type Point } from '@peerlab/ui/figures'
 import { computed, reactive, ref } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
-import SceneWithPanel from '../../../ui/figures/live/SceneWithPanel.vue'
-import SliderHandle from '../../../ui/figures/live/SliderHandle.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { Tween } from '../../../ui/figures/live/tween.ts'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import { between, shorten } from '../../../ui/figures/figure-points.ts'
-import type { Point } from '../../../ui/figures/network.ts'
 import { fitShares, sumOf } from './salary-shares.ts'
 import SpyLog from './SpyLog.vue'
 
@@ -72,7 +64,8 @@ const at = (person: number, width: number): Point => ({
 
 /** The two directions of a link run side by side. */
 function lane(from: number, to: number, width: number): { from: Point; to: Point } {
-  const [start, end] = [at(from, width), at(to, width)]
+  const start = at(from, width)
+  const end = at(to, width)
   const offset = 15 / Math.hypot(end.x - start.x, end.y - start.y)
   const shift = ({ x, y }: Point): Point => ({ x: x + offset * (end.y - start.y), y: y - offset * (end.x - start.x) })
   return shorten(shift(start), shift(end), 34)
@@ -109,14 +102,14 @@ const status = computed(() => {
             <g v-for="(name, person) of names" :key="name">
               <PictureIcon
                 shape="laptop"
-                :tone="person === 0 ? 'd' : 'a'"
+                :tone="person === 0 ? 'special' : 'good'"
                 v-bind="at(person, width)"
                 :scale="1.4"
                 is-filled
               />
               <text class="bold-text" v-bind="at(person, width)" :dy="person === 0 ? -26 : 38">{{ name }}</text>
               <text
-                class="bold-text fill-c"
+                class="bold-text fill-second"
                 v-bind="at(person, width)"
                 :dx="person === 0 ? 72 : 0"
                 :dy="person === 0 ? 4 : 58"
@@ -124,7 +117,7 @@ const status = computed(() => {
               >
             </g>
             <g v-for="{ name, value, from, ends, center } of lettersFor(width)" :key="name">
-              <PacketTrail v-bind="ends" :tone="from === 0 ? 'd' : 'a'" />
+              <PacketTrail v-bind="ends" :tone="from === 0 ? 'special' : 'good'" />
               <TapTarget
                 :label="opened.has(name) ? `${value}, from ${name}` : `Open the share from ${name}`"
                 :aria-pressed="opened.has(name)"
@@ -133,7 +126,7 @@ const status = computed(() => {
               >
                 <circle r="24" fill="transparent" />
                 <template v-if="opened.has(name)">
-                  <path class="fill-b" d="M-22-10 0-23l22 13v24h-44z" />
+                  <path class="fill-bad" d="M-22-10 0-23l22 13v24h-44z" />
                   <text class="inverse-text" y="7">{{ value }}</text>
                 </template>
                 <template v-else-if="supposed.has(name)">
@@ -144,16 +137,16 @@ const status = computed(() => {
                     height="26"
                     rx="3"
                     fill="var(--panel)"
-                    stroke="var(--tone-b)"
+                    stroke="var(--tone-bad)"
                     stroke-width="2"
                     stroke-dasharray="4 4"
                   />
-                  <text class="fill-b" y="6">{{ sealedText(name) }}</text>
+                  <text class="fill-bad" y="6">{{ sealedText(name) }}</text>
                 </template>
-                <PictureIcon v-else shape="envelope" :tone="from === 0 ? 'd' : 'a'" :scale="1.2" />
+                <PictureIcon v-else shape="envelope" :tone="from === 0 ? 'special' : 'good'" :scale="1.2" />
               </TapTarget>
             </g>
-            <text class="fill-c" :x="width / 2" y="344"
+            <text class="fill-second" :x="width / 2" y="344"
               >{{ announced.join(' + ') }} ends in <tspan class="bold-text">{{ total }}, the total</tspan></text
             >
           </g>
@@ -170,7 +163,7 @@ const status = computed(() => {
             v-for="value of candidates"
             :key="value"
             :d="`M${guessX(value, width)} 224v${missing > 0 || value === salary ? -26 : -3}`"
-            :stroke="value === (missing > 0 ? guess : salary) ? 'var(--tone-b)' : 'var(--idle)'"
+            :stroke="value === (missing > 0 ? guess : salary) ? 'var(--tone-bad)' : 'var(--idle)'"
             stroke-width="4"
           />
           <text class="soft-text" x="8" y="224">0</text>
@@ -182,7 +175,7 @@ const status = computed(() => {
             :y="246"
             :text="missing === 0 && handleAt === salary ? `${salary}` : `${handleAt}?`"
             aria-label="Guess Ann’s salary"
-            :tone="missing > 0 || handleAt === salary ? 'b' : 'idle'"
+            :tone="missing > 0 || handleAt === salary ? 'bad' : 'idle'"
             :max="maxGuess"
             :step="guessStep"
             :value-at="({ x }) => (maxGuess * (x - left - 28)) / (width - 56)"

@@ -1,6 +1,6 @@
 /** Nine relays on an ellipse with you and a site, which leaves the middle free for links. */
 import type { Random } from '@peerlab/engine'
-import { between, type Point } from '../../../ui/figures/figure-points.ts'
+import { between, type Point } from '@peerlab/ui/figures'
 
 export const relays = [...'ABCDEFGHI']
 

@@ -1,6 +1,6 @@
 import { exponentialLatency, topologyFromEdges, type Address, type Message, type Protocol } from '@peerlab/engine'
 import { Dandelion, Flooding } from '@peerlab/engine/protocols'
-import { LiveNetwork } from '../../../ui/figures/live/live-network.ts'
+import { LiveNetwork } from '@peerlab/ui/figures'
 
 export type Spreading = 'flooding' | 'Dandelion'
 export type Link = [from: number, to: number]

@@ -1,14 +1,14 @@
 <!-- A cell as nested layers, with what each relay finds in its own. -->
 <script setup lang="ts">
+import { ViewArea } from '@peerlab/ui/components'
+import type { PictureRun } from '@peerlab/ui/pictures'
 import { computed } from 'vue'
 import { fieldsOf } from '../../../recording/transcript.ts'
-import type { PictureRun } from '../../../ui/pictures/lab-picture.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import { formatLayer, layersIn, names } from './layers.ts'
 
 const { run } = defineProps<{ run: PictureRun; index: number }>()
 
-const tones = ['a', 'c', 'd']
+const tones = ['good', 'second', 'special']
 const request = computed(() => {
   const { inside } = fieldsOf(layersIn(run).at(-1))
   return inside instanceof Uint8Array ? `“${String.fromCharCode(...inside.subarray(0, 16).filter(Boolean))}”` : ''

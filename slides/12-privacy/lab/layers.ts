@@ -1,9 +1,8 @@
 import type { Address } from '@peerlab/engine'
 import { show } from '@peerlab/engine/judging'
 import { peel } from '@peerlab/engine/protocols'
+import { resultOf, type PictureRun } from '@peerlab/ui/pictures'
 import { fieldsOf } from '../../../recording/transcript.ts'
-import type { PictureRun } from '../../../ui/pictures/lab-picture.ts'
-import { resultOf } from '../../../ui/pictures/scenes.ts'
 
 /** Indexed by address. */
 export const names = ['entry', 'middle', 'exit', 'site']

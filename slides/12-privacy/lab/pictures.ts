@@ -1,22 +1,27 @@
 import { act, plural } from '@peerlab/engine/judging'
 import { cellBytes, wrap } from '@peerlab/engine/protocols'
 import type { OnionHistory } from '@peerlab/engine/scenarios'
-import { defineAsyncComponent } from 'vue'
-import { atLeast, between, exactly } from '../../../ui/pictures/goals.ts'
-import type { LabPictures, PictureColumn, PictureRun } from '../../../ui/pictures/lab-picture.ts'
 import {
+  atLeast,
+  between,
   callsScene,
   crash,
+  exactly,
   examplesScene,
   gridScene,
   outOf,
   range,
   restart,
   type ExampleCall,
-} from '../../../ui/pictures/scenes.ts'
+  type LabPictures,
+  type PictureColumn,
+  type PictureRun,
+} from '@peerlab/ui/pictures'
+import { defineAsyncComponent } from 'vue'
 import { formatLayer, hops, layersIn, names, peelAll, site } from './layers.ts'
 
-const [clients, relays] = [range(3), range(5, 3)]
+const clients = range(3)
+const relays = range(5, 3)
 const restartMs = 1600
 const figure = defineAsyncComponent(() => import('./CellLayers.vue'))
 
@@ -133,13 +138,13 @@ export const pictures: LabPictures = {
           rows: clients.flatMap((client) => {
             const [before, after] = entriesOf(run, client)
             const cells = (entry?: number) =>
-              relays.map((relay) => (relay !== entry ? undefined : entry === before ? 'a' : 'b'))
+              relays.map((relay) => (relay !== entry ? undefined : entry === before ? 'good' : 'bad'))
             return [
               { label: `client ${client}`, cells: cells(before) },
               { label: 'restarted', cells: cells(after) },
             ]
           }),
-          key: { a: 'its first choice', b: 'another relay' },
+          key: { good: 'its first choice', bad: 'another relay' },
         })),
         actions: [...crash(restartMs, clients), ...restart(restartMs + 1, clients)],
         caption: (run) =>

@@ -1,11 +1,10 @@
 <!-- Plots the share of compromised clients, among those that rotate their entry relay and those that keep a guard. -->
 <script setup lang="ts">
+import type { Mark, Point, Series } from '@peerlab/ui/charts'
+import { XYChart } from '@peerlab/ui/components'
+import { inUnit } from '@peerlab/ui/figures'
+import { parameterOf, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import type { Mark, Point, Series } from '../../../ui/charts/chart.ts'
-import XYChart from '../../../ui/charts/XYChart.vue'
-import { inUnit } from '../../../ui/player/strings.ts'
-import { parameterOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 
 const { player } = defineProps<{ player: Player }>()
 
@@ -17,7 +16,12 @@ const steps = 120
 const metricAt = (name: string, time: number): number => player.recording.value?.measureAt(name, time) ?? 0
 const circuits = computed(() => Math.max(1, Math.ceil(metricAt('paths', player.end.value))))
 
-function groupOf(metric: string, label: string, tone: 'a' | 'b', labelOffset: number): { line: Series; mark: Mark } {
+function groupOf(
+  metric: string,
+  label: string,
+  tone: 'good' | 'bad',
+  labelOffset: number,
+): { line: Series; mark: Mark } {
   const points = Array.from({ length: steps + 1 }, (_, i): Point => {
     const time = Math.min((i * player.end.value) / steps, player.readout.value)
     return [metricAt('paths', time), metricAt(metric, time)]
@@ -32,11 +36,11 @@ function groupOf(metric: string, label: string, tone: 'a' | 'b', labelOffset: nu
 const groups = computed(() => {
   const keeps = parameterOf(player, 'keeps')
   return [
-    groupOf('changing', 'New entry relay for each circuit', 'b', 0.09),
+    groupOf('changing', 'New entry relay for each circuit', 'bad', 0.09),
     groupOf(
       'keeping',
       keeps < circuits.value ? `Circuits per guard: ${keeps}` : 'Same entry guard throughout',
-      'a',
+      'good',
       -0.09,
     ),
   ] as const

@@ -5,11 +5,9 @@
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
 import type { OnionHistory } from '@peerlab/engine/scenarios'
+import { FigureNode, ViewFrame } from '@peerlab/ui/components'
+import { parameterOf, useHistory, useStates, valueOf, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { parameterOf, useHistory, useStates, valueOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
 import { journeyAt, packetAt } from './onion-path.ts'
 
 const { player, hidesAttacker } = defineProps<{
@@ -25,7 +23,8 @@ const describeColumns = (hops: number): string[] => [
 ]
 
 const maxRows = 8
-const [headerHeight, verdictWidth] = [40, 165]
+const headerHeight = 40
+const verdictWidth = 165
 
 const history = useHistory<OnionHistory>(player)
 const states = useStates(player)
@@ -33,10 +32,10 @@ const hops = computed(() => parameterOf(player, 'hops'))
 
 function toneOf(relay: number): Tone {
   const state = states.value[relay]?.id
-  return state === 'owned' ? 'b' : state === 'down' ? 'dead' : 'a'
+  return state === 'owned' ? 'bad' : state === 'down' ? 'dead' : 'good'
 }
 const isMonitored = (relay: number | undefined): boolean =>
-  relay !== undefined && (valueOf(player, 'listens') === true || toneOf(relay) === 'b')
+  relay !== undefined && (valueOf(player, 'listens') === true || toneOf(relay) === 'bad')
 
 const rows = computed(() =>
   Array.from({ length: Math.min(maxRows, parameterOf(player, 'clients')) }, (_, client) => {
@@ -44,7 +43,8 @@ const rows = computed(() =>
     // A request that's lost, or cut off by the end of the run, reveals only part of the circuit.
     const complete = sent?.findLast(({ legs }) => legs.length > hops.value)
     const relays = (complete ?? sent?.at(-1))?.relays.slice(0, hops.value) ?? []
-    const [seesClient, seesSite] = [isMonitored(relays[0]), isMonitored(complete?.relays.at(-1))]
+    const seesClient = isMonitored(relays[0])
+    const seesSite = isMonitored(complete?.relays.at(-1))
     return {
       relays,
       reach: complete ? hops.value + 1 : relays.length,
@@ -102,20 +102,27 @@ function layout(width: number, height: number) {
         :x="x(0)"
         :y="0"
         :r="0.8 * r"
-        tone="d"
+        tone="special"
         @click="player.perform('renew', { node: client })"
       />
       <g v-for="(node, i) of relays" :key="i" class="relay" @click="player.perform('own', { node })">
         <FigureNode :x="x(i + 1)" :y="0" :r="r" :tone="toneOf(node)" />
-        <text v-if="toneOf(node) === 'b' && row > 56" class="of-b" :x="x(i + 1)" :y="r" dy="1em" text-anchor="middle">
+        <text
+          v-if="toneOf(node) === 'bad' && row > 56"
+          class="of-bad"
+          :x="x(i + 1)"
+          :y="r"
+          dy="1em"
+          text-anchor="middle"
+        >
           malicious
         </text>
       </g>
       <FigureNode v-for="i of hops - relays.length" :key="`unreached ${i}`" :x="x(relays.length + i)" :y="0" :r="r" />
-      <FigureNode :x="x(hops + 1)" :y="0" :r="r" tone="c" />
+      <FigureNode :x="x(hops + 1)" :y="0" :r="r" tone="second" />
       <text
         v-if="!hidesAttacker"
-        :class="isExposed ? 'of-b bold-text' : 'soft-text'"
+        :class="isExposed ? 'of-bad bold-text' : 'soft-text'"
         :x="width - verdictWidth"
         dy="0.35em"
         >{{ ends }}</text

@@ -1,14 +1,15 @@
 <!-- Draws Freenet nodes on a circle. The links start as a ring and change as nodes learn routes from responses. -->
 <script setup lang="ts">
-import DemoNetwork from '../../../ui/views/network/DemoNetwork.vue'
+import { DemoNetwork } from '@peerlab/ui/components'
+import type { Player } from '@peerlab/ui/player'
 import { maxDots, placesIn, type Places } from '../../../ui/views/network/places.ts'
 import type { RecordingData } from '../../../recording/recording.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 
 defineProps<{ player: Player; active: boolean }>()
 defineEmits<{ why: [node: number, byKeyboard: boolean] }>()
 
-const [top, bottom] = [56, 50]
+const top = 56
+const bottom = 50
 
 function onCircle(data: RecordingData, width: number, height: number): Places {
   const defaultPlaces = placesIn(data, width, height)

@@ -1,12 +1,9 @@
 <!-- Shows the shares that each phone holds, and whether enough of their sums arrive to unlock the total. -->
 <script setup lang="ts">
 import type { SecretSumOverview } from '@peerlab/engine/scenarios'
+import { PacketTrail, PictureIcon, ViewFrame } from '@peerlab/ui/components'
+import { useOverview, useStates, valueOf, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
-import { useOverview, useStates, valueOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
 
 const { player, hidesShares } = defineProps<{
   player: Player
@@ -65,7 +62,7 @@ function layout(width: number, height: number) {
           :height="phone.height"
           rx="14"
           fill="var(--panel)"
-          :stroke="isDown(member) ? 'var(--tone-b)' : 'var(--ink)'"
+          :stroke="isDown(member) ? 'var(--tone-bad)' : 'var(--ink)'"
           stroke-width="4"
         />
         <path v-if="isDown(member)" class="attack" :d="`M-20 ${phone.height / 2 - 12}h36v24h-36zm41 7v10m-35-12v14`" />
@@ -75,22 +72,26 @@ function layout(width: number, height: number) {
             v-for="i of now.shares.filter((sent) => sent[member] !== null).length"
             :key="i"
             shape="envelope"
-            tone="d"
+            tone="special"
             :y="20 + (0.3 * phone.height * i) / members"
             :scale="1.2"
           />
-          <text class="bold-text fill-a" :y="0.78 * phone.height" :style="{ fontSize: `${font}px` }">{{ sum }}</text>
+          <text class="bold-text fill-good" :y="0.78 * phone.height" :style="{ fontSize: `${font}px` }">{{ sum }}</text>
         </template>
         <text
           v-for="(sent, from) of now.shares"
           v-else
           :key="from"
-          class="fill-d"
+          class="fill-special"
           :y="row * (from + 1)"
           :style="{ fontSize: `${Math.min(font, 0.9 * row)}px` }"
           >{{ sent[member] }}</text
         >
-        <text v-if="isDown(member)" class="bold-text fill-b" :y="0.85 * phone.height" :style="{ fontSize: `${font}px` }"
+        <text
+          v-if="isDown(member)"
+          class="bold-text fill-bad"
+          :y="0.85 * phone.height"
+          :style="{ fontSize: `${font}px` }"
           >dead</text
         >
         <text v-else-if="sum !== null && !slots.includes(member)" class="soft-text" :y="phone.height" dy="1.2em"
@@ -99,7 +100,7 @@ function layout(width: number, height: number) {
       </g>
       <g v-for="(member, slot) of slots" :key="slot">
         <rect
-          :class="member !== undefined ? 'fill-a' : isLost ? 'attack' : 'axis'"
+          :class="member !== undefined ? 'fill-good' : isLost ? 'attack' : 'axis'"
           stroke-dasharray="7 6"
           :x="x(slot, needed) - 0.65 * phone.width"
           :y="slotY"
@@ -111,7 +112,7 @@ function layout(width: number, height: number) {
           v-if="member !== undefined"
           :from="{ x: x(member), y: phone.top + phone.height + 6 }"
           :to="{ x: x(slot, needed), y: slotY - 4 }"
-          tone="a"
+          tone="good"
           :scale="1.4"
         />
         <text
@@ -122,7 +123,7 @@ function layout(width: number, height: number) {
           >{{ member === undefined ? '?' : now.sums[member] }}</text
         >
       </g>
-      <text class="big-text" :class="{ 'fill-b': isLost }" :x="width / 2" :y="height - 14">{{ result }}</text>
+      <text class="big-text" :class="{ 'fill-bad': isLost }" :x="width / 2" :y="height - 14">{{ result }}</text>
     </g>
   </ViewFrame>
 </template>

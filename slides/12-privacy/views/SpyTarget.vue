@@ -1,13 +1,10 @@
 <!-- Piles each message on the peer that the spy blamed for it, along a path that leads away from the true source. -->
 <script setup lang="ts">
 import type { FirstSpyOverview } from '@peerlab/engine/scenarios'
+import { FigureNode, ViewFrame } from '@peerlab/ui/components'
+import { formatCount, shelfOf } from '@peerlab/ui/figures'
+import { useOverview, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { formatCount } from '../../../ui/figures/format-count.ts'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { useOverview } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import { shelfOf } from '../../../ui/views/shelf.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
 
 const { player } = defineProps<{ player: Player }>()
 
@@ -34,7 +31,8 @@ function layout(width: number, height: number) {
   const piles = totals.map((_, hops) => {
     const count = countIn(now.value, hops)
     const envelopes = Array.from({ length: count }, (__, i) => {
-      const [x, y] = [(i % columns) - columns / 2 + 0.05, -0.75 * Math.floor(i / columns + 1)]
+      const x = (i % columns) - columns / 2 + 0.05
+      const y = -0.75 * Math.floor(i / columns + 1)
       return `M${x} ${y}h.9v.66h-.9zm.9 0l-.45 .36l-.45 -.36`
     })
     return { count, path: envelopes.join(''), top: -0.75 * cell * Math.ceil(count / columns) }
@@ -66,11 +64,11 @@ function layout(width: number, height: number) {
         :class="hops === 0 ? 'attack' : 'way'"
         :d="`M0 ${60 - floor}V${top - 38}m-7 -9l7 9l7 -9`"
       />
-      <path class="envelopes" :class="hops === 0 ? 'fill-b' : 'fill-a'" :d="path" :transform="`scale(${cell})`" />
-      <text class="bold-text" :class="hops === 0 ? 'of-b' : 'of-a'" :y="top - 10">{{
+      <path class="envelopes" :class="hops === 0 ? 'fill-bad' : 'fill-good'" :d="path" :transform="`scale(${cell})`" />
+      <text class="bold-text" :class="hops === 0 ? 'of-bad' : 'of-good'" :y="top - 10">{{
         pitch < 120 ? count : `${count} ${hops === 0 ? 'correct' : 'wrong'}`
       }}</text>
-      <FigureNode :x="0" :y="22" :r="Math.min(14, pitch / 3)" :tone="hops === 0 ? 'd' : 'idle'" />
+      <FigureNode :x="0" :y="22" :r="Math.min(14, pitch / 3)" :tone="hops === 0 ? 'special' : 'idle'" />
       <text y="64">{{
         pitch < 60 ? hops : hops === 0 ? 'source' : `${formatCount(hops, 'hop')}${pitch < 120 ? '' : ' off'}`
       }}</text>

@@ -1,11 +1,10 @@
 <!-- Shows when each request enters and leaves the network. A line joins the two if the attacker guessed a sender. -->
 <script setup lang="ts">
 import type { OnionHistory } from '@peerlab/engine/scenarios'
+import type { Series } from '@peerlab/ui/charts'
+import { XYChart } from '@peerlab/ui/components'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import type { Series } from '../../../ui/charts/chart.ts'
-import XYChart from '../../../ui/charts/XYChart.vue'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 
 const { player } = defineProps<{ player: Player }>()
 
@@ -31,21 +30,21 @@ const series = computed((): Series[] => {
     [leaves, 0],
   ]
   return [
-    ...linked.value.map((each): Series => ({ points: lineOf(each), tone: 'b' })),
+    ...linked.value.map((each): Series => ({ points: lineOf(each), tone: 'bad' })),
     ...mistaken.map((each): Series => ({ points: lineOf(each), tone: 'idle', isDashed: true })),
     {
       label: 'a client’s cell reaches an entry relay',
       labelAt: [middle, 1.13],
       points: requests.value.map(({ enters }) => [enters, 1]),
       shape: 'dots',
-      tone: 'd',
+      tone: 'special',
     },
     {
       label: 'a request leaves an exit relay',
       labelAt: [middle, -0.13],
       points: requests.value.map(({ leaves }) => [leaves, 0]),
       shape: 'dots',
-      tone: 'c',
+      tone: 'second',
     },
   ]
 })

@@ -1,4 +1,4 @@
-import { network, type Views } from '../../../ui/views/view.ts'
+import { network, type Views } from '@peerlab/ui/components'
 import GuardsView from './GuardsView.vue'
 import OnionView from './OnionView.vue'
 import RouteRing from './RouteRing.vue'

@@ -22,7 +22,8 @@ export function journeyAt({ journeys }: OnionHistory, client: number, now: numbe
 /** Returns the client, the relays, and the site, along with what each has seen by the given time. */
 export function circuitNodesAt({ client, site, relays, legs, text }: Journey, now: number): CircuitNode[] {
   return [client, ...relays, site].map((node, i) => {
-    const [incoming, outgoing] = [i === 0 ? undefined : legs[i - 1], i > relays.length ? undefined : legs[i]]
+    const incoming = i === 0 ? undefined : legs[i - 1]
+    const outgoing = i > relays.length ? undefined : legs[i]
     const hasCome = i === 0 || (incoming !== undefined && !incoming.isLost && incoming.arrives <= now)
     const hasForwarded = outgoing !== undefined && outgoing.sent <= now
     return {

@@ -1,7 +1,6 @@
 <!-- A double-spent coin and twelve nodes, evenly split on which transaction they saw first. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureArrow, FigureNode } from '@peerlab/ui/components'
 
 /** Use `cover` on the cover slide, where the figure fills the available space. */
 const { kind = 'plain' } = defineProps<{ kind?: 'plain' | 'cover' }>()
@@ -35,7 +34,14 @@ const nodes = Array.from({ length: count }, (_, i) => {
     />
     <circle class="coin" cx="290" cy="290" r="46" />
     <text class="big-text" x="290" y="301" text-anchor="middle">1</text>
-    <FigureNode v-for="{ i, x, y, isRight } of nodes" :key="i" :x="x" :y="y" :tone="isRight ? 'c' : 'a'" :r="26" />
+    <FigureNode
+      v-for="{ i, x, y, isRight } of nodes"
+      :key="i"
+      :x="x"
+      :y="y"
+      :tone="isRight ? 'second' : 'good'"
+      :r="26"
+    />
     <template v-if="kind === 'plain'">
       <text x="60" y="60" text-anchor="middle">“Bob has it”</text>
       <text x="508" y="60" text-anchor="middle">“Carol has it”</text>

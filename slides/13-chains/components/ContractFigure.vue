@@ -1,12 +1,12 @@
 <!-- Nodes run the same contract calls in the same order. A node that gets a different result is rejected. -->
 <script setup lang="ts">
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureNode } from '@peerlab/ui/components'
 
 const nodes = [
-  { result: 'Ann 7', tone: 'a' },
-  { result: 'Ann 7', tone: 'a' },
-  { result: 'Ann 9', tone: 'b' },
-  { result: 'Ann 7', tone: 'a' },
+  { result: 'Ann 7', tone: 'good' },
+  { result: 'Ann 7', tone: 'good' },
+  { result: 'Ann 9', tone: 'bad' },
+  { result: 'Ann 7', tone: 'good' },
 ] as const
 </script>
 
@@ -31,7 +31,7 @@ const nodes = [
       <path class="way" d="M680 0h100" />
       <FigureNode :x="810" :y="0" :tone="tone" :r="22" />
       <text class="mono-text" x="860" y="9">{{ result }}</text>
-      <text v-if="tone === 'b'" class="soft-text" x="960" y="9">rejected</text>
+      <text v-if="tone === 'bad'" class="soft-text" x="960" y="9">rejected</text>
     </g>
   </svg>
 </template>

@@ -1,12 +1,11 @@
 <!-- Who votes in four chains, and the largest faulty share that each one tolerates. -->
 <script setup lang="ts">
-import FigureNodes from '../../../ui/figures/FigureNodes.vue'
-import FigurePanel from '../../../ui/figures/FigurePanel.vue'
-import FigurePanels from '../../../ui/figures/FigurePanels.vue'
-import { grid, ring, spokes } from '../../../ui/figures/figure-points.ts'
+import { FigureNodes, FigurePanel, FigurePanels } from '@peerlab/ui/components'
+import { grid, ring, spokes } from '@peerlab/ui/figures'
 
 const center = { x: 137, y: 150 }
-const [fiveOrderers, fourOrderers] = [ring(5, center, 84), ring(4, center, 84)]
+const fiveOrderers = ring(5, center, 84)
+const fourOrderers = ring(4, center, 84)
 const everyPair = (nodes: typeof fiveOrderers): string =>
   nodes.map((node, index) => spokes(node, nodes.slice(index + 1))).join('')
 const units = grid(100, 10, { x: 29, y: 42 }, 24)
@@ -26,15 +25,15 @@ const openChains = [
       <rect class="axis" x="20" y="28" width="234" height="244" rx="10" />
       <path class="way" :d="everyPair(fiveOrderers.slice(2))" />
       <FigureNodes :points="fiveOrderers.slice(0, 2)" tone="dead" :r="19" />
-      <FigureNodes :points="fiveOrderers.slice(2)" tone="a" :r="19" />
+      <FigureNodes :points="fiveOrderers.slice(2)" tone="good" :r="19" />
       <template #caption>Voters: known orderers <b>Tolerates crash faults only</b></template>
     </FigurePanel>
     <FigurePanel title="Fabric with SmartBFT" :height="300" label="One of four known orderers is Byzantine.">
       <rect class="axis" x="20" y="28" width="234" height="244" rx="10" />
       <path class="attack" :d="spokes(fourOrderers[0]!, fourOrderers.slice(1))" />
       <path class="way" :d="everyPair(fourOrderers.slice(1))" />
-      <FigureNodes :points="fourOrderers.slice(0, 1)" tone="b" :r="21" />
-      <FigureNodes :points="fourOrderers.slice(1)" tone="a" :r="19" />
+      <FigureNodes :points="fourOrderers.slice(0, 1)" tone="bad" :r="21" />
+      <FigureNodes :points="fourOrderers.slice(1)" tone="good" :r="19" />
       <template #caption>Voters: known orderers <b>Tolerates under a third Byzantine</b></template>
     </FigurePanel>
     <FigurePanel
@@ -44,8 +43,8 @@ const openChains = [
       :height="300"
       :label="`An attacker holds ${percent} of 100 shares.`"
     >
-      <FigureNodes :points="units.slice(0, percent)" tone="b" :r="9" />
-      <FigureNodes :points="units.slice(percent)" tone="a" :r="8" />
+      <FigureNodes :points="units.slice(0, percent)" tone="bad" :r="9" />
+      <FigureNodes :points="units.slice(percent)" tone="good" :r="8" />
       <template #caption><span>Voters: {{ voters }}</span> <b>Tolerates {{ limit }}</b></template>
     </FigurePanel>
   </FigurePanels>

@@ -2,10 +2,10 @@
 <script setup lang="ts">
 const width = 270
 const epochs = [
-  { name: 'your transaction', tone: 'fill-a' },
-  { name: 'first 2/3 stake vote', tone: 'fill-c' },
-  { name: 'second 2/3 stake vote', tone: 'fill-c' },
-  { name: 'finalized', tone: 'fill-d' },
+  { name: 'your transaction', tone: 'fill-good' },
+  { name: 'first 2/3 stake vote', tone: 'fill-second' },
+  { name: 'second 2/3 stake vote', tone: 'fill-second' },
+  { name: 'finalized', tone: 'fill-special' },
 ]
 const slots = Array.from({ length: 32 }, (_, slot) => slot)
 </script>

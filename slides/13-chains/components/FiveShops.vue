@@ -1,6 +1,6 @@
 <!-- The network for the transfer exercise: five shops that share a ledger of debts. -->
 <script setup lang="ts">
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureNode } from '@peerlab/ui/components'
 
 const shops = Array.from({ length: 5 }, (_, i) => {
   const angle = (2 * Math.PI * i) / 5 - Math.PI / 2
@@ -24,6 +24,6 @@ const links = shops.flatMap((from) => shops.filter(({ i }) => i > from.i).map((t
       class="link"
       :d="`M${from.x} ${from.y}L${to.x} ${to.y}`"
     />
-    <FigureNode v-for="{ i, x, y } of shops" :key="i" :x="x" :y="y" tone="a" :r="34" />
+    <FigureNode v-for="{ i, x, y } of shops" :key="i" :x="x" :y="y" tone="good" :r="34" />
   </svg>
 </template>

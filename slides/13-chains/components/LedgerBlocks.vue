@@ -168,7 +168,7 @@ const short = (hash: string): string => `${hash.slice(0, 8)}…`
 }
 
 .ledger li {
-  --tone: var(--tone-a);
+  --tone: var(--tone-good);
   position: relative;
   display: flex;
   flex-direction: column;
@@ -181,8 +181,8 @@ const short = (hash: string): string => `${hash.slice(0, 8)}…`
 }
 
 .ledger .broken {
-  --tone: var(--tone-b);
-  background: color-mix(in srgb, var(--tone-b) 14%, var(--panel));
+  --tone: var(--tone-bad);
+  background: color-mix(in srgb, var(--tone-bad) 14%, var(--panel));
 }
 
 .ledger li > b {
@@ -215,7 +215,7 @@ const short = (hash: string): string => `${hash.slice(0, 8)}…`
 }
 
 .shows-example .edited textarea:not(:focus) {
-  background: var(--tone-b);
+  background: var(--tone-bad);
   color: var(--panel);
 }
 

@@ -1,10 +1,7 @@
 <!-- What a payment channel and a rollup each post to the chain. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNodes from '../../../ui/figures/FigureNodes.vue'
-import FigurePanel from '../../../ui/figures/FigurePanel.vue'
-import FigurePanels from '../../../ui/figures/FigurePanels.vue'
-import { grid, polyline, spokes } from '../../../ui/figures/figure-points.ts'
+import { FigureArrow, FigureNodes, FigurePanel, FigurePanels } from '@peerlab/ui/components'
+import { grid, polyline, spokes } from '@peerlab/ui/figures'
 
 const blocks = grid(7, 7, { x: 52, y: 246 }, 78)
 const payments = grid(5, 1, { x: 0, y: 34 }, 22)
@@ -28,13 +25,13 @@ const batches = [blocks[1]!, blocks[3]!, blocks[5]!]
         :y2="y"
         :gap="4"
       />
-      <FigureNodes :points="grid(2, 2, { x: 52, y: 78 }, 468)" tone="a" :r="24" />
+      <FigureNodes :points="grid(2, 2, { x: 52, y: 78 }, 468)" tone="good" :r="24" />
       <FigureArrow v-for="x of [52, 520]" :key="x" kind="names" :x1="x" :y1="84" :x2="x" :y2="246" :gap="30" />
       <text x="72" y="192" text-anchor="start">opening balances</text>
       <text x="500" y="192" text-anchor="end">closing balances</text>
       <path class="axis" :d="polyline(blocks)" />
       <FigureNodes :points="blocks.slice(1, -1)" :r="14" />
-      <FigureNodes :points="[blocks[0]!, blocks[6]!]" tone="c" :r="26" />
+      <FigureNodes :points="[blocks[0]!, blocks[6]!]" tone="second" :r="26" />
       <template #caption>Shared by two parties <b>Verified by those two parties</b></template>
     </FigurePanel>
     <FigurePanel
@@ -43,13 +40,13 @@ const batches = [blocks[1]!, blocks[3]!, blocks[5]!]
       label="Many users send transactions to a rollup, which regularly posts all the data and the result to the chain."
     >
       <path class="way" :d="spokes({ x: 286, y: 112 }, users)" />
-      <FigureNodes :points="users" tone="a" :r="15" />
+      <FigureNodes :points="users" tone="good" :r="15" />
       <FigureArrow v-for="{ x, y } of batches" :key="x" kind="names" :x1="x" :y1="122" :x2="x" :y2="y" :gap="30" />
-      <rect class="fill-a" x="106" y="100" width="360" height="48" rx="6" />
+      <rect class="fill-good" x="106" y="100" width="360" height="48" rx="6" />
       <text class="inverse-text" x="286" y="133">all data and the result</text>
       <path class="axis" :d="polyline(blocks)" />
       <FigureNodes :points="blocks" :r="14" />
-      <FigureNodes :points="batches" tone="c" :r="26" />
+      <FigureNodes :points="batches" tone="second" :r="26" />
       <template #caption>Shared by anyone who joins <b>Verified by anyone, or by a proof</b></template>
     </FigurePanel>
   </FigurePanels>

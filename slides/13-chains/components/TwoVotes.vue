@@ -24,7 +24,7 @@ const width = 540
     </g>
     <text class="strong" x="20" y="304">Dan’s remaining stake</text>
     <g v-for="({ name, left }, i) of bars" :key="name" :transform="`translate(20 ${330 + i * 112})`">
-      <rect class="fill-a" :width="width * left" height="44" rx="6" />
+      <rect class="fill-good" :width="width * left" height="44" rx="6" />
       <rect class="stake" :width="width" height="44" rx="6" />
       <text y="76">{{ name }}</text>
     </g>
@@ -40,11 +40,11 @@ const width = 540
 }
 .vote {
   fill: var(--panel);
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-width: 4;
 }
 .figure .signed {
-  fill: var(--tone-b);
+  fill: var(--tone-bad);
   font-weight: 700;
 }
 .stake {

@@ -1,7 +1,7 @@
 <!-- The merchant, between the branches of a fork. His arrow points at the tip of the chain that he follows. -->
 <script setup lang="ts">
+import { PictureIcon } from '@peerlab/ui/components'
 import { computed } from 'vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
 import { branchY, middleY, type ForkBlock } from './fork.ts'
 
 const { x, tip, blockHeight } = defineProps<{ x: number; tip: ForkBlock; blockHeight: number; says: string }>()
@@ -15,8 +15,8 @@ const arrow = computed(() => {
 
 <template>
   <g>
-    <path :d="arrow" fill="none" stroke="var(--tone-c)" stroke-width="2.5" stroke-linejoin="round" />
-    <PictureIcon shape="shop" tone="c" :x :y="middleY - 10" :scale="1.25">Bob</PictureIcon>
-    <text class="bold-text fill-c" :x="x - 30" :y="middleY + 2" text-anchor="end">“{{ says }}”</text>
+    <path :d="arrow" fill="none" stroke="var(--tone-second)" stroke-width="2.5" stroke-linejoin="round" />
+    <PictureIcon shape="shop" tone="second" :x :y="middleY - 10" :scale="1.25">Bob</PictureIcon>
+    <text class="bold-text fill-second" :x="x - 30" :y="middleY + 2" text-anchor="end">“{{ says }}”</text>
   </g>
 </template>

@@ -1,6 +1,6 @@
 <!-- Two branches that grow from one block. A pending block is dashed, and a pickaxe marks the next one. -->
 <script setup lang="ts">
-import { colorOf } from '../../../ui/figures/tone-color.ts'
+import { colorOf } from '@peerlab/ui/figures'
 import { branchTone, branchY, middleY, type Branch, type ForkBlock } from './fork.ts'
 
 const {
@@ -40,7 +40,7 @@ function linkTo({ x, branch, parent }: ForkBlock): string {
       :stroke-dasharray="block.state === 'pending' ? '5 4' : undefined"
     />
     <path class="way" :d="`M0 ${middleY}H22`" />
-    <rect class="fill-a" x="9" :y="middleY - 13" width="26" height="26" rx="5" />
+    <rect class="fill-good" x="9" :y="middleY - 13" width="26" height="26" rx="5" />
     <g v-for="(block, i) of blocks" :key="i" :transform="`translate(${block.x} ${rowY(block.branch)})`">
       <g v-if="block.state === 'next'" :transform="`scale(${Math.min(1.2, blockWidth / 34)}) rotate(-35)`">
         <circle r="19" fill="var(--paper)" />

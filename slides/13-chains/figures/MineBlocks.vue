@@ -1,9 +1,8 @@
 <!-- The reader redoes the proof of work on an edited copy of the chain, until the merchant prefers it. -->
 <script setup lang="ts">
+import { LiveFigure, TapTarget } from '@peerlab/ui/components'
+import { useLive } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import BobsShop from './BobsShop.vue'
 import ForkedChain from './ForkedChain.vue'
 import { ForgedBranch, isMined, publicBlocks } from './forged-branch.ts'
@@ -71,9 +70,9 @@ const status = computed(() => {
         role="group"
         aria-label="Your branch pays Carol, and the public chain pays Bob"
       >
-        <text class="bold-text fill-b" x="14" y="-3">your branch</text>
+        <text class="bold-text fill-bad" x="14" y="-3">your branch</text>
         <text class="soft-text" :x="width - 10" y="-3" text-anchor="end">{{ attempts }} hashes tried</text>
-        <text class="bold-text fill-a" x="14" y="331">the public chain</text>
+        <text class="bold-text fill-good" x="14" y="331">the public chain</text>
         <ForkedChain :blocks="forkOf(isNarrow)" :block-width="isNarrow ? 111 : 150" :block-height="92" :spread="10" />
         <BobsShop
           :x="width - 36"
@@ -92,7 +91,7 @@ const status = computed(() => {
         >
           <rect :x="isNarrow ? -55 : -75" y="-56" :width="isNarrow ? 110 : 150" height="120" fill="transparent" />
           <template v-if="!isMined(block)">
-            <rect class="fill-b" x="-38" y="34" width="76" height="26" rx="13" />
+            <rect class="fill-bad" x="-38" y="34" width="76" height="26" rx="13" />
             <text class="inverse-text" y="53" text-anchor="middle">{{ model.mining === i ? 'mining' : 'Mine' }}</text>
           </template>
         </TapTarget>

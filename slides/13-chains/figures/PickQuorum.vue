@@ -1,15 +1,9 @@
 <!-- The reader is a Byzantine leader, and collects votes for two conflicting payments. -->
 <script setup lang="ts">
 import { quorumOf } from '@peerlab/engine/protocols'
+import { FigureChoice, FigureNode, LiveFigure, PacketTrail, PictureIcon, TapTarget } from '@peerlab/ui/components'
+import { Tween, useLive } from '@peerlab/ui/figures'
 import { computed, ref } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { Tween } from '../../../ui/figures/live/tween.ts'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import ForkedChain from './ForkedChain.vue'
 import { branches, branchTone, branchY, middleY, payee, rivalBlocks, type Branch } from './fork.ts'
 
@@ -155,7 +149,7 @@ const status = computed(() => {
               :x="0"
               :y="0"
               :r="14"
-              :tone="replica.isByzantine ? 'b' : 'a'"
+              :tone="replica.isByzantine ? 'bad' : 'good'"
             />
             <text v-else class="bold-text soft-text" y="6" text-anchor="middle">
               {{ refuses(replica, branch) ? 'no!' : 'ask' }}
@@ -164,13 +158,13 @@ const status = computed(() => {
               v-if="replica.votes.includes(branch) || refuses(replica, branch)"
               :from="{ x: 0, y: branch === 'yours' ? 62 : -60 }"
               :to="{ x: 0, y: branch === 'yours' ? 26 : -26 }"
-              :tone="replica.isByzantine ? 'b' : 'a'"
+              :tone="replica.isByzantine ? 'bad' : 'good'"
               :is-dropped="refuses(replica, branch)"
               :progress="isLatest(replica, branch) ? model.progress : 1"
             />
           </TapTarget>
         </g>
-        <PictureIcon shape="laptop" tone="b" is-filled :x="xOf(0, width)" :y="middleY - 10" :scale="1.2">
+        <PictureIcon shape="laptop" tone="bad" is-filled :x="xOf(0, width)" :y="middleY - 10" :scale="1.2">
           you
         </PictureIcon>
         <TapTarget
@@ -182,7 +176,7 @@ const status = computed(() => {
           @press="toggleBribe(replica)"
         >
           <circle r="26" fill="transparent" />
-          <PictureIcon shape="server" :tone="replica.isByzantine ? 'b' : 'a'" :scale="1.2">
+          <PictureIcon shape="server" :tone="replica.isByzantine ? 'bad' : 'good'" :scale="1.2">
             {{ replica.isByzantine ? 'bribed' : replica.name }}
           </PictureIcon>
         </TapTarget>

@@ -1,7 +1,7 @@
 <!-- The reader's pool finds four of ten blocks, and chooses when to publish them. -->
 <script setup lang="ts">
+import { LiveFigure } from '@peerlab/ui/components'
 import { computed, shallowRef } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
 import { branchTone, type Branch } from './fork.ts'
 import ForkedChain from './ForkedChain.vue'
 import { PrivateFork } from './private-fork.ts'
@@ -71,8 +71,8 @@ function play(move: Move): void {
         role="img"
         aria-label="Your pool’s blocks, the others’, and the rewards"
       >
-        <text class="bold-text fill-b" x="14" y="24">your pool (dashed is secret)</text>
-        <text class="bold-text fill-a" x="14" y="298">the other miners</text>
+        <text class="bold-text fill-bad" x="14" y="24">your pool (dashed is secret)</text>
+        <text class="bold-text fill-good" x="14" y="298">the other miners</text>
         <ForkedChain
           :blocks="game.fork.layOut(stepOf(width), !game.isOver)"
           :block-width="0.7 * stepOf(width)"
@@ -92,7 +92,7 @@ function play(move: Move): void {
             :rx="radius"
           />
         </g>
-        <text class="bold-text fill-b" :x="width - 16" :y="isNarrow ? 298 : 373" text-anchor="end">
+        <text class="bold-text fill-bad" :x="width - 16" :y="isNarrow ? 298 : 373" text-anchor="end">
           your rewards: {{ game.percent }}%
         </text>
       </svg>

@@ -1,12 +1,8 @@
 <!-- The reader partitions the validators and lets the days pass, while each branch drains the stake that it can't see. -->
 <script setup lang="ts">
+import { LiveFigure, PacketTrail, PictureIcon, SliderHandle } from '@peerlab/ui/components'
+import { Tween, useLive } from '@peerlab/ui/figures'
 import { computed, reactive } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
-import SliderHandle from '../../../ui/figures/live/SliderHandle.vue'
-import { Tween } from '../../../ui/figures/live/tween.ts'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import ForkedChain from './ForkedChain.vue'
 import { branches, branchTone, branchY, middleY, payee, rivalBlocks, type Branch } from './fork.ts'
 import { leakingSide, validators } from './leaking-side.ts'
@@ -134,7 +130,7 @@ const status = computed(() => {
           :y="190"
           :width="62"
           text="cut"
-          tone="d"
+          tone="special"
           :max="validators"
           :value-at="({ x }) => (x - xOf(0, width)) / stepOf(width)"
         />
@@ -152,7 +148,7 @@ const status = computed(() => {
           :width="100"
           :text="`day ${day}`"
           aria-label="day"
-          tone="d"
+          tone="special"
           :max="lastDay"
           :value-at="({ x }) => (x - 60) / dayWidth(width)"
         />

@@ -1,10 +1,8 @@
 <!-- The reader races the honest miners on a secret branch, and chooses when to publish it. -->
 <script setup lang="ts">
+import { LiveFigure, PictureIcon } from '@peerlab/ui/components'
+import { colorOf, useLive } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
 import BobsShop from './BobsShop.vue'
 import ForkedChain from './ForkedChain.vue'
 import { middleY, payee, type ForkBlock } from './fork.ts'
@@ -68,15 +66,15 @@ const status = computed(() => {
         role="img"
         aria-label="Your secret branch races the public chain"
       >
-        <text class="bold-text fill-b" x="14" y="22">your {{ model.outcome ? '' : 'secret' }} branch</text>
-        <text class="bold-text fill-a" x="14" y="302">the other miners</text>
+        <text class="bold-text fill-bad" x="14" y="22">your {{ model.outcome ? '' : 'secret' }} branch</text>
+        <text class="bold-text fill-good" x="14" y="302">the other miners</text>
         <ForkedChain :blocks="blocksOf(width)" :block-width="Math.min(84, 0.84 * stepOf(width))" :block-height="54" />
         <BobsShop :x="width - 36" :tip="blocksOf(width)[model.fork.tips.public]!" :block-height="54" :says />
-        <PictureIcon shape="laptop" tone="b" is-filled :x="70" :y="middleY - 6">you</PictureIcon>
+        <PictureIcon shape="laptop" tone="bad" is-filled :x="70" :y="middleY - 6">you</PictureIcon>
         <g
           :transform="`translate(${bikeX(width)} ${middleY + 4})`"
           fill="none"
-          :stroke="colorOf(model.isShipped ? 'b' : 'c')"
+          :stroke="colorOf(model.isShipped ? 'bad' : 'second')"
           stroke-width="2.5"
           stroke-linejoin="round"
         >
@@ -85,22 +83,22 @@ const status = computed(() => {
         </g>
         <g transform="translate(14 330)">
           <rect
-            class="fill-a"
+            class="fill-good"
             opacity="0.25"
             :x="hashShare * (width - 28)"
             :width="(1 - hashShare) * (width - 28)"
             height="18"
           />
-          <rect class="fill-b" opacity="0.35" :width="hashShare * (width - 28)" height="18" />
+          <rect class="fill-bad" opacity="0.35" :width="hashShare * (width - 28)" height="18" />
           <circle
             v-for="(draw, i) of model.draws"
             :key="i"
-            :class="draw < hashShare ? 'fill-b' : 'fill-a'"
+            :class="draw < hashShare ? 'fill-bad' : 'fill-good'"
             :cx="draw * (width - 28)"
             cy="9"
             :r="i === model.draws.length - 1 ? 12 : 4"
           />
-          <text class="fill-b" y="40">you: 30%</text>
+          <text class="fill-bad" y="40">you: 30%</text>
           <text class="soft-text" :x="width - 28" y="40" text-anchor="end">the lottery for each block</text>
         </g>
       </svg>

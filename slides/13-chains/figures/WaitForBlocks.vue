@@ -2,11 +2,8 @@
 <script setup lang="ts">
 import { deriveStream } from '@peerlab/engine'
 import { doubleSpendOdds } from '@peerlab/engine/measures'
+import { FigureChoice, FigureNode, LiveFigure, SliderHandle } from '@peerlab/ui/components'
 import { computed, ref } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import SliderHandle from '../../../ui/figures/live/SliderHandle.vue'
 import { race, reorgHeight } from './secret-race.ts'
 
 const blocks = 20
@@ -72,8 +69,8 @@ const status = computed(() => {
             opacity="0.25"
           />
           <g v-for="({ ys, end }, i) of wins" :key="i">
-            <polyline :points="points(ys.slice(0, end + 1), width)" stroke="var(--tone-b)" stroke-width="1.5" />
-            <FigureNode :x="x(end, width)" :y="ys[end]!" :r="4" tone="b" />
+            <polyline :points="points(ys.slice(0, end + 1), width)" stroke="var(--tone-bad)" stroke-width="1.5" />
+            <FigureNode :x="x(end, width)" :y="ys[end]!" :r="4" tone="bad" />
           </g>
         </svg>
         <path class="axis" :d="`M${margin} ${y(0)}H${width - 10}`" />
@@ -81,14 +78,14 @@ const status = computed(() => {
           {{ lead > 0 ? '+' : '' }}{{ lead || 'tie' }}
         </text>
         <path class="way" :d="`M${x(confirmations, width)} 0V330`" />
-        <text class="bold-text halo-text fill-b" :x="width - 16" y="22" text-anchor="end">
+        <text class="bold-text halo-text fill-bad" :x="width - 16" y="22" text-anchor="end">
           Ann is ahead: {{ wins.length }} reversed
         </text>
         <text class="soft-text halo-text" :x="margin + 4" y="282" text-anchor="start">Ann is behind</text>
         <rect
           v-for="height of blocks"
           :key="height"
-          :class="height <= confirmations ? 'fill-a' : 'area'"
+          :class="height <= confirmations ? 'fill-good' : 'area'"
           :x="x(height - 1, width) + 1"
           y="296"
           :width="blockWidth(width) - 3"
@@ -101,7 +98,7 @@ const status = computed(() => {
           :y="336"
           :width="82"
           text="deliver"
-          tone="a"
+          tone="good"
           :max="blocks"
           :value-at="(point) => (point.x - margin) / blockWidth(width)"
         />

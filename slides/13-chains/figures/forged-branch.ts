@@ -1,5 +1,5 @@
 import { hasWork, minedHash, searchNonce, type HashedBlock } from '@peerlab/engine/protocols'
-import type { LiveModel } from '../../../ui/figures/live/use-live.ts'
+import type { LiveModel } from '@peerlab/ui/figures'
 import { blocksOf, withLine, type LedgerLine } from '../components/ledger.ts'
 
 /** A block takes about 4,000 attempts, which a phone can animate. */

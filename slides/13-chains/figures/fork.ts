@@ -15,7 +15,7 @@ export interface ForkBlock {
 export const branches = ['yours', 'public'] as const
 export const branchY = { yours: 66, public: 250 }
 export const middleY = 158
-export const branchTone = { yours: 'b', public: 'a' } as const
+export const branchTone = { yours: 'bad', public: 'good' } as const
 export const payee = { yours: 'Carol', public: 'Bob' }
 
 /** Returns the two conflicting payments, as a block on each branch. */

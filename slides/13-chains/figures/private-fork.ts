@@ -45,7 +45,8 @@ export class PrivateFork {
    * @param isMining adds the block that each side is working on
    */
   layOut(step: number, isMining: boolean): ForkBlock[] {
-    const [accepted, secret] = [this.#chainTo(this.tips.public), this.#chainTo(this.tips.yours)]
+    const accepted = this.#chainTo(this.tips.public)
+    const secret = this.#chainTo(this.tips.yours)
     const xOf = (height: number): number => 36 + step * (height - 0.5)
     const found = this.blocks.map(({ branch, parent, height }, i): ForkBlock => ({
       x: xOf(height),

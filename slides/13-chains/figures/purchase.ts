@@ -1,5 +1,5 @@
 import { deriveStream, type Random } from '@peerlab/engine'
-import { Tween } from '../../../ui/figures/live/tween.ts'
+import { Tween } from '@peerlab/ui/figures'
 import { PrivateFork } from './private-fork.ts'
 
 export const hashShare = 0.3

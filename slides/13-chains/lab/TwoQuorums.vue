@@ -1,11 +1,9 @@
 <!-- Two quorums of the size that the student's code returns, with as few replicas in common as possible. -->
 <script setup lang="ts">
+import { FigureNode, ViewArea } from '@peerlab/ui/components'
+import { range, resultOf, type PictureRun } from '@peerlab/ui/pictures'
 import { computed } from 'vue'
 import { fieldsOf } from '../../../recording/transcript.ts'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import type { PictureRun } from '../../../ui/pictures/lab-picture.ts'
-import { range, resultOf } from '../../../ui/pictures/scenes.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 
 const { run, index } = defineProps<{ run: PictureRun; index: number }>()
 
@@ -27,14 +25,14 @@ const layout = (width: number): number => (width - 4) / replicas.value
   <ViewArea v-slot="{ width, height, plan: step }" :label :layout>
     <g :transform="`translate(2 ${height / 2 - 14})`">
       <g fill="none" stroke-width="3">
-        <rect y="-34" :width="quorum * step" height="68" rx="30" stroke="var(--tone-a)" />
+        <rect y="-34" :width="quorum * step" height="68" rx="30" stroke="var(--tone-good)" />
         <rect
           :x="(replicas - quorum) * step"
           y="-44"
           :width="quorum * step"
           height="88"
           rx="34"
-          stroke="var(--tone-c)"
+          stroke="var(--tone-second)"
           stroke-dasharray="10 6"
         />
       </g>
@@ -43,13 +41,13 @@ const layout = (width: number): number => (width - 4) / replicas.value
         :key="node"
         :x="(node + 0.5) * step"
         :y="0"
-        :tone="byzantine.includes(node) ? 'b' : 'a'"
+        :tone="byzantine.includes(node) ? 'bad' : 'good'"
       />
-      <text class="bold-text of-a" y="-58">one quorum</text>
-      <text class="bold-text of-c" :x="width - 4" y="-58" text-anchor="end">another quorum</text>
+      <text class="bold-text of-good" y="-58">one quorum</text>
+      <text class="bold-text of-second" :x="width - 4" y="-58" text-anchor="end">another quorum</text>
       <text
         v-if="byzantine.length > 0"
-        class="of-b"
+        class="of-bad"
         :x="(byzantine[0]! + byzantine.length / 2) * step"
         y="68"
         text-anchor="middle"

@@ -1,14 +1,24 @@
 import { inject, plural, show } from '@peerlab/engine/judging'
 import { quorumOf } from '@peerlab/engine/protocols'
+import {
+  atLeast,
+  callsScene,
+  crash,
+  exactly,
+  outOf,
+  restart,
+  type Actions,
+  type LabPictures,
+  type PictureColumn,
+  type PictureRun,
+} from '@peerlab/ui/pictures'
 import { defineAsyncComponent } from 'vue'
 import { fieldsOf } from '../../../recording/transcript.ts'
-import { atLeast, exactly } from '../../../ui/pictures/goals.ts'
-import type { LabPictures, PictureColumn, PictureRun } from '../../../ui/pictures/lab-picture.ts'
-import { callsScene, crash, outOf, restart, type Actions } from '../../../ui/pictures/scenes.ts'
 
 const backups = [1, 2, 3]
 const client = 4
-const [bob, carol] = ['coin 1 to Bob', 'coin 1 to Carol']
+const bob = 'coin 1 to Bob'
+const carol = 'coin 1 to Carol'
 
 function formatQuorum(size: unknown): string {
   const { faults, quorum } = fieldsOf(size)
@@ -78,7 +88,7 @@ export const pictures: LabPictures = {
       leader: {
         parameters: { lie: 'silent' },
         caption: (run) => `The first leader is silent, and ${describeLog(run)}.`,
-        columns: [agreed, { value: 'views', tone: 'c' }],
+        columns: [agreed, { value: 'views', tone: 'second' }],
       },
       'catch-up': {
         parameters: { ...oneRequest, lie: 'silent' },

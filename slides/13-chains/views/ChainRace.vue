@@ -4,10 +4,9 @@
 -->
 <script setup lang="ts">
 import type { RaceHistory } from '@peerlab/engine/scenarios'
+import { useSize } from '@peerlab/ui/figures'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import { useSize } from '../../../ui/page/use-size.ts'
 import { paymentAt, raceAt, type RaceBlock } from './chain-race.ts'
 import { describeRace } from './describe-chains.ts'
 
@@ -74,10 +73,10 @@ const cross = computed(() => {
       :height="box.height"
       aria-hidden="true"
     >
-      <text class="of-b bold-text" :x="margin" :y="lanes.hidden - side / 2 - 24">
+      <text class="of-bad bold-text" :x="margin" :y="lanes.hidden - side / 2 - 24">
         mined by the {{ history.purchases === undefined ? 'pool' : 'attacker' }}
       </text>
-      <text class="of-a bold-text" :x="margin" :y="lanes.public + side / 2" dy="3.4em">mined by honest miners</text>
+      <text class="of-good bold-text" :x="margin" :y="lanes.public + side / 2" dy="3.4em">mined by honest miners</text>
       <path v-for="{ place, fate, d } of links" :key="place" :class="['way', fate]" :d="d" />
       <g
         v-for="{ place, fate, node, x, y } of blocks"
@@ -92,7 +91,7 @@ const cross = computed(() => {
             {{ fate === 'lost' ? 'payment erased' : 'payment' }}
           </text>
           <text v-else-if="place === payment?.delivered && step > 140" dy="1.3em">goods sent</text>
-          <text v-else-if="fate === 'secret' && step > 72" class="of-b" dy="1.2em">secret</text>
+          <text v-else-if="fate === 'secret' && step > 72" class="of-bad" dy="1.2em">secret</text>
         </g>
       </g>
     </svg>
@@ -105,7 +104,7 @@ const cross = computed(() => {
   stroke-width: 2.5;
 }
 .figure .way.secret {
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-dasharray: 5 5;
 }
 .figure .way.lost {
@@ -113,14 +112,14 @@ const cross = computed(() => {
   stroke-width: 1.5;
 }
 .held rect {
-  fill: var(--tone-a);
+  fill: var(--tone-good);
 }
 .held.isAttackers rect {
-  fill: var(--tone-b);
+  fill: var(--tone-bad);
 }
 .secret rect {
   fill: var(--panel);
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-dasharray: 6 4;
   stroke-width: 3.5;
 }

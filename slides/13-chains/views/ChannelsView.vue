@@ -1,10 +1,9 @@
 <!-- Shows the most recent routes from payer to payee. Each channel is filled to its outbound liquidity. -->
 <script setup lang="ts">
 import type { ChannelsHistory } from '@peerlab/engine/scenarios'
+import { ViewFrame } from '@peerlab/ui/components'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
 
 const { player } = defineProps<{ player: Player }>()
 
@@ -12,8 +11,10 @@ const stateLabels = { paid: 'paid', stopped: 'failed', open: '…' }
 const describeView = (routes: number, paid: number): string =>
   `${routes} routes were tried, and ${paid} payments succeeded.`
 
-/** The row height, the node radius, and the width of the result column, in pixels. */
-const [row, node, side] = [46, 7, 60]
+// The row height, the node radius, and the width of the result column, in pixels.
+const row = 46
+const node = 7
+const side = 60
 
 const history = useHistory<ChannelsHistory>(player)
 const amount = computed(() => history.value?.amount ?? 0)
@@ -74,13 +75,13 @@ function routesIn(width: number, height: number) {
   fill: var(--idle);
 }
 .paid .balance {
-  fill: var(--tone-a);
+  fill: var(--tone-good);
 }
 .blocked .balance {
-  fill: var(--tone-b);
+  fill: var(--tone-bad);
 }
 .blocked .channel {
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-width: 3;
 }
 .amount {
@@ -96,9 +97,9 @@ function routesIn(width: number, height: number) {
   font-weight: 700;
 }
 .paid .result {
-  fill: var(--tone-a);
+  fill: var(--tone-good);
 }
 .stopped .result {
-  fill: var(--tone-b);
+  fill: var(--tone-bad);
 }
 </style>

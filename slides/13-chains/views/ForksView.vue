@@ -1,11 +1,10 @@
 <!-- Draws the chain over time, with a branch for each side of a partition. It's dashed while it can't finalize. -->
 <script setup lang="ts">
 import type { StakeHistory } from '@peerlab/engine/scenarios'
+import type { Point, Series } from '@peerlab/ui/charts'
+import { XYChart } from '@peerlab/ui/components'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import type { Point, Series } from '../../../ui/charts/chart.ts'
-import XYChart from '../../../ui/charts/XYChart.vue'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 
 const { player } = defineProps<{ player: Player }>()
 
@@ -36,11 +35,11 @@ function branchOf(side: number): Series[] {
       return {
         points,
         shape: 'line-dots',
-        tone: side === 1 && isLast ? 'c' : 'a',
+        tone: side === 1 && isLast ? 'second' : 'good',
         label: isLast ? `finalizes chain ${'AB'[side]}` : '',
       }
     const label = `no finality for ${(points.at(-1)![0] - points[0]![0]).toFixed(0)} days`
-    return { points, tone: 'b', isDashed: true, label, labelAt: [days.value / 2, points.at(-1)![1] - 0.25] }
+    return { points, tone: 'bad', isDashed: true, label, labelAt: [days.value / 2, points.at(-1)![1] - 0.25] }
   })
 }
 const series = computed(() => chains.value.flatMap((_, side) => branchOf(side)))

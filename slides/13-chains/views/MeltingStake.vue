@@ -1,11 +1,10 @@
 <!-- Plots the voting share of the stake as the inactivity leak lifts it back to two-thirds. -->
 <script setup lang="ts">
 import type { StakeHistory } from '@peerlab/engine/scenarios'
+import type { Mark, Point } from '@peerlab/ui/charts'
+import { XYChart } from '@peerlab/ui/components'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import type { Mark, Point } from '../../../ui/charts/chart.ts'
-import XYChart from '../../../ui/charts/XYChart.vue'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import { describeStake } from './describe-chains.ts'
 
 const { player } = defineProps<{ player: Player }>()
@@ -54,7 +53,7 @@ const marks = computed((): Mark[] => {
       :series="[{ points: pointsOf(snapshots), shape: 'step' }]"
       :marks="marks"
     >
-      <g fill="var(--tone-b)">
+      <g fill="var(--tone-bad)">
         <path class="stalled" :d="`M${plot.left} ${y(2 / 3)}H${plot.right}V${plot.bottom}H${plot.left}`" />
         <text :x="plot.right - 16" :y="plot.bottom - 16" text-anchor="end">not finalizing</text>
       </g>

@@ -1,11 +1,9 @@
 <!-- One column per honest replica: what a Byzantine leader proposed to it, its commit votes, and the end of its log. -->
 <script setup lang="ts">
 import type { QuorumHistory } from '@peerlab/engine/scenarios'
+import { FigureNode, ViewFrame } from '@peerlab/ui/components'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
 import { quorumsAt } from './quorums.ts'
 
 const { player } = defineProps<{
@@ -20,8 +18,9 @@ const describeView = (sequence: number, logs: number): string =>
     : `Votes on entry ${sequence}: the replicas have diverged into ${logs} different logs.`
 
 const maxColumns = 8
-const [gutter, entryHeight] = [84, 40]
-const tones = { Bob: 'a', Carol: 'c' } as { readonly [payee: string]: 'a' | 'c' }
+const gutter = 84
+const entryHeight = 40
+const tones = { Bob: 'good', Carol: 'second' } as { readonly [payee: string]: 'good' | 'second' }
 
 const history = useHistory<QuorumHistory>(player)
 const shown = computed(() => history.value && quorumsAt(history.value, player.readout.value))
@@ -68,7 +67,7 @@ function layout(width: number, height: number) {
     >
       <path v-if="proposal && !hasHonestLeader" class="axis" :d="`M${center - x(i)} 48L0 ${replicaY - 52}`" />
       <text v-if="proposal" :class="`bold-text of-${tones[proposal]}`" :y="replicaY - 26">“{{ proposal }}”</text>
-      <FigureNode :x="0" :y="replicaY" :tone="isLeader ? 'd' : 'idle'" />
+      <FigureNode :x="0" :y="replicaY" :tone="isLeader ? 'special' : 'idle'" />
       <FigureNode
         v-for="(vote, from) of phase === 'prepare' ? prepares : commits"
         :key="from"
@@ -87,16 +86,20 @@ function layout(width: number, height: number) {
           rx="6"
         />
         <text class="inverse-text" dy="0.35em">{{ column > 80 ? log[index] : log[index]?.[0] }}</text>
-        <text v-if="conflicts(log[index], columns[i + 1]?.log[index])" class="of-b big-text" :x="column / 2" dy="0.35em"
+        <text
+          v-if="conflicts(log[index], columns[i + 1]?.log[index])"
+          class="of-bad big-text"
+          :x="column / 2"
+          dy="0.35em"
           >≠</text
         >
       </g>
     </g>
     <template v-if="faults > 0">
-      <text class="of-b bold-text" :x="center" y="20" text-anchor="middle">{{
+      <text class="of-bad bold-text" :x="center" y="20" text-anchor="middle">{{
         faults > 1 ? `${faults} Byzantine replicas` : !hasHonestLeader ? 'Byzantine leader' : 'Byzantine replica'
       }}</text>
-      <FigureNode :x="center" :y="48" tone="b" />
+      <FigureNode :x="center" :y="48" tone="bad" />
     </template>
   </ViewFrame>
 </template>

@@ -1,11 +1,9 @@
 <!-- Plots the pool's share of the rewards against its share of the hash rate, for each run so far. -->
 <script setup lang="ts">
+import type { Series } from '@peerlab/ui/charts'
+import { XYChart } from '@peerlab/ui/components'
+import { parameterOf, useBeatRuns, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import type { Series } from '../../../ui/charts/chart.ts'
-import XYChart from '../../../ui/charts/XYChart.vue'
-import { useBeatRuns } from '../../../ui/player/beat-runs.ts'
-import { parameterOf } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 
 const { player } = defineProps<{ player: Player }>()
 
@@ -23,7 +21,7 @@ const lines = computed(() =>
       const samples = run.series('revenue').filter(([time]) => time >= startMs.value && time <= player.end.value)
       return {
         label: isSelfish ? 'selfish pool' : 'honest pool',
-        tone: isSelfish ? 'b' : 'a',
+        tone: isSelfish ? 'bad' : 'good',
         points: samples.map(([time, share]) => [time / minuteMs, share] as const),
       } satisfies Series
     }),

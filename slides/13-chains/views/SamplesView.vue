@@ -1,18 +1,17 @@
 <!-- The newest block's columns, with the withheld ones sorted to the right. Each row marks one client's samples. -->
 <script setup lang="ts">
 import type { SamplingHistory } from '@peerlab/engine/scenarios'
+import { FigureNode, ViewFrame } from '@peerlab/ui/components'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
 import { samplesAt } from './samples.ts'
 
 const { player } = defineProps<{ player: Player }>()
 
 /** Any more clients would be too small to see. */
 const maxClients = 8
-const [top, side] = [40, 104]
+const top = 40
+const side = 104
 
 const history = useHistory<SamplingHistory>(player)
 const shown = computed(() => history.value && samplesAt(history.value, player.readout.value))
@@ -44,11 +43,13 @@ function layout(width: number, height: number) {
 <template>
   <ViewFrame v-slot="{ width, height, plan }" :label="result" :layout="layout">
     <template v-if="shown">
-      <text class="of-a bold-text" :x="side" y="26">{{ plan.servedCount }} columns served</text>
-      <text class="of-b bold-text" :x="width - side" y="26" text-anchor="end">{{ shown.withheld.size }} withheld</text>
+      <text class="of-good bold-text" :x="side" y="26">{{ plan.servedCount }} columns served</text>
+      <text class="of-bad bold-text" :x="width - side" y="26" text-anchor="end"
+        >{{ shown.withheld.size }} withheld</text
+      >
       <g :stroke-width="0.75 * plan.pitch">
-        <path :d="plan.served" stroke="var(--tone-a)" stroke-opacity="0.25" />
-        <path :d="plan.withheld" stroke="var(--tone-b)" stroke-opacity="0.14" />
+        <path :d="plan.served" stroke="var(--tone-good)" stroke-opacity="0.25" />
+        <path :d="plan.withheld" stroke="var(--tone-bad)" stroke-opacity="0.14" />
       </g>
       <g
         v-for="({ node, samples, isAvailable }, i) of clients"
@@ -63,13 +64,13 @@ function layout(width: number, height: number) {
           :x="plan.x(index)"
           :y="0"
           :r="11"
-          :tone="isFound ? 'a' : 'dead'"
+          :tone="isFound ? 'good' : 'dead'"
           stroke="var(--paper)"
           stroke-width="1.5"
         />
         <text
           v-if="isAvailable !== undefined"
-          :class="{ 'of-c bold-text': !isAvailable }"
+          :class="{ 'of-second bold-text': !isAvailable }"
           :x="width - side + 16"
           dy="0.35em"
           >{{ !isAvailable ? 'rejects' : shown.isHidden ? 'fooled' : 'accepts' }}</text
@@ -85,6 +86,6 @@ function layout(width: number, height: number) {
 <style scoped>
 /* A diamond means a Byzantine node in this module, so a failed request is a cross. */
 g :deep(path.dead) {
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
 }
 </style>

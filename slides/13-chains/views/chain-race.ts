@@ -35,7 +35,8 @@ export function raceAt({ attacker, blocks, purchases }: RaceHistory, time: numbe
     (purchases === undefined
       ? end.height < height
       : purchases.some(({ ended }) => ended !== null && ended >= end.found && ended <= time))
-  const [mainChain, privateChain] = [chainOf(best?.place ?? -1, blocks), chainOf(isAbandoned ? -1 : end.place, blocks)]
+  const mainChain = chainOf(best?.place ?? -1, blocks)
+  const privateChain = chainOf(isAbandoned ? -1 : end.place, blocks)
   return {
     height,
     lead: isAbandoned ? undefined : end.height - height,

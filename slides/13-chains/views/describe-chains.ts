@@ -1,5 +1,5 @@
 /** Descriptions for screen readers, which the views and the chapter’s figures share. */
-import { formatCount } from '../../../ui/figures/format-count.ts'
+import { formatCount } from '@peerlab/ui/figures'
 
 export const describeRace = (height: number, lead: number | undefined): string =>
   lead === undefined

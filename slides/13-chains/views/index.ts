@@ -1,4 +1,4 @@
-import { network, type Views } from '../../../ui/views/view.ts'
+import { network, type Views } from '@peerlab/ui/components'
 import ChainRace from './ChainRace.vue'
 import ChannelsView from './ChannelsView.vue'
 import ForksView from './ForksView.vue'

@@ -1,17 +1,17 @@
 <!-- Plots how often two replicas and an 8-of-16 code are unreadable, and marks both at one share of offline disks. -->
 <script setup lang="ts">
 import { fragmentAvailability } from '@peerlab/engine/measures'
+import type { Mark } from '@peerlab/ui/charts'
+import { XYChart } from '@peerlab/ui/components'
 import { computed } from 'vue'
-import type { Mark } from '../../../ui/charts/chart.ts'
-import XYChart from '../../../ui/charts/XYChart.vue'
 
 const { offline } = defineProps<{ offline: number }>()
 
 const series = [
-  { label: '2 replicas', tone: 'c', labelAt: [0.85, 0.4], points: (share: number) => share ** 2 },
+  { label: '2 replicas', tone: 'second', labelAt: [0.85, 0.4], points: (share: number) => share ** 2 },
   {
     label: '8-of-16 code',
-    tone: 'a',
+    tone: 'good',
     labelAt: [0.42, 0.88],
     points: (share: number) => fragmentAvailability(9, 16, share),
   },

@@ -1,7 +1,6 @@
 <!-- Sixteen untrusted nodes. Three have the file, and two of those are leaving. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureArrow, FigureNode } from '@peerlab/ui/components'
 
 /** Set `isCover` on the cover slide, where the figure fills the available space. */
 defineProps<{ isCover?: boolean }>()
@@ -29,7 +28,7 @@ const leaving = [
       :key="i"
       :x="x"
       :y="y"
-      :tone="holders.includes(i) ? 'a' : 'idle'"
+      :tone="holders.includes(i) ? 'good' : 'idle'"
       :r="26"
     />
     <FigureArrow

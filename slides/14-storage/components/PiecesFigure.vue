@@ -14,14 +14,14 @@ const x = (piece: number): number => 4 + 73 * piece
     aria-label="With one of two replicas lost, the next failure destroys the file. With six of 16 pieces lost, the file can survive two more failures."
   >
     <text class="big-text" x="4" y="36">2 replicas on 2 disks</text>
-    <rect class="fill-a" x="4" y="56" width="572" height="64" rx="6" />
+    <rect class="fill-good" x="4" y="56" width="572" height="64" rx="6" />
     <rect class="gone" x="590" y="56" width="572" height="64" rx="6" />
     <text class="soft-text" x="4" y="156">One replica is lost. The next failure destroys the file.</text>
     <text class="big-text" x="4" y="246">16 pieces on 16 disks</text>
     <rect
       v-for="(_, piece) of 16"
       :key="piece"
-      :class="gone.includes(piece) ? 'gone' : 'fill-a'"
+      :class="gone.includes(piece) ? 'gone' : 'fill-good'"
       :x="x(piece)"
       y="266"
       width="62"

@@ -1,11 +1,7 @@
 <!-- How three storage networks check that a node still has its data. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import FigureNodes from '../../../ui/figures/FigureNodes.vue'
-import FigurePanel from '../../../ui/figures/FigurePanel.vue'
-import FigurePanels from '../../../ui/figures/FigurePanels.vue'
-import { grid, ring } from '../../../ui/figures/figure-points.ts'
+import { FigureArrow, FigureNode, FigureNodes, FigurePanel, FigurePanels } from '@peerlab/ui/components'
+import { grid, ring } from '@peerlab/ui/figures'
 
 const pieces = grid(24, 8, { x: 60, y: 212 }, 36)
 const challenged = pieces[5]!
@@ -22,17 +18,17 @@ const deadlines = ring(48, { x: 186, y: 170 }, 140)
     </FigurePanel>
     <FigurePanel title="Storj" label="A satellite requests one randomly chosen part of a node’s data.">
       <rect class="area" x="32" y="184" width="308" height="128" rx="10" />
-      <FigureNode :x="challenged.x" :y="52" tone="d" :r="18" />
+      <FigureNode :x="challenged.x" :y="52" tone="special" :r="18" />
       <text x="204" y="59" text-anchor="end">satellite</text>
       <FigureArrow kind="question" :x1="challenged.x - 10" :y1="58" :x2="challenged.x - 10" :y2="challenged.y" />
       <FigureArrow :x1="challenged.x + 10" :y1="challenged.y" :x2="challenged.x + 10" :y2="58" />
-      <FigureNodes :points="pieces.filter((piece) => piece !== challenged)" tone="a" :r="10" />
-      <FigureNode v-bind="challenged" tone="c" :r="17" />
+      <FigureNodes :points="pieces.filter((piece) => piece !== challenged)" tone="good" :r="10" />
+      <FigureNode v-bind="challenged" tone="second" :r="17" />
       <template #caption>A satellite requests random data. <b>Repeated failures disqualify a node</b></template>
     </FigurePanel>
     <FigurePanel title="Filecoin" label="A day has 48 deadlines, and each sector must be proven in one of them.">
       <FigureNodes :points="deadlines.slice(1)" :r="6" />
-      <FigureNode v-bind="deadlines[0]!" tone="c" :r="12" />
+      <FigureNode v-bind="deadlines[0]!" tone="second" :r="12" />
       <FigureArrow :x1="186" :y1="128" :x2="186" :y2="44" :gap="2" />
       <text x="186" y="152">this sector’s proof</text>
       <text class="big-text" x="186" y="200">48 deadlines</text>

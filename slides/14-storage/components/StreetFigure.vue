@@ -16,7 +16,7 @@ const houses = Array.from({ length: 8 }, (_, i) => ({ x: 87 + 135 * (i % 4), y: 
     <g v-for="({ x, y }, i) of houses" :key="i" :transform="`translate(${x} ${y})`">
       <path class="cable thin" :d="i < 4 ? 'M0 90V170' : 'M0 20V-70'" />
       <path class="house" d="M-44 90V34L0 0L44 34V90z" />
-      <rect class="fill-a" x="-15" y="46" width="30" height="30" />
+      <rect class="fill-good" x="-15" y="46" width="30" height="30" />
     </g>
   </svg>
 </template>

@@ -1,7 +1,6 @@
 <!-- Three volunteers compute one work unit. Two agree on a wrong result because of a 32-bit overflow. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureArrow, FigureNode } from '@peerlab/ui/components'
 import { answers } from './measured.ts'
 
 const x = (i: number): number => 100 + 190 * i

@@ -1,19 +1,14 @@
 <!-- The reader deletes blocks of a photo that they're paid to store, and then faces random audits. -->
 <script setup lang="ts">
+import { LiveFigure, PacketTrail, PictureButton, PictureIcon, SceneWithPanel, TapTarget } from '@peerlab/ui/components'
+import { shorten, Tween, useLive } from '@peerlab/ui/figures'
 import { computed, ref } from 'vue'
-import { shorten } from '../../../ui/figures/figure-points.ts'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PictureButton from '../../../ui/figures/live/PictureButton.vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
-import SceneWithPanel from '../../../ui/figures/live/SceneWithPanel.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { Tween } from '../../../ui/figures/live/tween.ts'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import VacationPhoto from './VacationPhoto.vue'
 import { AuditedDisk, blockCount } from './audited-disk.ts'
 
-const [audits, columns, tile] = [10, 6, 54]
+const audits = 10
+const columns = 6
+const tile = 54
 const disk = ref(new AuditedDisk())
 const { model, act, reset } = useLive(() => {
   disk.value = new AuditedDisk()
@@ -33,7 +28,7 @@ const asked = computed(() =>
 const timesAsked = (block: number): number => asked.value.filter((each) => each === block).length
 const hasPassed = computed(() => model.value.isIdle && asked.value.length === audits && !disk.value.isCaught)
 const odds = computed(() => `${Number((100 * disk.value.oddsOfPassing(audits)).toFixed(1))}%`)
-const toneOf = (block?: number) => (block === undefined ? 'idle' : disk.value.deleted.has(block) ? 'b' : 'c')
+const toneOf = (block?: number) => (block === undefined ? 'idle' : disk.value.deleted.has(block) ? 'bad' : 'second')
 const centerOf = (block: number) => ({
   x: tile * ((block % columns) + 0.5),
   y: tile * (Math.floor(block / columns) + 0.5),
@@ -81,7 +76,9 @@ const status = computed(() => {
                 :y="-tile / 2"
                 :width="tile"
                 :height="tile"
-                :fill="disk.deleted.has(block) ? 'color-mix(in srgb, var(--tone-b) 16%, var(--panel))' : 'transparent'"
+                :fill="
+                  disk.deleted.has(block) ? 'color-mix(in srgb, var(--tone-bad) 16%, var(--panel))' : 'transparent'
+                "
                 stroke="var(--panel)"
                 stroke-width="2"
               />
@@ -96,16 +93,16 @@ const status = computed(() => {
                   stroke-width="3"
                 />
               </template>
-              <text v-else-if="disk.deleted.has(block)" class="fill-b" y="5">gone</text>
+              <text v-else-if="disk.deleted.has(block)" class="fill-bad" y="5">gone</text>
             </TapTarget>
             <PacketTrail
               v-if="asked.length > 0"
               v-bind="shorten({ x: 70, y: 248 }, centerOf(asked.at(-1)!), 14)"
-              tone="d"
+              tone="special"
               :scale="1.3"
             />
-            <PictureIcon shape="eye" tone="d" :x="70" :y="248" :scale="1.2">auditor</PictureIcon>
-            <PictureButton :x="210" :y="256" :width="170" tone="d" text="Face ten audits" @press="faceAudits" />
+            <PictureIcon shape="eye" tone="special" :x="70" :y="248" :scale="1.2">auditor</PictureIcon>
+            <PictureButton :x="210" :y="256" :width="170" tone="special" text="Face ten audits" @press="faceAudits" />
           </g>
         </template>
         <template #panel="{ width }">

@@ -1,14 +1,9 @@
 <!-- Five devices train a model with one weight, the sun's position. The reader drags their updates to poison it. -->
 <script setup lang="ts">
 import { aggregate, type Aggregation } from '@peerlab/engine/protocols'
+import { FigureChoice, LiveFigure, PacketTrail, PictureIcon, SliderHandle } from '@peerlab/ui/components'
+import { Tween, useLive } from '@peerlab/ui/figures'
 import { computed, ref } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
-import SliderHandle from '../../../ui/figures/live/SliderHandle.vue'
-import { Tween } from '../../../ui/figures/live/tween.ts'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import VacationPhoto from './VacationPhoto.vue'
 
 const { isCompact } = defineProps<{
@@ -24,8 +19,11 @@ const rules = [
   ['mean', 'mean'],
   ['median', 'median'],
 ] as const
-/** Positions on the scale of the updates, which ends at 100. */
-const [sun, cloud, photoEnd, tolerance] = [14, 31, 48, 5]
+// Positions on the scale of the updates, which ends at 100.
+const sun = 14
+const cloud = 31
+const photoEnd = 48
+const tolerance = 5
 
 const updates = ref([...honest])
 const rule = ref<Aggregation>('mean')
@@ -37,7 +35,7 @@ const { reset, playOnClicks } = useLive(() => {
 playOnClicks([() => (updates.value[4] = 100), () => (rule.value = 'median')])
 
 const isNear = (value: number, target: number): boolean => Math.abs(value - target) <= tolerance
-const toneOf = (update: number) => (isNear(update, sun) ? 'a' : 'b')
+const toneOf = (update: number) => (isNear(update, sun) ? 'good' : 'bad')
 const weight = computed(
   () =>
     aggregate(
@@ -93,10 +91,10 @@ const status = computed(() => {
             class="publisher-ring"
             :d="`M0 ${13 * unitOf(width)}V${photoHeight(width) + 8 + honest.length * rowHeight}`"
           />
-          <text class="bold-text fill-d" y="-8">“sun”</text>
+          <text class="bold-text fill-special" y="-8">“sun”</text>
         </g>
         <text class="halo-text" :x="xOf(78, width)" :y="photoHeight(width) / 2 + 8">the model: {{ rule }}</text>
-        <text class="huge-text halo-text fill-d" :x="xOf(78, width)" :y="photoHeight(width) / 2 + 54">
+        <text class="huge-text halo-text fill-special" :x="xOf(78, width)" :y="photoHeight(width) / 2 + 54">
           {{ Math.round(weight) }}
         </text>
         <g
@@ -110,7 +108,7 @@ const status = computed(() => {
             v-if="rule === 'mean' && (update - weight) * unitOf(width) > 48"
             :from="{ x: xOf(weight, width), y: 0 }"
             :to="{ x: xOf(update, width) - 34, y: 0 }"
-            tone="b"
+            tone="bad"
             :scale="1.4"
           />
           <SliderHandle

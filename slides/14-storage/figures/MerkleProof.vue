@@ -1,12 +1,8 @@
 <!-- The reader picks a block of the photo, and requests the hashes that connect it to the root. -->
 <script setup lang="ts">
+import { LiveFigure, TapTarget } from '@peerlab/ui/components'
+import { colorOf, polyline, Tween, useLive } from '@peerlab/ui/figures'
 import { computed, ref } from 'vue'
-import { polyline } from '../../../ui/figures/figure-points.ts'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { Tween } from '../../../ui/figures/live/tween.ts'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
 import VacationPhoto from './VacationPhoto.vue'
 import { forgedLeaf, genuineHash, knownHashes, leafCount, pathFrom } from './merkle-tree.ts'
 
@@ -27,7 +23,7 @@ playOnClicks([() => (state.value = check(forgedLeaf, proofOf(forgedLeaf)))])
 const path = computed(() => pathFrom(state.value.leaf))
 const known = computed(() => knownHashes(state.value.leaf, state.value.requested))
 const isExposed = computed(() => known.value.has(1) && known.value.get(1) !== root)
-const pathTone = computed(() => (isExposed.value ? 'b' : 'a'))
+const pathTone = computed(() => (isExposed.value ? 'bad' : 'good'))
 
 function request(node: number): void {
   const { requested } = state.value
@@ -43,7 +39,7 @@ const pointOf = (node: number, width: number) => ({
 })
 const spanOf = (width: number): number => Math.min(width - 6, 440)
 const cellOf = (width: number): number => spanOf(width) / leafCount - 4
-const toneOf = (node: number) => (path.value.includes(node) ? pathTone.value : 'c')
+const toneOf = (node: number) => (path.value.includes(node) ? pathTone.value : 'second')
 
 function nameOf(node: number): string {
   const count = leafCount >> depthOf(node)
@@ -96,7 +92,7 @@ const status = computed(() => {
           :stroke-width="known.has(i + 1) ? 3.5 : 0.8"
         />
         <g class="bold-text" text-anchor="start" :transform="`translate(${(width - spanOf(width)) / 2 + 6} 0)`">
-          <text class="fill-c" y="50">from a peer</text>
+          <text class="fill-second" y="50">from a peer</text>
           <text :class="`fill-${pathTone}`" y="72">computed</text>
         </g>
         <TapTarget
@@ -131,7 +127,9 @@ const status = computed(() => {
           :label="`Ask for the hash of ${nameOf(node)}`"
           :aria-pressed="state.requested.includes(node)"
           :state="
-            known.has(node) ? `${known.get(node)}${toneOf(node) === 'b' ? ', leads to the wrong root' : ''}` : 'unknown'
+            known.has(node)
+              ? `${known.get(node)}${toneOf(node) === 'bad' ? ', leads to the wrong root' : ''}`
+              : 'unknown'
           "
           :transform="`translate(${pointOf(node, width).x} ${pointOf(node, width).y})`"
           @press="request(node)"

@@ -1,8 +1,8 @@
 <!-- Disks fail every month, and the reader decides when a repair is worth its download. -->
 <script setup lang="ts">
+import { LiveFigure } from '@peerlab/ui/components'
+import { useLive } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import StorageSites from './StorageSites.vue'
 import { AgingPhoto, monthlyFailures, needed } from './coded-photo.ts'
 
@@ -16,7 +16,7 @@ const downloads = computed(() => {
 })
 const bill = computed(() =>
   model.value.repairs.flatMap((count) =>
-    Array.from({ length: needed + count }, (_, i) => (i < needed ? 'fill-d' : 'fill-c')),
+    Array.from({ length: needed + count }, (_, i) => (i < needed ? 'fill-special' : 'fill-second')),
   ),
 )
 const slots = computed(() => Math.max(budget, bill.value.length))
@@ -58,9 +58,15 @@ const status = computed(() => {
         <text :x="width / 2 - 126" y="70" text-anchor="middle">of 8</text>
         <text :x="width / 2 - 126" y="92" text-anchor="middle">months</text>
         <text class="bold-text" x="12" y="348">
-          <tspan class="fill-d">downloads</tspan> + <tspan class="fill-c">uploads</tspan>
+          <tspan class="fill-special">downloads</tspan> + <tspan class="fill-second">uploads</tspan>
         </text>
-        <text class="bold-text" :class="{ 'fill-b': model.traffic > budget }" :x="width - 12" y="348" text-anchor="end">
+        <text
+          class="bold-text"
+          :class="{ 'fill-bad': model.traffic > budget }"
+          :x="width - 12"
+          y="348"
+          text-anchor="end"
+        >
           {{ model.traffic }} of {{ budget }}
         </text>
         <rect

@@ -1,9 +1,8 @@
 <!-- Three buildings full of disks, and above them the photo as far as their pieces can recover it. -->
 <script setup lang="ts">
+import { PacketTrail } from '@peerlab/ui/components'
+import { between, colorOf } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import { between } from '../../../ui/figures/figure-points.ts'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
 import VacationPhoto from './VacationPhoto.vue'
 import PhotoPiece from './PhotoPiece.vue'
 import { diskPoint, disksPerSite, needed, sites, siteX, type Placement } from './coded-photo.ts'
@@ -33,10 +32,11 @@ const transfers = computed(() =>
   [...downloads, ...uploads]
     .toSorted((a, b) => a - b)
     .map((disk, i, all) => {
-      const [photo, drive] = [{ x: width / 2 + 80 * ((i + 0.5) / all.length - 0.5), y: 110 }, diskPoint(disk, width)]
+      const photo = { x: width / 2 + 80 * ((i + 0.5) / all.length - 0.5), y: 110 }
+      const drive = diskPoint(disk, width)
       const trail = uploads.includes(disk)
-        ? { from: photo, to: drive, tone: 'c' as const, progress: Math.max(0, 2 * progress - 1) }
-        : { from: drive, to: photo, tone: 'd' as const, progress: Math.min(1, 2 * progress) }
+        ? { from: photo, to: drive, tone: 'second' as const, progress: Math.max(0, 2 * progress - 1) }
+        : { from: drive, to: photo, tone: 'special' as const, progress: Math.min(1, 2 * progress) }
       return { disk, trail, at: between(trail.from, trail.to, trail.progress) }
     })
     .filter(({ trail }) => trail.progress > 0),
@@ -52,10 +52,10 @@ const outlineOf = (disk: number): string =>
       <VacationPhoto v-if="isReadable || pieces.includes(strip)" :width="38" :height="104" :strip :strips="needed" />
       <template v-else>
         <rect class="attack-area" width="38" height="104" />
-        <text class="bold-text fill-b" x="19" y="58">?</text>
+        <text class="bold-text fill-bad" x="19" y="58">?</text>
       </template>
     </g>
-    <text class="huge-text" :class="isReadable ? 'fill-a' : 'fill-b'" :x="width / 2 + 126" y="46">{{
+    <text class="huge-text" :class="isReadable ? 'fill-good' : 'fill-bad'" :x="width / 2 + 126" y="46">{{
       pieces.length
     }}</text>
     <text :x="width / 2 + 126" y="70">pieces,</text>
@@ -63,7 +63,7 @@ const outlineOf = (disk: number): string =>
     <g v-for="(name, site) of sites" :key="name" :transform="`translate(${siteX(site, width)} 0)`">
       <path
         v-if="site === burningSite"
-        class="fill-b"
+        class="fill-bad"
         d="M-50 168q-10-22 8-40q0 14 10 14q-2-20 16-32q-2 20 12 22q8-6 8-16q16 12 14 26q10-2 14-14q22 18 18 40L0 148z"
       />
       <path

@@ -1,49 +1,53 @@
 <!-- The reader places the pieces of a 4-of-6 code, and tests the placement by burning one building at a time. -->
 <script setup lang="ts">
-import { computed, ref } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PictureButton from '../../../ui/figures/live/PictureButton.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { Tween } from '../../../ui/figures/live/tween.ts'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
+import { LiveFigure, PictureButton, TapTarget } from '@peerlab/ui/components'
+import { Tween, useLive } from '@peerlab/ui/figures'
+import { computed, reactive } from 'vue'
 import PhotoPiece from './PhotoPiece.vue'
 import StorageSites from './StorageSites.vue'
 import { diskPoint, disksPerSite, needed, placementOn, siteOf, sites, siteX } from './coded-photo.ts'
 
 const firstDisks = [0, 1, 2, 4, 5, 8]
-const placement = ref(placementOn(firstDisks))
-/** The sites that have burned since the placement last changed. Only the latest is still burning. */
-const fires = ref<number[]>([])
-const isEmptyHanded = ref(false)
+const initialState = () => ({
+  placement: placementOn(firstDisks),
+  /** The sites that have burned since the placement last changed. Only the latest is still burning. */
+  fires: [] as number[],
+  isEmptyHanded: false,
+})
+const state = reactive(initialState())
 const { model, act, reset, playOnClicks } = useLive(() => {
-  placement.value = placementOn(firstDisks)
-  fires.value = []
-  isEmptyHanded.value = false
+  Object.assign(state, initialState())
   return new Tween()
 })
 
-const burningSite = computed(() => fires.value.at(-1))
-const inHand = computed(() => [...firstDisks.keys()].filter((piece) => ![...placement.value.values()].includes(piece)))
-const disksOutside = (site?: number): number[] => [...placement.value.keys()].filter((disk) => siteOf(disk) !== site)
-const hasSurvived = (site: number): boolean => fires.value.includes(site) && disksOutside(site).length >= needed
+const burningSite = computed(() => state.fires.at(-1))
+const inHand = computed(() => [...firstDisks.keys()].filter((piece) => ![...state.placement.values()].includes(piece)))
+const disksOutside = (site?: number): number[] => [...state.placement.keys()].filter((disk) => siteOf(disk) !== site)
+const hasSurvived = (site: number): boolean => state.fires.includes(site) && disksOutside(site).length >= needed
 const isDone = computed(() => sites.every((_, site) => hasSurvived(site)))
 
 function toggle(disk: number): void {
-  isEmptyHanded.value = !placement.value.has(disk) && inHand.value.length === 0
-  if (isEmptyHanded.value) return
-  if (!placement.value.delete(disk)) placement.value.set(disk, inHand.value[0]!)
-  fires.value = []
+  state.isEmptyHanded = !state.placement.has(disk) && inHand.value.length === 0
+  if (state.isEmptyHanded) return
+  if (state.placement.has(disk)) state.placement.delete(disk)
+  else state.placement.set(disk, inHand.value[0]!)
+  state.fires = []
 }
 
 function burn(site: number): void {
-  isEmptyHanded.value = false
-  fires.value.push(site)
+  state.isEmptyHanded = false
+  state.fires.push(site)
   act((download) => download.play(1600))
 }
 playOnClicks([() => burn(1), () => burn(0), () => [2, 9].forEach(toggle), () => burn(0)])
 
+function describeDisk(disk: number): string {
+  const contents = state.placement.has(disk) ? 'has a piece' : 'empty'
+  return `${sites[siteOf(disk)]} disk ${(disk % disksPerSite) + 1}, ${contents}`
+}
+
 const status = computed(() => {
-  if (isEmptyHanded.value) return 'You only pay for six pieces. Tap one to pick it up first.'
+  if (state.isEmptyHanded) return 'You only pay for six pieces. Tap one to pick it up first.'
   if (isDone.value)
     return 'Two pieces per building survive any one fire, in 1.5 times the photo’s size. Replicas would need twice its size.'
   const site = burningSite.value
@@ -54,7 +58,8 @@ const status = computed(() => {
     return `${sites[site]} burns, which leaves ${disksOutside(site).length} of 6 pieces. ${result}`
   }
   if (inHand.value.length > 0) return 'Tap an empty disk to put a piece down.'
-  return `${sites.map((name, i) => `${name} holds ${placement.value.size - disksOutside(i).length}`).join(', ')}. Start a fire, or tap a piece to move it.`
+  const holdings = sites.map((name, i) => `${name} holds ${state.placement.size - disksOutside(i).length}`)
+  return `${holdings.join(', ')}. Start a fire, or tap a piece to move it.`
 })
 </script>
 
@@ -69,9 +74,9 @@ const status = computed(() => {
       >
         <StorageSites
           :width
-          :placement
+          :placement="state.placement"
           :burning-site
-          :failed="[...placement.keys()].filter((disk) => siteOf(disk) === burningSite)"
+          :failed="[...state.placement.keys()].filter((disk) => siteOf(disk) === burningSite)"
           :downloads="disksOutside(burningSite).slice(0, needed)"
           :progress="model.progress"
         />
@@ -85,7 +90,7 @@ const status = computed(() => {
         <TapTarget
           v-for="(_, disk) of sites.length * disksPerSite"
           :key="disk"
-          :label="`${sites[siteOf(disk)]} disk ${(disk % disksPerSite) + 1}, ${placement.has(disk) ? 'has a piece' : 'empty'}`"
+          :label="describeDisk(disk)"
           @press="toggle(disk)"
         >
           <rect
@@ -101,7 +106,7 @@ const status = computed(() => {
           :key="name"
           :x="siteX(site, width)"
           :y="351"
-          :tone="hasSurvived(site) ? 'c' : 'b'"
+          :tone="hasSurvived(site) ? 'second' : 'bad'"
           :text="hasSurvived(site) ? 'Survived' : 'Burn'"
           :label="`Burn ${name}${hasSurvived(site) ? ', survived' : ''}`"
           @press="burn(site)"

@@ -1,6 +1,5 @@
 import { deriveStream } from '@peerlab/engine'
-import type { Point } from '../../../ui/figures/figure-points.ts'
-import { Tween } from '../../../ui/figures/live/tween.ts'
+import { Tween, type Point } from '@peerlab/ui/figures'
 
 export const sites = ['Oslo', 'Lima', 'Pune']
 export const disksPerSite = 4

@@ -21,7 +21,8 @@ export function knownHashes(leaf: number, requested: readonly number[]): Map<num
   const known = new Map(requested.map((node) => [node, genuineHash(node)]))
   known.set(leaf, leaf === forgedLeaf ? hash('flying saucer') : genuineHash(leaf))
   for (let node = leafCount - 1; node > 0; node--) {
-    const [left, right] = [known.get(2 * node), known.get(2 * node + 1)]
+    const left = known.get(2 * node)
+    const right = known.get(2 * node + 1)
     if (left && right) known.set(node, hash(left + right))
   }
   return known

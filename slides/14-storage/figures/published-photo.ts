@@ -1,4 +1,4 @@
-import { Tween } from '../../../ui/figures/live/tween.ts'
+import { Tween } from '@peerlab/ui/figures'
 
 export const hosts = ['you', 'friend'] as const
 export type PhotoHost = (typeof hosts)[number]

@@ -1,11 +1,22 @@
 import { act, plural } from '@peerlab/engine/judging'
+import {
+  atLeast,
+  exactly,
+  gridScene,
+  range,
+  type LabPictures,
+  type PictureColumn,
+  type PictureRun,
+  type Scene,
+} from '@peerlab/ui/pictures'
 import { flipBitAt, keeper, withSeededPieces } from '../../../labs/14-storage/contract/evidence.ts'
 import type { PacketEntry } from '../../../recording/transcript.ts'
-import { atLeast, exactly } from '../../../ui/pictures/goals.ts'
-import type { LabPictures, PictureColumn, PictureRun, Scene } from '../../../ui/pictures/lab-picture.ts'
-import { gridScene, range } from '../../../ui/pictures/scenes.ts'
 
-const [seed, sites, disksPerSite, needed, total] = [4, 4, 5, 3, 12]
+const seed = 4
+const sites = 4
+const disksPerSite = 5
+const needed = 3
+const total = 12
 const parameters = {
   size: 1 + sites * disksPerSite,
   sites,
@@ -41,17 +52,17 @@ const placement: Partial<Scene> = {
     columns: range(disksPerSite, 1).map(String),
     rows: range(sites).map((site) => ({
       label: `site ${site}`,
-      cells: disksAt(site).map((disk) => (['idle', 'a'] as const)[piecesOn(run, disk)] ?? 'b'),
+      cells: disksAt(site).map((disk) => (['idle', 'good'] as const)[piecesOn(run, disk)] ?? 'bad'),
     })),
-    key: { idle: 'empty', a: 'one piece', b: 'several' },
+    key: { idle: 'empty', good: 'one piece', bad: 'several' },
   })),
   parameters: { ...reliable, duration: 500 },
   actions: [],
 }
 const left: PictureColumn = { value: 'left', max: total }
-const price: PictureColumn = { value: 'price', label: 'traffic per new piece', tone: 'd' }
+const price: PictureColumn = { value: 'price', label: 'traffic per new piece', tone: 'special' }
 const describeFile = (run: PictureRun): string =>
-  run.metric('left') >= needed ? '[survives with {left} of {total} pieces](a)' : '[is lost](b)'
+  run.metric('left') >= needed ? '[survives with {left} of {total} pieces](good)' : '[is lost](bad)'
 
 export const pictures: LabPictures = {
   '14-storage': {
@@ -69,7 +80,7 @@ export const pictures: LabPictures = {
       corrupt: exactly(0),
     },
     caption: (run) => `Disks fail and three sites burn down, and the file ${describeFile(run)}.`,
-    columns: [left, { value: 'repairs', tone: 'c' }],
+    columns: [left, { value: 'repairs', tone: 'second' }],
     tasks: {
       disks: {
         ...placement,
@@ -91,7 +102,7 @@ export const pictures: LabPictures = {
       },
       lazy: {
         caption: (run) =>
-          `Your code rebuilds ${plural(rebuilt(run), 'piece')} [in ${plural(run.metric('repairs'), 'repair')}](c), and the file ${describeFile(run)}.`,
+          `Your code rebuilds ${plural(rebuilt(run), 'piece')} [in ${plural(run.metric('repairs'), 'repair')}](second), and the file ${describeFile(run)}.`,
         columns: [left, price],
       },
       wrong: {

@@ -1,10 +1,9 @@
 <!-- One column per file, showing how many of its replicas or pieces the latest read found. -->
 <script setup lang="ts">
 import type { CodingOverview } from '@peerlab/engine/scenarios'
+import { ViewArea } from '@peerlab/ui/components'
+import { useOverview, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { useOverview } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 
 const { player } = defineProps<{ player: Player }>()
 
@@ -17,8 +16,8 @@ const schemes = computed(() => {
   if (now.value === undefined) return []
   const { copies, pieces } = now.value
   return [
-    { ...copies, name: describeCopies(copies.total), tone: 'c' },
-    { ...pieces, name: `files coded ${pieces.needed}-of-${pieces.total}`, tone: 'a' },
+    { ...copies, name: describeCopies(copies.total), tone: 'second' },
+    { ...pieces, name: `files coded ${pieces.needed}-of-${pieces.total}`, tone: 'good' },
   ].map((scheme) => ({
     ...scheme,
     status: `${scheme.latest.filter((found) => found < scheme.needed).length} unreadable now`,
@@ -29,10 +28,13 @@ const label = computed(() => schemes.value.map(({ name, status }) => `${name}: $
 function layout(width: number, height: number) {
   const right = width - 96
   return schemes.value.map(({ latest, needed, total, tone, ...text }, i) => {
-    const [top, floor] = [(i * height) / 2, ((i + 1) * height) / 2 - 8]
+    const top = (i * height) / 2
+    const floor = ((i + 1) * height) / 2 - 8
     const files = latest.slice(0, maxFiles)
-    const [column, step] = [right / files.length, (floor - top - 36) / total]
-    const [across, up] = [0.75 * column, step - Math.min(3, step / 5)]
+    const column = right / files.length
+    const step = (floor - top - 36) / total
+    const across = 0.75 * column
+    const up = step - Math.min(3, step / 5)
     const stack = (file: number, length: number): string =>
       Array.from(
         { length },
@@ -40,7 +42,7 @@ function layout(width: number, height: number) {
       ).join('')
     const stacks = files.flatMap((found, file) => [
       { class: found < needed ? 'attack-area unreadable' : 'area', d: stack(file, total) },
-      { class: found < needed ? 'fill-b' : `fill-${tone}`, d: stack(file, found) },
+      { class: found < needed ? 'fill-bad' : `fill-${tone}`, d: stack(file, found) },
     ])
     return { ...text, needed, tone, top, right, stacks, minimum: floor - needed * step + 1 }
   })
@@ -51,7 +53,7 @@ function layout(width: number, height: number) {
   <ViewArea v-slot="{ width, plan }" :label="label" :layout="layout">
     <g v-for="{ name, status, tone, top, right, stacks, needed, minimum } of plan" :key="tone">
       <text :class="`of-${tone}`" :y="top + 26">{{ name }}</text>
-      <text v-if="width > 480" class="of-b" :x="width" :y="top + 26" text-anchor="end">{{ status }}</text>
+      <text v-if="width > 480" class="of-bad" :x="width" :y="top + 26" text-anchor="end">{{ status }}</text>
       <path v-for="(stack, i) of stacks" :key="i" v-bind="stack" />
       <path class="minimum" :d="`M0 ${minimum}H${right}`" />
       <text :x="right + 8" :y="minimum" dy="0.35em">need {{ needed }}</text>
@@ -66,6 +68,6 @@ function layout(width: number, height: number) {
   stroke-width: 2;
 }
 .unreadable {
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
 }
 </style>

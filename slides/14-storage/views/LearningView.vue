@@ -5,17 +5,17 @@
 <script setup lang="ts">
 import { classify } from '@peerlab/engine/protocols'
 import type { LabeledPoints, LearningHistory, ModelStep } from '@peerlab/engine/scenarios'
+import { ViewArea } from '@peerlab/ui/components'
+import { mark, shelfOf } from '@peerlab/ui/figures'
+import { useHistory, useStates, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { useHistory, useStates } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import { mark } from '../../../ui/views/marks.ts'
-import { shelfOf } from '../../../ui/views/shelf.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import { regionOf, toPixels, type Plane } from './regions.ts'
 
 const { player } = defineProps<{ player: Player }>()
 
-const [labelHeight, gap, reach] = [36, 28, 2]
+const labelHeight = 36
+const gap = 28
+const reach = 2
 const maxDevices = 6
 const minWidthForDevices = 600
 
@@ -38,7 +38,7 @@ function marks(on: Plane, points: LabeledPoints, label: number, r: number): stri
     .filter((each) => each[2] === label)
     .map(([px, py]) => {
       const [x, y] = toPixels(on, px, py)
-      return label === 1 ? `M${x - r} ${y - r}h${2 * r}v${2 * r}h${-2 * r}z` : mark('a', x, y, r)
+      return label === 1 ? `M${x - r} ${y - r}h${2 * r}v${2 * r}h${-2 * r}z` : mark('good', x, y, r)
     })
     .join('')
 }
@@ -64,18 +64,19 @@ function layout(width: number, height: number) {
   const plane = { left: 0, top: labelHeight, side, reach, squares: 44 }
   const { columns, cell } = shelfOf(devices.value.length, width - side - gap + 6, side + 6)
   const local = (hasDevices ? devices.value : []).map((device, i) => {
-    const [left, top] = [side + gap + (i % columns) * cell, labelHeight + Math.floor(i / columns) * cell]
+    const left = side + gap + (i % columns) * cell
+    const top = labelHeight + Math.floor(i / columns) * cell
     const model = device.updates[Number(updates.value.split(',')[i])]?.weights
     return plotOf({ left, top, side: cell - 6, reach, squares: 14 }, model, device.examples, 3)
   })
   const mistake = marks(plane, mistakes.value, 0, 4.5) + marks(plane, mistakes.value, 1, 4.5)
   const shelf = shelfOf(isMalicious.value.length, width - side - gap, side)
-  const crowd = { 'fill-idle': '', 'fill-b': '' }
+  const crowd = { 'fill-idle': '', 'fill-bad': '' }
   for (const [i, isAttacker] of (hasDevices ? [] : isMalicious.value).entries()) {
     const x = side + gap + ((i % shelf.columns) + 0.5) * shelf.cell
     const y = labelHeight + (Math.floor(i / shelf.columns) + 0.5) * shelf.cell
-    if (isAttacker) crowd['fill-b'] += mark('b', x, y, 0.6 * shelf.cell)
-    else crowd['fill-idle'] += mark('a', x, y, 0.25 * shelf.cell)
+    if (isAttacker) crowd['fill-bad'] += mark('bad', x, y, 0.6 * shelf.cell)
+    else crowd['fill-idle'] += mark('good', x, y, 0.25 * shelf.cell)
   }
   return { side, local, crowd, global: { ...plotOf(plane, weights.value, test.value, 3.5), mistake } }
 }
@@ -89,7 +90,7 @@ function layout(width: number, height: number) {
   >
     <text y="24">round {{ round }}</text>
     <path v-for="(d, kind) of plan.global" :key="kind" :class="kind" :d="d" />
-    <text v-if="accuracy != null" class="of-b" :y="labelHeight + plan.side + 28"
+    <text v-if="accuracy != null" class="of-bad" :y="labelHeight + plan.side + 28"
       >{{ 100 - Math.round(100 * accuracy) }}% misclassified</text
     >
     <text v-if="plan.local.length > 0" :x="plan.side + gap" y="24"
@@ -111,17 +112,17 @@ function layout(width: number, height: number) {
 
 <style scoped>
 .mistake {
-  fill: var(--tone-b);
+  fill: var(--tone-bad);
 }
 .region {
-  fill: color-mix(in srgb, var(--tone-c) 22%, var(--panel));
+  fill: color-mix(in srgb, var(--tone-second) 22%, var(--panel));
   shape-rendering: crispEdges;
 }
 .first {
-  fill: var(--tone-a);
+  fill: var(--tone-good);
 }
 .second {
-  fill: var(--tone-c);
+  fill: var(--tone-second);
 }
 .border {
   fill: none;
@@ -140,7 +141,7 @@ function layout(width: number, height: number) {
   cursor: pointer;
 }
 .is-malicious .frame {
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-width: 5;
 }
 </style>

@@ -1,10 +1,9 @@
 <!-- A timeline with bars for the nodes that have the page, then those with a provider record, then the reads. -->
 <script setup lang="ts">
 import type { ProvidersHistory, Span } from '@peerlab/engine/scenarios'
+import { ViewArea } from '@peerlab/ui/components'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 
 const { player, axisHours, hidesRecords } = defineProps<{
   player: Player
@@ -14,7 +13,9 @@ const { player, axisHours, hidesRecords } = defineProps<{
 }>()
 
 const hourMs = 3_600_000
-const [labelHeight, readsHeight, axisHeight] = [38, 40, 40]
+const labelHeight = 38
+const readsHeight = 40
+const axisHeight = 40
 
 const history = useHistory<ProvidersHistory>(player)
 const now = computed(() => player.readout.value / hourMs)
@@ -33,17 +34,17 @@ function layout(width: number, height: number) {
   const bands = [
     {
       name: 'nodes with the page',
-      tone: 'a',
+      tone: 'good',
       size: hidesRecords ? spare + labelHeight : 0.3 * spare,
       spans: history.value?.copies ?? [],
     },
     {
       name: 'nodes with a provider record',
-      tone: 'c',
+      tone: 'second',
       size: hidesRecords ? 0 : 0.7 * spare,
       spans: history.value?.records ?? [],
     },
-    { name: 'reads: served', tone: 'a', size: readsHeight, spans: readSpans(true) },
+    { name: 'reads: served', tone: 'good', size: readsHeight, spans: readSpans(true) },
   ]
     .filter(({ size }) => size > 0)
     .map(({ spans, ...band }) => {
@@ -82,12 +83,12 @@ function layout(width: number, height: number) {
   >
     <g v-for="({ name, tone, top, size, path }, i) of plan.bands" :key="name">
       <text :class="`of-${tone}`" :y="top - 8"
-        >{{ name }}<tspan v-if="i === plan.bands.length - 1" class="fill-b"> or failed</tspan></text
+        >{{ name }}<tspan v-if="i === plan.bands.length - 1" class="fill-bad"> or failed</tspan></text
       >
       <rect class="area" :y="top" :width="plan.x(now)" :height="size" />
       <path :class="`fill-${tone}`" :d="path" />
     </g>
-    <path class="fill-b" :d="plan.failures" />
+    <path class="fill-bad" :d="plan.failures" />
     <path class="axis" :d="`M0 ${plan.axis}H${width}`" />
     <g v-for="hours of plan.ticks" :key="hours" :transform="`translate(${plan.x(hours)} ${plan.axis})`">
       <path class="axis" d="M0 0v6" />

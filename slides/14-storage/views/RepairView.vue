@@ -1,12 +1,10 @@
 <!-- Plots the file's piece count over the run, which falls as disks fail and jumps at each repair. -->
 <script setup lang="ts">
 import type { RepairHistory } from '@peerlab/engine/scenarios'
+import { ViewArea, XYChart } from '@peerlab/ui/components'
+import { formatCount } from '@peerlab/ui/figures'
+import { parameterOf, useHistory, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { formatCount } from '../../../ui/figures/format-count.ts'
-import XYChart from '../../../ui/charts/XYChart.vue'
-import { parameterOf, useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 
 const { player } = defineProps<{ player: Player }>()
 
@@ -46,14 +44,14 @@ const points = computed(() =>
         :x="{ label: 'months', domain: [0, Math.max(player.end.value, 1) / monthMs] }"
         :y="{ label: 'pieces left', domain: [floor, needed + spare], ticks: [needed, needed + spare] }"
         :series="[{ points, shape: 'step', label: String(left) }]"
-        :marks="[{ y: needed, label: `lost below ${needed}`, tone: 'b', side: 'left' }]"
+        :marks="[{ y: needed, label: `lost below ${needed}`, tone: 'bad', side: 'left' }]"
         :label-length="2"
         height="100%"
       >
         <text :x="plot.left" :y="y(needed)" dy="1.2em">
           <tspan v-if="plot.right > 420" dx="0.6em">{{ formatCount(repairs.length, 'repair') }}:</tspan>
-          <tspan fill="var(--tone-d)" dx="0.5em">{{ sumOf('fetched').toLocaleString('en') }} fetched</tspan>
-          <tspan fill="var(--tone-c)" dx="0.5em">{{ sumOf('made').toLocaleString('en') }} rebuilt</tspan>
+          <tspan fill="var(--tone-special)" dx="0.5em">{{ sumOf('fetched').toLocaleString('en') }} fetched</tspan>
+          <tspan fill="var(--tone-second)" dx="0.5em">{{ sumOf('made').toLocaleString('en') }} rebuilt</tspan>
         </text>
       </XYChart>
     </template>

@@ -4,13 +4,10 @@
 -->
 <script setup lang="ts">
 import type { VolunteersOverview } from '@peerlab/engine/scenarios'
+import { FigureNode, ViewArea } from '@peerlab/ui/components'
+import { mark, shelfOf } from '@peerlab/ui/figures'
+import { parameterOf, useOverview, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { parameterOf, useOverview } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import { mark } from '../../../ui/views/marks.ts'
-import { shelfOf } from '../../../ui/views/shelf.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 
 const { player, hidesResults } = defineProps<{
   player: Player
@@ -31,8 +28,8 @@ const sorted = computed(() => {
 const labelHeight = 34
 const closeUpHeight = computed(() => (hidesResults ? 112 : 0))
 const resultMarks = {
-  r: { tone: 'a', name: 'correct' },
-  s: { tone: 'b', name: 'bug' },
+  r: { tone: 'good', name: 'correct' },
+  s: { tone: 'bad', name: 'bug' },
   w: { tone: 'dead', name: 'error' },
 } as const
 /** One unit whose first two results differed, preferably one that the server got wrong. */
@@ -48,15 +45,17 @@ function layout(width: number, height: number) {
   const r = 0.15 * side
   const paths = { open: '', accepted: '', wrong: '', right: '', same: '', chance: '' }
   for (const [unit, results] of sorted.value.entries()) {
-    const [left, top] = [(unit % columns) * cell, labelHeight + Math.floor(unit / columns) * cell]
+    const left = (unit % columns) * cell
+    const top = labelHeight + Math.floor(unit / columns) * cell
     paths[results.endsWith('+') ? 'accepted' : results.endsWith('-') ? 'wrong' : 'open'] +=
       `M${left} ${top}h${side}v${side}h${-side}z`
     if (hidesResults) continue
     // Results are drawn in a 2-by-2 grid, so only four fit.
     for (const [i, answer] of [...results].slice(0, 4).entries()) {
-      const [x, y] = [left + side * (i % 2 === 0 ? 0.28 : 0.72), top + side * (i < 2 ? 0.28 : 0.72)]
-      if (answer === 'r') paths.right += mark('a', x, y, r)
-      if (answer === 's') paths.same += mark('b', x, y, 1.2 * r)
+      const x = left + side * (i % 2 === 0 ? 0.28 : 0.72)
+      const y = top + side * (i < 2 ? 0.28 : 0.72)
+      if (answer === 'r') paths.right += mark('good', x, y, r)
+      if (answer === 's') paths.same += mark('bad', x, y, 1.2 * r)
       if (answer === 'w') paths.chance += mark('dead', x, y, 2 * r)
     }
   }
@@ -71,16 +70,16 @@ function layout(width: number, height: number) {
     :layout="layout"
   >
     <g v-if="hidesResults && closeUp[0]">
-      <path :class="closeUp[0].tone === 'b' ? 'attack' : 'way'" d="M44 36V16H244V36M244 16h44" />
+      <path :class="closeUp[0].tone === 'bad' ? 'attack' : 'way'" d="M44 36V16H244V36M244 16h44" />
       <FigureNode v-for="({ tone, name }, i) of closeUp" :key="i" :x="44 + 100 * i" :y="50" :r="18" :tone>{{
         name
       }}</FigureNode>
       <text :class="`of-${closeUp[0].tone}`" x="296" y="24">match: accepted</text>
     </g>
     <g :transform="`translate(0 ${closeUpHeight})`">
-      <text class="of-a" y="24">{{ correct.length }} correct work units</text>
+      <text class="of-good" y="24">{{ correct.length }} correct work units</text>
       <path v-for="(d, kind) of plan.paths" :key="kind" :class="[kind, { 'is-solid': hidesResults }]" :d="d" />
-      <text class="of-b" :y="plan.bottom + 26">{{ wrong.length }} accepted but wrong</text>
+      <text class="of-bad" :y="plan.bottom + 26">{{ wrong.length }} accepted but wrong</text>
     </g>
   </ViewArea>
 </template>
@@ -91,22 +90,22 @@ function layout(width: number, height: number) {
   stroke: var(--hairline);
 }
 .accepted {
-  fill: color-mix(in srgb, var(--tone-a) 18%, var(--panel));
+  fill: color-mix(in srgb, var(--tone-good) 18%, var(--panel));
 }
 .wrong {
-  fill: color-mix(in srgb, var(--tone-b) 30%, var(--panel));
-  stroke: var(--tone-b);
+  fill: color-mix(in srgb, var(--tone-bad) 30%, var(--panel));
+  stroke: var(--tone-bad);
   stroke-width: 2;
 }
 .accepted.is-solid {
-  fill: color-mix(in srgb, var(--tone-a) 45%, var(--panel));
+  fill: color-mix(in srgb, var(--tone-good) 45%, var(--panel));
 }
 .right {
-  fill: var(--tone-a);
+  fill: var(--tone-good);
 }
 .wrong.is-solid,
 .same {
-  fill: var(--tone-b);
+  fill: var(--tone-bad);
 }
 .chance {
   fill: none;

@@ -1,4 +1,4 @@
-import { network, type Views } from '../../../ui/views/view.ts'
+import { network, type Views } from '@peerlab/ui/components'
 import CodingView from './CodingView.vue'
 import LearningView from './LearningView.vue'
 import ProvidersView from './ProvidersView.vue'

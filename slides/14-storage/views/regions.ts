@@ -34,10 +34,12 @@ export function regionOf(
       return { x, y, value: valueAt(at(column), -at(row)) }
     }),
   )
-  let [region, border] = ['', '']
+  let region = ''
+  let border = ''
   for (let row = 0; row < squares; row++) {
     for (let column = 0; column < squares; column++) {
-      const [above, below] = [rows[row]!, rows[row + 1]!]
+      const above = rows[row]!
+      const below = rows[row + 1]!
       const corners = [above[column]!, above[column + 1]!, below[column + 1]!, below[column]!]
       const inside: string[] = []
       const crossings: string[] = []

@@ -1,11 +1,11 @@
 <!-- Lets the audience pick one of the lab's briefs and watch the student's design for it run. -->
 <script setup lang="ts">
 import { useIsSlideActive, useSlideContext } from '@slidev/client'
+import { Demo } from '@peerlab/ui/components'
 import { computed, nextTick, onMounted, onScopeDispose, ref, shallowRef, watch } from 'vue'
 import { briefs, type Brief } from '../../../labs/15-design/contract/briefs.ts'
 import { runKey } from '../../../recording/beats.ts'
 import { demoEntry, labEntry } from '../../../stage/protocol/messages.ts'
-import Demo from '../../../ui/demo/Demo.vue'
 import { fileOf } from '../../../ui/labs/labs.ts'
 import { RunClient, Superseded } from '../../../ui/player/run-client.ts'
 import { wayOut } from '../../../ui/player/run-place.ts'
@@ -45,7 +45,8 @@ onScopeDispose(() => client?.dispose())
 /** Loads every design in a dedicated worker, in case the lab file has an infinite loop. */
 async function loadDesigns(): Promise<void> {
   client?.dispose()
-  const currentClient = (client = new RunClient())
+  const currentClient = new RunClient()
+  client = currentClient
   try {
     const replies = await currentClient.call({ lab, function: 'design', arguments: briefs.map(({ id }) => id) })
     designs.value = Object.fromEntries(briefs.map((each, i) => [each.id, designFrom(each, replies[i]!)]))
@@ -144,7 +145,7 @@ button[aria-pressed='true'] {
   line-height: 1.3;
 }
 .problem {
-  color: var(--tone-b);
+  color: var(--tone-bad);
   white-space: pre-wrap;
 }
 .run :deep(.beat-results) {

@@ -1,6 +1,6 @@
 <!-- Compares a single server, a federation, and a peer-to-peer network. -->
 <script setup lang="ts">
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureNode } from '@peerlab/ui/components'
 
 const ring = (x: number, y: number, r: number, count: number, turn = 0) =>
   Array.from({ length: count }, (_, i) => {
@@ -49,13 +49,20 @@ const names = [
       class="link"
       :d="peers.map((peer, i) => line(peer, peers[(i + 1) % 12]!) + line(peer, peers[(i + 5) % 12]!)).join('')"
     />
-    <FigureNode v-for="({ x, y }, i) of one" :key="`o${i}`" :x="x" :y="y" :r="10" tone="a" />
-    <FigureNode :x="180" :y="170" :r="22" tone="c" />
+    <FigureNode v-for="({ x, y }, i) of one" :key="`o${i}`" :x="x" :y="y" :r="10" tone="good" />
+    <FigureNode :x="180" :y="170" :r="22" tone="second" />
     <template v-for="{ x, y, r, users, turn } of servers" :key="x">
-      <FigureNode v-for="(user, i) of ring(x, y, r, users, turn)" :key="i" :x="user.x" :y="user.y" :r="10" tone="a" />
-      <FigureNode :x="x" :y="y" :r="18" tone="c" />
+      <FigureNode
+        v-for="(user, i) of ring(x, y, r, users, turn)"
+        :key="i"
+        :x="user.x"
+        :y="user.y"
+        :r="10"
+        tone="good"
+      />
+      <FigureNode :x="x" :y="y" :r="18" tone="second" />
     </template>
-    <FigureNode v-for="({ x, y }, i) of peers" :key="`p${i}`" :x="x" :y="y" :r="12" tone="a" />
+    <FigureNode v-for="({ x, y }, i) of peers" :key="`p${i}`" :x="x" :y="y" :r="12" tone="good" />
     <g v-for="{ x, name, text } of names" :key="name">
       <text class="big-text" :x="x" y="376" text-anchor="middle">{{ name }}</text>
       <text class="soft-text" :x="x" y="412" text-anchor="middle">{{ text }}</text>

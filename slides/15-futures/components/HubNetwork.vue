@@ -1,7 +1,7 @@
 <!-- Draws the network from hubs.ts, optionally with some nodes removed. -->
 <script setup lang="ts">
+import { FigureNode } from '@peerlab/ui/components'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
 import { hubLinks, hubNodes, largestComponent } from './hubs.ts'
 
 const props = withDefaults(
@@ -22,7 +22,7 @@ const nodes = computed(() =>
     x: props.x + props.radius * x,
     y: props.y + props.radius * y,
     r: (isHub ? 0.085 : 0.05) * props.radius,
-    tone: gone.value.has(i) ? 'dead' : connected.value.has(i) && connected.value.size > 1 ? 'a' : 'b',
+    tone: gone.value.has(i) ? 'dead' : connected.value.has(i) && connected.value.size > 1 ? 'good' : 'bad',
   })),
 )
 const links = computed(() =>
@@ -42,7 +42,7 @@ const links = computed(() =>
       :x="left"
       :y="top"
       :r="r"
-      :tone="tone as 'a'"
+      :tone="tone as 'good'"
     />
   </g>
 </template>

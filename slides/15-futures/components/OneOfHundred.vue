@@ -1,6 +1,6 @@
 <!-- Compares the voting power of the largest token holder with that of the other 99. -->
 <script setup lang="ts">
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureNode } from '@peerlab/ui/components'
 
 const others = Array.from({ length: 99 }, (_, i) => ({
   x: 24 + ((i + 1) % 10) * 34,
@@ -17,9 +17,9 @@ const others = Array.from({ length: 99 }, (_, i) => ({
     role="img"
     aria-label="One of a hundred token holders has 90 percent of the votes, and the other 99 share the remaining 10 percent."
   >
-    <FigureNode :x="24" :y="24" :r="12" tone="d" />
+    <FigureNode :x="24" :y="24" :r="12" tone="special" />
     <FigureNode v-for="({ x, y }, i) of others" :key="i" :x="x" :y="y" :r="9" />
-    <rect class="fill-d" x="420" y="12" width="70" height="297" />
+    <rect class="fill-special" x="420" y="12" width="70" height="297" />
     <rect class="rest" x="420" y="309" width="70" height="33" />
     <text class="label" x="506" y="168">90%</text>
     <text class="label" x="506" y="335">10%</text>

@@ -1,7 +1,6 @@
 <!-- The closing exercise: a mesh of phones that all depend on one app store. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureArrow, FigureNode } from '@peerlab/ui/components'
 
 const phones = [
   [70, 300],
@@ -33,9 +32,9 @@ const links = phones.flatMap((a, i) =>
   >
     <path class="link" :d="links.join('')" />
     <FigureArrow v-for="i of [1, 5, 7]" :key="i" :x1="310" :y1="70" :x2="phones[i]!.x" :y2="phones[i]!.y" :gap="26" />
-    <FigureNode :x="310" :y="60" :r="26" tone="c" />
+    <FigureNode :x="310" :y="60" :r="26" tone="second" />
     <text class="label" x="352" y="69">app store</text>
-    <FigureNode v-for="({ x, y }, i) of phones" :key="`p${i}`" :x="x" :y="y" :r="17" tone="a" />
+    <FigureNode v-for="({ x, y }, i) of phones" :key="`p${i}`" :x="x" :y="y" :r="17" tone="good" />
   </svg>
 </template>
 

@@ -1,6 +1,6 @@
 <!-- A network with no owner, surrounded by three adversaries that want to shut it down. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
+import { FigureArrow } from '@peerlab/ui/components'
 import HubNetwork from './HubNetwork.vue'
 
 const attackers = [

@@ -1,11 +1,11 @@
 /** Converts the designs in the `15-design` lab file into runs for the player. */
 import { findScenario, type RunSpec } from '@peerlab/engine'
 import { publicDraw, type CallReply } from '@peerlab/engine/judging'
+import type { BeatValues } from '@peerlab/ui/player'
 import { briefs, type Brief } from '../../../labs/15-design/contract/briefs.ts'
 import { designedRun, NoDesign, startOf } from '../../../labs/15-design/contract/grade-design.ts'
 import { runKey, type Beat, type ResultColumn } from '../../../recording/beats.ts'
 import { countUpTo } from '../../../recording/recording.ts'
-import type { BeatValues } from '../../../ui/player/beat-runs.ts'
 
 export interface Design {
   /** The run to show. Falls back to the brief's starting run if there's no valid design. */
@@ -132,7 +132,7 @@ export function beatsOf(brief: Brief, design: RunSpec): Beat[] {
     {
       label: bruteForce.label,
       set: { ...defaults, ...bruteForce.set },
-      caption: `**${goal}.** Brute force isn’t the answer, because it [exceeds a limit](b).`,
+      caption: `**${goal}.** Brute force isn’t the answer, because it [exceeds a limit](bad).`,
     },
   ]
 }

@@ -1,18 +1,15 @@
 <!-- The reader upgrades a TLS handshake part by part, until the server's reply outgrows TCP's initial window. -->
 <script setup lang="ts">
 import { slowStartRoundTrips } from '@peerlab/engine/measures'
+import { LiveFigure, PacketTrail, PictureIcon, SliderHandle, TapTarget } from '@peerlab/ui/components'
+import { colorOf, Tween, useLive } from '@peerlab/ui/figures'
 import { computed, reactive, ref } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
-import SliderHandle from '../../../ui/figures/live/SliderHandle.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { Tween } from '../../../ui/figures/live/tween.ts'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
 import { handshakeParts } from './handshake-parts.ts'
 
-const [segmentBytes, minWindow, maxWindow, defaultWindow] = [1460, 4, 12, 10]
+const segmentBytes = 1460
+const minWindow = 4
+const maxWindow = 12
+const defaultWindow = 10
 const upgraded = reactive(new Set<number>())
 const windowSegments = ref(defaultWindow)
 const { model, act, reset, playOnClicks } = useLive(() => {
@@ -76,9 +73,9 @@ const status = computed(() => {
         aria-label="A phone’s handshake with your server, with time running downward"
         text-anchor="middle"
       >
-        <PictureIcon shape="phone" tone="a" :x="left" :y="26" :scale="1.35" />
-        <PictureIcon shape="server" tone="a" :x="rightOf(width)" :y="26" :scale="1.35" />
-        <PictureIcon shape="eye" :tone="isSafe ? 'idle' : 'b'" :x="middleOf(width)" :y="16">
+        <PictureIcon shape="phone" tone="good" :x="left" :y="26" :scale="1.35" />
+        <PictureIcon shape="server" tone="good" :x="rightOf(width)" :y="26" :scale="1.35" />
+        <PictureIcon shape="eye" :tone="isSafe ? 'idle' : 'bad'" :x="middleOf(width)" :y="16">
           the attacker {{ threat }}
         </PictureIcon>
         <path v-if="isSafe" class="dead" :d="`M${middleOf(width) - 14} 30l28-28`" />
@@ -87,7 +84,7 @@ const status = computed(() => {
           <PacketTrail
             :from="{ x: i % 2 ? rightOf(width) : left, y }"
             :to="{ x: i % 2 ? left : rightOf(width), y: y + 8 }"
-            :tone="i < 2 ? 'idle' : i < 4 ? 'a' : 'b'"
+            :tone="i < 2 ? 'idle' : i < 4 ? 'good' : 'bad'"
             :progress="progressOf(i)"
           />
           <text v-if="text" class="soft-text" :x="middleOf(width)" :y="y - 4">{{ text }}</text>
@@ -100,10 +97,10 @@ const status = computed(() => {
           height="36"
           rx="5"
         />
-        <text class="bold-text fill-a" :x="xOf(0, width)" y="166" text-anchor="start">
+        <text class="bold-text fill-good" :x="xOf(0, width)" y="166" text-anchor="start">
           reply: {{ bytes.toLocaleString('en-US') }} bytes
         </text>
-        <text class="fill-d" :x="rightOf(width) - 6" y="166" text-anchor="end">
+        <text class="fill-special" :x="rightOf(width) - 6" y="166" text-anchor="end">
           {{ (windowSegments * segmentBytes).toLocaleString('en-US') }} fit
         </text>
         <PictureIcon
@@ -113,7 +110,7 @@ const status = computed(() => {
           :x="xOf(i + 0.5, width)"
           :y="i < windowSegments ? 192 : 299"
           :scale="slotOf(width) / 36"
-          :tone="i >= segments ? 'idle' : i < windowSegments ? 'a' : 'b'"
+          :tone="i >= segments ? 'idle' : i < windowSegments ? 'good' : 'bad'"
           :opacity="i < segments ? 1 : 0.25"
         />
         <path class="publisher-ring" :d="`M${xOf(windowSegments, width)} 200v30`" />
@@ -123,7 +120,7 @@ const status = computed(() => {
           :y="240"
           :width="104"
           text="window"
-          tone="d"
+          tone="special"
           :max="maxWindow"
           :aria-valuemin="minWindow"
           :value-at="({ x }) => (x - xOf(0, width)) / slotOf(width)"
@@ -131,7 +128,7 @@ const status = computed(() => {
         />
         <text
           class="big-text"
-          :class="roundTrips > 2 ? 'fill-b' : 'fill-a'"
+          :class="roundTrips > 2 ? 'fill-bad' : 'fill-good'"
           :x="middleOf(width)"
           :y="roundTrips > 2 ? 352 : 304"
         >
@@ -152,10 +149,10 @@ const status = computed(() => {
             height="70"
             rx="10"
             fill="var(--panel)"
-            :stroke="colorOf(upgraded.has(i) ? 'a' : 'b')"
+            :stroke="colorOf(upgraded.has(i) ? 'good' : 'bad')"
             stroke-width="2"
           />
-          <PictureIcon :shape="upgraded.has(i) ? 'lock' : 'unlocked'" :tone="upgraded.has(i) ? 'a' : 'b'">
+          <PictureIcon :shape="upgraded.has(i) ? 'lock' : 'unlocked'" :tone="upgraded.has(i) ? 'good' : 'bad'">
             {{ name }}
           </PictureIcon>
         </TapTarget>

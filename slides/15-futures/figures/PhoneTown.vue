@@ -1,9 +1,8 @@
 <!-- The town's phones and links. A phone lights up when a message reaches it. The slot is drawn behind the phones. -->
 <script setup lang="ts">
+import { PacketTrail, PictureIcon } from '@peerlab/ui/components'
+import { between, polyline, shorten } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import { between, polyline, shorten } from '../../../ui/figures/figure-points.ts'
-import PacketTrail from '../../../ui/figures/live/PacketTrail.vue'
-import PictureIcon from '../../../ui/figures/live/PictureIcon.vue'
 import { names, neighborsOf, phones, positionOf, type Link } from './town.ts'
 
 const {
@@ -52,11 +51,11 @@ const trails = computed(() =>
       v-for="link of links"
       :key="link.join()"
       :d="polyline(link.map(at))"
-      :stroke="isBroken(link) ? 'var(--tone-b)' : 'var(--idle)'"
+      :stroke="isBroken(link) ? 'var(--tone-bad)' : 'var(--idle)'"
       stroke-width="2"
       :stroke-dasharray="isBroken(link) ? '2 6' : undefined"
     />
-    <PacketTrail v-for="(trail, i) of trails" :key="i" v-bind="trail" tone="a" :scale="1.15" />
+    <PacketTrail v-for="(trail, i) of trails" :key="i" v-bind="trail" tone="good" :scale="1.15" />
     <slot />
     <g
       v-for="phone of phones"
@@ -67,17 +66,17 @@ const trails = computed(() =>
       <PictureIcon
         shape="phone"
         :scale="1.35"
-        :tone="removed.includes(phone) ? 'b' : hasMessage(phone) ? 'a' : 'idle'"
+        :tone="removed.includes(phone) ? 'bad' : hasMessage(phone) ? 'good' : 'idle'"
         :is-filled="hasMessage(phone)"
       />
       <path v-if="hasMessage(phone)" d="M-4 14h8" stroke="var(--panel)" stroke-width="2.5" stroke-linecap="round" />
       <text :class="hasMessage(phone) ? 'inverse-text' : 'soft-text'" y="3">{{ names[phone] }}</text>
       <g v-if="removed.includes(phone)" transform="translate(0 20) rotate(-10)">
-        <rect class="fill-b" x="-32" y="-11" width="64" height="22" rx="3" />
+        <rect class="fill-bad" x="-32" y="-11" width="64" height="22" rx="3" />
         <text class="inverse-text" y="6">down</text>
       </g>
       <g v-if="cutOff.includes(phone)" transform="translate(15 -17)">
-        <circle class="fill-b" r="11" />
+        <circle class="fill-bad" r="11" />
         <text class="inverse-text" y="6">?</text>
       </g>
     </g>
@@ -86,7 +85,7 @@ const trails = computed(() =>
       :key="i"
       v-bind="between(from, to, share)"
       shape="envelope"
-      tone="a"
+      tone="good"
       :scale="0.7"
     />
   </g>

@@ -1,16 +1,15 @@
 <!-- The reader is a censor with two court orders, and compares their effect with that of two accidents. -->
 <script setup lang="ts">
 import { deriveStream } from '@peerlab/engine'
+import { LiveFigure, TapTarget } from '@peerlab/ui/components'
+import { Tween, useLive } from '@peerlab/ui/figures'
 import { computed, ref } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { Tween } from '../../../ui/figures/live/tween.ts'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import PhoneTown from './PhoneTown.vue'
 import TownTally from './TownTally.vue'
 import { listNames, names, neighborsOf, phones, positionOf, takeDown, townLinks } from './town.ts'
 
-const [orders, target] = [2, 6]
+const orders = 2
+const target = 6
 const seized = ref<number[]>([])
 const failed = ref<number[]>([])
 let accidents = 0
@@ -70,7 +69,7 @@ const status = computed(() => {
           :total="orders"
           :used="seized.length"
           :score="`${takedown.cutOff.length} cut off`"
-          :tone="takedown.cutOff.length > 0 ? 'b' : 'a'"
+          :tone="takedown.cutOff.length > 0 ? 'bad' : 'good'"
         />
       </svg>
     </template>

@@ -1,11 +1,8 @@
 <!-- The reader adds links, and the censor answers each one by seizing the phone that now matters most. -->
 <script setup lang="ts">
+import { LiveFigure, TapTarget } from '@peerlab/ui/components'
+import { between, polyline, Tween, useLive } from '@peerlab/ui/figures'
 import { computed, ref, shallowRef } from 'vue'
-import { between, polyline } from '../../../ui/figures/figure-points.ts'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { Tween } from '../../../ui/figures/live/tween.ts'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
 import PhoneTown from './PhoneTown.vue'
 import TownTally from './TownTally.vue'
 import { listNames, positionOf, spareLinks, townLinks, worstTakedown, type Link } from './town.ts'
@@ -69,13 +66,13 @@ const status = computed(() => {
           >
             <path
               :d="polyline(link.map((phone) => positionOf(phone, width)))"
-              stroke="var(--tone-d)"
+              stroke="var(--tone-special)"
               :stroke-width="added.includes(link) ? 12 : 1"
               opacity="0.3"
             />
             <g :transform="middleOf(link, width)">
               <circle r="24" fill="transparent" />
-              <g v-if="!added.includes(link)" stroke="var(--tone-d)" stroke-width="2">
+              <g v-if="!added.includes(link)" stroke="var(--tone-special)" stroke-width="2">
                 <circle r="13" fill="var(--panel)" />
                 <path d="M-6 0H6M0-6V6" />
               </g>
@@ -88,7 +85,7 @@ const status = computed(() => {
           :total="budget"
           :used="added.length"
           :score="`${takedown.cutOff.length} cut off`"
-          :tone="isSafe ? 'a' : 'b'"
+          :tone="isSafe ? 'good' : 'bad'"
         />
       </svg>
     </template>

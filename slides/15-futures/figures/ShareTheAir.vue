@@ -1,14 +1,15 @@
 <!-- The town shares one radio channel. The reader drags a frame along the timeline, looking for a gap. -->
 <script setup lang="ts">
+import { LiveFigure, SliderHandle } from '@peerlab/ui/components'
+import { colorOf } from '@peerlab/ui/figures'
 import { computed, ref } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import SliderHandle from '../../../ui/figures/live/SliderHandle.vue'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
 import PhoneTown from './PhoneTown.vue'
 import { listNames, names, phones, positionOf } from './town.ts'
 
-/** Twelve frames would fill the timeline exactly. The others' start times are chosen to leave a single gap. */
-const [frameLength, duration, firstStart] = [6, 72, 20]
+// Twelve frames would fill the timeline exactly. The others' start times are chosen to leave a single gap.
+const frameLength = 6
+const duration = 72
+const firstStart = 20
 const othersStarts = [33, 3, 60, 16, 52, 0, 66, 23, 13, 57, 38]
 const you = 0
 const start = ref(firstStart)
@@ -19,7 +20,7 @@ const rivalsOf = (phone: number): number[] =>
 const isLost = (phone: number): boolean => rivalsOf(phone).length > 0
 const rivals = computed(() => rivalsOf(you))
 const isClear = computed(() => rivals.value.length === 0)
-const tone = computed(() => (isClear.value ? 'a' : 'b'))
+const tone = computed(() => (isClear.value ? 'good' : 'bad'))
 const hops = computed(() => new Map((isClear.value ? phones : [you]).map((phone) => [phone, 0])))
 
 const unitOf = (width: number): number => (Math.min(width, 640) - 50) / duration
@@ -53,7 +54,7 @@ const status = computed(() => {
           :cut-off="isClear ? [] : phones.filter((phone) => phone !== you && !rivals.includes(phone))"
         >
           <svg :width height="300" fill="none">
-            <g v-for="phone of [you, ...rivals]" :key="phone" :stroke="colorOf(phone === you ? 'a' : 'b')">
+            <g v-for="phone of [you, ...rivals]" :key="phone" :stroke="colorOf(phone === you ? 'good' : 'bad')">
               <circle
                 v-for="wave of 9"
                 :key="wave"
@@ -67,7 +68,7 @@ const status = computed(() => {
           </svg>
         </PhoneTown>
         <text class="soft-text" :x="xOf(0, width)" y="324" text-anchor="start">
-          on the air: <tspan class="bold-text fill-a">heard</tspan> or <tspan class="bold-text fill-b">lost</tspan>
+          on the air: <tspan class="bold-text fill-good">heard</tspan> or <tspan class="bold-text fill-bad">lost</tspan>
         </text>
         <text class="soft-text" :x="xOf(duration, width)" y="324" text-anchor="end">time →</text>
         <rect
@@ -84,15 +85,15 @@ const status = computed(() => {
           :transform="`translate(${xOf(time, width)} ${336 + 28 * rowOf(phone)})`"
         >
           <rect
-            :fill="isLost(phone) ? 'var(--panel)' : colorOf('a')"
-            :stroke="colorOf(isLost(phone) ? 'b' : 'a')"
+            :fill="isLost(phone) ? 'var(--panel)' : colorOf('good')"
+            :stroke="colorOf(isLost(phone) ? 'bad' : 'good')"
             stroke-width="2"
             :width="frameLength * unitOf(width)"
             height="24"
             rx="4"
           />
           <text
-            :class="isLost(phone) ? 'bold-text fill-b' : 'inverse-text'"
+            :class="isLost(phone) ? 'bold-text fill-bad' : 'inverse-text'"
             :x="(frameLength * unitOf(width)) / 2"
             y="18"
           >
@@ -106,7 +107,7 @@ const status = computed(() => {
           :y="438"
           :width="70"
           text="send"
-          tone="d"
+          tone="special"
           :max="duration - frameLength"
           :value-at="({ x }) => (x - xOf(frameLength / 2, width)) / unitOf(width)"
         />

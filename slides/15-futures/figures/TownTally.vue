@@ -11,7 +11,7 @@ defineProps<{ width: number; name: string; total: number; used: number; score: s
     <rect
       v-for="i of total"
       :key="i"
-      :class="i <= total - used ? 'fill-d' : 'area'"
+      :class="i <= total - used ? 'fill-special' : 'area'"
       :x="-188 + 24 * i"
       y="8"
       width="20"

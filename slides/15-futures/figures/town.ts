@@ -1,5 +1,5 @@
 /** The twelve phones that the chapter's figures share. The first three are hubs, and each serves three others. */
-import type { Point } from '../../../ui/figures/figure-points.ts'
+import type { Point } from '@peerlab/ui/figures'
 
 export type Link = readonly [number, number]
 

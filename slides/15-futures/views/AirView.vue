@@ -1,10 +1,9 @@
 <!-- A timeline of radio frames that wraps like lines of text. Each line has one band per channel, and each frame is a bar. -->
 <script setup lang="ts">
 import type { RadioHistory } from '@peerlab/engine/scenarios'
+import { ViewFrame } from '@peerlab/ui/components'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
 import { barsOf, type Bar } from './air.ts'
 
 const { player } = defineProps<{ player: Player }>()
@@ -21,9 +20,9 @@ const rows = computed(() => Math.max(3, ...bars.value.map(({ row }) => row + 1))
 const lines = computed(() => Math.max(1, Math.floor(maxLines / channels.value)))
 const now = computed(() => player.playhead.value)
 
-function toneOf({ sent, lostAt }: Bar): 'a' | 'b' | 'd' {
-  if (lostAt !== null && lostAt <= now.value) return 'b'
-  return sent + timeOnAir.value <= now.value ? 'a' : 'd'
+function toneOf({ sent, lostAt }: Bar): 'good' | 'bad' | 'special' {
+  if (lostAt !== null && lostAt <= now.value) return 'bad'
+  return sent + timeOnAir.value <= now.value ? 'good' : 'special'
 }
 /** Start time of the page that contains the playhead. */
 const start = computed(() => {
@@ -64,7 +63,7 @@ function layout(width: number, height: number) {
 <template>
   <ViewFrame
     v-slot="{ plan }"
-    :label="`Of the most recent frames, ${count('a')} were received and ${count('b')} were lost.`"
+    :label="`Of the most recent frames, ${count('good')} were received and ${count('bad')} were lost.`"
     head="Each bar is a frame. If two frames overlap on a channel, both are lost"
     :layout="layout"
   >
@@ -73,7 +72,7 @@ function layout(width: number, height: number) {
     <g v-for="{ sensor, sent, tone, x, y, width, height } of plan.frames" :key="`${sensor} ${sent}`" :class="tone">
       <rect :x="x" :y="y" :width="width" :height="height" rx="4" />
       <path
-        v-if="tone === 'b' && width > 12 && height > 8"
+        v-if="tone === 'bad' && width > 12 && height > 8"
         class="cross"
         :d="`M${x + width / 2 - 3} ${y + height / 2 - 3}l6 6m0 -6l-6 6`"
       />
@@ -91,20 +90,20 @@ function layout(width: number, height: number) {
   stroke-dasharray: 4 5;
   stroke-width: 2;
 }
-.a rect {
-  fill: var(--tone-a);
+.good rect {
+  fill: var(--tone-good);
 }
-.b rect {
-  fill: color-mix(in srgb, var(--tone-b) 22%, var(--panel));
-  stroke: var(--tone-b);
+.bad rect {
+  fill: color-mix(in srgb, var(--tone-bad) 22%, var(--panel));
+  stroke: var(--tone-bad);
   stroke-width: 2;
 }
-.d rect {
-  fill: var(--tone-d);
+.special rect {
+  fill: var(--tone-special);
 }
 .cross {
   fill: none;
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-width: 2;
 }
 </style>

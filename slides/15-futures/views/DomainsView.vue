@@ -2,12 +2,10 @@
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
 import type { DomainsHistory } from '@peerlab/engine/scenarios'
+import { FigureNode, ViewArea } from '@peerlab/ui/components'
+import { shelfOf } from '@peerlab/ui/figures'
+import { useStates, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { useStates } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import { shelfOf } from '../../../ui/views/shelf.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import { dayAt, maxItems } from './takedown.ts'
 
 const { player, history } = defineProps<{ player: Player; history: DomainsHistory }>()
@@ -36,11 +34,11 @@ function layout(width: number, height: number) {
   }
   const { writer, researchers } = day.value
   const domains = grid(history.names, labelHeight, (i) =>
-    writer.includes(i) ? 'b' : researchers.includes(i) ? 'c' : 'idle',
+    writer.includes(i) ? 'bad' : researchers.includes(i) ? 'second' : 'idle',
   )
   // Node 0 is the registry.
   const bots = grid(states.value.length - 1, height - gridHeight, (i) =>
-    states.value[i + 1]!.id === 'reached' ? 'b' : 'idle',
+    states.value[i + 1]!.id === 'reached' ? 'bad' : 'idle',
   )
   return { domains, bots, gridHeight }
 }
@@ -57,17 +55,17 @@ function layout(width: number, height: number) {
       v-for="(each, i) of plan.domains"
       :key="i"
       v-bind="each"
-      :r="each.tone === 'b' ? 1.6 * each.r : each.r"
+      :r="each.tone === 'bad' ? 1.6 * each.r : each.r"
     />
     <path
       v-for="({ x, y, r, tone }, i) of plan.bots"
       :key="i"
       :class="`fill-${tone}`"
-      :fill-opacity="tone === 'b' ? 1 : 0.35"
+      :fill-opacity="tone === 'bad' ? 1 : 0.35"
       :d="laptop"
       :transform="`translate(${x} ${y}) scale(${r})`"
     />
-    <text class="of-b" :y="labelHeight + plan.gridHeight + 24">{{ day.writer.length }} for the attacker</text>
+    <text class="of-bad" :y="labelHeight + plan.gridHeight + 24">{{ day.writer.length }} for the attacker</text>
     <text :y="height - plan.gridHeight - 8">{{ states.length - 1 }} bots</text>
   </ViewArea>
 </template>

@@ -4,10 +4,9 @@
 -->
 <script setup lang="ts">
 import type { HandshakeHistory } from '@peerlab/engine/scenarios'
+import { useSize } from '@peerlab/ui/figures'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import { useSize } from '../../../ui/page/use-size.ts'
 import { flightsOf } from './flights.ts'
 
 const { player } = defineProps<{ player: Player }>()
@@ -16,7 +15,8 @@ const describeView = (pairs: readonly string[]): string => `Sequence diagrams of
 
 const box = ref<HTMLDivElement>()
 const size = useSize(box)
-const [top, left] = [136, 80]
+const top = 136
+const left = 80
 const bottom = 36
 
 const history = useHistory<HandshakeHistory>(player)
@@ -44,7 +44,8 @@ const yOf = (time: number): number =>
 const pairs = computed(() => {
   const width = (size.value.width - left - 20) / 2
   return (history.value?.clients ?? []).map(({ client, scheme, exchange }, i) => {
-    const [near, far] = [left + i * width + 26, left + (i + 1) * width - 26]
+    const near = left + i * width + 26
+    const far = left + (i + 1) * width - 26
     const { names = {} } = player.scenario.value.parameters['scheme'] as { names?: Record<string, string> }
     const done = player.recording.value?.measureAt(i === 0 ? 'todaysRoundTrips' : 'roundTrips', player.readout.value)
     return {
@@ -145,7 +146,7 @@ const label = computed(() => describeView(pairs.value.map(({ keys, caption }) =>
 .figure .done {
   font-family: var(--font-heading);
   font-size: calc(2 * var(--view-font, 18px));
-  fill: var(--tone-a);
+  fill: var(--tone-good);
   font-weight: 700;
 }
 .trip {
@@ -157,10 +158,10 @@ const label = computed(() => describeView(pairs.value.map(({ keys, caption }) =>
   stroke: var(--idle);
 }
 .flight.keys {
-  stroke: var(--tone-a);
+  stroke: var(--tone-good);
 }
 .flight.lost {
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-dasharray: 8 6;
 }
 .figure .bytes {

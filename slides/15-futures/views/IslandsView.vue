@@ -1,12 +1,10 @@
 <!-- What's left of a network, with nodes sized by their original degree. Cut-off fragments drop into rows below it. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
+import { ViewArea } from '@peerlab/ui/components'
+import { mark, shelfOf } from '@peerlab/ui/figures'
+import { useStates, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { useStates } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import { mark } from '../../../ui/views/marks.ts'
-import { shelfOf } from '../../../ui/views/shelf.ts'
-import ViewArea from '../../../ui/views/ViewArea.vue'
 import { degreesOf, fragmentsOf, maxItems } from './takedown.ts'
 
 const { player } = defineProps<{ player: Player }>()
@@ -14,7 +12,8 @@ const { player } = defineProps<{ player: Player }>()
 const describeView = (reached: number, cutOff: number, gone: number): string =>
   `${reached} nodes are connected, ${cutOff} are cut off, and ${gone} have been removed.`
 
-const [margin, labelHeight] = [12, 30]
+const margin = 12
+const labelHeight = 30
 /** The share of the height that's reserved for the fragments. */
 const trayShare = 0.18
 
@@ -31,28 +30,27 @@ function layout(width: number, height: number) {
   const degrees = degreesOf(links, size)
   const paths: Partial<Record<Tone, string>> = { dead: '' }
   const isInPlace = (node: number): boolean =>
-    tones[node] !== undefined && tones[node] !== 'dead' && tones[node] !== 'b'
+    tones[node] !== undefined && tones[node] !== 'dead' && tones[node] !== 'bad'
   for (const [node, tone] of tones.entries()) {
-    if (tone === 'b') continue
+    if (tone === 'bad') continue
     paths[tone] =
       (paths[tone] ?? '') +
       mark(tone, x(node), y(node), Math.min(18, (tone === 'dead' ? 4 : 1) + 2.4 * Math.sqrt(degrees[node]!)))
   }
   const lines = { 'a link': '', fragment: '' }
   for (let i = 0; i < links.length; i += 2) {
-    const [from, to] = [links[i]!, links[i + 1]!]
+    const from = links[i]!
+    const to = links[i + 1]!
     if (isInPlace(from) && isInPlace(to)) lines['a link'] += `M${x(from)} ${y(from)}L${x(to)} ${y(to)}`
   }
 
-  const cutOff = [...tones.keys()].filter((node) => tones[node] === 'b')
+  const cutOff = [...tones.keys()].filter((node) => tones[node] === 'bad')
   const { columns, cell } = shelfOf(Math.max(cutOff.length, Math.ceil(0.5 * tones.length)), width, trayShare * height)
   const ranks = fragmentsOf(links, cutOff).flatMap((fragment) => [...fragment.keys()])
   for (const [i, rank] of ranks.entries()) {
-    const [left, top] = [
-      ((i % columns) + 0.5) * cell,
-      (1 - trayShare) * height + (Math.floor(i / columns) + 0.5) * cell,
-    ]
-    paths.b = (paths.b ?? '') + mark('a', left, top, 0.3 * cell)
+    const left = ((i % columns) + 0.5) * cell
+    const top = (1 - trayShare) * height + (Math.floor(i / columns) + 0.5) * cell
+    paths.bad = (paths.bad ?? '') + mark('good', left, top, 0.3 * cell)
     if (rank > 0) lines.fragment += `M${left} ${top}H${Math.max(0, left - cell)}`
   }
   return { ...lines, ...paths }
@@ -69,8 +67,8 @@ function layout(width: number, height: number) {
       >✕ {{ count('down') }} removed</text
     >
     <path v-for="(d, kind) of plan" :key="kind" :class="kind" :d="d" />
-    <text class="of-a" y="22">{{ count('reached') }} connected</text>
-    <text class="of-b" :y="(1 - trayShare) * height - 6">{{ count('cut-off') }} cut off</text>
+    <text class="of-good" y="22">{{ count('reached') }} connected</text>
+    <text class="of-bad" :y="(1 - trayShare) * height - 6">{{ count('cut-off') }} cut off</text>
   </ViewArea>
 </template>
 
@@ -78,16 +76,16 @@ function layout(width: number, height: number) {
 path {
   fill: currentColor;
 }
-.a {
-  color: var(--tone-a);
+.good {
+  color: var(--tone-good);
 }
-.b {
+.bad {
   color: var(--paper);
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-width: 2.5;
 }
 .fragment {
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-width: 4;
 }
 .figure .link {

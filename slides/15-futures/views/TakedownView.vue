@@ -2,11 +2,9 @@
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
 import type { DomainsHistory } from '@peerlab/engine/scenarios'
+import { FigureNode, ViewFrame } from '@peerlab/ui/components'
+import { useHistory, useStates, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import { useHistory, useStates } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
 import DomainsView from './DomainsView.vue'
 import { maxItems, stemsOf } from './takedown.ts'
 
@@ -22,8 +20,8 @@ const stems = computed(() => {
   return data === undefined ? [] : stemsOf(data.links, data.size).slice(0, maxItems)
 })
 const nodesLegend = computed(() => [
-  { tone: 'a' as const, text: `● ${count('reached')} connected` },
-  { tone: 'b' as const, text: `○ ${count('cut-off')} cut off` },
+  { tone: 'good' as const, text: `● ${count('reached')} connected` },
+  { tone: 'bad' as const, text: `○ ${count('cut-off')} cut off` },
   { tone: 'dead' as const, text: `✕ ${count('down')} removed` },
 ])
 function stemsIn(width: number, height: number) {
@@ -55,7 +53,7 @@ const history = useHistory<DomainsHistory>(player)
       @click="player.perform('crash', { node })"
     >
       <path :class="tone" :d="`M${x} ${height}V${y}`" />
-      <FigureNode :x="x" :y="y" :r="r" :tone="tone === 'b' ? 'idle' : tone" />
+      <FigureNode :x="x" :y="y" :r="r" :tone="tone === 'bad' ? 'idle' : tone" />
     </g>
   </ViewFrame>
 </template>
@@ -68,11 +66,11 @@ const history = useHistory<DomainsHistory>(player)
   stroke: var(--idle);
   stroke-width: 2;
 }
-.stem > path.a {
-  stroke: var(--tone-a);
+.stem > path.good {
+  stroke: var(--tone-good);
 }
-.stem > path.b {
-  stroke: var(--tone-b);
+.stem > path.bad {
+  stroke: var(--tone-bad);
 }
 .stem > path.dead {
   stroke: var(--hairline);

@@ -1,4 +1,4 @@
-import { network, type Views } from '../../../ui/views/view.ts'
+import { network, type Views } from '@peerlab/ui/components'
 import AirView from './AirView.vue'
 import HandshakeView from './HandshakeView.vue'
 import IslandsView from './IslandsView.vue'

@@ -43,7 +43,8 @@ export function dayAt(days: readonly Day[], length: number, time: number): Day {
 export function fragmentsOf(links: Int32Array, nodes: readonly number[]): number[][] {
   const groups = new Map(nodes.map((node) => [node, [node]]))
   for (let i = 0; i < links.length; i += 2) {
-    const [kept, merged] = [groups.get(links[i]!), groups.get(links[i + 1]!)]
+    const kept = groups.get(links[i]!)
+    const merged = groups.get(links[i + 1]!)
     if (kept === undefined || merged === undefined || kept === merged) continue
     kept.push(...merged)
     for (const node of merged) groups.set(node, kept)

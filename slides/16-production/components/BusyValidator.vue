@@ -1,9 +1,7 @@
 <!-- The transfer case: one validator receives a block from one mesh peer and forwards it to the other seven. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import FigureNodes from '../../../ui/figures/FigureNodes.vue'
-import { ring } from '../../../ui/figures/figure-points.ts'
+import { FigureArrow, FigureNode, FigureNodes } from '@peerlab/ui/components'
+import { ring } from '@peerlab/ui/figures'
 
 const center = { x: 220, y: 240 }
 const peers = ring(8, center, 170)
@@ -29,8 +27,8 @@ const peers = ring(8, center, 170)
       :y2="y"
       :gap="32"
     />
-    <FigureNodes :points="peers" tone="a" :r="18" />
-    <FigureNode v-bind="center" tone="d" :r="20" />
+    <FigureNodes :points="peers" tone="good" :r="18" />
+    <FigureNode v-bind="center" tone="special" :r="20" />
     <text x="220" y="464">one 100 Mbit/s uplink</text>
   </svg>
 </template>

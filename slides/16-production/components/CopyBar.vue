@@ -7,7 +7,7 @@ const { height = 22 } = defineProps<{
   sent: number
   arrived: number
   y: number
-  tone: 'a' | 'b'
+  tone: 'good' | 'bad'
   height?: number
 }>()
 </script>

@@ -1,7 +1,7 @@
 <!-- The shape that one failure pattern leaves on a dashboard. The curves are schematic. -->
 <script setup lang="ts">
-import FigurePanel from '../../../ui/figures/FigurePanel.vue'
-import { polyline } from '../../../ui/figures/figure-points.ts'
+import { FigurePanel } from '@peerlab/ui/components'
+import { polyline } from '@peerlab/ui/figures'
 
 import { sketches } from './failure-sketches.ts'
 

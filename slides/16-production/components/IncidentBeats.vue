@@ -1,7 +1,7 @@
 <!-- Shows an incident's evidence, one beat per click, or the graphs that explain it after the vote. The slot holds the vote. -->
 <script setup lang="ts">
+import { useSlide } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import { useSlide } from '../../../ui/page/host.ts'
 import { seed, stories } from '../on-call-beats.ts'
 import { damageOf } from './incident-graph.ts'
 import { telemetryFor } from './incident-telemetry.ts'

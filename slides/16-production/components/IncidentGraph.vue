@@ -1,10 +1,10 @@
 <!-- One graph of an IncidentPicture. Its origin is the top left corner of the plot, and its text lies outside the plot. -->
 <script setup lang="ts">
 import type { Telemetry } from '@peerlab/engine/measures'
+import { createScale, spreadLabels } from '@peerlab/ui/charts'
+import { colorOf } from '@peerlab/ui/figures'
 import { computed } from 'vue'
 import { formatValue } from '../../../recording/telemetry/format.ts'
-import { createScale, spreadLabels } from '../../../ui/charts/chart.ts'
-import { colorOf } from '../../../ui/figures/tone-color.ts'
 import { stepPaths, summarize, type Graph } from './incident-graph.ts'
 
 const { telemetry, graph, untilMs, width, height } = defineProps<{
@@ -40,7 +40,7 @@ const labelTops = computed(() => {
 </script>
 
 <template>
-  <g class="incident-graph" :style="{ color: colorOf(graph.tone ?? 'b') }">
+  <g class="incident-graph" :style="{ color: colorOf(graph.tone ?? 'bad') }">
     <text class="graph-title" y="-14">{{ shown.title }}</text>
     <g v-for="tick of ticks" :key="tick" :transform="`translate(0 ${y(tick)})`">
       <path class="gridline" :d="`M0 0H${width}`" />

@@ -4,10 +4,10 @@
 -->
 <script setup lang="ts">
 import type { Annotation, Telemetry } from '@peerlab/engine/measures'
+import { createScale } from '@peerlab/ui/charts'
+import { useSize } from '@peerlab/ui/figures'
 import { computed, ref } from 'vue'
 import { formatTime } from '../../../recording/telemetry/format.ts'
-import { createScale } from '../../../ui/charts/chart.ts'
-import { useSize } from '../../../ui/page/use-size.ts'
 import { alertRows, summarize, type Graph, type Impact } from './incident-graph.ts'
 import IncidentGraph from './IncidentGraph.vue'
 
@@ -23,7 +23,9 @@ const { incident, telemetry, impact, graphs, marks, untilMs, isCompact } = defin
   isCompact?: boolean
 }>()
 
-const [rowHeight, titleHeight, characterWidth] = [28, 54, 12]
+const rowHeight = 28
+const titleHeight = 54
+const characterWidth = 12
 const frame = ref<HTMLElement>()
 const measured = useSize(frame)
 /** A slide that's rendered in advance can't be measured yet. */
@@ -113,10 +115,10 @@ svg {
   fill: var(--soft);
 }
 circle {
-  fill: var(--tone-a);
+  fill: var(--tone-good);
 }
 .damage {
-  fill: var(--tone-b);
+  fill: var(--tone-bad);
   font-weight: 700;
 }
 .impact {

@@ -4,9 +4,9 @@
 -->
 <script setup lang="ts">
 import { useIsSlideActive, useSlideContext } from '@slidev/client'
+import type { QuizQuestion } from '@peerlab/ui/components'
 import { computed } from 'vue'
 import { addressEntry, turnoutEntry } from '../../../stage/protocol/messages.ts'
-import type { QuizQuestion } from '../../../ui/votes/quiz-question.ts'
 import { votes } from '../../../ui/votes/votes.ts'
 import { useSlideSteps } from '../../../ui/room/clicker.ts'
 import { room } from '../../../ui/room/room-state.ts'

@@ -1,10 +1,10 @@
 <!-- How much of a parachain block each Polkadot validator downloads. The counts are schematic. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { FigureArrow, FigureNode, SlideFigure } from '@peerlab/ui/components'
 
-const [backers, checker, chunksNeeded] = [[0, 1, 2], 14, 5]
+const backers = [0, 1, 2]
+const checker = 14
+const chunksNeeded = 5
 const x = (validator: number): number => 38 + 78 * validator
 const suppliers = [10, 11, 12, 13]
 </script>
@@ -18,13 +18,13 @@ const suppliers = [10, 11, 12, 13]
     <g v-for="(_, validator) in 15" :key="validator">
       <template v-if="backers.includes(validator)">
         <FigureArrow :x1="x(1) + 30 * (validator - 1)" :y1="74" :x2="x(validator)" :y2="164" :gap="6" />
-        <rect class="fill-a" :x="x(validator) - 30" y="166" width="60" height="216" rx="6" />
+        <rect class="fill-good" :x="x(validator) - 30" y="166" width="60" height="216" rx="6" />
       </template>
       <rect
         v-for="chunk in validator === checker ? chunksNeeded : 1"
         v-else
         :key="chunk"
-        class="fill-c"
+        class="fill-second"
         :x="x(validator) - 30"
         :y="386 - 44 * chunk"
         width="60"
@@ -45,12 +45,12 @@ const suppliers = [10, 11, 12, 13]
       />
     </g>
     <g text-anchor="start">
-      <text class="huge-text fill-a" x="244" y="202">A few backers</text>
-      <text class="bold-text fill-a" x="244" y="236">get the whole block, and check it</text>
-      <text class="bold-text fill-c" x="244" y="326">Everyone keeps one erasure-coded chunk</text>
+      <text class="huge-text fill-good" x="244" y="202">A few backers</text>
+      <text class="bold-text fill-good" x="244" y="236">get the whole block, and check it</text>
+      <text class="bold-text fill-second" x="244" y="326">Everyone keeps one erasure-coded chunk</text>
     </g>
     <g text-anchor="end">
-      <text class="bold-text fill-c" x="1160" y="116">A random checker rebuilds it</text>
+      <text class="bold-text fill-second" x="1160" y="116">A random checker rebuilds it</text>
       <text x="1160" y="146">from about a third of the chunks</text>
     </g>
     <path class="axis" d="M8 438v10H1160v-10" />

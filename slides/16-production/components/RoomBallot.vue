@@ -22,7 +22,10 @@ const votesText = (count: number): string => (count === 1 ? '1 vote' : `${count}
 function choose(option: number, event: MouseEvent): void {
   // A focused button would keep the arrow keys from changing slides.
   if (event.detail > 0) (event.currentTarget as HTMLElement).blur()
-  if (canVote.value) return void vote(option)
+  if (canVote.value) {
+    vote(option)
+    return
+  }
   const missing = most.value + 1 - counts.value[option]!
   votes.setHands(id, options.length, option, votes.of(id, options.length).counts[option]! + missing)
 }
@@ -76,7 +79,7 @@ function choose(option: number, event: MouseEvent): void {
   grid-template-columns: 28px 1fr;
 }
 .is-chosen {
-  background: color-mix(in srgb, var(--tone-a) 18%, var(--panel));
+  background: color-mix(in srgb, var(--tone-good) 18%, var(--panel));
 }
 .tally {
   display: grid;
@@ -88,7 +91,7 @@ function choose(option: number, event: MouseEvent): void {
   text-align: right;
 }
 .is-chosen .tally {
-  color: var(--tone-a);
+  color: var(--tone-good);
   font-weight: 700;
 }
 .track {

@@ -1,8 +1,8 @@
 <!-- Shows the audience's outage after some of its votes, with the next vote, the result, or the cause. -->
 <script setup lang="ts">
+import type { Bar } from '@peerlab/ui/charts'
+import { BarChart } from '@peerlab/ui/components'
 import { computed } from 'vue'
-import BarChart from '../../../ui/charts/BarChart.vue'
-import type { Bar } from '../../../ui/charts/chart.ts'
 import { votes } from '../../../ui/votes/votes.ts'
 import { afterVotes, bestCommands, cause, lateBlocks, replay } from '../room-page.ts'
 import IncidentPicture from './IncidentPicture.vue'
@@ -22,8 +22,8 @@ const untilMs = computed(() => state.value.ballot?.now ?? telemetry.value.durati
 const late = computed(() => lateBlocks(telemetry.value, untilMs.value))
 const outcomes = computed((): Bar[] => [
   { label: 'No response', value: lateBlocks(replay([])), tone: 'idle', note: 'late blocks' },
-  { label: 'Our response', value: late.value, tone: 'b' },
-  { label: 'Ban peer-05, then restart', value: lateBlocks(replay(bestCommands)), tone: 'a', isLarge: true },
+  { label: 'Our response', value: late.value, tone: 'bad' },
+  { label: 'Ban peer-05, then restart', value: lateBlocks(replay(bestCommands)), tone: 'good', isLarge: true },
 ])
 
 /** There's room to label either the rollouts or the audience's actions. */

@@ -1,15 +1,15 @@
 <!-- An Ethereum slot on a time axis. Three committees stand in for all 64. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import FigureNodes from '../../../ui/figures/FigureNodes.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
-import { grid, spokes } from '../../../ui/figures/figure-points.ts'
+import { FigureArrow, FigureNode, FigureNodes, SlideFigure } from '@peerlab/ui/components'
+import { grid, spokes } from '@peerlab/ui/figures'
 import SlotAxis from './SlotAxis.vue'
 import { deadlineMs, slotMs, timeScale } from './time-scale.ts'
 
 const scale = timeScale(0, slotMs, 20, 1142)
-const [start, deadline, aggregation, end] = [scale.x(0), scale.x(deadlineMs), scale.x(8000), scale.x(slotMs)]
+const start = scale.x(0)
+const deadline = scale.x(deadlineMs)
+const aggregation = scale.x(8000)
+const end = scale.x(slotMs)
 const middle = 222
 const committees = [middle - 104, middle, middle + 104].map((y) => ({
   aggregator: { x: aggregation, y },
@@ -24,7 +24,7 @@ const committees = [middle - 104, middle, middle + 104].map((y) => ({
     <g v-for="{ aggregator, members } of committees" :key="aggregator.y">
       <path class="way" :d="spokes({ x: start + 90, y: middle }, members)" />
       <path class="link" :d="spokes(aggregator, members)" />
-      <FigureNodes :points="members" tone="a" :r="12" />
+      <FigureNodes :points="members" tone="good" :r="12" />
       <FigureArrow
         kind="names"
         :x1="aggregation"
@@ -33,18 +33,18 @@ const committees = [middle - 104, middle, middle + 104].map((y) => ({
         :y2="middle + (aggregator.y - middle) / 4"
         :gap="0"
       />
-      <FigureNode v-bind="aggregator" tone="c" :r="20" />
+      <FigureNode v-bind="aggregator" tone="second" :r="20" />
     </g>
-    <rect class="fill-a" :x="start" :y="middle - 45" width="90" height="90" rx="10" />
+    <rect class="fill-good" :x="start" :y="middle - 45" width="90" height="90" rx="10" />
     <text class="inverse-text" :x="start + 45" :y="middle + 8">block</text>
     <rect class="idle" :x="end - 90" :y="middle - 45" width="90" height="90" rx="10" />
     <text :x="end - 45" :y="middle - 6">next</text>
     <text :x="end - 45" :y="middle + 22">block</text>
-    <text class="bold-text fill-a" :x="deadline - 14" y="60" text-anchor="end">validators, in 64 committees</text>
-    <text class="bold-text fill-c" :x="aggregation" y="48">aggregators</text>
-    <text class="fill-c" :x="aggregation" y="78">about 16 per committee</text>
+    <text class="bold-text fill-good" :x="deadline - 14" y="60" text-anchor="end">validators, in 64 committees</text>
+    <text class="bold-text fill-second" :x="aggregation" y="48">aggregators</text>
+    <text class="fill-second" :x="aggregation" y="78">about 16 per committee</text>
 
-    <path class="fill-a" :d="`M${start} 386H${deadline}v74H${start}z`" />
+    <path class="fill-good" :d="`M${start} 386H${deadline}v74H${start}z`" />
     <text class="huge-text inverse-text" :x="scale.x(2000)" y="439">4 s to arrive</text>
     <path
       class="area"

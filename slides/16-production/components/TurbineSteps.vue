@@ -1,8 +1,7 @@
 <!-- How Solana sends each shred down its own tree. The drawing has seven validators and a fanout of 2. -->
 <script setup lang="ts">
-import FigureArrow from '../../../ui/figures/FigureArrow.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
-import { grid } from '../../../ui/figures/figure-points.ts'
+import { FigureArrow, SlideFigure } from '@peerlab/ui/components'
+import { grid } from '@peerlab/ui/figures'
 
 const shredX = (shred: number): number => 17 + 18 * shred
 const trees = [
@@ -32,9 +31,9 @@ const places = [{ x: 0, y: 200 }, ...grid(2, 2, { x: -84, y: 296 }, 168), ...gri
       height="48"
     />
     <g v-for="{ shred, order, role } of trees" :key="shred" :transform="`translate(${shredX(shred)} 0)`">
-      <rect class="fill-a" x="-8" y="54" width="16" height="48" />
+      <rect class="fill-good" x="-8" y="54" width="16" height="48" />
       <FigureArrow :x1="0" :y1="102" :x2="0" :y2="168" :gap="0" />
-      <text class="big-text fill-a" x="16" y="144" text-anchor="start">shred {{ shred + 1 }}</text>
+      <text class="big-text fill-good" x="16" y="144" text-anchor="start">shred {{ shred + 1 }}</text>
       <FigureArrow
         v-for="({ x, y }, i) of places.slice(1)"
         :key="i"
@@ -45,10 +44,10 @@ const places = [{ x: 0, y: 200 }, ...grid(2, 2, { x: -84, y: 296 }, 168), ...gri
         :gap="32"
       />
       <g v-for="(name, i) of order" :key="name">
-        <circle :class="name === 'you' ? 'fill-d' : 'idle'" :cx="places[i]!.x" :cy="places[i]!.y" r="29" />
+        <circle :class="name === 'you' ? 'fill-special' : 'idle'" :cx="places[i]!.x" :cy="places[i]!.y" r="29" />
         <text :class="{ 'inverse-text': name === 'you' }" v-bind="places[i]" dy="8">{{ name }}</text>
       </g>
-      <text class="big-text fill-d" y="482">{{ role }}</text>
+      <text class="big-text fill-special" y="482">{{ role }}</text>
     </g>
   </SlideFigure>
 </template>

@@ -1,12 +1,12 @@
 <!-- An Ethereum node's two clients, each with its own peers, and the one access link that they share. -->
 <script setup lang="ts">
-import FigureNodes from '../../../ui/figures/FigureNodes.vue'
-import { ring, spokes } from '../../../ui/figures/figure-points.ts'
+import { FigureNodes } from '@peerlab/ui/components'
+import { ring, spokes } from '@peerlab/ui/figures'
 
 const networks = [
   {
     y: 130,
-    tone: 'a',
+    tone: 'good',
     line: 'way',
     client: 'Consensus client',
     stack: 'libp2p',
@@ -15,7 +15,7 @@ const networks = [
   },
   {
     y: 390,
-    tone: 'c',
+    tone: 'second',
     line: 'names',
     client: 'Execution client',
     stack: 'devp2p',

@@ -7,7 +7,8 @@ import { deadlineMs, timeScale } from './time-scale.ts'
 
 const copies = forwardTo([1, 2, 3, 4, 5, 6, 7, 8])
 const scale = timeScale(2000, 5000, 100, 930)
-const [start, end] = [scale.x(copies[0]!.sent), scale.x(copies.at(-1)!.arrived)]
+const start = scale.x(copies[0]!.sent)
+const end = scale.x(copies.at(-1)!.arrived)
 const lateCount = copies.filter(({ arrived }) => arrived > deadlineMs).length
 </script>
 
@@ -22,10 +23,10 @@ const lateCount = copies.filter(({ arrived }) => arrived > deadlineMs).length
     <SlotAxis :scale="scale" :top="100" :bottom="452" />
     <g v-for="({ sent, arrived }, row) of copies" :key="row">
       <text :y="132 + 43 * row">peer {{ row + 1 }}</text>
-      <CopyBar v-bind="{ scale, sent, arrived }" :y="124 + 43 * row" :tone="arrived > deadlineMs ? 'b' : 'a'" />
+      <CopyBar v-bind="{ scale, sent, arrived }" :y="124 + 43 * row" :tone="arrived > deadlineMs ? 'bad' : 'good'" />
     </g>
     <path class="attack" :d="`M${start} 78V62H${end}v16`" />
-    <text class="huge-text fill-b" :x="(start + end) / 2" y="48" text-anchor="middle">2.6 s to upload 8 copies</text>
-    <text class="bold-text fill-b" x="960" y="304">{{ lateCount }} copies are late</text>
+    <text class="huge-text fill-bad" :x="(start + end) / 2" y="48" text-anchor="middle">2.6 s to upload 8 copies</text>
+    <text class="bold-text fill-bad" x="960" y="304">{{ lateCount }} copies are late</text>
   </svg>
 </template>

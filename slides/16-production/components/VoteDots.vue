@@ -1,6 +1,6 @@
 <!-- One mark per validator, at the time when it's ready to vote. The height only keeps the marks apart. -->
 <script setup lang="ts">
-import FigureNode from '../../../ui/figures/FigureNode.vue'
+import { FigureNode } from '@peerlab/ui/components'
 import { deadlineMs, type TimeScale } from './time-scale.ts'
 
 defineProps<{
@@ -23,7 +23,7 @@ const goldenRatio = 0.618034
       :key="rank"
       :x="scale.x(time)"
       :y="top + height * ((0.5 + rank * goldenRatio) % 1)"
-      :tone="time > deadlineMs ? 'b' : 'a'"
+      :tone="time > deadlineMs ? 'bad' : 'good'"
       :r="r"
     />
   </g>

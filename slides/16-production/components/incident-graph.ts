@@ -18,7 +18,7 @@ export interface Graph {
   readonly hidesOthers?: boolean
   /** The y-axis, from its lowest tick to its highest. */
   readonly ticks?: readonly number[]
-  /** Defaults to `b`, for a symptom. Use `a` for something harmless, and `d` for a cause or a suspect. */
+  /** Defaults to `bad`, for a symptom. Use `good` for something harmless, and `special` for a cause or a suspect. */
   readonly tone?: Tone
 }
 
@@ -43,7 +43,8 @@ export function summarize({ panels, stepMs }: Telemetry, graph: Graph, untilMs: 
   if (panel === undefined || series === undefined) throw new RangeError(`there is no graph ${JSON.stringify(graph)}`)
 
   const { of = 'nodes', showsLatest } = graph
-  const [worstOf, worstName] = panel.legend === 'min' ? [Math.min, 'lowest'] : [Math.max, 'peak']
+  const worstOf = panel.legend === 'min' ? Math.min : Math.max
+  const worstName = panel.legend === 'min' ? 'lowest' : 'peak'
   const merge = (lines: readonly TelemetrySeries[]) => {
     const values = samplesOf(lines, untilMs / stepMs).map((step) => (step.length === 0 ? null : worstOf(...step)))
     const value = worstOf(...values.filter((each) => each !== null).slice(showsLatest ? -1 : 0))
@@ -90,7 +91,8 @@ export function damageOf(incident: string, telemetry: Telemetry): string {
 
 /** Returns SVG paths in which each value spans its step. A step without data leaves a gap. */
 export function stepPaths(values: Values, x: (step: number) => number, y: (value: number) => number, baseline: number) {
-  let [line, area] = ['', '']
+  let line = ''
+  let area = ''
   for (const [i, value] of values.entries()) {
     if (value === null) continue
     line += `${(values[i - 1] ?? null) === null ? 'M' : 'L'}${x(i)} ${y(value)}H${x(i + 1)}`

@@ -22,10 +22,8 @@ export interface Delivery {
   readonly arrived: number
 }
 
-const [home, dataCenter] = [
-  { up: 25e6 / 8, down: 50e6 / 8 },
-  { up: 1e9 / 8, down: 1e9 / 8 },
-]
+const home = { up: 25e6 / 8, down: 50e6 / 8 }
+const dataCenter = { up: 1e9 / 8, down: 1e9 / 8 }
 const fullMesh = { d: 20, dLow: 20, dHigh: 20, floodPublish: false }
 
 /** Returns the copies of the block and the IDONTWANT messages, in order of arrival. */

@@ -1,5 +1,6 @@
-/** The time axis that this module's pictures share. Times are in milliseconds from the start of the slot. */
-export const [deadlineMs, slotMs] = [4000, 12_000]
+// The time axis that this module's pictures share. Times are in milliseconds from the start of the slot.
+export const deadlineMs = 4000
+export const slotMs = 12_000
 
 export interface TimeScale {
   readonly from: number

@@ -1,6 +1,6 @@
 <!-- A block that the reader drags along a time axis. The whole row responds, so it's easy to hit. -->
 <script setup lang="ts">
-import { useDrag } from '../../../ui/figures/live/use-drag.ts'
+import { useDrag } from '@peerlab/ui/figures'
 import { seconds, type TimeScale } from '../components/time-scale.ts'
 
 const { scale, max } = defineProps<{ label: string; scale: TimeScale; y: number; max: number }>()
@@ -29,7 +29,7 @@ const drag = useDrag(({ x }) => moveTo(scale.timeAt(x)))
     @keydown.right.up.prevent="moveTo(time + stepMs)"
   >
     <rect :y="y - 24" width="100%" height="48" fill="transparent" />
-    <rect class="fill-d" :x="scale.x(time) - 17" :y="y - 17" width="34" height="34" rx="8" />
+    <rect class="fill-special" :x="scale.x(time) - 17" :y="y - 17" width="34" height="34" rx="8" />
     <path
       :d="`M${scale.x(time) - 4} ${y - 6}l-6 6 6 6m8 0l6 -6 -6 -6`"
       fill="none"

@@ -1,8 +1,7 @@
 <!-- The reader chooses when each of three peers gets the block, and so whether IDONTWANT reaches it in time. -->
 <script setup lang="ts">
+import { FigureChoice, LiveFigure } from '@peerlab/ui/components'
 import { computed, reactive, ref } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
 import CopyBar from '../components/CopyBar.vue'
 import SlotAxis from '../components/SlotAxis.vue'
 import { seconds, timeScale, type TimeScale } from '../components/time-scale.ts'
@@ -53,7 +52,7 @@ const status = computed(() => {
           <path class="area" :d="`M${scaleFor(width).x(notice.arrived)} 28V266H${width - 14}V28z`" />
           <path class="names" :d="`M${scaleFor(width).x(notice.arrived)} 28V266`" />
           <text
-            class="bold-text fill-c"
+            class="bold-text fill-second"
             :x="Math.max(110, Math.min(width - 110, scaleFor(width).x(notice.arrived)))"
             y="20"
             text-anchor="middle"
@@ -65,7 +64,7 @@ const status = computed(() => {
           <path class="link" :d="`M30 ${y}H${scaleFor(width).x(2600)}`" />
           <text
             class="halo-text"
-            :class="copy && (isFirst ? 'fill-a' : 'fill-b')"
+            :class="copy && (isFirst ? 'fill-good' : 'fill-bad')"
             :x="scaleFor(width).x(times[row]!) - 17"
             :y="y - 25"
           >
@@ -77,7 +76,7 @@ const status = computed(() => {
             :sent="copy.sent"
             :arrived="copy.arrived"
             :y="y"
-            :tone="isFirst ? 'a' : 'b'"
+            :tone="isFirst ? 'good' : 'bad'"
           />
           <BlockHandle
             v-model="times[row]!"

@@ -1,9 +1,8 @@
 <!-- The reader moves nodes between homes and data centers, and sees the block take another route. -->
 <script setup lang="ts">
+import { LiveFigure, TapTarget } from '@peerlab/ui/components'
+import { facts, linkedTo, listOf } from '@peerlab/ui/figures'
 import { computed, reactive } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { facts, linkedTo, listOf } from '../../../ui/figures/describe.ts'
 import { shapes } from '../components/node-shapes.ts'
 import { deadlineMs } from '../components/time-scale.ts'
 import { layerLinks, layers, spreadThroughLayers } from './experiments.ts'
@@ -61,15 +60,15 @@ function stateOf(node: number): string {
         <path
           v-for="{ from, to } of copies"
           :key="to"
-          :stroke="from === 0 || fast.has(from) ? 'var(--tone-c)' : 'var(--soft)'"
+          :stroke="from === 0 || fast.has(from) ? 'var(--tone-second)' : 'var(--soft)'"
           :stroke-width="from === 0 || fast.has(from) ? 7 : 2"
           :d="`M${position(from, width)}L${position(to, width)}`"
         />
         <g :transform="`translate(${position(0, width)})`">
-          <path class="fill-d" :d="shapes.dataCenter" />
+          <path class="fill-special" :d="shapes.dataCenter" />
           <text class="inverse-text" y="10">2.3 s</text>
-          <text class="bold-text fill-d" x="-70">proposer</text>
-          <text class="bold-text fill-c" :x="width / 10 + 65" y="32">fast uplink</text>
+          <text class="bold-text fill-special" x="-70">proposer</text>
+          <text class="bold-text fill-second" :x="width / 10 + 65" y="32">fast uplink</text>
         </g>
         <TapTarget
           v-for="{ to, arrived } of copies"
@@ -81,11 +80,11 @@ function stateOf(node: number): string {
         >
           <circle r="34" fill="transparent" />
           <path
-            :class="arrived > deadlineMs ? 'fill-b' : 'fill-a'"
+            :class="arrived > deadlineMs ? 'fill-bad' : 'fill-good'"
             :d="fast.has(to) ? shapes.dataCenter : shapes.home"
           />
           <text class="inverse-text" y="10">{{ (Math.ceil(arrived / 100) / 10).toFixed(1) }} s</text>
-          <text v-if="arrived > deadlineMs" class="bold-text fill-b halo-text" y="36">late</text>
+          <text v-if="arrived > deadlineMs" class="bold-text fill-bad halo-text" y="36">late</text>
         </TapTarget>
       </svg>
     </template>

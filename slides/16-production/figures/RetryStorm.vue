@@ -1,12 +1,12 @@
 <!-- The reader adds load spikes to a node's traffic, and sees whether it recovers. -->
 <script setup lang="ts">
+import { FigureChoice, LiveFigure, TapTarget } from '@peerlab/ui/components'
 import { computed, reactive } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
 import { capacity, periodCount, periodMs, serve } from './overload.ts'
 
-const [normalRate, spikeRate, left] = [7, 16, 32]
+const normalRate = 7
+const spikeRate = 16
+const left = 32
 
 const spikes = reactive(new Set([1]))
 const policy = reactive({ retries: 2, queueLimit: 10_000 })
@@ -42,9 +42,9 @@ const status = computed(() => {
     <template #default="{ width }">
       <svg class="figure" :viewBox="`0 0 ${width} 356`" role="group" aria-label="Requests and answers over time">
         <text class="bold-text" :x="left" y="18">
-          <tspan class="fill-a">Requests</tspan> and <tspan class="fill-b">retries</tspan> per second
+          <tspan class="fill-good">Requests</tspan> and <tspan class="fill-bad">retries</tspan> per second
         </text>
-        <text class="bold-text fill-c" :x="left" y="236">Answers in time, per second</text>
+        <text class="bold-text fill-second" :x="left" y="236">Answers in time, per second</text>
         <TapTarget
           v-for="({ rate, retries, answered, start }, i) of periods"
           :key="i"
@@ -56,13 +56,13 @@ const status = computed(() => {
         >
           <rect y="30" :width="pitchFor(width)" height="300" fill="transparent" />
           <rect class="area" v-bind="bar(width, 204, 174)" />
-          <rect class="fill-a" v-bind="bar(width, 204, rate * unit)" />
-          <rect class="fill-b" v-bind="bar(width, 203 - rate * unit, retries * unit)" />
+          <rect class="fill-good" v-bind="bar(width, 204, rate * unit)" />
+          <rect class="fill-bad" v-bind="bar(width, 203 - rate * unit, retries * unit)" />
           <text class="inverse-text" :x="pitchFor(width) / 2" y="197">{{ rate }}</text>
           <text v-if="retries > 6" class="inverse-text" :x="pitchFor(width) / 2" :y="221 - (rate + retries) * unit">
             +{{ Math.round(retries) }}
           </text>
-          <rect class="fill-c" v-bind="bar(width, 326, 6 * answered)" />
+          <rect class="fill-second" v-bind="bar(width, 326, 6 * answered)" />
           <text class="bold-text" :x="pitchFor(width) / 2" :y="320 - 6 * answered">{{ Math.round(answered) }}</text>
           <text class="soft-text" y="348">{{ start }} s</text>
         </TapTarget>

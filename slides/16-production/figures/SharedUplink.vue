@@ -1,9 +1,7 @@
 <!-- The reader is a home staker, and chooses which peers to forward a block to. -->
 <script setup lang="ts">
+import { FigureNode, LiveFigure, TapTarget } from '@peerlab/ui/components'
 import { computed, reactive } from 'vue'
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
 import CopyBar from '../components/CopyBar.vue'
 import SlotAxis from '../components/SlotAxis.vue'
 import { forwardTo } from '../components/small-mesh.ts'
@@ -20,7 +18,7 @@ const rows = computed(() =>
       peer: row + 1,
       y: 52 + 45 * row,
       copy,
-      tone: copy && copy.arrived > deadlineMs ? ('b' as const) : ('a' as const),
+      tone: copy && copy.arrived > deadlineMs ? ('bad' as const) : ('good' as const),
     }
   }),
 )
@@ -46,12 +44,12 @@ const status = computed(() => {
           class="link"
           :d="`M30 210H52C${0.1 * width + 44} 210 ${0.1 * width + 24} ${y} ${0.2 * width + 36} ${y}`"
         />
-        <FigureNode :x="28" :y="210" :r="13" tone="d">you</FigureNode>
+        <FigureNode :x="28" :y="210" :r="13" tone="special">you</FigureNode>
         <TapTarget
           v-for="{ peer, y, copy, tone } of rows"
           :key="peer"
           :label="`${copy ? 'Drop' : 'Add'} peer ${peer}`"
-          :state="copy && `${tone === 'a' ? 'in time' : 'late'}, at ${seconds(copy.arrived)}`"
+          :state="copy && `${tone === 'good' ? 'in time' : 'late'}, at ${seconds(copy.arrived)}`"
           @press="mesh.delete(peer) || mesh.add(peer)"
         >
           <rect x="60" :y="y - 22.5" :width="width - 60" height="45" fill="transparent" />
@@ -59,7 +57,7 @@ const status = computed(() => {
           <template v-if="copy">
             <CopyBar :scale="scaleFor(width)" :sent="copy.sent" :arrived="copy.arrived" :y="y" :tone="tone" />
             <text v-if="copies.length > 3" class="inverse-text" :x="scaleFor(width).x(2000) + 6" :y="y + 5">
-              {{ tone === 'a' ? 'in time' : 'late' }}
+              {{ tone === 'good' ? 'in time' : 'late' }}
             </text>
           </template>
           <text v-else class="soft-text" :x="scaleFor(width).x(2000)" :y="y + 5">not in your mesh</text>

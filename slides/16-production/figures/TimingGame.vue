@@ -1,8 +1,7 @@
 <!-- The reader is the proposer, and chooses when to publish. -->
 <script setup lang="ts">
+import { FigureChoice, LiveFigure } from '@peerlab/ui/components'
 import { computed, ref } from 'vue'
-import FigureChoice from '../../../ui/figures/live/FigureChoice.vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
 import SlotAxis from '../components/SlotAxis.vue'
 import { deadlineMs, seconds, timeScale, type TimeScale } from '../components/time-scale.ts'
 import VoteDots from '../components/VoteDots.vue'
@@ -36,18 +35,18 @@ const status = computed(() => {
         style="touch-action: pan-y"
       >
         <SlotAxis :scale="scaleFor(width)" :top="28" :bottom="280" />
-        <text class="bold-text fill-d" x="14" y="20">You publish at {{ seconds(published) }}</text>
+        <text class="bold-text fill-special" x="14" y="20">You publish at {{ seconds(published) }}</text>
         <path class="link" :d="`M26 56H${scaleFor(width).x(deadlineMs)}`" />
         <path class="question" :d="`M${scaleFor(width).x(published)} 56V280`" />
         <VoteDots :times="times" :scale="scaleFor(width)" :top="120" :height="148" :r="isNarrow ? 5 : 7" />
         <text
-          class="bold-text fill-a halo-text"
+          class="bold-text fill-good halo-text"
           :x="Math.min(scaleFor(width).x(published) + 10, scaleFor(width).x(deadlineMs) - 165)"
           y="102"
         >
           {{ times.length - late }} validators in time
         </text>
-        <text v-if="late > 0" class="big-text fill-b" :x="scaleFor(width).x(deadlineMs) + 8" y="104">
+        <text v-if="late > 0" class="big-text fill-bad" :x="scaleFor(width).x(deadlineMs) + 8" y="104">
           {{ late }} late
         </text>
         <BlockHandle v-model="published" label="Publication time" :scale="scaleFor(width)" :y="56" :max="deadlineMs" />

@@ -1,7 +1,9 @@
 /** A node that serves ten requests per second, and a client that gives up on each attempt after one second. */
 import { complete, constantLatency, Simulation, type Host, type Protocol } from '@peerlab/engine'
 
-export const [capacity, periodMs, periodCount] = [10, 3000, 7]
+export const capacity = 10
+export const periodMs = 3000
+export const periodCount = 7
 const timeoutMs = 1000
 
 export interface Policy {

@@ -1,9 +1,8 @@
 <!-- Stacks each home staker on the data center node that gave it the block first, or on one pile if a home did. -->
 <script setup lang="ts">
 import type { SlotHistory } from '@peerlab/engine/scenarios'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import { shapes } from '../components/node-shapes.ts'
 import { copiesByHome } from './slot-run.ts'
 import SlotCanvas from './SlotCanvas.vue'
@@ -52,9 +51,9 @@ function layOut(width: number, height: number) {
 <template>
   <SlotCanvas v-slot="{ width, height }" label="Home stakers, stacked on the node that gave them the block first">
     <g text-anchor="end">
-      <text class="huge-text fill-a" :x="width - 10" y="42">{{ tally.servedFast }} of {{ tally.homes }} homes</text>
+      <text class="huge-text fill-good" :x="width - 10" y="42">{{ tally.servedFast }} of {{ tally.homes }} homes</text>
       <text :x="width - 10" y="72">served by a fast node</text>
-      <text v-if="tally.late > 0" class="bold-text fill-b halo-text" :x="width - 10" y="122"
+      <text v-if="tally.late > 0" class="bold-text fill-bad halo-text" :x="width - 10" y="122"
         >{{ tally.late }} too late</text
       >
     </g>
@@ -62,20 +61,20 @@ function layOut(width: number, height: number) {
     <g v-for="({ isDataCenter, x, scale, homes }, column) of layOut(width, height)" :key="column">
       <path
         v-if="isDataCenter"
-        class="fill-c"
+        class="fill-second"
         :d="shapes.dataCenter"
         :transform="`translate(${x} ${height - 48}) scale(${scale})`"
       />
       <path
         v-for="({ isLate, y }, row) of homes"
         :key="row"
-        :class="isLate ? 'late' : 'fill-a'"
+        :class="isLate ? 'late' : 'fill-good'"
         :d="shapes.home"
         :transform="`translate(${x} ${y}) scale(${isLate ? 0.85 * scale : scale})`"
       />
     </g>
     <g text-anchor="middle">
-      <text class="bold-text fill-c" :x="width / 2 - 60" :y="height - 12">{{ stacks.length - 1 }} fast nodes</text>
+      <text class="bold-text fill-second" :x="width / 2 - 60" :y="height - 12">{{ stacks.length - 1 }} fast nodes</text>
       <text :x="width - 60" :y="height - 38">served by</text>
       <text :x="width - 60" :y="height - 12">a home</text>
     </g>
@@ -85,7 +84,7 @@ function layOut(width: number, height: number) {
 <style scoped>
 .late {
   fill: none;
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-width: 10;
 }
 </style>

@@ -1,9 +1,8 @@
 <!-- Every copy of the block that a typical home staker downloads. -->
 <script setup lang="ts">
 import type { SlotHistory } from '@peerlab/engine/scenarios'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import CopyBar from '../components/CopyBar.vue'
 import SlotAxis from '../components/SlotAxis.vue'
 import { slotMs, timeScale, type TimeScale } from '../components/time-scale.ts'
@@ -39,16 +38,16 @@ const pitchFor = (height: number): number => (height - 125) / Math.max(9, all.va
       :scale="scaleFor(width)"
       :y="54 + (row === 0 ? 0 : 10 + row * pitchFor(height))"
       :height="Math.max(1, 0.7 * pitchFor(height))"
-      :tone="row === 0 ? 'a' : 'b'"
+      :tone="row === 0 ? 'good' : 'bad'"
     />
     <text
       v-if="bars[0]"
-      class="bold-text fill-a"
+      class="bold-text fill-good"
       :x="Math.min(width - 120, scaleFor(width).x(bars[0].arrived) + 10)"
       y="62"
       >first copy</text
     >
-    <text class="bold-text fill-b halo-text" :x="width - 20" y="98" text-anchor="end"
+    <text class="bold-text fill-bad halo-text" :x="width - 20" y="98" text-anchor="end"
       >{{ duplicates }} {{ duplicates === 1 ? 'duplicate' : 'duplicates' }}</text
     >
   </SlotCanvas>

@@ -1,10 +1,9 @@
 <!-- The share of validators that are ready to vote, over time, with one line per run. -->
 <script setup lang="ts">
+import type { Point, Series } from '@peerlab/ui/charts'
+import { XYChart } from '@peerlab/ui/components'
+import { useBeatRuns, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import type { Point, Series } from '../../../ui/charts/chart.ts'
-import XYChart from '../../../ui/charts/XYChart.vue'
-import { useBeatRuns } from '../../../ui/player/beat-runs.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import { deadlineMs, seconds } from '../components/time-scale.ts'
 import { readyTimes } from './slot-run.ts'
 
@@ -30,8 +29,8 @@ const series = computed(() =>
       }
       const last = Math.min(end, all.at(-1)![0])
       return [
-        { points: between(domain[0], Math.min(last, deadlineMs)), shape: 'step', tone: 'a', ...label },
-        { points: between(deadlineMs, last), shape: 'step', tone: 'b' },
+        { points: between(domain[0], Math.min(last, deadlineMs)), shape: 'step', tone: 'good', ...label },
+        { points: between(deadlineMs, last), shape: 'step', tone: 'bad' },
       ]
     })
     .filter(({ points }) => points.length > 0),
@@ -57,7 +56,7 @@ const readyShare = computed(() => {
       :marks="[{ x: deadlineMs, label: 'deadline' }]"
     >
       <g v-if="readyShare < 1">
-        <path :d="`M${x(deadlineMs)} ${y(1)}V${y(readyShare)}`" stroke="var(--tone-b)" stroke-width="12" />
+        <path :d="`M${x(deadlineMs)} ${y(1)}V${y(readyShare)}`" stroke="var(--tone-bad)" stroke-width="12" />
         <text class="missed" :x="x(deadlineMs) + 16" :y="y(readyShare)" dy="1em"
           >{{ Math.round(100 * (1 - readyShare)) }}% not ready</text
         >
@@ -68,7 +67,7 @@ const readyShare = computed(() => {
 
 <style scoped>
 .demo-view text.missed {
-  fill: var(--tone-b);
+  fill: var(--tone-bad);
   font: 700 1.6em var(--font-heading);
 }
 </style>

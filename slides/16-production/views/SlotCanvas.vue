@@ -1,7 +1,7 @@
 <!-- An SVG that fills a view. The slot receives its size in pixels. -->
 <script setup lang="ts">
+import { useSize } from '@peerlab/ui/figures'
 import { ref } from 'vue'
-import { useSize } from '../../../ui/page/use-size.ts'
 
 defineProps<{ label: string }>()
 

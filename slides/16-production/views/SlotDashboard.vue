@@ -1,11 +1,10 @@
 <!-- Shows the slot up to the playhead on the incident labs' dashboard. It has no logs and no per-node graphs. -->
 <script setup lang="ts">
 import type { SlotHistory } from '@peerlab/engine/scenarios'
+import { useSize } from '@peerlab/ui/figures'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
 import TelemetryBoard from '../../../ui/dashboard/TelemetryBoard.vue'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import { useSize } from '../../../ui/page/use-size.ts'
 
 const { player, showsWholeRun } = defineProps<{
   player: Player

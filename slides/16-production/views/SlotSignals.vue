@@ -1,10 +1,9 @@
 <!-- Three of the dashboard's graphs on one time axis, each with its value when the alert fires. -->
 <script setup lang="ts">
 import type { SlotHistory } from '@peerlab/engine/scenarios'
+import { polyline } from '@peerlab/ui/figures'
+import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { polyline } from '../../../ui/figures/figure-points.ts'
-import { useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import SlotAxis from '../components/SlotAxis.vue'
 import { deadlineMs, timeScale, type TimeScale } from '../components/time-scale.ts'
 import SlotCanvas from './SlotCanvas.vue'
@@ -61,7 +60,7 @@ const plotHeight = (height: number): number => (height - 50) / 3 - 54
         <text
           v-if="atDeadline !== undefined"
           class="bold-text"
-          :class="isHome ? 'fill-b' : 'fill-c'"
+          :class="isHome ? 'fill-bad' : 'fill-second'"
           :x="scaleFor(width).x(untilMs) + 14"
           :y="(isHome ? -0.55 : -0.15) * plotHeight(height)"
         >

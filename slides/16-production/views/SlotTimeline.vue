@@ -1,8 +1,7 @@
 <!-- One row per run, with the block's publication and then a mark for each validator that's ready to vote. -->
 <script setup lang="ts">
+import { useBeatRuns, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { useBeatRuns } from '../../../ui/player/beat-runs.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
 import SlotAxis from '../components/SlotAxis.vue'
 import { deadlineMs, seconds, timeScale, type TimeScale } from '../components/time-scale.ts'
 import VoteDots from '../components/VoteDots.vue'
@@ -54,9 +53,9 @@ const pitchFor = (height: number): number => (height - 90) / Math.max(rowCount, 
         :height="0.8 * pitchFor(height)"
         :r="width > 600 ? 7 : 4"
       />
-      <rect class="fill-d" :x="scaleFor(width).x(published) - 12" y="-24" width="24" height="24" rx="5" />
+      <rect class="fill-special" :x="scaleFor(width).x(published) - 12" y="-24" width="24" height="24" rx="5" />
       <text
-        class="bold-text fill-d halo-text"
+        class="bold-text fill-special halo-text"
         :x="Math.max(55, scaleFor(width).x(published))"
         dy="1.2em"
         text-anchor="middle"
@@ -64,14 +63,14 @@ const pitchFor = (height: number): number => (height - 90) / Math.max(rowCount, 
       >
       <text
         v-if="row === 0 && width > 900 && times.length > 0 && times.at(-1)! < 3000"
-        class="bold-text fill-a"
+        class="bold-text fill-good"
         :x="scaleFor(width).x(times.at(-1)!) + 20"
         y="8"
         >validators, ready to vote</text
       >
       <template v-if="late !== undefined">
-        <text class="huge-text" :class="{ 'fill-b': late > 0 }" :x="width - 120">{{ late }}%</text>
-        <text :class="{ 'fill-b': late > 0 }" :x="width - 120" dy="1.2em">too late</text>
+        <text class="huge-text" :class="{ 'fill-bad': late > 0 }" :x="width - 120">{{ late }}%</text>
+        <text :class="{ 'fill-bad': late > 0 }" :x="width - 120" dy="1.2em">too late</text>
       </template>
     </g>
   </SlotCanvas>

@@ -1,5 +1,5 @@
+import { network, type Views } from '@peerlab/ui/components'
 import { defineAsyncComponent } from 'vue'
-import { network, type Views } from '../../../ui/views/view.ts'
 
 export const views: Views = {
   'ethereum-slot': [

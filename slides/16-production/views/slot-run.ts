@@ -1,7 +1,7 @@
 /** Reads what the views draw from a recorded slot. */
 import type { SlotHistory } from '@peerlab/engine/scenarios'
 import { percentile } from '@peerlab/engine/measures'
-import type { BeatRun } from '../../../ui/player/beat-runs.ts'
+import type { BeatRun } from '@peerlab/ui/player'
 
 type Copies = SlotHistory['copies']
 

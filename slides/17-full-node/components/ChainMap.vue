@@ -32,7 +32,7 @@ const lines = computed(() =>
         v-for="{ key, path, isHostile } of lines"
         :key
         :d="path"
-        :stroke="isHostile ? 'var(--tone-b)' : 'var(--idle)'"
+        :stroke="isHostile ? 'var(--tone-bad)' : 'var(--idle)'"
       />
     </g>
     <foreignObject

@@ -40,17 +40,17 @@ bdi + b {
 }
 [data-state='synced'] {
   border-color: transparent;
-  background: var(--tone-a);
+  background: var(--tone-good);
   color: var(--paper);
 }
 [data-state='forked'] {
   border-color: transparent;
   border-radius: 0;
-  background: var(--tone-d);
+  background: var(--tone-special);
   color: var(--paper);
 }
 [data-state='behind'] {
-  border: 3px dashed var(--tone-b);
+  border: 3px dashed var(--tone-bad);
 }
 [data-state='down'] {
   border-color: var(--hairline);
@@ -63,7 +63,7 @@ bdi + b {
   border: 0;
   border-radius: 0;
   margin: auto;
-  background: var(--tone-b);
+  background: var(--tone-bad);
   clip-path: polygon(50% 0, 100% 50%, 50% 100%, 0 50%);
 }
 </style>

@@ -106,10 +106,10 @@ bdi {
   text-overflow: ellipsis;
 }
 .back {
-  color: var(--tone-c);
+  color: var(--tone-second);
   font-weight: 700;
 }
 .moving {
-  color: var(--tone-a);
+  color: var(--tone-good);
 }
 </style>

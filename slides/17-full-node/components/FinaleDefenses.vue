@@ -32,7 +32,7 @@ const cards = computed(() =>
   <div class="defenses">
     <div v-for="{ defense, title, score, behavior } of cards" :key="defense" class="defense" :data-defense="defense">
       <svg width="120" height="90" viewBox="-40 -45 120 90" fill="currentColor" aria-hidden="true">
-        <path v-for="([x, y], i) of attackers" :key="i" :d="`M${x - 9} ${y}l9 -9l9 9l-9 9z`" fill="var(--tone-b)" />
+        <path v-for="([x, y], i) of attackers" :key="i" :d="`M${x - 9} ${y}l9 -9l9 9l-9 9z`" fill="var(--tone-bad)" />
         <circle r="11" />
         <circle cx="66" r="10" stroke="currentColor" stroke-width="2" :fill-opacity="defense === 'none' ? 0 : 1" />
         <path v-if="defense === 'anchors'" d="M0 0H66" stroke="currentColor" stroke-width="6" />
@@ -64,10 +64,10 @@ const cards = computed(() =>
   gap: 12px;
 }
 [data-defense='anchors'] {
-  color: var(--tone-c);
+  color: var(--tone-second);
 }
 [data-defense='feelers'] {
-  color: var(--tone-a);
+  color: var(--tone-good);
 }
 .defense > div {
   display: grid;

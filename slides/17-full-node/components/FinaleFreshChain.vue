@@ -36,8 +36,8 @@ button {
   background: var(--panel);
 }
 .confirm {
-  border-color: var(--tone-b);
-  color: var(--tone-b);
+  border-color: var(--tone-bad);
+  color: var(--tone-bad);
   font-weight: 700;
 }
 </style>

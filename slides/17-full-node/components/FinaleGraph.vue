@@ -9,7 +9,9 @@ import { usePhysics } from './use-physics.ts'
 
 const { snapshot } = defineProps<{ snapshot: NetworkSnapshot }>()
 
-const [width, height, wallWidth] = [880, 510, 40]
+const width = 880
+const height = 510
+const wallWidth = 40
 
 const positions = usePhysics(() => ({ ids: snapshot.nodes.map(({ address }) => address), links: snapshot.connections }))
 const picture = computed(() => {

@@ -21,7 +21,9 @@ const {
   minBlocks?: number
 }>()
 
-const [startX, top, lanesPx] = [172, 38, 450]
+const startX = 172
+const top = 38
+const lanesPx = 450
 /** Narrower blocks blur, so they're drawn as a solid bar. */
 const minBlockPx = 6
 const rowPx = computed(() => Math.min(110, lanesPx / lanes.length))
@@ -86,18 +88,18 @@ svg {
   color: var(--soft);
 }
 [data-state='back'] {
-  color: var(--tone-c);
+  color: var(--tone-second);
   font-weight: 700;
 }
 [data-state='moving'] {
-  color: var(--tone-a);
+  color: var(--tone-good);
   font-weight: 700;
 }
 [data-state='eclipsed'] {
-  color: var(--tone-b);
+  color: var(--tone-bad);
 }
 [data-state='forked'] {
-  color: var(--tone-d);
+  color: var(--tone-special);
   font-weight: 700;
 }
 .label {
@@ -126,7 +128,7 @@ circle {
   stroke-width: 2;
 }
 [data-state='eclipsed'] circle {
-  fill: var(--tone-a);
+  fill: var(--tone-good);
 }
 .mark {
   fill: none;

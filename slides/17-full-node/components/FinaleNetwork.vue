@@ -1,9 +1,9 @@
 <!-- Shows the audience's network, and applies one fault per click. Without a server, it shows a sketch of the steps. -->
 <script setup lang="ts">
+import { useSlide } from '@peerlab/ui/figures'
 import { computed, defineAsyncComponent, watch } from 'vue'
 import { addressEntry } from '../../../stage/protocol/messages.ts'
 import { networkFaultsEntry } from '../../../stage/protocol/network-messages.ts'
-import { useSlide } from '../../../ui/page/host.ts'
 import { useSlideSteps } from '../../../ui/room/clicker.ts'
 import { room } from '../../../ui/room/room-state.ts'
 import { isServed } from '../../../ui/room/served.ts'
@@ -111,7 +111,7 @@ useSlideSteps({
   top: 0;
   width: 100%;
   background: var(--paper);
-  color: var(--tone-b);
+  color: var(--tone-bad);
   font-weight: 700;
   line-height: 32px;
 }

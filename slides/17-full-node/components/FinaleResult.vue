@@ -141,13 +141,13 @@ i {
   background: color-mix(in srgb, currentColor 15%, transparent);
 }
 [data-defense='anchors'] {
-  color: var(--tone-c);
+  color: var(--tone-second);
 }
 [data-defense='anchors'] > i {
   background: currentColor;
 }
 [data-defense='feelers'] {
-  color: var(--tone-a);
+  color: var(--tone-good);
 }
 .attack > .inside {
   margin-left: -58px;

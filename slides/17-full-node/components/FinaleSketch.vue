@@ -1,18 +1,23 @@
 <!-- Illustrates the finale's four faults, and highlights the current one. -->
 <script setup lang="ts">
-import FigureNode from '../../../ui/figures/FigureNode.vue'
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { FigureNode, SlideFigure } from '@peerlab/ui/components'
 import { finaleSteps } from './finale.ts'
 
 defineProps<{ step: number }>()
 
 const places = [-1, 1].flatMap((side) => [50, 105, 50].map((x, row) => ({ x: side * x, y: 160 + 90 * row })))
-const [west, east, bridges] = ['M-50 160L-105 250L-50 340Z', 'M50 160L105 250L50 340Z', 'M-50 160H50M-50 340H50']
+const west = 'M-50 160L-105 250L-50 340Z'
+const east = 'M50 160L105 250L50 340Z'
+const bridges = 'M-50 160H50M-50 340H50'
 const panels = [
-  { tones: ['a', 'a', 'a'], links: east + bridges, outcome: ['Connected nodes', 'carry on'] },
-  { tones: ['d', 'd', 'd'], links: east, outcome: ['Each side builds', 'its own chain'] },
-  { tones: ['a', 'a', 'a'], links: `${east}M-50 160H50`, outcome: ['One feeler is enough', 'to end the fork'] },
-  { tones: ['b', 'idle', 'b'], links: 'M50 160L105 250L50 340', outcome: ['An eclipsed node', 'falls behind'] },
+  { tones: ['good', 'good', 'good'], links: east + bridges, outcome: ['Connected nodes', 'carry on'] },
+  { tones: ['special', 'special', 'special'], links: east, outcome: ['Each side builds', 'its own chain'] },
+  {
+    tones: ['good', 'good', 'good'],
+    links: `${east}M-50 160H50`,
+    outcome: ['One feeler is enough', 'to end the fork'],
+  },
+  { tones: ['bad', 'idle', 'bad'], links: 'M50 160L105 250L50 340', outcome: ['An eclipsed node', 'falls behind'] },
 ] as const
 </script>
 
@@ -24,7 +29,13 @@ const panels = [
       <path :d="west + links" fill="none" stroke="var(--idle)" stroke-width="3" />
       <FigureNode v-if="i === 0" :x="0" :y="96" tone="dead" />
       <rect v-if="i === 1" x="-4" y="120" width="8" height="260" fill="var(--ink)" />
-      <FigureNode v-for="(place, node) of places" :key="node" v-bind="place" :r="20" :tone="tones[node - 3] ?? 'a'" />
+      <FigureNode
+        v-for="(place, node) of places"
+        :key="node"
+        v-bind="place"
+        :r="20"
+        :tone="tones[node - 3] ?? 'good'"
+      />
       <text v-for="(line, row) of outcome" :key="line" :y="416 + 30 * row">{{ line }}</text>
     </g>
   </SlideFigure>

@@ -1,6 +1,6 @@
 <!-- The cover's picture: a node that has peers, but not the best chain. -->
 <script setup lang="ts">
-import SlideFigure from '../../../ui/figures/SlideFigure.vue'
+import { SlideFigure } from '@peerlab/ui/components'
 import type { MapLink, PlacedNode } from './chain-map.ts'
 import ChainMap from './ChainMap.vue'
 

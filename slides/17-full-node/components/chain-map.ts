@@ -1,5 +1,5 @@
 /** The data and geometry of the module's main picture. */
-import type { Point } from '../../../ui/figures/network.ts'
+import type { Point } from '@peerlab/ui/figures'
 
 export type MapState = 'synced' | 'forked' | 'behind' | 'service' | 'down' | 'attacker'
 

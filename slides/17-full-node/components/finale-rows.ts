@@ -79,7 +79,8 @@ export function timesWith(rows: readonly Recovery[], defense: Defense): number[]
 const resolutionSeconds = 2
 
 export function resultTitle(rows: readonly Recovery[]): string {
-  const [anchors, feelers] = [timesWith(rows, 'anchors'), timesWith(rows, 'feelers')]
+  const anchors = timesWith(rows, 'anchors')
+  const feelers = timesWith(rows, 'feelers')
   const lead = anchors.length > 0 && feelers.length > 0 ? median(feelers) - median(anchors) : 0
   if (Math.abs(lead) <= resolutionSeconds) return countRecovered(rows)
   return `${countRecovered(rows)}, fastest with ${lead > 0 ? 'anchors' : 'feelers'}`

@@ -1,6 +1,6 @@
+import type { Point } from '@peerlab/ui/figures'
 import { DataSet, Network } from 'vis-network/standalone'
 import { onScopeDispose, shallowRef, watch, type Ref } from 'vue'
-import type { Point } from '../../../ui/figures/network.ts'
 import type { MapLink } from './chain-map.ts'
 
 type Positions = { readonly [id: number]: Point | undefined }

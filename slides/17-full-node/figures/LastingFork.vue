@@ -1,10 +1,8 @@
 <!-- The reader cuts a cable and kills the bootnode, and tries to cause a fork that outlives the partition. -->
 <script setup lang="ts">
+import { LiveFigure, TapTarget } from '@peerlab/ui/components'
+import { linkedTo, listOf, useLive } from '@peerlab/ui/figures'
 import { computed } from 'vue'
-import LiveFigure from '../../../ui/figures/live/LiveFigure.vue'
-import TapTarget from '../../../ui/figures/live/TapTarget.vue'
-import { useLive } from '../../../ui/figures/live/use-live.ts'
-import { linkedTo, listOf } from '../../../ui/figures/describe.ts'
 import type { MapState } from '../components/chain-map.ts'
 import ChainMap from '../components/ChainMap.vue'
 import { bootnode, TwoTowns } from './two-towns.ts'
@@ -72,7 +70,7 @@ const description = computed(() =>
           v-for="{ id, x, y, state } of place(width).slice(0, bootnode)"
           :key="id"
           class="halo-text"
-          :class="state === 'forked' ? 'fill-d' : 'soft-text'"
+          :class="state === 'forked' ? 'fill-special' : 'soft-text'"
           :x
           :y="y + 32"
         >
@@ -97,7 +95,7 @@ const description = computed(() =>
             v-for="side of [-1, 1]"
             :key="side"
             :transform="`scale(${side} 1)`"
-            :color="model.isCut ? 'var(--tone-b)' : 'var(--ink)'"
+            :color="model.isCut ? 'var(--tone-bad)' : 'var(--ink)'"
           >
             <path
               :d="`M120 0Q120 36 80 36H${model.isCut ? 40 : 10}`"

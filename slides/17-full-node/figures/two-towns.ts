@@ -39,9 +39,11 @@ export class TwoTowns {
       protocol: (host, node) => {
         if (node === bootnode) return new ChainBootnode(host)
         const validatorKey = validatorKeys[node]
-        return (this.#nodes[node] = validatorKey
+        const protocol = validatorKey
           ? new ChainValidator(host, { ...options, validatorKey })
-          : new FullNode(host, options))
+          : new FullNode(host, options)
+        this.#nodes[node] = protocol
+        return protocol
       },
     })
     this.#simulation.observe({ onSend: (time, from, to, message) => this.#view.observe(time, from, to, message) })

@@ -1,35 +1,35 @@
 import { plural } from '@peerlab/engine/judging'
-import { atLeast, atMost } from '../../../ui/pictures/goals.ts'
-import type { LabPictures, PictureRun } from '../../../ui/pictures/lab-picture.ts'
+import { atLeast, atMost, type LabPictures, type PictureRun } from '@peerlab/ui/pictures'
 
 const stages = ['join', 'relay', 'sync', 'heal', 'eclipse', 'flood', 'mainnet']
 
 function describeNode(run: PictureRun): string {
   const lag = run.metric('lag')
-  const chain = lag === 0 ? '[has every block](a)' : `[lacks ${plural(lag, 'block')}](lag)`
+  const chain = lag === 0 ? '[has every block](good)' : `[lacks ${plural(lag, 'block')}](lag)`
   return `The node ends with [${plural(run.metric('peers'), 'honest peer')}](peers), and ${chain} of the best chain.`
 }
 
-const chainLength = 384
+/** The picture shows the first run of the public checks. */
+const chainLength = 983
 
 function describeSync(run: PictureRun): string {
   return run.metric('height') === chainLength
-    ? `The node [imports ${chainLength} blocks](a) in {time}. The medals use a chain of 1024, which takes longer.`
-    : `The node [imports {height} of ${chainLength} blocks](b) in 30 seconds.`
+    ? `The node [imports ${chainLength} blocks](good) in {time}.`
+    : `The node [imports {height} of ${chainLength} blocks](bad) in 90 seconds.`
 }
 
 export const pictures: LabPictures = {
   '17-full-node-challenge': {
     seed: 11,
-    // Signatures are slow, so the picture uses a shorter chain than the checks do.
-    parameters: { blocks: chainLength, duration: 30_000 },
+    parameters: { blocks: chainLength, peerCount: 10, duration: 90_000 },
     maxEvents: 20_000,
-    view: 'ranges',
+    view: 'timeline',
+    minHeight: 300,
     goals: { time: atLeast(0) },
     caption: describeSync,
     columns: [
       { value: 'time', label: 'time to catch up', missing: 'never' },
-      { value: 'downloaded', label: 'blocks downloaded', tone: 'c' },
+      { value: 'downloaded', label: 'blocks downloaded', tone: 'second' },
     ],
     results: {
       title: (run) => (run.metric('height') === chainLength ? 'Your node catches up' : 'Your node stays behind'),

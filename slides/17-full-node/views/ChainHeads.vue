@@ -1,9 +1,8 @@
 <!-- Shows the full nodes in a ring, each with its height, and any attackers in a row above node 0. -->
 <script setup lang="ts">
 import type { FullNodeOverview } from '@peerlab/engine/scenarios'
-import { useOverview } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
+import { ViewFrame } from '@peerlab/ui/components'
+import { useOverview, type Player } from '@peerlab/ui/player'
 import { fittingFont, type MapState } from '../components/chain-map.ts'
 import ChainMap from '../components/ChainMap.vue'
 
@@ -53,7 +52,7 @@ function layout(width: number, height: number) {
     :layout
     :label="`Your node is at height ${now.nodes[0]?.height ?? 0}, and the best chain is at ${now.height}.`"
   >
-    <text v-if="plan.hasAttackers" class="fill-b" :y="1.3 * plan.fontPx" :style="{ fontSize: `${plan.fontPx}px` }"
+    <text v-if="plan.hasAttackers" class="fill-bad" :y="1.3 * plan.fontPx" :style="{ fontSize: `${plan.fontPx}px` }"
       >attackers</text
     >
     <text v-else-if="now.partitioned.length > 0" class="bold-text" :y="1.3 * plan.fontPx">partitioned</text>

@@ -1,22 +1,19 @@
 <!-- One row per peer, with the ranges that node 0 requested from it, above the chain that they add up to. -->
 <script setup lang="ts">
 import type { ChainSyncHistory, RangeRequest } from '@peerlab/engine/scenarios'
+import { ViewFrame } from '@peerlab/ui/components'
+import { parameterOf, useHistory, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
-import { parameterOf, useHistory } from '../../../ui/player/use-overview.ts'
-import type { Player } from '../../../ui/player/use-player.ts'
-import ViewFrame from '../../../ui/views/ViewFrame.vue'
+import { fills, peerName, sortPeers } from './sync-peers.ts'
 
 const { player } = defineProps<{ player: Player }>()
 
-const names = { honest: '', fork: 'On a fork', staller: 'Stalls', boaster: 'Boasts', forger: 'Forges' }
-const fills = { best: 'fill-a', fork: 'fill-d', forged: 'fill-b' }
 const labelWidth = 84
 
 const history = useHistory<ChainSyncHistory>(player)
 const blocks = computed(() => parameterOf(player, 'blocks'))
 const isPast = (time = Infinity): boolean => time <= player.readout.value
 const imported = computed(() => history.value?.progress.findLast(([time]) => isPast(time))?.[1] ?? 0)
-const rank = (role: string): number => Object.keys(names).indexOf(role)
 
 function barsOf({ start, count, sentAt, reply }: RangeRequest) {
   if (!isPast(sentAt)) return []
@@ -29,13 +26,13 @@ function barsOf({ start, count, sentAt, reply }: RangeRequest) {
 }
 
 function layout(width: number, height: number) {
-  const peers = [...(history.value?.peers ?? [])].sort((a, b) => rank(a.role) - rank(b.role) || b.rate - a.rate)
+  const peers = sortPeers(history.value?.peers ?? [])
   const xOf = (block: number): number => labelWidth + (width - labelWidth) * Math.min(1, block / blocks.value)
   const step = (height - 64) / (peers.length + 1)
   const rows = peers.map(({ node, role, rate, requests, blamedAt }, i) => ({
     node,
     y: 30 + i * step,
-    name: names[role] || `${rate / 1000} kB/s`,
+    name: peerName({ role, rate }),
     isBlamed: isPast(blamedAt),
     bars: requests
       .flatMap(barsOf)
@@ -56,7 +53,7 @@ const label = computed(() => {
     const bar = requests.flatMap(barsOf).findLast(({ count }) => count > 0)
     if (bar === undefined) return []
     const range = `${bar.start} to ${bar.start + bar.count - 1}, ${meanings[bar.style] ?? 'not served'}`
-    return `${names[role] || `${rate / 1000} kB/s`}${isPast(blamedAt) ? ' (blamed)' : ''}: latest range ${range}.`
+    return `${peerName({ role, rate })}${isPast(blamedAt) ? ' (blamed)' : ''}: latest range ${range}.`
   })
   return [`Your node has imported ${imported.value} of ${blocks.value} blocks.`, ...peers].join(' ')
 })
@@ -65,13 +62,13 @@ const label = computed(() => {
 <template>
   <ViewFrame v-slot="{ plan, width }" :layout :label>
     <text :x="width" y="16" text-anchor="end">
-      <tspan class="of-a">best chain</tspan>
-      <tspan class="of-d" dx="10">fork</tspan>
-      <tspan class="of-b" dx="10">forged</tspan>
+      <tspan class="of-good">best chain</tspan>
+      <tspan class="of-special" dx="10">fork</tspan>
+      <tspan class="of-bad" dx="10">forged</tspan>
       <tspan class="of-idle" dx="10">□ not served</tspan>
     </text>
     <rect
-      class="fill-c"
+      class="fill-second"
       opacity="0.14"
       :x="plan.head"
       y="25"
@@ -90,15 +87,20 @@ const label = computed(() => {
         :height="plan.barHeight"
         rx="2"
       />
-      <text v-if="row.isBlamed" class="of-b" :x="width - 6" :y="plan.barHeight / 2" dy="0.35em" text-anchor="end"
+      <text v-if="row.isBlamed" class="of-bad" :x="width - 6" :y="plan.barHeight / 2" dy="0.35em" text-anchor="end"
         >blamed</text
       >
     </g>
     <g :transform="`translate(0 ${plan.chainY})`">
       <text class="bold-text" :y="plan.barHeight / 2" dy="0.35em">You</text>
       <rect class="track" :x="labelWidth" :width="width - labelWidth" :height="plan.barHeight" rx="3" />
-      <rect class="fill-a" :x="labelWidth" :width="plan.head - labelWidth" :height="plan.barHeight" rx="3" />
-      <text v-if="plan.windowEnd - plan.head > 76" class="of-c" :x="plan.head + 6" :y="plan.barHeight / 2" dy="0.35em"
+      <rect class="fill-good" :x="labelWidth" :width="plan.head - labelWidth" :height="plan.barHeight" rx="3" />
+      <text
+        v-if="plan.windowEnd - plan.head > 76"
+        class="of-second"
+        :x="plan.head + 6"
+        :y="plan.barHeight / 2"
+        dy="0.35em"
         >window</text
       >
       <text class="soft-text" :x="labelWidth" :y="plan.barHeight + 22">block 1</text>

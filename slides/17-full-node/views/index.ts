@@ -1,9 +1,10 @@
+import { network, type Views } from '@peerlab/ui/components'
 import { defineAsyncComponent } from 'vue'
-import { network, type Views } from '../../../ui/views/view.ts'
 
 export const views: Views = {
   'chain-sync': [
     { id: 'ranges', label: 'ranges', component: defineAsyncComponent(() => import('./SyncRanges.vue')) },
+    { id: 'timeline', label: 'timeline', component: defineAsyncComponent(() => import('./SyncTimeline.vue')) },
     network,
   ],
   'full-node': [

@@ -37,7 +37,8 @@ export function findExecutions({ log, packets, messageTypes }: RecordingData, ru
       markedArrivals.add(`${packets.from[row]} ${packets.to[row]} ${packets.arrival[row]}`)
   }
   return log.kind.flatMap((kind, i) => {
-    const [time, node] = [log.time[i]!, log.node[i]!]
+    const time = log.time[i]!
+    const node = log.node[i]!
     const received = kind === 'message' ? log.text[i]!.split(' ', 1)[0] : undefined
     const types = typesByCause.get(log.number[i]!) ?? []
     const hasReturned =

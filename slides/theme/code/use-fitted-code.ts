@@ -1,4 +1,5 @@
-import { onBeforeUnmount, onMounted, type Ref } from 'vue'
+import { useEventListener, useResizeObserver } from '@vueuse/core'
+import { type Ref } from 'vue'
 
 /** Font sizes in pixels. The smaller ones only keep long code whole. */
 const sizes = [24, 22, 20, 19, 18, 17, 16, 15, 14, 13, 12, 11, 10]
@@ -27,15 +28,8 @@ export function useFittedCode(box: Readonly<Ref<HTMLElement | undefined>>): void
       if (![element, ...excerpts].some(overflows)) return
     }
   }
-  const observer = new ResizeObserver(fit)
-  onMounted(() => {
-    observer.observe(box.value!)
-    document.fonts.addEventListener('loadingdone', fit)
-  })
-  onBeforeUnmount(() => {
-    observer.disconnect()
-    document.fonts.removeEventListener('loadingdone', fit)
-  })
+  useResizeObserver(box, fit)
+  useEventListener(document.fonts, 'loadingdone', fit)
 }
 
 function overflows({ scrollWidth, clientWidth, scrollHeight, clientHeight }: HTMLElement): boolean {

@@ -150,7 +150,7 @@ const resumeTime = computed(() =>
   line-height: 1;
 }
 .is-over {
-  color: var(--tone-b);
+  color: var(--tone-bad);
   font-weight: 700;
 }
 /* A lab's brief needs the whole slide, so it covers the section layout. */

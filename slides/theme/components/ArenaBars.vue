@@ -19,7 +19,7 @@ const domain = computed(() => {
   const scores = comparable.flatMap((each) => each.rows.map(({ score }) => score ?? 0))
   return createScale({}, scores, 3).domain
 })
-const winnerTone = computed(() => (table.role === 'attacker' ? 'b' : 'a'))
+const winnerTone = computed(() => (table.role === 'attacker' ? 'bad' : 'good'))
 const rows = computed(() =>
   table.rows.map((row, index): Bar => {
     const mayWin = row.places[0] === 1 && row.score !== null
@@ -30,7 +30,7 @@ const rows = computed(() =>
       ...(terms.length > 0 && {
         parts: terms.map(({ value }, i) => ({
           value,
-          tone: i === 0 ? 'a' : 'b',
+          tone: i === 0 ? 'good' : 'bad',
           label: isLong(value) ? texts[i]! : '',
         })),
         note: isLong(row.score!) ? '' : `≈ ${texts.join(' + ')}`,

@@ -61,16 +61,16 @@ defineProps<{ defenders: ArenaTable; attackers: ArenaTable }>()
 }
 
 .kept {
-  background: var(--tone-a);
+  background: var(--tone-good);
 }
 
 .lost {
   flex: 1;
-  background: var(--tone-b);
+  background: var(--tone-bad);
 }
 
 b {
-  color: var(--tone-b);
+  color: var(--tone-bad);
 }
 
 .is-best .strip {

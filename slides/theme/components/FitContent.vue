@@ -1,6 +1,7 @@
 <!-- Shrinks its content until it fits, for slides whose text comes from a presenter's plan. -->
 <script setup lang="ts">
-import { onMounted, onUnmounted, useTemplateRef } from 'vue'
+import { useEventListener, useResizeObserver } from '@vueuse/core'
+import { useTemplateRef } from 'vue'
 
 const frame = useTemplateRef('frame')
 const content = useTemplateRef('content')
@@ -18,15 +19,8 @@ function fit(): void {
 }
 
 // A hidden slide has no size, so we measure when it appears, and again when its fonts and images have loaded.
-const observer = new ResizeObserver(fit)
-onMounted(() => {
-  observer.observe(frame.value!)
-  document.fonts.addEventListener('loadingdone', fit)
-})
-onUnmounted(() => {
-  observer.disconnect()
-  document.fonts.removeEventListener('loadingdone', fit)
-})
+useResizeObserver(frame, fit)
+useEventListener(document.fonts, 'loadingdone', fit)
 </script>
 
 <template>

@@ -63,7 +63,7 @@ const link = useLabLink(lab)
   line-height: 1.3;
 }
 .lab-brief .command-line {
-  color: var(--tone-a);
+  color: var(--tone-good);
   font-size: 30px;
   font-weight: 600;
 }

@@ -103,8 +103,8 @@ const own = useSlide().frontmatter['own'] as OwnSlide | undefined
   min-width: calc(100% + 12px);
   margin-left: -12px;
   padding-left: 8px;
-  border-left: 4px solid var(--tone-a);
-  background: color-mix(in srgb, var(--tone-a) 14%, transparent);
+  border-left: 4px solid var(--tone-good);
+  background: color-mix(in srgb, var(--tone-good) 14%, transparent);
   color: inherit;
 }
 

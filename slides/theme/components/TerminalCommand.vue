@@ -36,7 +36,7 @@ defineProps<{ step?: number; line: string }>()
 
 .command-line {
   display: block;
-  color: var(--tone-a);
+  color: var(--tone-good);
   font-size: var(--command-size, 40px);
   font-weight: 600;
   line-height: 50px;

@@ -1,6 +1,7 @@
 <!-- Renders its slot lazily, when it scrolls into view. Use it in lists that are longer than the window. -->
 <script setup lang="ts">
-import { onBeforeUnmount, onMounted, ref } from 'vue'
+import { useIntersectionObserver } from '@vueuse/core'
+import { onMounted, ref } from 'vue'
 
 const { isFirst = false } = defineProps<{
   /** Scrolls this item into view on mount. */
@@ -8,7 +9,8 @@ const { isFirst = false } = defineProps<{
 }>()
 const container = ref<HTMLElement>()
 const isSeen = ref(false)
-const observer = new IntersectionObserver(
+useIntersectionObserver(
+  container,
   (entries) => {
     if (entries.some((entry) => entry.isIntersecting)) isSeen.value = true
   },
@@ -16,9 +18,7 @@ const observer = new IntersectionObserver(
 )
 onMounted(() => {
   if (isFirst) container.value!.scrollIntoView({ block: 'center' })
-  observer.observe(container.value!)
 })
-onBeforeUnmount(() => observer.disconnect())
 </script>
 
 <template>

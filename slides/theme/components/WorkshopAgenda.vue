@@ -82,7 +82,7 @@ function describe({ step, slides }: TimetableEntry): { kind: string; title: stri
 }
 
 .is-lab {
-  --fill: var(--tone-a);
+  --fill: var(--tone-good);
 }
 
 .is-break {

@@ -8,7 +8,8 @@ export function outlineOf(no: number, slides: readonly CourseSlide[]): string {
   const coreTotal = plans.find(({ core }) => core !== undefined)?.core!.of ?? 0
   const parts = [...new Set(plans.flatMap(({ part }) => part?.name ?? []))].map((name) => {
     const inPart = plans.filter(({ part }) => part?.name === name)
-    const [first, last] = [inPart[0]!, inPart.at(-1)!]
+    const first = inPart[0]!
+    const last = inPart.at(-1)!
     const range = first === last ? `slide ${first.no}` : `slides ${first.no} to ${last.no}`
     return html`<li>${name}, ${range}: ${duration(first.part!.all, first.part!.core)}</li>`.text
   })

@@ -72,10 +72,14 @@ interface Entry {
 }
 
 function readEntries(slides: readonly CourseSlide[]): Entry[] {
-  let [module, part] = ['', '']
+  let module = ''
+  let part = ''
   return slides.map((slide) => {
     const { module: opened, deck: newModule = opened, part: newPart, minutes, tags } = frontmatterOf(slide)
-    if (typeof newModule === 'string') [module, part] = [newModule, '']
+    if (typeof newModule === 'string') {
+      module = newModule
+      part = ''
+    }
     if (typeof newPart === 'string') part = newPart
     return {
       no: slide.no,

@@ -79,8 +79,8 @@ watchPostEffect(() => {
 /* The tint is faint enough that every syntax color keeps its contrast. */
 .code-demo-slide :deep(.line.is-running),
 .execution {
-  background: color-mix(in srgb, var(--tone-a) 10%, var(--panel));
-  box-shadow: inset 6px 0 var(--tone-a);
+  background: color-mix(in srgb, var(--tone-good) 10%, var(--panel));
+  box-shadow: inset 6px 0 var(--tone-good);
 }
 
 .execution {

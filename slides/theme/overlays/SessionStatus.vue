@@ -43,6 +43,6 @@ watch(currentSlideNo, (slide) => {
   white-space: nowrap;
 }
 .is-down {
-  background: var(--tone-b);
+  background: var(--tone-bad);
 }
 </style>

@@ -41,7 +41,7 @@ a {
   text-decoration: none;
 }
 b {
-  color: var(--tone-a);
+  color: var(--tone-good);
 }
 a:hover b {
   text-decoration: underline;

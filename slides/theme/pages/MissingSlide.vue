@@ -31,7 +31,7 @@ h1 {
   font: 700 40px/1.5 var(--font-heading);
 }
 main a {
-  color: var(--tone-a);
+  color: var(--tone-good);
   text-decoration: underline;
 }
 </style>

@@ -38,7 +38,8 @@ const {
   toggleDashboard,
 } = usePlayground((): Player | undefined => demo.value?.player)
 
-const [route, router] = [useRoute(), useRouter()]
+const route = useRoute()
+const router = useRouter()
 /** The URL for the current run. It's undefined during playback and until the first run finishes. */
 const address = computed(() => {
   const player = demo.value?.player
@@ -192,7 +193,7 @@ input {
 }
 [role='alert'] {
   margin: 0;
-  color: var(--tone-b);
+  color: var(--tone-bad);
 }
 @media (max-width: 900px) {
   .playground {

@@ -43,15 +43,15 @@ svg {
   stroke: var(--ink);
 }
 .links {
-  stroke: var(--tone-a);
+  stroke: var(--tone-good);
   stroke-width: 2;
 }
 .peers {
-  stroke: var(--tone-a);
+  stroke: var(--tone-good);
   stroke-width: 9;
 }
 .publisher {
-  fill: var(--tone-d);
+  fill: var(--tone-special);
   stroke: var(--panel);
 }
 .prose {
@@ -59,13 +59,13 @@ svg {
   stroke-width: 4.5;
 }
 .keyword {
-  stroke: var(--tone-d);
+  stroke: var(--tone-special);
 }
 .call {
-  stroke: var(--tone-a);
+  stroke: var(--tone-good);
 }
 .passed {
-  fill: var(--tone-a);
+  fill: var(--tone-good);
 }
 .tick {
   stroke: var(--panel);

@@ -1,6 +1,7 @@
 <!-- The front door. A server shows it as a route of the slides, and the book prerenders it for a published site. -->
 <script setup lang="ts">
-import { computed, nextTick, onBeforeUnmount, onMounted, ref, useTemplateRef, watchEffect } from 'vue'
+import { useEventListener } from '@vueuse/core'
+import { computed, nextTick, onMounted, ref, useTemplateRef, watchEffect } from 'vue'
 import { lecturePath } from '../../../course/decks/deck-link.ts'
 import { warmUpLab } from '../../../course/labs/challenges.ts'
 import { addressEntry } from '../../../stage/protocol/messages.ts'
@@ -62,13 +63,9 @@ function refreshLastPlace(): void {
   lastPlace.value = readLastPlace()
 }
 
-const listeners = new AbortController()
-onMounted(() => {
-  refreshLastPlace()
-  addEventListener('pageshow', refreshLastPlace, { signal: listeners.signal })
-  addEventListener('keydown', openSlidesOnNext, { signal: listeners.signal })
-})
-onBeforeUnmount(() => listeners.abort())
+onMounted(refreshLastPlace)
+useEventListener('pageshow', refreshLastPlace)
+useEventListener('keydown', openSlidesOnNext)
 </script>
 
 <template>
@@ -156,7 +153,7 @@ h1 {
   white-space: nowrap;
 }
 .main-action:hover {
-  background: var(--tone-a);
+  background: var(--tone-good);
 }
 .main-action b {
   font-size: 1.2em;
@@ -191,7 +188,7 @@ h2 {
   padding: 0;
   border: 0;
   background: none;
-  color: var(--tone-a);
+  color: var(--tone-good);
   cursor: pointer;
   font: 500 1em/1.7 var(--font-text);
   text-decoration: underline 1px;

@@ -49,7 +49,8 @@ export function usePlayground(player: () => Player | undefined) {
 
   function selectScenario(id: string): void {
     scenario.value = id
-    link.value = debugged.value = undefined
+    debugged.value = undefined
+    link.value = undefined
     showsDashboard.value = false
     problem.value = undefined
     remark.value = undefined

@@ -1,6 +1,6 @@
 import { globSync } from 'node:fs'
-import { basename, join, relative } from 'node:path'
-import { movedFiles } from '../../../course/modules/moved-files.ts'
+import { basename, join, relative, resolve } from 'node:path'
+import { replacedTags } from '../../../course/modules/moved-files.ts'
 import { findSharedComponents } from '../../../course/modules/shared-components.ts'
 
 /**
@@ -14,13 +14,12 @@ export function moduleComponentsPlugin(slides: string) {
   const keyOf = (name: string): string => name.replace(/[-_]|\.vue$/g, '').toLowerCase()
   const dirOf = (path: string): string => path.split(/[\\/]/)[0]!
   const isComponent = (path: string): boolean => path.split(/[\\/]/)[1] === 'components'
-  const listFiles = (): readonly string[] => globSync('*/{components,figures}/**/*.vue', { cwd: slides }).sort()
-  const shared = new Set([...findSharedComponents(join(slides, '..')).keys()].map(keyOf))
-  // An author's deck may use the tag of a built-in component that another has since replaced.
-  const successorOf = (name: string): string | undefined =>
-    [...movedFiles]
-      .find(([from]) => /^slides\/\d[^/]+\/components\//.test(from) && keyOf(basename(from)) === keyOf(name))?.[1]
-      .replace(/^slides\//, '')
+  const listFiles = (): readonly string[] => globSync('!(theme)/{components,figures}/**/*.vue', { cwd: slides }).sort()
+  const root = join(slides, '..')
+  const byKey = (paths: ReadonlyMap<string, string>): ReadonlyMap<string, string> =>
+    new Map(Array.from(paths, ([tag, path]) => [keyOf(tag), relative(slides, resolve(root, path))]))
+  const shared = byKey(findSharedComponents(root))
+  const replaced = byKey(replacedTags)
   let files: readonly string[] | undefined
   return {
     name: 'peerlab:module-components',
@@ -34,11 +33,11 @@ export function moduleComponentsPlugin(slides: string) {
       const resolved = code.replace(/\b_resolveComponent\("([\w-]+)"\)/g, (call, name: string) => {
         const named = (files ??= listFiles()).filter((file) => keyOf(basename(file)) === keyOf(name))
         const own = named.filter((file) => dirOf(file) === module)
-        // Slidev imports the shared components.
+        const sharedFile = shared.get(keyOf(name))
         const file =
-          own.find(isComponent) ??
-          (shared.has(keyOf(name)) ? undefined : (own[0] ?? named.find(isComponent) ?? successorOf(name)))
-        if (file === undefined || dirOf(file) === 'theme') return call
+          own.find(isComponent) ?? sharedFile ?? own[0] ?? named.find(isComponent) ?? replaced.get(keyOf(name))
+        // Slidev imports the shared components, but it doesn't know their stand-ins.
+        if (file === undefined || (file === sharedFile && !file.split(/[\\/]/).includes('compat'))) return call
         const path = JSON.stringify(join(slides, file).replaceAll('\\', '/'))
         imports.push(`import __moduleComponent${imports.length} from ${path};`)
         return `__moduleComponent${imports.length - 1}`

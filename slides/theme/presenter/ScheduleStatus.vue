@@ -71,8 +71,8 @@ span {
   border-radius: 999px;
 }
 .is-late {
-  border-color: var(--tone-b);
-  background: var(--tone-b);
+  border-color: var(--tone-bad);
+  background: var(--tone-bad);
   color: var(--paper);
 }
 </style>

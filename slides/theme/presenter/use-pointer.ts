@@ -11,7 +11,8 @@ export function usePointer() {
   function move({ clientX, clientY }: PointerEvent): void {
     const slide = isPointing.value ? document.querySelector('#slide-content')?.getBoundingClientRect() : undefined
     if (slide === undefined) return
-    const [x, y] = [(100 * (clientX - slide.left)) / slide.width, (100 * (clientY - slide.top)) / slide.height]
+    const x = (100 * (clientX - slide.left)) / slide.width
+    const y = (100 * (clientY - slide.top)) / slide.height
     onSharedUpdate({ cursor: { x, y, style: 'laser' } })
   }
 

@@ -5,7 +5,8 @@ import { useNav as useClickerNav } from '../deck/clicker-nav.ts'
 
 /** Makes the menu's Next and Previous take the clicker's steps. */
 export default defineContextMenuSetup((items) => {
-  const [slidev, clicker] = [useNav(), useClickerNav()]
+  const slidev = useNav()
+  const clicker = useClickerNav()
   return computed(() =>
     items.value.map((item) => {
       if (item === 'separator') return item

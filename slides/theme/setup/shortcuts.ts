@@ -1,5 +1,6 @@
 import { lockShortcuts, useDrawings, useNav } from '@slidev/client'
 import { defineShortcutsSetup } from '@slidev/types'
+import { useEventListener } from '@vueuse/core'
 import { onScopeDispose } from 'vue'
 import { nextStep, previousStep } from '../../../ui/room/clicker.ts'
 import { useKeys } from '../../../ui/page/use-keys.ts'
@@ -43,8 +44,7 @@ function releaseFocusForClicker(): void {
     const isPageKey = key === 'PageDown' || key === 'PageUp'
     if (isPageKey && target instanceof HTMLElement && target.matches('input, select, button, a')) target.blur()
   }
-  addEventListener('keydown', onKey, true)
-  onScopeDispose(() => removeEventListener('keydown', onKey, true))
+  useEventListener('keydown', onKey, { capture: true })
 }
 
 /**
@@ -55,15 +55,15 @@ function suppressSlidevShortcuts(): void {
   let unlock: (() => void) | undefined
   const onKey = ({ key, repeat, ctrlKey, metaKey, altKey }: KeyboardEvent): void => {
     if (repeat) return
-    if (ctrlKey || metaKey || altKey || (key.length === 1 && key !== ' ')) return void (unlock ??= lockShortcuts())
-    unlock?.()
-    unlock = undefined
+    if (ctrlKey || metaKey || altKey || (key.length === 1 && key !== ' ')) {
+      unlock ??= lockShortcuts()
+    } else {
+      unlock?.()
+      unlock = undefined
+    }
   }
-  addEventListener('keydown', onKey, true)
-  onScopeDispose(() => {
-    removeEventListener('keydown', onKey, true)
-    unlock?.()
-  })
+  useEventListener('keydown', onKey, { capture: true })
+  onScopeDispose(() => unlock?.())
 }
 
 function toggleFullscreen(): void {

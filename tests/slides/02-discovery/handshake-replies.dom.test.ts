@@ -9,6 +9,6 @@ test('only wrong and missing replies are orange', async () => {
   const run = { packets: (type: string) => receivers[type].map((to) => ({ to })) }
   const view = mount(HandshakeReplies, { props: { run, type: 'hello', expected: () => 'welcome' } })
   await settle()
-  expect(textsOf(view, '.of-a')).toEqual(['welcome', 'welcome'])
-  expect(textsOf(view, '.of-b')).toEqual(['full instead of welcome', 'no welcome'])
+  expect(textsOf(view, '.of-good')).toEqual(['welcome', 'welcome'])
+  expect(textsOf(view, '.of-bad')).toEqual(['full instead of welcome', 'no welcome'])
 })

@@ -118,7 +118,8 @@ const sentences: readonly Sentence[] = [
   [
     '17 times as many',
     () => {
-      const [small, large] = [run({ size: 60 }), run({ size: 1000 })]
+      const small = run({ size: 60 })
+      const large = run({ size: 1000 })
       return `Reaching 95% takes ${Math.round(small.time95)} ms with 60 peers and ${Math.round(large.time95)} ms with 1,000.`
     },
   ],

@@ -47,7 +47,7 @@ describe('sideOf', () => {
   }
 
   test('shows the shared blocks and only the side’s own branch during a partition', () => {
-    expect(farSide('chain', 25_000).blocks.map(({ tone }) => tone)).toEqual(['a', 'a', 'd', 'd'])
+    expect(farSide('chain', 25_000).blocks.map(({ tone }) => tone)).toEqual(['good', 'good', 'special', 'special'])
   })
 
   test('reports the discarded blocks and the reversed payment after a reorg', () => {

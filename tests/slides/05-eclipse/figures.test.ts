@@ -14,21 +14,21 @@ function poisoned(netgroup?: string): ManualAttack {
 
 test('a botnet captures every connection, but only after a restart', () => {
   const attack = poisoned()
-  expect(attack.peers.join('')).toBe('aaaaaaaa')
+  expect(attack.peers).toEqual(Array(8).fill('good'))
   attack.restart()
   attack.settle()
-  expect(attack.peers.join('')).toBe('bbbbbbbb')
+  expect(attack.peers).toEqual(Array(8).fill('bad'))
 })
 
 test('one netgroup captures only one connection', () => {
   const attack = poisoned('84.12')
   attack.restart()
   attack.settle()
-  expect(attack.peers.toSorted().join('')).toBe('aaaaaaab')
+  expect(attack.peers.toSorted()).toEqual(['bad', ...Array(7).fill('good')])
 })
 
 const eclipses = (...defenses: Defense[]): number =>
-  runDefenses(new Set(defenses)).restarts.filter((peers) => !peers.includes('a')).length
+  runDefenses(new Set(defenses)).restarts.filter((peers) => !peers.includes('good')).length
 
 test.each(['morePeers', 'uniform', 'testBeforeEvict'] as const)(
   '%s alone prevents some eclipses, but not all',

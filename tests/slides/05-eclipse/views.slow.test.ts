@@ -23,7 +23,7 @@ test("the true view shows the attacker's addresses and connections", () => {
 
 test("the victim's view reveals neither the attacker nor dead addresses", () => {
   const { newTable, tried, peers } = pictureOf(eclipsed, false)
-  expect(new Set([newTable, tried, peers].flat(2))).toEqual(new Set(['idle', 'a']))
+  expect(new Set([newTable, tried, peers].flat(2))).toEqual(new Set(['idle', 'good']))
 })
 
 test("a recording stores an entry of the tried table only once as long as the entry doesn't change", () => {
@@ -34,7 +34,7 @@ test("a recording stores an entry of the tried table only once as long as the en
 })
 
 test('every address of a full bucket gets its own position inside that bucket', () => {
-  const marks = placeAddresses([[], [], [], Array(64).fill('b')], 2, { width: 40, height: 40 })
+  const marks = placeAddresses([[], [], [], Array(64).fill('bad')], 2, { width: 40, height: 40 })
   expect(new Set(marks.map(({ x, y }) => `${x} ${y}`)).size).toBe(64)
   expect(marks.filter(({ x, y }) => Math.min(x, y) < 40 || Math.max(x, y) > 80)).toEqual([])
 })

@@ -48,7 +48,8 @@ describeNumbers('06-libp2p', [
   [
     'TCP needs three',
     () => {
-      const [tcp, quic] = [measureOf(upgrade(), 'tcpTime'), measureOf(upgrade(), 'quicTime')]
+      const tcp = measureOf(upgrade(), 'tcpTime')
+      const quic = measureOf(upgrade(), 'quicTime')
       return `leaves after ${tcp} ms, over QUIC after ${quic} ms`
     },
   ],
@@ -91,7 +92,8 @@ describeNumbers('06-libp2p', [
   [
     'A lookup for a neighbor',
     () => {
-      const [time, stretch] = [measureOf(guess(21), 'time'), measureOf(guess(21), 'stretch')]
+      const time = measureOf(guess(21), 'time')
+      const stretch = measureOf(guess(21), 'stretch')
       return `took ${time} ms, or ${Math.round(stretch)} times as long`
     },
   ],

@@ -37,7 +37,8 @@ interface Peer {
 }
 
 const inspected = (spec: RunSpec, node: number): Peer => runOf(spec).world.inspect(node) as unknown as Peer
-const [alice, bob] = [1, 2]
+const alice = 1
+const bob = 2
 /** Returns a NAT's public ports in the order that they were mapped. */
 const portsOf = (spec: RunSpec, node: number): string[] =>
   inspected(spec, node).table.map(({ outside }) => outside.split(':')[1]!)

@@ -57,7 +57,7 @@ test.each([
     seed: 7,
     parameters: { proof, start: 0, questions: 1, duration: 400 },
   })
-  expect(page.findAll('rect.fill-b')).toHaveLength(1)
+  expect(page.findAll('rect.fill-bad')).toHaveLength(1)
   await seek(400)
-  expect(page.findAll('rect.fill-b')).toHaveLength(1 + blocks)
+  expect(page.findAll('rect.fill-bad')).toHaveLength(1 + blocks)
 })

@@ -31,14 +31,16 @@ function requestsOf(spec: RunSpec, until?: number): Requests {
 
 /** The fraction of honest requests served during the flood. */
 function servedOf(spec: RunSpec): number {
-  const [before, after] = [requestsOf(spec, floodStartMs).honest, requestsOf(spec).honest]
+  const before = requestsOf(spec, floodStartMs).honest
+  const after = requestsOf(spec).honest
   // Cap the fraction at 1, because a request that arrived before the flood may be served during the flood.
   return Math.min(1, (after.served - before.served) / (after.asked - before.asked))
 }
 
 /** Honest and flood requests served per second since the flood started. */
 function workOf(spec: RunSpec): { readonly honest: number; readonly flood: number } {
-  const [before, after] = [requestsOf(spec, floodStartMs), requestsOf(spec)]
+  const before = requestsOf(spec, floodStartMs)
+  const after = requestsOf(spec)
   const rate = (who: 'honest' | 'flood'): number => Math.round((after[who].served - before[who].served) / 10)
   return { honest: rate('honest'), flood: rate('flood') }
 }
@@ -131,7 +133,8 @@ const sentences: Parameters<typeof describeNumbers>[1] = [
   [
     'With a bucket per peer',
     () => {
-      const [left, right] = [workOf(overall), workOf(perPeer)]
+      const left = workOf(overall)
+      const right = workOf(perPeer)
       return (
         `the left server handles ${left.honest} honest requests and ${left.flood} from the flood. ` +
         `The right one handles ${right.honest} and ${right.flood}.`

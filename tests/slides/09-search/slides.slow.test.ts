@@ -42,7 +42,8 @@ function probes(rule: ReplicationStrategy): number {
 
 /** The fraction of queries that go to the top 1% of a million songs. */
 function shareOfTop(exponent: number): number {
-  let [top, all] = [0, 0]
+  let top = 0
+  let all = 0
   for (let rank = 1; rank <= 1_000_000; rank++) {
     all += rank ** -exponent
     if (rank === 10_000) top = all

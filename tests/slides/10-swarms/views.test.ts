@@ -4,7 +4,8 @@ import { missingTilesPath, wallOf } from '../../../slides/10-swarms/views/screen
 import { shelfOf } from '../../../ui/views/shelf.ts'
 
 test.each([1, 2, 60, 97, 240])('a grid of %d tiles fits its container and fills at least 30% of it', (count) => {
-  const [width, height] = [800, 500]
+  const width = 800
+  const height = 500
   const wall = wallOf(count, width, height)
   const shelf = shelfOf(count, width, height)
   for (const each of [wall, { columns: shelf.columns, width: shelf.cell, height: shelf.cell }]) {

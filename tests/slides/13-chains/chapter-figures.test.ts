@@ -26,7 +26,8 @@ test('publishing a longer branch before the merchant ships steals nothing', () =
 })
 
 test('a pool that publishes when a race leaves it one ahead earns what Eyal and Sirer predict', () => {
-  const [random, fork] = [deriveStream(1), new PrivateFork()]
+  const random = deriveStream(1)
+  const fork = new PrivateFork()
   for (let i = 0; i < 3000; i++) {
     const isRacing = fork.tips.yours !== fork.tips.public
     fork.mine(random.chance(0.4) ? 'yours' : 'public')

@@ -36,7 +36,8 @@ function odds(share: number, confirmations: number): string {
 
 /** The hash rate share above which selfish mining is profitable. */
 function threshold(reach: number): string {
-  let [low, high] = [0, 0.5]
+  let low = 0
+  let high = 0.5
   for (let i = 0; i < 40; i++) {
     const middle = (low + high) / 2
     if (selfishRevenue(middle, reach) > middle) high = middle
@@ -54,7 +55,8 @@ describeNumbers('13-chains', [
     'Confirmations make',
     () => {
       const situation = { share: 0.1, confirmations: 6 }
-      const [paper, exact] = [whitePaperOdds(situation), doubleSpendOdds(situation)]
+      const paper = whitePaperOdds(situation)
+      const exact = doubleSpendOdds(situation)
       return `${(100 * paper).toFixed(3)}% where ${(100 * exact).toFixed(3)}% is right, ${(exact / paper).toFixed(1)} times`
     },
   ],

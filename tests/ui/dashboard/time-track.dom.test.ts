@@ -65,7 +65,8 @@ test.each([
   [{ key: 'ArrowLeft', altKey: true }, undefined],
   [{ key: 'PageDown' }, undefined],
 ])('%j changes %j, and reaches the page only if it changes nothing', async (key, change) => {
-  const [{ track, changes }, onKey] = [open({ pinnedTime: 350 }), vi.fn()]
+  const { track, changes } = open({ pinnedTime: 350 })
+  const onKey = vi.fn()
   addEventListener('keydown', onKey)
   await track.trigger('keydown', key)
   expect(changes()[0]).toEqual(change)

@@ -7,7 +7,8 @@ const steps = [10, 10, 30].map((time, event) => ({ node: 0, time, event }))
 
 async function open() {
   const debug = vi.fn(async ({ index }) => ({ nodes: [0], start: steps[0], steps, detail: `step ${index}` }))
-  const [playhead, recording] = [ref(0), shallowRef()]
+  const playhead = ref(0)
+  const recording = shallowRef()
   const clock = { playhead, readout: playhead, isPlaying: ref(false), seek: (time) => (playhead.value = time) }
   const state = useDebugger({ ...clock, client: { debug }, spec: ref({}), isCurrent: ref(true), recording }, {})
   async function rerun(): Promise<void> {

@@ -1,7 +1,7 @@
 import { mount } from '@vue/test-utils'
 import { expect, test } from 'vitest'
 import { markRaw, ref } from 'vue'
-import ParameterSlider from '../../../ui/demo/ParameterSlider.vue'
+import ParameterSlider from '../../../ui/compat/demo/ParameterSlider.vue'
 
 test('a slider in percent starts at the default and sets a fraction, including 0', async () => {
   const spec = ref({ parameters: {} })

@@ -28,7 +28,8 @@ const sliderFor = (type: 'integer' | 'number', min: number, max: number, value =
   createSlider({ type, min, max, default: min, label: '', unit: '' } as Parameter, value)!
 
 test('a linear slider uses steps of 1 for integers, and 100 equal steps for other numbers', () => {
-  const [integerSlider, decimalSlider] = [sliderFor('integer', 2, 1000, 7), sliderFor('number', 1, 2001, 7)]
+  const integerSlider = sliderFor('integer', 2, 1000, 7)
+  const decimalSlider = sliderFor('number', 1, 2001, 7)
   expect(integerSlider).toMatchObject({ min: 2, max: 1000, step: 1, at: 7 })
   expect(decimalSlider).toMatchObject({ min: 1, max: 2001, step: 20, at: 7 })
   expect(integerSlider.valueAt(7.4)).toBe(7)

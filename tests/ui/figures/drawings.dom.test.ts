@@ -5,7 +5,7 @@ import BeliefPanel from '../../../ui/figures/BeliefPanel.vue'
 import FigureSlider from '../../../ui/figures/FigureSlider.vue'
 import SliderHandle from '../../../ui/figures/live/SliderHandle.vue'
 import MessageSequence from '../../../ui/figures/MessageSequence.vue'
-import NodeButton from '../../../ui/figures/NodeButton.vue'
+import NodeButton from '../../../ui/compat/figures/NodeButton.vue'
 import { attributesOf, stylesOf } from '../support/page.ts'
 
 test('a belief panel draws each unit, and scales its bars to the longest', () => {
@@ -13,16 +13,16 @@ test('a belief panel draws each unit, and scales its bars to the longest', () =>
     props: {
       belief: '',
       label: '',
-      units: { a: 2, idle: 3 },
+      units: { good: 2, idle: 3 },
       bars: [
         ['before', '0.5 s'],
         ['after', '2 s'],
       ],
     },
   })
-  expect(attributesOf(panel, 'circle', 'class')).toEqual(['fill-a', 'fill-a', 'idle', 'idle', 'idle'])
+  expect(attributesOf(panel, 'circle', 'class')).toEqual(['fill-good', 'fill-good', 'idle', 'idle', 'idle'])
   expect(attributesOf(panel, 'rect', 'width')).toEqual(['81', '324'])
-  expect(attributesOf(panel, 'rect', 'class')).toEqual(['fill-idle', 'fill-b'])
+  expect(attributesOf(panel, 'rect', 'class')).toEqual(['fill-idle', 'fill-bad'])
 })
 
 test('a message runs from its sender to its receiver, and a lost one ends in a cross on the way', () => {
@@ -47,7 +47,7 @@ test('a slider fills its track from its minimum', async () => {
 })
 
 test('a handle snaps to the nearest step within its range, and follows the pointer only once pressed', async () => {
-  const props = { x: 0, y: 0, text: '', tone: 'a', max: 20, step: 5, valueAt: ({ x }) => x }
+  const props = { x: 0, y: 0, text: '', tone: 'good', max: 20, step: 5, valueAt: ({ x }) => x }
   const handle = mount(() => h('svg', h(SliderHandle, { ...props, modelValue: 10 }))).getComponent(SliderHandle)
   for (const [type, clientX] of [
     ['move', 5],
@@ -61,7 +61,7 @@ test('a handle snaps to the nearest step within its range, and follows the point
 })
 
 test.each([false, true])('a node responds to Enter and Space, unless it is disabled (%s)', async (isDisabled) => {
-  const node = mount(NodeButton, { props: { x: 0, y: 0, tone: 'a', label: '', isDisabled } })
+  const node = mount(NodeButton, { props: { x: 0, y: 0, tone: 'good', label: '', isDisabled } })
   for (const key of ['Enter', ' ', 'Tab']) await node.trigger('keydown', { key })
   expect(node.emitted('press') ?? []).toHaveLength(isDisabled ? 0 : 2)
 })

@@ -1,13 +1,12 @@
 /** Tests the small DOM helpers for element size, focus, the clipboard, colors, and link lines. */
 import { expect, test, vi } from 'vitest'
 import { shallowRef } from 'vue'
-import { useSmallScreen } from '../../../apps/practice/use-small-screen.ts'
 import { copyText } from '../../../ui/page/copy-text.ts'
 import { readPalette } from '../../../ui/views/network/read-palette.ts'
 import { useReturnFocus } from '../../../ui/page/return-focus.ts'
 import { useSize } from '../../../ui/page/use-size.ts'
 import { mockModules } from '../support/mock-modules.ts'
-import { mountComposable, resizeWindow, settle } from '../support/page.ts'
+import { mountComposable, settle } from '../support/page.ts'
 
 test('useSize tracks its element, keeps the last size while hidden, and updates only on a change', async () => {
   const watched = new Set<object>()
@@ -37,16 +36,6 @@ test('useSize tracks its element, keeps the last size while hidden, and updates 
   expect(size.value).toBe(sizeAfter(90, 60))
   unmount()
   expect(watched.size).toBe(0)
-})
-
-test('useSmallScreen follows the window width until the component unmounts', () => {
-  const { result: isSmall, unmount } = mountComposable(useSmallScreen)
-  expect(isSmall.value, 'at 1280 px').toBe(false)
-  resizeWindow(900)
-  expect(isSmall.value, 'at 900 px').toBe(true)
-  unmount()
-  resizeWindow(1280)
-  expect(isSmall.value, 'after unmounting').toBe(true)
 })
 
 test.each([
@@ -91,7 +80,7 @@ test.each([
 })
 
 test('readPalette resolves the theme colors to RGB and removes its probe element', () => {
-  const names = ['idle', 'tone-a', 'tone-b', 'tone-c', 'tone-d', 'ink', 'panel', 'hairline'].map(
+  const names = ['idle', 'tone-good', 'tone-bad', 'tone-second', 'tone-special', 'ink', 'panel', 'hairline'].map(
     (name) => `var(--${name})`,
   )
   let painted = ''
@@ -107,9 +96,12 @@ test('readPalette resolves the theme colors to RGB and removes its probe element
       getContext = () => pixel
     },
   )
-  const [idle, a, b, c, d, ink, panel, link] = names.map((_, red) => `rgb(${red}, 8, 9)`)
+  const [idle, good, bad, second, special, ink, panel, link] = names.map((_, red) => `rgb(${red}, 8, 9)`)
   expect(readPalette(document.body)).toEqual({
-    ...{ tones: { idle, dead: idle, a, b, c, d }, ink, panel, link },
+    tones: { idle, dead: idle, good, bad, second, special, a: good, b: bad, c: second, d: special },
+    ink,
+    panel,
+    link,
   })
   expect(document.body.innerHTML).toBe('')
 })
@@ -117,7 +109,8 @@ test('readPalette resolves the theme colors to RGB and removes its probe element
 /** Returns the calls that drawLines makes to vis-network for an 800 × 500 container. */
 async function drawNetwork(size: number, links: readonly number[]) {
   vi.resetModules()
-  const [moveTo, destroy] = [vi.fn(), vi.fn()]
+  const moveTo = vi.fn()
+  const destroy = vi.fn()
   const Network = vi.fn(function (
     _box: object,
     _data: object,
@@ -156,7 +149,8 @@ test('drawLines positions links relative to the center of the container, and can
 })
 
 test('drawLines disables physics and interaction, and uses thinner lines above 300 nodes', async () => {
-  const [{ options }, large] = [await drawNetwork(300, []), await drawNetwork(301, [])]
+  const { options } = await drawNetwork(300, [])
+  const large = await drawNetwork(301, [])
   const off = (...names: string[]) => Object.fromEntries(names.map((name) => [name, false]))
   expect(options).toMatchObject({
     ...{ ...off('autoResize', 'physics'), width: '800px', height: '500px', layout: off('improvedLayout') },

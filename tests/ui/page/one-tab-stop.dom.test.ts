@@ -38,3 +38,9 @@ test('passes the focus on when its button disappears', async () => {
   await focusOn('b').setProps({ names: 'acd' })
   await vi.waitFor(() => expect(document.activeElement.id).toBe('c'))
 })
+
+test('moves the tab stop off a button that becomes disabled', async () => {
+  const group = focusOn('slider')
+  group.get('#a').element.disabled = true
+  await vi.waitFor(() => expect(group.get('button[tabindex="0"]:not([disabled])').element.id).toBe('b'))
+})

@@ -23,10 +23,10 @@ test.each([
 test('a grid puts each mark under its column, and describes it', async () => {
   mockSize(400, 300)
   const rows = [
-    { label: 'Ada', cells: [undefined, 'a'] },
-    { label: 'Bo', cells: ['b'] },
+    { label: 'Ada', cells: [undefined, 'good'] },
+    { label: 'Bo', cells: ['bad'] },
   ]
-  const gridOf = () => ({ heading: 'Rounds', columns: ['1st', '2nd'], rows, key: { a: 'served', b: 'refused' } })
+  const gridOf = () => ({ heading: 'Rounds', columns: ['1st', '2nd'], rows, key: { good: 'served', bad: 'refused' } })
   const grid = mount(MarkGrid, { props: { run: {}, gridOf } })
   await settle()
   const [first, second] = attributesOf(grid, '.bold-text', 'x').map(Number)
@@ -37,8 +37,8 @@ test('a grid puts each mark under its column, and describes it', async () => {
       .slice(0, 2)
       .map((mark) => mark.props()),
   ).toMatchObject([
-    { x: second, tone: 'a' },
-    { x: first, tone: 'b' },
+    { x: second, tone: 'good' },
+    { x: first, tone: 'bad' },
   ])
 })
 
@@ -49,7 +49,7 @@ test('a table scales each column to its limit, or else to its largest value, and
     run: {
       scene,
       spec: { scenario: 'hello' },
-      goalTone: (value) => (value === 'lost' && values[value] > 0 ? 'b' : undefined),
+      goalTone: (value) => (value === 'lost' && values[value] > 0 ? 'bad' : undefined),
       read: ({ value }) => ({ number: values[value], text: `${values[value]}` }),
     },
   })
@@ -58,5 +58,5 @@ test('a table scales each column to its limit, or else to its largest value, and
   })
   expect(textsOf(table, 'tbody tr')).toEqual(['Before 2 5', 'Now 8 0'])
   expect(stylesOf(table, '.bar', '--share')).toEqual(['25%', '50%', '100%'])
-  expect(textsOf(table, 'td[style*=tone-b]')).toEqual(['5'])
+  expect(textsOf(table, 'td[style*=tone-bad]')).toEqual(['5'])
 })

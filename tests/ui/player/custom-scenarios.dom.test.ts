@@ -11,7 +11,9 @@ async function open(content?: string) {
   vi.resetModules()
   location.href = 'http://localhost/slides/'
   document.head.innerHTML = content === undefined ? '' : `<meta name="peerlab:scenario" content="${content}">`
-  const [added, workerUrls, customScenarioIds] = [[] as string[], [] as string[], new Set<string>()]
+  const added = [] as string[]
+  const workerUrls = [] as string[]
+  const customScenarioIds = new Set<string>()
   mockModules({
     '@peerlab/engine': { addScenario: ({ id }: Scenario) => added.push(id) },
     '/ui/player/idle-worker.ts': {
@@ -52,7 +54,8 @@ test('loadTrace produces the same module from one plain file as from split and g
   const { loadTrace } = await import('../../../ui/player/load-trace.ts')
   // Neither part of the split trace ends with a newline.
   const last = lines.findLastIndex((line) => line.includes('deliverMessage')) + 1
-  const [early, late] = [lines.slice(0, last).join('\n'), lines.slice(last).join('\n')]
+  const early = lines.slice(0, last).join('\n')
+  const late = lines.slice(last).join('\n')
   expect(await loadTrace([new File([`${early}\n${late}\n`], 'all.json')])).toEqual({
     id: 'replay',
     remarks: expect.any(Array),

@@ -20,7 +20,8 @@ async function start(exports: Record<string, unknown> = { Hello: Silent }, mocks
   mockModules(mocks)
   const { serveRuns } = await import('../../../ui/player/serve-runs.ts')
   const responses: PlayerResponse[] = []
-  const [labs, transferred]: [string[], ArrayBuffer[]] = [[], []]
+  const labs: string[] = []
+  const transferred: ArrayBuffer[] = []
   let receive: (request: PlayerRequest) => void
   const onResponse = (answer: PlayerResponse, buffers: ArrayBuffer[] = []): void => {
     responses.push(answer)

@@ -266,7 +266,9 @@ test("a demo without a lab doesn't prepare a sandbox", async () => {
 
 test('a view gets the overview, history, and node states at the playhead, or default values until the run has been computed', async () => {
   const { player, recorded } = await createPlayer()
-  const [{ now, last }, history, states] = [useOverview(player, 'none'), useHistory(player), useStates(player)]
+  const { now, last } = useOverview(player, 'none')
+  const history = useHistory(player)
+  const states = useStates(player)
   const seen = () => ({ now: now.value, last: last.value, history: history.value, state: states.value[1]?.id })
   expect(seen()).toEqual({ now: 'none', last: 'none' })
   const overview = { node: overviewNode, time: Float64Array.of(0, small.end), data: ['early', 'late'] }

@@ -54,7 +54,8 @@ async function startPracticeWorker(judge: (order: WorkerRequest, report: Channel
 const send = (data: unknown): void => (globalThis as unknown as { onmessage(event: object): void }).onmessage({ data })
 
 test('an unsandboxed slide worker responds to requests from the page, but refuses to run lab code', async () => {
-  const [sent, received]: [unknown[], unknown[]] = [[], []]
+  const sent: unknown[] = []
+  const received: unknown[] = []
   vi.stubGlobal('onmessage', null)
   vi.stubGlobal('postMessage', (message: object) => sent.push(message))
   const [channel, loadLab] = (await startSlideWorker(false)).serveRuns.mock.lastCall!

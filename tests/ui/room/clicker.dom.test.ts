@@ -57,7 +57,9 @@ async function openDemo({ hasFinding = false, isPresenter = true, renderContext 
     problem: ref<string>(),
     reset: vi.fn<() => void>(() => show(initial)),
   }
-  const [isActive, end, attacker] = [ref(true), ref(1000), ref<number>()]
+  const isActive = ref(true)
+  const end = ref(1000)
+  const attacker = ref<number>()
   const clock = mountComposable(() => {
     const own = useClock(isActive)
     own.join({ end, firstMove: ref(0), isWorking: ref(false) })

@@ -54,7 +54,9 @@ test('a window that opens later receives the current state and subsequent change
 })
 
 test("a window's follow-up update to a shared state key is ignored once another window has written to that key", async () => {
-  const [first, second, other] = [await open(), await open(), await open()]
+  const first = await open()
+  const second = await open()
+  const other = await open()
   first.say('demo', 1)
   first.say('demo', 2, true)
   expect(other.known()).toEqual({ demo: 2 })
@@ -66,7 +68,8 @@ test("a window's follow-up update to a shared state key is ignored once another 
 })
 
 test("every window has the presenter role, and sending the state to a new window doesn't affect the other windows", async () => {
-  const [first, second] = [await open(), await open()]
+  const first = await open()
+  const second = await open()
   first.say('demo', 1)
   const listener = vi.fn<(news: ServerMessage) => void>()
   connectWindows(listener)
@@ -89,7 +92,8 @@ test('restores the state after a reload, and still syncs if storage is blocked',
   }
   vi.stubGlobal('sessionStorage', { getItem: throwSecurityError, setItem: throwSecurityError })
   Channel.all.length = 0
-  const [alone, other] = [await open(), await open()]
+  const alone = await open()
+  const other = await open()
   alone.say('place', 5)
   expect(alone.known()).toEqual({})
   expect(other.known()).toEqual({ place: 5 })

@@ -90,7 +90,8 @@ test('when a new session starts, the window reloads at the first slide and stays
 
 test('joining resolves when the server responds, or after two seconds', async () => {
   const shown: string[] = []
-  const [quick, slow] = [await open(), await open()]
+  const quick = await open()
+  const slow = await open()
   void quick.join().then(() => shown.push('quick'))
   void slow.join().then(() => shown.push('slow'))
   quick.welcome([])

@@ -1,7 +1,10 @@
+import { coloredTones, toneName, toneNames } from '../../../recording/tones.ts'
 import type { Palette } from '../../../ui/views/network/sprites.ts'
 
 export const palette: Palette = {
-  tones: { idle: 'tone idle', dead: 'tone dead', a: 'tone a', b: 'tone b', c: 'tone c', d: 'tone d' },
+  tones: Object.fromEntries(
+    [...toneNames, ...coloredTones].map((tone) => [tone, `tone ${toneName(tone)}`]),
+  ) as Palette['tones'],
   ...{ ink: 'ink', panel: 'panel', link: 'link' },
 }
 

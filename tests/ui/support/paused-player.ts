@@ -5,7 +5,9 @@ import type { Recording } from '../../../recording/recording.ts'
 
 /** A player without a worker or a clock, for components that only draw a recording. */
 export function pausedPlayer(initial: RunSpec, recorded?: Recording, timeMs = 0) {
-  const [spec, recording, playhead] = [shallowRef(initial), shallowRef(recorded), ref(timeMs)]
+  const spec = shallowRef(initial)
+  const recording = shallowRef(recorded)
+  const playhead = ref(timeMs)
   return {
     spec,
     recording,

@@ -94,8 +94,12 @@ export async function proceed(page: VueWrapper): Promise<void> {
 }
 
 /** Reports a status for each task, and then ends the check. */
-export async function finishCheck(grader: FakeWorker, statusByTask: Record<string, string>): Promise<void> {
+export async function finishCheck(
+  grader: FakeWorker,
+  statusByTask: Record<string, string>,
+  search?: object,
+): Promise<void> {
   for (const [task, status] of Object.entries(statusByTask))
-    await grader.say({ kind: 'verdict', verdict: { task, status, measured: [], finding: findingOf(task) } })
+    await grader.say({ kind: 'verdict', verdict: { task, status, measured: [], finding: findingOf(task), search } })
   await grader.say({ kind: 'done' })
 }

@@ -1,4 +1,5 @@
 import { vi } from 'vitest'
+import { nextTick } from 'vue'
 import { settle } from './page.ts'
 
 /**
@@ -15,6 +16,7 @@ export function mockViewport(): (...isVisible: boolean[]) => Promise<void> {
     return observer
   })
   return async (...isVisible) => {
+    await nextTick() // A component starts observing one tick after it mounts.
     for (const callback of callbacks.values()) callback(isVisible.map((isIntersecting) => ({ isIntersecting })))
     await settle()
   }

@@ -6,8 +6,8 @@ import ViewFrame from '../../../ui/views/ViewFrame.vue'
 import { mockSize, settle, textsOf } from '../support/page.ts'
 
 const legend = [
-  { tone: 'a', text: 'received the block in time' },
-  { tone: 'b', text: 'late or never' },
+  { tone: 'good', text: 'received the block in time' },
+  { tone: 'bad', text: 'late or never' },
 ]
 
 test.each([

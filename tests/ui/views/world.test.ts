@@ -39,7 +39,8 @@ test.each([6, 600])("with %i nodes, each region's label is just above or below i
   const { x, y } = placeOnMap(data, 806, 476)
   for (const label of regionLabels(data, 806, 476)) {
     const regionNodes = [...x.keys()].filter((node) => data.regions![node] === label.name)
-    const [xs, ys] = [regionNodes.map((node) => x[node]!), regionNodes.map((node) => y[node]!)]
+    const xs = regionNodes.map((node) => x[node]!)
+    const ys = regionNodes.map((node) => y[node]!)
     const gap = ['North America', 'Europe'].includes(label.name) ? Math.min(...ys) - label.y : label.y - Math.max(...ys)
     expect(gap, `gap at ${label.name}`).toBeGreaterThan(14)
     expect(gap, `gap at ${label.name}`).toBeLessThan(50)

@@ -18,7 +18,8 @@ const slideQuestion = { id: 'fanout', text: 'How many?', kind: 'choice', options
 async function open(context = 'slide', title?: string) {
   const { room, takeSent, tell } = await joinRoom()
   const source = await import('../../../ui/room/polls.ts')
-  const [isActive, question] = [ref(true), ref<object>(slideQuestion)]
+  const isActive = ref(true)
+  const question = ref<object>(slideQuestion)
   mockSlide({ isActive, renderContext: ref(context), title })
   const { usePublishedQuestion } = await import('../../../ui/votes/use-published-question.ts')
   mountComposable(() => usePublishedQuestion(question))
@@ -81,7 +82,9 @@ test.each([
 ])(
   'only participants connected to a server can vote (server: %s, presenter: %s, cached record: %j)',
   async (isServed, isPresenter, cachedRecord, expectedCanVote, fetchCount) => {
-    const [me, say, look] = [ref<object | undefined>(cachedRecord), vi.fn(), vi.fn()]
+    const me = ref<object | undefined>(cachedRecord)
+    const say = vi.fn()
+    const look = vi.fn()
     await joinRoom(isPresenter)
     mockModules({
       '/ui/room/use-participant.ts': { useParticipant: () => ({ me, say, look }) },

@@ -9,10 +9,17 @@ import { describeWhatIf } from '../what-if.ts'
 import { readValue, renderCaption } from './beat-text.ts'
 import type { Beats } from './use-beats.ts'
 
-const { beats, player, controls, intro, results, values } = defineProps<{
+const {
+  beats,
+  player,
+  controls = [],
+  intro,
+  results,
+  values,
+} = defineProps<{
   beats: Beats
   player: Player
-  controls: readonly ResolvedControl[]
+  controls?: readonly ResolvedControl[]
   intro: string | undefined
   results: readonly ResultColumn[]
   values: BeatValues | undefined

@@ -12,7 +12,7 @@ const {
   beats,
   player,
   metric,
-  tone = 'a',
+  tone = 'good',
 } = defineProps<{ beats: Beats; player: Player; metric: string; tone: Series['tone'] }>()
 
 const definition = computed(() => player.scenario.value.measures.find(({ name }) => name === metric)!)

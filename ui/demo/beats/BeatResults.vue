@@ -70,7 +70,7 @@ const meets = (reading: Reading, limit: number): boolean => reading.number <= li
 
 function colorFor({ limit }: ResultColumn, reading: Reading | undefined, usual: string): string {
   if (reading === undefined) return 'var(--soft)'
-  return limit === undefined ? usual : colorOf(meets(reading, limit) ? 'a' : 'b')
+  return limit === undefined ? usual : colorOf(meets(reading, limit) ? 'good' : 'bad')
 }
 </script>
 

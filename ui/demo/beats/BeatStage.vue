@@ -17,13 +17,14 @@ const {
   beats,
   player,
   view,
+  controls = [],
   results = [],
   arrange = 'beside',
 } = defineProps<{
   beats: Beats
   player: Player
   view: string | undefined
-  controls: readonly ResolvedControl[]
+  controls?: readonly ResolvedControl[]
   intro: string | undefined
   results: readonly ResultColumn[] | undefined
   values: BeatValues | undefined

@@ -1,8 +1,13 @@
 /** Reads the values of a beat's run, and puts them into captions. */
 import { findScenario } from '@peerlab/engine'
+import { coloredTones } from '../../../recording/tones.ts'
 import { placeholderPattern, type ResultColumn } from '../../../recording/beats.ts'
 import type { BeatRun, BeatValues } from '../../player/beat-runs.ts'
 import { formatValue } from '../../../recording/demo-steps.ts'
+
+const anyTone = coloredTones.join('|')
+const emphasis = new RegExp(String.raw`(\[[^\]]+\]\((?:${anyTone})\)|\*\*.+?\*\*)`)
+const emphasisParts = new RegExp(String.raw`^(?:\[(.+)\]\((${anyTone})\)|\*\*(.+)\*\*)$`)
 
 export interface Reading {
   /** NaN if the value is text or missing. */
@@ -74,8 +79,8 @@ export function renderCaption(
       read(name, beat === undefined ? undefined : Number(beat)),
     )
   const [, lead = '', rest = ''] = /^(?:\*\*(.+?)\*\*)?(.*)$/s.exec(caption)!
-  const parts = rest.split(/(\[[^\]]+\]\([a-d]\)|\*\*.+?\*\*)/).map((part): CaptionPart => {
-    const [, toned, tone = 'ink', bold] = /^(?:\[(.+)\]\(([a-d])\)|\*\*(.+)\*\*)$/.exec(part) ?? []
+  const parts = rest.split(emphasis).map((part): CaptionPart => {
+    const [, toned, tone = 'ink', bold] = emphasisParts.exec(part) ?? []
     const emphasized = toned ?? bold
     return emphasized === undefined ? { text: fill(part) } : { text: fill(emphasized), tone }
   })

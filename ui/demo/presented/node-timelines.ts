@@ -1,4 +1,5 @@
 import type { Scenario } from '@peerlab/engine'
+import { toneName } from '../../../recording/tones.ts'
 import type { NodeEvent } from '../../../stage/protocol/messages.ts'
 import type { Recording } from '../../../recording/recording.ts'
 
@@ -19,7 +20,7 @@ export function buildNodeTimelines(
 ): { readonly [node: number]: readonly NodeEvent[] } {
   const createEvent = (time: number, state: number): Draft => {
     const { label, tone } = states[state]!
-    return { time, label, tone, to: [] }
+    return { time, label, tone: toneName(tone), to: [] }
   }
   const timelines = new Map(Array.from(nodes, (node) => [node, [createEvent(0, 0)]]))
   const { changes, packets } = data

@@ -79,7 +79,8 @@ export function usePhoneNodes(player: Player, isActive: Readonly<Ref<boolean>>, 
     }
     if (changedTimelines.length === 0 && matchesSession(phoneDemoEntry, phoneDemo)) return
     for (const [node, timeline] of changedTimelines) room.say(nodeTimelineEntry(Number(node)), timeline)
-    room.say(phoneDemoEntry, (published = phoneDemo))
+    published = phoneDemo
+    room.say(phoneDemoEntry, published)
   }
   // These entries are deleted when the window that published them closes, so another window has to publish them again.
   const isPublished = computed(() => room.get(phoneDemoEntry) !== undefined)
@@ -129,8 +130,9 @@ const latestActionId = (): number => (room.get(nodeActionsEntry) ?? []).at(-1)?.
 const matchesSession = (name: string, value: unknown): boolean =>
   JSON.stringify(value) === JSON.stringify(room.get(name))
 
-/** Above these limits, the labels would obscure the network. */
-const [maxNames, maxMarkers] = [30, 80]
+// Above these limits, the labels would obscure the network.
+const maxNames = 30
+const maxMarkers = 80
 /** The participants behind this many of the most recent actions are always labeled by name. */
 const recentActionCount = 3
 

@@ -143,7 +143,9 @@ export function usePresentedDemo(options: PresentedDemoOptions): void {
     isInvited,
     canInvite: attacker !== undefined,
   }
-  const withdraw = (): void => void (currentDemo.value === demo && (currentDemo.value = undefined))
+  const withdraw = (): void => {
+    if (currentDemo.value === demo) currentDemo.value = undefined
+  }
   watch(
     isPresented,
     (isShown) => {

@@ -9,9 +9,6 @@ import { room } from '../../room/room-state.ts'
 import { useSlide } from '../../page/host.ts'
 import { shownDemo, type ShownDemo } from './shown-demo.ts'
 
-// Authors' modules may import these from here.
-export { shownDemo, type DemoResult } from './shown-demo.ts'
-
 /**
  * Makes a slide's demo available to votes, and adds its link to the participants' summaries once it has been shown.
  *

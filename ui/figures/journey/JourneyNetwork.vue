@@ -57,9 +57,9 @@ const connected = computed(() => {
 const floodXs = Array.from({ length: 7 }, (_, i) => peerX - 44 - 25 * i)
 
 function nodeTone(node: Point): Tone {
-  if (node === attacker && hasSolved('eclipse')) return 'b'
+  if (node === attacker && hasSolved('eclipse')) return 'bad'
   const isOnFarSide = node.x > partitionX
-  return traveled.value.includes(node) || (isOnFarSide && hasSolved('gossip')) ? 'a' : 'idle'
+  return traveled.value.includes(node) || (isOnFarSide && hasSolved('gossip')) ? 'good' : 'idle'
 }
 </script>
 
@@ -69,7 +69,7 @@ function nodeTone(node: Point): Tone {
     <path v-if="stage !== 'partitions'" class="link" :d="crossings" />
 
     <g v-if="hasSolved('libp2p')">
-      <text :class="stage === 'nat' ? 'bold-text fill-b' : 'soft-text'" :x="router.x + router.width / 2" y="26">
+      <text :class="stage === 'nat' ? 'bold-text fill-bad' : 'soft-text'" :x="router.x + router.width / 2" y="26">
         your router
       </text>
       <rect class="fill-idle" :x="router.x" :y="router.top" :width="router.width" :height="router.height" />
@@ -86,22 +86,22 @@ function nodeTone(node: Point): Tone {
     <path v-for="{ x, y } of connected" :key="y" class="connection" :d="`M${nodeEdge} ${y}H${x - 18}`" />
     <path class="way route" :d="polyline(traveled)" />
     <g v-if="hasSolved('libp2p')">
-      <PictureIcon v-for="{ y } of connected" :key="y" shape="lock" tone="c" :x="lockX" :y="y - 6" :scale="1.2" />
+      <PictureIcon v-for="{ y } of connected" :key="y" shape="lock" tone="second" :x="lockX" :y="y - 6" :scale="1.2" />
     </g>
 
     <FigureNode v-for="(node, i) of others" :key="i" v-bind="node" :r="18" :tone="nodeTone(node)" />
-    <FigureNode v-bind="producer" :r="18" tone="a">producer</FigureNode>
+    <FigureNode v-bind="producer" :r="18" tone="good">producer</FigureNode>
     <FigureNode v-if="stage === 'start'" v-bind="bootnode" :r="18" />
-    <FigureNode v-else v-bind="bootnode" :r="18" tone="d">bootnode</FigureNode>
+    <FigureNode v-else v-bind="bootnode" :r="18" tone="special">bootnode</FigureNode>
 
     <g v-if="hasSolved('eclipse')">
       <text :x="bob.x" :y="bob.y + 44">Bob</text>
       <text :x="carol.x" :y="carol.y + 44">Carol</text>
       <text :x="attacker.x" :y="attacker.y + 44">attacker</text>
-      <text v-for="{ y } of [bob, carol]" :key="y" class="fill-c" :x="wireLabelX" :y="y + 30">anchor</text>
+      <text v-for="{ y } of [bob, carol]" :key="y" class="fill-second" :x="wireLabelX" :y="y + 30">anchor</text>
     </g>
     <g v-if="hasSolved('nat')">
-      <FigureNode v-for="x of floodXs" :key="x" :x :y="attacker.y" :r="9" tone="b" />
+      <FigureNode v-for="x of floodXs" :key="x" :x :y="attacker.y" :r="9" tone="bad" />
     </g>
 
     <g class="problem">
@@ -128,14 +128,14 @@ function nodeTone(node: Point): Tone {
       </template>
       <template v-else-if="stage === 'dos'">
         <path
-          class="fill-b"
+          class="fill-bad"
           :d="`M${nodeEdge} ${attacker.y}l64-44v31H${router.x + router.width}v26H${nodeEdge + 64}v31z`"
         />
         <text :x="wireLabelX" :y="attacker.y - 20">requests</text>
       </template>
     </g>
     <g v-if="stage === 'end'">
-      <rect class="fill-c" :x="nodeEdge + 2" :y="attacker.y - 24" width="88" height="48" rx="8" />
+      <rect class="fill-second" :x="nodeEdge + 2" :y="attacker.y - 24" width="88" height="48" rx="8" />
       <text class="inverse-text" :x="lockX" :y="attacker.y + 8">limit</text>
     </g>
 
@@ -156,7 +156,7 @@ function nodeTone(node: Point): Tone {
   stroke-width: 7;
 }
 .problem text {
-  fill: var(--tone-b);
+  fill: var(--tone-bad);
   font-family: var(--font-heading);
   font-size: 30px;
   font-weight: 700;

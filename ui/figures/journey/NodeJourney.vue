@@ -52,15 +52,15 @@ const row = { left: 16, top: 118, width: nodeWidth - 32, height: 46, step: 53, p
   fill: var(--soft);
 }
 .is-current rect {
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-width: 3.5;
 }
 .is-current text {
-  fill: var(--tone-b);
+  fill: var(--tone-bad);
   font-weight: 700;
 }
 .is-solved rect {
-  fill: var(--tone-a);
+  fill: var(--tone-good);
   stroke: none;
 }
 .is-solved text {

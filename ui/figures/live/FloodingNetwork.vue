@@ -1,5 +1,6 @@
 <!-- A live flooding simulation, in which a click makes a peer publish. The slot can add a caption and controls. -->
 <script setup lang="ts">
+import { useIntersectionObserver, useResizeObserver } from '@vueuse/core'
 import { onBeforeUnmount, onMounted, ref, shallowRef, watch } from 'vue'
 import { HomeSimulation } from './home-simulation.ts'
 import { useHost } from '../../page/host.ts'
@@ -47,9 +48,11 @@ function paint(): void {
   context.stroke()
   for (const { id, from, to, progress } of net.packets) {
     const isDuplicate = net.duplicates.has(id)
-    const [a, b] = [net.peers[from]!, net.peers[to]!]
-    const [x, y] = [a.x + (b.x - a.x) * progress, a.y + (b.y - a.y) * progress]
-    context.fillStyle = color(isDuplicate ? '--tone-b' : '--tone-a')
+    const a = net.peers[from]!
+    const b = net.peers[to]!
+    const x = a.x + (b.x - a.x) * progress
+    const y = a.y + (b.y - a.y) * progress
+    context.fillStyle = color(isDuplicate ? '--tone-bad' : '--tone-good')
     context.beginPath()
     if (isDuplicate)
       for (const [dx, dy] of [
@@ -76,9 +79,9 @@ function paint(): void {
     }
     context.arc(x, y, 9, 0, 7)
     const isInformed = net.informed.has(peer)
-    context.fillStyle = color(peer === net.publisher ? '--tone-d' : isInformed ? '--tone-a' : '--paper')
+    context.fillStyle = color(peer === net.publisher ? '--tone-special' : isInformed ? '--tone-good' : '--paper')
     context.fill()
-    context.strokeStyle = color(peer === net.publisher ? '--tone-d' : isInformed ? '--tone-a' : '--idle')
+    context.strokeStyle = color(peer === net.publisher ? '--tone-special' : isInformed ? '--tone-good' : '--idle')
     context.stroke()
     if (peer !== net.publisher) continue
     context.beginPath()
@@ -154,7 +157,7 @@ function resetNetwork(): void {
 
 /** Rebuild only when the width changes, because the height also changes when a phone hides its address bar. */
 let width = 0
-function onResize([entry]: ResizeObserverEntry[]): void {
+function onResize([entry]: readonly ResizeObserverEntry[]): void {
   if (entry!.contentRect.width === width) return
   width = entry!.contentRect.width
   resetNetwork()
@@ -167,19 +170,15 @@ function onVisibilityChange(entries: IntersectionObserverEntry[]): void {
   frame = requestAnimationFrame(animate)
 }
 
-let observers: readonly (ResizeObserver | IntersectionObserver)[] = []
+useResizeObserver(box, onResize)
+useIntersectionObserver(box, onVisibilityChange)
 onMounted(() => {
   prefersReducedMotion = matchMedia('(prefers-reduced-motion: reduce)').matches
   width = box.value!.clientWidth
   resetNetwork()
-  observers = [new ResizeObserver(onResize), new IntersectionObserver(onVisibilityChange)]
-  for (const observer of observers) observer.observe(box.value!)
 })
 watch(isDark, paint, { flush: 'post' })
-onBeforeUnmount(() => {
-  cancelAnimationFrame(frame)
-  for (const observer of observers) observer.disconnect()
-})
+onBeforeUnmount(() => cancelAnimationFrame(frame))
 </script>
 
 <template>

@@ -4,7 +4,8 @@
   A slide shows only the picture, because a tap in one window wouldn't reach the others. See `useLive` for its steps.
 -->
 <script setup lang="ts">
-import { onBeforeUnmount, onMounted, shallowRef } from 'vue'
+import { useMediaQuery, useMounted } from '@vueuse/core'
+import { computed } from 'vue'
 import { useSlide } from '../../page/host.ts'
 import { vOneTabStop } from '../../page/one-tab-stop.ts'
 
@@ -28,19 +29,12 @@ defineProps<{
 const isOnSlide = useSlide().renderContext.value !== 'page'
 const wide: Layout = { width: 740, isNarrow: false }
 const narrow: Layout = { width: 350, isNarrow: true }
-const layouts = shallowRef([wide, narrow])
-let phone: MediaQueryList | undefined
-
-function chooseLayout(): void {
-  layouts.value = [phone?.matches ? narrow : wide]
-}
-
-onMounted(() => {
-  phone = matchMedia('(max-width: 640px)')
-  phone.addEventListener('change', chooseLayout)
-  chooseLayout()
+const isMounted = useMounted()
+const isPhone = useMediaQuery('(max-width: 640px)')
+const layouts = computed(() => {
+  if (!isMounted.value) return [wide, narrow]
+  return [isPhone.value ? narrow : wide]
 })
-onBeforeUnmount(() => phone?.removeEventListener('change', chooseLayout))
 </script>
 
 <template>
@@ -128,8 +122,8 @@ onBeforeUnmount(() => phone?.removeEventListener('change', chooseLayout))
   place-content: center;
 }
 .live-check.is-done {
-  border-color: var(--tone-c);
-  background: var(--tone-c);
+  border-color: var(--tone-second);
+  background: var(--tone-second);
 }
 .live-check.is-done::after {
   width: 5px;

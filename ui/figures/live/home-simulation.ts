@@ -24,7 +24,8 @@ export class HomeSimulation extends LiveNetwork {
 
   /** Lays out the peers in an area of this size, in pixels, leaving a margin at the edges. */
   constructor(canvasWidth: number, canvasHeight: number) {
-    const [width, height] = [Math.max(canvasWidth, minSizePx), Math.max(canvasHeight, minSizePx)]
+    const width = Math.max(canvasWidth, minSizePx)
+    const height = Math.max(canvasHeight, minSizePx)
     const marginPx = 24
     const { peers, links } = layOutNetwork({
       seed: 11,

@@ -25,12 +25,12 @@ button {
   width: 100%;
   padding: 8px 16px;
   border-bottom: 1px solid var(--hairline);
-  color: var(--tone-a);
+  color: var(--tone-good);
   font-weight: 600;
   text-align: left;
 }
 b {
   margin-left: 8px;
-  color: var(--tone-b);
+  color: var(--tone-bad);
 }
 </style>

@@ -62,7 +62,7 @@ const tally = computed(() => {
 .tally {
   max-width: 520px;
   flex: none;
-  color: var(--tone-c);
+  color: var(--tone-second);
 }
 .rings {
   display: flex;
@@ -74,12 +74,12 @@ const tally = computed(() => {
   width: 44px;
   min-width: 0;
   fill: var(--paper);
-  stroke: var(--tone-b);
+  stroke: var(--tone-bad);
   stroke-width: 5;
 }
 .rings .is-fixed {
-  fill: var(--tone-c);
-  stroke: var(--tone-c);
+  fill: var(--tone-second);
+  stroke: var(--tone-second);
 }
 .rings path {
   fill: none;
@@ -91,7 +91,7 @@ const tally = computed(() => {
   width: 440px;
   height: 30px;
   border-radius: 15px;
-  background: linear-gradient(90deg, var(--tone-c) var(--fixed), var(--hairline) 0);
+  background: linear-gradient(90deg, var(--tone-second) var(--fixed), var(--hairline) 0);
 }
 .requirement {
   flex: 1;

@@ -117,11 +117,11 @@ code {
   white-space: pre-wrap;
 }
 .is-chosen {
-  background: color-mix(in srgb, var(--tone-a) 10%, transparent);
+  background: color-mix(in srgb, var(--tone-good) 10%, transparent);
   color: var(--ink);
 }
 .is-marked {
-  box-shadow: inset 4px 0 var(--tone-b);
+  box-shadow: inset 4px 0 var(--tone-bad);
   font-weight: 700;
 }
 @media (max-width: 900px) {

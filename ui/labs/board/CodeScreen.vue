@@ -83,8 +83,8 @@ code {
   white-space: pre-wrap;
 }
 .is-marked {
-  background: color-mix(in srgb, var(--tone-b) 14%, transparent);
-  box-shadow: inset 5px 0 var(--tone-b);
+  background: color-mix(in srgb, var(--tone-bad) 14%, transparent);
+  box-shadow: inset 5px 0 var(--tone-bad);
   font-weight: 700;
 }
 </style>

@@ -75,7 +75,7 @@ const description = computed(() => stops.map((name, i) => strings.projector.stop
   width: 100%;
   min-height: 0;
   overflow: visible;
-  fill: var(--tone-a);
+  fill: var(--tone-good);
 }
 text {
   font-size: 28px;
@@ -90,12 +90,12 @@ path {
   stroke-width: 5;
 }
 .trail {
-  stroke: var(--tone-c);
+  stroke: var(--tone-second);
   stroke-dasharray: 0 13;
 }
 .hop {
   animation: linger 3s;
-  fill: var(--tone-c);
+  fill: var(--tone-second);
 }
 .hopper {
   offset-distance: 100%;

@@ -20,6 +20,6 @@ span {
   overflow-wrap: anywhere;
 }
 b {
-  color: var(--tone-b);
+  color: var(--tone-bad);
 }
 </style>

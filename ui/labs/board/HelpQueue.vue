@@ -87,7 +87,7 @@ small {
   font-size: 14px;
 }
 .passed {
-  color: var(--tone-c);
+  color: var(--tone-second);
 }
 .waiting {
   min-width: 7em;

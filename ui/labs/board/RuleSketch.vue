@@ -40,7 +40,7 @@ const faults = computed(() =>
 <style scoped>
 svg {
   overflow: visible;
-  color: var(--tone-a);
+  color: var(--tone-good);
   fill: currentColor;
   stroke-width: 1.5;
 }
@@ -51,7 +51,7 @@ line {
   stroke: currentColor;
 }
 .is-fault {
-  color: var(--tone-b);
+  color: var(--tone-bad);
   stroke-width: 3;
 }
 .is-missing {

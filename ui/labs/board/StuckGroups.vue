@@ -127,7 +127,7 @@ span {
   font: 700 30px/1 var(--font-heading);
 }
 .is-selected .headcount {
-  color: var(--tone-b);
+  color: var(--tone-bad);
   font-size: 40px;
 }
 .why {

@@ -84,7 +84,7 @@ i {
   .stuck-times .range {
     height: 6px;
     border-radius: 3px;
-    background: var(--tone-b);
+    background: var(--tone-bad);
     translate: 0 -50%;
   }
   span {

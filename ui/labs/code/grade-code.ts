@@ -1,5 +1,6 @@
 import { sha256 } from '@peerlab/engine'
 import {
+  fuzzerOf,
   judgeTask,
   LocalSubject,
   mapEffectStacks,
@@ -11,6 +12,7 @@ import {
   type NodeEvent,
   type NodeState,
   type Reply,
+  type SearchProgress,
   type StateSize,
   type Subject,
   type Verdict,
@@ -70,6 +72,8 @@ export async function gradeCode(
     })
   }
   const contract = contractOf(code.lab)
+  const fuzzer = fuzzerOf(contract)
+  if (order.kind === 'has-search') return send({ kind: 'has-search', hasSearch: fuzzer !== undefined })
   if (order.kind === 'questions') {
     return send({ kind: 'questions', questions: await writeQuiz(contract, subject, seedOf(code)) })
   }
@@ -79,11 +83,21 @@ export async function gradeCode(
   if (order.kind === 'design') return send({ kind: 'design', ...previewDesign(order.tasks![0]!, await subject()) })
   const judge = async (task: ContractTask, stage?: 'short' | 'soak'): Promise<Verdict> => {
     send({ kind: 'begin', task: task.id })
-    const recorder = (route.recorder = new TaskRecorder(subject, route.show))
+    const recorder = new TaskRecorder(subject, route.show)
+    route.recorder = recorder
     const verdict = await judgeTask(task, recorder.subject, stage)
     if (verdict.status === 'passed') return verdict
     const finding = await recorder.noteSharedState(verdict.finding, nodesShareRealm)
     return { ...verdict, finding: await recorder.annotate(finding, code.scripts) }
+  }
+  if (order.kind === 'search') {
+    const onProgress = (progress: SearchProgress): void => send({ kind: 'progress', progress })
+    const verdict = await judge({
+      id: 'search',
+      check: (recorded) => fuzzer!(recorded, order.seed ?? 1, { onProgress }),
+    })
+    send({ kind: 'verdict', verdict })
+    return send({ kind: 'done' })
   }
   // All soak tests run last, so that an earlier task's don't delay the current task's failure.
   const awaitingSoak = new Map<ContractTask, Verdict>()

@@ -1,5 +1,5 @@
 /** The messages exchanged between the practice page and its workers. */
-import type { Measurement, Reply, Verdict } from '@peerlab/engine/judging'
+import type { Measurement, Reply, SearchProgress, Verdict } from '@peerlab/engine/judging'
 import type { LabCode as BundledCode } from '../../../compiler/labs/lab-code.ts'
 import type { PredictionValues } from '../../../course/labs/guesses.ts'
 import type { QuizQuestion } from '../../../course/labs/quiz.ts'
@@ -32,10 +32,12 @@ export type WorkerRequest =
   | { readonly kind: 'pictures'; readonly code: RunnableCode }
 
 export interface GradingRequest {
-  readonly kind: 'judge' | WorkerAnswer['kind']
+  readonly kind: 'judge' | 'search' | WorkerAnswer['kind']
   readonly code: LabCode
   /** The IDs of the tasks to check. Defaults to all of them. */
   readonly tasks?: readonly string[] | undefined
+  /** The search's seed. Default: 1. */
+  readonly seed?: number
 }
 
 export interface PictureOrder {
@@ -61,6 +63,7 @@ export type WorkerAnswer =
   /** `questions` is undefined if the lab has no quiz. */
   | { readonly kind: 'questions'; readonly questions: readonly QuizQuestion[] | undefined }
   | { readonly kind: 'predictions'; readonly outcomes: PredictionValues }
+  | { readonly kind: 'has-search'; readonly hasSearch: boolean }
   /** The metrics of the design for the request's first task. */
   | { readonly kind: 'design'; readonly measured: readonly Measurement[]; readonly problem?: string }
 
@@ -71,6 +74,7 @@ export type WorkerMessage =
   | { readonly kind: 'looping'; readonly loop: LoopPosition }
   /** The worker is about to grade this task. */
   | { readonly kind: 'begin'; readonly task: string }
+  | { readonly kind: 'progress'; readonly progress: SearchProgress }
   | { readonly kind: 'verdict'; readonly verdict: Verdict }
   | { readonly kind: 'printed'; readonly text: string }
   | WorkerAnswer

@@ -98,7 +98,8 @@ const links = {
 /** A run's settings are editable, because the READMEs ask students to vary them. */
 function renderControl(action: CommandAction): string {
   if (action.kind !== 'run') return links[action.kind]
-  const [scenario, settings] = [escapeHtml(action.scenario), escapeHtml(action.settings.join(' '))]
+  const scenario = escapeHtml(action.scenario)
+  const settings = escapeHtml(action.settings.join(' '))
   return [
     `<span class="run-settings" data-scenario="${scenario}">`,
     `<textarea aria-label="Settings for ${scenario}" spellcheck="false" autocapitalize="off">${settings}</textarea>`,

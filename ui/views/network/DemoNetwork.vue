@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { useEventListener, useMediaQuery, useResizeObserver } from '@vueuse/core'
 import { computed, inject, onBeforeUnmount, ref, shallowRef, watch, watchPostEffect } from 'vue'
 import { useKeyHere } from '../../page/keys.ts'
 import { drawLines } from './link-lines.ts'
@@ -126,7 +127,8 @@ const label = computed(() => {
   if (node === undefined || current === undefined || places.value === undefined) return undefined
   if (node >= current.recording.data.size) return undefined
   const state = current.scenario.states[current.recording.statesAt(current.time)[node]!]
-  const [x, y] = [places.value.x[node]!, places.value.y[node]!]
+  const x = places.value.x[node]!
+  const y = places.value.y[node]!
   const isRight = x > current.width - 190
   return { text: strings.nodeLabel(node, state?.label ?? ''), x: isRight ? x - 16 : x + 16, y: y - 14, isRight }
 })
@@ -224,10 +226,8 @@ function onKey(event: KeyboardEvent): void {
   })
 }
 
-const resizeObserver = new ResizeObserver(measure)
-watch(box, (element, before) => {
-  if (before !== undefined && before !== null) resizeObserver.unobserve(before)
-  if (element !== undefined && element !== null) resizeObserver.observe(element)
+useResizeObserver(box, measure)
+watch(box, () => {
   measure()
   refreshPalette()
 })
@@ -237,10 +237,9 @@ watch([isDark, () => active], () => {
     measure()
   })
 })
-addEventListener('resize', measureSoon)
-/** The user can switch on a high-contrast theme at any time. */
-const forcedColors = matchMedia('(forced-colors: active)')
-forcedColors.addEventListener('change', refreshPalette)
+useEventListener('resize', measureSoon)
+// The user can switch on a high-contrast theme at any time.
+watch(useMediaQuery('(forced-colors: active)'), refreshPalette)
 watch(
   [() => player.recording.value?.data.links, () => player.recording.value?.data.positions, size, palette, () => active],
   drawLinks,
@@ -256,9 +255,6 @@ watchPostEffect(() => {
 
 onBeforeUnmount(() => {
   clearTimeout(clickTimer)
-  resizeObserver.disconnect()
-  removeEventListener('resize', measureSoon)
-  forcedColors.removeEventListener('change', refreshPalette)
   removeLines?.()
 })
 </script>

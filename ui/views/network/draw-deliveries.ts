@@ -35,10 +35,11 @@ export function drawDeliveries(context: CanvasRenderingContext2D, scene: Scene):
   const senders = sendersOf(recording.data)
   const seen = new Set<number>()
   for (let i = countUpTo(changes.time, time) - 1; i >= 0 && seen.size < size; i--) {
-    const [node, sender] = [changes.node[i]!, senders[i]!]
+    const node = changes.node[i]!
+    const sender = senders[i]!
     if (seen.has(node)) continue
     seen.add(node)
-    const tone = scenario.states[changes.state[i]!]?.tone ?? 'a'
+    const tone = scenario.states[changes.state[i]!]?.tone ?? 'good'
     if (sender < 0 || tone === 'idle' || tone === 'dead') continue
     const freshness = Math.max(0, 1 - (time - changes.time[i]!) / (fadeShare * end || 1))
     context.strokeStyle = palette.tones[tone]

@@ -1,4 +1,5 @@
 import type { Tone } from '@peerlab/engine'
+import { toneName } from '../../../recording/tones.ts'
 import type { Scene } from './scene.ts'
 
 /**
@@ -11,7 +12,7 @@ export function drawLinks(context: CanvasRenderingContext2D, scene: Scene): void
   if (connected === undefined) return
   const { x, y } = places
   const states = recording.statesAt(time)
-  const toneOf = (node: number): Tone => scenario.states[states[node]!]?.tone ?? 'a'
+  const toneOf = (node: number): Tone => toneName(scenario.states[states[node]!]?.tone ?? 'good')
   const line = (from: number, to: number, width: number, dash: readonly number[]): void => {
     context.lineWidth = width * scale
     context.setLineDash(dash.map((length) => length * scale))
@@ -29,10 +30,10 @@ export function drawLinks(context: CanvasRenderingContext2D, scene: Scene): void
       if (peer < 0 || (peer < node && connected.at(peer, time).includes(node))) continue
       const tones = [toneOf(node), toneOf(peer)]
       // A link to an attacker or a special node is drawn in that node's color, because viewers look for those links.
-      const tone = (['dead', 'b', 'd'] as const).find((each) => tones.includes(each)) ?? 'a'
+      const tone = (['dead', 'bad', 'special'] as const).find((each) => tones.includes(each)) ?? 'good'
       const isSelected = node === selected || peer === selected
       context.strokeStyle = isSelected ? palette.ink : palette.tones[tone]
-      context.globalAlpha = isSelected ? 1 : tone === 'd' ? 0.3 : 0.5
+      context.globalAlpha = isSelected ? 1 : tone === 'special' ? 0.3 : 0.5
       line(node, peer, isSelected ? 3 : 1.6, tone === 'dead' ? [6, 6] : [])
     }
   }

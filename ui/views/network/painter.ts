@@ -73,14 +73,19 @@ export class Painter {
     // The last frame stays on screen as the result, so packets that the run cut off would only clutter it.
     if (scene.isOverlay && time >= recording.data.end) return
     recording.forEachPacketAt(time, maxPackets, (packet, share) => {
-      const [sender, receiver] = [from[packet]!, to[packet]!]
+      const sender = from[packet]!
+      const receiver = to[packet]!
       const isLost = fate[packet] === fates.lost
       // A packet that hasn't left yet stays on its sender, or it would float in a demo's opening frame.
       const progress = isStill && share > 0 ? 0.5 : isLost ? share / 2 : share
       const packetX = (x[sender]! + (x[receiver]! - x[sender]!) * progress) * scale
       const packetY = (y[sender]! + (y[receiver]! - y[sender]!) * progress) * scale
       const shape: PacketShape = isLost ? 'lost' : fate[packet] === fates.marked ? 'marked' : 'plain'
-      const tone = isLost ? 'b' : shape === 'marked' ? (tones.marks[mark[packet]!] ?? 'b') : tones.types[type[packet]!]!
+      const tone = isLost
+        ? 'bad'
+        : shape === 'marked'
+          ? (tones.marks[mark[packet]!] ?? 'bad')
+          : tones.types[type[packet]!]!
       sprites.packet(context, tone, shape, packetX, packetY)
     })
   }
@@ -99,9 +104,10 @@ export class Painter {
     for (let node = 0; node < states.length; node++) {
       const state = states[node]!
       if (!paintAll && state === paintedStates[node]) continue
-      const [nodeX, nodeY] = [x[node]! * scale, y[node]! * scale]
+      const nodeX = x[node]! * scale
+      const nodeY = y[node]! * scale
       if (!paintAll) context.clearRect(Math.round(nodeX - edge / 2), Math.round(nodeY - edge / 2), edge, edge)
-      if (!isOverlay) sprites.node(context, scenario.states[state]?.tone ?? 'a', nodeX, nodeY)
+      if (!isOverlay) sprites.node(context, scenario.states[state]?.tone ?? 'good', nodeX, nodeY)
     }
     paintedStates.set(states)
     if (selected === undefined || selected >= states.length || !paintAll) return
@@ -128,7 +134,7 @@ export class Painter {
     context.clearRect(0, 0, width, height)
     context.lineWidth = 1
     context.strokeStyle = palette.link
-    context.fillStyle = palette.tones[scenario.states[1]?.tone ?? 'a']
+    context.fillStyle = palette.tones[scenario.states[1]?.tone ?? 'good']
     for (let first = 0; first < states.length; first += perCell) {
       const cell = first / perCell
       const last = Math.min(first + perCell, states.length)
@@ -149,7 +155,7 @@ export class Painter {
 function packetTones(scenario: Scenario, messageTypes: readonly string[]): { types: Tone[]; marks: Tone[] } {
   const { marks, messages } = scenario.presentation
   return {
-    types: messageTypes.map((name) => messages.find(({ type }) => type === name)?.tone ?? 'a'),
+    types: messageTypes.map((name) => messages.find(({ type }) => type === name)?.tone ?? 'good'),
     marks: marks.map(({ tone }) => tone),
   }
 }

@@ -13,8 +13,12 @@ export interface Tag extends Box {
   readonly text: string
 }
 
-/** The size of a tag with 18 px text. Its width is an estimate, so that we don't have to measure the DOM. */
-const [tagHeight, maxTagWidth, paddingWidth, capitalWidth, letterWidth] = [22, 150, 12, 13, 10]
+// The size of a tag with 18 px text. Its width is an estimate, so that we don't have to measure the DOM.
+const tagHeight = 22
+const maxTagWidth = 150
+const paddingWidth = 12
+const capitalWidth = 13
+const letterWidth = 10
 
 /** Where a tag can go relative to its node, in order of preference. */
 const sides = [
@@ -36,7 +40,8 @@ export function placeTags(names: ReadonlyMap<number, { readonly text: string }>,
   const obstacles = Array.from(x, (_, node) => boxAround(x[node]!, y[node]!, 2 * radius, 2 * radius))
   return Array.from(names, ([node, { text }]) => {
     const width = widthOf(text)
-    const [dx, dy] = [radius + 2 + width / 2, radius + 2 + tagHeight / 2]
+    const dx = radius + 2 + width / 2
+    const dy = radius + 2 + tagHeight / 2
     const candidates = sides.map(([right, down]) => {
       const box = boxAround(x[node]! + right * dx, y[node]! + down * dy, width, tagHeight)
       const clipped = width * tagHeight - overlap(box, view)

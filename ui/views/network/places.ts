@@ -50,7 +50,10 @@ export function nodeAt({ x, y, radius }: Places, atX: number, atY: number): numb
   let nearest = (radius + 8) ** 2
   for (let node = 0; node < x.length; node++) {
     const distance = (atX - x[node]!) ** 2 + (atY - y[node]!) ** 2
-    if (distance < nearest) [best, nearest] = [node, distance]
+    if (distance < nearest) {
+      best = node
+      nearest = distance
+    }
   }
   return best
 }

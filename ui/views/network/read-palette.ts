@@ -1,3 +1,4 @@
+import { coloredTones, toneName } from '../../../recording/tones.ts'
 import type { Palette } from './sprites.ts'
 
 /**
@@ -15,18 +16,18 @@ export function readPalette(element: Element): Palette {
     return `rgb(${red}, ${green}, ${blue})`
   }
   const palette: Palette = {
-    tones: {
-      idle: resolveColor('--idle'),
-      dead: resolveColor('--idle'),
-      a: resolveColor('--tone-a'),
-      b: resolveColor('--tone-b'),
-      c: resolveColor('--tone-c'),
-      d: resolveColor('--tone-d'),
-    },
+    tones: resolveTones(resolveColor),
     ink: resolveColor('--ink'),
     panel: resolveColor('--panel'),
     link: resolveColor('--hairline'),
   }
   probe.remove()
   return palette
+}
+
+/** Returns every tone's color, given a function that resolves a CSS variable. */
+export function resolveTones(resolve: (variable: string) => string): Palette['tones'] {
+  const gray = resolve('--idle')
+  const colors = Object.fromEntries(coloredTones.map((tone) => [tone, resolve(`--tone-${toneName(tone)}`)]))
+  return { ...colors, idle: gray, dead: gray } as Palette['tones']
 }

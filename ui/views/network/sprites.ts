@@ -1,4 +1,5 @@
 import type { Tone } from '@peerlab/engine'
+import { toneName } from '../../../recording/tones.ts'
 
 /** The theme's colors, resolved to values that a canvas accepts. */
 export interface Palette {
@@ -8,7 +9,7 @@ export interface Palette {
   readonly link: string
 }
 
-const tones: readonly Tone[] = ['idle', 'dead', 'a', 'b', 'c', 'd']
+const tones: readonly Tone[] = ['idle', 'dead', 'good', 'bad', 'second', 'special']
 
 /** A packet is drawn as normal, as wasted on arrival (a duplicate, for example), or as lost. */
 export type PacketShape = 'plain' | 'marked' | 'lost'
@@ -57,12 +58,12 @@ export class Sprites {
   /** Draws a node centered on the given device pixel. */
   node(context: CanvasRenderingContext2D, tone: Tone, x: number, y: number): void {
     const edge = this.#nodeSize
-    this.#copy(context, tones.indexOf(tone) * edge, 0, edge, x, y)
+    this.#copy(context, tones.indexOf(toneName(tone)) * edge, 0, edge, x, y)
   }
 
   packet(context: CanvasRenderingContext2D, tone: Tone, shape: PacketShape, x: number, y: number): void {
     const edge = this.#packetSize
-    const at = tones.indexOf(tone) * shapes.length + shapes.indexOf(shape)
+    const at = tones.indexOf(toneName(tone)) * shapes.length + shapes.indexOf(shape)
     this.#copy(context, at * edge, this.#nodeSize, edge, x, y)
   }
 
@@ -99,7 +100,7 @@ function drawNode(
   context.fillStyle = tones[tone]
   context.strokeStyle = tones[tone]
   context.lineWidth = Math.max(1, radius * 0.28)
-  switch (tone) {
+  switch (toneName(tone)) {
     case 'idle':
       context.arc(0, 0, radius - context.lineWidth / 2, 0, 2 * Math.PI)
       context.fillStyle = panel
@@ -108,16 +109,16 @@ function drawNode(
     case 'dead':
       cross(context, radius * 0.75)
       return context.stroke()
-    case 'a':
+    case 'good':
       context.arc(0, 0, radius, 0, 2 * Math.PI)
       return context.fill()
-    case 'b':
+    case 'bad':
       diamond(context, radius * 1.15)
       return context.fill()
-    case 'c':
+    case 'second':
       context.rect(-radius * 0.9, -radius * 0.9, radius * 1.8, radius * 1.8)
       return context.fill()
-    case 'd':
+    case 'special':
       context.arc(0, 0, radius * 0.62, 0, 2 * Math.PI)
       context.fill()
       context.beginPath()

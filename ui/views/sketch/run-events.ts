@@ -1,5 +1,6 @@
 /** Reads a recording's columns as objects, for views that follow a few packets of a small run. */
 import { findScenario, type State } from '@peerlab/engine'
+import { withToneNames } from '../../../recording/tones.ts'
 import { fates, type Recording } from '../../../recording/recording.ts'
 import type { BeatRun } from '../../player/beat-runs.ts'
 
@@ -43,6 +44,6 @@ export function replyTo(run: BeatRun, packet: Packet | undefined): Packet | unde
 
 /** Returns each node's state, by default at the run's current time. */
 export function statesOf(run: BeatRun, time = run.time): State[] {
-  const { states } = findScenario(run.spec.scenario)
+  const states = withToneNames(findScenario(run.spec.scenario).states)
   return Array.from(run.recording.statesAt(time), (state) => states[state]!)
 }

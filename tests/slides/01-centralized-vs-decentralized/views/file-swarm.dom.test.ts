@@ -9,5 +9,5 @@ test("the files start empty, and end with the server's measured share of the pie
   expect(page.text()).toBe('11 peers, no pieces yet')
   await seek(player.end.value)
   const share = player.recording.value!.measureAt('fromServer', Infinity)!
-  expect(page.get('text.fill-d').text()).toBe(`${Math.round(100 * share)}% from the server`)
+  expect(page.get('text.fill-special').text()).toBe(`${Math.round(100 * share)}% from the server`)
 })

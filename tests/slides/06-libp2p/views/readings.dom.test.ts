@@ -77,5 +77,5 @@ test.each([
     scene: { calls: [[name, Uint8Array.of(9, 0b101), Uint8Array.of(9, 0b011)]] },
     replies: [{ ok: true, value }],
   }
-  expect(textsOf((await showRun(IdBits, { props: { run, index: 0 } })).view, '.of-b')).toEqual(wrong)
+  expect(textsOf((await showRun(IdBits, { props: { run, index: 0 } })).view, '.of-bad')).toEqual(wrong)
 })

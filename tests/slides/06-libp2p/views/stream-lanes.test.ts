@@ -10,7 +10,8 @@ function runWithHistory(spec: Omit<RunSpec, 'scenario' | 'seed'> = {}): { run: R
   return { run, history: run.world.history!() as MultiplexingHistory }
 }
 
-const [tcpSender, quicSender] = [1, 3]
+const tcpSender = 1
+const quicSender = 3
 
 describe('framesAt', () => {
   test('shows waiting frames in every TCP stream but only one QUIC stream while a packet is missing', () => {

@@ -64,18 +64,14 @@ test('judges each read against the newest version at its start, and attacks from
   const { view, numbers, nodes, actions } = await showRun(RecordsView, { history })
   expect(numbers()).toEqual([2, 5])
   expect(textOf(view)).toMatch(/2 latest 3 latest 1 stale \? forged – none .* 1 time$/)
-  expect(
-    nodes()
-      .map((node) => node.props('tone'))
-      .join(''),
-  ).toBe('aabbb')
+  expect(nodes().map((node) => node.props('tone'))).toEqual(['good', 'good', 'bad', 'bad', 'bad'])
   for (const action of view.findAll('button')) await action.trigger('click')
   expect(actions()).toEqual(['forge 3', 'replay 3'])
 })
 
 test.each([
-  [[], 0.1, 'nothing 10% per round', 'c'],
-  [[1], 0, '30% per round nothing', 'a'],
+  [[], 0.1, 'nothing 10% per round', 'second'],
+  [[1], 0, '30% per round nothing', 'good'],
 ])('with the deceived peers %j and a restart of %d, trust flows as "%s"', async (deceived, restart, flows, tone) => {
   const { view, nodes, actions } = await showRun(TrustPools, {
     states: 'trusted:c honest:a clique:b',
@@ -92,6 +88,6 @@ test.each([
   [1500, [4, 1]],
   [1501, [2, 1]],
 ])('of %i items, groups of four and one get %j marks', (total, counts) => {
-  const groups = [4, 1].map((count) => ({ count, text: `${count}`, tone: 'a' }))
+  const groups = [4, 1].map((count) => ({ count, text: `${count}`, tone: 'good' }))
   expect(markCounts(mount(MarkGroups, { props: { groups, total, width: 400, height: 400 } }), 'path')).toEqual(counts)
 })

@@ -29,7 +29,7 @@ test('piles the guesses so far by distance, with room for the worst one to come'
     lastOverview: { cases },
   })
   expect(numbers()).toEqual([1, 3])
-  expect(textsOf(view, '.of-a, .of-b')).toEqual(['1 correct', '1 wrong', '2 wrong', '0 wrong', '0 wrong'])
+  expect(textsOf(view, '.of-good, .of-bad')).toEqual(['1 correct', '1 wrong', '2 wrong', '0 wrong', '0 wrong'])
 })
 
 test('joins the ends of each recent request that has a guess, and counts the right guesses', async () => {
@@ -48,10 +48,10 @@ test('joins the ends of each recent request that has a guess, and counts the rig
   const { numbers, chart } = await showRun(TimingView, { time: 5000, history: { journeys } })
   expect(numbers()).toEqual([1, 3])
   expect(chart().series.map(({ tone, points }) => `${tone} ${points.join(' ')}`)).toEqual([
-    'b 1,1 2,0',
+    'bad 1,1 2,0',
     'idle 2,1 5,0',
-    'd 1,1 2,1 3,1',
-    'c 2,0 5,0 4,0',
+    'special 1,1 2,1 3,1',
+    'second 2,0 5,0 4,0',
   ])
 })
 

@@ -78,9 +78,5 @@ test.each([
   const run = { scene: { calls: [['quorumOf', 7]] }, replies: [{ ok: true, value: { quorum, faults: 2 } }] }
   const { numbers, nodes } = await showRun(TwoQuorums, { props: { run, index: 0 } })
   expect(numbers()).toEqual([shared])
-  expect(
-    nodes()
-      .map((node) => node.props('tone'))
-      .join(''),
-  ).toBe('aabbaaa')
+  expect(nodes().map((node) => node.props('tone'))).toEqual(['good', 'good', 'bad', 'bad', 'good', 'good', 'good'])
 })

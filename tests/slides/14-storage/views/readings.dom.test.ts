@@ -12,7 +12,7 @@ test('a file is unreadable only with fewer pieces than it needs', async () => {
   const { view, numbers } = await showRun(CodingView, { overview })
   expect(numbers()).toEqual([3, 1, 4, 6, 2])
   expect(view.findAll('.unreadable')).toHaveLength(3)
-  expect(attributesOf(view, '.fill-b', 'd').map((path) => path.split('M').length - 1)).toEqual([0, 3, 2])
+  expect(attributesOf(view, '.fill-bad', 'd').map((path) => path.split('M').length - 1)).toEqual([0, 3, 2])
 })
 
 test('plots the pieces from the end of the upload to the playhead, and adds up the repairs so far', async () => {

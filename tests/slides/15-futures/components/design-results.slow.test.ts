@@ -10,7 +10,8 @@ import { BeatRun } from '../../../../ui/player/beat-runs.ts'
 
 function measure(brief, beat: number) {
   const { spec } = resolveBeats(startingRun(brief), beatsOf(brief, startingRun(brief)))[beat]
-  const [recorder, arrivals] = [new Recorder(spec), new Arrivals()]
+  const recorder = new Recorder(spec)
+  const arrivals = new Arrivals()
   recorder.run.session.simulation.observe(arrivals)
   while (recorder.step());
   const run = new BeatRun(spec, new Recording(recorder.finish()), Infinity)

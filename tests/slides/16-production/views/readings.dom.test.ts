@@ -24,7 +24,9 @@ test('counts the homes whose first copy came from a fast node, and the late ones
   ].map(([from, to, arrived]) => ({ from, to, arrived }))
   const { view } = await showRun(FirstCopies, { history: { validators, copies } })
   expect(textOf(view)).toMatch(/2 of 4 homes .* 1 too late/)
-  expect(['path.fill-c', 'path.fill-a', 'path.late'].map((kind) => view.findAll(kind).length)).toEqual([1, 2, 1])
+  expect(['path.fill-second', 'path.fill-good', 'path.late'].map((kind) => view.findAll(kind).length)).toEqual([
+    1, 2, 1,
+  ])
 })
 
 test('a duplicate counts once its download has begun', async () => {
@@ -41,7 +43,7 @@ test.each([
   for (const [component, selector] of [
     [SlotTimeline, '.huge-text'],
     [ReadyCurves, '.missed'],
-    [SlotSignals, '.fill-c'],
+    [SlotSignals, '.fill-second'],
   ]) {
     const { view } = await showRun(component, {
       time,

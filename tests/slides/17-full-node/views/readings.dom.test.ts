@@ -30,6 +30,6 @@ test("describes each peer's latest range so far, and lists honest peers first, b
   expect(textOf(view)).toContain('2 kB/s 1 kB/s Forges blamed')
   const shareOf = (selector: string): number =>
     view.get(selector).attributes('width') / view.get('.track').attributes('width')
-  expect(view.get('rect.fill-b').attributes('x')).toBe(view.get('.track').attributes('x'))
-  expect(shareOf('rect.fill-c'), 'the window').toBeCloseTo(0.86)
+  expect(view.get('rect.fill-bad').attributes('x')).toBe(view.get('.track').attributes('x'))
+  expect(shareOf('rect.fill-second'), 'the window').toBeCloseTo(0.86)
 })

@@ -30,7 +30,7 @@ test('highlights everyone who may have won, on a scale that tables with the same
       .getComponent({ name: 'BarChart' })
       .props('rows')
       .map(({ tone }) => tone),
-  ).toEqual(['a', 'a', 'idle', 'idle'])
+  ).toEqual(['good', 'good', 'idle', 'idle'])
   expect(textsOf(chart, '.is-large')).toEqual(['80'])
 })
 

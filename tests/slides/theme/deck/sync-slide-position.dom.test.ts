@@ -20,7 +20,9 @@ const routes = [
 async function open(isPresenter: boolean, address: string, place?: SlidePosition) {
   const { takeSent, tell } = await joinRoom(isPresenter)
   if (place !== undefined) await tell(slidePositionEntry, place)
-  const [disableBuiltinSync, onSharedUpdate, shareState] = [vi.fn(), vi.fn(), vi.fn()]
+  const disableBuiltinSync = vi.fn()
+  const onSharedUpdate = vi.fn()
+  const shareState = vi.fn()
   mockModules({
     '#slidev/slides': { slides },
     '@slidev/client': { disableBuiltinSync, onSharedUpdate },

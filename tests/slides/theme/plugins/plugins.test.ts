@@ -66,10 +66,8 @@ test("the plugin inlines only Slidev's cursor icon, and escapes apostrophes in t
   expect(load('~icons/ph/cursor-fill')).toBeUndefined()
   expect(quotedPathsPlugin('/course/obrien')).toEqual([])
   const [before, after] = quotedPathsPlugin("/course/o'brien")
-  const [code, escaped] = [
-    "a '/course/o'brien/x' url(/course/o'brien/y)",
-    "a '/course/o\\'brien/x' url(/course/o%27brien/y)",
-  ]
+  const code = "a '/course/o'brien/x' url(/course/o'brien/y)"
+  const escaped = "a '/course/o\\'brien/x' url(/course/o%27brien/y)"
   expect(before!.transform(code, '/@slidev/slides')).toBe(escaped)
   expect(before!.transform(code, '/src/own.ts')).toBeUndefined()
   expect(after!.transform(code, '/src/own.ts')).toBe(escaped)

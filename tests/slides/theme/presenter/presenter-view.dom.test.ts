@@ -9,7 +9,10 @@ import { stubComponents } from '../../../ui/support/stub.ts'
 
 async function open() {
   const session = await joinRoom()
-  const [slide, demo, isServerDown, fontSize] = [ref(1), shallowRef(), ref(false), ref(1)]
+  const slide = ref(1)
+  const demo = shallowRef()
+  const isServerDown = ref(false)
+  const fontSize = ref(1)
   const deck = { slides: ref([{ no: 1 }, { no: 2 }]), currentSlideNo: slide, clicksContext: ref() }
   const onSharedUpdate = vi.fn()
   mockModules({

@@ -213,7 +213,9 @@ test('the practice site follows the system color scheme', async () => {
 })
 
 test("the context menu's Next takes the clicker's step, and its other items stay as they are", async () => {
-  const [next, clickerNext, toggle] = [() => {}, () => {}, () => {}]
+  const next = () => {}
+  const clickerNext = () => {}
+  const toggle = () => {}
   mockModules({
     '@slidev/types': { defineContextMenuSetup: (setup: unknown) => setup },
     '@slidev/client': { useNav: () => ({ next }) },

@@ -84,7 +84,8 @@ test("pressing a character or modifier key disables Slidev's shortcuts until a n
 })
 
 test("a slide's shortcuts fire once per key press, and only while the slide is visible and no overlay is open", () => {
-  const [isShown, k] = [ref(true), vi.fn()]
+  const isShown = ref(true)
+  const k = vi.fn()
   mountComposable(() => useKeys({ k }, isShown))
   const countAfter = (key: string, options?: object): number => {
     pressKey(key, options)

@@ -11,7 +11,7 @@ import { pageWithWorkers } from '../../support/workers.ts'
 
 const fanouts = [
   { label: 'One', caption: '**Fanout {fanout}.** It reaches {coverage}.' },
-  { label: 'Two', set: { fanout: 2 }, caption: '**Fanout {fanout}.** Up from {coverage@1} to [{coverage}](a).' },
+  { label: 'Two', set: { fanout: 2 }, caption: '**Fanout {fanout}.** Up from {coverage@1} to [{coverage}](good).' },
 ]
 const set = { style: 'push', fanout: 1, size: 60 }
 

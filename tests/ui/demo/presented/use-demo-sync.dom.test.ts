@@ -20,7 +20,8 @@ async function open(isPresenter: boolean, before?: StageState) {
   if (before !== undefined) await tell(name, before)
   mockSlide({ slideNumber: ref(4) })
   const { useDemoSync } = await import('../../../../ui/demo/presented/use-demo-sync.ts')
-  const [isActive, end] = [ref(true), ref(10_000)]
+  const isActive = ref(true)
+  const end = ref(10_000)
   const shown: [seed: number, delay: number][] = []
   const players = initialState.specs.map((first) => {
     const spec = shallowRef(first)

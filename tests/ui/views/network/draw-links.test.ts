@@ -29,17 +29,17 @@ function linesOf(tones: readonly (Tone | undefined)[], connected: Lists, selecte
 }
 
 test('a link is drawn even if only one of its two nodes has recorded it, and empty peer slots are skipped', () => {
-  expect(linesOf(['a', 'a', 'a'], [[1, -1], [0], [0]]).map(({ ends }) => ends)).toEqual([
+  expect(linesOf(['good', 'good', 'good'], [[1, -1], [0], [0]]).map(({ ends }) => ends)).toEqual([
     [0, 1],
     [2, 0],
   ])
 })
 
 test.each<[Tone | undefined, Tone, object]>([
-  [undefined, 'idle', { color: 'tone a', opacity: 0.5, width: 3.2, dash: [] }],
-  ['c', 'd', { color: 'tone d', opacity: 0.3, width: 3.2, dash: [] }],
-  ['d', 'b', { color: 'tone b', opacity: 0.5, width: 3.2, dash: [] }],
-  ['b', 'dead', { color: 'tone dead', opacity: 0.5, width: 3.2, dash: [12, 12] }],
+  [undefined, 'idle', { color: 'tone good', opacity: 0.5, width: 3.2, dash: [] }],
+  ['second', 'special', { color: 'tone special', opacity: 0.3, width: 3.2, dash: [] }],
+  ['special', 'bad', { color: 'tone bad', opacity: 0.5, width: 3.2, dash: [] }],
+  ['bad', 'dead', { color: 'tone dead', opacity: 0.5, width: 3.2, dash: [12, 12] }],
 ])('a link between nodes with the colors %s and %s is drawn in the higher-priority color', (one, other, style) => {
   for (const tones of [
     [one, other],
@@ -49,12 +49,11 @@ test.each<[Tone | undefined, Tone, object]>([
 })
 
 test("highlights the selected node's links, and draws dotted lines to known but unconnected peers", () => {
-  const [tones, connected] = [Array<Tone>(5).fill('a'), [[], [2, 3], [3]]]
-  const [dotted, strong, plain] = [
-    { color: 'ink', opacity: undefined, width: 3.2, dash: [4, 14] },
-    { color: 'ink', opacity: 1, width: 6, dash: [] },
-    { color: 'tone a', opacity: 0.5, width: 3.2, dash: [] },
-  ]
+  const tones = Array<Tone>(5).fill('good')
+  const connected = [[], [2, 3], [3]]
+  const dotted = { color: 'ink', opacity: undefined, width: 3.2, dash: [4, 14] }
+  const strong = { color: 'ink', opacity: 1, width: 6, dash: [] }
+  const plain = { color: 'tone good', opacity: 0.5, width: 3.2, dash: [] }
   const known = [[4], [], [-1, 0, 3]]
   expect(linesOf(tones, connected, 2, known)).toEqual([
     { ends: [1, 2], look: strong },

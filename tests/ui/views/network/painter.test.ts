@@ -13,7 +13,8 @@ afterEach(() => void vi.unstubAllGlobals())
 
 function paint(spec: RunSpec) {
   const recording = new Recording(record(spec))
-  const [nodes, packets] = [new Canvas(), new Canvas()]
+  const nodes = new Canvas()
+  const packets = new Canvas()
   const painter = new Painter(nodes as never, packets as never)
   const places = placesIn(recording.data, 800, 500)
   const scene: Scene = {
@@ -104,7 +105,8 @@ test('repaints only the changed nodes in a network of 2,500 nodes', () => {
   const states = new Uint8Array(size)
   const data = { size, messageTypes: [], packets: {} } as unknown as RecordingData
   const recording = { data, statesAt: () => states, forEachPacketAt: () => undefined } as unknown as Recording
-  const [nodes, packets] = [new Canvas(), new Canvas()]
+  const nodes = new Canvas()
+  const packets = new Canvas()
   const painter = new Painter(nodes as never, packets as never)
   const places = { width: 800, height: 500, x: new Float32Array(size), y: new Float32Array(size), radius: 2 }
   const scene = { recording, scenario: findScenario('gossip'), time: 0, places, width: 800, height: 500, palette }
@@ -123,14 +125,16 @@ test('a 15,000-node network is drawn as a grid of squares, each filled in propor
   const states = new Uint8Array(size)
   const data = { size } as RecordingData
   const recording = { data, statesAt: () => states } as unknown as Recording
-  const [nodes, packets] = [new Canvas(), new Canvas()]
+  const nodes = new Canvas()
+  const packets = new Canvas()
   const painter = new Painter(nodes as never, packets as never)
   const places = { width: 800, height: 500, x: new Float32Array(0), y: new Float32Array(0), radius: 2 }
   const scene = { recording, scenario: findScenario('gossip'), time: 0, places, width: 800, height: 500, palette }
   const draw = () => painter.draw({ ...scene, scale: 1, selected: undefined, isStill: false })
   const filledShare = (): number => {
     draw()
-    const [frames, filled] = [nodes.take('strokeRect'), nodes.take('fillRect')]
+    const frames = nodes.take('strokeRect')
+    const filled = nodes.take('fillRect')
     // Squares fill from the bottom.
     const bottomsOf = (all: typeof frames) => all.map(([x = 0, y = 0, , height = 0]) => [x, Math.round(y + height)])
     expect(bottomsOf(filled)).toEqual(bottomsOf(frames))
@@ -151,7 +155,8 @@ function syntheticRun(
   overrides: Partial<Scene> = {},
   share = 0.5,
 ) {
-  const [nodes, moving] = [new Canvas(), new Canvas()]
+  const nodes = new Canvas()
+  const moving = new Canvas()
   const painter = new Painter(nodes as never, moving as never)
   const recording = {
     data: { size: states.length, links: [], messageTypes: ['welcome', 'hello', 'unknown'], packets },
@@ -189,21 +194,21 @@ test('nodes are colored by state, and packets are colored by message type unless
   const { delivered, marked, lost } = fates
   const columns = { type: [0, 1, 2, 1, 1, 1], fate: [delivered, delivered, delivered, marked, marked, lost] }
   const hello = findScenario('hello')
-  const scenario = { ...hello, presentation: { ...hello.presentation, marks: [{ tone: 'c' }] } } as never
+  const scenario = { ...hello, presentation: { ...hello.presentation, marks: [{ tone: 'second' }] } } as never
   const all = { ...columns, mark: [0, 0, 0, 0, 1, 0], from: Array(6).fill(0), to: Array(6).fill(2) }
   const { nodes, packets, draw } = syntheticRun([0, 2, 3, 9], all, { scenario, isStill: true })
   draw()
-  const tones: Tone[] = ['idle', 'd', 'dead', 'a']
+  const tones: Tone[] = ['idle', 'special', 'dead', 'good']
   expect(copiesOn(nodes)).toEqual(
     copiesBy((sprites, to) => tones.forEach((tone, i) => sprites.node(to, tone, 20 * i + 20, 100))),
   )
   const looks: [Tone, PacketShape][] = [
-    ['a', 'plain'],
-    ['d', 'plain'],
-    ['a', 'plain'],
-    ['c', 'marked'],
-    ['b', 'marked'],
-    ['b', 'lost'],
+    ['good', 'plain'],
+    ['special', 'plain'],
+    ['good', 'plain'],
+    ['second', 'marked'],
+    ['bad', 'marked'],
+    ['bad', 'lost'],
   ]
   expect(copiesOn(packets)).toEqual(
     copiesBy((sprites, to) => looks.forEach((look) => sprites.packet(to, ...look, 40, 100))),
@@ -218,7 +223,7 @@ test.each([
   const packet = { from: [0], to: [2], type: [0], fate: [fates.delivered] }
   const { packets, draw } = syntheticRun([0, 0, 0], packet, { isStill: true }, share)
   draw()
-  expect(copiesOn(packets)).toEqual(copiesBy((sprites, to) => sprites.packet(to, 'a', 'plain', x, 100)))
+  expect(copiesOn(packets)).toEqual(copiesBy((sprites, to) => sprites.packet(to, 'good', 'plain', x, 100)))
 })
 
 test('repaints everything in device pixels when the layout, scale, or palette changes', () => {
@@ -270,7 +275,7 @@ test('networks of over 12,000 nodes are drawn as a grid of squares 2 px apart, a
   // There are 1,333 squares of nine nodes each, plus one square of four.
   expect(squares).toHaveLength(1334)
   expect(nodes.take('fillRect').at(-1)![3]).toBeCloseTo(height / 4)
-  expect(nodes.take('fillStyle')).toEqual([['tone a']])
+  expect(nodes.take('fillStyle')).toEqual([['tone good']])
   expect(nodes.take('clearRect')).toEqual([[0, 0, 800, 500]])
   expect(packets.calls).toEqual([])
 })

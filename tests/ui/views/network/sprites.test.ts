@@ -7,7 +7,7 @@ import { Canvas, paintedOn, palette, type Call, type Painted } from '../../suppo
 beforeEach(() => void vi.stubGlobal('OffscreenCanvas', Canvas))
 afterEach(() => void vi.unstubAllGlobals())
 
-const tones: readonly Tone[] = ['idle', 'dead', 'a', 'b', 'c', 'd']
+const tones: readonly Tone[] = ['idle', 'dead', 'good', 'bad', 'second', 'special']
 const shapes: readonly PacketShape[] = ['plain', 'marked', 'lost']
 
 /** Draws each sprite at (300, 200), and returns its location and contents on the sprite sheet. */
@@ -104,7 +104,7 @@ test('node sprites are about as large as the configured node radius, and packet 
 })
 
 test('mark() returns SVG paths for a diamond, a cross, and a disc centered on the point', () => {
-  expect((['b', 'dead', 'a'] as const).map((tone) => mark(tone, 20, 50, 4))).toEqual([
+  expect((['bad', 'dead', 'good'] as const).map((tone) => mark(tone, 20, 50, 4))).toEqual([
     'M20 46l4 4l-4 4l-4 -4z',
     'M18 48l4 4m0 -4l-4 4',
     'M16 50a4 4 0 1 0 8 0a4 4 0 1 0 -8 0z',

@@ -1,8 +1,8 @@
 <!-- Sets a demo's parameter within a short range, because a scenario's full range is too fine for a finger. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import FigureSlider from '../figures/FigureSlider.vue'
-import type { Player } from '../player/use-player.ts'
+import FigureSlider from '../../figures/FigureSlider.vue'
+import type { Player } from '../../player/use-player.ts'
 
 const { player, name, isPercent } = defineProps<{
   player: Player

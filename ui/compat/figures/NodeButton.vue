@@ -1,7 +1,7 @@
 <!-- A node in a figure that the reader can activate by click, touch, or keyboard. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
-import FigureNode from './FigureNode.vue'
+import FigureNode from '../../figures/FigureNode.vue'
 
 const { r = 15, isDisabled = false } = defineProps<{
   x: number

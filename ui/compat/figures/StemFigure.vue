@@ -1,7 +1,7 @@
 <!-- Illustrates Dandelion: a transaction is relayed along a single path, and then broadcast far from its origin. -->
 <script setup lang="ts">
-import FigureArrow from './FigureArrow.vue'
-import FigureNode from './FigureNode.vue'
+import FigureArrow from '../../figures/FigureArrow.vue'
+import FigureNode from '../../figures/FigureNode.vue'
 
 const centerY = 190
 /** The originator, two relays, and the peer that starts the broadcast. */
@@ -38,15 +38,15 @@ const spy = fluff[2]!
       :y2="y"
     />
     <FigureArrow v-for="({ x, y }, i) in fluff" :key="`f${i}`" :x1="last.x" :y1="last.y" :x2="x" :y2="y" />
-    <FigureNode v-for="({ x, y }, i) in stem" :key="`p${i}`" tone="a" :x="x" :y="y" />
+    <FigureNode v-for="({ x, y }, i) in stem" :key="`p${i}`" tone="good" :x="x" :y="y" />
     <circle class="publisher-ring" r="27" :cx="stem[0]!.x" :cy="stem[0]!.y" />
-    <FigureNode v-for="({ x, y }, i) in fluff" :key="`q${i}`" :tone="i === 2 ? 'b' : 'a'" :x="x" :y="y" />
+    <FigureNode v-for="({ x, y }, i) in fluff" :key="`q${i}`" :tone="i === 2 ? 'bad' : 'good'" :x="x" :y="y" />
     <circle class="attack" r="27" :cx="last.x" :cy="last.y" />
-    <text class="big-text fill-d" x="90" :y="centerY + 66" text-anchor="middle">originator</text>
-    <text class="huge-text fill-b" :x="last.x + 10" :y="centerY - 96" text-anchor="end">wrongly blamed</text>
+    <text class="big-text fill-special" x="90" :y="centerY + 66" text-anchor="middle">originator</text>
+    <text class="huge-text fill-bad" :x="last.x + 10" :y="centerY - 96" text-anchor="end">wrongly blamed</text>
     <path class="attack" :d="`M${last.x - 30} ${centerY - 84}l21 58`" />
-    <text class="big-text fill-b" :x="spy.x + 30" :y="spy.y + 8">spy</text>
-    <text class="bold-text fill-d" x="390" y="410" text-anchor="middle">stem: one peer at a time</text>
-    <text class="bold-text fill-a" x="910" y="410" text-anchor="middle">fluff: broadcast</text>
+    <text class="big-text fill-bad" :x="spy.x + 30" :y="spy.y + 8">spy</text>
+    <text class="bold-text fill-special" x="390" y="410" text-anchor="middle">stem: one peer at a time</text>
+    <text class="bold-text fill-good" x="910" y="410" text-anchor="middle">fluff: broadcast</text>
   </svg>
 </template>

@@ -1,0 +1,3 @@
+export * from '../../../../08-dos/figures/score-trial.ts'
+
+export const penalty = 20

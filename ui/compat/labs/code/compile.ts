@@ -1,0 +1,3 @@
+export * from '../../../labs/code/compile.ts'
+
+export type { CompileError } from '../../../labs/code/compile-error.ts'
