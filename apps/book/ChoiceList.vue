@@ -1,11 +1,11 @@
 <!-- A multiple-choice question. Once it's answered, it marks the correct option and shows the explanation slot. -->
 <script setup lang="ts">
+import { useMounted } from '@vueuse/core'
 import { computed } from 'vue'
 import { vOneTabStop } from '../../ui/page/one-tab-stop.ts'
 import { arrangeOptions, type OptionOrder } from '../../stage/protocol/question-kinds.ts'
 import { isPrinting } from './printing.ts'
 import { strings } from './strings.ts'
-import { useMounted } from './use-mounted.ts'
 
 const props = defineProps<{
   /** A caption above the question. */

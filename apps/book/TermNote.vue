@@ -1,6 +1,7 @@
 <!-- Shows a glossary term's definition in a popover next to the term. -->
 <script setup lang="ts">
-import { nextTick, onBeforeUnmount, onMounted, ref } from 'vue'
+import { useEventListener } from '@vueuse/core'
+import { nextTick, ref } from 'vue'
 import { courseModules } from '../../slides/modules.ts'
 import { strings } from './strings.ts'
 
@@ -16,7 +17,9 @@ async function onClick({ target }: Event): Promise<void> {
   if (pressed === null) return close()
   const found = courseModules.flatMap(({ glossary }) => glossary).find((each) => each.term === pressed.dataset['term'])
   if (found === undefined || note.value === undefined) return
-  ;[term.value, meaning.value, button] = [found.term, found.meaning, pressed]
+  term.value = found.term
+  meaning.value = found.meaning
+  button = pressed
   isOpen.value = true
   await nextTick()
   const { left, bottom } = pressed.getBoundingClientRect()
@@ -42,14 +45,8 @@ function onKeydown(event: KeyboardEvent): void {
   void onClick(event)
 }
 
-onMounted(() => {
-  addEventListener('click', onClick)
-  addEventListener('keydown', onKeydown)
-})
-onBeforeUnmount(() => {
-  removeEventListener('click', onClick)
-  removeEventListener('keydown', onKeydown)
-})
+useEventListener('click', onClick)
+useEventListener('keydown', onKeydown)
 </script>
 
 <template>

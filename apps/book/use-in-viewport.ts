@@ -1,4 +1,5 @@
-import { onBeforeUnmount, onMounted, ref, type Ref } from 'vue'
+import { useIntersectionObserver } from '@vueuse/core'
+import { ref, type Ref } from 'vue'
 
 /**
  * Tracks whether an element is in the viewport.
@@ -6,18 +7,11 @@ import { onBeforeUnmount, onMounted, ref, type Ref } from 'vue'
  * @param margin a CSS margin by which to expand the viewport
  */
 export function useInViewport(
-  element: Readonly<Ref<Element | null | undefined>>,
+  element: Readonly<Ref<HTMLElement | null | undefined>>,
   margin = '0px',
 ): Readonly<Ref<boolean>> {
   const isSeen = ref(false)
-  let observer: IntersectionObserver | undefined
-  onMounted(() => {
-    // On a busy page, one callback can receive several intersection changes, oldest first.
-    observer = new IntersectionObserver((entries) => (isSeen.value = entries.at(-1)!.isIntersecting), {
-      rootMargin: margin,
-    })
-    if (element.value) observer.observe(element.value)
-  })
-  onBeforeUnmount(() => observer?.disconnect())
+  // On a busy page, one callback can receive several intersection changes, oldest first.
+  useIntersectionObserver(element, (entries) => (isSeen.value = entries.at(-1)!.isIntersecting), { rootMargin: margin })
   return isSeen
 }

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import vue from '@vitejs/plugin-vue'
 import { defineConfig, mergeConfig, type InlineConfig } from 'vite'
+import { entryPointsPlugin } from '../../ui/build/entry-points-plugin.ts'
 import { readmePlugin } from '../../ui/labs/code/readme-plugin.ts'
 import { startersPlugin } from '../../ui/labs/code/starters-plugin.ts'
 import { scriptPlugin } from '../../ui/sandbox/script-plugin.ts'
@@ -22,6 +23,7 @@ function sharedConfig(stillRenderer: Renderer | undefined): InlineConfig {
     plugins: [
       chaptersPlugin(stillRenderer),
       vue({ features: { componentIdGenerator: 'filepath' } }),
+      entryPointsPlugin(),
       readmePlugin(),
       startersPlugin(),
       scriptPlugin(),

@@ -3,6 +3,7 @@
   simulator.
 -->
 <script setup lang="ts">
+import { useIntersectionObserver } from '@vueuse/core'
 import { computed, onBeforeUnmount, onMounted, provide, ref, useTemplateRef, watch } from 'vue'
 import { strings } from '../../ui/player/strings.ts'
 import { isOnDarkGround } from './is-on-dark-ground.ts'
@@ -61,8 +62,8 @@ async function load(): Promise<void> {
   }
 }
 
-/** Nothing is loaded or run until the demo first becomes visible. */
-const visibilityObserver = new IntersectionObserver((entries) => (isInView.value = entries.at(-1)!.isIntersecting))
+// Nothing is loaded or run until the demo first becomes visible.
+useIntersectionObserver(root, (entries) => (isInView.value = entries.at(-1)!.isIntersecting))
 watch(
   isSeen,
   (seen) => {
@@ -70,14 +71,8 @@ watch(
   },
   { immediate: true },
 )
-onMounted(() => {
-  detectPageTheme()
-  visibilityObserver.observe(root.value!)
-})
-onBeforeUnmount(() => {
-  clearTimeout(timer)
-  visibilityObserver.disconnect()
-})
+onMounted(detectPageTheme)
+onBeforeUnmount(() => clearTimeout(timer))
 </script>
 
 <template>

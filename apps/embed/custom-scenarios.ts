@@ -46,7 +46,10 @@ export class Simulator implements Pick<Worker, 'postMessage' | 'terminate'> {
 
   postMessage(request: PlayerRequest): void {
     if (!('spec' in request) || !customScenarioIds.has(request.spec.scenario)) return this.#worker.postMessage(request)
-    if (request.kind === 'run') return void this.#run(request)
+    if (request.kind === 'run') {
+      void this.#run(request)
+      return
+    }
     serveOnMainThread(request, { id: request.id, respond: (answer) => this.#emit(answer) })
   }
 

@@ -14,7 +14,8 @@ export function drawLines(
   context.strokeStyle = palette.link
   context.lineWidth = data.size > 300 ? 0.6 : 1.6
   for (let i = 0; i < data.links.length; i += 2) {
-    const [from, to] = [data.links[i]!, data.links[i + 1]!]
+    const from = data.links[i]!
+    const to = data.links[i + 1]!
     context.moveTo(x[from]!, y[from]!)
     context.lineTo(x[to]!, y[to]!)
   }

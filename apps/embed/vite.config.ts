@@ -5,6 +5,7 @@ import vue from '@vitejs/plugin-vue'
 import { defineConfig, type Plugin } from 'vite'
 import { moduleScenarioFiles } from '../../course/modules/module-scenarios.ts'
 import { bundleSimulator } from '../../compiler/scenarios/bundle-simulator.ts'
+import { entryPointsPlugin } from '../../ui/build/entry-points-plugin.ts'
 import { inlineStylesPlugin, scopedStylesPlugin } from './styles-plugins.ts'
 
 const here = import.meta.dirname
@@ -15,7 +16,7 @@ export default defineConfig({
   root: here,
   base: './',
   cacheDir: join(here, '..', '..', 'slides', 'node_modules', '.vite-embed'),
-  plugins: [vue(), scopedStylesPlugin(), inlineStylesPlugin(), companionFilesPlugin()],
+  plugins: [vue(), entryPointsPlugin(), scopedStylesPlugin(), inlineStylesPlugin(), companionFilesPlugin()],
   define: { 'import.meta.env.BASE_URL': '"./"', 'import.meta.hot': 'undefined' },
   resolve: {
     alias: [

@@ -107,7 +107,7 @@ main {
 }
 .problem {
   padding: 10px 16px;
-  border: 2px solid var(--tone-b);
+  border: 2px solid var(--tone-bad);
   border-radius: var(--radius);
   background: var(--panel);
 }

@@ -112,7 +112,7 @@ button::after {
   left: 0;
   width: calc(100% * var(--share, 0));
   height: 8px;
-  background: var(--tone-a);
+  background: var(--tone-good);
   content: '';
 }
 button > :nth-child(2) {

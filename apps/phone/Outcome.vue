@@ -49,10 +49,10 @@ const rank = computed(() => {
   overflow-wrap: anywhere;
 }
 .is-right {
-  border-color: var(--tone-c);
+  border-color: var(--tone-second);
 }
 .is-right > span {
-  color: var(--tone-c);
+  color: var(--tone-second);
   font-weight: 600;
 }
 b {

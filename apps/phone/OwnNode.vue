@@ -62,25 +62,25 @@ function nameOf(node: number): string {
   text-align: center;
   transition: background 0.15s;
 }
-.a,
-.b,
-.c,
-.d {
+.good,
+.bad,
+.second,
+.special {
   border-color: transparent;
   background: var(--tone);
   color: var(--paper);
 }
-.a {
-  --tone: var(--tone-a);
+.good {
+  --tone: var(--tone-good);
 }
-.b {
-  --tone: var(--tone-b);
+.bad {
+  --tone: var(--tone-bad);
 }
-.c {
-  --tone: var(--tone-c);
+.second {
+  --tone: var(--tone-second);
 }
-.d {
-  --tone: var(--tone-d);
+.special {
+  --tone: var(--tone-special);
 }
 /* A crashed node turns the screen dark, in both light and dark mode. */
 .dead {

@@ -101,13 +101,13 @@ form button:disabled {
 }
 small {
   grid-column: 2;
-  color: var(--tone-c);
+  color: var(--tone-second);
   font-weight: 600;
 }
 .question[aria-pressed='true'] {
   border-color: var(--ink);
 }
 .question[aria-pressed='true'] b {
-  color: var(--tone-a);
+  color: var(--tone-good);
 }
 </style>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { computed, onScopeDispose, ref, watchEffect } from 'vue'
+import { useEventListener } from '@vueuse/core'
+import { computed, ref, watchEffect } from 'vue'
 import { watchFragment } from '../../course/labs/watch-state.ts'
 import SiteMenu from '../../ui/page/SiteMenu.vue'
 import { chapterOfLab } from './lab-chapter.ts'
@@ -13,14 +14,10 @@ import WatchPage from './watch/WatchPage.vue'
 
 /** The URL fragment selects the lab, as in `#03-gossip`, and optionally a step, as in `#03-gossip/spread`. */
 const fragment = ref(location.hash.slice(1).split('/'))
-const onHashChange = (): void => {
-  fragment.value = location.hash.slice(1).split('/')
-}
-addEventListener('hashchange', onHashChange)
-onScopeDispose(() => removeEventListener('hashchange', onHashChange))
+useEventListener('hashchange', () => (fragment.value = location.hash.slice(1).split('/')))
 
 // Work that couldn't be saved stays in memory after the student leaves its lab.
-addEventListener('beforeunload', (event) => {
+useEventListener('beforeunload', (event) => {
   if (workStore.unsavedLabs.length > 0) event.preventDefault()
 })
 

@@ -19,7 +19,7 @@ defineProps<{ text: string }>()
 .is-block {
   display: block;
   padding-left: 7px;
-  border-left: 2px solid var(--tone-a);
+  border-left: 2px solid var(--tone-good);
   margin: 4px -9px;
   font-size: 14px;
   letter-spacing: -0.06em;

@@ -1,6 +1,7 @@
 <!-- Leads a student through a lab: one task, its code, and a picture of what that code does. -->
 <script setup lang="ts">
-import { computed, nextTick, onScopeDispose, provide, ref, useTemplateRef, watch } from 'vue'
+import { useEventListener, useMediaQuery } from '@vueuse/core'
+import { computed, nextTick, provide, ref, useTemplateRef, watch } from 'vue'
 import { nodeLab } from '../../network/wire/frames.ts'
 import type { SourceLine } from '../../recording/debugger/tracer.ts'
 import { describeCommands } from '../../ui/labs/code/commands.ts'
@@ -35,14 +36,18 @@ import QuestionList from './questions/QuestionList.vue'
 import { readmeActionsKey } from './readme-actions.ts'
 import ResultsStep from './results/ResultsStep.vue'
 import RoomButton from './RoomButton.vue'
+import SearchBar from './search/SearchBar.vue'
+import SearchButton from './search/SearchButton.vue'
+import SearchCard from './search/SearchCard.vue'
+import SearchPane from './search/SearchPane.vue'
+import { useSearch } from './search/use-search.ts'
 import LabIntro from './steps/LabIntro.vue'
 import LabStepper from './steps/LabStepper.vue'
-import { intro, nextTask, stepAfter } from './steps/steps.ts'
+import { intro, nextTask, stepAfter, type Step } from './steps/steps.ts'
 import TaskText from './steps/TaskText.vue'
 import { strings } from './strings.ts'
 import { useDrawer, type DrawerName } from './use-drawer.ts'
-import { useLabNavigation } from './use-lab-navigation.ts'
-import { useSmallScreen } from './use-small-screen.ts'
+import { useLabNavigation, type Pane } from './use-lab-navigation.ts'
 import { useWork } from './use-work.ts'
 import SyncNotice from './workspace/SyncNotice.vue'
 
@@ -61,7 +66,11 @@ const details = computed(() => {
   const text = lab.text.tasks[step.value]
   return text?.details ? text.requirement + text.details : ''
 })
-const isResults = computed(() => step.value === lab.tasks.length)
+const isLastStep = computed(() => step.value === lab.tasks.length)
+const search = useSearch(lab, isLastStep, labWork)
+const isSearchOpen = search.isOpen
+const isResults = computed(() => isLastStep.value && !isSearchOpen.value)
+const hasEditor = computed(() => task.value !== undefined || isSearchOpen.value)
 const picture = usePicture(
   lab,
   computed(() => sceneOf(lab, step.value, () => code.value?.source)),
@@ -70,11 +79,22 @@ const picture = usePicture(
 )
 const hasDashboard = picture.scene.value === undefined
 const checks = useTaskCheck(lab, step, labWork)
-const { failure, isOutdated } = checks
+const failure = computed(() => (isSearchOpen.value ? search : checks).failure.value)
+const isOutdated = computed(() => (isSearchOpen.value ? search : checks).isOutdated.value)
 
-const isSmall = useSmallScreen()
-const shows = (pane: keyof typeof strings.tabs): boolean => !isSmall.value || tab.value === strings.tabs[pane]
-watch(failure, () => failure.value?.diagram && (tab.value = strings.tabs.picture))
+/** The window is too narrow for two columns. The stylesheets use the same breakpoint. */
+const isSmall = useMediaQuery('(max-width: 900px)')
+const shows = (pane: Pane): boolean => !isSmall.value || tab.value === pane
+watch(failure, () => {
+  if (failure.value?.diagram) tab.value = 'picture'
+})
+const tabs = computed((): Pane[] => (task.value ? ['task', 'code', 'picture'] : ['code', 'picture']))
+watch([isSearchOpen, () => search.status.value?.kind], ([isOpen, kind]) => {
+  // Typing stops a search, and that mustn't take the student away from the code.
+  if (!isOpen || kind === 'stopped') return
+  tab.value = 'picture'
+  drawer.open(undefined)
+})
 
 /** Whether the task and the picture share a column. */
 const isStacked = computed(() => !isSmall.value && !hasDashboard)
@@ -94,13 +114,20 @@ const hasOpenedChapter = ref(false)
 watch(drawer.name, (name) => (hasOpenedChapter.value ||= name === 'chapter'))
 const drawers = [chapterUrl && 'chapter', 'api', lab.id === nodeLab && 'network'].filter(Boolean) as DrawerName[]
 
-function showTab(next: string): void {
+function showStep(next: Step): void {
+  isSearchOpen.value = false
+  go(next)
+}
+
+function showTab(next: Pane): void {
   tab.value = next
   if (drawer.name.value !== 'run') drawer.open(undefined)
 }
 // On a small screen, a run stays under the Picture tab, so that the student can switch between it and the code.
-watch(drawer.run, () => task.value && (tab.value = strings.tabs.picture))
-const isDrawerParked = computed(() => drawer.name.value === 'run' && task.value !== undefined && !shows('picture'))
+watch(drawer.run, () => {
+  if (hasEditor.value) tab.value = 'picture'
+})
+const isDrawerParked = computed(() => drawer.name.value === 'run' && hasEditor.value && !shows('picture'))
 /** Questions and predictions bring their own runs, which shouldn't appear beside the results' picture. */
 const isDrawerWide = computed(
   () => isResults.value && (drawer.name.value === 'questions' || drawer.name.value === 'run'),
@@ -128,7 +155,7 @@ const isCodeClosed = computed(() => hasCodeDrawer.value && sidePane.value === un
 const wrongAnswer = computed(() => (hasCodeDrawer.value && failure.value?.isChoice ? failure.value : undefined))
 async function openPane(pane: 'task' | 'code', line?: SourceLine): Promise<void> {
   sidePane.value = pane
-  tab.value = strings.tabs[pane]
+  tab.value = pane
   await nextTick()
   if (line !== undefined) await editor.value?.scrollTo(line)
 }
@@ -136,6 +163,8 @@ async function openPane(pane: 'task' | 'code', line?: SourceLine): Promise<void>
 async function check(): Promise<void> {
   if (step.value === intro) go(nextTask(lab, work.value.passed))
   drawer.open(undefined)
+  search.stop()
+  isSearchOpen.value = false
   design.value?.saveDefaults()
   await checks.check()
   editor.value?.goToCompileError()
@@ -153,11 +182,11 @@ function onKey(event: KeyboardEvent): void {
   event.preventDefault()
   event.stopPropagation()
   if (event.repeat) return
-  if (event.key === 'Enter') proceed()
+  if (isSearchOpen.value) void search.start()
+  else if (event.key === 'Enter') proceed()
   else void check()
 }
-addEventListener('keydown', onKey, true)
-onScopeDispose(() => removeEventListener('keydown', onKey, true))
+useEventListener('keydown', onKey, { capture: true })
 
 provide(readmeActionsKey, { run: drawer.play, check, open })
 
@@ -185,15 +214,16 @@ const share = ref(initialShare)
         :passed="work.passed"
         :failed="checks.failed.value"
         :is-menu="isSmall"
-        @go="go"
+        @go="showStep"
       />
       <template #actions><RoomButton v-bind="{ lab, labWork, checks }" /></template>
     </LabHeader>
     <SyncNotice :lab="lab.id" :lab-work="labWork" />
     <LabTabs
-      v-if="isSmall && task"
+      v-if="isSmall && hasEditor"
       :model-value="tab"
-      :tabs="Object.values(strings.tabs)"
+      :tabs
+      :labels="strings.tabs"
       :aria-label="lab.title"
       @update:model-value="showTab"
     />
@@ -203,8 +233,10 @@ const share = ref(initialShare)
         class="whole"
         :class="{ 'is-covered': isDrawerWide }"
         v-bind="{ lab, labWork, checks, picture, drawer }"
-      />
-      <div v-show="step === intro || (task && shows('code'))" class="left">
+      >
+        <SearchCard v-if="search.isAvailable.value" :search><SearchButton :search /></SearchCard>
+      </ResultsStep>
+      <div v-show="step === intro || (hasEditor && shows('code'))" class="left">
         <LabIntro v-if="step === intro" :lab="lab" :next="nextTask(lab, work.passed)"
           ><GuessForm v-bind="{ lab, labWork }"
         /></LabIntro>
@@ -228,13 +260,14 @@ const share = ref(initialShare)
         </button>
         <EditorPanel
           v-if="!showsControls"
-          v-show="task && shows('code')"
+          v-show="hasEditor && shows('code')"
           v-slot="{ status }"
           ref="editor"
           v-bind="{ lab, labWork, highlights }"
           :task="task?.id"
         >
           <EditorStatus v-if="isSmall || hasCodeDrawer" class="editor-status" v-bind="status" />
+          <SearchBar v-else-if="isSearchOpen" :search><EditorStatus v-bind="status" /></SearchBar>
           <CheckBar v-else v-bind="checkBar"><EditorStatus v-bind="status" /></CheckBar>
         </EditorPanel>
       </div>
@@ -268,8 +301,15 @@ const share = ref(initialShare)
           />
           <LabReadme v-if="hasCodeDrawer && sidePane === 'task'" :lab="lab.id" :html="details" />
         </div>
+        <SearchPane
+          v-if="isSearchOpen"
+          v-show="shows('picture')"
+          :class="{ 'is-covered': drawer.name.value }"
+          v-bind="{ search, drawer }"
+          @check="check"
+        />
         <OutputPane
-          v-if="!isResults || hasDashboard"
+          v-else-if="!isResults || hasDashboard"
           v-show="!isResults && shows('picture')"
           v-slot="{ isHidden }"
           :class="{ 'is-covered': drawer.name.value }"
@@ -323,6 +363,7 @@ const share = ref(initialShare)
       <p v-if="failure && !isOutdated" class="pinned"><CodeText :text="sentenceOf(failure)" /></p>
       <LiveCaption v-else-if="!hasDashboard" class="pinned" :picture="picture" />
     </CheckBar>
+    <SearchBar v-if="isSmall && isSearchOpen" :search />
     <LabPrintout :lab="lab" />
   </div>
 </template>

@@ -1,17 +1,15 @@
 <!-- The screen shows one step at a time, but a printout has the lab's full instructions. -->
 <script setup lang="ts">
-import { onScopeDispose, ref } from 'vue'
+import { useEventListener } from '@vueuse/core'
+import { ref } from 'vue'
 import type { Lab } from '../../ui/labs/code/labs.ts'
 import LabReadme from './LabReadme.vue'
 
 defineProps<{ lab: Lab }>()
 
 const isPrinting = ref(false)
-const onPrint = ({ type }: Event): void => void (isPrinting.value = type === 'beforeprint')
-for (const type of ['beforeprint', 'afterprint']) {
-  addEventListener(type, onPrint)
-  onScopeDispose(() => removeEventListener(type, onPrint))
-}
+useEventListener('beforeprint', () => (isPrinting.value = true))
+useEventListener('afterprint', () => (isPrinting.value = false))
 </script>
 
 <template>

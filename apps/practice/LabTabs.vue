@@ -1,9 +1,13 @@
 <!-- A row of tabs. The arrow keys move between them, as screen reader users expect. -->
-<script setup lang="ts">
+<script setup lang="ts" generic="Tab extends string">
 import { useTemplateRef } from 'vue'
 
-const { tabs } = defineProps<{ tabs: readonly string[] }>()
-const selected = defineModel<string>({ required: true })
+const { tabs } = defineProps<{
+  tabs: readonly Tab[]
+  /** By default, a tab shows its own name. */
+  labels?: Readonly<Record<Tab, string>>
+}>()
+const selected = defineModel<Tab>({ required: true })
 const list = useTemplateRef('list')
 
 function move(step: number): void {
@@ -24,7 +28,7 @@ function move(step: number): void {
       :tabindex="tab === selected ? 0 : -1"
       @click="selected = tab"
     >
-      {{ tab }}
+      {{ labels?.[tab] ?? tab }}
     </button>
   </div>
 </template>

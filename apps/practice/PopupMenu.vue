@@ -1,6 +1,7 @@
 <!-- A button that opens a small panel, which Escape or a click elsewhere closes. -->
 <script setup lang="ts">
-import { onScopeDispose, ref, useTemplateRef } from 'vue'
+import { useEventListener } from '@vueuse/core'
+import { ref, useTemplateRef } from 'vue'
 
 const isOpen = ref(false)
 const root = useTemplateRef('root')
@@ -11,13 +12,9 @@ function close(): void {
   button.value?.focus()
 }
 
-function closeIfOutside({ target }: Event): void {
+useEventListener(document, ['pointerdown', 'focusin'], ({ target }) => {
   if (!root.value?.contains(target as Node)) isOpen.value = false
-}
-for (const type of ['pointerdown', 'focusin']) {
-  document.addEventListener(type, closeIfOutside)
-  onScopeDispose(() => document.removeEventListener(type, closeIfOutside))
-}
+})
 </script>
 
 <template>

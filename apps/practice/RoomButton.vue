@@ -117,7 +117,7 @@ dialog::backdrop {
   top: 80px;
   right: 12px;
   width: 300px;
-  border: 2px solid var(--tone-a);
+  border: 2px solid var(--tone-good);
 }
 form,
 .offer {

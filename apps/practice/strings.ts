@@ -85,6 +85,7 @@ export const strings = {
   },
   watch: {
     loading: 'Loading your code…',
+    searchFailed: 'A run broke your code',
     stopped: 'This page has stopped following your files. Run “npx peerlab lab watch” and press o to open a new one.',
     unknownLab: (lab: string) => `This page doesn’t include ${lab}. Restart “npx peerlab lab watch” and press o.`,
     broken: (file: string) => `${file} doesn’t compile.`,

@@ -1,3 +1,4 @@
+import { useEventListener } from '@vueuse/core'
 import { computed, onScopeDispose, ref } from 'vue'
 import { courseModules } from '../../slides/modules.ts'
 import { bestProgress, fetchTerminalProgress } from '../../ui/labs/terminal-labs.ts'
@@ -16,10 +17,11 @@ export function useLabList() {
   const statusText = ref('')
   const isSaved = ref(workStore.unsavedLabs.length === 0)
 
-  const refresh = (): void => void (workByLab.value = readAllWork())
-  addEventListener('storage', refresh)
+  function refresh(): void {
+    workByLab.value = readAllWork()
+  }
+  useEventListener('storage', refresh)
   onScopeDispose(workStore.onWrite(refresh))
-  onScopeDispose(() => removeEventListener('storage', refresh))
 
   const terminalProgress = ref<Awaited<ReturnType<typeof fetchTerminalProgress>>>({})
   const site = siteAddress()

@@ -8,6 +8,8 @@ import { strings } from './strings.ts'
 import type { Drawer } from './use-drawer.ts'
 import type { LabWork } from './use-work.ts'
 
+export type Pane = 'task' | 'code' | 'picture'
+
 /**
  * Follows the part of the URL after the lab's ID. It names a step or a drawer, or else, in an older link, a tab.
  * Without it, a new student starts at the intro, and a returning one at their next task.
@@ -21,11 +23,11 @@ export function useLabNavigation(
   const firstStep = isStarter.value && linked() === undefined ? intro : nextTask(lab, work.value.passed)
   const step = ref(firstStep)
   /** The visible pane on a small screen. */
-  const tab = ref<string>(strings.tabs.task)
+  const tab = ref<Pane>('task')
 
   function show(next: Step): void {
     step.value = next
-    tab.value = strings.tabs.task
+    tab.value = 'task'
     drawer.open(undefined)
   }
 
@@ -36,8 +38,8 @@ export function useLabNavigation(
     if (part === 'api' || part === 'questions' || (part === 'network' && lab.id === nodeLab)) return drawer.open(part)
     if (lab.tasks[step.value] === undefined) step.value = nextTask(lab, work.value.passed)
     drawer.open(undefined)
-    if (part === 'file') tab.value = strings.tabs.code
-    else if (part === 'run' || part === 'dashboard') tab.value = strings.tabs.picture
+    if (part === 'file') tab.value = 'code'
+    else if (part === 'run' || part === 'dashboard') tab.value = 'picture'
   }
   watch(linked, open, { immediate: true })
 

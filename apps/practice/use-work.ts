@@ -1,3 +1,4 @@
+import { useEventListener } from '@vueuse/core'
 import { computed, onScopeDispose, ref, shallowRef } from 'vue'
 import { planParts } from '../../course/labs/parts.ts'
 import { isReleasedStarter } from '../../course/labs/released-starters.ts'
@@ -153,16 +154,13 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
     flush()
     if (!isSaved.value) event.preventDefault()
   }
-  addEventListener('storage', onStorage)
-  addEventListener('pagehide', flush)
-  addEventListener('beforeunload', onBeforeUnload)
+  useEventListener('storage', onStorage)
+  useEventListener('pagehide', flush)
+  useEventListener('beforeunload', onBeforeUnload)
   onScopeDispose(() => {
     flush()
     stopListening()
     compiler.dispose()
-    removeEventListener('storage', onStorage)
-    removeEventListener('pagehide', flush)
-    removeEventListener('beforeunload', onBeforeUnload)
   })
 
   return {

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import vue from '@vitejs/plugin-vue'
 import { defineConfig } from 'vite'
+import { entryPointsPlugin } from '../../ui/build/entry-points-plugin.ts'
 import { scriptPlugin } from '../../ui/sandbox/script-plugin.ts'
 import { hostApiPlugin } from './build/host-api-plugin.ts'
 import { languagePlugin } from './editor/language/plugin.ts'
@@ -18,6 +19,7 @@ export default defineConfig({
   cacheDir: join(here, '..', '..', 'slides', 'node_modules', '.vite-practice'), // Separate from Slidev's cache, as both may run at once.
   plugins: [
     vue(),
+    entryPointsPlugin(),
     readmePlugin(),
     hintsPlugin(),
     startersPlugin(),

@@ -24,12 +24,21 @@ export interface DeckSlide extends SourceSlide {
 
 /** Assigns each slide its module, part, and id. A slide without an `id` in its front matter is named after its title. */
 export function identifySlides(slides: readonly SourceSlide[]): readonly DeckSlide[] {
-  let [module, part, number] = ['', '', 0]
+  let module = ''
+  let part = ''
+  let number = 0
   const uniqueId = uniqueIds()
   return slides.map(({ title, frontmatter, markdown }, index) => {
     const { module: newModule, part: newPart, id: declaredId, template } = frontmatter
-    if (typeof newModule === 'string' && newModule !== module) [module, part, number] = [newModule, '', 0]
-    if (template !== undefined) [module, part] = ['', '']
+    if (typeof newModule === 'string' && newModule !== module) {
+      module = newModule
+      part = ''
+      number = 0
+    }
+    if (template !== undefined) {
+      module = ''
+      part = ''
+    }
     if (typeof newPart === 'string') part = newPart
     const name = slugOf(typeof declaredId === 'string' ? declaredId : (title ?? '')) || 'slide'
     const id = uniqueId(`${module}/${name}`).slice(module.length + 1)

@@ -14,7 +14,9 @@ const contextLength = 18
 export function findDifferences(comparison: Comparison): { expected: Span[]; actual: Span[] } {
   const expected = tokenize(comparison.expected)
   const actual = tokenize(comparison.actual)
-  const matches = longestCommonSubsequence(expected, actual)
+  // Whatever a list or an object shares with a value of another type is a coincidence.
+  const differInType = ['[', '{'].some((bracket) => (expected[0] === bracket) !== (actual[0] === bracket))
+  const matches = differInType ? [] : longestCommonSubsequence(expected, actual)
   const isLong = Math.max(comparison.expected.length, comparison.actual.length) > maxWholeLength
   const shorten = (span: Span): Span => (isLong && !span.isDifferent ? elide(span) : span)
   const spans = { expected: [] as Span[], actual: [] as Span[] }

@@ -26,7 +26,9 @@ const wideRowHeight = 44
 /** Labels wrap in a narrow sequence diagram, so its rows need more room. */
 const narrowRowHeight = 84
 /** A longer headline gets smaller type, to leave room for the figure. */
-const maxLargeHeadlineLength = 125
+const maxLargeHeadlineLength = 95
+/** If both halves of a headline are this short, each gets its own line. */
+const maxClauseLength = 52
 
 /** Returns everything but the diagram's `setting`, `state`, and `code`. */
 export function failureHtml(diagram: FailureDiagram, options: DrawingOptions = {}): Markup {
@@ -39,19 +41,25 @@ export function sendingLine({ code, earlier }: FailureDiagram): number | undefin
   return earlier === undefined && code?.kind === undefined ? code?.line : undefined
 }
 
-/** Returns what comes before the figure: the headline, the earlier change, the note, and the compared values. */
+/** Returns what comes before the figure: the headline, the note, the earlier change, and the compared values. */
 export function explanationHtml(diagram: FailureDiagram): Markup {
   const { headline, sentence, earlier, note, comparison } = diagram
-  const isCrowded =
-    diagram.figure !== undefined && [earlier, note, comparison, diagram.state].filter(Boolean).length > 1
-  const size = isCrowded || headlineText(diagram).length > maxLargeHeadlineLength ? 'ff-long' : ''
-  const outcome = html`<b class="ff-wrong">${withCode(sentence.but)}.</b>`
-  const text = headline === undefined ? html`${withCode(sentence.should)}, but ${outcome}` : withCode(headline)
+  const isCrowded = !isSmall(diagram.figure) && [earlier, note, comparison, diagram.state].filter(Boolean).length > 1
+  const isLong = !isSmall(diagram.figure) && headlineText(diagram).length > maxLargeHeadlineLength
+  const size = isCrowded || isLong ? 'ff-long' : ''
+  const clause = Math.max(sentence.should.length, sentence.but.length) <= maxClauseLength ? 'ff-clause' : ''
+  const outcome = html`<span class="${clause}">but <b class="ff-wrong">${withCode(sentence.but)}.</b></span>`
+  const text = headline === undefined ? html`${withCode(sentence.should)}, ${outcome}` : withCode(headline)
   return html`<div class="failure-text">
     <p class="ff-headline ${size}">${text}</p>
-    ${earlier && html`<p class="ff-earlier">${withCode(earlier.text)}</p>`} ${note && html`<p>${withCode(note)}</p>`}
+    ${note && html`<p>${withCode(note)}</p>`} ${earlier && html`<p class="ff-earlier">${withCode(earlier.text)}</p>`}
     ${comparison && comparisonHtml(comparison)}
   </div>`
+}
+
+function isSmall(figure: Figure | undefined): boolean {
+  if (figure?.kind === 'slots' || figure?.kind === 'bytes') return figure.rows.length <= 2
+  return figure === undefined || figure.kind === 'calls' || figure.kind === 'measurement'
 }
 
 function withCode(source: string): Markup[] {

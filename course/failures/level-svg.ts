@@ -7,7 +7,7 @@ import { faultMark, labelSvg } from './sequence-svg.ts'
 import { formatNumber, formatTime, strings } from './strings.ts'
 
 const plotTop = 48
-const plotBottom = 160
+const plotBottom = 170
 const rightMargin = 16
 const trackHeight = 26
 

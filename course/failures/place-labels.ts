@@ -11,20 +11,24 @@ export interface Box extends Point {
 }
 
 export interface LabelRequest {
-  /** Large text above the rest. A label that has one is placed first. */
+  /** Large text above the rest. */
   readonly headline: string | undefined
   /** The full text, and then shorter ones for when there's no room. */
   readonly texts: readonly string[]
   /** A last resort, for when every text would hide an arrow. */
   readonly abbreviation?: string
+  /** The start of the text, which is set in bold. */
+  readonly keyword?: string | undefined
   readonly tone: 'ink' | 'soft' | 'right' | 'wrong' | 'special'
   /** The points that the label may touch, best first. */
   readonly anchors: readonly Point[]
   /** True to prefer the left and right of an anchor to its top and bottom. */
   readonly isBeside: boolean
+  /** Areas in which the label would seem to belong to something else. */
+  readonly ambiguous?: readonly Box[]
 }
 
-export interface Label extends Box, Pick<LabelRequest, 'tone'> {
+export interface Label extends Box, Pick<LabelRequest, 'tone' | 'keyword'> {
   readonly headlines: readonly string[]
   readonly lines: readonly string[]
   readonly anchor: 'start' | 'middle' | 'end'
@@ -35,8 +39,15 @@ export const textChar = { width: 7.9, height: 18 }
 export const headlineChar = { width: 10.6, height: 23 }
 
 const maxLines = 2
+/** In pixels. A centered label that moved further would no longer seem to belong to its anchor. */
+const maxSlide = 45
+const passCount = 3
+const rankCost = 0.3
 /** More than the cost of crossing a lifeline, and less than that of lying along an arrow. */
-const abbreviationCost = 600
+const abbreviationCost = 800
+const omissionCost = 100
+const ambiguityCost = 200
+const headlineLineCost = 120
 
 /** Each pair is a direction from the anchor, in x and y. */
 const beside = [
@@ -49,30 +60,66 @@ const beside = [
   [0, 1],
   [0, -1],
 ] as const
-const across = [
+const above = [
   [0, -1],
   [1, -1],
   [-1, -1],
+] as const
+const below = [
   [0, 1],
   [1, 1],
   [-1, 1],
 ] as const
 
+interface Option {
+  readonly label: Label
+  readonly cost: number
+}
+
+/** Returns the labels that have a headline first. */
 export function placeLabels(requests: readonly LabelRequest[], frame: Box, obstacles: readonly Box[]): Label[] {
+  const choices = requests
+    .toSorted((a, b) => Number(!a.headline) - Number(!b.headline))
+    .map((request) => listOptions(request, frame, obstacles))
   const placed: Label[] = []
-  const cost = (label: Label): number =>
-    10 * (label.width * label.height - overlap(label, frame)) +
-    placed.reduce((sum, other) => sum + 4 * overlap(label, withMargin(other)), 0) +
-    obstacles.reduce((sum, other) => sum + 2 * overlap(label, other), 0)
-  for (const request of requests.toSorted((a, b) => Number(!a.headline) - Number(!b.headline))) {
-    const { abbreviation } = request
-    const full = candidatesFor(request)
-    const abbreviated = abbreviation === undefined ? [] : candidatesFor({ ...request, texts: [abbreviation] })
-    const options = [...full, ...abbreviated]
-    const costs = options.map((label, rank) => cost(label) + rank + (rank < full.length ? 0 : abbreviationCost))
-    placed.push(options[costs.indexOf(Math.min(...costs))]!)
+  // Each label starts in its best position, and the cost of covering another label rises with each pass.
+  for (let pass = 0; pass < passCount; pass++) {
+    for (const [i, options] of choices.entries()) {
+      const others = placed.toSpliced(i, 1).map(withMargin)
+      const costs = options.map(({ label, cost }) => cost + pass * 4 * coveredArea(label, others))
+      placed[i] = options[costs.indexOf(Math.min(...costs))]!.label
+    }
   }
   return placed
+}
+
+/** Prices each position as if there were no other labels. */
+function listOptions(request: LabelRequest, frame: Box, obstacles: readonly Box[]): Option[] {
+  const { abbreviation, ambiguous = [] } = request
+  const full = candidatesFor(request)
+  const abbreviated = abbreviation === undefined ? [] : candidatesFor({ ...request, texts: [abbreviation] })
+  return [...full, ...abbreviated].map((candidate, rank) => {
+    const label = candidate.anchor === 'middle' ? slideInto(frame, candidate) : candidate
+    const areaOutside = label.width * label.height - overlap(label, frame)
+    const cost =
+      rank * rankCost +
+      40 * areaOutside +
+      2 * coveredArea(label, obstacles) +
+      (label.lines.join(' ') === request.texts[0] ? 0 : omissionCost) +
+      headlineLineCost * label.headlines.length +
+      (coveredArea(label, ambiguous) > 0 ? ambiguityCost : 0) +
+      (rank < full.length ? 0 : abbreviationCost)
+    return { label, cost }
+  })
+}
+
+function slideInto(frame: Box, label: Label): Label {
+  const x = Math.max(frame.x, Math.min(label.x, frame.x + frame.width - label.width))
+  return Math.abs(x - label.x) <= maxSlide ? { ...label, x } : label
+}
+
+function coveredArea(label: Box, boxes: readonly Box[]): number {
+  return boxes.reduce((sum, box) => sum + overlap(label, box), 0)
 }
 
 /** Two labels that touch side by side would read as one. */
@@ -80,9 +127,11 @@ function withMargin(box: Box): Box {
   return { ...box, x: box.x - textChar.width, width: box.width + 2 * textChar.width }
 }
 
-function candidatesFor({ headline, texts, tone, anchors, isBeside }: LabelRequest): Label[] {
+function candidatesFor({ headline, texts, keyword, tone, anchors, isBeside }: LabelRequest): Label[] {
   const gapX = isBeside ? 16 : 2
   const gapY = isBeside ? 2 : 7
+  // A fault is usually the last arrow, which leaves room below it.
+  const across = headline === undefined ? [...above, ...below] : [...below, ...above]
   const wrappings = texts.flatMap((text) =>
     [48, 36, 26, 16, 11].map((maxLength) => ({ maxLength, lines: wrap(text, maxLength) })),
   )
@@ -100,6 +149,7 @@ function candidatesFor({ headline, texts, tone, anchors, isBeside }: LabelReques
         const y = anchor.y + dy * (isBeside && dx === 0 ? gapX : gapY) + ((dy - 1) * height) / 2
         return {
           headlines,
+          keyword,
           tone,
           lines,
           x,

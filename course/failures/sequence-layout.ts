@@ -10,13 +10,15 @@ import {
   type LabelRequest,
   type Point,
 } from './place-labels.ts'
-import { isReceiverDown, sequenceRows, type SequenceRow } from './sequence-rows.ts'
+import { isBystander, isReceiverDown, sequenceRows, type SequenceRow } from './sequence-rows.ts'
 import { strings } from './strings.ts'
 
 export interface Arrow {
   readonly message: DiagramMessage
   readonly start: Point
   readonly end: Point
+  /** A message that a node sends to itself goes out to this x, and then back. */
+  readonly turnX?: number
 }
 
 export type PlacedRow = SequenceRow & Point
@@ -46,13 +48,21 @@ export const headHeight = 44
 const roomyRowHeight = 48
 const tightRowHeight = 30
 const maxRowHeight = 150
-const skipHeight = 16
+/** Room above the first row, for its label or the count of earlier events. */
+const captionHeight = 16
+/** Where the count of earlier events goes, relative to the first row. */
+const skipCaption: Box = { x: 26, y: -34, width: 116, height: 18 }
+const topMargin = 22
+const bottomMargin = 36
+const lifelineClearance = 5
+const loopWidth = 46
 const maxTextLength = 48
-const maxAbbreviationLength = 20
 /** These overlap, so a label would rather cross a lifeline than an arrow. */
 const obstaclesPerArrow = 72
 /** How far an event's label may move up or down to clear an arrow. */
 const labelShift = 10
+/** A label that's closer to an arrow seems to belong to it. */
+const arrowClearance = 12
 
 /** @param line the line of code that's responsible */
 export function layOutSequence(
@@ -62,7 +72,8 @@ export function layOutSequence(
   line?: number,
 ): SequenceLayout {
   const tight = layOutRows(figure, { width, height: frameHeight }, tightRowHeight, line)
-  const isCrowded = tight.labels.some((a) => tight.labels.some((b) => a !== b && overlap(a, b) > 0))
+  const boxes = [...tight.labels, ...tight.rows.map((row) => around(row, 4))]
+  const isCrowded = tight.labels.some((a) => boxes.some((b) => a !== b && overlap(a, b) > 0))
   return isCrowded ? layOutRows(figure, { width, height: frameHeight }, roomyRowHeight, line) : tight
 }
 
@@ -74,21 +85,27 @@ function layOutRows(
 ): SequenceLayout {
   const { nodes, messages } = figure
   const events = sequenceRows(figure)
-  const shares = [[0.3], [0.2, 0.73], [0.13, 0.5, 0.87]][nodes.length - 1]!
+  const shares = [[0.3], [0.14, 0.76], [0.1, 0.48, 0.86]][nodes.length - 1]!
   const lanes = shares.map((share) => Math.round(axisWidth + share * (width - axisWidth)))
   const laneX = (node: number): number => lanes[nodes.findIndex((each) => each.node === node)]!
 
   // A message that no row receives ends in a slot of its own, below the row that sent it.
+  // The longest arrow gets the first slot, so that the arrows fan out.
+  const span = ({ from, to }: DiagramMessage): number => Math.abs(laneX(to) - laneX(from))
   const unreceived = events.map((_, i) =>
-    messages.filter(({ sentAt, receivedAt }) => sentAt === i && receivedAt === undefined),
+    messages
+      .filter(({ sentAt, receivedAt }) => sentAt === i && receivedAt === undefined)
+      .sort((a, b) => span(b) - span(a)),
   )
   const slots = unreceived.map(({ length }, i) => (i < events.length - 1 ? 1 : 0.25) + 0.75 * length)
   const slotCount = slots.reduce((sum, each) => sum + each)
-  const fixedHeight = headHeight + 22 + 36 + skipHeight * events.filter(({ skipped }) => skipped > 0).length
+  const firstRowY = headHeight + topMargin + (events[0]!.skipped > 0 || events[0]!.label !== '' ? captionHeight : 0)
+  const fixedHeight = firstRowY + bottomMargin
   const rowHeight = Math.min(maxRowHeight, Math.max(minRowHeight, (frameHeight - fixedHeight) / slotCount))
-  let y = headHeight + 22
+  const spareHeight = Math.max(0, frameHeight - fixedHeight - slotCount * rowHeight)
+  let y = firstRowY + spareHeight / 3
   const rows = events.map((event, i) => {
-    y += (slots[i - 1] ?? 0) * rowHeight + (event.skipped > 0 ? skipHeight : 0)
+    y += (slots[i - 1] ?? 0) * rowHeight
     return { ...event, x: laneX(event.node), y: Math.round(y) }
   })
 
@@ -97,24 +114,26 @@ function layOutRows(
     const start = { x: laneX(from), y: rows[sentAt]!.y }
     const drop = 0.75 * rowHeight * (unreceived[sentAt]!.indexOf(message) + 1)
     const x = start.x + (laneX(to) - start.x) * (status === 'lost' && !isReceiverDown(figure, message) ? 0.65 : 1)
-    return { message, start, end: { x, y: receivedAt === undefined ? start.y + drop : rows[receivedAt]!.y } }
+    const end = { x, y: receivedAt === undefined ? start.y + drop : rows[receivedAt]!.y }
+    return { message, start, end, ...(from === to && { turnX: x + (x === lanes[0] ? loopWidth : -loopWidth) }) }
   })
 
   const height = Math.max(frameHeight, Math.floor(fixedHeight + slotCount * rowHeight))
   const frame: Box = { x: axisWidth, y: headHeight, width: width - axisWidth, height: height - headHeight }
   const obstacles = [
-    ...lanes.map((x) => ({ x: x - 2, y: 0, width: 4, height })),
+    ...lanes.flatMap((x) => [x - lifelineClearance, x + lifelineClearance]).map((x) => ({ x, y: 0, width: 1, height })),
     ...rows.map((row) => around(row, 10)),
     ...arrows.flatMap((arrow) =>
-      along(arrow.start, arrow.end, obstaclesPerArrow).map((at) =>
-        around(at, arrow.message.status === 'missing' ? 8 : 4),
-      ),
+      pointsOn(arrow, obstaclesPerArrow).map((at) => around(at, arrow.message.status === 'missing' ? 8 : 4)),
     ),
-    ...arrows.map(({ end }) => around(end, 10)),
+    ...arrows.map(({ end, message }) => around(end, message.status === 'missing' ? 30 : 10)),
+    ...(events[0]!.skipped > 0 ? [{ ...skipCaption, y: rows[0]!.y + skipCaption.y }] : []),
   ]
   // The test's own timers say nothing about the student's code.
   const scripted = new Set(nodes.filter(({ isScripted }) => isScripted).map(({ node }) => node))
-  const labeled = rows.filter(({ kind, node, fault }) => fault !== undefined || kind !== 'timer' || !scripted.has(node))
+  const labeled = rows
+    .filter((_, i) => !isBystander(figure, i))
+    .filter(({ kind, node, fault }) => fault !== undefined || kind !== 'timer' || !scripted.has(node))
   const outages = nodes
     .flatMap(({ node, downtime = [] }) =>
       downtime.map(({ from, until = Infinity }) => ({
@@ -128,10 +147,31 @@ function layOutRows(
   const partialOutages = outages.filter(({ top, bottom }) => top > rows[0]!.y || bottom < height)
   const requests = [
     ...labeled.flatMap((row) => eventLabel(row, arrows)),
-    ...arrows.map((arrow) => messageLabel(figure, arrow, line)),
+    ...arrows.map((arrow) => ({
+      ...messageLabel(figure, arrow, line),
+      ambiguous: [
+        ...arrows.filter((other) => other !== arrow).flatMap(surroundings),
+        ...labeled.filter(({ change, y }) => change ?? (arrow.message.fault && y === arrow.start.y)).map(labelArea),
+      ],
+    })),
     ...partialOutages.map(outageLabel),
   ]
   return { width, height, lanes, rows, outages, arrows, labels: placeLabels(requests, frame, obstacles) }
+}
+
+/** The room on both sides of an event, which its own label needs. */
+function labelArea({ x, y }: Point): Box {
+  return { x: x - axisWidth, y: y - arrowClearance, width: 2 * axisWidth, height: 2 * arrowClearance }
+}
+
+function pointsOn({ start, end, turnX }: Arrow, steps: number): Point[] {
+  if (turnX === undefined) return along(start, end, steps)
+  const turn = { x: turnX, y: (start.y + end.y) / 2 }
+  return [...along(start, turn, steps / 2), ...along(turn, end, steps / 2).slice(1)]
+}
+
+function surroundings(arrow: Arrow): Box[] {
+  return pointsOn(arrow, 12).map((at) => around(at, arrowClearance))
 }
 
 /** Rows are spaced evenly, so a time between two rows goes halfway between them. */
@@ -163,7 +203,7 @@ function eventLabel({ label, change, fault, kind, x, y }: PlacedRow, arrows: rea
     {
       headline: fault,
       texts: change === undefined ? [full] : [full, change],
-      ...(hasArrow && { abbreviation: change ?? shorten(label, maxAbbreviationLength) }),
+      ...(hasArrow && { abbreviation: change ?? abbreviate(label) }),
       tone,
       anchors: [y, y + labelShift, y - labelShift].map((shifted) => ({ x, y: shifted })),
       isBeside: true,
@@ -172,20 +212,25 @@ function eventLabel({ label, change, fault, kind, x, y }: PlacedRow, arrows: rea
 }
 
 function messageLabel(figure: SequenceFigure, arrow: Arrow, line: number | undefined): LabelRequest {
-  const { label, detail, fault, status } = arrow.message
+  const { label, detail, fault, status, from, to } = arrow.message
   const culprit = fault !== undefined && status !== 'missing' && line !== undefined && strings.byLine(line)
-  const points = along(arrow.start, arrow.end, 10)
+  const points = pointsOn(arrow, 10)
   const fate = isReceiverDown(figure, arrow.message) ? strings.receiverDown : strings.lost
+  const remarks = [from === to && strings.toItself, status === 'lost' && fate].filter(Boolean)
+  const text = [shorten(label), detail && shorten(detail), ...remarks].filter(Boolean).join(', ')
   return {
     headline: fault,
-    texts: [detail && shorten(detail), ''].map((fields) =>
-      [shorten(label), fields, status === 'lost' && fate, culprit].filter(Boolean).join(', '),
-    ),
+    texts: culprit ? [`${text}, ${culprit}`, text] : [text],
+    abbreviation: [shorten(label), ...remarks].join(', '),
+    ...(fault === undefined && { keyword: label }),
     tone: fault === undefined ? 'right' : 'wrong',
-    anchors: [5, 4, 6, 3, 7, 2, 8].map((i) => points[i]!),
-    isBeside: false,
+    anchors: [5, 4, 6, 3, 7, 2, 8, 1, 9].map((i) => points[i]!),
+    isBeside: from === to,
   }
 }
 
-const shorten = (text: string, maxLength = maxTextLength): string =>
-  text.length > maxLength ? `${text.slice(0, maxLength).replace(/,? \S*$/, '')}…` : text
+/** Leaves out the fields in parentheses. */
+const abbreviate = (label: string): string => shorten(label.replace(/ \(.*/, ''))
+
+const shorten = (text: string): string =>
+  text.length > maxTextLength ? `${text.slice(0, maxTextLength).replace(/,? \S*$/, '')}…` : text

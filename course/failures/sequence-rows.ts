@@ -20,6 +20,20 @@ export function sequenceRows({ events, timers = [] }: SequenceFigure): SequenceR
   return [...events, ...pending.toSorted((a, b) => a.time - b.time)]
 }
 
+/**
+ * Whether a row is only there because an arrow starts at it. What prompted another node to send a message rarely
+ * explains the fault, so a drawing leaves out such a row's label.
+ */
+export function isBystander(figure: SequenceFigure, index: number): boolean {
+  const { nodes, events, messages, timers = [] } = figure
+  const row = events[index]
+  if (row === undefined || row.fault !== undefined || row.change !== undefined) return false
+  const culprit = messages.find(({ fault }) => fault)?.from ?? [...events, ...timers].find(({ fault }) => fault)?.node
+  if (culprit === undefined || culprit === row.node || !messages.some(({ sentAt }) => sentAt === index)) return false
+  const isScripted = nodes.some((each) => each.node === row.node && each.isScripted)
+  return isScripted || row.kind === 'timer' || row.kind === 'message'
+}
+
 export function isDown({ downtime = [] }: DiagramNode, time: number): boolean {
   return downtime.some(({ from, until = Infinity }) => from <= time && time < until)
 }
@@ -40,10 +54,10 @@ export function describeRow(figure: SequenceFigure, row: SequenceRow, index: num
   const name = (node: number): string => nodes.find((each) => each.node === node)!.label
   const withFault = (text: string, fault?: string): string => (fault === undefined ? text : `${text} (${fault})`)
   const describeSend = (message: DiagramMessage): string => {
-    const { label, to, status, fault } = message
+    const { label, detail, to, status, fault } = message
     const verb = status === 'missing' ? 'should send' : 'sends'
     const fate = status === 'lost' ? `, which is ${isReceiverDown(figure, message) ? strings.down : strings.lost}` : ''
-    return withFault(`${verb} ${label} to ${name(to)}${fate}`, fault)
+    return withFault(`${verb} ${detail ? `${label} (${detail})` : label} to ${name(to)}${fate}`, fault)
   }
   const received = messages.filter(({ receivedAt }) => receivedAt === index)
   const clauses = [

@@ -45,9 +45,9 @@ export function sequenceSvg(figure: SequenceFigure, layout: SequenceLayout, sele
   >
     <path class="ff-lifeline" d="M${axisX} ${headHeight}V${bottom}m-6 -7l6 7l6 -7" />
     ${selected === undefined ? null : selectionSvg(rows[selected]!, width)}
-    ${lanes.map((x) => html`<path class="ff-lifeline" d="M${x} ${headHeight}V${bottom}" />`)} ${outages.map(outageSvg)}
+    ${lanes.map((x) => html`<path class="ff-lifeline" d="M${x} ${headHeight}V${bottom}" />`)} ${outages.map(dottedSvg)}
     ${rows.flatMap((row) => (row.setAt === undefined ? [] : waitSvg(rows[row.setAt]!, row)))} ${arrows.map(arrowSvg)}
-    ${rows.map((row, i) => tickSvg(row, i, selected))}
+    ${rows.map(gapSvg)} ${rows.map((row, i) => tickSvg(row, i, selected))}
     ${rows.map((row, i) => html`<g transform="translate(${row.x} ${row.y})">${receivesFault(i) ? faultMark : markSvg(row)}</g>`)}
     ${labels.map(labelSvg)}
   </svg>`
@@ -58,7 +58,7 @@ function selectionSvg({ y }: PlacedRow, width: number): Markup {
     <path class="ff-lifeline ff-past" d="M${axisX} ${headHeight}V${y}" />`
 }
 
-function outageSvg({ x, top, bottom }: Outage): Markup {
+function dottedSvg({ x, top, bottom }: Outage): Markup {
   return html`<path class="ff-eraser" d="M${x} ${top}V${bottom}" /><path
       class="ff-outage"
       d="M${x} ${top}V${bottom}"
@@ -69,12 +69,18 @@ function waitSvg(set: PlacedRow, due: PlacedRow): Markup {
   return html`<path class="ff-wait ${due.fault ? 'ff-wrong' : 'ff-soft'}" d="M${due.x} ${set.y}V${due.y}" />`
 }
 
-function tickSvg({ y, time, skipped }: PlacedRow, index: number, selected = 0): Markup {
-  const gap = html`<text class="ff-skipped ff-soft" x="${axisX + 10}" y="${y - 20}"
-    >${strings.skipped(skipped, index)}</text
-  >`
-  return html`${skipped > 0 ? gap : null}
-    <circle class="ff-ring ${index < selected ? 'ff-past' : ''}" cx="${axisX}" cy="${y}" r="5" />
+/** We count the events before the first row. Between two rows, a dotted axis stands for the ones that were left out. */
+function gapSvg({ y, skipped }: PlacedRow, index: number, rows: readonly PlacedRow[]): Markup {
+  if (skipped === 0) return html``
+  const text = strings.skipped(skipped, index)
+  const previous = rows[index - 1]
+  if (previous === undefined)
+    return html`<text class="ff-skipped ff-soft" x="${axisX + 10}" y="${y - 20}">${text}</text>`
+  return html`<g><title>${text}</title>${dottedSvg({ x: axisX, top: previous.y, bottom: y })}</g>`
+}
+
+function tickSvg({ y, time }: PlacedRow, index: number, selected = 0): Markup {
+  return html`<circle class="ff-ring ${index < selected ? 'ff-past' : ''}" cx="${axisX}" cy="${y}" r="5" />
     <text class="ff-soft" x="${axisX + 14}" y="${y + 5}">${formatTime(time)}</text>`
 }
 
@@ -91,11 +97,14 @@ function markSvg({ kind, fault, change }: PlacedRow): Markup {
 }
 
 /** An arrow is drawn along the x-axis and then rotated into place. A missing one is hollow, and a lost one ends in a cross. */
-function arrowSvg({ start, end, message }: Arrow): Markup {
-  const { status, fault, from, to } = message
-  const tip = Math.round(Math.hypot(end.x - start.x, end.y - start.y)) - markRadius
+function arrowSvg(arrow: Arrow): Markup {
+  const { start, end, message, turnX } = arrow
+  const { status, fault } = message
+  if (turnX !== undefined) return loopSvg(arrow, turnX)
+  const endsAtMark = status !== 'sent' || message.receivedAt !== undefined
+  const tip = Math.round(Math.hypot(end.x - start.x, end.y - start.y)) - (endsAtMark ? markRadius : 0)
   const degrees = ((180 * Math.atan2(end.y - start.y, end.x - start.x)) / Math.PI).toFixed(1)
-  const shaft = html`<path d="${from === to ? `M0 0C0 -50 ${tip - 30} -50 ${tip - 8} 0` : `M0 0H${tip - 8}`}" />`
+  const shaft = html`<path d="M0 0H${tip - 8}" />`
   const shapes = {
     sent: html`${shaft}<path class="ff-head" d="M${tip} 0l-14 -6.5v13z" />`,
     lost: shaft,
@@ -111,7 +120,24 @@ function arrowSvg({ start, end, message }: Arrow): Markup {
   </g>`
 }
 
-export function labelSvg({ x, y, width, anchor, tone, headlines, lines }: Label): Markup {
+function loopSvg({ start, end, message: { status, fault } }: Arrow, turnX: number): Markup {
+  const side = Math.sign(turnX - start.x)
+  const controlX = turnX + side * markRadius
+  const tipX = end.x + side * markRadius
+  return html`<g class="ff-arrow ${fault ? 'ff-wrong' : 'ff-right'}">
+    <path
+      class="${status === 'sent' ? '' : 'ff-hollow'}"
+      d="M${start.x} ${start.y}C${controlX} ${start.y + markRadius} ${controlX} ${end.y} ${tipX + side * 10} ${end.y}"
+    />
+    <path class="ff-head" d="M${tipX} ${end.y}l${side * 14} -6.5v13z" />
+  </g>`
+}
+
+export function labelSvg({ x, y, width, anchor, tone, keyword, headlines, lines }: Label): Markup {
+  const lineSvg = (line: string, index: number): Markup =>
+    index === 0 && keyword !== undefined
+      ? html`<tspan class="ff-bold">${line.slice(0, keyword.length)}</tspan>${line.slice(keyword.length)}`
+      : html`${line}`
   const anchorX = Math.round(x + width * { start: 0, middle: 0.5, end: 1 }[anchor])
   const linesTop = headlines.length * headlineChar.height
   const descent = 5
@@ -121,6 +147,6 @@ export function labelSvg({ x, y, width, anchor, tone, headlines, lines }: Label)
     transform="translate(${anchorX} ${Math.round(y) - descent})"
   >
     ${headlines.map((line, i) => html`<text class="ff-large" y="${(i + 1) * headlineChar.height}">${line}</text>`)}
-    ${lines.map((line, i) => html`<text y="${linesTop + (i + 1) * textChar.height}">${line}</text>`)}
+    ${lines.map((line, i) => html`<text y="${linesTop + (i + 1) * textChar.height}">${lineSvg(line, i)}</text>`)}
   </g>`
 }

@@ -12,27 +12,61 @@ import { formatMeasurement, formatNumber, strings } from './strings.ts'
 
 const percent = (value: number, whole: number): string => `${Math.round((100 * value) / (whole || 1))}%`
 
-function labeledRow(label: string, content: Markup, fault: string | undefined): Markup {
+/** @param position how far along the row the fault's text goes */
+function labeledRow(label: string, content: Markup, fault: string | undefined, position = '0%'): Markup {
   return html`<div class="ff-row-label">${label}</div>
-    ${content}${fault ? html`<div class="ff-row-fault ff-large ff-wrong">${fault}</div>` : null}`
+    ${content}${fault ? html`<div class="ff-row-fault ff-large ff-wrong" style="--at: ${position}">${fault}</div>` : null}`
 }
 
-export function slotsHtml({ rows }: SlotsFigure): Markup {
-  const labels = rows.flatMap(({ slots }) =>
-    slots.flatMap(({ label = '', detail = '' }) => [label, ...detail.split(' ')]),
-  )
-  const longest = Math.max(0, ...labels.map(({ length }) => length))
+/** In characters: the width of the lab's pane, and what a slot's padding and border take. */
+const paneLength = 58
+const slotPadding = 2
+const maxUnbrokenLength = 11
+/** A few short slots get type that's this much larger. */
+const roomyScale = 1.3
+
+function slotLength({ label = '', detail = '' }: Slot = {}): number {
+  const words = `${label} ${detail}`.split(' ')
+  return Math.max(Math.min(label.length, maxUnbrokenLength), ...words.map(({ length }) => length))
+}
+
+/** Slots have equal widths, unless narrowing the short ones keeps a row from wrapping. */
+function arrangeSlots({ rows }: SlotsFigure, columnLengths: readonly number[]): string {
+  const longest = Math.max(...columnLengths)
+  const isOneRow = rows.length === 1
+  const labels = isOneRow ? 'ff-labels-above' : ''
+  if (longest === 0) return `ff-unlabeled ${labels}`
+  if (columnLengths.length === 1 && rows.length > 2) return 'ff-list'
+  const room = paneLength - (isOneRow ? 0 : slotPadding + Math.max(...rows.map(({ label }) => label.length)))
+  const evenLength = columnLengths.length * (longest + slotPadding)
+  const fittedLength = columnLengths.reduce((sum, length) => sum + length + slotPadding, 0)
+  if (evenLength * roomyScale <= room && longest <= maxUnbrokenLength && rows.length <= 2) return `ff-roomy ${labels}`
+  if (evenLength <= room) return labels
+  if (fittedLength <= room) return `ff-fitted ${labels}`
+  return fittedLength <= paneLength && rows.length <= 3 ? 'ff-fitted ff-labels-above' : labels
+}
+
+export function slotsHtml(figure: SlotsFigure): Markup {
+  const { rows } = figure
   const columns = Math.max(1, ...rows.map(({ slots, omitted }) => slots.length + (omitted ? 1 : 0)))
-  const slotHeight = rows.length * Math.ceil(columns / 4) > 3 ? 46 : 54
-  const sizes = `--label-length: ${longest}; --columns: ${columns}; --slot-height: ${slotHeight}px`
+  const lengths = Array.from({ length: columns }, (_, i) =>
+    Math.max(0, ...rows.map(({ slots }) => slotLength(slots[i]))),
+  )
+  const sizes = [
+    `--label-length: ${Math.max(...lengths)}`,
+    `--columns: ${columns}`,
+    `--fitted-columns: ${lengths.map((length) => `${length + slotPadding}fr`).join(' ')}`,
+    `--slot-height: ${rows.length * Math.ceil(columns / 4) > 3 ? 46 : 58}px`,
+  ]
   const drawn = rows.map(({ label, slots, omitted, fault }) => {
     const rest = omitted ? strings.omitted(omitted) : slots.length === 0 ? strings.none : undefined
     const content = html`<div class="ff-slots">
       ${slots.map(slotHtml)}${rest && html`<i class="ff-soft">${rest}</i>`}
     </div>`
-    return labeledRow(label, content, fault)
+    const wrong = slots.findIndex(({ emphasis }) => emphasis === 'wrong' || emphasis === 'missing')
+    return labeledRow(label, content, fault, percent(Math.max(0, wrong), columns - 1))
   })
-  return html`<div class="ff-rows ${longest === 0 ? 'ff-unlabeled' : ''}" style="${sizes}">${drawn}</div>`
+  return html`<div class="ff-rows ${arrangeSlots(figure, lengths)}" style="${sizes.join('; ')}">${drawn}</div>`
 }
 
 function slotHtml({ label, detail, isEmpty, emphasis }: Slot): Markup {

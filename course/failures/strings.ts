@@ -7,6 +7,7 @@ export const strings = {
   test: 'test',
   down: 'down',
   lost: 'lost',
+  toItself: 'to itself',
   receiverDown: 'receiver down',
   pending: (timer: string): string => `${timer} is due`,
   skipped: (count: number, row: number): string => plural(count, row === 0 ? 'earlier event' : 'other event'),

@@ -46,9 +46,16 @@ function stackedCallHtml(call: DiagramCall): Markup {
   if (call.passed)
     return html`<div class="ff-passed-call">${statusHtml(call)} <code>${call.call} → ${call.actual}</code></div>`
   return html`<div class="ff-comparison">
-    <div>${statusHtml(call)} <code class="ff-bold">${call.call}</code></div>
+    <div class="ff-failed-call">${statusHtml(call)} <code class="ff-bold">${keepObjectsWhole(call.call)}</code></div>
     ${valuesHtml(call)}
   </div>`
+}
+
+/** Lets long source code wrap between its object literals, instead of inside them. */
+function keepObjectsWhole(code: string): Markup[] {
+  return code
+    .split(/(\[?\{[^{}]*\}[\]),]*)/)
+    .map((part, i) => (i % 2 === 0 ? html`${part}` : html`<span class="ff-clause">${part}</span>`))
 }
 
 function callTableHtml(calls: readonly DiagramCall[]): Markup {

@@ -26,6 +26,8 @@ export interface Manifest {
    * checks get as `draw.revision`. Default: 1.
    */
   readonly revision?: number
+  /** The revision of the lab's challenge that a class was given. The grader sets this. Default: the latest. */
+  readonly challengeRevision?: number
   /** The names that the student's code must export. */
   readonly exports: readonly string[]
   /** The files that the student edits. The first is the main file, which provides the exports. */

@@ -1,4 +1,7 @@
-/** Authors import our browser code by path, so add a row here when you move a file that has been released. */
+/**
+ * Before ui/ had entry points, authors imported our browser code by path. The builds redirect those imports with the
+ * tables below. Files that are newer than release 3a8eec4 are private, and need no row.
+ */
 
 /** The file names are separated by white space. */
 type Move = readonly [from: string, to: string, names: string]
@@ -9,7 +12,6 @@ const movesFromSlides: readonly Move[] = [
   ['02-discovery/figures', 'ui/demo', 'ParameterSlider.vue'],
   ['theme/presenter', 'slides/theme', 'strings.ts'],
   ['theme/views', 'slides/06-libp2p/views', 'kademlia-lookup.ts'],
-  ['09-search/components', 'ui/charts', 'BarChart.vue'],
   ['practice', 'apps/practice/build', 'host-api-plugin.ts one-page-plugin.ts'],
   ['practice', 'apps/practice/checks', 'grade-in-worker.ts use-checks.ts'],
   ['practice', 'apps/practice/editor', 'CodeEditor.vue editor.ts'],
@@ -18,7 +20,7 @@ const movesFromSlides: readonly Move[] = [
     'ui/labs/code',
     `commands.ts compile-worker.ts compile.ts compiler.ts evaluate-script.ts find-imports.ts
      find-namespaces.ts grade-code.ts lab-checks.ts labs.ts load-code.ts messages.ts readme-plugin.ts
-     starters-plugin.ts virtual-starters.d.ts work-store.ts work.ts worker.ts`,
+     starters-plugin.ts virtual-starters.d.ts work-store.ts work.ts worker.ts browser-wording.ts`,
   ],
   ['read', 'apps/book/home', 'CoursePage.vue HomeNetwork.vue'],
   ['read', 'ui/figures/live', 'home-simulation.ts'],
@@ -73,7 +75,7 @@ const movesFromSlides: readonly Move[] = [
   ['theme/notes', 'slides/theme/deck', 'fit-notes.ts load-notes.ts outline.ts'],
   ['theme/notes', 'slides/theme/plugins', 'notes-plugin.ts'],
   ['theme/player', 'ui/demo', 'divergence.ts'],
-  ['theme/player', 'recording', 'demo-steps.ts'],
+  ['theme/player', 'ui/demo/presented', 'demo-steps.ts'],
   ['read/chapter', 'ui/demo', 'format-time.ts'],
   ['theme/player', 'ui/page', 'copy-text.ts return-focus.ts use-long-press.ts'],
   [
@@ -138,7 +140,6 @@ const fileMoves: readonly Move[] = [
   ['course/network', 'network/node', 'board.ts live-node.ts node-client.ts uplink.ts'],
   ['apps/book/home', 'ui/figures/live', 'home-simulation.ts'],
   ['stage', 'shared', 'contain.ts'],
-  ['ui/demo/presented', 'recording', 'demo-steps.ts'],
   ['apps/book/chapter', 'ui/demo', 'format-time.ts'],
   [
     'stage',
@@ -180,19 +181,80 @@ const directoryMoves: readonly (readonly [from: string, to: string])[] = [
   ['slides/theme/views/', 'ui/views/'],
 ]
 
+/**
+ * Released files that we've deleted, or that have lost an export or a prop. Each has a stand-in at the same path under
+ * ui/compat/ or slides/theme/compat/.
+ */
+const filesWithStandIns: readonly string[] = [
+  'slides/01-centralized-vs-decentralized/views/RegionIslands.vue',
+  'slides/01-centralized-vs-decentralized/views/strings.ts',
+  'slides/03-gossip/views/strings.ts',
+  'slides/04-partitions/views/strings.ts',
+  'slides/05-eclipse/views/strings.ts',
+  'slides/06-libp2p/views/strings.ts',
+  'slides/08-dos/components/attacker-score.ts',
+  'slides/08-dos/components/decays.ts',
+  'slides/08-dos/figures/score-trial.ts',
+  'slides/08-dos/views/strings.ts',
+  'slides/09-search/components/BarChart.vue',
+  'slides/09-search/figures/flood-grid.ts',
+  'slides/09-search/views/strings.ts',
+  'slides/10-swarms/components/PieceTimes.vue',
+  'slides/10-swarms/views/delivery-strings.ts',
+  'slides/10-swarms/views/swarm-strings.ts',
+  'slides/11-trust/views/signature-strings.ts',
+  'slides/11-trust/views/trust-strings.ts',
+  'slides/12-privacy/views/path-strings.ts',
+  'slides/12-privacy/views/spy-strings.ts',
+  'slides/13-chains/beat-values.ts',
+  'slides/13-chains/figures/SampleColumns.vue',
+  'slides/13-chains/views/agreement-strings.ts',
+  'slides/13-chains/views/chain-strings.ts',
+  'slides/14-storage/figures/BreakEven.vue',
+  'slides/14-storage/views/strings.ts',
+  'slides/15-futures/components/strings.ts',
+  'slides/15-futures/figures/takedown-targets.ts',
+  'slides/15-futures/views/strings.ts',
+  'slides/17-full-node/components/chain-map.ts',
+  'slides/theme/components/LabRoom.vue',
+  'ui/dashboard/DebriefPanel.vue',
+  'ui/dashboard/LogPanel.vue',
+  'ui/dashboard/TelemetryBoard.vue',
+  'ui/dashboard/TimePanel.vue',
+  'ui/dashboard/board-view.ts',
+  'ui/dashboard/plot.ts',
+  'ui/demo/ParameterSlider.vue',
+  'ui/demo/presented/demo-steps.ts',
+  'ui/demo/presented/use-shown-demo.ts',
+  'ui/figures/FigureStatus.vue',
+  'ui/figures/NodeButton.vue',
+  'ui/figures/StemFigure.vue',
+  'ui/labs/audience-stats.ts',
+  'ui/labs/code/browser-wording.ts',
+  'ui/labs/code/compile.ts',
+  'ui/player/use-overview.ts',
+  'ui/views/network/painter.ts',
+  'ui/views/sketch/run-events.ts',
+]
+
+const standIns: ReadonlyMap<string, string> = new Map(
+  filesWithStandIns.map((path) => [path, path.replace(/^ui/, 'ui/compat').replace(/^slides/, 'slides/theme/compat')]),
+)
+
 /** New paths by old path. Both are relative to Peerlab's root. */
 export const movedFiles: ReadonlyMap<string, string> = new Map([
+  ...standIns,
+  ['slides/03-gossip/components/ForkFigure.vue', 'slides/03-gossip/figures/ForkByHand.vue'],
+  ['slides/03-gossip/components/MeshFigure.vue', 'slides/03-gossip/figures/MeshRepair.vue'],
   ['apps/book/chapter/PlaybackBar.vue', 'ui/demo/DemoBar.vue'],
   ['slides/read/chapter/PlaybackBar.vue', 'ui/demo/DemoBar.vue'],
   ['slides/10-swarms/components/ChokeFigure.vue', 'slides/10-swarms/figures/EarnSlot.vue'],
-  ['slides/10-swarms/components/PieceTimes.vue', 'slides/10-swarms/figures/PickPiece.vue'],
   ['slides/10-swarms/components/RarestFirst.vue', 'slides/10-swarms/figures/PickPiece.vue'],
   ['slides/10-swarms/components/StreamShapes.vue', 'slides/10-swarms/figures/BreakTree.vue'],
   ['slides/11-trust/components/EscrowFigure.vue', 'slides/11-trust/figures/RobEscrow.vue'],
   ['slides/11-trust/components/TrustSteps.vue', 'slides/11-trust/figures/AskAround.vue'],
   ['slides/12-privacy/figures/CompromisedClients.vue', 'slides/12-privacy/views/GuardsView.vue'],
   ['slides/12-privacy/figures/OnionJourney.vue', 'slides/12-privacy/views/OnionView.vue'],
-  ['slides/14-storage/figures/BreakEven.vue', 'slides/14-storage/components/BreakEvenChart.vue'],
   ['slides/13-chains/components/QuorumOverlap.vue', 'slides/13-chains/figures/PickQuorum.vue'],
   ['slides/13-chains/components/WorkFigure.vue', 'slides/13-chains/figures/MineBlocks.vue'],
   ['slides/13-chains/figures/BlockRace.vue', 'slides/13-chains/views/ChainRace.vue'],
@@ -212,11 +274,20 @@ export const movedFiles: ReadonlyMap<string, string> = new Map([
 ])
 
 /**
- * Returns the path that a released file has today, or undefined if it hasn't moved. As in an import, the extension `.ts`
+ * Returns the file that a released path leads to, or undefined if it's unchanged. As in an import, the extension `.ts`
  * may be left out or written as `.js`.
  */
 export function movedPath(path: string): string | undefined {
   const file = /\.(?!js$)\w+$/.test(path) ? path : path.replace(/(?:\.js)?$/, '.ts')
   const move = directoryMoves.findLast(([from]) => file.startsWith(from))
-  return movedFiles.get(file) ?? (move && file.replace(...move))
+  const moved = movedFiles.get(file) ?? (move && file.replace(...move))
+  return moved && (standIns.get(moved) ?? moved)
 }
+
+/** The files that replace the built-in modules' former components, by tag name. */
+export const replacedTags: ReadonlyMap<string, string> = new Map(
+  [...movedFiles].flatMap(([from, to]) => {
+    const [, tag] = /^slides\/\d[^/]+\/components\/(\w+)\.vue$/.exec(from) ?? []
+    return tag === undefined ? [] : [[tag, to] as const]
+  }),
+)

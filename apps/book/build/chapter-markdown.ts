@@ -1,6 +1,8 @@
 /** The Markdown dialect of `chapter.md`. `docs/components.md` describes it. */
+import type { Tone } from '@peerlab/engine'
 import { componentPlugin } from '@mdit-vue/plugin-component'
 import MarkdownIt from 'markdown-it'
+import { coloredTones, toneName } from '../../../recording/tones.ts'
 import type { Source } from '../../../slides/course-module.ts'
 import { sources } from '../../../slides/modules.ts'
 import { math } from './math.ts'
@@ -36,17 +38,18 @@ export function textOf({ type, content, children }: Token): string {
   return type === 'text' || type === 'code_inline' ? content.replaceAll('\u00A0', ' ') : ''
 }
 
-/** `[honest]{.a}` colors words with one of the palette's tones, so that they match a figure. */
+/** `[honest]{.good}` colors words with one of the palette's tones, so that they match a figure. */
 function tones(markdown: MarkdownIt): void {
   markdown.inline.ruler.before('link', 'tone', (state, silent) => {
     if (state.src[state.pos] !== '[') return false
     const [match, words, tone] = /^\[([^[\]]+)\]\{\.(\w+)\}/.exec(state.src.slice(state.pos, state.posMax)) ?? []
     if (match === undefined) return false
-    if (!['a', 'b', 'c', 'd', 'idle'].includes(tone!))
-      throw new Error(`Unknown color in "${match}". Use .a, .b, .c, .d, or .idle.`)
-    const [end, max] = [state.pos + match.length, state.posMax]
+    if (![...coloredTones, 'idle'].includes(tone!))
+      throw new Error(`Unknown color in "${match}". Use .good, .bad, .second, .special, or .idle.`)
+    const end = state.pos + match.length
+    const max = state.posMax
     if (!silent) {
-      state.push('tone_open', 'span', 1).attrSet('class', `tone is-${tone}`)
+      state.push('tone_open', 'span', 1).attrSet('class', `tone is-${toneName(tone as Tone)}`)
       state.pos += 1
       state.posMax = state.pos + words!.length
       state.md.inline.tokenize(state)

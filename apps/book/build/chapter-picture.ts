@@ -35,7 +35,7 @@ function plainLabel(label: ReturnType<typeof DomUtils.findAll>[number]): string 
     .map((node) => DomUtils.textContent(node))
     .join(' ')
   return `<g transform="translate(${x} ${y})">
-    <rect width="${width}" height="${height}" rx="8" fill="var(--panel)" stroke="var(--tone-a)" stroke-width="2"/>
+    <rect width="${width}" height="${height}" rx="8" fill="var(--panel)" stroke="var(--tone-good)" stroke-width="2"/>
     <text x="${Number(width) / 2}" y="${Number(height) / 2 + 5}" text-anchor="middle">${escapeMarkup(text)}</text></g>`
 }
 
@@ -58,6 +58,10 @@ function resolveValues(svg: string, rules: readonly string[]): string {
   const root = rules.filter((rule) => /^\s*:root\s*\{/.test(rule)).join('')
   const colors = [...root.matchAll(/(--[\w-]+):\s*(#\w+)/g)].map(([, name, value]) => [name!, value!] as const)
   const variables = new Map([...colors, ['--figure-font', '16px'], ['--paper', '#fff']])
+  for (const [, alias, name] of root.matchAll(/(--[\w-]+):\s*var\((--[\w-]+)\)/g)) {
+    const value = variables.get(name!)
+    if (value !== undefined) variables.set(alias!, value)
+  }
   return svg
     .replace(
       /var\((--[\w-]+)(?:,([^()]*))?\)/g,

@@ -57,7 +57,8 @@ export function parseChapter(module: string, markdown: string): Chapter {
   if (blocks[0]?.tag !== 'h1') throw new Error('A chapter must start with its title, such as "# Eclipse attacks".')
   const starts = blocks.flatMap(({ tag }, i) => (i === 0 || tag === 'h2' ? [i] : []))
   const sections = starts.map((start, i): ChapterSection => {
-    const [heading, body] = [blocks[start]!, blocks.slice(start + 1, starts[i + 1])]
+    const heading = blocks[start]!
+    const body = blocks.slice(start + 1, starts[i + 1])
     const words = body.flatMap(({ text }) => text.split(' ')).filter((word) => /[\p{L}\p{N}]/u.test(word)).length
     const subheadings = body.filter(({ tag }) => tag === 'h3')
     return {

@@ -86,7 +86,9 @@ export class Renderer {
     return {
       name: 'peerlab:built-assets',
       enforce: 'pre',
-      configResolved: ({ assetsInclude }) => void (isAsset = assetsInclude),
+      configResolved: ({ assetsInclude }) => {
+        isAsset = assetsInclude
+      },
       load: (id) => {
         const file = id.replace(/\?url$/, '')
         if (this.#build === undefined || file.includes('?') || (file === id && !isAsset(file))) return undefined

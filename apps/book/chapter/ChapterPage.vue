@@ -1,12 +1,12 @@
 <!-- The page around a chapter: its table of contents, and links to the neighboring chapters. -->
 <script setup lang="ts">
+import { useMounted } from '@vueuse/core'
 import { defineAsyncComponent, onMounted, ref, watch } from 'vue'
 import { chapters } from 'virtual:course'
 import { moduleAddress } from '../addresses.ts'
 import EnlargedFigure from '../EnlargedFigure.vue'
 import { isPrinting } from '../printing.ts'
 import { strings } from '../strings.ts'
-import { useMounted } from '../use-mounted.ts'
 import { useReadingPlace } from './use-reading-place.ts'
 import { useReadingProgress } from './use-reading-progress.ts'
 import '../pictures.css'
@@ -20,7 +20,8 @@ const TermNote = defineAsyncComponent(() => import('../TermNote.vue'))
 const isMounted = useMounted()
 
 const index = chapters.findIndex((chapter) => chapter.id === id)
-const [before, next] = [chapters[index - 1], chapters[index + 1]]
+const before = chapters[index - 1]
+const next = chapters[index + 1]
 const { number, outline, minutes, question } = chapters[index]!
 
 const article = ref<HTMLElement>()

@@ -2,7 +2,8 @@ import type { DemoProps } from './demo-props.ts'
 
 /** The rows of `DemoPlayer`, in CSS pixels. */
 const rows = { label: 30, chart: 64, cost: 24, control: 44, playback: 48 }
-const [runGap, controlGap] = [6, 8]
+const runGap = 6
+const controlGap = 8
 
 /** Returns the CSS variables that size a demo's views, and that let its placeholder be as tall as the player. */
 export function demoHeights(demo: { [Name in keyof DemoProps]: DemoProps[Name] | undefined }): Record<
@@ -11,7 +12,8 @@ export function demoHeights(demo: { [Name in keyof DemoProps]: DemoProps[Name] |
 > {
   const { variants, headline, costs = [], controls = [], noPlayback } = demo
   const label = variants ? rows.label : 0
-  const [chart, list] = [headline ? rows.chart : 0, costs.length * rows.cost]
+  const chart = headline ? rows.chart : 0
+  const list = costs.length * rows.cost
   return {
     '--runs': variants?.length ?? 1,
     '--wide-height': `${demo.height ?? (variants ? 320 : 440)}px`,

@@ -1,3 +1,4 @@
+import { useEventListener, useResizeObserver } from '@vueuse/core'
 import { onBeforeUnmount, onMounted, type Ref } from 'vue'
 import { chapters } from 'virtual:course'
 import { moduleAddress } from '../addresses.ts'
@@ -18,7 +19,6 @@ const saveDelayMs = 150
  * because figures and demos change size as they load, and an old link may name a section that has moved.
  */
 export function useReadingPlace(article: Readonly<Ref<HTMLElement | undefined>>, id: string): void {
-  const listeners = new AbortController()
   /** Until the reader scrolls, we keep the place steady while figures above it change size. */
   let held: { readonly scrollY: number; readonly height: number } | undefined
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -52,26 +52,21 @@ export function useReadingPlace(article: Readonly<Ref<HTMLElement | undefined>>,
     }
   }
 
-  let resizes: ResizeObserver | undefined
   onMounted(() => {
-    const options = { passive: true, signal: listeners.signal }
     history.scrollRestoration = 'manual'
     // On a slow connection, the reader may be well into the text by now.
     if (scrollY === 0 || isAtTarget()) restore()
-    resizes = new ResizeObserver(() => held && restore())
-    resizes.observe(article.value!)
-    addEventListener('scroll', onScroll, options)
-    addEventListener('beforeunload', save, options)
-    // This also fires when the reader follows a link to another section.
-    addEventListener('popstate', restore, options)
-    // A reader who operates a figure expects that figure to stay put, rather than the place that they arrived at.
-    addEventListener('click', () => (held = undefined), options)
   })
-  onBeforeUnmount(() => {
-    clearTimeout(timer)
-    listeners.abort()
-    resizes?.disconnect()
+  useResizeObserver(article, () => {
+    if (held !== undefined) restore()
   })
+  useEventListener('scroll', onScroll, { passive: true })
+  useEventListener('beforeunload', save)
+  // This also fires when the reader follows a link to another section.
+  useEventListener('popstate', restore)
+  // A reader who operates a figure expects that figure to stay put, rather than the place that they arrived at.
+  useEventListener('click', () => (held = undefined))
+  onBeforeUnmount(() => clearTimeout(timer))
 }
 
 /** Whether the page is still where the browser scrolled it for the URL's fragment. */

@@ -135,7 +135,7 @@ li a:hover b {
 }
 progress {
   width: 110px;
-  accent-color: var(--tone-a);
+  accent-color: var(--tone-good);
 }
 @media (max-width: 700px) {
   li {

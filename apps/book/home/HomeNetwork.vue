@@ -28,7 +28,7 @@ figcaption {
   align-items: center;
 }
 .packet {
-  color: var(--tone-a);
+  color: var(--tone-good);
 }
 .packet::before {
   display: inline-block;
@@ -40,7 +40,7 @@ figcaption {
   content: '';
 }
 .is-duplicate {
-  color: var(--tone-b);
+  color: var(--tone-bad);
 }
 .is-duplicate::before {
   border-radius: 0;

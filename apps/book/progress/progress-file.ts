@@ -20,7 +20,8 @@ export function exportRecord(): string {
  */
 export function importRecord(text: string): readonly string[] {
   const { read, labs } = parseRecord(text)
-  const [saved, local] = [readProgress(read), progress.now]
+  const saved = readProgress(read)
+  const local = progress.now
   const isPlaceNewer = local.at === undefined || (saved.visitedAt ?? -Infinity) > (local.visitedAt ?? Infinity)
   const answers = Object.entries(saved.answers)
   const conflicts = answers.filter(([question, option]) => (local.answers[question] ?? option) !== option)

@@ -1,5 +1,6 @@
 import { groupBy } from '@peerlab/engine'
-import { computed, onScopeDispose, ref, type Ref } from 'vue'
+import { useEventListener } from '@vueuse/core'
+import { computed, ref, type Ref } from 'vue'
 import { chapters } from 'virtual:course'
 import { challengeIdOf } from '../../../course/labs/challenges.ts'
 import { courseModules } from '../../../slides/modules.ts'
@@ -22,9 +23,10 @@ export function useProgressRecord(input: Ref<HTMLInputElement | undefined>) {
   const terminalProgress = ref<Awaited<ReturnType<typeof fetchTerminalProgress>>>({})
   void fetchTerminalProgress(siteAddress()).then((labs) => (terminalProgress.value = labs))
   const browserProgress = ref(readBrowserProgress())
-  const refreshLabs = (): void => void (browserProgress.value = readBrowserProgress())
-  addEventListener('storage', refreshLabs)
-  onScopeDispose(() => removeEventListener('storage', refreshLabs))
+  function refreshLabs(): void {
+    browserProgress.value = readBrowserProgress()
+  }
+  useEventListener('storage', refreshLabs)
   const errorMessage = ref('')
   const importMessages = ref<readonly string[]>([])
 

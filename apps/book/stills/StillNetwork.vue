@@ -1,5 +1,6 @@
 <!-- Replaces the theme's DemoNetwork.vue, drawing the same network as SVG instead of on a canvas. -->
 <script setup lang="ts">
+import { resolveTones } from '../../../ui/views/network/read-palette.ts'
 import { Painter } from '../../../ui/views/network/painter.ts'
 import { maxDots, placesIn } from '../../../ui/views/network/places.ts'
 import type { Player } from '../../../ui/player/use-player.ts'
@@ -16,20 +17,14 @@ const { width, height } = useSize().value
 const recording = player.recording.value!
 const places = place(recording.data, width, height)
 const palette = {
-  tones: {
-    idle: 'var(--idle)',
-    dead: 'var(--idle)',
-    a: 'var(--tone-a)',
-    b: 'var(--tone-b)',
-    c: 'var(--tone-c)',
-    d: 'var(--tone-d)',
-  },
+  tones: resolveTones((variable) => `var(${variable})`),
   ink: 'var(--ink)',
   panel: 'var(--panel)',
   link: 'var(--hairline)',
 }
 
-const [nodes, packets] = [new SvgCanvas(), new SvgCanvas()]
+const nodes = new SvgCanvas()
+const packets = new SvgCanvas()
 new Painter(nodes as unknown as HTMLCanvasElement, packets as unknown as HTMLCanvasElement).draw({
   recording,
   scenario: player.scenario.value,

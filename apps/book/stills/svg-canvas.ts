@@ -78,7 +78,8 @@ export class SvgCanvas {
 
   /** Always draws a full circle, because the painter uses no other arcs. */
   arc(x: number, y: number, radius: number): void {
-    const [r, width] = [round(radius), round(2 * radius)]
+    const r = round(radius)
+    const width = round(2 * radius)
     this.#path += `M${this.#at(x - radius, y)}a${r} ${r} 0 1 0 ${width} 0a${r} ${r} 0 1 0 ${-width} 0z`
   }
 

@@ -1,8 +1,9 @@
 import { createRequire } from 'node:module'
-import { join, relative } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import type { Plugin } from 'vite'
 import { guardLoops } from '../../../compiler/scenarios/guard-loops.ts'
 import { movedPath } from '../../../course/modules/moved-files.ts'
+import { entryPointsPlugin } from '../../../ui/build/entry-points-plugin.ts'
 
 /**
  * Vite pre-bundles a dependency the first time a slide imports it and then reloads the page, even in the middle of an
@@ -42,4 +43,17 @@ const movedFilesPlugin: Plugin = {
   },
 }
 
-export default { plugins: [guardLoopsPlugin, movedFilesPlugin], optimizeDeps: { include: installedEngineEntries() } }
+/** Provides `@peerlab/ui` if the deck has Peerlab installed, which the addon doesn't require. */
+function installedUiPlugin(): Plugin | undefined {
+  try {
+    const manifest = createRequire(join(process.cwd(), 'slides.md')).resolve('peerlab/package.json')
+    return entryPointsPlugin(join(dirname(manifest), 'ui'))
+  } catch {
+    return undefined
+  }
+}
+
+export default {
+  plugins: [guardLoopsPlugin, movedFilesPlugin, installedUiPlugin()],
+  optimizeDeps: { include: installedEngineEntries() },
+}

@@ -67,7 +67,7 @@ const shortcut = /Mac|iP/.test(navigator.platform) ? '⌘ Enter' : 'Ctrl+Enter'
   gap: 0 10px;
 }
 .passes b {
-  color: var(--tone-a);
+  color: var(--tone-good);
   font-size: 16px;
 }
 .check-bar :deep(.popup) {

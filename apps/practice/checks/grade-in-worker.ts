@@ -1,4 +1,4 @@
-import type { Verdict } from '@peerlab/engine/judging'
+import type { SearchProgress, Verdict } from '@peerlab/engine/judging'
 import { labCodeTimeoutMs, Watchdog } from '../../../ui/player/watchdog.ts'
 import type { LoopPosition } from '../../../ui/labs/code/loop-watch.ts'
 import type { WorkerAnswer, WorkerMessage, GradingRequest } from '../../../ui/labs/code/messages.ts'
@@ -10,6 +10,7 @@ const workerStartTimeoutMs = 30_000
 
 export interface GradingListener {
   readonly onTaskStart?: (task: string) => void
+  readonly onProgress?: (progress: SearchProgress) => void
   readonly onVerdict?: (verdict: Verdict) => void
   readonly onOutput?: (text: string) => void
   readonly onAnswer?: (answer: WorkerAnswer) => void
@@ -33,12 +34,14 @@ export function gradeInWorker(
   return new Promise<GradingResult>((resolve) => {
     worker.onerror = (event) => resolve({ kind: 'broken', message: event.message || strings.checks.workerFailed })
     worker.onmessage = ({ data: message }: MessageEvent<WorkerMessage>) => {
+      if (signal.aborted) return
       // Console output doesn't reset the watchdog, because an infinite loop can keep printing.
       if (message.kind === 'printed') return listener.onOutput?.(message.text)
       loop = message.kind === 'looping' ? message.loop : undefined
       if (message.kind === 'looping') return
       watchdog.restart(labCodeTimeoutMs, () => resolve({ kind: 'hung', loop }))
       if (message.kind === 'begin') listener.onTaskStart?.(message.task)
+      else if (message.kind === 'progress') listener.onProgress?.(message.progress)
       else if (message.kind === 'verdict') listener.onVerdict?.(message.verdict)
       else if (message.kind === 'done' || message.kind === 'broken') resolve(message)
       else if (message.kind !== 'alive') {

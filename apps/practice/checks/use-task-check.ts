@@ -1,9 +1,8 @@
-import { failureNotes } from '@peerlab/engine/judging'
 import { computed, ref, shallowRef, watch, type Ref } from 'vue'
 import { compileRule, timeoutRule, type FailingTask } from '../../../stage/protocol/lab-board.ts'
 import type { Lab } from '../../../ui/labs/code/labs.ts'
 import { sendBrowserProgress } from '../../../ui/labs/terminal-labs.ts'
-import type { Failure } from '../failure/failure.ts'
+import { explainFinding, type Failure } from '../failure/failure.ts'
 import { siteAddress } from '../run-place.ts'
 import type { Step } from '../steps/steps.ts'
 import { strings } from '../strings.ts'
@@ -84,9 +83,7 @@ export function useTaskCheck(lab: Lab, step: Readonly<Ref<Step>>, labWork: LabWo
       return { heading: headingFor(diagram ? undefined : checks.current.value), message, diagram }
     }
     const { task, finding } = failing.value
-    const { diagram, logs, spec, isChoice } = finding
-    const link = { spec: lab.choosesRuns ? spec : { ...spec, lab: lab.id }, ...failureNotes(finding) }
-    return { heading: headingFor(task), message: link.failure, diagram, logs, link, isChoice, code: checkedCode.value }
+    return { heading: headingFor(task), ...explainFinding(lab, finding, checkedCode.value) }
   })
 
   /** Defined once the code in the editor has passed the current task. */

@@ -27,12 +27,12 @@ p {
   display: grid;
   align-items: center;
   margin: 0;
-  color: var(--tone-a);
+  color: var(--tone-good);
   gap: 0 12px;
   grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) 70px 96px;
 }
 .is-over {
-  color: var(--tone-b);
+  color: var(--tone-bad);
 }
 .name {
   color: var(--ink);

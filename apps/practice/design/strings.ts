@@ -13,10 +13,10 @@ export const strings = {
 
 /** The picture's caption, by brief. */
 export const captions: { readonly [brief: string]: string } = {
-  valley: 'The crossed-out phone is underwater. The others send [{messages} packets](d) in this run.',
-  lobby: 'The host leaves after 20 s, and the players get [{played} of the match](d) in this run.',
-  prices: 'The exchange publishes three prices, which take [{messages} packets](d) in this run.',
-  cameras: 'The server sends [{fromServer} of the update](d) in this run.',
-  archive: 'Half of the nodes leave at once, and [{lost} of the documents](d) are lost in this run.',
-  votes: 'After the cable is repaired, [{together} of the members](d) agree in this run.',
+  valley: 'The crossed-out phone is underwater. The others send [{messages} packets](special) in this run.',
+  lobby: 'The host leaves after 20 s, and the players get [{played} of the match](special) in this run.',
+  prices: 'The exchange publishes three prices, which take [{messages} packets](special) in this run.',
+  cameras: 'The server sends [{fromServer} of the update](special) in this run.',
+  archive: 'Half of the nodes leave at once, and [{lost} of the documents](special) are lost in this run.',
+  votes: 'After the cable is repaired, [{together} of the members](special) agree in this run.',
 }

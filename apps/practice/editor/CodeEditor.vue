@@ -2,6 +2,7 @@
 import { nextDiagnostic } from '@codemirror/lint'
 import { Compartment, EditorState } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
+import { useIntersectionObserver } from '@vueuse/core'
 import { onBeforeUnmount, onMounted, ref, shallowRef, watch } from 'vue'
 import type { CompileError } from '../../../ui/labs/code/compile-error.ts'
 import { createEditorExtensions, showCompileErrors, type TypeProblem } from './editor.ts'
@@ -38,9 +39,9 @@ const typeErrors = shallowRef<readonly TypeProblem[]>()
 let typeCheckTimer: ReturnType<typeof setTimeout> | undefined
 
 /** On a small screen the editor starts out hidden, and students who only read shouldn't have to download TypeScript. */
-const visibility = new IntersectionObserver((entries) => {
+const visibility = useIntersectionObserver(container, (entries) => {
   if (!entries.some(({ isIntersecting }) => isIntersecting)) return
-  visibility.disconnect()
+  visibility.stop()
   if (status.value === 'idle') languageClient.load()
 })
 
@@ -98,10 +99,8 @@ onMounted(() => {
   showCompileErrors(view, props.faults)
   showHighlights(view, props.highlights)
   enableLanguageService()
-  visibility.observe(container.value!)
 })
 onBeforeUnmount(() => {
-  visibility.disconnect()
   clearTimeout(typeCheckTimer)
   view?.destroy()
   view = undefined
@@ -137,6 +136,7 @@ defineExpose({
     view.dispatch({ selection: { anchor }, effects })
     view.focus()
   },
+  unfoldAll: () => view?.dispatch({ effects: setFolds.of([]) }),
   scrollTo: (line: number) => view && scrollToLine(view, line),
   /** Moves the cursor to a compile error. */
   goTo({ at }: CompileError) {

@@ -36,7 +36,8 @@ const savedText = computed(() => {
 })
 
 async function openTask(): Promise<void> {
-  if (task === undefined) return
+  // Without a task, as in Try to break it, any part of the code may matter.
+  if (task === undefined) return editor.value?.unfoldAll()
   const place = taskPlace(lab, task, work.value.files)
   file.value = place.file
   await nextTick()

@@ -21,15 +21,15 @@ const editorTheme = EditorView.theme({
   '.cm-cursor': { borderLeft: '2px solid var(--ink)' },
   '.cm-gutters': { backgroundColor: 'var(--panel)', border: 'none', color: 'var(--soft)' },
   '.cm-activeLine, .cm-activeLineGutter': {
-    backgroundColor: 'color-mix(in srgb, var(--tone-a) 8%, transparent)',
+    backgroundColor: 'color-mix(in srgb, var(--tone-good) 8%, transparent)',
   },
-  '.cm-activeLineGutter': { boxShadow: 'inset 3px 0 var(--tone-a)', color: 'var(--ink)', fontWeight: '700' },
+  '.cm-activeLineGutter': { boxShadow: 'inset 3px 0 var(--tone-good)', color: 'var(--ink)', fontWeight: '700' },
   '&:has(.cm-event-error) :is(.cm-activeLine, .cm-activeLineGutter):not(.cm-event)': {
     background: 'none',
     boxShadow: 'none',
   },
   '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground': {
-    background: 'color-mix(in srgb, var(--tone-a) 28%, transparent)',
+    background: 'color-mix(in srgb, var(--tone-good) 28%, transparent)',
   },
   '.cm-tooltip, .cm-panels': {
     border: '1px solid var(--soft)',
@@ -37,10 +37,10 @@ const editorTheme = EditorView.theme({
     color: 'var(--ink)',
   },
   '.cm-tooltip-autocomplete ul li[aria-selected]': { background: 'var(--ink)', color: 'var(--paper)' },
-  '.cm-diagnostic-error': { borderLeftColor: 'var(--tone-b)' },
+  '.cm-diagnostic-error': { borderLeftColor: 'var(--tone-bad)' },
   '.cm-lintRange-error': {
     backgroundImage: 'none',
-    textDecoration: 'underline wavy var(--tone-b)',
+    textDecoration: 'underline wavy var(--tone-bad)',
     textUnderlineOffset: '4px',
   },
   // The font is wide, so a laptop needs tighter spacing to fit 80 columns beside the picture.
@@ -57,9 +57,9 @@ const editorTheme = EditorView.theme({
 
 const highlightStyle = HighlightStyle.define([
   { tag: tags.comment, color: 'var(--soft)', fontStyle: 'italic' },
-  { tag: [tags.keyword, tags.modifier, tags.operatorKeyword], color: 'var(--tone-d)' },
-  { tag: [tags.string, tags.number, tags.bool, tags.null, tags.regexp], color: 'var(--tone-c)' },
-  { tag: [tags.typeName, tags.className], color: 'var(--tone-a)' },
+  { tag: [tags.keyword, tags.modifier, tags.operatorKeyword], color: 'var(--tone-special)' },
+  { tag: [tags.string, tags.number, tags.bool, tags.null, tags.regexp], color: 'var(--tone-second)' },
+  { tag: [tags.typeName, tags.className], color: 'var(--tone-good)' },
 ])
 
 /** Gives wrapped lines a hanging indent. Lines that end in a horizontal rule are clipped instead of wrapped. */

@@ -22,9 +22,9 @@ const decorations = StateField.define<DecorationSet>({
 })
 
 const theme = EditorView.theme({
-  '.cm-event-handler': { '--event-tone': 'var(--tone-a)' },
-  '.cm-event-action': { '--event-tone': 'var(--tone-c)' },
-  '.cm-event-error': { '--event-tone': 'var(--tone-b)' },
+  '.cm-event-handler': { '--event-tone': 'var(--tone-good)' },
+  '.cm-event-action': { '--event-tone': 'var(--tone-second)' },
+  '.cm-event-error': { '--event-tone': 'var(--tone-bad)' },
   '.cm-line.cm-event': {
     backgroundColor: 'color-mix(in srgb, var(--event-tone) 9%, transparent)',
     boxShadow: 'inset 3px 0 var(--event-tone)',

@@ -89,7 +89,8 @@ function declarationsOf(doc: Text): Declaration[] {
       if (!child.name.endsWith('Declaration')) continue
       const node = (child.name === 'ExportDeclaration' && child.getChild('Statement')) || child
       const body = node.getChild('ClassBody')
-      const [from, to] = [(declarations.at(-1)?.to ?? 0) + 1, doc.lineAt(node.to).number]
+      const from = (declarations.at(-1)?.to ?? 0) + 1
+      const to = doc.lineAt(node.to).number
       if (body?.getChild('MethodDeclaration')) {
         visit(body, nameOf(node))
         declarations.push({ name: classEnd, owner: nameOf(node), from: declarations.at(-1)!.to + 1, to })

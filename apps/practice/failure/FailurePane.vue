@@ -3,6 +3,7 @@
 import type { RunLink } from '@peerlab/engine'
 import { formatExcerpt } from '@peerlab/engine/judging'
 import { computed, ref, watch } from 'vue'
+import { describeCallers } from '../../../course/failures/describe-callers.ts'
 import { explanationHtml } from '../../../course/failures/failure-html.ts'
 import { failureStyles } from '../../../course/failures/styles.ts'
 import { describeCommands } from '../../../ui/labs/code/commands.ts'
@@ -21,12 +22,8 @@ const explanation = computed(() => {
   const { diagram } = failure
   return diagram && explanationHtml({ ...diagram, note: describeCommands(diagram.note ?? '') })
 })
-/** The editor shows every mark. We repeat one only if it says what the line did, and there's room for it. */
-const code = computed(() => {
-  const { code: marked, earlier, comparison } = failure.diagram ?? {}
-  const isOnlyMethod = marked?.kind === 'decision' || marked?.kind === 'entry'
-  return isOnlyMethod || earlier || comparison ? undefined : marked
-})
+/** The editor shows every mark. For an exception, the place is the main clue, so we repeat it. */
+const code = computed(() => (failure.diagram?.code?.kind === 'exception' ? failure.diagram.code : undefined))
 const state = computed(() => failure.diagram?.state)
 const figure = computed(() => failure.diagram?.figure)
 const figureKey = ref(0)
@@ -47,7 +44,7 @@ watch(figure, () => figureKey.value++)
       <p v-else class="message">{{ failure.message }}</p>
       <p v-if="code" class="marked soft">
         <code>{{ code.method ?? code.file }}</code>
-        <span>{{ strings.marked(code.line, code.note) }}</span>
+        <span>{{ strings.marked(code.line) }}{{ describeCallers(code.callers) }}</span>
       </p>
     </div>
     <SequenceDebugger
@@ -100,7 +97,7 @@ pre {
   gap: 0 8px;
 }
 b {
-  color: var(--tone-b);
+  color: var(--tone-bad);
 }
 .message {
   margin: 4px 0;

@@ -1,9 +1,10 @@
 <!-- Steps through a failure's diagram, and shows what changed at the selected event. -->
 <script setup lang="ts">
 import type { RunLink } from '@peerlab/engine'
-import { ms, type SequenceFigure } from '@peerlab/engine/judging'
+import type { SequenceFigure } from '@peerlab/engine/judging'
 import { computed, inject, ref, watch } from 'vue'
 import { sendingLine } from '../../../course/failures/failure-html.ts'
+import { formatTime } from '../../../course/failures/strings.ts'
 import ChangedValues from '../../../ui/debugger/ChangedValues.vue'
 import { sourceViewerKey } from '../../../ui/debugger/source-viewer.ts'
 import StepView from '../../../ui/debugger/StepView.vue'
@@ -38,6 +39,9 @@ const { shown, notice } = useEventDetail(failure, () => row.value)
 const isExpanded = ref(false)
 const faultState = failure.diagram?.state
 const showsFaultState = computed(() => faultState !== undefined && index.value === faultRow)
+/** Until the student starts to step, the card shows only state that bears on the fault. */
+const hasStepped = ref(false)
+watch(index, () => (hasStepped.value = true))
 
 function move(step: number): void {
   if (events[index.value + step] !== undefined) index.value += step
@@ -66,7 +70,7 @@ watch(shown, (current, _, onCleanup) => {
       <div class="bar">
         <p>
           <b>{{ nodes.find(({ node }) => node === row.node)?.label }}</b>
-          <span>{{ strings.at(ms(row.time)) }}</span>
+          <span>{{ strings.at(formatTime(row.time)) }}</span>
           <span v-if="shown">{{ `: ${shown.step.title}` }}</span>
         </p>
         <span class="soft position">{{ debuggerStrings.position(index, events.length) }}</span>
@@ -78,21 +82,21 @@ watch(shown, (current, _, onCleanup) => {
         </button>
       </div>
       <div
-        v-if="hasState"
+        v-if="hasState && (faultState || hasStepped || isExpanded)"
         class="state debugger-panel"
-        :class="{ 'is-tall': faultState, 'is-expanded': isExpanded }"
+        :class="{ 'is-expanded': isExpanded, 'is-stepping': hasStepped }"
         tabindex="0"
         @keydown.up.down.stop
       >
-        <div v-if="faultState && showsFaultState" class="fault-state">
+        <div v-if="faultState" class="fault-state" :class="{ 'is-hidden': !showsFaultState }">
           <p v-if="stateRow < 0" class="soft"><CodeText :text="faultState.title" /></p>
-          <StateRows :rows="faultState.rows" :is-expanded />
+          <StateRows :rows="faultState.rows" />
         </div>
-        <template v-if="isExpanded || !showsFaultState">
+        <div v-if="isExpanded || !showsFaultState" class="event-state">
           <p v-if="!shown" class="soft">{{ notice }}</p>
           <StepView v-else-if="isExpanded" v-bind="shown" @go="debugAt($event.node, $event.time, $event.event)" />
           <ChangedValues v-else :detail="shown.detail" />
-        </template>
+        </div>
       </div>
       <div class="more">
         <button
@@ -124,16 +128,11 @@ watch(shown, (current, _, onCleanup) => {
   display: flex;
   flex-direction: column;
 }
-/* The state at the fault takes a share of the spare room. */
-.event-card:has(.is-tall:not(.is-expanded)) {
-  max-height: 190px;
-  flex: 0.7;
-}
 .bar,
 .more {
   display: flex;
   align-items: center;
-  padding: 5px 8px 5px 16px;
+  padding: 3px 6px 3px 16px;
   gap: 0 6px;
 }
 .bar {
@@ -156,15 +155,16 @@ watch(shown, (current, _, onCleanup) => {
   width: 32px;
   padding: 3px 0;
 }
-/* A height that ignores the content keeps the diagram still while the student steps through it. */
+/* The state at the fault sets the height even while it's hidden, which keeps the diagram still during stepping. */
 .state {
   position: relative;
   overflow: auto;
-  height: 52px;
-  flex-grow: 1;
-  padding: 6px 16px;
+  padding: 6px 16px 2px;
 }
-.state > .changed-values :deep(li) {
+.is-stepping {
+  min-height: 52px;
+}
+.event-state > .changed-values :deep(li) {
   display: block;
   overflow: hidden;
   text-overflow: ellipsis;
@@ -176,14 +176,15 @@ watch(shown, (current, _, onCleanup) => {
 .is-expanded > .fault-state {
   margin-bottom: 10px;
 }
-.state:not(.is-expanded) > .fault-state {
-  position: absolute;
-  display: grid;
-  grid-template: auto minmax(38px, 1fr) / minmax(0, 1fr);
-  inset: 6px 16px 0;
+.is-hidden {
+  visibility: hidden;
 }
-.fault-state > .ff-state {
-  grid-row: 2;
+.is-expanded > .is-hidden {
+  display: none;
+}
+.state:not(.is-expanded) > .event-state {
+  position: absolute;
+  inset: 6px 16px 0;
 }
 .is-expanded {
   height: 32vh;
@@ -191,7 +192,7 @@ watch(shown, (current, _, onCleanup) => {
 .more {
   flex-wrap: wrap;
   justify-content: space-between;
-  padding: 0 16px 4px 14px;
+  padding: 3px 16px 4px 14px;
   font-size: 14px;
 }
 </style>

@@ -1,74 +1,44 @@
-<!-- Lists what a handler changed, and then what it only saw. -->
+<!-- Lists what a handler saw and changed, most relevant first. -->
 <script setup lang="ts">
 import type { StateRow } from '@peerlab/engine/judging'
-import { computed } from 'vue'
 
-const { rows, isExpanded } = defineProps<{ rows: readonly StateRow[]; isExpanded?: boolean }>()
-
-const maxFoldedRows = 3
-/** A longer old value would push its change out of a folded row. */
-const maxOldValueLength = 20
-
-const shown = computed(() => {
-  // The rows come in order of relevance, so the first one stays near the top even if it didn't change.
-  const changed = rows.filter(({ change }) => change)
-  const ordered = [...new Set([...changed.slice(0, 1), ...rows.slice(0, 1), ...changed, ...rows])]
-  return isExpanded ? ordered : ordered.slice(0, maxFoldedRows)
-})
-const nameLength = computed(() => Math.max(...shown.value.map(({ name }) => name.length)))
+defineProps<{ rows: readonly StateRow[] }>()
 </script>
 
 <template>
-  <dl class="ff-state" :class="{ 'is-folded': !isExpanded }">
-    <div v-for="({ name, value, change, remark }, i) of shown" :key="i">
-      <dt :style="{ width: `${nameLength + 1}ch` }">{{ name }}</dt>
+  <dl class="ff-state">
+    <template v-for="({ name, value, change, remark }, i) of rows" :key="i">
+      <dt>{{ name }}</dt>
       <dd>
-        <span v-if="isExpanded || !change || value.length <= maxOldValueLength">{{ `${value} ` }}</span>
-        <mark v-if="change">{{ `⇒ ${change}` }}</mark>
+        <span v-if="value" :class="{ soft: change }">{{ change ? `${value} → ` : `${value} ` }}</span>
+        <mark v-if="change">{{ change }}</mark>
         <i v-if="remark" class="soft">{{ remark }}</i>
       </dd>
-    </div>
+    </template>
   </dl>
 </template>
 
 <style scoped>
 .ff-state {
-  display: flex;
-  flex-direction: column;
+  display: grid;
   margin: 0;
-  font-size: 14px;
-  gap: 3px;
-  line-height: 19px;
+  font-size: 15px;
+  gap: 2px 12px;
+  grid-template-columns: fit-content(50%) minmax(0, 1fr);
+  line-height: 20px;
   overflow-wrap: anywhere;
 }
-.ff-state > div {
-  display: flex;
-  width: 100%;
-  gap: 4px;
-}
 dt {
-  max-width: 40%;
-  flex: none;
-  font-family: var(--font-mono);
-  font-weight: 700;
+  font: 700 14px / 20px var(--font-mono);
 }
 dd {
   margin: 0;
 }
 mark {
-  background: none;
-  color: var(--tone-d);
-  font-weight: 600;
-}
-/* A row that doesn't fit wraps into a hidden column, so that no row is cut in half. */
-.is-folded {
-  overflow: clip;
-  flex-wrap: wrap;
-}
-.is-folded dd {
-  display: -webkit-box;
-  overflow: hidden;
-  -webkit-box-orient: vertical;
-  -webkit-line-clamp: 2;
+  padding: 0 4px;
+  border-radius: 4px;
+  background: color-mix(in srgb, currentColor 9%, transparent);
+  box-decoration-break: clone;
+  color: var(--tone-good);
 }
 </style>

@@ -18,7 +18,7 @@ const drawing = computed(() => figureHtml(figure, { width: Math.max(narrowWidth,
 <style scoped>
 .still-figure {
   display: grid;
-  grid-template: 1fr auto 3fr / minmax(0, 1fr);
+  grid-template: minmax(0, 1fr) auto 4fr / minmax(0, 1fr);
 }
 .still-figure > :deep(figure) {
   grid-row: 2;

@@ -1,6 +1,7 @@
 import type { RunLink } from '@peerlab/engine'
-import type { FailureDiagram, Finding } from '@peerlab/engine/judging'
+import { failureNotes, type FailureDiagram, type Finding } from '@peerlab/engine/judging'
 import { headlineText } from '../../../course/failures/headline.ts'
+import type { Lab } from '../../../ui/labs/code/labs.ts'
 import type { RunnableCode } from '../../../ui/labs/code/messages.ts'
 
 export interface Failure {
@@ -16,6 +17,12 @@ export interface Failure {
   readonly link?: RunLink | undefined
   /** The code that failed, which the student may have edited since. */
   readonly code?: RunnableCode | undefined
+}
+
+export function explainFinding(lab: Lab, finding: Finding, code: RunnableCode | undefined): Omit<Failure, 'heading'> {
+  const { diagram, logs, spec, isChoice } = finding
+  const link = { spec: lab.choosesRuns ? spec : { ...spec, lab: lab.id }, ...failureNotes(finding) }
+  return { message: link.failure, diagram, logs, link, isChoice, code }
 }
 
 export function sentenceOf({ diagram, message }: Failure): string {

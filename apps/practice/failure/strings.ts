@@ -8,8 +8,7 @@ export const strings = {
   handle: 'Selected event',
   at: (time: string): string => ` at ${time}`,
   everything: 'All fields, callbacks, timers, and console output',
-  moreState: 'More values',
   diverged: "The replay differs from the check's run here, so this event's state isn't available.",
-  marked: (line: number, note: string): string => `, line ${line}: ${note}.`,
+  marked: (line: number): string => `, line ${line}`,
   notYourCode: 'Your code didn’t run at this event.',
 }

@@ -34,7 +34,9 @@ const nodeCode = computed(() => code.value && withoutAnswers(code.value.source))
 const starterCode = withoutAnswers(lab.files.map((name) => lab.starter[name]).join('\n'))
 
 const selection = shallowRef<BoardView>({})
-const select = (changed: BoardView): void => void (selection.value = { ...selection.value, ...changed })
+const select = (changed: BoardView): void => {
+  selection.value = { ...selection.value, ...changed }
+}
 /** The diagnosis and the fix are about the outage that nobody responds to. */
 const view = computed(() => ({ ...selection.value, commands: isMitigating.value ? commands.value : [] }))
 watch([nodeCode, isFixing], ([text = starterCode]) => select({ showsMine: text !== starterCode }), { immediate: true })

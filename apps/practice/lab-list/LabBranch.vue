@@ -51,7 +51,7 @@ svg {
   stroke-width: 1.5;
 }
 .is-won {
-  color: var(--tone-a);
+  color: var(--tone-good);
   font-weight: 700;
 }
 .is-won svg {

@@ -40,16 +40,16 @@ const svg = computed(() => [lab, module, 'other'].map((name) => files[`./drawing
   stroke-dasharray: 2 4;
 }
 .lab-drawing .blue {
-  color: var(--tone-a);
+  color: var(--tone-good);
 }
 .lab-drawing .orange {
-  color: var(--tone-b);
+  color: var(--tone-bad);
 }
 .lab-drawing .green {
-  color: var(--tone-c);
+  color: var(--tone-second);
 }
 .lab-drawing .purple {
-  color: var(--tone-d);
+  color: var(--tone-special);
 }
 .lab-drawing .gray {
   color: var(--idle);

@@ -33,7 +33,8 @@ export function useNode(codeNow: () => Promise<LabCode | undefined>) {
     problem.value = code === undefined ? strings.run.broken : ''
     if (code === undefined || isDisposed) return
     leave()
-    output.value = notices.value = []
+    output.value = []
+    notices.value = []
     const worker = workerFor({ kind: 'node', code })
     const client = new NodeClient({
       dial: dialRoom(location.href),
@@ -57,7 +58,8 @@ export function useNode(codeNow: () => Promise<LabCode | undefined>) {
   function leave(): void {
     running.value?.client.stop()
     running.value?.worker.terminate()
-    running.value = status.value = undefined
+    status.value = undefined
+    running.value = undefined
   }
 
   /** Returns false if the post was refused. */

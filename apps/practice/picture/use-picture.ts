@@ -45,7 +45,10 @@ export function usePicture(
     if (result === undefined) return
     clearTimeout(slowTimer)
     runProblem.value = result.problem
-    if (lastComplete?.scene !== drawn) before.value = lastComplete = undefined
+    if (lastComplete?.scene !== drawn) {
+      before.value = undefined
+      lastComplete = undefined
+    }
     if (result.data === undefined) return
     const next = new PictureRun(drawn, request.spec, result.data)
     if (result.problem === undefined) {

@@ -67,6 +67,6 @@ label {
 }
 b {
   flex: 100%;
-  color: var(--tone-b);
+  color: var(--tone-bad);
 }
 </style>

@@ -86,6 +86,6 @@ dd {
   font-weight: 700;
 }
 .outcome {
-  color: var(--tone-a);
+  color: var(--tone-good);
 }
 </style>

@@ -38,7 +38,7 @@ ol {
 .node {
   display: inline-block;
   margin-left: var(--lifeline);
-  color: var(--tone-a);
+  color: var(--tone-good);
   transform: translateX(-50%);
 }
 li {
@@ -49,7 +49,7 @@ li {
   display: flex;
   align-items: center;
   padding-block: 8px;
-  border-right: 4px solid var(--tone-a);
+  border-right: 4px solid var(--tone-good);
   gap: 12px;
 }
 .arrow,
@@ -74,7 +74,7 @@ li {
 .actions {
   align-self: center;
   padding: 4px 0 4px 12px;
-  color: var(--tone-a);
+  color: var(--tone-good);
   overflow-wrap: anywhere;
   white-space: pre-line;
 }

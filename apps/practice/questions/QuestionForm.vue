@@ -87,7 +87,7 @@ label span {
 }
 .is-answer {
   border-color: currentColor;
-  color: var(--tone-a);
+  color: var(--tone-good);
 }
 p {
   margin: 8px 0 0;

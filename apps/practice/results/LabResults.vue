@@ -101,7 +101,7 @@ p {
 .summary {
   display: flex;
   align-items: center;
-  color: var(--tone-a);
+  color: var(--tone-good);
   font-size: 15px;
   gap: 8px;
 }

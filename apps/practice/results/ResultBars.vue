@@ -82,10 +82,10 @@ p b::first-letter {
   font-weight: 700;
 }
 .is-yours b {
-  color: var(--tone-a);
+  color: var(--tone-good);
   font-size: 25px;
 }
 .is-yours .bar {
-  background: var(--tone-a);
+  background: var(--tone-good);
 }
 </style>

@@ -1,4 +1,4 @@
-<!-- The lab's last step. Until the core tasks pass, it lists the ones that are left. -->
+<!-- The lab's last step. Until the core tasks pass, it lists the ones that are left. The slot has the search. -->
 <script setup lang="ts">
 import { computed } from 'vue'
 import { labPredictions } from '../../../course/labs/lab-predictions.ts'
@@ -44,6 +44,7 @@ const postmortem = postmortemOf(lab)
       <template v-if="labPredictions(lab.id).length > 0" #predictions>
         <SettledPredictions :lab="lab.id" :lab-work="labWork" @see="drawer.play" />
       </template>
+      <slot />
       <NextSteps :lab="lab" />
       <p class="links">
         <button v-if="!postmortem" type="button" class="text-link" @click="drawer.open('questions')">

@@ -103,7 +103,7 @@ a:last-child {
 .is-passed .track::after,
 .is-passed + a .track::before,
 .is-passed + .tier + a .track::before {
-  --line: var(--tone-a);
+  --line: var(--tone-good);
 }
 .track {
   display: flex;
@@ -142,7 +142,7 @@ a:hover,
 }
 .is-passed .dot {
   border: 0;
-  background: var(--tone-a);
+  background: var(--tone-good);
 }
 .number {
   width: 24px;
@@ -157,7 +157,7 @@ a:hover,
   stroke-width: 1.2;
 }
 .is-passed .flag {
-  color: var(--tone-a);
+  color: var(--tone-good);
   fill: currentColor;
 }
 .tier {

@@ -15,7 +15,7 @@ defineProps<{ passed: boolean }>()
   height: 21px;
   flex: none;
   border-radius: 6px;
-  background: var(--tone-b);
+  background: var(--tone-bad);
   color: var(--paper);
   font-size: 14px;
   place-items: center;
@@ -23,7 +23,7 @@ defineProps<{ passed: boolean }>()
 }
 .is-passed {
   border-radius: 50%;
-  background: var(--tone-a);
+  background: var(--tone-good);
 }
 .lab-icon {
   stroke-width: 2.4;

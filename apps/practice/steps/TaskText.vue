@@ -157,7 +157,7 @@ h2 {
   gap: 12px;
 }
 .title button {
-  color: var(--tone-a);
+  color: var(--tone-good);
   font-size: 14px;
 }
 h2 {
@@ -170,10 +170,8 @@ h2 {
   display: none;
 }
 .is-collapsed h2 {
-  overflow: hidden;
-  font-size: 17px;
-  text-overflow: ellipsis;
-  white-space: nowrap;
+  font-size: 16px;
+  line-height: 1.15;
 }
 .requirement :deep(:is(div, p)) {
   display: inline;
@@ -202,12 +200,12 @@ h2 {
   box-sizing: border-box;
   flex: none;
   padding: 8px 20px;
-  border: 1px solid var(--tone-a);
+  border: 1px solid var(--tone-good);
   border-radius: 12px;
   /* The first layer scrolls with the text, and covers the shadow once there's nothing more below. */
   background:
     linear-gradient(var(--paper), var(--paper)) bottom / 100% 24px no-repeat local,
-    linear-gradient(transparent, color-mix(in srgb, var(--tone-a) 35%, transparent)) bottom / 100% 20px no-repeat;
+    linear-gradient(transparent, color-mix(in srgb, var(--tone-good) 35%, transparent)) bottom / 100% 20px no-repeat;
   font-size: 15px;
   overflow-wrap: anywhere;
 }

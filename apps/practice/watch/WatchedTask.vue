@@ -16,6 +16,7 @@ import { stepNamed } from '../steps/steps.ts'
 import { strings } from '../strings.ts'
 import { useDrawer } from '../use-drawer.ts'
 import type { WatchedLab } from './use-watched-lab.ts'
+import { searchTitle } from '../../../course/labs/search-status.ts'
 
 const { lab, watched } = defineProps<{ lab: Lab; watched: WatchedLab }>()
 
@@ -35,7 +36,8 @@ const drawer = useDrawer(codeNow)
 const failure = computed(() => {
   const replay = watched.failure?.replay
   const link = replay === undefined ? undefined : readLink(replay)
-  return watched.failure && { ...watched.failure, heading: strings.checks.failed, code: code.value, link }
+  const heading = task.value ? strings.checks.failed : strings.watch.searchFailed
+  return watched.failure && { ...watched.failure, heading, code: code.value, link }
 })
 const culprit = computed(() => {
   const place = watched.failure?.diagram?.code
@@ -61,9 +63,9 @@ const culprit = computed(() => {
       />
     </LabHeader>
     <main>
-      <template v-if="task">
+      <template v-if="task || failure?.diagram">
         <div class="left">
-          <h2>{{ task.title }}</h2>
+          <h2>{{ task?.title ?? searchTitle }}</h2>
           <PicturePane v-if="picture.scene.value" :picture="picture" @debug="drawer.debug" />
           <IncidentPanel
             v-else
@@ -76,7 +78,7 @@ const culprit = computed(() => {
         </div>
         <div class="right verdict" :class="{ 'is-covered': drawer.name.value }">
           <FailurePane v-if="failure" :failure="failure" @debug="drawer.debug" />
-          <p v-else class="soft">{{ strings.checks.working(task.id) }}</p>
+          <p v-else class="soft">{{ strings.checks.working(task?.id) }}</p>
           <p v-if="culprit" class="culprit">
             <code><b>{{ `${culprit.file}:${culprit.line} ` }}</b><span>{{ culprit.text }}</span></code>
             <b class="note">{{ culprit.note }}</b>
@@ -107,13 +109,13 @@ h2 {
 .culprit {
   display: grid;
   padding: 6px 14px;
-  border-left: 3px solid var(--tone-b);
+  border-left: 3px solid var(--tone-bad);
   margin: 8px 0 0;
-  background: color-mix(in srgb, var(--tone-b) 9%, transparent);
+  background: color-mix(in srgb, var(--tone-bad) 9%, transparent);
   font-size: 15px;
 }
 .note {
-  color: var(--tone-b);
+  color: var(--tone-bad);
 }
 /* Beside a terminal, the window is often narrow, so the picture goes below the failure. */
 @media (max-width: 900px) {

@@ -29,10 +29,12 @@ export const gossip: RulePrompts = {
   'gossip/one-have-per-round': ['Announces at the wrong rate', 'Should more rumors mean more rounds?'],
   'gossip/random-announcement': ['Announces to the same neighbor', 'How do the other neighbors catch up?'],
   'gossip/want-only-missing': ['Requests a rumor it has', 'What would the reply add?'],
+  'gossip/want-again': ['Asks for a rumor only once', 'What if the request is lost?'],
   'gossip/want-missing': ['Doesn’t request a missing rumor', 'What has the node just learned from its neighbor?'],
   'gossip/answer-want': ['Doesn’t answer a want', 'What does a node need in order to help later?'],
   'gossip/answer-ttl': ['Repairs with the wrong TTL', 'Who is this copy meant for?'],
   'gossip/answer-payload': ['Repairs with the wrong copy', 'If two copies differ, which one did the node deliver?'],
   'gossip/only-on-request': ['Pushes rumors during repair', 'Why announce IDs rather than whole rumors?'],
   'gossip/cost': ['Sends too many packets', 'Which packets tell the receiver nothing new?'],
+  'gossip/steady-rounds': ['Postpones a repair round', 'What happens to a running timer when you set it again?'],
 }

@@ -44,4 +44,5 @@ export const wire: RulePrompts = {
   'wire/credit-on-read': ['Returns credit too early', 'When does the buffer have room again?'],
   'wire/return-credit': ['Withholds credit', 'What is the sender waiting for?'],
   'wire/batch-credit': ['Sends tiny window updates', 'How many bytes does an update cost?'],
+  'wire/accept-within-limit': ['Resets a stream within the limit', 'Which streams count toward the limit?'],
 }

@@ -38,7 +38,8 @@ export function parseEdit(info: string, code: string): CodeEdit | undefined {
   const entries = Array.from(info.matchAll(attribute), ([, name, , value]) => [name!, value!] as const)
   const { file, in: scope, ...placements } = Object.fromEntries(entries)
   const [placement = '', ...others] = Object.keys(placements)
-  if (!isPlacement(placement) || others.length > 0 || !/^\w*$/.test(info.replaceAll(attribute, '').trim())) {
+  const hasStrayText = !/^\w*$/.test(info.replaceAll(attribute, '').trim())
+  if (!isPlacement(placement) || others.length > 0 || hasStrayText) {
     const names = Object.keys(instructions).join(', ')
     throw new LabTextError(`the fence '${info}' needs one placement, as in end="onMessage". Choose from: ${names}`)
   }
@@ -64,26 +65,29 @@ export function applyEdit(source: string, edit: CodeEdit): string {
   const gap = edit.code.endsWith('\n}') || margin === '' ? [''] : []
   const splice = (start: number, end: number, added: readonly string[]): string =>
     lines.toSpliced(start, end - start, ...added).join('\n')
+  const insert = (index: number, added: readonly string[]): string => splice(index, index, added)
 
   switch (edit.placement) {
-    case 'replace':
-      return splice(edit.code === '' || edit.code.startsWith('/*') ? commentStart(lines, first) : first, to, code)
+    case 'replace': {
+      const replacesComment = edit.code === '' || edit.code.startsWith('/*')
+      return splice(replacesComment ? commentStart(lines, first) : first, to, code)
+    }
     case 'before':
-      return splice(commentStart(lines, first), commentStart(lines, first), [...code, ...gap])
+      return insert(commentStart(lines, first), [...code, ...gap])
     case 'after':
-      return splice(to, to, [...gap, ...code])
+      return insert(to, [...gap, ...code])
     case 'start':
-      return splice(bodyStart(lines, first, to), bodyStart(lines, first, to), body)
+      return insert(bodyStart(lines, first, to), body)
     case 'end':
-      return splice(to - 1, to - 1, /\bclass /.test(lines[first]!) ? ['', ...body] : body)
+      return insert(to - 1, /\bclass /.test(lines[first]!) ? ['', ...body] : body)
     case 'body':
       return splice(bodyStart(lines, first, to), to - 1, body)
     case 'replace-line':
       return splice(first, to, code)
     case 'before-line':
-      return splice(first, first, code)
+      return insert(first, code)
     case 'after-line':
-      return splice(to, to, lines[first]!.endsWith('{') ? body : code)
+      return insert(to, lines[first]!.endsWith('{') ? body : code)
   }
 }
 

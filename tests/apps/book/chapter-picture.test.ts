@@ -27,6 +27,11 @@ test('resolves the light theme’s colors', () => {
   expect(chapterPicture(figure(phone, 'wall'), css)).toContain('fill:#868fa033')
 })
 
+test('resolves a color that refers to another variable', () => {
+  const aliased = ':root{--tone-good:var(--tone-a);--tone-a:#0062b8}.area{fill:var(--tone-good)}'
+  expect(chapterPicture(figure(phone, 'wall'), aliased)).toContain('fill:#0062b8')
+})
+
 test('a preview shows the picture, even if its HTML isn’t valid XML', async () => {
   const draw = (text: string) =>
     drawPreview({ label: '', title: '', subtitle: '' }, chapterPicture(figure(phone, text), css))

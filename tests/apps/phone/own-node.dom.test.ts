@@ -15,7 +15,8 @@ const moments = [
 ]
 
 async function open(acts: object) {
-  const [session, say] = [await joinRoom(false), vi.fn()]
+  const session = await joinRoom(false)
+  const say = vi.fn()
   mockModules({ '/ui/room/use-participant.ts': { useParticipant: () => ({ me: ref({ number: 3 }), say }) } })
   const page = mount((await import('../../../apps/phone/OwnNode.vue')).default, {
     props: { node: { number: 5, moments, acts }, slide: 4, size: 9 },

@@ -5,7 +5,8 @@ import { click } from '../../ui/support/page.ts'
 import { stubComponents } from '../../ui/support/stub.ts'
 
 async function open(codeNow = vi.fn()) {
-  const [draw, runWith] = [vi.fn(), vi.fn()]
+  const draw = vi.fn()
+  const runWith = vi.fn()
   class PictureWorker {
     draw = draw
     dispose = vi.fn()

@@ -153,7 +153,8 @@ test('codeNow() resolves to the current code, or to undefined if the code has er
     page.change({ files: filesOf(text) })
     return outcomeOf(page.codeNow())
   }
-  const [replaced, newest] = [codeAfter('m'), codeAfter('mine')]
+  const replaced = codeAfter('m')
+  const newest = codeAfter('mine')
   await settle()
   expect(page.compiled.value.scripts).toEqual(starter)
   await finish()

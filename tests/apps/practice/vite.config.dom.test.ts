@@ -21,7 +21,14 @@ test("the practice site builds to a single file, with local stubs in place of th
   const { default: config } = await import('../../../apps/practice/vite.config.ts')
   expect(config).toMatchObject({
     plugins: [
-      ...named('vue', 'peerlab:readme', 'peerlab:hints', 'peerlab:starters', 'peerlab:host-api'),
+      ...named(
+        'vue',
+        'peerlab:entry-points',
+        'peerlab:readme',
+        'peerlab:hints',
+        'peerlab:starters',
+        'peerlab:host-api',
+      ),
       { isInPage: true },
       ...named('peerlab:language', 'peerlab:one-page'),
     ],

@@ -11,6 +11,7 @@ test.each([
   ['a missing item', '[1, <2, >3]', '[1, 3]'],
   ['adjacent bytes', 'ff <80 01>', 'ff <02 81>'],
   ['the changed digits of a hash', `${'ab'.repeat(14)}<0001>`, `${'ab'.repeat(14)}<0002>`],
+  ['all of two values with different types', '<[{ at: 1 }]>', '<{ at: 2 }>'],
   ['nothing in equal values', 'null', 'null'],
 ])('marks %s', (_title, ...marked) => {
   const [expected, actual] = marked.map((text) => text.replaceAll(/[<>]/g, ''))

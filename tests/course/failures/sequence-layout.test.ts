@@ -65,3 +65,36 @@ test("only the student's timers get a label", () => {
   )
   expect(labels.map(({ lines }) => lines)).toEqual([['timer 1']])
 })
+
+test.each([
+  ['only the node at fault', 'too early', ['timer b']],
+  ['both nodes if neither is at fault', undefined, ['timer a', 'timer b']],
+])('labels the timers of %s', (_title, fault, expected) => {
+  const events = [
+    { node: 0, kind: 'timer', label: 'timer a', skipped: 0 },
+    { node: 1, kind: 'timer', label: 'timer b', skipped: 0 },
+  ]
+  const messages = [
+    { from: 0, to: 1, label: 'ping', sentAt: 0, status: 'sent' },
+    { from: 1, to: 0, label: 'ping', sentAt: 1, status: 'sent', fault },
+  ]
+  const { labels } = layOutSequence({ nodes: [{ node: 0 }, { node: 1 }], events, messages }, 540, 320)
+  expect(labels.filter(({ tone }) => tone === 'ink').flatMap(({ lines }) => lines)).toEqual(expected)
+})
+
+test.each([0, 1])('a message from node %i to itself loops toward the other lifeline', (node) => {
+  const events = [{ node, label: '', skipped: 0 }]
+  const messages = [{ from: node, to: node, label: 'check', sentAt: 0, status: 'sent' }]
+  const { arrows, lanes } = layOutSequence({ nodes: [{ node: 0 }, { node: 1 }], events, messages }, 488, 300)
+  expect(arrows[0].turnX).toBeGreaterThan(lanes[0])
+  expect(arrows[0].turnX).toBeLessThan(lanes[1])
+})
+
+test("a fault's label makes way for the label of the event that sent the message", () => {
+  const events = [{ node: 0, kind: 'command', label: 'publish m0, reports delivered m0', skipped: 0 }]
+  const messages = [
+    { from: 0, to: 1, label: 'rumor m0', detail: 'ttl 3', sentAt: 0, status: 'sent', fault: 'sent with ttl 3' },
+  ]
+  const { labels } = layOutSequence({ nodes: [{ node: 0 }, { node: 1 }], events, messages }, 488, 340, 125)
+  expect(overlap(labels[0], labels[1])).toBe(0)
+})

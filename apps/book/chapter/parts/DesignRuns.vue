@@ -1,8 +1,8 @@
 <!-- The final lab's demo has its own player, which runs the reader's code and therefore has no still. -->
 <script setup lang="ts">
+import { useMounted } from '@vueuse/core'
 import DesignRuns from '../../../../slides/15-futures/components/DesignRuns.vue'
 import OnlineAddress from '../../stills/OnlineAddress.vue'
-import { useMounted } from '../../use-mounted.ts'
 
 const isMounted = useMounted()
 </script>

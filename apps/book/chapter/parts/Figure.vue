@@ -1,6 +1,7 @@
 <!-- Frames a figure. It can add a caption, buttons that step through the figure, and one that enlarges small text. -->
 <script setup lang="ts">
-import { computed, onBeforeUnmount, ref, shallowRef } from 'vue'
+import { useResizeObserver } from '@vueuse/core'
+import { computed, ref, shallowRef } from 'vue'
 import { enlarged } from '../../enlarged.ts'
 import { smallFigures } from '../../fit-figures.ts'
 import { isPrinting } from '../../printing.ts'
@@ -27,8 +28,8 @@ const step = computed(() => (isPrinting.value || !isLive.value ? steps - 1 : cho
 provideSlide({ isActive: useInViewport(root), clicks: step })
 
 const tooSmall = shallowRef<readonly SVGSVGElement[]>([])
-let resizes: ResizeObserver | undefined
-onBeforeUnmount(() => resizes?.disconnect())
+const liveBody = shallowRef<HTMLElement>()
+useResizeObserver(liveBody, () => (tooSmall.value = smallFigures(root.value!)))
 
 /** The buttons are never `disabled`, because that would drop the keyboard's focus on the last step. */
 function stepBy(count: number): void {
@@ -37,8 +38,7 @@ function stepBy(count: number): void {
 
 function onLive(): void {
   isLive.value = true
-  resizes ??= new ResizeObserver(() => (tooSmall.value = smallFigures(root.value!)))
-  resizes.observe(root.value!.firstElementChild!)
+  liveBody.value = root.value!.firstElementChild as HTMLElement
 }
 </script>
 

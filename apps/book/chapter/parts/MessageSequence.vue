@@ -9,7 +9,7 @@ const { lanes } = defineProps<{
   label: string
 }>()
 
-const tones = { way: 'a', names: 'c', question: 'd' } as const
+const tones = { way: 'good', names: 'second', question: 'special' } as const
 const percentAt = (lane: number): number => (100 * lane) / (lanes.length - 1)
 const styleOf = ({ from, to, kind = 'way' }: SequenceMessage) => ({
   marginLeft: `${percentAt(Math.min(from, to))}%`,

@@ -22,7 +22,7 @@ const { model, act, reset } = useLive(() => {
 }, 2)
 
 const isUp = (node: number): boolean => model.value.simulation.isUp(node)
-const toneOf = (source: number): 'a' | 'd' => (source === server ? 'd' : 'a')
+const toneOf = (source: number): 'good' | 'special' => (source === server ? 'special' : 'good')
 const seconds = computed(() =>
   model.value.downloads
     .map(({ waited }) => waited / 1000)
@@ -123,11 +123,11 @@ function stateOf(node: number): string {
             :y="132 - heightOf(time)"
             width="9"
             :height="heightOf(time)"
-            :class="time >= 20 ? 'fill-b' : 'fill-idle'"
+            :class="time >= 20 ? 'fill-bad' : 'fill-idle'"
           />
           <text y="164">
-            Pieces from <tspan color="var(--tone-d)">server {{ supplied.byServer }}</tspan>,
-            <tspan color="var(--tone-a)">peers {{ supplied.byPeers }}</tspan>
+            Pieces from <tspan color="var(--tone-special)">server {{ supplied.byServer }}</tspan>,
+            <tspan color="var(--tone-good)">peers {{ supplied.byPeers }}</tspan>
           </text>
         </template>
       </RingStage>

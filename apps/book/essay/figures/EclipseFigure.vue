@@ -50,10 +50,8 @@ const goldenTurn = 0.381966
 /** Packs each range's Sybils like the seeds of a sunflower. */
 function sybilAt(sybil: number): Point {
   const rank = Math.floor(sybil / ranges.value)
-  const [center, offset] = [
-    clusterOf(sybil % ranges.value),
-    polar(rank * goldenTurn, spacing.value * Math.sqrt(rank + 0.5)),
-  ]
+  const center = clusterOf(sybil % ranges.value)
+  const offset = polar(rank * goldenTurn, spacing.value * Math.sqrt(rank + 0.5))
   return { x: center.x + offset.x, y: center.y + offset.y }
 }
 const diamond = ({ x, y }: Point, r: number): string =>
@@ -62,7 +60,7 @@ const swarm = computed(() => Array.from({ length: sybils.value }, (_, sybil) => 
 const trails = computed(() =>
   picked.value.map((node): Trail => ({
     from: placeOf(bob),
-    ...(isSybil(node) ? { to: sybilAt(node - peerCount), tone: 'b' } : { to: placeOf(node), tone: 'a' }),
+    ...(isSybil(node) ? { to: sybilAt(node - peerCount), tone: 'bad' } : { to: placeOf(node), tone: 'good' }),
   })),
 )
 const status = computed(() =>
@@ -103,15 +101,15 @@ const stateOf = (peer: number): string =>
             :cy="clusterOf(range).y"
             :r="spacing * Math.sqrt(sybils / ranges) + 6"
           />
-          <path class="fill-b" opacity="0.45" :d="swarm" />
+          <path class="fill-bad" opacity="0.45" :d="swarm" />
         </template>
         <template #default="{ node }">
-          <RingLetter v-if="node !== bob && model.reached.has(node)" tone="a" />
-          <RingPeer v-else :tone="model.reached.has(node) ? 'a' : 'idle'" :name="node === bob ? 'Bob' : ''" />
+          <RingLetter v-if="node !== bob && model.reached.has(node)" tone="good" />
+          <RingPeer v-else :tone="model.reached.has(node) ? 'good' : 'idle'" :name="node === bob ? 'Bob' : ''" />
         </template>
         <template #over>
           <path
-            class="fill-b"
+            class="fill-bad"
             stroke="var(--panel)"
             :d="
               picked
@@ -124,17 +122,17 @@ const stateOf = (peer: number): string =>
             class="halo-text"
             :y="ranges === 1 ? spacing * Math.sqrt(sybils) + 22 : 5"
             text-anchor="middle"
-            color="var(--tone-b)"
+            color="var(--tone-bad)"
             >all you</text
           >
         </template>
         <template #panel>
           <text y="18">Bob’s connections</text>
           <template v-for="(node, i) of picked" :key="i">
-            <path v-if="isSybil(node)" class="fill-b" :d="diamond({ x: 170 + 32 * i, y: 13 }, 13)" />
-            <circle v-else class="fill-a" :cx="170 + 32 * i" cy="13" r="11" />
+            <path v-if="isSybil(node)" class="fill-bad" :d="diamond({ x: 170 + 32 * i, y: 13 }, 13)" />
+            <circle v-else class="fill-good" :cx="170 + 32 * i" cy="13" r="11" />
           </template>
-          <text y="56"><tspan color="var(--tone-b)">Eclipsed in {{ eclipses }}</tspan> of 100 restarts</text>
+          <text y="56"><tspan color="var(--tone-bad)">Eclipsed in {{ eclipses }}</tspan> of 100 restarts</text>
           <rect
             v-for="(_, i) of 100"
             :key="i"
@@ -143,7 +141,7 @@ const stateOf = (peer: number): string =>
             width="11"
             height="11"
             rx="2"
-            :fill="i < eclipses ? 'var(--tone-b)' : 'var(--hairline)'"
+            :fill="i < eclipses ? 'var(--tone-bad)' : 'var(--hairline)'"
           />
         </template>
       </RingStage>

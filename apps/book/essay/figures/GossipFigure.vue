@@ -45,8 +45,8 @@ function startOver(): void {
 function toneOf(peer: number): Tone {
   const arrival = model.value.reached.get(peer)
   if (arrival === undefined) return model.value.simulation.isUp(peer) ? 'idle' : 'dead'
-  if (arrival.from === peer) return 'd'
-  return arrival.isRepair ? 'c' : 'a'
+  if (arrival.from === peer) return 'special'
+  return arrival.isRepair ? 'second' : 'good'
 }
 
 function describe({ crashed = [], fanout, hasRepair }: BroadcastOptions): string {
@@ -116,7 +116,7 @@ function stateOf(peer: number): string {
         <template v-if="isFlood" #under>
           <path
             fill="none"
-            stroke="var(--tone-c)"
+            stroke="var(--tone-second)"
             stroke-width="11"
             opacity="0.25"
             :d="lifelines.map(([a, b]) => curve(placeOf(a), placeOf(b)).path).join('')"
@@ -140,18 +140,18 @@ function stateOf(peer: number): string {
             <text y="14" :class="i === 0 ? 'bold-text' : 'soft-text'"
               >{{ i > 0 ? 'Before: ' : '' }}{{ describe(run.options) }}</text
             >
-            <rect class="fill-a" y="22" height="12" :width="2.7 * run.reached.size" />
+            <rect class="fill-good" y="22" height="12" :width="2.7 * run.reached.size" />
             <rect
-              class="fill-b"
+              class="fill-bad"
               y="22"
               height="12"
               :x="2.7 * run.reached.size + 2"
               :width="2.7 * run.duplicates.length"
             />
-            <text y="52" color="var(--tone-a)"
+            <text y="52" color="var(--tone-good)"
               >{{ run.reached.size }} of {{ run.reached.size + run.missed }} have it</text
             >
-            <text x="278" y="52" text-anchor="end" color="var(--tone-b)"
+            <text x="278" y="52" text-anchor="end" color="var(--tone-bad)"
               >{{ run.duplicates.length }} duplicate{{ run.duplicates.length === 1 ? '' : 's' }}</text
             >
           </g>

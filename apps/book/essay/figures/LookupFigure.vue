@@ -32,7 +32,7 @@ const trails = computed(() =>
     .map(([peer, by]): Trail => ({
       from: placeOf(by),
       to: placeOf(peer),
-      tone: 'a',
+      tone: 'good',
       isDashed: !asked.value.includes(peer),
     })),
 )
@@ -59,13 +59,13 @@ function ask(peer: number): string {
 }
 
 function toneOf(peer: number): Tone {
-  if (isDone.value && peer === lookup.value.owner) return 'c'
-  if (peer === you) return 'd'
-  return lookup.value.introducers.has(peer) ? 'a' : 'idle'
+  if (isDone.value && peer === lookup.value.owner) return 'second'
+  if (peer === you) return 'special'
+  return lookup.value.introducers.has(peer) ? 'good' : 'idle'
 }
 
 function stateOf(peer: number): string {
-  if (toneOf(peer) === 'c') return 'stores the key'
+  if (toneOf(peer) === 'second') return 'stores the key'
   if (peer === you) return 'that’s you'
   if (!lookup.value.introducers.has(peer)) return 'address unknown'
   return `${asked.value.includes(peer) ? 'asked' : 'known'}; leading bits that match the key: ${sharedBits(peer, key.value)}`
@@ -85,7 +85,7 @@ function stateOf(peer: number): string {
         @press="status = ask($event)"
       >
         <template #under
-          ><path :d="haystack" fill="none" stroke="var(--tone-c)" stroke-width="48" opacity="0.16"
+          ><path :d="haystack" fill="none" stroke="var(--tone-second)" stroke-width="48" opacity="0.16"
         /></template>
         <template #default="{ node }">
           <RingPeer
@@ -97,7 +97,7 @@ function stateOf(peer: number): string {
         <template #over>
           <!-- The nested SVG makes the drag report points relative to the ring's center. -->
           <svg overflow="visible">
-            <path :transform="`rotate(${(360 * key) / idCount})`" class="fill-c" d="M-8-80L0-129L8-80z" />
+            <path :transform="`rotate(${(360 * key) / idCount})`" class="fill-second" d="M-8-80L0-129L8-80z" />
             <g
               class="key"
               role="slider"
@@ -112,14 +112,14 @@ function stateOf(peer: number): string {
               @keydown.left.down.prevent="moveKey(key - 1)"
             >
               <circle r="34" fill="transparent" />
-              <rect class="fill-c" x="-41" y="-16" width="82" height="32" rx="16" />
+              <rect class="fill-second" x="-41" y="-16" width="82" height="32" rx="16" />
               <text class="inverse-text" y="5" text-anchor="middle">‹ key {{ key }} ›</text>
             </g>
           </svg>
         </template>
         <template #panel>
-          <text y="16" color="var(--tone-c)">key {{ key }}</text>
-          <text class="mono-text" x="66" y="16" color="var(--tone-c)">{{ bitsOf(key) }}</text>
+          <text y="16" color="var(--tone-second)">key {{ key }}</text>
+          <text class="mono-text" x="66" y="16" color="var(--tone-second)">{{ bitsOf(key) }}</text>
           <text class="soft-text" x="146" y="16">peers this close</text>
           <g v-for="(peer, i) of [you, ...asked.slice(-4)]" :key="peer" :transform="`translate(0 ${42 + 25 * i})`">
             <text>{{ peer === you ? 'you' : `ask ${idOfPeer(peer)}` }}</text>
@@ -127,11 +127,11 @@ function stateOf(peer: number): string {
               <tspan
                 v-for="(bit, at) of bitsOf(idOfPeer(peer))"
                 :key="at"
-                :color="at < sharedBits(peer, key) ? 'var(--tone-c)' : undefined"
+                :color="at < sharedBits(peer, key) ? 'var(--tone-second)' : undefined"
                 v-text="bit"
               />
             </text>
-            <rect class="fill-c" x="146" y="-12" height="13" :width="5 * candidatesAt(peer)" opacity="0.5" />
+            <rect class="fill-second" x="146" y="-12" height="13" :width="5 * candidatesAt(peer)" opacity="0.5" />
             <text :x="152 + 5 * candidatesAt(peer)">{{ candidatesAt(peer) }}</text>
           </g>
         </template>

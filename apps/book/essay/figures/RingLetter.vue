@@ -11,7 +11,7 @@ const { duplicates = 0 } = defineProps<{ tone: Tone; name?: string | number | un
     <rect
       v-for="i of duplicates"
       :key="i"
-      class="fill-b"
+      class="fill-bad"
       x="-15"
       :y="-11 - 3.5 * (duplicates + 1 - i)"
       width="30"

@@ -3,7 +3,7 @@ defineProps<{ isOff?: boolean }>()
 </script>
 
 <template>
-  <g :color="isOff ? 'var(--soft)' : 'var(--tone-d)'">
+  <g :color="isOff ? 'var(--soft)' : 'var(--tone-special)'">
     <rect x="-22" y="-22" width="44" height="43" fill="var(--panel)" />
     <template v-for="y of [-22, -7, 8]" :key="y">
       <rect

@@ -57,12 +57,16 @@ export class Broadcast extends LiveNetwork {
   get trails(): Trail[] {
     const arrived = [...this.reached]
       .filter(([to, { from }]) => from !== to)
-      .map(([to, { from, isRepair }]): Trail => ({ from: placeOf(from), to: placeOf(to), tone: isRepair ? 'c' : 'a' }))
+      .map(([to, { from, isRepair }]): Trail => ({
+        from: placeOf(from),
+        to: placeOf(to),
+        tone: isRepair ? 'second' : 'good',
+      }))
     const moving = this.packets.map(({ from, to, message, progress }): Trail => {
       const trail = { from: placeOf(from), to: placeOf(to), progress }
       return message.type === 'rumor'
-        ? { ...trail, tone: this.reached.has(to) ? 'b' : 'a' }
-        : { ...trail, tone: 'c', isDashed: true }
+        ? { ...trail, tone: this.reached.has(to) ? 'bad' : 'good' }
+        : { ...trail, tone: 'second', isDashed: true }
     })
     return [...arrived, ...moving]
   }

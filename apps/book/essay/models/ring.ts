@@ -41,7 +41,8 @@ export const placeOf = (node: number, radius = ringRadius): Point =>
 export const translate = ({ x, y }: Point): string => `translate(${x} ${y})`
 
 export function arc(fromTurn: number, toTurn: number, radius: number): string {
-  const [from, to] = [polar(fromTurn, radius), polar(toTurn, radius)]
+  const from = polar(fromTurn, radius)
+  const to = polar(toTurn, radius)
   return `M${from.x} ${from.y}A${radius} ${radius} 0 ${toTurn - fromTurn > 0.5 ? 1 : 0} 1 ${to.x} ${to.y}`
 }
 

@@ -25,7 +25,7 @@ const docsTheme = EditorView.theme({
   '.cm-tooltip.cm-completionInfo': { display: 'flex', padding: '0' },
   '.cm-docs': { maxHeight: '260px', overflow: 'auto', padding: '6px 10px', fontFamily: 'var(--font-text)' },
   '.cm-docs pre': { margin: '0', overflowWrap: 'anywhere', whiteSpace: 'pre-wrap' },
-  '.cm-parameters b': { color: 'var(--tone-a)' },
+  '.cm-parameters b': { color: 'var(--tone-good)' },
   '.cm-docs p': { margin: '6px 0 0', whiteSpace: 'pre-line' },
 })
 

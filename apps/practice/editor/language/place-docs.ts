@@ -1,6 +1,8 @@
 import type { Rect } from '@codemirror/view'
 
-const [minWidth, maxWidth, minHeight] = [240, 400, 40]
+const minWidth = 240
+const maxWidth = 400
+const minHeight = 40
 
 /**
  * Returns the CSS that places a completion's docs relative to the list. They always grow away from the line that's being

@@ -17,7 +17,8 @@ async function openTab(storedItems: Record<string, string> = {}) {
 const workOf = (code: string, editedAt?: number): string => JSON.stringify({ files: { 'a.ts': code }, editedAt })
 
 test('merges the quiz answers and reading progress from two browser tabs', async () => {
-  const [first, second] = [await openTab(), await openTab()]
+  const first = await openTab()
+  const second = await openTab()
   first.saveProgress({ read: { gossip: 9 }, answers: { a: 1 } })
   second.saveProgress({ read: { gossip: 2 } })
   second.answer('b', 2)

@@ -113,7 +113,8 @@ test.each(['pressing Stop', 'leaving the page'])('%s cancels a running check', a
 
 test('gradeInWorker() resolves when the questions arrive or the signal aborts, and all callbacks are optional', async () => {
   const { gradeInWorker, workers } = await open()
-  const [onAnswer, controller] = [vi.fn(), new AbortController()]
+  const onAnswer = vi.fn()
+  const controller = new AbortController()
   const results = [{ onAnswer }, {}, {}].map((listener) =>
     outcomeOf(gradeInWorker({ kind: 'questions', code }, controller.signal, listener)),
   )

@@ -23,10 +23,10 @@ class RunClient {
   dispose(): void {}
 }
 
-async function show(figure: object, state?: object) {
+async function show(figure: object, state?: object, code?: object) {
   mockModules({ '/apps/practice/run-place.ts': { runWith: vi.fn() }, '/ui/player/run-client.ts': { RunClient } })
   const { default: FailurePane } = await import('../../../../apps/practice/failure/FailurePane.vue')
-  const diagram = { sentence: { should: '', but: '' }, figure, state }
+  const diagram = { sentence: { should: '', but: '' }, figure, state, code }
   const pane = mount(FailurePane, {
     props: { failure: { diagram, link: { spec: { lab: 'alpha' } }, code: {} } },
     global: { stubs: { StepView: true } },
@@ -36,7 +36,7 @@ async function show(figure: object, state?: object) {
 }
 
 test.each([
-  [[], '11'],
+  [['ArrowUp', 'ArrowDown'], '11'],
   [['ArrowUp', 'ArrowUp'], '10'],
   [['ArrowDown', 'ArrowDown'], '12'],
 ])('starting from the faulty send, the keys %j show what event %s changed', async (keys, event) => {
@@ -66,10 +66,28 @@ test.each([
   expect(pane.get('.ff-value b').text()).toBe(text)
 })
 
-test.each([sequence, measurement])('the state below a $kind leads with changes, and folds the rest', async (figure) => {
-  const seen = ['#a', '#b', '#c'].map((name) => ({ name, value: '0' }))
-  const pane = await show(figure, { event: 11, title: '', rows: [...seen, { name: '#d', value: '0', change: '1' }] })
-  expect(textsOf(pane, '.ff-state dt')).toEqual(['#d', '#a', '#b'])
-  await pane.get('[aria-expanded]').trigger('click')
-  expect(textsOf(pane, '.ff-state dt')).toEqual(['#d', '#a', '#b', '#c'])
+test.each([sequence, measurement])(
+  'the state below a $kind shows each field with its value or change',
+  async (figure) => {
+    const rows = [
+      { name: '#a', value: '7' },
+      { name: '#b', value: '0', change: '1' },
+    ]
+    const pane = await show(figure, { event: 11, title: '', rows })
+    expect(textsOf(pane, '.ff-state > *')).toEqual(['#a', '7', '#b', '0 → 1'])
+  },
+)
+
+test('changes that are unrelated to the fault appear only once the student steps', async () => {
+  const pane = await show(sequence)
+  expect(pane.find('.changed-values').exists()).toBe(false)
+  await pane.get('[role=slider]').trigger('keydown', { key: 'ArrowUp' })
+  await settle()
+  expect(pane.find('.changed-values').exists()).toBe(true)
+})
+
+test('an exception names the call that led to it', async () => {
+  const code = { kind: 'exception', method: '#send', line: 182, callers: [{ method: '#sendBack', line: 193 }] }
+  const pane = await show(measurement, undefined, code)
+  expect(pane.get('.marked').text()).toBe('#send, line 182, called by #sendBack (line 193)')
 })

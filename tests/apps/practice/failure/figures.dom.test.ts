@@ -24,13 +24,8 @@ function openSequence() {
 
 test('a sequence marks its faults and gaps, and draws each fate differently', () => {
   const diagram = openSequence()
-  expect(textsOf(diagram, '[role=img] > text')).toEqual([
-    '2 earlier events',
-    '5 ms',
-    '1 other event',
-    '99999 ms',
-    '100 s',
-  ])
+  expect(textsOf(diagram, '[role=img] title')).toEqual(['1 other event'])
+  expect(textsOf(diagram, '[role=img] > text')).toEqual(['2 earlier events', '5 ms', '99999 ms', '100 s'])
   expect(diagram.findAll('.ff-diamond')).toHaveLength(2)
   expect(textsOf(diagram, 'button:not([disabled])')).toEqual(['Ada'])
   const ends = diagram.findAll('.ff-head, .ff-cross, .ff-hollow').map((end) => end.attributes('class'))

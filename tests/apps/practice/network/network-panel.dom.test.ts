@@ -13,7 +13,8 @@ const status = {
 
 /** Mounts the panel with fake workers and clients, and joins as Ada. */
 async function joinedPanel() {
-  const [clients, workers] = [[], []]
+  const clients = []
+  const workers = []
   function NodeClient(options: object) {
     const client = {
       ...options,

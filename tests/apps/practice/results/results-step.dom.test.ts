@@ -22,7 +22,8 @@ const pictureOf = (number: number) => ({
 })
 
 async function open(passed: string[]) {
-  const [picture, builtIn] = [pictureOf(8), pictureOf(2)]
+  const picture = pictureOf(8)
+  const builtIn = pictureOf(2)
   mockModules({
     '/ui/labs/code/labs.ts': { labs },
     '/apps/practice/picture/scene-of.ts': { postmortemOf: vi.fn() },

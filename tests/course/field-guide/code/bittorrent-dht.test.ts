@@ -9,7 +9,8 @@ function stopAfterTest(stop: (done: () => void) => void): void {
 test('the BitTorrent DHT sample finds a peer that another node announced', async () => {
   const first = await startNode([])
   const bootstrap = [`127.0.0.1:${first.address().port}`]
-  const [alice, bob] = [await startNode(bootstrap), await startNode(bootstrap)]
+  const alice = await startNode(bootstrap)
+  const bob = await startNode(bootstrap)
   for (const node of [first, alice, bob]) stopAfterTest((done) => node.destroy(done))
   const infoHash = 'ab'.repeat(20)
   await announce(alice, infoHash, 6881)

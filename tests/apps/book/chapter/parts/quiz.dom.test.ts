@@ -25,14 +25,16 @@ test("the quiz shows an explanation only for the answered question, and a second
 })
 
 test('merges the answers from two tabs even if neither received a storage event', async () => {
-  const [first, second] = [await openTab(), await openTab()]
+  const first = await openTab()
+  const second = await openTab()
   await click(first, 'TCP')
   await click(second, 'Mesh')
   expect(chosenIn(await openTab())).toEqual(['TCP', 'Mesh'])
 })
 
 test('shows an answer from another tab without a reload', async () => {
-  const [first, second] = [await openTab(), await openTab()]
+  const first = await openTab()
+  const second = await openTab()
   await click(first, 'TCP')
   notifyStorageChange('peerlab.read')
   await settle()
