@@ -29,6 +29,7 @@ import { exitCodes } from './shared/failure.ts'
 import { deprecatedGroup, Command } from './shared/help/command.ts'
 import { terminalHelp } from './shared/help/terminal-help.ts'
 import { linkEngine } from './setup/link-engine.ts'
+import { linkUiTypes } from './setup/link-ui.ts'
 import manifest from './package.json' with { type: 'json' }
 import { fromCommander, printFailure } from './shared/print-failure.ts'
 import { isInstalled, projectRoot, workspaceRoot } from './shared/project.ts'
@@ -53,7 +54,10 @@ const studentCommands = new Set(['lab', 'grade', 'practice', 'arena', 'node', 's
  */
 export async function main(argv: readonly string[]): Promise<number> {
   exitOnBrokenPipe()
-  if (isInstalled) linkEngine(projectRoot)
+  if (isInstalled) {
+    linkEngine(projectRoot)
+    linkUiTypes(projectRoot)
+  }
   return await runCommandLine(argv, createContext(argv))
 }
 

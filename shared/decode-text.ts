@@ -49,7 +49,8 @@ function detectUtf16WithoutBom(bytes: Uint8Array): string | undefined {
 const nonAsciiBytes = /((?:[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3})+)|[\x80-\xff]/g
 
 function decodeMixed(bytes: Uint8Array): string {
-  const [utf8Decoder, legacyDecoder] = [new TextDecoder(), new TextDecoder(defaultCodePage)]
+  const utf8Decoder = new TextDecoder()
+  const legacyDecoder = new TextDecoder(defaultCodePage)
   return bytesAsCharacters(bytes).replace(nonAsciiBytes, (sequence, isUtf8?: string) =>
     (isUtf8 === undefined ? legacyDecoder : utf8Decoder).decode(
       Uint8Array.from(sequence, (character) => character.charCodeAt(0)),

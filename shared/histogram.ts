@@ -36,7 +36,8 @@ export function histogram(values: readonly number[], mark?: number): Histogram {
   if (mark !== undefined && isNear(mark, inliers)) inliers.push(mark)
   if (inliers.length === 0) return { bins: [], isDiscrete: false, markAt: undefined, median }
 
-  const [low, high] = [Math.min(...inliers), Math.max(...inliers)]
+  const low = Math.min(...inliers)
+  const high = Math.max(...inliers)
   const areIntegers = inliers.every(Number.isInteger)
   const step = Math.max(roundStep(high / maxBins - low / maxBins || Math.abs(low) / 10), areIntegers ? 1 : 0)
   const isDiscrete = areIntegers && step === 1
@@ -45,7 +46,8 @@ export function histogram(values: readonly number[], mark?: number): Histogram {
   const edge = (i: number): number => Number(((indexOf(low) + i) * step).toPrecision(12))
   const size = Math.min(indexOf(high) - indexOf(low), maxBins) + 1
   const ranges = Array.from({ length: size }, (_, i) => {
-    const [from, to] = [edge(i), edge(i + 1)]
+    const from = edge(i)
+    const to = edge(i + 1)
     return { from, to, label: isDiscrete ? formatNumber(from) : `${formatNumber(from)}–${formatNumber(to)}` }
   })
   const all = mark === undefined ? sorted : [...sorted, mark]
@@ -83,7 +85,8 @@ function medianOf(sorted: readonly number[]): number | undefined {
 function withoutOutliers(sorted: readonly number[]): number[] {
   if (sorted.length < 3) return [...sorted]
   const quarter = Math.ceil((sorted.length - 1) / 4)
-  const [lower, upper] = [sorted[quarter]!, sorted.at(-1 - quarter)!]
+  const lower = sorted[quarter]!
+  const upper = sorted.at(-1 - quarter)!
   // If most values are equal, the interquartile range is zero and every other value would be an outlier.
   const spread = upper - lower || Math.abs(lower) / 2 || 1
   return sorted.filter((value) => value >= lower - fenceWidth * spread && value <= upper + fenceWidth * spread)
@@ -92,7 +95,8 @@ function withoutOutliers(sorted: readonly number[]): number[] {
 /** Whether the axis can extend to the mark and still show the shape of the values. */
 function isNear(mark: number, sorted: readonly number[]): boolean {
   if (sorted.length === 0) return true
-  const [low, high] = [sorted[0]!, sorted.at(-1)!]
+  const low = sorted[0]!
+  const high = sorted.at(-1)!
   return low === high || (mark >= low - 2 * (high - low) && mark <= high + 2 * (high - low))
 }
 

@@ -144,7 +144,10 @@ export class StageServer {
     // If a file disappears while it's being streamed, abort only that response.
     response.on('pipe', (file) => file.once('error', () => response.destroy()))
     const url = parseTarget(request.url ?? '/')
-    if (url === undefined) return void response.writeHead(400).end()
+    if (url === undefined) {
+      response.writeHead(400).end()
+      return
+    }
     const { pathname, searchParams } = url
     const key = searchParams.get('key')
     if (key !== null && ['GET', 'HEAD'].includes(request.method!)) return this.#signIn(request, response, pathname, key)
@@ -201,7 +204,10 @@ function parseTarget(target: string): URL | undefined {
 
 /** Only local clients get the error message, because it can contain file paths. */
 function failRequest(error: unknown, request: IncomingMessage, response: ServerResponse): void {
-  if (response.headersSent) return void response.destroy()
+  if (response.headersSent) {
+    response.destroy()
+    return
+  }
   const reason = isLocalRequest(request) ? messageOf(error) : "The server couldn't answer this request."
   sendText(response, 500, reason)
 }

@@ -13,6 +13,7 @@ import { fileURLToPath } from 'node:url'
 import { InstallLock } from '../setup/install-lock.js'
 import { absentWorkspaces, findOutdatedPackages, runtimeWorkspace } from '../setup/outdated-packages.js'
 import { npmEnvironment } from '../shared/npm-environment.js'
+import { canRunClone } from './node-version.js'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const couldNotRun = 3
@@ -83,10 +84,9 @@ function planInstall() {
   }
 }
 
-/** As in peerlab.js, this means a Node that runs TypeScript natively. */
 function hasNewSystemNode() {
-  const [major, minor] = process.versions.node.split('.').map(Number)
-  return !process.execPath.startsWith(root) && (major >= 24 || (major === 22 && minor >= 22))
+  const isBundled = process.execPath.startsWith(root)
+  return !isBundled && canRunClone()
 }
 
 /** Selects workspaces by name, because a path would also select those below it. */

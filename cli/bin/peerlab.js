@@ -9,16 +9,13 @@ import { createRequire } from 'node:module'
 import { constants } from 'node:os'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { canRunClone, isSupported, minimumVersion } from './node-version.js'
 
 const root = new URL('../../', import.meta.url)
 const require = createRequire(import.meta.url)
 const couldNotRun = 3
 /** PowerShell's default execution policy blocks `npm.ps1`. */
 const npm = process.platform === 'win32' ? 'npm.cmd' : 'npm'
-/** The lab sandbox needs Node's permission model. */
-const minimumVersion = [22, 13]
-/** The deck authoring tools require this version, which also runs TypeScript natively. */
-const nativeTypeScriptVersion = [22, 22]
 /** Node doesn't strip types inside node_modules, so an installed package needs tsx. */
 const isInstalled = /\/node_modules\//.test(root.pathname)
 /**
@@ -27,7 +24,7 @@ const isInstalled = /\/node_modules\//.test(root.pathname)
  */
 const nodePrefix = join(fileURLToPath(root).split(/[\\/]node_modules[\\/]/)[0], '.peerlab', 'node')
 
-if (!isInstalled && isAtLeast(nativeTypeScriptVersion) && !process.versions.node.startsWith('23.')) {
+if (!isInstalled && canRunClone()) {
   const { run } = await import('./run.js')
   await run()
 } else if (!isInstalled && !existsSync(new URL('node_modules', root))) {
@@ -35,19 +32,14 @@ if (!isInstalled && isAtLeast(nativeTypeScriptVersion) && !process.versions.node
 } else runWithSupportedNode()
 
 function runWithSupportedNode() {
-  const bundledNode = isInstalled && isAtLeast(minimumVersion) ? undefined : findBundledNode()
-  if (bundledNode !== undefined) runWith(bundledNode, isInstalled)
-  else if (isAtLeast(minimumVersion)) runWith(process.execPath, true)
+  const bundledNode = isInstalled && isSupported() ? undefined : findBundledNode()
+  if (bundledNode !== undefined) runWith(bundledNode, { needsTsx: isInstalled })
+  else if (isSupported()) runWith(process.execPath, { needsTsx: true })
   else
     fail(
-      `Peerlab requires Node ${minimumVersion.join('.')} or newer, but you're running ${process.versions.node}.`,
+      `Peerlab requires Node ${minimumVersion} or newer, but you're running ${process.versions.node}.`,
       nodeInstallHint(),
     )
-}
-
-function isAtLeast([wantedMajor, wantedMinor]) {
-  const [major, minor] = process.versions.node.split('.').map(Number)
-  return major > wantedMajor || (major === wantedMajor && minor >= wantedMinor)
 }
 
 /** The npm packages that contain Node binaries, one per platform. npm installs only the matching one. */
@@ -72,14 +64,14 @@ function nodeInstallHint() {
     return `Run "${npm} start" in ${fileURLToPath(root)} to finish the install, which includes Node.`
   const system = `${process.platform === 'win32' ? 'win' : process.platform}-${process.arch}`
   const [name, version] = Object.entries(bundledNodePackages()).find(([each]) => each.endsWith(`-${system}`)) || []
-  const install = `Install Node ${minimumVersion.join('.')} or newer and try again.`
+  const install = `Install Node ${minimumVersion} or newer and try again.`
   if (!isInstalled || name === undefined) return install
   const prefix = relative('.', nodePrefix)
   const quoted = /^[\w./-]+$/.test(prefix) ? prefix : `"${prefix}"`
   return `${install} To install Node just for Peerlab, run: ${npm} install --prefix ${quoted} ${name}@${version}`
 }
 
-function runWith(node, needsTsx) {
+function runWith(node, { needsTsx }) {
   const child = spawn(node, [fileURLToPath(new URL('run.js', import.meta.url)), ...process.argv.slice(2)], {
     stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
     env: needsTsx ? { ...process.env, ...tsxEnvironment() } : process.env,
@@ -92,7 +84,7 @@ function runWith(node, needsTsx) {
     })
   }
   const onStartupFailure = (reason) => {
-    if (node !== process.execPath && isAtLeast(minimumVersion)) runWith(process.execPath, true)
+    if (node !== process.execPath && isSupported()) runWith(process.execPath, { needsTsx: true })
     else fail(`Peerlab's bundled Node failed to start on this machine: ${reason}`, nodeInstallHint())
   }
   child.on('error', (error) => onStartupFailure(error.message))

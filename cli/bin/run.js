@@ -14,10 +14,7 @@ export async function run() {
   process.channel?.unref()
   try {
     nodeModule.enableCompileCache()
-    if (!isInstalled) {
-      const { listModules } = await import('../labs/course/list-modules.ts')
-      for (const list of listModules(root)) console.error(`Updated ${list} to include the new module.`)
-    }
+    if (!isInstalled) await warnAboutOutdatedLists()
     const { loadBuiltEngine } = await import('../shared/engine-build.ts')
     loadBuiltEngine()
     const { main } = await import('../main.ts')
@@ -28,6 +25,15 @@ export async function run() {
     console.error(isInstalled ? 'Reinstall the Peerlab package.' : `Run "${npm} ci" in ${root} and try again.`)
     process.exitCode = couldNotRun
   }
+}
+
+/** Without this warning, a module that a contributor has just added would seem not to exist. */
+async function warnAboutOutdatedLists() {
+  const { findOutdatedLists } = await import('../setup/outdated-lists.ts')
+  const paths = [...findOutdatedLists(root).keys()]
+  if (paths.length === 0) return
+  console.error(`Warning: The lists of built-in modules are out of date: ${paths.join(', ')}`)
+  console.error(`Run "${npm} run generate" in ${root} to update them.`)
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1]).href) await run()

@@ -1,6 +1,6 @@
 import { assignedSeed } from '@peerlab/engine/judging'
 import type { Manifest } from '../grading/lab/manifest.ts'
-import { ownershipOf } from './grades/ownership.ts'
+import { findOwnership } from './grades/ownership.ts'
 import { uploadName, type LabSubmission } from './submissions/lab-submission.ts'
 import { activeAssignments, type StoredTerm } from './term/assignment.ts'
 
@@ -13,7 +13,7 @@ export function createSeedLookup(
 ): (manifest: Manifest, work: LabSubmission) => readonly number[] | undefined {
   const assignments = activeAssignments(term).map(({ terms }) => ({
     labs: terms.labs,
-    owned: ownershipOf(terms, terms.submissions, terms.roster ?? []).owned,
+    owned: findOwnership(terms, terms.submissions, terms.roster ?? []).owned,
   }))
   return ({ assignsSeed }, work) => {
     if (assignsSeed !== true) return undefined

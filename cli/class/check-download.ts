@@ -1,23 +1,45 @@
-import type { CliError } from '../shared/failure.ts'
+import { CliError } from '../shared/failure.ts'
 import { formatNames } from '../shared/format-names.ts'
 import type { ClassOverview } from './class-overview.ts'
 import type { ReadDownload } from './read-download.ts'
-import { deadlineOf, displayName } from './roster/student.ts'
+import { studentDeadline, displayName } from './roster/student.ts'
 import { runSanityChecks } from './sanity-checks.ts'
 import { summarizeSubmissions } from './submission-summary.ts'
 import { findUngraded } from './submissions/other-work.ts'
 import type { AssignmentTerms, StoredTerm } from './term/assignment.ts'
+import type { Declaration } from './term/declaration.ts'
 import type { GradedAssignment } from './term/lab-grades.ts'
 import { checkTimeProblems } from './time-problems.ts'
 
 export interface DownloadCheck {
   /** A summary of the submissions that were found, as sentences. */
-  readonly account: readonly string[]
+  readonly summary: readonly string[]
   /** Set if a sanity check failed, in which case grading shouldn't start. */
   readonly warning: CliError | undefined
 }
 
-/** Summarizes a download once it's part of its assignment. Throws if a grade depends on a time that we can't read. */
+/** Summarizes the downloads once they're part of the term. Throws if a grade depends on a time that we can't read. */
+export function checkDownloads(
+  { downloads }: Declaration,
+  term: StoredTerm,
+  provisional: readonly GradedAssignment[],
+): DownloadCheck {
+  const lines = new Set<string>()
+  const warnings: CliError[] = []
+  for (const { assignment: name, download, locate } of downloads) {
+    const graded = provisional.find(({ assignment }) => assignment.name === name)!
+    const label = term.terms.classFile === undefined ? '' : `${name}: `
+    try {
+      const { summary, warning } = checkDownload(download, graded, term)
+      for (const line of summary) lines.add(`${label}${line}`)
+      if (warning !== undefined) warnings.push(locate(warning))
+    } catch (error) {
+      throw error instanceof CliError ? locate(error) : error
+    }
+  }
+  return { summary: [...lines], warning: warnings[0] }
+}
+
 export function checkDownload(
   download: ReadDownload,
   { assignment, grades }: GradedAssignment,
@@ -41,14 +63,14 @@ export function checkDownload(
     ],
   }
   return {
-    account: summarizeSubmissions(overview),
+    summary: summarizeSubmissions(overview),
     warning: terms.anyway === true ? undefined : runSanityChecks(overview),
   }
 }
 
 function describeStaleExtensions({ roster, due }: AssignmentTerms): string[] {
   const stale = (roster ?? []).filter(
-    ({ extension }) => extension && 'until' in extension && extension.until !== deadlineOf({ extension }, due),
+    ({ extension }) => extension && 'until' in extension && extension.until !== studentDeadline({ extension }, due),
   )
   if (stale.length === 0) return []
   return [`Ignoring extensions that end before the deadline: ${formatNames(stale.map(displayName))}.`]

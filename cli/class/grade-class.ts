@@ -52,7 +52,7 @@ export async function gradeClass(
   const questionOptions = { folder: plan.out, anyway: terms.anyway === true, carried: term }
   checkShard(plan)
   if (terms.asked?.roster !== undefined) checkRosterPath(terms.asked.roster, plan.out, term)
-  for (const line of plan.account) (plan.dryRun ? context.out : context.err).line(line)
+  for (const line of plan.summary) (plan.dryRun ? context.out : context.err).line(line)
   if (plan.dryRun) for (const line of describeSchedule(term)) context.out.line(line)
   if (plan.warning !== undefined) throw plan.warning
   // A dry run has no points, so there's nothing to review yet.

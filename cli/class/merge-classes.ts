@@ -26,6 +26,7 @@ import { countedLabSubmissions } from './term/lab-grades.ts'
 import { routeDownload } from './term/route-download.ts'
 import { updateTerm, type AssignmentUpdate } from './term/update-term.ts'
 import { writeOutputs } from './write-outputs.ts'
+import { challengeIdOf } from '../../course/labs/challenges.ts'
 
 export interface MergeRequest {
   readonly folders: readonly string[]
@@ -245,8 +246,9 @@ const termNames: { readonly [name in keyof ComparedTerms]: string } = {
 function mergeRevisions(earlier: ClassTerms, shards: ClassTerms): Revisions {
   const revisions = { ...revisionsOf(earlier) }
   for (const [lab, revision] of Object.entries(revisionsOf(shards))) {
-    if (!shards.labs.includes(lab)) continue
-    if (earlier.labs.includes(lab) && revision > revisions[lab]!)
+    const isGradedIn = ({ labs }: ClassTerms): boolean => labs.some((id) => lab === id || lab === challengeIdOf(id))
+    if (!isGradedIn(shards)) continue
+    if (isGradedIn(earlier) && revision > revisions[lab]!)
       throw new UsageError(
         `This class was given revision ${revisions[lab]} of ${lab}, but the shards were graded with revision ${revision}.`,
         `Grade the shards again with --revision ${lab}=${revisions[lab]}, or merge into a new directory.`,

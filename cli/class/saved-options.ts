@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import type { ClassTerms, SavedOptions } from './grades/class-terms.ts'
+import type { SavedOptions } from './grades/class-terms.ts'
 import { inputRequiredError } from '../shared/failure.ts'
-import { formatLateRule } from './roster/timestamps.ts'
+import { reconstructOptions } from '../compat/reconstruct-options.ts'
 import { ClassState, stateFile } from './history/state.ts'
 
 /** The options of `peerlab class grade`, as the instructor typed them. */
@@ -123,19 +123,5 @@ function readPreviousOptions(out: string | undefined): PreviousOptions | undefin
     return terms === undefined ? undefined : (terms.asked ?? reconstructOptions(terms))
   } finally {
     state.close()
-  }
-}
-
-/**
- * The first release stored the parsed grading settings but not the command-line options, so we reconstruct the options
- * where possible.
- */
-function reconstructOptions({ due, late, roster, judgedBy }: ClassTerms): PreviousOptions {
-  const rule = late && formatLateRule(late)
-  return {
-    ...(due === null ? {} : { due: new Date(due).toISOString() }),
-    ...(rule && { late: rule.rate, lateMax: rule.max }),
-    ...(roster === null ? {} : { roster: '' }),
-    ...(judgedBy.key === null ? {} : { key: '' }),
   }
 }

@@ -7,7 +7,7 @@ import { maxPoints } from '../grading/lab/manifest.ts'
 import { parseDecimal } from './class-file/values.ts'
 import { editClass, findStudent } from './edit-class.ts'
 import { writeOutputs } from './write-outputs.ts'
-import { displayName, studentsOf } from './roster/student.ts'
+import { displayName, listStudents } from './roster/student.ts'
 import type { StoredTerm } from './term/assignment.ts'
 
 export interface SetGradeRequest {
@@ -40,7 +40,7 @@ export function setManualGrade({ out: output }: Context, request: SetGradeReques
       )
       return
     }
-    const student = findStudent(request.student, studentsOf(terms))
+    const student = findStudent(request.student, listStudents(terms))
     if (!target.isGraded) {
       throw new UsageError(
         `${lab} wasn't graded for this class.`,

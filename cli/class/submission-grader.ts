@@ -12,6 +12,7 @@ import { projectRoot } from '../shared/project.ts'
 import { gradeFiles } from '../labs/grade-submission.ts'
 import type { ClassTerms } from './grades/class-terms.ts'
 import { contentHash, type LabSubmission } from './submissions/lab-submission.ts'
+import { atChallengeRevision } from '../grading/lab/revisions.ts'
 
 export interface GradeRequest {
   readonly manifest: Manifest
@@ -51,7 +52,7 @@ export class SandboxedGrader implements SubmissionGrader {
     if (labSubmission.challenge === undefined || tasks !== undefined) return report
     const { lab } = labSubmission.challenge
     const grading = this.#grade({
-      manifest: findManifest(lab),
+      manifest: atChallengeRevision(findManifest(lab), request.manifest),
       labSubmission: { submission: labSubmission.submission, ...labSubmission.challenge },
       signal,
     })
@@ -116,7 +117,7 @@ export function gradingDigest(
     key,
     grader,
     ...assignedSeeds,
-    ...(labSubmission.challenge ? [contentHash(labSubmission.challenge)] : []),
+    ...(labSubmission.challenge ? [contentHash(labSubmission.challenge), manifest.challengeRevision] : []),
   ])
   return createHash('sha256').update(text).digest('hex')
 }

@@ -12,7 +12,8 @@ const maxLines = 8
 export function summarizeSubmissions(overview: ClassOverview): string[] {
   const { roster, submissions, due, grades, notRead, staffSubmissions, remarks, withoutZone, sheet } = overview
   const submitted = grades.all.filter(({ submission }) => submission !== null)
-  const missing = grades.all.filter(({ submission }) => submission === null)
+  const missing = grades.all.filter(({ submission, isExcused }) => submission === null && !isExcused)
+  const excused = grades.all.filter(({ isExcused }) => isExcused).map(({ student }) => displayName(student))
   const unmatched = grades.unmatched.map(({ name }) => name)
   const datedByFiles = submitted.filter(({ handedInFrom }) => handedInFrom === 'files')
   const late = datedByFiles.filter(({ late: lateMs }) => lateMs > 0)
@@ -25,6 +26,7 @@ export function summarizeSubmissions(overview: ClassOverview): string[] {
       'Students with no submission',
       missing.map(({ student }) => displayName(student)),
     ),
+    ...listLine('Excused students', excused),
     ...listLine('Submissions that match no student', unmatched),
     ...listLine('Skipping submissions from staff and test accounts', staffSubmissions),
     ...listLine("Files that aren't part of any submission", notRead, 100),

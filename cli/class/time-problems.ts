@@ -1,7 +1,7 @@
 import { CliError } from '../shared/failure.ts'
 import { formatNumber } from '../shared/format.ts'
 import type { ClassTerms } from './grades/class-terms.ts'
-import { latenessOf } from './grades/lateness.ts'
+import { measureLateness } from './grades/lateness.ts'
 import type { StudentGrade } from './grades/student-grade.ts'
 import type { TimeProblem } from './roster/roster-times.ts'
 
@@ -40,7 +40,7 @@ function affects(
   terms: Terms,
 ): boolean {
   const { student, submission, parts } = grade
-  if (parts.every(({ byHand }) => byHand !== undefined)) return false
+  if (grade.isExcused || parts.every(({ byHand }) => byHand !== undefined)) return false
   if (about === 'status') {
     const getsZero = submission === null && parts.some(({ entered }) => entered === undefined)
     return terms.late !== null && (grade.penalty > 0 || getsZero)
@@ -49,7 +49,7 @@ function affects(
   if (about === 'deadline') return terms.late !== null || submission === null
   if (submission === null) return false
   if (candidates.length > 0) {
-    return new Set(candidates.map((at) => latenessOf(student, { at, from: 'platform' }, terms).penalty)).size > 1
+    return new Set(candidates.map((at) => measureLateness(student, { at, from: 'platform' }, terms).penalty)).size > 1
   }
   // Timestamps also determine which of a group's submissions is graded.
   const group = grades.flatMap((each) =>

@@ -7,9 +7,9 @@ import { editClass, findStudent } from './edit-class.ts'
 import { discardOralSheets } from './exam/oral-exams.ts'
 import type { StoredClass } from './history/history.ts'
 import { formatNames } from '../shared/format-names.ts'
-import { ownershipOf } from './grades/ownership.ts'
+import { findOwnership } from './grades/ownership.ts'
 import { writeOutputs } from './write-outputs.ts'
-import { studentsOf } from './roster/student.ts'
+import { listStudents } from './roster/student.ts'
 import { uploadName, type LabSubmission } from './submissions/lab-submission.ts'
 import { assignmentView, labAssignments, type LabAssignment, type StoredTerm } from './term/assignment.ts'
 import { listSubmissions } from './term/update-term.ts'
@@ -99,7 +99,7 @@ function withoutWork(stored: StoredTerm, withdrawn: readonly LabSubmission[]): S
 }
 
 function findSubmissions(name: string, { terms, history }: StoredTerm, assignment: StoredClass): readonly string[] {
-  const students = studentsOf(terms)
+  const students = listStudents(terms)
   const isId = students.some(({ id }) => id === name)
   if (!isId && history.origins.some(({ submission }) => submission === name)) return [name]
   const student = findStudent(name, [...students, ...history.formerStudents.map((former) => former.student)])
@@ -107,7 +107,9 @@ function findSubmissions(name: string, { terms, history }: StoredTerm, assignmen
     owners.some(({ id, name }) => id === student.id && name === student.name),
   )
   const ofGroup = students.includes(student)
-    ? ownershipOf(assignment.terms, assignment.terms.submissions, studentsOf(assignment.terms)).owned.get(student.id)
+    ? findOwnership(assignment.terms, assignment.terms.submissions, listStudents(assignment.terms)).owned.get(
+        student.id,
+      )
     : []
   return [...ownOrigins.map(({ submission }) => submission), ...(ofGroup ?? [])]
 }

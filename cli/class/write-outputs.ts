@@ -1,7 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { UsageError } from '../shared/failure.ts'
-import { keepLegacyExams } from './exam/oral-exams.ts'
+import { keepLegacyExams } from '../compat/legacy-exams.ts'
 import type { ClassTerms } from './grades/class-terms.ts'
 import { gradeChanges, newlyGraded, scoresOf } from './history/grade-changes.ts'
 import type { StoredClass } from './history/history.ts'

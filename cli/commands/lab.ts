@@ -187,12 +187,14 @@ export function labCommand(context: Context): Command {
   lab
     .command('fuzz')
     .alias('break')
-    .summary('Fuzz your code with unexpected messages')
-    .description("Run a fuzzer that searches for messages that break your code. The result doesn't affect your grade.")
+    .summary('Search for a run that breaks your code')
+    .description(
+      "Search for late, lost, duplicated, or forged messages and for crashes that break your code. The result doesn't affect your grade.",
+    )
     .usage('[lab] [options]')
     .argument('[lab]', `The lab to fuzz, such as 03-gossip. ${defaultLabHelp}`)
-    .option('--seed <number>', 'Random seed; change it to try different messages', '1')
-    .details({ lists: { 'Exit codes': { 0: 'The fuzzer found nothing', 1: 'The fuzzer broke your code' } } })
+    .option('--seed <number>', 'Random seed; change it to try different runs', '1')
+    .details({ lists: { 'Exit codes': { 0: 'Your code survived every run', 1: 'A run broke your code' } } })
     .action(async (id: string | undefined, { seed }: { readonly seed: string }) => {
       const { breakLab } = await import('../labs/break-lab.ts')
       await breakLab(context, id, seed)

@@ -1,7 +1,7 @@
 /** The messages between the main thread and the grader thread. */
 import type { SourceMapPayload } from 'node:module'
 import type { Postmortem } from '@peerlab/engine'
-import type { FailingRun, Measurement, SourceFiles } from '@peerlab/engine/judging'
+import type { FailingRun, Measurement, SearchProgress, SourceFiles } from '@peerlab/engine/judging'
 import type { LabQuestions, QuestionRequest } from '../../course/labs/exam/write-questions.ts'
 import type { PredictionValues } from '../../course/labs/guesses.ts'
 import type { QuizQuestion } from '../../course/labs/quiz.ts'
@@ -61,6 +61,12 @@ export type GraderResponse =
 export interface OutputMessage {
   readonly kind: 'printed'
   readonly text: string
+}
+
+/** Sent after each run of a search, before the response. */
+export interface ProgressMessage {
+  readonly kind: 'progress'
+  readonly progress: SearchProgress
 }
 
 /** The reference solution's metrics, which we show for comparison once a student passes every task. */

@@ -31,7 +31,14 @@ import {
 import { writeQuestions } from '../../course/labs/exam/write-questions.ts'
 import { settlePredictions } from '../../course/labs/guesses.ts'
 import { writeQuiz } from '../../course/labs/quiz.ts'
-import type { GraderRequest, GraderResponse, LoadRequest, OutputMessage, ReferenceResult } from './grader-messages.ts'
+import type {
+  GraderRequest,
+  GraderResponse,
+  LoadRequest,
+  OutputMessage,
+  ProgressMessage,
+  ReferenceResult,
+} from './grader-messages.ts'
 import { foldersOf } from './lab/lab-folders.ts'
 import { findManifest } from './lab/manifest.ts'
 import { fuzzerSeed } from './lab/with-fuzzer.ts'
@@ -59,8 +66,16 @@ const maxOverwrittenChars = 500e6
  */
 const maxSteps = 30e9
 
-/** The usage so far, which counts against the three limits above. */
-let [responseChars, overwrittenChars, steps] = [0, 0, 0]
+// The usage so far, which counts against the three limits above.
+let responseChars = 0
+let overwrittenChars = 0
+let steps = 0
+
+function resetUsage(): void {
+  responseChars = 0
+  overwrittenChars = 0
+  steps = 0
+}
 
 /** Incremented before and after each sandbox call, so an odd value means that a call is in progress. */
 const turnCounter = workerData as Int32Array
@@ -100,7 +115,8 @@ async function handleRequest(request: GraderRequest): Promise<void> {
 }
 
 async function execute(request: GraderRequest): Promise<GraderResponse> {
-  recorder = publicTest = undefined
+  recorder = undefined
+  publicTest = undefined
   if (request.kind === 'load') return await load(request)
   if (request.kind === 'measure') return { kind: 'reference', reference: await measure(request) }
   const { contract, draws, subject } = loaded!
@@ -122,7 +138,7 @@ async function execute(request: GraderRequest): Promise<GraderResponse> {
 }
 
 async function runToDebug(): Promise<FailingRun | undefined> {
-  responseChars = overwrittenChars = steps = 0
+  resetUsage()
   recorder = publicTest?.recorder
   const finding = publicTest?.finding
   return finding === undefined ? recorder?.latestRun('start') : await recorder?.failingRun(finding)
@@ -138,7 +154,7 @@ async function load({
   sourceMap,
   connection,
 }: LoadRequest): Promise<GraderResponse> {
-  responseChars = overwrittenChars = steps = 0 // Don't count the previous submission's usage.
+  resetUsage() // Don't count the previous submission's usage.
   const callDirectly = createSandboxCaller(connection)
   const callSandbox: SandboxCaller = (line) => {
     Atomics.add(turnCounter, 0, 1)
@@ -237,13 +253,13 @@ async function gradeTask(
 ): Promise<TaskVerdict> {
   let verdict: TaskVerdict = { task: id, status: 'missing', message: `the lab has no checks for task ${id}` }
   for (const draw of draws) {
-    responseChars = overwrittenChars = steps = 0
+    resetUsage()
     const task = findTask(contract, draw, id)
     if (task === undefined) return verdict
     let hasFailed = false
     const startRun: SubjectFactory = (options) => {
       // The runs that only explain a failure don't count against the task's limits.
-      if (hasFailed) responseChars = overwrittenChars = steps = 0
+      if (hasFailed) resetUsage()
       return subject(options)
     }
     recorder = new TaskRecorder(Object.assign(startRun, { source: subject }), createOutputSender())
@@ -261,7 +277,7 @@ async function gradeTask(
       return toFailedVerdict({ ...result, finding }, contract.lab, draw.isHidden)
     }
     // Only report metrics from the public tests, because those are comparable between students.
-    if (!draw.isHidden) verdict = { task: id, status: 'passed', measured: result.measured }
+    if (!draw.isHidden) verdict = result
   }
   return verdict
 }
@@ -285,11 +301,15 @@ function findTask(contract: Contract, draw: Draw, id: string): ContractTask | un
   const seed = fuzzerSeed(id)
   if (seed === undefined) return contract.tasks(draw).find((candidate) => candidate.id === id)
   const check: ContractTask['check'] = async (subject) => {
-    const withFreshLimits: SubjectFactory = (options) => (
-      (responseChars = overwrittenChars = steps = 0),
-      subject(options)
+    const withFreshLimits: SubjectFactory = (options) => {
+      resetUsage()
+      return subject(options)
+    }
+    return (
+      (await fuzzerOf(contract)?.(withFreshLimits, seed, {
+        onProgress: (progress) => postToParent({ kind: 'progress', progress }),
+      })) ?? {}
     )
-    return (await fuzzerOf(contract)?.(withFreshLimits, seed)) ?? {}
   }
   return { id, check }
 }
@@ -314,7 +334,7 @@ async function handleCheckError(
 }
 
 function toFailedVerdict(
-  { task, status, finding }: Exclude<Verdict, { readonly status: 'passed' }>,
+  { task, status, finding, search }: Exclude<Verdict, { readonly status: 'passed' }>,
   lab: string,
   isHidden: boolean,
 ): TaskVerdict {
@@ -331,9 +351,10 @@ function toFailedVerdict(
     seed: spec.seed,
     replay: replayLink(finding, lab),
     ...(diagram && { diagram }),
+    ...(search && { search }),
   }
 }
 
-function postToParent(message: GraderResponse | OutputMessage): void {
+function postToParent(message: GraderResponse | OutputMessage | ProgressMessage): void {
   parentPort!.postMessage(message)
 }

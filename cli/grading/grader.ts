@@ -90,6 +90,12 @@ export class Grader {
     return await cachedReferenceResult(id, measure)
   }
 
+  /** Unlike {@link reference}, this runs no tasks. */
+  async hasFuzzer({ id }: Manifest): Promise<boolean> {
+    const { hasFuzzer } = await this.#runners[0]!.measureReference(await graderPrograms(), id, [])
+    return hasFuzzer
+  }
+
   /** Stops the threads and processes, which would otherwise keep running. */
   async close(): Promise<void> {
     this.#bundler.close()
@@ -122,7 +128,8 @@ export class Grader {
     const { signal } = submission
     let runners: readonly TaskRunner[] = []
     try {
-      const { language, source } = (job.detection = detectInDirectory(manifest, folder, submission))
+      job.detection = detectInDirectory(manifest, folder, submission)
+      const { language, source } = job.detection
       const file = workFileOf(manifest, language)
       if (source === undefined && (language !== 'ts' || !existsSync(join(folder, file))))
         return {
@@ -184,7 +191,12 @@ export class Grader {
       const { onRun, diagrams } = job.submission
       const sources = diagrams === true && sourceFilesOf(context.script, job.folder)
       const request = { kind: 'judge', task, ...(onRun && { withRun: true }), ...(sources && { sources }) } as const
-      const result = await runner.send(request, timeBudgetFor(job), job.captureOutput(task))
+      const result = await runner.send(
+        request,
+        timeBudgetFor(job),
+        job.captureOutput(task),
+        job.submission.onSearchProgress,
+      )
       if ('run' in result.response && result.response.run !== undefined) onRun?.(task, result.response.run)
       job.sandboxCallCount += result.sandboxCallCount
       if (result.response.kind === 'verdict') return withHints(result.response.verdict, job.folder)

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync } from 'node:fs'
-import type { FailingRun } from '@peerlab/engine/judging'
+import type { FailingRun, SearchProgress } from '@peerlab/engine/judging'
 import type { PredictionValues } from '../../course/labs/guesses.ts'
 import type { QuizQuestion } from '../../course/labs/quiz.ts'
 import type { Manifest } from './lab/manifest.ts'
@@ -33,6 +33,8 @@ export interface Submission {
   readonly stopOnSandboxLoss?: boolean
   /** Called with each verdict as soon as it's available. */
   readonly onVerdict?: (verdict: TaskVerdict) => void
+  /** Called after each run of a `fuzzer-<seed>` task. */
+  readonly onSearchProgress?: (progress: SearchProgress) => void
   /** Adds a `diagram` to the failures that `onVerdict` receives, which costs one more run each. */
   readonly diagrams?: boolean
   /** For the debugger. Receives each task's smallest failing run, or its last run if it passes. Hidden tests are left out. */

@@ -1,4 +1,4 @@
-import type { FailureDiagram, Measurement } from '@peerlab/engine/judging'
+import type { FailureDiagram, Measurement, SearchSummary } from '@peerlab/engine/judging'
 import type { PredictionValues } from '../../course/labs/guesses.ts'
 import type { QuizQuestion } from '../../course/labs/quiz.ts'
 import type { Medal } from '../../course/labs/challenges.ts'
@@ -30,6 +30,8 @@ export interface TaskVerdict {
   /** Whether the failure occurred in a hidden test. */
   readonly isHidden?: boolean
   readonly measured?: readonly Measurement[]
+  /** Only a `fuzzer-<seed>` task has this. */
+  readonly search?: SearchSummary
   /** The wall-clock time spent grading the task. */
   readonly seconds?: number
 }

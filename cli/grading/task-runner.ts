@@ -1,5 +1,13 @@
 import { Worker } from 'node:worker_threads'
-import type { GraderResponse, LoadRequest, GraderRequest, OutputMessage, ReferenceResult } from './grader-messages.ts'
+import type { SearchProgress } from '@peerlab/engine/judging'
+import type {
+  GraderResponse,
+  LoadRequest,
+  GraderRequest,
+  OutputMessage,
+  ProgressMessage,
+  ReferenceResult,
+} from './grader-messages.ts'
 import { sandboxCodeOf, sourceMapOf, type LabProgram } from './lab-program.ts'
 import type { GraderPrograms } from './programs/programs.ts'
 import { Sandbox, type Runtime, type SandboxExit, type SandboxOptions } from './sandbox/sandbox.ts'
@@ -86,7 +94,12 @@ export class TaskRunner {
   }
 
   /** Sends a request and enforces the time budget. The response is `lost` if the sandbox exits first. */
-  async send(request: GraderRequest, budget: TimeBudget, onPrint?: (text: string) => void): Promise<RequestResult> {
+  async send(
+    request: GraderRequest,
+    budget: TimeBudget,
+    onPrint?: (text: string) => void,
+    onProgress?: (progress: SearchProgress) => void,
+  ): Promise<RequestResult> {
     const sandbox = this.#sandbox!
     const limits = new TimeLimits(
       {
@@ -105,7 +118,7 @@ export class TaskRunner {
       if (timeout !== 'sandbox') void this.#stopGraderThread() // The thread may not notice that the sandbox exited.
     }, timeoutPollIntervalMs)
     try {
-      const response = await this.#postRequest(request, onPrint)
+      const response = await this.#postRequest(request, onPrint, onProgress)
       return { response, timeout, sandboxCallCount: Atomics.load(this.#turnCounter, 0) / 2 }
     } finally {
       clearInterval(poller)
@@ -157,11 +170,16 @@ export class TaskRunner {
   }
 
   /** Posts a request to the grader thread and waits for the response, forwarding any console output. */
-  #postRequest(request: GraderRequest, onPrint: (text: string) => void = () => undefined): Promise<GraderResponse> {
+  #postRequest(
+    request: GraderRequest,
+    onPrint: (text: string) => void = () => undefined,
+    onProgress?: (progress: SearchProgress) => void,
+  ): Promise<GraderResponse> {
     const thread = this.#graderThread!
     return new Promise((resolve, reject) => {
-      const onMessage = (message: GraderResponse | OutputMessage): void => {
+      const onMessage = (message: GraderResponse | OutputMessage | ProgressMessage): void => {
         if (message.kind === 'printed') return onPrint(message.text)
+        if (message.kind === 'progress') return onProgress?.(message.progress)
         thread.off('message', onMessage).off('error', onError).off('exit', onExit)
         resolve(message)
       }

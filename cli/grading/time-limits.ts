@@ -51,8 +51,12 @@ export class TimeLimits {
   /** @param turn Odd while the sandbox is running. */
   check(now: number, turn: number): TimeoutKind | undefined {
     if (now > this.#deadline(turn)) return 'both'
-    if (turn !== this.#turn)
-      [this.#turn, this.#turnStartedAt, this.#cpuBaselineMs, this.#nextSampleAt] = [turn, now, undefined, now]
+    if (turn !== this.#turn) {
+      this.#turn = turn
+      this.#turnStartedAt = now
+      this.#cpuBaselineMs = undefined
+      this.#nextSampleAt = now
+    }
     const side = turn % 2 === 1 ? 'sandbox' : 'judge'
     const budget = this.#budgets[side]
     if (budget === undefined) return undefined

@@ -67,7 +67,7 @@ export async function gradeLabs(
       const labFolder = folder ?? foldersOf(manifest.id).work
       const report = await gradeSubmission(graders, manifest, { folder: labFolder, questions, assignedSeeds })
         // The platforms' report formats have no field for a medal.
-        .then((own) => (file === undefined ? withChallenge(own, graders, labFolder) : own))
+        .then((own) => (file === undefined ? withChallenge(own, graders, labFolder, manifest) : own))
         .catch((error: unknown) => error as Error)
       if (context.err.isLive) context.err.write('\r\u001b[K')
       if (report instanceof UnclearSubmission) {

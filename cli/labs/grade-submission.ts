@@ -13,6 +13,7 @@ import { diskFolder } from '../grading/submission/entries.ts'
 import { scanSubmission } from '../grading/submission/scan.ts'
 import { tryRemoveFolder } from '../shared/remove-folder.ts'
 import { translateFailure } from './languages/translate.ts'
+import { atChallengeRevision } from '../grading/lab/revisions.ts'
 
 /** The instructor has to decide which code to grade. The message has no final period. */
 export class UnclearSubmission extends Error {}
@@ -56,9 +57,11 @@ export async function withChallenge(
   report: LabReport,
   { grader, publicGrader }: Graders,
   labFolder: string,
+  manifest: Manifest,
 ): Promise<LabReport> {
-  const challenge = challengeFor(report.lab)
-  if (challenge === undefined) return report
+  const latest = challengeFor(manifest.id)
+  if (latest === undefined) return report
+  const challenge = atChallengeRevision(latest, manifest)
   const sibling = basename(labFolder) === report.lab ? [join(dirname(labFolder), challenge.id)] : []
   for (const folder of [labFolder, ...sibling]) {
     const work = await workIn(folder, challenge, publicTestsOf(publicGrader))

@@ -1,3 +1,4 @@
+import type { SearchProgress } from '@peerlab/engine/judging'
 import { compileRule, timeoutRule } from '../../stage/protocol/lab-board.ts'
 import type { CheckResult } from '../../stage/protocol/lab-reporter.ts'
 import type { ReferenceResult } from '../grading/grader-messages.ts'
@@ -14,9 +15,10 @@ import { seedNotice } from './dashboard/student-seed.ts'
 import { compileWork } from './languages/compile-work.ts'
 import { languageNotice } from './languages/lab-language.ts'
 import { useLanguage } from './languages/use-language.ts'
-import { fileToEdit } from './next-step.ts'
+import { fileToEdit, passesCore } from './next-step.ts'
 import { ProgressFile } from './progress.ts'
 import { reportProgress } from './room.ts'
+import { withFuzzer } from '../grading/lab/with-fuzzer.ts'
 
 /** What's known so far about the latest check. */
 export interface CheckState {
@@ -39,6 +41,12 @@ export interface CheckRequest {
   readonly onResult?: (result: CheckResult) => void
 }
 
+export interface SearchRequest {
+  readonly seed: number
+  readonly signal: AbortSignal
+  readonly onProgress: (progress: SearchProgress) => void
+}
+
 /** A handler normally takes well under a millisecond, so we assume that a call this slow has hung. */
 const callTimeoutMs = 4000
 
@@ -58,10 +66,12 @@ export class LabChecker {
   checkCount = 0
   /** Available once every task has passed. */
   reference: ReferenceResult | undefined
+  /** Available in `lab watch`, once the core tasks have passed. */
+  hasFuzzer: boolean | undefined
   readonly #out: Output
   readonly #grader = new Grader()
-  /** Runs the checks one at a time, so that a canceled check finishes before the next check starts. */
-  #pendingCheck: Promise<unknown> = Promise.resolve()
+  /** Runs checks and searches one at a time, so that a canceled one finishes before the next one starts. */
+  #pendingJob: Promise<unknown> = Promise.resolve()
 
   /** Creates any files that the student needs for the lab. `lang` is a language to switch to. */
   static open(out: Output, manifest: Manifest, lang?: string): LabChecker {
@@ -92,14 +102,40 @@ export class LabChecker {
   }
 
   check(request: CheckRequest): Promise<void> {
-    const check = this.#pendingCheck.then(() => this.#runCheck(request))
-    this.#pendingCheck = check.catch(() => undefined)
-    return check
+    return this.#enqueue(() => this.#runCheck(request))
+  }
+
+  /** Looks for a run that breaks the code. It changes neither the check's state nor the student's progress. */
+  search(request: SearchRequest): Promise<TaskVerdict> {
+    return this.#enqueue(() => this.#runSearch(request))
   }
 
   async close(): Promise<void> {
-    await this.#pendingCheck
+    await this.#pendingJob
     await this.#grader.close()
+  }
+
+  #enqueue<Result>(job: () => Promise<Result>): Promise<Result> {
+    const result = this.#pendingJob.then(job)
+    this.#pendingJob = result.catch(() => undefined)
+    return result
+  }
+
+  async #runSearch({ seed, signal, onProgress }: SearchRequest): Promise<TaskVerdict> {
+    signal.throwIfAborted()
+    const task = `fuzzer-${seed}`
+    const verdicts: TaskVerdict[] = []
+    const report = await this.#grader.grade(withFuzzer(this.manifest, task), {
+      folder: foldersOf(this.manifest.id).work,
+      language: this.language,
+      timeout: callTimeoutMs,
+      diagrams: true,
+      signal,
+      onSearchProgress: onProgress,
+      onVerdict: (verdict) => verdicts.push(verdict),
+    })
+    // There's no verdict if the file doesn't load.
+    return verdicts[0] ?? { task, status: 'crashed', message: report.tasks[0]?.message ?? '' }
   }
 
   #toResult(report: LabReport): CheckResult {
@@ -161,6 +197,8 @@ export class LabChecker {
     if (signal.aborted) return
     onResult?.(this.#toResult(report))
     if (passedTasks(report).length === manifest.tasks.length) this.reference ??= await this.#grader.reference(manifest)
+    if (isWatching && passesCore(manifest, passedTasks(report)))
+      this.hasFuzzer ??= await this.#grader.hasFuzzer(manifest)
     update({ isChecking: false, ...(hasLoaded() ? { report } : { loadError: report.tasks[0]?.message }) })
 
     // We don't show type errors if the file failed to load, so there's no need to wait for them.

@@ -10,6 +10,7 @@ export function listLabs({ out, plain }: Context): void {
   const progress = new ProgressFile()
   const manifests = readManifests()
   const width = Math.max(...manifests.map(({ id }) => id.length))
+  const indent = ' '.repeat(width + 4)
   for (const manifest of manifests) {
     const labProgress = progress.bestOf(manifest.id)
     const symbol = statusSymbol(
@@ -24,7 +25,10 @@ export function listLabs({ out, plain }: Context): void {
     const where = labProgress.isFromBrowser ? ' (in the browser)' : ''
     const details = `${isExtra(manifest) ? 'optional, ' : ''}${time}${describeLanguages(manifest)}`
     out.line(`${symbol} ${out.bold(id.padEnd(width))}  ${title}`)
-    out.line(`  ${' '.repeat(width)}  ${out.dim(`${describeProgress(manifest, labProgress)}${where}; ${details}`)}`)
+    out.line(indent + out.dim(`${describeProgress(manifest, labProgress)}${where}; ${details}`))
+    const saved = progress.saved(id)
+    if (saved.passed.length > labProgress.passed.length)
+      out.line(indent + out.dim(`Back at the starter. Last saved result: ${describeProgress(manifest, saved)}`))
   }
   out.line()
   const next = nextLab(manifests, progress)

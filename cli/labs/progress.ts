@@ -56,6 +56,12 @@ export class ProgressFile {
     return { ...stored, passed: [] }
   }
 
+  /** Like {@link of}, but includes the results of code that the starter has replaced, as after `git stash`. */
+  saved(lab: string): LabProgress {
+    const stored = this.#read()[lab]
+    return stored?.usedAt === undefined ? this.of(lab) : stored
+  }
+
   /** Like {@link of}, but uses the practice site's results if more tasks pass there. */
   bestOf(lab: string): LabProgress {
     const own = this.of(lab)
@@ -71,7 +77,7 @@ export class ProgressFile {
   }
 
   update(lab: string, change: (before: LabProgress) => LabProgress): void {
-    this.#write(lab, { ...change(this.of(lab)), usedAt: new Date().toISOString() })
+    this.#write(lab, { ...change(this.saved(lab)), usedAt: new Date().toISOString() })
   }
 
   /** Saves a grade and its medal, without making the lab the most recently used one. */

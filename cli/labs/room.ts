@@ -28,7 +28,10 @@ const sessionTtlMs = 12 * 3_600_000
 
 /** Saves any session options and returns the current session, or undefined if there isn't one. */
 export function resolveSession({ session: address, name }: RoomOptions): LabSession | undefined {
-  if (address === 'none') return void rmSync(sessionFile, { force: true })
+  if (address === 'none') {
+    rmSync(sessionFile, { force: true })
+    return
+  }
   const saved = readSavedSession()
   if (address === undefined && (name === undefined || saved === undefined)) return saved
   const room = {
@@ -49,7 +52,10 @@ export function resolveSession({ session: address, name }: RoomOptions): LabSess
  */
 export function reportProgress(lab: string, result: Promise<CheckResult | undefined>): void {
   const room = resolveSession({})
-  if (room === undefined) return void result.catch(() => undefined) // The caller handles the rejection.
+  if (room === undefined) {
+    result.catch(() => undefined) // The caller handles the rejection.
+    return
+  }
   // Importing node:http would also load Node's fetch implementation, which would slow down every check.
   const { Agent, request } = room.address.startsWith('https:')
     ? process.getBuiltinModule('node:https')

@@ -28,7 +28,8 @@ export async function watchLab(
   let page: ReturnType<ServePage> | undefined
   const openPage = async (): Promise<string> => {
     const serve = () => servePage(() => watch.state)
-    const { url } = await (page = page?.catch(serve) ?? serve())
+    page = page?.catch(serve) ?? serve()
+    const { url } = await page
     openInBrowser(context, url)
     return url
   }

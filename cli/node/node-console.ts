@@ -60,7 +60,11 @@ export class NodeConsole {
           ? `Joined as ${name}. To post, type a message and press Enter.`
           : "Not connected. Retrying… If the host's address has changed, run this command again with the new one.",
       )
-    if (peers.join() !== previous?.peers.join()) this.line(out.dim(`Peers: ${peers.join(', ') || 'none'}`))
+    const peerCount = formatCount(peers.length, 'peers')
+    // Peers change every second under attack, so only the first and the last one get a line.
+    const hadPeers = previous !== undefined && previous.peers.length > 0
+    if (peers.length > 0 && !hadPeers) this.line(out.dim(`Connected to ${peerCount}.`))
+    if (peers.length === 0 && hadPeers) this.line(out.yellow('Your node has no peers left.'))
     const shown = new Set(previous?.posts.map(({ id }) => id))
     for (const post of posts)
       if (!shown.has(post.id)) this.line(`${out.dim(`Block ${post.height}`)}  ${out.bold(post.name)}: ${post.text}`)
@@ -69,9 +73,9 @@ export class NodeConsole {
         ? 'Head: unknown'
         : `Head: ${head.id.slice(0, 8)} at height ${formatHeight(head.height, targetHeight)}`
     if (this.#reader?.terminal) {
-      this.#reader.setPrompt(out.cyan(`${headText}, ${formatCount(peers.length, 'peers')} > `))
+      this.#reader.setPrompt(out.cyan(`${headText}, ${peerCount} > `))
       this.#reader.prompt(true)
-    } else if (head?.id !== previous?.head?.id) this.line(headText)
+    } else if (head?.id !== previous?.head?.id) this.line(`${headText}, ${peerCount}`)
   }
 
   #clearPrompt(): void {

@@ -174,8 +174,8 @@ function toUserError(error: unknown, { session, connect }: NodeRequest): unknown
   }
   if (!(error instanceof UplinkError)) return error
   if (error.reason === 'unreachable' || error.reason === 'invalid') {
-    const [owner, command] =
-      session === undefined ? ['other computer', 'node --listen'] : ['presenter', 'start --share']
+    const owner = session === undefined ? 'other computer' : 'presenter'
+    const command = session === undefined ? 'node --listen' : 'start --share'
     return new ExecutionError(
       `Couldn't join ${session ?? connect}: ${error.message}.`,
       `Check the address, and that the ${owner} is running "peerlab ${command}" with the same version of Peerlab.`,

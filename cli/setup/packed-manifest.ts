@@ -20,15 +20,9 @@ export interface PackageManifest {
  * Fields that only make sense in a clone. With `workspaces` or a build script, npm would rebuild a package that it
  * installs from git. `private` stops `npm publish` from publishing a clone's own manifest.
  */
-const cloneOnlyFields = ['private', 'workspaces', 'scripts', 'devDependencies', 'overrides', 'allowScripts']
+const cloneOnlyFields = ['//', 'private', 'workspaces', 'scripts', 'devDependencies', 'overrides', 'allowScripts']
 
-/**
- * Returns the manifest to publish, given a directory that has either that manifest or a clone's.
- *
- * A clone calls its bin `peerlab-needs-npm-ci`. If it were `peerlab`, every `npx peerlab` would spend seconds installing
- * the clone into npm's cache instead of using the link in node_modules/.bin. If that link doesn't exist yet, npx falls
- * back to the package's only bin, so the shell's "not found" error contains the fix.
- */
+/** Returns the manifest to publish, given a directory that has either that manifest or a clone's. */
 export function readPackedManifest(dir: string): PackageManifest {
   const manifest = JSON.parse(readFileSync(join(dir, 'package.json'), 'utf8')) as PackageManifest
   if (!('scripts' in manifest)) return manifest
@@ -38,6 +32,7 @@ export function readPackedManifest(dir: string): PackageManifest {
   return {
     ...(Object.fromEntries(fields) as PackageManifest),
     ...repositoryField(),
+    // A clone's package.json explains why its entry has another name.
     bin: { peerlab: Object.values(manifest.bin)[0]! },
     dependencies,
     // The engine is bundled, but Bun still looks it up in the registry, and only tolerates a miss if it's optional.

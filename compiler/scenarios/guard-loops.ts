@@ -30,7 +30,8 @@ export function guardLoops(source: string, path: string, limitMs = defaultLoopLi
   if (program === undefined) return source
   const insertions = instrumentLoops(program, (loop) => {
     if (canSuspend(loop)) return undefined
-    const [count, check] = [`ǂcount${loop.start}`, `ǂcheck${loop.start}`]
+    const count = `ǂcount${loop.start}`
+    const check = `ǂcheck${loop.start}`
     const location = JSON.stringify(`${path}, line ${loop.loc!.start.line}`)
     return {
       setup: `let ${count}=0,${check};`,

@@ -4,6 +4,7 @@ import { AttackRound } from './attack-round.ts'
 import { DefenseDetector } from './defense-detector.ts'
 import type { FinaleSnapshot, NetworkFaults, Racer } from './network.ts'
 import { recoveryLimitSeconds, type Contestant, type Outcome, type Recovery } from './recovery.ts'
+import type { Standing } from '../wire/standing.ts'
 
 export interface Participant extends Contestant {
   readonly address: Address
@@ -121,7 +122,9 @@ export class Finale {
 
   /** @param removed the addresses to leave out */
   snapshot(removed: readonly number[]): FinaleSnapshot {
-    const [now, round, partition] = [this.#host.now(), this.#round, this.#partition]
+    const now = this.#host.now()
+    const round = this.#round
+    const partition = this.#partition
     const isShown = ({ address }: Contestant): boolean => !removed.includes(address)
     return {
       recoveries: [...this.#recoveries.values()].filter(isShown),
@@ -141,6 +144,27 @@ export class Finale {
       isAttackComplete:
         this.#lastRound() > 0 && this.#onlineSince.size > 0 && round === undefined && this.#waiting().length === 0,
     }
+  }
+
+  /** Returns undefined while the node faces no fault and has no result. */
+  standing(address: Address): Standing | undefined {
+    const phase = this.#phase(address)
+    const { partition = null, attack = null, defense = null } = this.#recoveries.get(String(address)) ?? {}
+    return phase && { phase, partition, attack, defense }
+  }
+
+  #phase(address: Address): Standing['phase'] | undefined {
+    const recovery = this.#recoveries.get(String(address))
+    if (this.#round?.victims.get(address)?.seconds === null)
+      return this.#round.attack.isJammed(address, this.#host.now()) ? 'jammed' : 'recovering'
+    if (this.#partition !== undefined) {
+      if (this.#partition.healedAt === undefined) return 'partitioned'
+      if (this.#partition.waiting.some((each) => each.address === address)) return 'healing'
+      return recovery?.partition === undefined ? undefined : 'healed'
+    }
+    // A node that's waiting for its round may still have a result from an earlier attack.
+    const isWaiting = this.#hasAttackers && recovery?.round === undefined && !this.#round?.victims.has(address)
+    return isWaiting || recovery?.attack === undefined ? undefined : 'finished'
   }
 
   #skipSleep(sleptMs: Millis): void {

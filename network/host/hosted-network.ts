@@ -164,7 +164,7 @@ class HostedNetwork implements Network {
     const json = JSON.stringify(directory)
     if (json !== this.#lastDirectory) this.#switch.broadcast(directory)
     this.#lastDirectory = json
-    this.#switch.tick(this.#bestChain()?.height ?? 0)
+    this.#switch.tick(this.#bestChain()?.height ?? 0, (address) => this.#finale.standing(address))
     this.#clockStore.write([['reading', this.#clock.read()]])
     this.#storage.flush()
   }

@@ -22,11 +22,13 @@ export class NetworkClock {
   }
 
   now(): Millis {
-    const [readAt, unixMs] = [performance.now(), Date.now()]
+    const readAt = performance.now()
+    const unixMs = Date.now()
     const expected = this.#time + Math.floor(readAt - this.#readAt)
     if (unixMs - this.#genesisUnixMs < expected - toleranceMs) this.#genesisUnixMs = unixMs - expected
     this.#readAt = readAt
-    return (this.#time = Math.max(this.#time, unixMs - this.#genesisUnixMs))
+    this.#time = Math.max(this.#time, unixMs - this.#genesisUnixMs)
+    return this.#time
   }
 
   /** Save this to resume after a restart. */

@@ -1,15 +1,7 @@
 /** The finale's results, and their wording on the slide and in the session's report. */
+import type { Defense, Outcome } from '../wire/standing.ts'
 
-/** How long a victim has to reach the head once the jam lifts. */
-export const recoveryLimitSeconds = 35
-
-/** `behind` means that the node wasn't at the head before the fault either. */
-export const setbacks = ['not-yet', 'behind', 'left', 'cut-short'] as const
-/** The whole seconds that a node took to announce the head after a fault ended, or why there's no such time. */
-export type Outcome = number | (typeof setbacks)[number]
-
-export const defenses = ['anchors', 'feelers', 'none'] as const
-export type Defense = (typeof defenses)[number]
+export { adviceFor, defenses, recoveryLimitSeconds, setbacks, type Defense, type Outcome } from '../wire/standing.ts'
 
 export interface Contestant {
   readonly address: number
@@ -39,13 +31,6 @@ export function describeOutcome(outcome: Outcome | undefined): string {
   if (outcome === undefined) return 'not tested'
   if (typeof outcome === 'number') return `${outcome} s`
   return { 'not-yet': 'not yet', behind: 'was behind', left: 'offline', 'cut-short': 'cut short' }[outcome]
-}
-
-/** What to try next, if the node didn't recover from the attack and its packets suggest a reason. */
-export function adviceFor({ attack, defense }: Recovery): string | undefined {
-  if (attack === 'behind') return 'catch up first'
-  if (attack !== 'not-yet') return undefined
-  return defense === 'none' ? 'add feelers' : defense === 'feelers' ? 'add anchors' : undefined
 }
 
 /** Summarizes {@link listed} rows, as in "16 of 20 found their way back". */

@@ -16,6 +16,7 @@ import {
 } from '../wire/frames.ts'
 import { safeLine } from '../../shared/safe-text.ts'
 import type { DropReason, Link, LinkHandler } from '../wire/link.ts'
+import type { Standing } from '../wire/standing.ts'
 
 /** Thrown to disconnect the node whose frame is being handled. The message is sent to that node. */
 export class Drop extends Error {
@@ -109,7 +110,7 @@ export class Switch {
   }
 
   /** Call this every second, with the height of the validators' longest chain. */
-  tick(height = 0): void {
+  tick(height = 0, getStanding?: (address: Address) => Standing | undefined): void {
     const now = this.#options.now()
     for (const port of this.#ports) {
       if (now - port.lastFrameAt > silenceTimeoutMs)
@@ -118,7 +119,10 @@ export class Switch {
     for (const [source, bucket] of this.#sources)
       if (bucket.available(now) === connectionRate.burst) this.#sources.delete(source)
     for (const [address, until] of this.#penalizedUntil) if (until <= now) this.#penalizedUntil.delete(address)
-    this.broadcast({ type: 'tick', time: now, height })
+    for (const [address, port] of this.#joined) {
+      const finale = getStanding?.(address)
+      send(port, { type: 'tick', time: now, height, ...(finale && { finale }) })
+    }
   }
 
   stop(): void {
@@ -138,7 +142,8 @@ export class Switch {
   }
 
   #charge(port: Port, length: number): void {
-    const now = (port.lastFrameAt = this.#options.now())
+    const now = this.#options.now()
+    port.lastFrameAt = now
     if (length > maxFrameBytes)
       throw new Drop('oversized', `a frame of ${length} bytes exceeds the limit of ${maxFrameBytes}`)
     if (!port.frames.take(now)) throw new Drop('flooding', `more than ${frameRate.tokens} frames per second`)

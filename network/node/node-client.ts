@@ -17,6 +17,8 @@ import { changesSince } from './chain-changes.ts'
 import { Outbox } from './outbox.ts'
 import { SeenBlocks } from './seen-blocks.ts'
 import { Uplink, type UplinkOptions } from './uplink.ts'
+import { describeStandingChange } from './finale-notices.ts'
+import type { Standing } from '../wire/standing.ts'
 
 export interface ChainHead {
   /** The block's ID in hex. */
@@ -44,7 +46,7 @@ export interface NodeClientOptions extends UplinkOptions {
   readonly outboxStore?: NodeStore
   /** Called about once per second. Omit it to save the work of reading the node's chain. */
   readonly onStatus?: (status: NodeStatus) => void
-  /** Explains a reorg, a new chain, or what became of a post. */
+  /** Explains a reorg, a new chain, a step of the finale, or what became of a post. */
   readonly onNotice?: (text: string) => void
   readonly onWarning?: (text: string) => void
   /** Called after the client has stopped, usually with an `UplinkError` or the `SubjectError` of the node's code. */
@@ -82,6 +84,7 @@ export class NodeClient {
   #nextPostAt = 0
   #repeats = { posts: [] as readonly Post[], ticksLeft: 0 }
   #targetHeight: number | null = null
+  #standing: Standing | undefined
 
   constructor(options: NodeClientOptions) {
     this.#options = options
@@ -132,6 +135,7 @@ export class NodeClient {
       probeNode.wake()
       this.#targetHeight = frame.height ?? null
       this.#followChain(this.#running!)
+      this.#followFinale(frame.finale)
       this.#repeatPosts(rules)
       this.#sendPost(node)
       this.#publishStatus()
@@ -228,6 +232,12 @@ export class NodeClient {
     // The head may hold a post that isn't confirmed yet, so only the blocks below it prove that one is missing.
     const lastConfirmed = chain.get(chain.get(chain.head)?.parent ?? chain.head)
     this.#outbox.retryExpired(lastConfirmed?.slot ?? 0)
+  }
+
+  #followFinale(standing: Standing | undefined): void {
+    const change = describeStandingChange(this.#standing, standing)
+    this.#standing = standing
+    if (change !== undefined) this.#notify(change)
   }
 
   /** Whatever crash or outage made us join again may also have lost the posts that were waiting for a block. */

@@ -69,11 +69,12 @@ export class Uplink {
   }
 
   start(): void {
-    const link = (this.#link = this.#options.dial({
+    const link = this.#options.dial({
       onFrame: (bytes): unknown => link === this.#link && this.#receive(bytes),
       onViolation: (_reason, detail): unknown => link === this.#link && this.#fail(new UplinkError('invalid', detail)),
       onClose: (problem): unknown => link === this.#link && this.#redial(problem ?? 'the connection failed'),
-    }))
+    })
+    this.#link = link
     this.#expectFrame()
   }
 
@@ -126,7 +127,8 @@ export class Uplink {
 
   #join(nonce: Uint8Array): void {
     const { name, secretKey, isBot } = this.#options
-    const [key, signature] = [ed25519.getPublicKey(secretKey), ed25519.sign(joinProof(nonce), secretKey)]
+    const key = ed25519.getPublicKey(secretKey)
+    const signature = ed25519.sign(joinProof(nonce), secretKey)
     const join = { type: 'join', version: protocolVersion, name, key, signature, ...(isBot && { isBot }) }
     this.#state = 'joining'
     this.#link!.send(encodeMessage(join))
@@ -156,7 +158,8 @@ export function dialRoom(url: string): Dial {
   return (handler) => {
     const socket = new WebSocket(new URL(networkPath, url.replace(/^http/, 'ws')))
     socket.binaryType = 'arraybuffer'
-    socket.onclose = socket.onerror = () => handler.onClose()
+    socket.onclose = () => handler.onClose()
+    socket.onerror = () => handler.onClose()
     socket.onmessage = ({ data }: { readonly data: unknown }) =>
       data instanceof ArrayBuffer
         ? handler.onFrame(new Uint8Array(data))

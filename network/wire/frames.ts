@@ -5,6 +5,8 @@ import {
   describe,
   listOf,
   messages,
+  oneOf,
+  optional,
   orNull,
   record,
   shapeOf,
@@ -15,6 +17,7 @@ import {
   type MessageOf,
 } from '@peerlab/engine'
 import type { Link, LinkHandler } from './link.ts'
+import { defenses, finalePhases, setbacks, type Outcome } from './standing.ts'
 
 /** The lab whose code runs as a node, and the class that it exports. */
 export const nodeLab = '17-full-node'
@@ -44,6 +47,13 @@ const optionalFlag = shapeOf<boolean | undefined>(
   'a boolean',
   (value) => value === undefined || typeof value === 'boolean',
 )
+const outcome = shapeOf<Outcome>('seconds or a setback', (value) => whole()(value) || oneOf(setbacks)(value))
+const standing = record({
+  phase: oneOf(finalePhases),
+  partition: orNull(outcome),
+  attack: orNull(outcome),
+  defense: orNull(oneOf(defenses)),
+})
 const packet = { peer: address, message }
 
 export const nodeFrames = messages({
@@ -63,7 +73,7 @@ export const switchFrames = messages({
     secretKey: hex,
   },
   packet,
-  tick: { time: whole(), height: optionalHeight },
+  tick: { time: whole(), height: optionalHeight, finale: optional(standing) },
   directory: {
     names: listOf(orNull(text(200)), 0, maxAccounts),
     addresses: listOf(address, 0, maxAccounts),

@@ -87,11 +87,8 @@ export function applyReport(before: Effort, work: LabWork, tasks: readonly Board
   const setbacks = effort.current === undefined ? effort.earlier : [...effort.earlier, effort.current]
   // A rule's clock resumes after a detour, such as a typo, as long as its task hasn't passed in between.
   const resumed = setbacks.find(({ task, rule, isOver }) => !isOver && task === failure?.task && rule === failure.rule)
-  const earlier = setbacks
-    .filter((setback) => setback !== resumed)
-    .map((each) => ({ ...each, isOver: each.isOver || each.rule === compileRule || passed.includes(each.task) }))
-    .filter((setback) => !setback.isOver || isStuck(setback))
-    .slice(-maxEarlierSetbacks)
+  const others = setbacks.filter((setback) => setback !== resumed)
+  const earlier = pruneSetbacks(others, passed)
   if (failure === null) return { ...effort, current: undefined, earlier, checkedAt: nowMs }
 
   const headStartMs = before.current === undefined ? (simulated?.headStartMs ?? 0) : 0
@@ -105,7 +102,18 @@ export function applyReport(before: Effort, work: LabWork, tasks: readonly Board
   return { ...effort, current, earlier, checkedAt: nowMs }
 }
 
-/** Earlier releases report only the passing tasks, from which we infer the failing one. */
+/** Ends the setbacks that a check has resolved, and keeps those that may resume or that counted as being stuck. */
+function pruneSetbacks(setbacks: readonly Setback[], passed: readonly string[]): Setback[] {
+  return setbacks
+    .map((each) => ({ ...each, isOver: each.isOver || each.rule === compileRule || passed.includes(each.task) }))
+    .filter((setback) => !setback.isOver || isStuck(setback))
+    .slice(-maxEarlierSetbacks)
+}
+
+/**
+ * Returns null if nothing fails, and undefined for a heartbeat. Earlier releases report only the passing tasks, from
+ * which we infer the failing one.
+ */
 function reportedFailure(work: LabWork, tasks: readonly BoardTask[]): FailingTask | null | undefined {
   const { passed, failure, isWatching } = work
   if (failure !== undefined || isWatching || passed === undefined) return failure

@@ -23,6 +23,8 @@ const maxSearches = 2000
 /** People are grouped by rule, or by task if we don't know the rule. */
 export const groupKey = ({ task, rule }: FailingTask): string => rule ?? `task ${task}`
 
+const searchKey = (lab: string, { rule }: FailingTask): string => `${lab} ${rule}`
+
 /** Falls back to the rule's own text if we know it, and then to its task's title. */
 export function labelFailure({ task, rule }: FailingTask, tasks: readonly BoardTask[], ownText?: string): string {
   const requirement = ownText ?? tasks.find(({ id }) => id === task)?.title ?? task
@@ -46,7 +48,7 @@ export class RuleCards {
   describe(lab: string, failures: readonly FailingTask[], tasks: readonly BoardTask[]): RuleCard {
     const first = failures[0]!
     this.prepare(lab, first)
-    const { example, isDone = true } = this.#searches.get(`${lab} ${first.rule}`) ?? {}
+    const { example, isDone = true } = this.#searches.get(searchKey(lab, first)) ?? {}
     const ownText = requirementsTable(this.#store, lab).get(groupKey(first))
     const taskIds = failures.map(({ task }) => task)
     return {
@@ -63,7 +65,7 @@ export class RuleCards {
 
   /** Starts the search for a rule's example, unless it has already started. */
   prepare(lab: string, failure: FailingTask): void {
-    const key = `${lab} ${failure.rule}`
+    const key = searchKey(lab, failure)
     // Exceptions and compile errors have too many causes for one example to stand for them.
     if (failure.rule === undefined || failure.rule.startsWith('code/')) return
     if (this.#findExample === undefined || this.#searches.has(key) || this.#searches.size >= maxSearches) return

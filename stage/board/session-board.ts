@@ -217,7 +217,10 @@ export class SessionBoard {
   #buildBoard(lab: string, people: readonly Person[]): LabBoard {
     const names = listStops(this.#tasks(lab))
     const stops = names.map((name) => ({ name, stuck: 0, moving: 0, offline: 0 }))
-    for (const { effort, state } of people) stops[findStop(effort.everPassed, names)]![state]++
+    for (const { effort, state } of people) {
+      const stop = stops[findStop(effort.everPassed, names)]!
+      stop[state]++
+    }
     const groups = Array.from(groupStuckPeople(people).values(), (group) => ({
       ...this.#describe(lab, group),
       people: group.map((computer) => this.#describePerson(computer)).sort((a, b) => a.minutes - b.minutes),
@@ -228,7 +231,8 @@ export class SessionBoard {
   }
 
   #describePerson({ key, durationMs, isWatching }: StuckComputer): StuckPerson {
-    const person = { id: key, minutes: Math.floor((2 * durationMs) / minuteMs) / 2 }
+    const halfMinutes = Math.floor(durationMs / (minuteMs / 2))
+    const person = { id: key, minutes: halfMinutes / 2 }
     const request = this.#help.requests.get(key)
     if (request !== undefined) return { ...person, name: request.name || request.seat }
     if (!isWatching) return person

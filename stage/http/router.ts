@@ -50,7 +50,10 @@ export function createRouter<Context>(
     const { request, response, pathname } = exchange
     const requestMethod = request.method === 'HEAD' ? 'GET' : request.method
     const route = candidates.find(({ method, pattern }) => method === requestMethod && pattern.test(pathname))
-    if (route === undefined) return void response.writeHead(405).end()
+    if (route === undefined) {
+      response.writeHead(405).end()
+      return
+    }
     if (!isAllowed(route.access, exchange))
       return route.refusal === undefined ? sendNotFound(response) : sendText(response, 403, route.refusal)
     try {

@@ -85,7 +85,9 @@ export class Site {
     else this.#fileServers[app] ??= serveDirectory(await this.#directoryOf(app))
     request.url = app === 'decks' ? pathname : pathname.slice(`/${app}`.length)
     let isMissing = false
-    this.#fileServers[app]!(request, response, () => void (isMissing = true))
+    this.#fileServers[app]!(request, response, () => {
+      isMissing = true
+    })
     if (isMissing) await onMissing()
   }
 

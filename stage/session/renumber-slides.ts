@@ -62,7 +62,8 @@ export function renumberSlides(
 export function inferSlideIds(rows: readonly Row[], slides: readonly NamedSlide[]): readonly string[] {
   const titles = new Map<number, unknown>()
   for (const [, , value] of rows) {
-    const [number, { title } = {}] = [slideOf(value), (value ?? {}) as { readonly title?: unknown }]
+    const number = slideOf(value)
+    const { title } = (value ?? {}) as { readonly title?: unknown }
     if (number !== undefined && typeof title === 'string' && title !== '') titles.set(number, title)
   }
   const length = Math.min(Math.max(slides.length, ...titles.keys()), maxSlides)

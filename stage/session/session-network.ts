@@ -62,7 +62,10 @@ export class SessionNetwork {
 
   async upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> {
     const network = await this.#getOrStart()
-    if (network === undefined) return void socket.destroy()
+    if (network === undefined) {
+      socket.destroy()
+      return
+    }
     this.#sockets.handleUpgrade(request, socket, head, (webSocket) =>
       this.#attach(network, webSocket, request.socket.remoteAddress ?? ''),
     )

@@ -99,7 +99,8 @@ it('cmd.exe and PowerShell: expands a leading ~ to the home directory, including
 })
 
 it('Windows: retries replacing a file that a virus scanner has open', () => {
-  const [from, to] = [join(folder, 'new'), join(folder, 'marks.csv')]
+  const from = join(folder, 'new')
+  const to = join(folder, 'marks.csv')
   writeFileSync(from, 'new')
   writeFileSync(to, 'old')
   let failuresLeft = 2

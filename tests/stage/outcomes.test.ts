@@ -22,7 +22,8 @@ beforeAll(async () => {
 afterAll(() => room.close())
 
 test('an outcome from a later slide scores the prediction, publishes its votes, and closes voting', async () => {
-  const [asked, phone] = [{ ...question, id: 'choice', kind: 'choice', options: ['few', 'all'] }, room.phone()]
+  const asked = { ...question, id: 'choice', kind: 'choice', options: ['few', 'all'] }
+  const phone = room.phone()
   await set(names.questionEntry, asked)
   await phone.send({ vote: { question: 'choice', option: 1 } })
   await set(names.outcomeEntry, { ...asked, slide: 3, right: 1 })
@@ -32,7 +33,8 @@ test('an outcome from a later slide scores the prediction, publishes its votes, 
 })
 
 test('a number question reads thousands separators and decimal commas, and its result is in the summary', async () => {
-  const [asked, phone] = [{ ...question, id: 'number', kind: 'number', unit: 'ms' }, room.phone()]
+  const asked = { ...question, id: 'number', kind: 'number', unit: 'ms' }
+  const phone = room.phone()
   await set(names.questionEntry, asked)
   for (const [option, saved] of Object.entries({ '0,125': '0.125', '５０%': '50', '1,200': '1200' })) {
     await phone.send({ vote: { question: 'number', option } })
@@ -59,7 +61,8 @@ test('a written answer marks an audience question as answered, and the presenter
 })
 
 test('the summary lists the chapters and demos that the presenter has shown', async () => {
-  const [phone, demo] = [room.phone(), { title: 'Fanout', runs: [{ label: '', link: 'peerlab:gossip?seed=7' }] }]
+  const phone = room.phone()
+  const demo = { title: 'Fanout', runs: [{ label: '', link: 'peerlab:gossip?seed=7' }] }
   await phone.me()
   await set(names.chapterEntry('03-gossip'), 'Gossip')
   await set(names.demoLinksEntry(demo.title), demo)

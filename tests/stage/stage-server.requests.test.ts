@@ -90,7 +90,8 @@ test("the home page redirects a participant's phone to the phone page, but the p
 })
 
 test('a ?key= link sets the presenter cookie only if the token is valid, and the token is always removed from the URL', async () => {
-  const [right, wrong] = [await request('/3?key=the-leaders-key'), await request('/3?key=other')]
+  const right = await request('/3?key=the-leaders-key')
+  const wrong = await request('/3?key=other')
   expect(right.headers.get('location'), 'with the right token').toBe('/3')
   expect(wrong.headers.get('location'), 'with a wrong token').toBe('/3')
   expect(right.headers.get('set-cookie')).toContain(`${room.presenterCookie};`)
@@ -154,10 +155,11 @@ test('in an unshared session, a window is a presenter only if its Host header is
   for (const host of ['elsewhere.example', 'localhost.example', '127.0.0.1.example:3030'])
     expect(await leads(host), host).toBe(false)
   // The practice site's GET gets a 204 rather than an error, and the CLI's POST is told how to enable sharing.
-  const [getResponse, postResponse] = [
-    await fetch(session.url + labWorkPath),
-    await fetch(session.url + labWorkPath, { method: 'POST', body: JSON.stringify({ from: 'one', lab: '03-gossip' }) }),
-  ]
+  const getResponse = await fetch(session.url + labWorkPath)
+  const postResponse = await fetch(session.url + labWorkPath, {
+    method: 'POST',
+    body: JSON.stringify({ from: 'one', lab: '03-gossip' }),
+  })
   expect(getResponse.status, 'GET').toBe(204)
   expect(postResponse.status, 'POST').toBe(409)
   expect(await postResponse.text()).toContain('--share')

@@ -58,7 +58,8 @@ test('keeps serving after a site file is deleted during the session', async () =
 })
 
 test("the server rejects an invalid state update from a presenter, responds with the current value, and doesn't broadcast the update", async () => {
-  const [presenter, other] = [await room.presenter(), await room.window()]
+  const presenter = await room.presenter()
+  const other = await room.window()
   presenter.send(slidePositionEntry, { slide: 3, clicks: 0 })
   await other.until((place) => place?.slide === 3, slidePositionEntry)
   const invalidEntries: [string, unknown][] = [

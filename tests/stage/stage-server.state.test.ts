@@ -220,7 +220,8 @@ describe('questions', () => {
 })
 
 test('the session records each presented slide once, in deck order, under the title that the slide had when it was first shown', () => {
-  const [room, store] = [new Room(() => true), new Store()]
+  const room = new Room(() => true)
+  const store = new Store()
   const seen = new SlideHistory(room, store)
   for (const [slide, title] of [[12, 'c'], [2, 'b'], [1, 'a'], [2, 'other'], [5]] as const)
     room.publishEntry(slidePositionEntry, { slide, clicks: 0, ...(title !== undefined && { title }) })

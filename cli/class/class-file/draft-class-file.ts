@@ -4,8 +4,9 @@ import { join, relative } from 'node:path'
 import { stringify } from 'yaml'
 import { revisionsOf } from '../../grading/lab/revisions.ts'
 import { csvRows } from '../../shared/csv-cells.ts'
-import { deadlineOf, studentsOf, type Student } from '../roster/student.ts'
-import { formatLateRule, parseTimestamp } from '../roster/timestamps.ts'
+import { studentDeadline, listStudents, type Student } from '../roster/student.ts'
+import { parseTimestamp } from '../roster/timestamps.ts'
+import { formatLateRule } from '../grades/late-rule.ts'
 import type { Assignment, LabAssignment, StoredTerm } from '../term/assignment.ts'
 import { formatTime } from '../term/format-time.ts'
 import { findMax } from '../term/weigh-grades.ts'
@@ -72,7 +73,7 @@ export function draftFromResults(
 ): Draft {
   const showPath = (path: string): string => toYaml(relative(paths.directory, path).replaceAll('\\', '/') || '.')
   const { timeZone = 'UTC', asked, judgedBy, late } = terms
-  const roster = { path: findFreePath(paths.directory), text: rosterCsv(studentsOf(terms)) }
+  const roster = { path: findFreePath(paths.directory), text: rosterCsv(listStudents(terms)) }
   const keyPath = asked?.key === undefined ? '~/peerlab.key' : showPath(asked.key)
   const lines = [
     header,
@@ -111,11 +112,11 @@ function assignmentLines(assignment: Assignment, zone: string): string[] {
 function labFields({ labs, terms }: LabAssignment, zone: string): object {
   const students = terms.roster ?? []
   // A roster's own due dates can come before the class's, but the file only has extensions, so we start at the earliest.
-  const deadlines = [{}, ...students].flatMap((student) => deadlineOf(student, terms.due) ?? [])
+  const deadlines = [{}, ...students].flatMap((student) => studentDeadline(student, terms.due) ?? [])
   const due = deadlines.length === 0 ? null : Math.min(...deadlines)
   const extensions = students
-    .filter((student) => deadlineOf(student, terms.due ?? due) !== due)
-    .map((student) => [student.id, formatDeadline(deadlineOf(student, terms.due ?? due)!, zone)])
+    .filter((student) => studentDeadline(student, terms.due ?? due) !== due)
+    .map((student) => [student.id, formatDeadline(studentDeadline(student, terms.due ?? due)!, zone)])
   const groups = [...Map.groupBy(students, ({ group }) => group)]
     .filter(([group]) => group !== '')
     .map(([group, members]) => [group, members.map(({ id }) => id)])

@@ -25,11 +25,7 @@ export function importGrades(
 ): Score[] {
   const file = entry.grades.source.text()
   const table = readGradeTable(entry, encoding)
-  const headers = table.header.map(normalizeHeader)
-  const nameColumns = [...new Set([...identityFields, 'name', 'group'] as const)].flatMap((field) =>
-    headers.flatMap((header, i) => (headersFor(field).includes(header) ? i : [])),
-  )
-  if (nameColumns.length === 0) nameColumns.push(0)
+  const nameColumns = findNameColumns(table)
   const gradeColumn = findGradeColumn(table, entry, nameColumns)
   const scores = new Map<string, Score>()
   for (const { line, cells } of table.rows) {
@@ -63,6 +59,16 @@ function readGradeTable({ grades: { path, source }, column }: ImportedEntry, enc
   return table
 }
 
+/** Returns the columns that can identify a student, with IDs before names, or else the first column. */
+function findNameColumns({ header }: Table): number[] {
+  const headers = header.map(normalizeHeader)
+  const fields = new Set([...identityFields, 'name', 'group'] as const)
+  const found = [...fields].flatMap((field) =>
+    headers.flatMap((text, i) => (headersFor(field).includes(text) ? i : [])),
+  )
+  return found.length > 0 ? found : [0]
+}
+
 function findGradeColumn(
   { header }: Table,
   { name, column, grades }: ImportedEntry,
@@ -71,9 +77,13 @@ function findGradeColumn(
   const matching = (test: (normalized: string) => boolean): number[] =>
     header.flatMap((text, i) => (!nameColumns.includes(i) && test(normalizeHeader(text)) ? i : []))
   const named = matching((text) => text === normalizeHeader(column ?? name))
-  const guesses = [matching((text) => gradeHeader.test(text)), matching((text) => text !== '' && !isKnownColumn(text))]
-  const [found] = [named, ...(column === undefined ? guesses : [])].find(({ length }) => length === 1) ?? []
-  if (found !== undefined) return found
+  if (named.length === 1) return named[0]!
+  if (column === undefined) {
+    const likely = matching((text) => gradeHeader.test(text))
+    if (likely.length === 1) return likely[0]!
+    const unknown = matching((text) => text !== '' && !isKnownColumn(text))
+    if (unknown.length === 1) return unknown[0]!
+  }
   const file = grades.source.text()
   throw grades.source.error(
     column === undefined

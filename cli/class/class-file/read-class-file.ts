@@ -6,7 +6,8 @@ import type { Revisions } from '../../grading/lab/revisions.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { errorAt, parseYaml, quote, type YamlValue } from '../../shared/yaml-file.ts'
 import { checkEncoding, checkZone, parseDateOrder } from '../parse-options.ts'
-import type { DateOptions, LateRule } from '../roster/timestamps.ts'
+import type { DateOptions } from '../roster/timestamps.ts'
+import type { LateRule } from '../grades/late-rule.ts'
 import {
   readChecked,
   readColumns,

@@ -3,7 +3,7 @@ import { errorAt, quote } from '../../shared/yaml-file.ts'
 import { classWideSheet, overlayRoster } from '../roster/assignment-roster.ts'
 import { readRoster } from '../roster/read-roster.ts'
 import type { Roster, RosterOptions } from '../roster/roster.ts'
-import { deadlineOf, displayName, type Student } from '../roster/student.ts'
+import { studentDeadline, displayName, type Student } from '../roster/student.ts'
 import { requireStudents } from './find-students.ts'
 import type { ClassFile, LabsEntry } from './read-class-file.ts'
 import { readExtension, withLine, type Entries, type FileReference } from './values.ts'
@@ -44,7 +44,7 @@ export class ClassRosters {
   forDownloads(entry: LabsEntry, downloads: readonly FileReference[]): Roster[] {
     const rosters: Roster[] = []
     for (const download of downloads) {
-      const reference = entry.rosters[entry.submissions.indexOf(download)] ?? entry.rosters[0]
+      const reference = findRosterFile(entry, download)
       if (reference === undefined) this.#checkClassDates(entry)
       const base = rosters.at(-1) ?? this.#shared
       rosters.push(reference === undefined ? base : overlayRoster(base, this.#readOwn(reference, entry), entry.due))
@@ -62,11 +62,9 @@ export class ClassRosters {
     const file = this.#file
     const inherited = reference.path === file.roster.path ? file.columns : undefined
     const roster = this.#read(reference, { columns: columns ?? inherited, due })
-    const downloads = file.assignments.flatMap((entry) =>
-      entry.kind === 'labs'
-        ? entry.submissions.filter((_, i) => (entry.rosters[i] ?? entry.rosters[0])?.path === reference.path)
-        : [],
-    )
+    const downloads = file.assignments
+      .filter((entry) => entry.kind === 'labs')
+      .flatMap((entry) => entry.submissions.filter((each) => findRosterFile(entry, each)?.path === reference.path))
     const isShared = new Set(downloads.map(({ path }) => path)).size > 1
     if (!isShared || roster.students.every(({ handedIn }) => handedIn === undefined)) return roster
     throw reference.source.error(
@@ -89,6 +87,11 @@ export class ClassRosters {
     const students = entry.groups === undefined ? roster.students : withGroups(roster.students, entry.groups)
     return { ...roster, students: withExtensions(students, entry, this.#file) }
   }
+}
+
+/** An assignment lists either one roster for each download, or one for all of them. */
+function findRosterFile({ rosters, submissions }: LabsEntry, download: FileReference): FileReference | undefined {
+  return rosters[submissions.indexOf(download)] ?? rosters[0]
 }
 
 function withGroups(students: readonly Student[], groups: Entries): Student[] {
@@ -122,7 +125,7 @@ function withExtensions(students: readonly Student[], { extensions, due }: LabsE
     }
     for (const { id } of withLine(value, () => requireStudents(name, students))) {
       const row = rows.get(id)!
-      if (deadlineOf({ extension }, due)! > deadlineOf(row, due)!) rows.set(id, { ...row, extension })
+      if (studentDeadline({ extension }, due)! > studentDeadline(row, due)!) rows.set(id, { ...row, extension })
     }
   }
   return [...rows.values()]

@@ -6,7 +6,8 @@ import { CliError } from '../../shared/failure.ts'
 import { quote, type YamlValue } from '../../shared/yaml-file.ts'
 import { parseLabList } from '../parse-options.ts'
 import type { Student } from '../roster/student.ts'
-import { dayMs, interpretDate, parseLateRule, type DateOptions, type LateRule } from '../roster/timestamps.ts'
+import { dayMs, interpretDate, type DateOptions } from '../roster/timestamps.ts'
+import { parseLateRule, type LateRule } from '../grades/late-rule.ts'
 
 /** A file that the class file refers to. */
 export interface FileReference {

@@ -53,14 +53,12 @@ export async function makeSheet(candidate: Candidate, options: SheetOptions): Pr
   const hmac = createHmac('sha256', options.key?.bytes ?? 'public').update(JSON.stringify(['exam', options.name, id]))
   const seed = hmac.digest().readUIntBE(0, 6)
   const { parts, skippedLabs } = await makeParts(candidate, seed, options)
-  // The prefix keeps a spreadsheet from reading the code as a number.
-  const code = `X${createHash('sha256')
+  const digest = createHash('sha256')
     .update(JSON.stringify([seed, parts]))
     .digest('hex')
-    .slice(0, 5)
-    .toUpperCase()}`
   return {
-    code,
+    // The prefix keeps a spreadsheet from reading the code as a number.
+    code: `X${digest.slice(0, 5).toUpperCase()}`,
     student: { id, name, email },
     labs: candidate.labs,
     work: summarizeWork(candidate),

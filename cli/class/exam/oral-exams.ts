@@ -1,11 +1,8 @@
 /** The exam of a class that's graded with flags. It declares no labs, so it follows each student's latest work. */
-import { existsSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { writeAtomically } from '../../../shared/write-atomically.ts'
-import { ownershipOf } from '../grades/ownership.ts'
+import { findOwnership } from '../grades/ownership.ts'
 import type { ClassState } from '../history/state.ts'
 import { storedClassIn, storedGrades } from '../history/stored-class.ts'
-import { studentsOf, type Student } from '../roster/student.ts'
+import { listStudents, type Student } from '../roster/student.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
 import { activeAssignments } from '../term/assignment.ts'
 import { printableSheets, renderExamPages } from './exam-files.ts'
@@ -34,7 +31,7 @@ export function oralCandidates(state: ClassState): Candidate[] {
   const { terms, labSubmissions } = stored
   const submitters = new Set(
     activeAssignments(stored).flatMap((each) => [
-      ...ownershipOf(each.terms, each.terms.submissions, studentsOf(each.terms)).owned.keys(),
+      ...findOwnership(each.terms, each.terms.submissions, listStudents(each.terms)).owned.keys(),
     ]),
   )
   return storedGrades(state, stored).all.flatMap(({ student, submission, sources, parts }) => {
@@ -77,17 +74,4 @@ export function discardOralSheets(out: string, withdrawn: readonly LabSubmission
       sheet.work.some((each) => each.lab === lab && each.submission === submission)
     if (withdrawn.some(isQuoted)) store.delete(sheet)
   }
-}
-
-/** Copies the pages from a release that didn't freeze its sheets, since they may have been printed. Returns notes. */
-export function keepLegacyExams(out: string): string[] {
-  const notes: string[] = []
-  for (const name of [oralExamPaths.sheets, oralExamPaths.keys]) {
-    const page = existsSync(join(out, name)) ? readFileSync(join(out, name), 'utf8') : ''
-    const copy = join(out, `earlier-${name}`)
-    if (!/<title>Oral exam (?:questions|answers)</.test(page) || existsSync(copy)) continue
-    writeAtomically(copy, page)
-    notes.push(`Kept the previous release's ${name} as ${copy}.`)
-  }
-  return notes
 }

@@ -1,5 +1,5 @@
 import type { Revisions } from '../../grading/lab/revisions.ts'
-import type { LateRule } from '../roster/timestamps.ts'
+import type { LateRule } from './late-rule.ts'
 import type { Student } from '../roster/student.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 

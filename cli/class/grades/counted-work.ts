@@ -1,6 +1,7 @@
 import type { Student } from '../roster/student.ts'
 import { contentHash, isGradable, uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
 import { isChosenBy } from '../submissions/match-students.ts'
+import type { ClassTerms } from './class-terms.ts'
 
 /** The lab submission that a student's grade for one lab is based on. */
 export interface CountedWork {
@@ -10,17 +11,21 @@ export interface CountedWork {
   /** Whether there's work to grade. This includes work that exceeds a size limit. */
   readonly isWork: boolean
   /** What the newest code would earn after its late penalty, if different code counts instead. */
-  readonly newestScore?: number
+  readonly newestScore?: number | undefined
 }
 
 /**
  * Picks the newest submission that has work for the lab, because students often submit each lab separately. If a newer
- * submission is ambiguous, we don't fall back to an older one, since the instructor has to look at it.
+ * submission is ambiguous, we don't fall back to an older one, since the instructor has to look at it. With --anyway,
+ * they won't, so older readable work is better than a zero.
  *
  * @param labSubmissions the student's submissions for all labs, newest first
- * @param anyway whether the instructor skipped our questions, in which case older readable work is better than a zero
  */
-export function countedWork(lab: string, labSubmissions: readonly LabSubmission[], anyway = false): CountedWork {
+export function countedWork(
+  lab: string,
+  labSubmissions: readonly LabSubmission[],
+  { anyway }: Pick<ClassTerms, 'anyway'> = {},
+): CountedWork {
   const forLab = labSubmissions.filter((labSubmission) => labSubmission.lab === lab)
   const found = forLab.filter(({ missing }) => missing === undefined || missing === 'unclear')
   const newest = found.find(({ missing }) => !anyway || missing === undefined) ?? found[0]
@@ -60,12 +65,13 @@ export function bestWork(newest: CountedWork, { candidates, owners, assess }: Ve
     return selectsFile ? contentHash(work) === contentHash(current) : uploadName(work) === current.submission
   }
   const rank = ({ score }: VersionScore): number => score ?? Number.MAX_VALUE
-  const { work } = [current, ...candidates.filter((each) => each.lab === lab && isGradable(each) && isAllowed(each))]
+  const rivals = candidates.filter((each) => each.lab === lab && isGradable(each) && isAllowed(each))
+  const { work } = [current, ...rivals]
     .map((each) => ({ work: each, ...assess(each) }))
     .sort((a, b) => rank(b) - rank(a) || a.lateMs - b.lateMs)[0]!
   if (work === current) return newest
   const newestScore = contentHash(work) === contentHash(current) ? undefined : assess(current).score
-  return { ...newest, labSubmission: work, ...(newestScore !== undefined && { newestScore }) }
+  return { ...newest, labSubmission: work, newestScore }
 }
 
 /**
@@ -78,8 +84,8 @@ export function newestChallengeAttempt(
   lab: string,
   labSubmissions: readonly LabSubmission[],
 ): LabSubmission | undefined {
-  const timeOf = ({ handedInAt, challenge }: LabSubmission): number =>
+  const attemptTime = ({ handedInAt, challenge }: LabSubmission): number =>
     Date.parse(handedInAt ?? challenge?.writtenAt ?? '') || 0
   const attempts = labSubmissions.filter((each) => each.lab === lab && each.challenge !== undefined)
-  return attempts.sort((a, b) => timeOf(b) - timeOf(a))[0]
+  return attempts.sort((a, b) => attemptTime(b) - attemptTime(a))[0]
 }

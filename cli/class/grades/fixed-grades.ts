@@ -3,7 +3,16 @@ import type { PlatformEntry } from '../roster/lab-columns.ts'
 import type { CountedWork } from './counted-work.ts'
 import type { LabGrade, ManualGrade } from './student-grade.ts'
 
-type FixedGrade = Omit<LabGrade, 'lab' | 'max'>
+export type LabOutcome = Omit<LabGrade, 'lab' | 'max'>
+
+export const noGrade: LabOutcome = { points: null, score: null, isGraded: false }
+
+interface FixedGradeInputs {
+  readonly student: Student
+  readonly work: readonly CountedWork[]
+  readonly manualGrades: readonly ManualGrade[]
+  readonly entered: readonly PlatformEntry[]
+}
 
 /**
  * Returns the grades that don't come from the grader, keyed by lab. These include manual grades and, for labs that the
@@ -14,20 +23,15 @@ export function fixedGrades({
   work,
   manualGrades,
   entered,
-}: {
-  readonly student: Student
-  readonly work: readonly CountedWork[]
-  readonly manualGrades: readonly ManualGrade[]
-  readonly entered: readonly PlatformEntry[]
-}): ReadonlyMap<string, FixedGrade> {
-  const fixed = new Map<string, FixedGrade>()
+}: FixedGradeInputs): ReadonlyMap<string, LabOutcome> {
+  const fixed = new Map<string, LabOutcome>()
   for (const byHand of manualGrades.filter((each) => each.student === student.id)) {
     fixed.set(byHand.lab, { points: byHand.points, score: byHand.points, isGraded: true, byHand })
   }
   const graded = new Set([...fixed.keys(), ...work.flatMap(({ lab, isWork }) => (isWork ? lab : []))])
   for (const { entry, labs } of entered) {
     if (labs.some((lab) => graded.has(lab))) continue
-    for (const lab of labs) fixed.set(lab, { points: null, score: null, isGraded: false, entered: entry })
+    for (const lab of labs) fixed.set(lab, { ...noGrade, entered: entry })
   }
   return fixed
 }

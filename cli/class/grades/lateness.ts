@@ -1,16 +1,10 @@
 import type { ClassTerms } from './class-terms.ts'
 import { formatCount, formatNumber } from '../../shared/format.ts'
-import { dayMs, latePenalty, type LateRule } from '../roster/timestamps.ts'
-import { deadlineOf, type Student } from '../roster/student.ts'
+import { dayMs } from '../roster/timestamps.ts'
+import { latePenalty, type LateRule } from './late-rule.ts'
+import { studentDeadline, type Student } from '../roster/student.ts'
 import type { SubmissionTime } from '../submissions/lab-submission.ts'
 import { describeTime } from '../term/format-time.ts'
-
-export interface Lateness {
-  /** How long after the student's own deadline the work was submitted, in ms. 0 if it was on time. */
-  readonly late: number
-  /** The fraction of the points that is deducted, from 0 to 1. */
-  readonly penalty: number
-}
 
 /** The deadline and late penalty that apply to one student's work on one lab. */
 export interface LatePolicy {
@@ -21,29 +15,26 @@ export interface LatePolicy {
 }
 
 /** How late one lab is, along with the deadline and submission time used in the calculation. */
-export interface LabLateness extends Lateness, LatePolicy {
+export interface LabLateness extends LatePolicy {
   readonly time: SubmissionTime
+  /** How long after the student's own deadline the work was submitted, in ms. 0 if it was on time. */
+  readonly late: number
+  /** The fraction of the points that is deducted, from 0 to 1. */
+  readonly penalty: number
 }
 
 export type DeadlineTerms = Pick<ClassTerms, 'due' | 'late'>
 
 export function latePolicyFor(student: Student, { due, late }: DeadlineTerms): LatePolicy {
-  const deadline = deadlineOf(student, due)
+  const deadline = studentDeadline(student, due)
   return { deadline, isExtended: deadline !== due, rule: late }
 }
 
-export function labLatenessOf(rule: LatePolicy, time: SubmissionTime): LabLateness {
-  return { ...rule, time, ...latenessOf({}, time, { due: rule.deadline, late: rule.rule }) }
-}
-
-export function latenessOf(
-  student: Pick<Student, 'extension'>,
-  { at }: SubmissionTime,
-  { due, late: rule }: Pick<ClassTerms, 'due' | 'late'>,
-): Lateness {
-  const deadline = deadlineOf(student, due)
-  const late = at === null || deadline === null ? 0 : Math.max(0, at - deadline)
-  return { late, penalty: latePenalty(late, rule ?? undefined) }
+/** Work counts as on time if there's no deadline, or if we don't know when it was submitted. */
+export function measureLateness(student: Student, time: SubmissionTime, terms: DeadlineTerms): LabLateness {
+  const policy = latePolicyFor(student, terms)
+  const late = time.at === null || policy.deadline === null ? 0 : Math.max(0, time.at - policy.deadline)
+  return { ...policy, time, late, penalty: latePenalty(late, policy.rule ?? undefined) }
 }
 
 /** Explains a late penalty to the student, without a final period. */

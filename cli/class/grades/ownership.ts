@@ -20,7 +20,7 @@ export interface Ownership {
 }
 
 /** Uses the matches that were stored when the submissions were read, or matches by name if there are none. */
-export function ownershipOf(
+export function findOwnership(
   { owners: found, unsure }: Pick<ClassTerms, 'owners' | 'unsure'>,
   names: readonly string[],
   students: readonly Student[],

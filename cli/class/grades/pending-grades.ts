@@ -13,8 +13,6 @@ import { formatNames } from '../../shared/format-names.ts'
 export interface PendingGrade {
   /** The deadline that hasn't passed yet, in ms since 1970. */
   readonly until?: number
-  /** The labs that have no grade yet. */
-  readonly labs: readonly string[]
   /** The ambiguity that the instructor must resolve. Has no final period. */
   readonly question?: string
   /** The labs whose work may be in a file that wasn't graded. The question names at most one of them. */
@@ -36,9 +34,8 @@ interface StudentInputs {
  * Returns why a grade is pending, or undefined if the work can be graded or the student definitely submitted nothing.
  */
 export function pendingGrade(work: readonly CountedWork[], inputs: StudentInputs): PendingGrade | undefined {
-  const labs = work.map(({ lab }) => lab)
   const until = pendingDeadline(work, inputs)
-  if (until !== undefined) return { until, labs }
+  if (until !== undefined) return { until }
   const due = work.filter(({ lab }) => !inputs.settled.includes(lab))
   const question =
     inputs.terms.anyway === true || due.length === 0
@@ -50,7 +47,7 @@ export function pendingGrade(work: readonly CountedWork[], inputs: StudentInputs
         statusQuestion(inputs.student, inputs.labSubmissions))
   if (question === undefined) return undefined
   const unclearLabs = due.filter(mayBeElsewhere).map(({ lab }) => lab)
-  return { question, labs, ...(unclearLabs.length === 0 ? {} : { unclearLabs }) }
+  return unclearLabs.length === 0 ? { question } : { question, unclearLabs }
 }
 
 /** During an extension, even submitted work gets no grade, because the report would tell the student what to fix. */

@@ -24,27 +24,9 @@ export interface GradeDetails {
 
 /** Explains anything unexpected about a grade to the student and the instructor. Remarks have no final period. */
 export function gradeRemarks(details: GradeDetails): string[] {
-  const { terms, labSubmissions, submission, work, labs, parts, pending } = details
-  const counted = new Set(work.flatMap(({ labSubmission }) => (labSubmission ? uploadName(labSubmission) : [])))
-  const gradedVersions = new Set(
-    work.flatMap(({ labSubmission }) =>
-      labSubmission === undefined ? [] : [`${labSubmission.lab} ${contentHash(labSubmission)}`],
-    ),
-  )
-  const others = new Set(
-    labSubmissions.flatMap((labSubmission) => {
-      const isCopy = gradedVersions.has(`${labSubmission.lab} ${contentHash(labSubmission)}`)
-      return counted.has(labSubmission.submission) || isCopy ? [] : [labSubmission.submission]
-    }),
-  )
-  const entered = new Set(parts.flatMap((part) => part.entered ?? []))
+  const { terms, submission, work, labs, parts, pending } = details
   return [
-    ...[...entered].map((entry) => `nothing submitted, so Peerlab kept the platform's entry "${safeLine(entry, 60)}"`),
-    ...(pending?.until === undefined
-      ? []
-      : [`no grade yet: the deadline is ${describeTime(pending.until, terms.timeZone)}`]),
-    ...(pending?.question === undefined ? [] : [`no grade yet: ${pending.question}`]),
-    ...(labSubmissions.length === 0 && pending === undefined && entered.size === 0 ? ['nothing submitted'] : []),
+    ...statusRemarks(details),
     ...parts.flatMap(({ lab, byHand }) =>
       byHand === undefined
         ? []
@@ -59,9 +41,33 @@ export function gradeRemarks(details: GradeDetails): string[] {
       const wasGraded = work[i]!.labSubmission?.trouble === undefined && parts[i]!.byHand === undefined
       return lab !== null && wasGraded ? explainZero(lab) : []
     }),
-    ...(others.size === 0 ? [] : [`other submissions that don't count: ${formatNames([...others])}`]),
+    ...uncountedRemarks(details),
     ...terms.labs.flatMap((lab, i) => (work[i]!.isWork && labs[i] === null ? [`${lab}: not graded yet`] : [])),
   ]
+}
+
+function statusRemarks({ terms, labSubmissions, parts, pending }: GradeDetails): string[] {
+  const entries = new Set(parts.flatMap(({ entered }) => entered ?? []))
+  const remarks = [...entries].map(
+    (entry) => `nothing submitted, so Peerlab kept the platform's entry "${safeLine(entry, 60)}"`,
+  )
+  const { until, question } = pending ?? {}
+  if (until !== undefined) remarks.push(`no grade yet: the deadline is ${describeTime(until, terms.timeZone)}`)
+  if (question !== undefined) remarks.push(`no grade yet: ${question}`)
+  if (remarks.length === 0 && labSubmissions.length === 0) remarks.push('nothing submitted')
+  return remarks
+}
+
+/** Names the submissions that don't count for any lab, unless they only repeat code that does. */
+function uncountedRemarks({ labSubmissions, work }: GradeDetails): string[] {
+  const identifyCode = (each: LabSubmission): string => `${each.lab} ${contentHash(each)}`
+  const counted = work.flatMap(({ labSubmission }) => labSubmission ?? [])
+  const countedNames = new Set(counted.map(uploadName))
+  const countedCode = new Set(counted.map(identifyCode))
+  const names = labSubmissions
+    .filter((each) => !countedNames.has(each.submission) && !countedCode.has(identifyCode(each)))
+    .map(({ submission }) => submission)
+  return names.length === 0 ? [] : [`other submissions that don't count: ${formatNames([...new Set(names)])}`]
 }
 
 function versionRemarks({ lab, newestScore }: CountedWork, { score, byHand }: LabGrade): string[] {

@@ -27,7 +27,7 @@ export interface LabGrade {
   readonly max: number
   /** Whether the lab has work or a manual grade. If not, we never overwrite the platform's grade. */
   readonly isGraded: boolean
-  readonly byHand?: ManualGrade
+  readonly byHand?: ManualGrade | undefined
   /** The platform's entry, such as `EX`, for a student who has no work. We keep it instead of assigning a grade. */
   readonly entered?: string
 }
@@ -60,8 +60,10 @@ export interface StudentGrade {
   readonly score: number | null
   readonly max: number
   /** The ambiguity that the instructor must resolve before the student gets a grade. Has no final period. */
-  readonly question?: string
+  readonly question?: string | undefined
   /** If there's a question, the labs whose work may be in a file that wasn't graded. */
-  readonly unclearLabs?: readonly string[]
+  readonly unclearLabs?: readonly string[] | undefined
+  /** Set if the student has no grade because they're excused and have no work. */
+  readonly isExcused?: true | undefined
   readonly remarks: readonly string[]
 }

@@ -7,6 +7,8 @@ import type { Ownership } from './ownership.ts'
 /** Compares two submissions. Positive if the first is newer or the roster selects it, and 0 if we can't tell. */
 export type UploadOrder = (a: string, b: string) => number
 
+export const unknownTime: SubmissionTime = { at: null, from: '' }
+
 /** Copying and unpacking overwrite file dates, so a difference smaller than this doesn't show which file is newer. */
 const fileDateToleranceMs = 60_000
 
@@ -44,13 +46,13 @@ export function labTimes(
   labSubmissions: readonly LabSubmission[],
   ownership: Ownership,
 ): (labSubmission: LabSubmission) => SubmissionTime {
-  const ownerOf = ({ submission }: LabSubmission): string => ownership.owners.get(submission)?.[0]?.id ?? submission
+  const findOwner = ({ submission }: LabSubmission): string => ownership.owners.get(submission)?.[0]?.id ?? submission
   const hash = labCodeHasher()
-  const codeOf = (labSubmission: LabSubmission): string =>
-    JSON.stringify([ownerOf(labSubmission), labSubmission.lab, hash(labSubmission)])
+  const identifyCode = (labSubmission: LabSubmission): string =>
+    JSON.stringify([findOwner(labSubmission), labSubmission.lab, hash(labSubmission)])
   const recorded = Map.groupBy(
     labSubmissions.filter(({ firstSubmitted }) => firstSubmitted !== undefined),
-    codeOf,
+    identifyCode,
   )
   // The roster's timestamp can't refer to a submission whose labs were all timestamped in earlier grading runs.
   const current = [...Map.groupBy(labSubmissions, ({ submission }) => submission).values()].filter((labs) => {
@@ -59,26 +61,36 @@ export function labTimes(
   })
   const times = submissionTimes(current.flat(), ownership)
   return (labSubmission) => {
-    const copies = recorded.get(codeOf(labSubmission))?.map(({ firstSubmitted }) => firstSubmitted!)
+    const copies = recorded.get(identifyCode(labSubmission))?.map(({ firstSubmitted }) => firstSubmitted!)
     if (copies !== undefined) return copies.reduce((a, b) => ((b.at ?? Infinity) < (a.at ?? Infinity) ? b : a))
-    const [submissionTime, labTime] = [
-      times.get(labSubmission.submission)!,
-      downloadTimes([labSubmission]).get(labSubmission.submission)!,
-    ]
+    const submissionTime = times.get(labSubmission.submission)!
+    const labTime = downloadTime([labSubmission])
     return submissionTime.from === 'roster' || labTime.at === null ? submissionTime : labTime
   }
 }
 
 export function uploadOrder(labSubmissions: readonly LabSubmission[], ownership: Ownership): UploadOrder {
-  const [inDownload, withRoster] = [downloadTimes(labSubmissions), submissionTimes(labSubmissions, ownership)]
-  const ownersOf = (name: string): readonly Student[] => ownership.owners.get(name) ?? []
+  const inDownload = downloadTimes(labSubmissions)
+  const withRoster = submissionTimes(labSubmissions, ownership)
+  const findOwners = (name: string): readonly Student[] => ownership.owners.get(name) ?? []
   return (a, b) => {
-    const choice = compareChoice([...ownersOf(a), ...ownersOf(b)], a, b)
+    const choice = compareChoice([...findOwners(a), ...findOwners(b)], a, b)
     // The roster has one timestamp per student, so it can order different group members' uploads but not one student's
     // uploads.
-    const isOneStudent = ownersOf(a).some((each) => ownersOf(b).includes(each))
+    const isOneStudent = findOwners(a).some((each) => findOwners(b).includes(each))
     return isOneStudent ? choice || compareIn(inDownload, a, b) : compareIn(withRoster, a, b) || choice
   }
+}
+
+/** Returns a comparator for sorting submissions. Where {@link uploadOrder} can't tell, it goes by time and then by name. */
+export function newestFirst(
+  labSubmissions: readonly LabSubmission[],
+  ownership: Ownership,
+): (a: string, b: string) => number {
+  const order = uploadOrder(labSubmissions, ownership)
+  const times = submissionTimes(labSubmissions, ownership)
+  const submittedAt = (name: string): number => times.get(name)!.at ?? 0
+  return (a, b) => order(b, a) || submittedAt(b) - submittedAt(a) || compareNames(b, a)
 }
 
 function compareChoice(students: readonly Student[], a: string, b: string): number {
@@ -87,22 +99,21 @@ function compareChoice(students: readonly Student[], a: string, b: string): numb
 }
 
 function downloadTimes(labSubmissions: readonly LabSubmission[]): ReadonlyMap<string, SubmissionTime> {
-  const times = [...Map.groupBy(labSubmissions, ({ submission }) => submission)].map(
-    ([name, labs]): [string, SubmissionTime] => {
-      const latest = (field: 'handedInAt' | 'writtenAt'): number =>
-        Math.max(...labs.flatMap((each) => (each[field] === undefined ? [] : Date.parse(each[field]))))
-      if (latest('handedInAt') > -Infinity) return [name, { at: latest('handedInAt'), from: 'platform' }]
-      return [
-        name,
-        latest('writtenAt') > -Infinity ? { at: latest('writtenAt'), from: 'files' } : { at: null, from: '' },
-      ]
-    },
-  )
-  return new Map(times)
+  const bySubmission = Map.groupBy(labSubmissions, ({ submission }) => submission)
+  return new Map(Array.from(bySubmission, ([name, labs]) => [name, downloadTime(labs)]))
+}
+
+function downloadTime(labs: readonly LabSubmission[]): SubmissionTime {
+  const platformTimes = labs.flatMap(({ handedInAt }) => handedInAt ?? []).map(Date.parse)
+  if (platformTimes.length > 0) return { at: Math.max(...platformTimes), from: 'platform' }
+  const fileTimes = labs.flatMap(({ writtenAt }) => writtenAt ?? []).map(Date.parse)
+  if (fileTimes.length > 0) return { at: Math.max(...fileTimes), from: 'files' }
+  return unknownTime
 }
 
 function compareIn(times: ReadonlyMap<string, SubmissionTime>, a: string, b: string): number {
-  const [first, second] = [times.get(a)!, times.get(b)!]
+  const first = times.get(a)!
+  const second = times.get(b)!
   if (first.at === null || second.at === null) return 0
   const difference = first.at - second.at
   if (first.from !== 'files' && second.from !== 'files') return difference
@@ -112,18 +123,26 @@ function compareIn(times: ReadonlyMap<string, SubmissionTime>, a: string, b: str
 
 /** Orders names that differ only in a counter, such as `ann-2` and `ann-10`, or `Ann Ash` and `Ann Ash (1)`. */
 function compareCounters(a: string, b: string): number {
-  const [left, right] = [a, b].map((name) => {
-    const stem = name.replace(/\.zip$/i, '')
-    return (/\(\d+\)$/.test(stem) ? stem.replace(/ ?\((\d+)\)$/, '($1)') : `${stem}(0)`).split(/(\d+)/)
-  }) as [string[], string[]]
-  const [at, ...others] = [...left.keys()].filter((i) => left[i] !== right[i])
-  const isCounter = left.length === right.length && at !== undefined && at % 2 === 1 && others.length === 0
-  return isCounter ? Number(left[at]) - Number(right[at]) : 0
+  const left = splitAtNumbers(a)
+  const right = splitAtNumbers(b)
+  const differences = [...left.keys()].filter((i) => left[i] !== right[i])
+  if (left.length !== right.length || differences.length !== 1) return 0
+  const index = differences[0]!
+  return index % 2 === 1 ? Number(left[index]) - Number(right[index]) : 0
+}
+
+/** Splits a name so that its numbers are at the odd indexes. A name without a copy number such as `(1)` gets `(0)`. */
+function splitAtNumbers(name: string): string[] {
+  const stem = name.replace(/\.zip$/i, '')
+  const copyNumber = / ?(\(\d+\))$/
+  const numbered = copyNumber.test(stem) ? stem.replace(copyNumber, '$1') : `${stem}(0)`
+  return numbered.split(/(\d+)/)
 }
 
 /** Breaks ties between equally old submissions. Numbers in names compare numerically, and the later name wins. */
 export function compareNames(a: string, b: string): number {
-  return collator.compare(a, b) || (a < b ? -1 : a > b ? 1 : 0)
+  if (a === b) return 0
+  return collator.compare(a, b) || (a < b ? -1 : 1)
 }
 
 const collator = new Intl.Collator('en', { numeric: true })

@@ -70,7 +70,9 @@ function selectFiles(labs: readonly Manifest[], selection: Selection): ModuleFil
 
 function tryOut(labs: readonly Manifest[], files: ModuleFiles, { includesSolutions }: Selection): LabTrial[] {
   const temp = realpathSync(mkdtempSync(join(tmpdir(), 'peerlab-handout-')))
-  const [dir, requestFile, resultFile] = [join(temp, 'files'), join(temp, 'request.json'), join(temp, 'result.json')]
+  const dir = join(temp, 'files')
+  const requestFile = join(temp, 'request.json')
+  const resultFile = join(temp, 'result.json')
   try {
     for (const [path, content] of files) {
       mkdirSync(dirname(join(dir, path)), { recursive: true })

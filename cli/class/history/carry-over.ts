@@ -1,5 +1,5 @@
 import type { ClassTerms } from '../grades/class-terms.ts'
-import { ownershipOf } from '../grades/ownership.ts'
+import { findOwnership } from '../grades/ownership.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import type { Student } from '../roster/student.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
@@ -93,7 +93,7 @@ function assignSubmissions(
   const origins = new Map(earlier?.history.origins.map((origin) => [origin.submission, origin]))
   const downloaded = new Set(terms.submissions)
   const storedOnly = new Set(labSubmissions.map(({ submission }) => submission).filter((name) => !downloaded.has(name)))
-  const inDownload = ownershipOf(terms, terms.submissions, roster).owners
+  const inDownload = findOwnership(terms, terms.submissions, roster).owners
   const byName = matchStudents(
     [...storedOnly].map((name) => ({ name, owners: [{ identifiers: [[name]] }] })),
     roster,

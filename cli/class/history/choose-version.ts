@@ -51,7 +51,8 @@ export function withNewestChallenge(
   stored: LabSubmission,
   downloaded: LabSubmission | undefined,
 ): LabSubmission {
-  const [before, after] = [stored.challenge, downloaded?.challenge]
+  const before = stored.challenge
+  const after = downloaded?.challenge
   const keepsStored =
     after === undefined ||
     (before !== undefined &&

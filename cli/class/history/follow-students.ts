@@ -1,6 +1,6 @@
 import type { ClassTerms } from '../grades/class-terms.ts'
 import type { ManualGrade } from '../grades/student-grade.ts'
-import { studentsOf, studentWithId, type Student } from '../roster/student.ts'
+import { listStudents, studentWithId, type Student } from '../roster/student.ts'
 import type { ClassHistory, FormerStudent, StoredClass } from './history.ts'
 import { matchRosters } from './match-rosters.ts'
 
@@ -36,7 +36,7 @@ export function moveRecords(
   owners: ReadonlyMap<string, readonly Student[]>,
 ): StudentMoves & Pick<StoredClass, 'manualGrades'> & Pick<ClassHistory, 'students' | 'formerStudents'> {
   if (earlier === undefined) return { renamed: [], departed: [], manualGrades: [], students: [], formerStudents: [] }
-  const students = studentsOf(terms)
+  const students = listStudents(terms)
   const findInRoster = studentFinder(earlier, terms.roster ?? [])
   // Without a roster, a student's ID is the name of their submission, so the submission links the two runs.
   const find = (student: Student): Student | undefined => {
@@ -59,7 +59,7 @@ export function moveRecords(
     setMarks: gradesByStudent.get(student.id) ?? [],
     history: histories.get(student.id),
   })
-  const previous = studentsOf(earlier.terms)
+  const previous = listStudents(earlier.terms)
   // Earlier releases left manual grades under IDs that the roster no longer used.
   const orphans = [...gradesByStudent.keys()]
     .filter((id) => !previous.some((each) => each.id === id))

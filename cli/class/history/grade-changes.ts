@@ -26,7 +26,8 @@ export function gradeChanges(
     const after = scoresOf(grade)
     const labs = [...new Set([...Object.keys(before.labScores), ...Object.keys(after.labScores)])]
     const changedLabs = labs.flatMap((lab) => {
-      const [from, to] = [before.labScores[lab] ?? null, after.labScores[lab] ?? null]
+      const from = before.labScores[lab] ?? null
+      const to = after.labScores[lab] ?? null
       return from === to ? [] : [`${lab}: ${formatChange(from, to)}`]
     })
     const isChanged = (lab: string): boolean => (before.labScores[lab] ?? null) !== (after.labScores[lab] ?? null)

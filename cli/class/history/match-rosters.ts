@@ -70,6 +70,7 @@ function areNamesakes(a: Student, b: Student): boolean {
 }
 
 function haveSimilarNames(a: Student, b: Student): boolean {
-  const [first, second] = [nameWords(a.name), nameWords(b.name)]
+  const first = nameWords(a.name)
+  const second = nameWords(b.name)
   return first.length === 0 || second.length === 0 || first.some((word) => second.includes(word))
 }

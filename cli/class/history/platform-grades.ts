@@ -2,6 +2,7 @@ import { formatNumber } from '../../shared/format.ts'
 import { escapeMarkup } from '../../../shared/escape-markup.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
 import type { ExportedGrades, StudentHistory } from './history.ts'
+import { roundToHundredths, totalPoints } from '../grades/points.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import { displayName } from '../roster/student.ts'
 import { nameKey } from '../roster/name-keys.ts'
@@ -68,7 +69,7 @@ export function withPlatformGrades(
     const points = (Number(normalizeGrade(cell.entry)) * max) / (column.max === 0 ? labsMax : column.max)
     return Number.isFinite(points) ? points : null
   })
-  const rounded = (score: number | null): number | null => (score === null ? null : Math.round(score * 100) / 100)
+  const rounded = (score: number | null): number | null => (score === null ? null : roundToHundredths(score))
   const remarks = cells.map(
     ({ target, entry, grade }) =>
       `${target.labs.join(', ')}: the grade on the platform, "${safeLine(entry, 60)}", ` +
@@ -77,7 +78,7 @@ export function withPlatformGrades(
   return {
     ...studentGrade,
     parts: studentGrade.parts.map((part, i) => ({ ...part, score: rounded(scores[i]!) })),
-    score: rounded(scores.reduce((sum, score) => (sum === null || score === null ? null : sum + score), 0)),
+    score: totalPoints(scores),
     remarks: [...studentGrade.remarks, ...remarks],
   }
 }

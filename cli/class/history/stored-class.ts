@@ -3,15 +3,15 @@ import { join } from 'node:path'
 import type { LabReport } from '../../grading/report.ts'
 import type { ClassTerms } from '../grades/class-terms.ts'
 import type { ClassGrades, GradeInputs } from '../grades/compute-grades.ts'
-import { ownershipOf } from '../grades/ownership.ts'
-import { studentsOf } from '../roster/student.ts'
+import { findOwnership } from '../grades/ownership.ts'
+import { listStudents } from '../roster/student.ts'
 import { legacyExports } from './platform-grades.ts'
 import { ClassState, stateFile } from './state.ts'
 import type { StoredTerm } from '../term/assignment.ts'
 import { combineGrades, gradeAssignments } from '../term/lab-grades.ts'
 import { scoresOf } from './grade-changes.ts'
 import { emptyHistory, type ClassHistory, type Origin } from './history.ts'
-import { migrateAssignments } from './migrate-assignments.ts'
+import { migrateAssignments } from '../../compat/migrate-assignments.ts'
 
 /** Returns undefined if no class has been graded into this directory. */
 export function readStoredClass(directory: string): StoredTerm | undefined {
@@ -56,7 +56,7 @@ export function storedGrades(state: ClassState, term: StoredTerm): ClassGrades {
 
 function reconstructOrigins(terms: ClassTerms): Origin[] {
   const { roster, submissions, asked } = terms
-  const owners = roster === null ? undefined : ownershipOf(terms, submissions, studentsOf(terms)).owners
+  const owners = roster === null ? undefined : findOwnership(terms, submissions, listStudents(terms)).owners
   const returns = new Map(terms.returns)
   return submissions.map((submission) => ({
     submission,

@@ -1,9 +1,9 @@
 /** Keeps every version of a student's code with the time that it was submitted, so that the best one can count. */
 import { createHash } from 'node:crypto'
 import type { ClassTerms } from '../grades/class-terms.ts'
-import { ownershipOf } from '../grades/ownership.ts'
+import { findOwnership } from '../grades/ownership.ts'
 import { labTimes } from '../grades/upload-times.ts'
-import { studentsOf } from '../roster/student.ts'
+import { listStudents } from '../roster/student.ts'
 import { codeKey, contentHash, isGradable, uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
 
 /**
@@ -16,7 +16,7 @@ export function withUploads(
   terms: Pick<ClassTerms, 'roster' | 'submissions' | 'owners' | 'unsure'>,
   findDownload: (submission: string) => string | undefined,
 ): LabSubmission[] {
-  const ownership = ownershipOf(terms, terms.submissions, studentsOf(terms))
+  const ownership = findOwnership(terms, terms.submissions, listStudents(terms))
   const findTime = labTimes(labSubmissions, ownership)
   const byOwner = Map.groupBy(
     labSubmissions.filter(({ missing }) => missing === undefined),

@@ -40,7 +40,7 @@ export function fillSheet(
   })
   const columns = targets.map(({ column }) => ({ kept: column.name }))
   const last = [...(comments === undefined ? [] : [{ kept: comments }]), ...(lastColumn ? [lastColumn.name] : [])]
-  const points = targets.map(({ column, labs }) => column.max || maxPointsOf(grades[0], labs))
+  const points = targets.map(({ column, labs }) => column.max || findMaxPoints(grades[0], labs))
   const maxPointsRows =
     maxPointsLabel === undefined ? [] : [[maxPointsLabel, ...header.slice(1).map(() => ''), ...points]]
   const all: Cell[][] = [[...header, ...columns, ...last], ...maxPointsRows, ...rows]
@@ -67,7 +67,7 @@ export function describeGradeColumns(sheet: ImportSheet, labs: readonly string[]
   ]
 }
 
-function maxPointsOf(studentGrade: StudentGrade | undefined, labs: readonly string[]): number {
+function findMaxPoints(studentGrade: StudentGrade | undefined, labs: readonly string[]): number {
   return (studentGrade?.parts ?? []).reduce((sum, { lab, max }) => sum + (labs.includes(lab) ? max : 0), 0)
 }
 

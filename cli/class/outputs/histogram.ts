@@ -1,8 +1,11 @@
 import { html, type Markup } from '../../../shared/html.ts'
 
 const binCount = 10
-const [width, height] = [900, 220]
-const [left, top, bottom] = [10, 26, 34]
+const width = 900
+const height = 220
+const left = 10
+const top = 26
+const bottom = 34
 
 /** Counts the scores in bins of 10%. Each bin excludes its upper bound, except that the last one includes 100%. */
 export function binScores(shares: readonly number[]): number[] {

@@ -87,9 +87,12 @@ export function correlation(xs: readonly number[], ys: readonly number[]): numbe
   const n = xs.length
   const [meanX, meanY] = [xs, ys].map((each) => each.reduce((sum, value) => sum + value, 0) / n) as [number, number]
   if (xs.every((x) => x === xs[0]) || ys.every((y) => y === ys[0])) return null
-  let [products, squaresX, squaresY] = [0, 0, 0]
+  let products = 0
+  let squaresX = 0
+  let squaresY = 0
   for (let i = 0; i < n; i++) {
-    const [x, y] = [xs[i]! - meanX, ys[i]! - meanY]
+    const x = xs[i]! - meanX
+    const y = ys[i]! - meanY
     products += x * y
     squaresX += x * x
     squaresY += y * y

@@ -3,7 +3,7 @@ import { paletteStyle } from '../../shared/page-style.ts'
 
 /** One narrow column, because most students open their report on a phone. */
 export const studentPageStyle = `${paletteStyle}
-:root { --hairline: var(--line); --tone-a: var(--a); --tone-b: var(--b); }
+:root { --hairline: var(--line); --tone-good: var(--a); --tone-bad: var(--b); }
 * { box-sizing: border-box; }
 body {
   margin: 0 auto; max-width: 680px; padding: 28px 16px 64px; background: var(--paper); color: var(--ink);

@@ -1,6 +1,6 @@
 /** A student's report as a self-contained page. */
 import { html, type Markup } from '../../../shared/html.ts'
-import { roundToHundredths } from '../grades/compute-grades.ts'
+import { roundToHundredths } from '../grades/points.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import { displayName } from '../roster/student.ts'
 import { formatTime } from '../term/format-time.ts'

@@ -18,8 +18,10 @@ const maxNameLength = 300
 /** Renders a student's report as Markdown. All text that the student controls is escaped. */
 export function studentReport(grade: StudentGrade, timeZone = 'UTC'): string {
   const { student, labs, parts, score, max } = grade
+  const name = escapeMarkdown(displayName(student))
+  if (grade.isExcused) return `# ${name}: excused\n`
   const lines = [
-    `# ${escapeMarkdown(displayName(student))}: ${score === null ? 'no grade yet' : `${score} of ${max} points`}`,
+    `# ${name}: ${score === null ? 'no grade yet' : `${score} of ${max} points`}`,
     '',
     ...submissionDetails(grade, timeZone).flatMap((line) => [`- ${line}`]),
     ...parts.flatMap((part, i) => labLines(part, labs[i] ?? null)),

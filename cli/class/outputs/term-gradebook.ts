@@ -1,6 +1,6 @@
 import { safeLine } from '../../../shared/safe-text.ts'
 import { csvRows } from '../../shared/csv-cells.ts'
-import { roundToHundredths } from '../grades/compute-grades.ts'
+import { roundToHundredths } from '../grades/points.ts'
 import type { TermResults } from '../term/term-results.ts'
 
 /** Returns the term's gradebook as CSV, with each student's weighted grade and their percentage for each assignment. */

@@ -1,7 +1,7 @@
 /** The class page's tables of assignments and of students. */
 import { mean, median } from '@peerlab/engine/measures'
 import { html, type Markup } from '../../../shared/html.ts'
-import { roundToHundredths } from '../grades/compute-grades.ts'
+import { roundToHundredths } from '../grades/points.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import type { LabSimilarity } from '../similarity/lab-similarity.ts'
 import { formatTime } from '../term/format-time.ts'

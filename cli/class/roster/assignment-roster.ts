@@ -3,7 +3,7 @@ import { matchRosters } from '../history/match-rosters.ts'
 import type { ImportSheet } from './import-sheet.ts'
 import { formatOf } from './platform-sheets.ts'
 import type { Roster } from './roster.ts'
-import { deadlineOf, displayName, type Student } from './student.ts'
+import { studentDeadline, displayName, type Student } from './student.ts'
 
 /** Combines a student's identity with the group, extension, and submission in their row for one assignment. */
 export function withAssignmentRow({ id, name, email, also = [], number }: Student, row: Student | undefined): Student {
@@ -46,7 +46,7 @@ export function overlayRoster(classRoster: Roster, own: Roster, due: number | nu
       const { handedIn: _handedIn, ...base } = student
       if (!rows.has(student)) return base
       const row = withAssignmentRow(student, rows.get(student))
-      const { extension } = (deadlineOf(base, due) ?? 0) > (deadlineOf(row, due) ?? 0) ? base : row
+      const { extension } = (studentDeadline(base, due) ?? 0) > (studentDeadline(row, due) ?? 0) ? base : row
       const group = hasGroups ? row.group : base.group
       return { ...row, group, submission: row.submission || base.submission, ...(extension && { extension }) }
     }),

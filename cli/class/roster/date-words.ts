@@ -84,5 +84,6 @@ function vocabulary(): Vocabulary {
   // ICU 78.2 returns "AM" and "PM" for Korean.
   add(dayPeriods, '오전', 0)
   add(dayPeriods, '오후', 12)
-  return (cached = { months, weekdays, dayPeriods })
+  cached = { months, weekdays, dayPeriods }
+  return cached
 }

@@ -45,7 +45,8 @@ export const platformSheets: readonly PlatformSheet[] = [
   {
     platform: 'canvas',
     matchesHeader: (header) => {
-      const [id, section] = [findColumn(header, 'id'), findColumn(header, 'section')]
+      const id = findColumn(header, 'id')
+      const section = findColumn(header, 'section')
       return findColumn(header, 'student', 'lastname') === 0 && id > 0 && section > id
     },
     findIdColumn: (header) => findColumn(header, 'id'),

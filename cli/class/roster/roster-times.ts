@@ -7,7 +7,7 @@ import { extensionIn, isKnownStatus, statusIn, worksheetOf, type Worksheet } fro
 import { normalize, parseDate } from './parse-date.ts'
 import type { Table, TableRow } from './read-table.ts'
 import type { ColumnOverrides, ColumnMap } from './roster-columns.ts'
-import { type Student, deadlineOf } from './student.ts'
+import { type Student, studentDeadline } from './student.ts'
 
 /** A time, deadline, or status that we couldn't interpret. It stops the run only if a grade depends on it. */
 export interface TimeProblem {
@@ -190,7 +190,7 @@ export class RosterTimes {
     const isConflict =
       isPersonal &&
       (granted !== undefined || this.#due !== null) &&
-      !isSameMinute(until, deadlineOf({ extension }, this.#due))
+      !isSameMinute(until, studentDeadline({ extension }, this.#due))
     if (isConflict) {
       const failure = inputRequiredError(
         `${this.#file}, line ${row.line}: the extension "${safeLine(text)}" disagrees ` +

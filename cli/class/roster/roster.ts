@@ -244,7 +244,9 @@ class RosterParser {
    * name.
    */
   #nameOf(row: TableRow): string {
-    const [first, last, name] = [this.#cell(row, 'first'), this.#cell(row, 'last'), this.#cell(row, 'name')]
+    const first = this.#cell(row, 'first')
+    const last = this.#cell(row, 'last')
+    const name = this.#cell(row, 'name')
     const isLast = this.#columns.has('first') && !this.#columns.has('last')
     if (name !== '' && !isLast) return name.replace(/^([^,]+), ([^,]+)$/, '$2 $1')
     return [first, isLast ? name : last].filter((part) => part !== '').join(' ')

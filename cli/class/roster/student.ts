@@ -32,7 +32,7 @@ export function studentWithId(id: string): Student {
 }
 
 /** Without a roster, each submission counts as one student. */
-export function studentsOf(terms: {
+export function listStudents(terms: {
   readonly roster: readonly Student[] | null
   readonly submissions: readonly string[]
 }): readonly Student[] {
@@ -40,7 +40,7 @@ export function studentsOf(terms: {
 }
 
 /** Returns the student's deadline in ms since 1970, or null if there's none. An extension never shortens it. */
-export function deadlineOf({ extension }: Pick<Student, 'extension'>, due: number | null): number | null {
+export function studentDeadline({ extension }: Pick<Student, 'extension'>, due: number | null): number | null {
   if (extension === undefined) return due
   if ('by' in extension) return due === null ? null : due + extension.by
   return due === null || extension.isEarly ? extension.until : Math.max(extension.until, due)

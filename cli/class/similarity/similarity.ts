@@ -76,7 +76,8 @@ export function similarPairs(programs: readonly Program[], options: SimilarityOp
   }
   const pairs: SimilarPair[] = []
   for (const [pair, hashes] of shared) {
-    const [a, b] = [Math.floor(pair / programs.length), pair % programs.length]
+    const a = Math.floor(pair / programs.length)
+    const b = pair % programs.length
     const share = hashes.length / Math.min(sizes[a]!, sizes[b]!)
     if (hashes.length < minShared || share < threshold) continue
     const matches = matchesOf(programs[a]!, programs[b]!, known)
@@ -118,7 +119,10 @@ export function allGramHashes(texts: readonly string[]): ReadonlySet<number> {
   const all = new Set<number>()
   for (const text of texts) {
     let hashes = textHashCache.get(text)
-    if (hashes === undefined) textHashCache.set(text, (hashes = kGrams(text).map(({ hash }) => hash)))
+    if (hashes === undefined) {
+      hashes = kGrams(text).map(({ hash }) => hash)
+      textHashCache.set(text, hashes)
+    }
     for (const hash of hashes) all.add(hash)
   }
   listHashCache.push({ texts: [...texts], hashes: all })

@@ -66,7 +66,8 @@ function segments(grams: readonly Fingerprint[], excluded: HashFilter): [begin: 
 
 /** Combines two 32-bit FNV-1a (Fowler-Noll-Vo) hashes of k token codes into 52 bits. */
 function hashGram(codes: readonly number[], start: number): number {
-  let [low, high] = [0x811c9dc5, 0x9747b28c]
+  let low = 0x811c9dc5
+  let high = 0x9747b28c
   for (let i = start; i < start + gramTokens; i++) {
     low = Math.imul(low ^ codes[i]!, 0x01000193)
     high = Math.imul(high ^ (codes[i]! + 0x5bd1e995), 0x01000193)

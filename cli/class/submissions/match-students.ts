@@ -57,7 +57,8 @@ export function matchStudents(claims: readonly Claim[], students: readonly Stude
     const found = index.find(owner)
     return found.students.length > 0 ? found : selectedUploadOwners.find(owner)
   }
-  const [owners, unsure] = [new Map<string, readonly string[]>(), new Map<string, readonly string[]>()]
+  const owners = new Map<string, readonly string[]>()
+  const unsure = new Map<string, readonly string[]>()
   for (const { name, owners: named } of claims) {
     const fromRoster = assigned.get(name)?.students
     const found = fromRoster === undefined ? named.map(find) : [{ students: fromRoster, isSure: true }]

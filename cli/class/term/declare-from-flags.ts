@@ -8,7 +8,7 @@ import { checkEncoding, checkZone, parseDateOption, parseDateOrder, parseLabList
 import { readDownload, type ReadDownload } from '../read-download.ts'
 import { readRoster } from '../roster/read-roster.ts'
 import type { Roster, RosterOptions } from '../roster/roster.ts'
-import { parseLateRule } from '../roster/timestamps.ts'
+import { parseLateRule } from '../grades/late-rule.ts'
 import { optionsToSave, withSavedOptions, type GradingRequest } from '../saved-options.ts'
 import { findUngraded } from '../submissions/other-work.ts'
 import { labAssignments, type StoredTerm } from './assignment.ts'

@@ -3,11 +3,12 @@ import { mean } from '@peerlab/engine/measures'
 import { safeLine } from '../../../shared/safe-text.ts'
 import { formatNames } from '../../shared/format-names.ts'
 import { columns, formatNumber } from '../../shared/format.ts'
-import { formatDuration, formatPercent, latenessOf } from '../grades/lateness.ts'
-import { ownershipOf } from '../grades/ownership.ts'
-import { deadlineOf, displayName, studentsOf } from '../roster/student.ts'
-import { formatLateRule } from '../roster/timestamps.ts'
-import { uploadName } from '../submissions/lab-submission.ts'
+import type { ClassTerms } from '../grades/class-terms.ts'
+import { formatDuration, formatPercent, measureLateness } from '../grades/lateness.ts'
+import { findOwnership } from '../grades/ownership.ts'
+import { studentDeadline, displayName, listStudents, type Student } from '../roster/student.ts'
+import { formatLateRule } from '../grades/late-rule.ts'
+import { uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
 import type { Assignment, LabAssignment, StoredTerm } from './assignment.ts'
 import { describeTime, formatTime } from './format-time.ts'
 import type { TermResults } from './term-results.ts'
@@ -31,22 +32,15 @@ function heading(assignment: Assignment): string {
 }
 
 function deadlineLines({ terms }: LabAssignment, { terms: { timeZone }, labSubmissions }: StoredTerm): string[] {
-  const students = studentsOf(terms)
-  const { owned } = ownershipOf(terms, terms.submissions, students)
+  const students = listStudents(terms)
+  const { owned } = findOwnership(terms, terms.submissions, students)
   const work = labSubmissions.filter(({ lab, missing }) => missing === undefined && terms.labs.includes(lab))
   const rows = students.flatMap((student) => {
     const name = safeLine(displayName(student), 60)
-    const deadline = deadlineOf(student, terms.due)
+    const deadline = studentDeadline(student, terms.due)
     const own = work.filter((each) => owned.get(student.id)?.includes(uploadName(each)))
-    const lateUploads = own.flatMap(({ lab, firstSubmitted: time }) => {
-      const { late, penalty } = latenessOf(student, time!, terms)
-      if (late === 0) return []
-      const isResubmission = own.some((other) => other.lab === lab && other.firstSubmitted!.at! < time!.at!)
-      const when = `${formatTime(time!.at!, timeZone)}${time!.from === 'files' ? ' (file date)' : ''}`
-      return `${isResubmission ? 'resubmitted' : 'submitted'} ${when}, ${formatDuration(late)} late, ${formatPercent(penalty)} penalty`
-    })
     const extension = deadline === terms.due ? [] : [`extension until ${formatTime(deadline!, timeZone)}`]
-    return [...extension, ...new Set(lateUploads)].map((text) => [name, text])
+    return [...extension, ...describeLateUploads(student, own, { ...terms, timeZone })].map((text) => [name, text])
   })
   const rule = terms.late && formatLateRule(terms.late)
   const penalty = rule === null ? 'no late penalty' : `late penalty ${rule.rate} up to ${rule.max}`
@@ -54,6 +48,27 @@ function deadlineLines({ terms }: LabAssignment, { terms: { timeZone }, labSubmi
     terms.due === null ? '  No deadline' : `  Due ${describeTime(terms.due, timeZone)}, ${penalty}`,
     ...(rows.length === 0 ? [] : columns(rows)),
   ]
+}
+
+function describeLateUploads(
+  student: Student,
+  work: readonly LabSubmission[],
+  terms: Pick<ClassTerms, 'due' | 'late' | 'timeZone'>,
+): string[] {
+  const uploads = work.map(({ lab, firstSubmitted }) => ({
+    lab,
+    at: firstSubmitted!.at ?? 0,
+    from: firstSubmitted!.from,
+  }))
+  const lines = new Set<string>()
+  for (const { lab, at, from } of uploads) {
+    const { late, penalty } = measureLateness(student, { at, from }, terms)
+    if (late === 0) continue
+    const verb = uploads.some((other) => other.lab === lab && other.at < at) ? 'resubmitted' : 'submitted'
+    const when = `${formatTime(at, terms.timeZone)}${from === 'files' ? ' (file date)' : ''}`
+    lines.add(`${verb} ${when}, ${formatDuration(late)} late, ${formatPercent(penalty)} penalty`)
+  }
+  return [...lines]
 }
 
 /**

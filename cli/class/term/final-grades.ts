@@ -1,10 +1,11 @@
-import { roundToHundredths, type ClassGrades, type GradeInputs } from '../grades/compute-grades.ts'
+import type { ClassGrades, GradeInputs } from '../grades/compute-grades.ts'
+import { roundToHundredths } from '../grades/points.ts'
 import type { Review } from '../grades/reviews.ts'
-import type { LabGrade } from '../grades/student-grade.ts'
+import type { LabGrade, ManualGrade } from '../grades/student-grade.ts'
 import type { PlatformExport } from '../outputs/platform-export.ts'
-import type { StoredTerm } from './assignment.ts'
+import type { Assignment, StoredTerm } from './assignment.ts'
 import { combineGrades, gradeAssignments, type GradedAssignment } from './lab-grades.ts'
-import type { TermResults } from './term-results.ts'
+import type { AssignmentGrade, TermResults } from './term-results.ts'
 import {
   mergeReviews,
   reviewAbsences,
@@ -38,12 +39,13 @@ export function finalGrades(stored: StoredTerm, report: GradeInputs['report'], p
     ]),
     ...final.assignments.flatMap(reviewGroups),
   ])
-  const isExcused = ({ student, lab }: Review): boolean =>
-    stored.assignments.some(
-      ({ kind, name, labs, excused }) =>
-        excused?.includes(student.id) && (kind === 'labs' ? labs.includes(lab) : name === lab),
-    )
-  return { ...final, grades: { ...final.grades, reviews: reviews.filter((review) => !isExcused(review)) } }
+  const relevant = reviews.filter((review) => !stored.assignments.some((assignment) => excuses(assignment, review)))
+  return { ...final, grades: { ...final.grades, reviews: relevant } }
+}
+
+function excuses({ kind, name, labs, excused }: Assignment, { student, lab }: Review): boolean {
+  if (!excused?.includes(student.id)) return false
+  return kind === 'labs' ? labs.includes(lab) : name === lab
 }
 
 /** With a class file, each assignment has its own sheet for the platform. With flags, all labs share the last run's. */
@@ -57,14 +59,23 @@ function gradeTerm(stored: StoredTerm, report: GradeInputs['report'], platform?:
   const term = weighGrades(stored, grades.all, assignments)
   const rows = grades.all.map(({ student, score, parts }, i): GradeRow => {
     const { grade, assignments: own } = term.students[i]!
+    const manualGrades = stored.manualGrades.filter((manual) => manual.student === student.id)
     const scored = own
       .filter((_, column) => term.assignments[column]!.kind !== 'labs')
-      .map(({ name, score: points, max }): LabGrade => {
-        const byHand = stored.manualGrades.find((manual) => manual.student === student.id && manual.lab === name)
-        const rounded = points === null ? null : roundToHundredths(points)
-        return { lab: name, points, score: rounded, max, isGraded: points !== null, ...(byHand && { byHand }) }
-      })
+      .map((each) => toLabGrade(each, manualGrades))
     return { student, score: term.isDeclared ? grade : score, parts: [...parts, ...scored] }
   })
   return { assignments, grades, term, rows }
+}
+
+/** Lets the review list and the history treat an exam or an imported grade like a lab. */
+function toLabGrade({ name, score, max }: AssignmentGrade, manualGrades: readonly ManualGrade[]): LabGrade {
+  return {
+    lab: name,
+    points: score,
+    score: score === null ? null : roundToHundredths(score),
+    max,
+    isGraded: score !== null,
+    byHand: manualGrades.find(({ lab }) => lab === name),
+  }
 }

@@ -9,7 +9,7 @@ import { prepareExam } from '../exam/prepare-exam.ts'
 import type { ClassState } from '../history/state.ts'
 import { storedGrades } from '../history/stored-class.ts'
 import type { GradingPlan } from '../plan-grading.ts'
-import { studentsOf } from '../roster/student.ts'
+import { listStudents } from '../roster/student.ts'
 import { labAssignments, type Assignment, type Score, type ScoredAssignment, type StoredTerm } from './assignment.ts'
 
 /**
@@ -37,14 +37,14 @@ export async function holdExams(
     }
     await prepareExam(context, { out, name, candidates: findCandidates(exam, term, state), key, jobs, signal, answers })
     if (signal.aborted) return notes
-    if (printableSheets({ out, name }, studentsOf(term.terms)).length === 0) {
+    if (printableSheets({ out, name }, listStudents(term.terms)).length === 0) {
       notes.push(
         `${name}: Couldn't make any sheets for ${exam.labs.join(', ')}, so the exam wasn't graded. Labs 01 to 08 work best on paper.`,
       )
       process.exitCode ??= exitCodes.checksFailed
       continue
     }
-    const results = answers === undefined ? undefined : gradeExam({ out, name }, studentsOf(term.terms), answers)
+    const results = answers === undefined ? undefined : gradeExam({ out, name }, listStudents(term.terms), answers)
     if (results === undefined || results.scores.size + results.problems.length === 0) {
       notes.push(`${name}: To print the sheets, open ${join(out, examPaths(name).sheets)}`)
       graded.set(exam, { ...exam, scores: null })

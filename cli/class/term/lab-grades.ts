@@ -1,14 +1,10 @@
-import { maxPoints, readManifests } from '../../grading/lab/manifest.ts'
-import {
-  computeGrades,
-  meanPenalty,
-  roundToHundredths,
-  type ClassGrades,
-  type GradeInputs,
-} from '../grades/compute-grades.ts'
+import { sum } from '@peerlab/engine/measures'
+import { maxPoints, readManifestsFor } from '../../grading/lab/manifest.ts'
+import { computeGrades, type ClassGrades, type GradeInputs } from '../grades/compute-grades.ts'
+import { meanPenalty, totalPoints } from '../grades/points.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import type { StoredClass } from '../history/history.ts'
-import { studentsOf, type Student } from '../roster/student.ts'
+import { listStudents, type Student } from '../roster/student.ts'
 import { uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
 import { activeAssignments, assignmentView, type LabAssignment, type StoredTerm } from './assignment.ts'
 
@@ -29,16 +25,19 @@ export function countedLabSubmissions({
 
 /** Computes the grades of each lab assignment, from its own work and settings alone. */
 export function gradeAssignments(term: StoredTerm, report: GradeInputs['report']): GradedAssignment[] {
-  const maxima = new Map(readManifests().map((manifest) => [manifest.id, maxPoints(manifest)]))
+  const assignments = activeAssignments(term)
+  const manifests = readManifestsFor(assignments.flatMap(({ terms }) => terms.labs))
+  const maxima = new Map(manifests.map((manifest) => [manifest.id, maxPoints(manifest)]))
   const submitters = countedLabSubmissions(term).map(uploadName)
-  return activeAssignments(term).map((assignment) => {
+  return assignments.map((assignment) => {
     const view = assignmentView(term, assignment)
     const grades = computeGrades({
       ...view,
       labSubmissions: countedLabSubmissions(view),
       submitters,
+      excused: assignment.excused,
       report,
-      maxPointsOf: (lab) => maxima.get(lab) ?? 0,
+      findMaxPoints: (lab) => maxima.get(lab) ?? 0,
     })
     const isSettled = assignment.terms.anyway === true && term.terms.anyway !== true
     return { assignment, grades: isSettled ? withoutQuestions(grades) : grades }
@@ -54,7 +53,7 @@ function withoutQuestions(grades: ClassGrades): ClassGrades {
 export function combineGrades({ terms }: StoredTerm, graded: readonly GradedAssignment[]): ClassGrades {
   const all = graded.map(({ grades }) => grades)
   if (all.length === 1) return all[0]!
-  const students = terms.roster ?? all[0]?.all.map(({ student }) => student) ?? studentsOf(terms)
+  const students = terms.roster ?? all[0]?.all.map(({ student }) => student) ?? listStudents(terms)
   const combined = students.map((student, i) => {
     const own = graded.map(({ assignment, grades }) => withLabeledRemarks(grades.all[i]!, assignment))
     return combineStudent(student, own)
@@ -81,10 +80,9 @@ function combineStudent(student: Student, grades: readonly StudentGrade[]): Stud
     .filter(({ submission }) => submission !== null)
     .sort((a, b) => (a.handedIn ?? 0) - (b.handedIn ?? 0))
     .at(-1)
-  const total = (field: 'points' | 'score' | 'max'): number | null =>
-    grades.some((grade) => grade[field] === null)
-      ? null
-      : roundToHundredths(grades.reduce((sum, grade) => sum + grade[field]!, 0))
+  const required = grades.filter((grade) => !grade.isExcused)
+  const isExcused = grades.length > 0 && required.length === 0
+  const counted = isExcused ? grades : required
   const { question, unclearLabs } = grades.find((grade) => grade.question !== undefined) ?? {}
   return {
     student,
@@ -95,15 +93,13 @@ function combineStudent(student: Student, grades: readonly StudentGrade[]): Stud
     handedIn: newest?.handedIn ?? null,
     handedInFrom: newest?.handedInFrom ?? '',
     late: Math.max(0, ...grades.map(({ late }) => late)),
-    penalty: meanPenalty(
-      grades,
-      grades.map(({ penalty }) => penalty),
-    ),
-    points: total('points'),
-    score: total('score'),
-    max: total('max')!,
-    ...(question !== undefined && { question }),
-    ...(unclearLabs && { unclearLabs }),
+    penalty: meanPenalty(grades),
+    points: totalPoints(counted.map(({ points }) => points)),
+    score: totalPoints(counted.map(({ score }) => score)),
+    max: sum(counted.map(({ max }) => max)),
+    question,
+    unclearLabs,
+    isExcused: isExcused ? true : undefined,
     remarks: grades.flatMap(({ remarks }) => remarks),
   }
 }

@@ -92,8 +92,9 @@ function resubmissions(
   )
   const isResubmission = (work: LabSubmission): boolean => {
     const ids = owners.get(work.submission) ?? []
+    const isUnmatched = terms.roster !== null && ids.length === 0
     const isReassigned = (storedOwners.get(work.submission) ?? ids).some((id) => !ids.includes(id))
-    if (!isGradable(work) || isReassigned || (terms.roster !== null && ids.length === 0)) return false
+    if (!isGradable(work) || isReassigned || isUnmatched) return false
     const isOwn = (name: string): boolean =>
       name === work.submission || ids.some((id) => storedOwners.get(name)?.includes(id))
     return !earlier.labSubmissions.some(

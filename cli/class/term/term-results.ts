@@ -1,5 +1,5 @@
 import type { Student } from '../roster/student.ts'
-import type { LateRule } from '../roster/timestamps.ts'
+import type { LateRule } from '../grades/late-rule.ts'
 
 /** Every assignment of a class, and every student's weighted grade so far. */
 export interface TermResults {

@@ -61,20 +61,19 @@ export function reviewAbsences({ student, parts }: GradeRow, assignments: readon
 export function reviewGroups({ grades }: GradedAssignment): Review[] {
   const groups = Map.groupBy(grades.all, ({ student }) => student.group)
   groups.delete('')
-  return [...groups].flatMap(([group, members]) =>
-    members.flatMap(({ student, parts }) =>
-      parts.flatMap((part, i) => {
-        const better = members.find((member) => (member.parts[i]!.score ?? 0) > (part.score ?? Infinity))
-        if (better === undefined) return []
-        const points = formatNumber(better.parts[i]!.score!)
-        return review(
-          student,
-          part,
-          `${displayName(better.student)}, who is also in group ${group}, has ${points} points`,
-        )
-      }),
-    ),
-  )
+  return [...groups.values()].flatMap((members) => members.flatMap((member) => reviewMember(member, members)))
+}
+
+function reviewMember({ student, parts }: StudentGrade, members: readonly StudentGrade[]): Review[] {
+  return parts.flatMap((part, i) => {
+    const { score } = part
+    if (score === null) return []
+    const better = members.find((member) => (member.parts[i]!.score ?? 0) > score)
+    if (better === undefined) return []
+    const name = displayName(better.student)
+    const points = formatNumber(better.parts[i]!.score!)
+    return review(student, part, `${name}, who is also in group ${student.group}, has ${points} points`)
+  })
 }
 
 /** Joins the reviews of each grade into one. */

@@ -1,5 +1,5 @@
 import type { ClassTerms } from '../grades/class-terms.ts'
-import { ownershipOf } from '../grades/ownership.ts'
+import { findOwnership } from '../grades/ownership.ts'
 import { carryOver, withOurColumns, type CarriedOver, type Download, type KeptWork } from '../history/carry-over.ts'
 import { moveRecords } from '../history/follow-students.ts'
 import { emptyHistory, type StoredClass } from '../history/history.ts'
@@ -55,7 +55,7 @@ export function updateTerm(
   const listed = listSubmissions({ assignments })
   const sheet = settings.sheet && withOurColumns(settings.sheet, listed.labs, history)
   const terms = { ...settings, ...listed, ...(sheet && { sheet }) }
-  const { owners } = ownershipOf(terms, terms.submissions, terms.roster ?? [])
+  const { owners } = findOwnership(terms, terms.submissions, terms.roster ?? [])
   const { students, formerStudents, ...moved } = moveRecords(earlier, terms, owners)
   return {
     ...moved,

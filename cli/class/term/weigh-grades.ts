@@ -1,9 +1,10 @@
+import { sum } from '@peerlab/engine/measures'
 import { safeLine } from '../../../shared/safe-text.ts'
-import { maxPoints, readManifests } from '../../grading/lab/manifest.ts'
+import { maxPoints, readManifestsFor } from '../../grading/lab/manifest.ts'
 import { formatNumber } from '../../shared/format.ts'
-import { roundToHundredths } from '../grades/compute-grades.ts'
+import { roundToHundredths, totalPoints } from '../grades/points.ts'
 import type { LabGrade, ManualGrade, StudentGrade } from '../grades/student-grade.ts'
-import { deadlineOf, type Student } from '../roster/student.ts'
+import { studentDeadline, type Student } from '../roster/student.ts'
 import type { Assignment, LabAssignment, ScoredAssignment, StoredTerm } from './assignment.ts'
 import type { GradedAssignment } from './lab-grades.ts'
 import type { AssignmentGrade, AssignmentSummary, TermGrade, TermResults } from './term-results.ts'
@@ -25,11 +26,7 @@ export function weighGrades(
         assignment.kind === 'labs'
           ? { ...labOutcome(assignment, student, labGrades?.[i]), score: sumLabs(parts, assignment) }
           : scoredOutcome(assignment, student, term.manualGrades)
-      const grade = { ...outcome, name: assignment.name, max, percent: null }
-      if (assignment.excused?.includes(student.id))
-        return { ...grade, status: 'excused', score: null, remarks: ['excused'] }
-      if (outcome.score === null) return { ...grade, status: 'pending' }
-      return { ...grade, status: 'graded', percent: max === 0 ? null : (100 * outcome.score) / max }
+      return withStatus({ ...outcome, name: assignment.name, max }, assignment, student)
     })
     return { summary: summarize(assignment, max), grades }
   })
@@ -38,21 +35,31 @@ export function weighGrades(
     isDeclared: term.terms.classFile !== undefined,
     timeZone: term.terms.timeZone ?? 'UTC',
     assignments,
-    students: students.map(({ student }, i) =>
-      weigh(
-        student,
-        columns.map(({ grades }) => grades[i]!),
-        assignments,
-      ),
-    ),
+    students: students.map(({ student }, i) => {
+      const row = columns.map(({ grades }) => grades[i]!)
+      return weigh(student, row, assignments)
+    }),
   }
 }
 
 /** Returns an assignment's maximum points. */
 export function findMax(assignment: Assignment): number {
   if (assignment.kind !== 'labs') return assignment.max
-  const manifests = readManifests().filter(({ id }) => assignment.labs.includes(id))
-  return manifests.reduce((sum, manifest) => sum + maxPoints(manifest), 0)
+  const manifests = readManifestsFor(assignment.labs)
+  return sum(manifests.map((manifest) => maxPoints(manifest)))
+}
+
+function withStatus(
+  grade: Omit<AssignmentGrade, 'status' | 'percent'>,
+  { excused }: Assignment,
+  student: Student,
+): AssignmentGrade {
+  const { score, max } = grade
+  if (excused?.includes(student.id)) {
+    return { ...grade, status: 'excused', score: null, percent: null, remarks: ['excused'] }
+  }
+  if (score === null) return { ...grade, status: 'pending', percent: null }
+  return { ...grade, status: 'graded', percent: max === 0 ? null : (100 * score) / max }
 }
 
 function summarize(assignment: Assignment, max: number): AssignmentSummary {
@@ -65,8 +72,7 @@ function summarize(assignment: Assignment, max: number): AssignmentSummary {
 
 function sumLabs(parts: readonly LabGrade[], { labs }: LabAssignment): number | null {
   const own = parts.filter(({ lab }) => labs.includes(lab))
-  if (own.length === 0 || own.some(({ score }) => score === null)) return null
-  return roundToHundredths(own.reduce((sum, { score }) => sum + score!, 0))
+  return own.length === 0 ? null : totalPoints(own.map(({ score }) => score))
 }
 
 function labOutcome(
@@ -76,7 +82,7 @@ function labOutcome(
 ): Omit<Outcome, 'score'> {
   const row = grade?.student ?? terms.roster?.find(({ id }) => id === student.id) ?? student
   const { handedIn = null, penalty = 0, remarks = [] } = grade ?? {}
-  return { deadline: deadlineOf(row, terms.due), submittedAt: handedIn, penalty, remarks }
+  return { deadline: studentDeadline(row, terms.due), submittedAt: handedIn, penalty, remarks }
 }
 
 function scoredOutcome(

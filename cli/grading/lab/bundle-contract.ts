@@ -53,7 +53,8 @@ export async function bundleContract(lab: string, engineLocation: BundleTarget):
 
 /** Returns a module that exports a lab's checks and its arena game, and registers the scenario in the given file. */
 export function checksEntry(labDir: string, scenario: string | undefined): string {
-  const [index, game] = [join(labDir, 'contract', 'index.ts'), join(labDir, 'contract', 'game.ts')]
+  const index = join(labDir, 'contract', 'index.ts')
+  const game = join(labDir, 'contract', 'game.ts')
   return [
     `export { contract } from ${JSON.stringify(index)}`,
     ...(existsSync(game) ? [`export { game } from ${JSON.stringify(game)}`] : []),

@@ -31,6 +31,11 @@ export function readPackagedManifests(): Manifest[] {
   return Array.from(manifestFiles(), ([lab, file]) => readManifest(lab, file))
 }
 
+/** Returns the manifests of these labs in course order, without parsing the others. Skips unknown IDs. */
+export function readManifestsFor(labs: readonly string[]): Manifest[] {
+  return [...manifestFiles()].filter(([lab]) => labs.includes(lab)).map(([lab, file]) => readManifest(lab, file))
+}
+
 /** Leaves out the optional labs, unless there are no others. */
 export function withoutOptional(manifests: readonly Manifest[]): readonly Manifest[] {
   const required = manifests.filter(({ optional }) => optional !== true)

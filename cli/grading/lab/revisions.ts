@@ -1,5 +1,6 @@
 import { UsageError } from '../../shared/failure.ts'
 import { readManifests, type Manifest } from './manifest.ts'
+import { challengeIdOf } from '../../../course/labs/challenges.ts'
 
 /** The revision to grade, by the ID of each lab that has several. */
 export type Revisions = { readonly [lab: string]: number }
@@ -45,7 +46,13 @@ export function parseRevision(text: string | undefined): Revisions {
 
 export function atRevision(manifest: Manifest, revisions: Revisions): Manifest {
   const revision = revisions[manifest.id]
-  return revision === undefined ? manifest : { ...manifest, revision }
+  const challengeRevision = revisions[challengeIdOf(manifest.id)]
+  return { ...manifest, ...(revision && { revision }), ...(challengeRevision && { challengeRevision }) }
+}
+
+/** Returns a challenge at the revision that {@link atRevision} recorded in its parent lab. */
+export function atChallengeRevision(challenge: Manifest, { challengeRevision }: Manifest): Manifest {
+  return challengeRevision === undefined ? challenge : { ...challenge, revision: challengeRevision }
 }
 
 /** Returns a notice for each of these labs that isn't at its latest revision. */

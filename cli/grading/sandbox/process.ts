@@ -76,7 +76,8 @@ function handleRequest(line: string): string {
   if (handle === undefined) {
     const realm = createRealm()
     if (realm.loadError !== undefined) return realm.loadError
-    realms.set(realmId, (handle = realm.handle))
+    handle = realm.handle
+    realms.set(realmId, handle)
     // Only forward top-level console output once, rather than once per node.
     if (operation === 'load') return realm.loadResponse
   }

@@ -6,9 +6,11 @@ import {
   maxDataSize,
   maxDepth,
   maxEffects,
+  maxLookups,
   SubjectGone,
   type CallReply,
   type Effect,
+  type FieldLookup,
   type NodeEvent,
   type NodeSetup,
   type NodeState,
@@ -102,9 +104,18 @@ export class RemoteSubject implements Subject {
     const read: typeof parseReply = (response, length) => {
       const reply = parseReply(response, length)
       if (reply.ok) this.#trackStorage(node, reply.effects, length)
-      return event.withStacks ? mapEffectStacks(reply, (stack) => this.#mapStack(stack.slice(0, 8000))) : reply
+      return reply
     }
-    return this.#request('deliver', node, serialize([node, event]), read, `in ${handlerNames[event.kind]}`)
+    const location = `in ${handlerNames[event.kind]}`
+    const reply = this.#request(
+      'deliver',
+      node,
+      serialize([node, event]),
+      read,
+      location,
+      event.withStacks && parseTracing,
+    )
+    return event.withStacks ? mapEffectStacks(reply, (stack) => this.#mapStack(stack.slice(0, 8000))) : reply
   }
 
   remove(node: number): void {
@@ -168,6 +179,7 @@ export class RemoteSubject implements Subject {
     text: string,
     read: (response: Readonly<Record<string, unknown>>, length: number) => R,
     location = 'at the top of the file',
+    readTracing?: typeof parseTracing,
   ): R | { readonly ok: false; readonly error: SubjectFailure } {
     const responseText = this.#send(`${operation} ${node} ${text}`, location)
     try {
@@ -177,10 +189,11 @@ export class RemoteSubject implements Subject {
         this.#options.onPrint(printed, `,"printed":${JSON.stringify(printed)}`.length)
       }
       if (typeof response['steps'] === 'number') this.#options.onSteps?.(response['steps'])
-      if (response['ok'] === true) return read(response, responseText.length)
+      const tracing = readTracing?.(response, responseText.length)
+      if (response['ok'] === true) return Object.assign(read(response, responseText.length), tracing)
       const error = this.#parseFailure(response['error'])
       if (error.name === 'EndlessLoop') throw new EndlessLoop(error, location)
-      return { ok: false, error }
+      return { ok: false, error, ...tracing }
     } catch (error) {
       if (error instanceof SubjectGone) throw error
       return {
@@ -234,6 +247,22 @@ function parseReply({ effects, changed }: Readonly<Record<string, unknown>>, len
     effects.forEach((effect, i) => copyData(effect as Data, `effect ${i}`))
   const reply = { ok: true, effects: effects as readonly Effect[] } as const
   return typeof changed === 'string' ? { ...reply, changed: toSingleLine(changed, 500) } : reply
+}
+
+/** Reads what `withStacks` adds to a reply, whether or not the handler threw. */
+function parseTracing(
+  { effects = [], lookups }: Readonly<Record<string, unknown>>,
+  length: number,
+): Pick<Reply, 'effects' | 'lookups'> {
+  return {
+    effects: parseReply({ effects }, length).effects ?? [],
+    lookups: Array.isArray(lookups) ? lookups.slice(-maxLookups).filter(isLookup) : [],
+  }
+}
+
+function isLookup(value: unknown): value is FieldLookup {
+  const { field, key } = Object(value) as Partial<Record<string, unknown>>
+  return typeof field === 'string' && (typeof key === 'string' || typeof key === 'number')
 }
 
 function parseInvalidData(invalid: unknown): SubjectFailure['invalid'] {

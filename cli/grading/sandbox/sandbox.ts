@@ -66,7 +66,8 @@ export class Sandbox {
     runtime: Runtime = lab instanceof Uint8Array ? 'module' : 'script',
   ) {
     const { sandboxPrefix, limitsPrefix, modulePrefix, helperPrefix } = protections()
-    const [confined, limited] = runtime === 'script' ? [sandboxPrefix, limitsPrefix] : [modulePrefix, helperPrefix]
+    const confined = runtime === 'script' ? sandboxPrefix : modulePrefix
+    const limited = runtime === 'script' ? limitsPrefix : helperPrefix
     this.runtime = runtime
     this.#commandPrefix = namespaces ? confined : limited
     // Node's permission model rejects paths through symlinks, and the temporary directory on macOS is behind one.

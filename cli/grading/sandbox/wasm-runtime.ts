@@ -72,14 +72,21 @@ export class WasmRuntime {
   }
 
   #load(): WasmSubject {
-    const append = (text: string): void => void (this.#printed += `${text.slice(0, maxOutputChars)}\n`)
+    const append = (text: string): void => {
+      this.#printed += `${text.slice(0, maxOutputChars)}\n`
+    }
     const onPrint = (text: string): void => {
       if (!this.#consoleBudget.admit(append)) return
       this.#consoleBudget.spend(text)
       append(text)
     }
     const program = new WasmProgram(this.#bytes, { onPrint })
-    return new WasmSubject(program, { onPrint, onSteps: (steps) => void (this.#steps += steps) })
+    return new WasmSubject(program, {
+      onPrint,
+      onSteps: (steps) => {
+        this.#steps += steps
+      },
+    })
   }
 }
 

@@ -43,7 +43,8 @@ export function shortlist(all: readonly Candidate[], files: readonly CodeFile[],
 
 function isSameProgram(a: Candidate, b: Candidate): boolean {
   const textsOf = ({ used }: Candidate): string[] => used.map(({ textOrEmpty }) => textOrEmpty).sort()
-  const [left, right] = [textsOf(a), textsOf(b)]
+  const left = textsOf(a)
+  const right = textsOf(b)
   return a.language === b.language && left.length === right.length && left.every((text, i) => text === right[i])
 }
 
@@ -52,7 +53,8 @@ const attemptFolder = /^((?:.*?\/)??)((?:versi\p{L}+|attempt)[ _-]?\d+|\d{4}-\d\
 
 /** File dates don't count here, because a draft or a reformatted starter can be newer than the finished work. */
 function isEarlierAttempt(a: CodeFile, b: CodeFile): boolean {
-  const [left, right] = [attemptFolder.exec(a.folder), attemptFolder.exec(b.folder)]
+  const left = attemptFolder.exec(a.folder)
+  const right = attemptFolder.exec(b.folder)
   if (left === null || right === null) return false
   const seriesOf = ([, parent, attempt]: RegExpExecArray): string => parent! + attempt!.replace(/\d+/g, '0')
   return seriesOf(left) === seriesOf(right) && compareNaturally(left[2]!, right[2]!) < 0

@@ -8,7 +8,7 @@ import { readLabText } from '../read-lab-text.ts'
 import type { DerivedFiles } from '../starter/derived-file.ts'
 import { solutionFile } from '../starter/solution-text.ts'
 import { commandLabels, findTimeout, gradeDerived } from './grade-derived.ts'
-import { undoSteps } from './legacy-steps.ts'
+import { undoSteps } from '../../compat/legacy-steps.ts'
 import { answerVersions } from './answer-versions.ts'
 import { stepsOf } from '../../grading/lab/contract-of.ts'
 

@@ -28,7 +28,8 @@ export async function showCourseCheck(
   let warnings = 0
   let lab = ''
   for await (const finding of findings(labName, deckChecks)) {
-    if (finding.lab !== lab) out.line(out.bold((lab = finding.lab)))
+    if (finding.lab !== lab) out.line(out.bold(finding.lab))
+    lab = finding.lab
     if (finding.warning !== undefined) {
       warnings++
       out.line(`${plain ? 'warning:' : out.yellow('!')} ${finding.check}\n${indented(finding.warning)}`)

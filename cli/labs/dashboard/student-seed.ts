@@ -39,7 +39,8 @@ export function takePage(lab: string, page: string): void {
 export function seedNotice({ id, files }: Manifest): string[] {
   const main = join(foldersOf(id).work, files[0]!)
   if (!existsSync(pagePath(id)) || !existsSync(main)) return []
-  const [stated, shown] = [findSeed([readText(main)]), seedOfLab(id)]
+  const stated = findSeed([readText(main)])
+  const shown = seedOfLab(id)
   return !stated || stated === shown
     ? []
     : [`These results are for seed ${stated} in diagnosis(), but your dashboard shows seed ${shown}.`]

@@ -69,7 +69,8 @@ export class ReplaySubject implements Subject {
     if (module === undefined) {
       const exports = this.#load()
       const watched = Object.entries(exports).map(([name, value]) => [name, this.#watchInstances(value)] as const)
-      this.#modules.set(realm, (module = { exports, subject: new LocalSubject(Object.fromEntries(watched)) }))
+      module = { exports, subject: new LocalSubject(Object.fromEntries(watched)) }
+      this.#modules.set(realm, module)
     }
     return module
   }

@@ -50,9 +50,11 @@ export function applyPatch(
 
 /** Follows the lines through one edit. A new line gets the origin of the line that it replaces or precedes. */
 function edited(file: DerivedFile, text: string, patch: string): DerivedFile {
-  const [before, after] = [file.text.split('\n'), text.split('\n')]
+  const before = file.text.split('\n')
+  const after = text.split('\n')
   const shorter = Math.min(before.length, after.length)
-  let [head, tail] = [0, 0]
+  let head = 0
+  let tail = 0
   while (head < shorter && before[head] === after[head]) head++
   while (head + tail < shorter && before.at(-1 - tail) === after.at(-1 - tail)) tail++
   const end = before.length - tail

@@ -142,7 +142,8 @@ function removal(node: SyntaxNode, text: string): Edit {
  * original text at which each line of the result starts.
  */
 function applyEdits(text: string, edits: readonly Edit[]): { text: string; lineStarts: readonly number[] } {
-  let [result, offset] = ['', 0]
+  let result = ''
+  let offset = 0
   /** The original offset of each character in the result. */
   const offsets: number[] = []
   const append = (chunk: string): void => {

@@ -1,5 +1,6 @@
 /** The parts of a failure: its sentence, its figure, and the line of code that's responsible. */
-import type { FailureDiagram, HandlerState, MeasurementFigure, StateFigure } from '@peerlab/engine/judging'
+import type { FailureDiagram, HandlerState, MeasurementFigure, StateFigure, StateRow } from '@peerlab/engine/judging'
+import { describeCallers } from '../../../course/failures/describe-callers.ts'
 import { plainCode, plainText } from '../../../course/labs/code-spans.ts'
 import { messageWithout } from '../../grading/failure-details.ts'
 import { printable } from '../../grading/printable.ts'
@@ -7,9 +8,9 @@ import type { Output } from '../../shared/output.ts'
 import { levelLines } from './level-text.ts'
 import { sequenceLines } from './sequence-text.ts'
 import { byteLines, measurementLines, rankingLines, slotLines } from './state-text.ts'
-import { codeText, truncate, wrap } from './terminal-text.ts'
+import { codeText, truncate, wrap, wrapValues } from './terminal-text.ts'
 import { callLines, comparisonLines } from './values-text.ts'
-import type { CodePlace, Failure } from './watch-view.ts'
+import type { CodePlace, Failure, WatchView } from './watch-view.ts'
 
 /** The call at fault is often at the end of its line, so we wrap a line of ordinary length instead of cutting it. */
 const maxCodeColumns = 120
@@ -22,19 +23,21 @@ export function sentenceLines(failure: Failure, out: Output): string[] {
   if (diagram.headline !== undefined) return wrap(codeText(diagram.headline, out), out.columns, mark)
   const should = codeText(`${diagram.sentence.should},`, out)
   const but = out.orange(plainText(printable(`but ${diagram.sentence.but}.`), out.hasColor ? out.bold : plainCode))
-  // Each half gets its own line, unless that takes more room.
-  const split = wrap(`${should}\n${but}`, out.columns, mark)
-  const joined = wrap(`${should} ${but}`, out.columns, mark)
+  // Each half starts a line, unless that takes more room.
+  const split = wrapValues(`${should}\n${but}`, out.columns, mark)
+  const joined = wrapValues(`${should} ${but}`, out.columns, mark)
   return split.length <= Math.max(2, joined.length) ? split : joined
 }
 
-/** What comes between the sentence and the figure: the earlier change, the note, and the compared values. */
+/** What comes between the sentence and the figure: the note, the earlier change, and the compared values. */
 export function explanationLines(diagram: FailureDiagram | undefined, out: Output): string[] {
-  const { earlier, note, comparison } = diagram ?? {}
+  const { earlier, note, comparison, figure } = diagram ?? {}
+  // The square ties the sentence to its row in the figure.
+  const hasChangeRow = figure?.kind === 'sequence' && figure.events.some(({ change }) => change !== undefined)
   return [
-    ...(earlier ? wrap(codeText(earlier.text, out), out.columns, '■ ') : []),
-    ...(note ? wrap(codeText(note, out), out.columns, '  ') : []),
-    ...(comparison ? comparisonLines(comparison, out) : []),
+    ...(note ? wrapValues(codeText(note, out), out.columns, '  ') : []),
+    ...(earlier ? wrapValues(codeText(earlier.text, out), out.columns, hasChangeRow ? '■ ' : '  ') : []),
+    ...(comparison ? ['', ...comparisonLines(comparison, out)] : []),
   ]
 }
 
@@ -53,19 +56,29 @@ export function figureLines(diagram: FailureDiagram | undefined, out: Output, ma
   return lines.length <= maxLines ? lines : []
 }
 
-/** Returns the rows that fit, in order of relevance. */
+/** @param maxLines The last rows, which are the least relevant, are dropped to fit. */
 export function handlerStateLines(state: HandlerState | undefined, out: Output, maxLines = Infinity): string[] {
-  if (state === undefined) return []
+  if (state === undefined || state.rows.length === 0) return []
   const width = Math.min(maxNameColumns, Math.max(...state.rows.map(({ name }) => name.length)))
-  const lines = [out.dim(truncate(`  ${plainText(state.title, (code) => code)}`, out.columns))]
-  for (const { name, value, change, remark = '' } of state.rows) {
-    const label = `  ${truncate(name, width).padEnd(width)}  `
-    const fit = (text: string): string => truncate(text, maxCodeColumns)
-    const outcome = change === undefined ? remark && out.dim(`(${remark})`) : out.bold(`⇒ ${fit(change)}`)
-    const row = wrap(`${fit(value)} ${outcome}`.trim(), out.columns, label)
-    if (lines.length + row.length <= maxLines) lines.push(...row)
-  }
-  return lines.length > 1 ? lines : []
+  const lines = [
+    out.dim(truncate(`  ${plainText(state.title, (code) => code)}`, out.columns)),
+    ...state.rows.flatMap((row) => {
+      const label = `  ${truncate(row.name, width).padEnd(width)}  `
+      const room = maxLines === Infinity ? Infinity : out.columns - label.length
+      return wrapValues(describeValue(row, room, out), out.columns, out.cyan(label))
+    }),
+  ]
+  return lines.length <= maxLines
+    ? lines
+    : handlerStateLines({ ...state, rows: state.rows.slice(0, -1) }, out, maxLines)
+}
+
+/** @param room The columns that are left on the line. If a change needs them, we leave out the old value. */
+function describeValue({ value, change, remark }: StateRow, room: number, out: Output): string {
+  const before = truncate(value, maxCodeColumns)
+  if (change === undefined) return remark ? `${before} ${out.dim(`(${printable(remark)})`)}` : before
+  const after = truncate(change, maxCodeColumns)
+  return before !== '' && `${before} → ${after}`.length <= room ? `${out.dim(`${before} →`)} ${after}` : after
 }
 
 function chartLines(figure: StateFigure | MeasurementFigure, out: Output, maxLines: number): string[] {
@@ -83,9 +96,29 @@ function chartLines(figure: StateFigure | MeasurementFigure, out: Output, maxLin
   }
 }
 
+/** Once the student has tried the task, any line number reads as the place of the bug, so only a mark gets one. */
+export function placeLines(
+  { place, isAttempted }: WatchView,
+  out: Output,
+  { hasContext }: { hasContext: boolean },
+): string[] {
+  if (place === undefined) return []
+  if (!isAttempted) return codeLines(place, out, hasContext)
+  if (place.note === undefined) {
+    const { path, declarations = [] } = place
+    const subject =
+      declarations.length === 0
+        ? 'Your code is'
+        : `This task starts from ${new Intl.ListFormat('en').format(declarations)}`
+    return wrap(out.dim(`${subject} in ${path}`), out.columns)
+  }
+  const { taskLine: _taskLine, ...marked } = place
+  return codeLines(marked, out, hasContext)
+}
+
 /** The file and line, the code on that line, and what it did. The context is the line before it. */
 export function codeLines(place: CodePlace, out: Output, hasContext = false): string[] {
-  const { path, line, source = [], note, method, kind, taskLine } = place
+  const { path, line, source = [], note, method, kind, callers, taskLine } = place
   if (note === undefined) return wrap(`Edit ${path}:${line}`, out.columns)
   // Quoting the handler would draw the eye away from the line to edit.
   if (taskLine !== undefined && kind === 'entry')
@@ -95,13 +128,15 @@ export function codeLines(place: CodePlace, out: Output, hasContext = false): st
     truncate(`${gutter.padStart(digits + 2)}  ${text.trim()}`, out.columns)
   const before = source[line - 2]
   const code = source[line - 1]
+  // These kinds only name a method, so the line before it is unrelated.
+  const isMethod = kind === 'entry' || kind === 'decision'
+  const action = isMethod || method === undefined ? note : `${note}, in ${method}`
+  const caption = truncate(action, maxCodeColumns) + truncate(describeCallers(callers), maxCodeColumns)
   return [
     ...wrap(placeHeading(place), out.columns),
-    ...(hasContext && before?.trim() ? [out.dim(row(String(line - 1), before))] : []),
+    ...(hasContext && !isMethod && before && /\w/.test(before) ? [out.dim(row(String(line - 1), before))] : []),
     ...(code === undefined ? [] : wrap(truncate(code.trim(), maxCodeColumns), out.columns, `> ${line}  `)),
-    out.orange(
-      row('', method === undefined || kind === 'entry' || kind === 'decision' ? note : `${note}, in ${method}`),
-    ),
+    ...wrapValues(out.dim(caption), out.columns, ' '.repeat(`> ${line}  `.length)),
   ]
 }
 

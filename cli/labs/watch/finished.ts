@@ -43,7 +43,7 @@ export function finishedLines(
     ...(existsSync(foldersOf(id).solution)
       ? [`  compare with the solution        npx peerlab lab solution ${id} --beside`]
       : []),
-    ...(hasFuzzer ? [`  fuzz your code (ungraded)        npx peerlab lab fuzz ${id}`] : []),
+    ...(hasFuzzer ? [`  try to break it (ungraded)       npx peerlab lab fuzz ${id}`] : []),
   ]
 }
 

@@ -1,5 +1,7 @@
+import type { SearchProgress } from '@peerlab/engine/judging'
 import { headlineText } from '../../../course/failures/headline.ts'
 import type { LabText } from '../../../course/labs/lab-text.ts'
+import { nextSearchSeed } from '../../../course/labs/search-status.ts'
 import type { WatchState } from '../../../course/labs/watch-state.ts'
 import { messageOf } from '../../../shared/contain.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
@@ -13,11 +15,14 @@ import { eventForKey, type Frame } from './key-bindings.ts'
 import { keyAliases } from './keys.ts'
 import { onFilesChanged, onSave } from './on-save.ts'
 import { spaced } from './terminal-text.ts'
-import type { ScreenState, ShownHint, WatchEvent } from './watch-event.ts'
+import type { ScreenState, ShownHint, ShownSearch, WatchEvent } from './watch-event.ts'
 import { hasPage, liveScreen, plainScreen, topicBlocks } from './watch-screens.ts'
 import { WatchSession } from './watch-session.ts'
 import { WatchTerminal } from './watch-terminal.ts'
-import { readStarter, watchView, type WatchView } from './watch-view.ts'
+import { locateSearchFailure, readStarter, watchView, type WatchView } from './watch-view.ts'
+
+/** Drawing after every run of a search would make the screen flicker. */
+const redrawsPerSearch = 100
 
 /** Watches one lab: checks it on every save, and responds to the student's keys. */
 export class LabWatch {
@@ -31,6 +36,7 @@ export class LabWatch {
   readonly #session: WatchSession | undefined
   readonly #end = Promise.withResolvers<Manifest | undefined>()
   #currentCheck = new AbortController()
+  #currentSearch = new AbortController()
   #screen: ScreenState = { furthestTask: 0 }
 
   /** @param openPage Opens the lab's page in the browser, and returns its URL. */
@@ -68,6 +74,7 @@ export class LabWatch {
       stopWatchingCode()
       stopWatchingProgress()
       this.#currentCheck.abort()
+      this.#currentSearch.abort()
       this.#session?.close()
       this.#terminal.close()
     }
@@ -75,9 +82,12 @@ export class LabWatch {
 
   /** What the page in the browser shows. */
   get state(): WatchState {
-    const { manifest, current, passed, failure } = this.#view
-    const task = manifest.tasks[current]?.id
-    return { lab: manifest.id, task, passed, checkCount: this.#checker.checkCount, ...(failure && { failure }) }
+    const { view, search } = this.#frame
+    const { manifest, current, passed, failure } = view
+    const state = { lab: manifest.id, passed, checkCount: this.#checker.checkCount }
+    if (search?.status.kind === 'failed' && !search.isOutdated)
+      return { ...state, task: undefined, failure: search.status.failure.failure }
+    return { ...state, task: manifest.tasks[current]?.id, ...(failure && { failure }) }
   }
 
   #onKey(key: string): void {
@@ -104,6 +114,14 @@ export class LabWatch {
         return this.#terminal.draw(spaced(topicBlocks(event.page.topic, this.#frame, out)))
       case 'close-pages':
         return this.#update({ page: undefined })
+      case 'start-search':
+        return await this.#search()
+      case 'search-changed':
+        return this.#update({ search: { ...this.#screen.search!, status: event.status } })
+      case 'stop-search':
+        return this.#stopSearch()
+      case 'close-search':
+        return this.#update({ search: { ...this.#screen.search!, isOpen: false } })
       case 'notify':
         if (out.isLive) return this.#update({ notice: event.notice, page: undefined })
         return this.#terminal.draw([event.notice])
@@ -118,6 +136,7 @@ export class LabWatch {
       case 'session-changed':
         return this.#showSessionNotice(undefined)
       case 'suspend':
+        this.#stopSearch()
         this.#terminal.suspend()
         // A check that was suspended would count the pause as a timeout, so it starts over.
         return this.#send({ type: this.#checker.state.isChecking ? 'check' : 'redraw' })
@@ -146,11 +165,13 @@ export class LabWatch {
 
   get #frame(): Frame {
     const view = this.#view
-    const { hint, page } = this.#screen
+    const { hint, page, search } = this.#screen
+    const showsSearch = search?.isOpen && view.canSearch && search.passed.every((id) => view.passed.includes(id))
     const task = view.manifest.tasks[view.current]?.id ?? ''
     return {
       view,
       page,
+      search: showsSearch ? search : undefined,
       nextLab: this.#nextLab,
       hintsSeen: this.#checker.progress.of(view.manifest.id).hints[task] ?? 0,
       shownHint: hint?.task === task ? hint.number : undefined,
@@ -159,14 +180,19 @@ export class LabWatch {
     }
   }
 
-  /** Cancels any check in progress. */
+  /** Cancels any check or search in progress. */
   async #check(): Promise<void> {
+    this.#stopSearch()
     this.#currentCheck.abort()
     this.#currentCheck = new AbortController()
     const { signal } = this.#currentCheck
     const { current, manifest } = this.#view
     const furthestTask = Math.max(this.#screen.furthestTask, current < 0 ? manifest.tasks.length : current)
-    this.#screen = { ...this.#screen, furthestTask, page: undefined, notice: undefined }
+    const latest = this.#screen.search
+    // A failure stays on the screen while the student fixes it. Plain output has it in the scrollback.
+    const staysOpen = latest?.status.kind === 'failed' && this.#context.out.isLive
+    const search = latest && { ...latest, isOutdated: true, isOpen: latest.isOpen && staysOpen }
+    this.#screen = { ...this.#screen, furthestTask, search, page: undefined, notice: undefined }
     try {
       await this.#checker.check({
         signal,
@@ -177,6 +203,39 @@ export class LabWatch {
     } catch (error) {
       if (!signal.aborted) throw error
     }
+  }
+
+  async #search(): Promise<void> {
+    this.#currentSearch.abort()
+    this.#currentSearch = new AbortController()
+    const { signal } = this.#currentSearch
+    const previous = this.#screen.search
+    const seed = nextSearchSeed(previous?.status, { isOutdated: previous?.isOutdated ?? false })
+    const { passed } = this.#checker
+    const search: ShownSearch = { status: { kind: 'running', seed }, isOpen: true, isOutdated: false, passed }
+    this.#update({ search, page: undefined, notice: undefined })
+
+    const report = (status: ShownSearch['status']): void => {
+      if (!signal.aborted) this.#send({ type: 'search-changed', status })
+    }
+    const onProgress = (counts: SearchProgress): void => {
+      const isDue = counts.phase === 'shrinking' || counts.runs % Math.ceil(counts.budget / redrawsPerSearch) === 0
+      if (isDue && this.#context.out.isLive) report({ kind: 'running', seed, counts })
+    }
+    try {
+      const verdict = await this.#checker.search({ seed, signal, onProgress })
+      const counts = verdict.search
+      if (verdict.status === 'passed') report({ kind: 'survived', seed, counts })
+      else report({ kind: 'failed', seed, counts, failure: locateSearchFailure(this.#checker, verdict) })
+    } catch (error) {
+      if (!signal.aborted) throw error
+    }
+  }
+
+  #stopSearch(): void {
+    this.#currentSearch.abort()
+    const status = this.#screen.search?.status
+    if (status?.kind === 'running') this.#send({ type: 'search-changed', status: { ...status, kind: 'stopped' } })
   }
 
   #recordHint({ task, number }: ShownHint): void {

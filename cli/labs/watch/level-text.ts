@@ -1,4 +1,4 @@
-/** Charts a level over time in block characters, which give each line eight steps. */
+/** Charts a level over time as a stepped line. */
 import { plural, type LevelFigure } from '@peerlab/engine/judging'
 import { levelScales } from '../../../course/failures/level-scale.ts'
 import { formatNumber, formatTime, strings } from '../../../course/failures/strings.ts'
@@ -6,63 +6,127 @@ import { printable } from '../../grading/printable.ts'
 import type { Output } from '../../shared/output.ts'
 import { truncate, wrap } from './terminal-text.ts'
 
-const blocks = ' ▁▂▃▄▅▆▇█'
-const marginColumns = 12
-const plotColumns = 44
+/** A line of the chart. The lines between the labeled ones only show the shape. */
+interface Tick {
+  readonly value: number
+  readonly label: string
+}
+
+const marginColumns = 13
+const plotColumns = 40
 const minColumns = 80
-const maxPlotLines = 4
+const maxPlotLines = 5
 
 /** In a narrow or plain terminal, the chart becomes a few sentences. */
 export function levelLines(figure: LevelFigure, out: Output, maxLines: number): string[] {
   if (!out.isLive || out.columns < minColumns) return wrap(printable(describeLevel(figure)), out.columns, '  ')
   const { points, fault, thresholds = [], tracks = [] } = figure
-  const { times, values } = levelScales(figure)
-  const height = Math.max(1, Math.min(maxPlotLines, maxLines - tracks.length - 1))
+  const { times } = levelScales(figure)
   const toColumn = (time: number): number => Math.round(times.share(time) * (plotColumns - 1))
-  const toLine = (value: number): number => Math.min(height - 1, Math.floor(values.share(value) * height))
   const faultColumn = toColumn(fault.time)
   const levels = Array.from({ length: plotColumns }, (_, column) =>
     column === faultColumn
       ? fault.value
       : valueAt(points, times.min + ((times.max - times.min) * column) / (plotColumns - 1)),
   )
-  const margin = (text: string): string => out.dim(`${truncate(text, marginColumns - 2)} `.padStart(marginColumns))
-  const paint = (cells: string): string =>
-    out.blue(cells.slice(0, faultColumn)) + out.orange(cells[faultColumn]!) + out.blue(cells.slice(faultColumn + 1))
+  const ticks = chooseTicks(figure, levels, Math.min(maxPlotLines, maxLines - tracks.length - 1))
+  const path = levels.map((level) => nearestTick(figure, ticks, level))
+  const margin = (text: string): string => out.dim(`${truncate(text, marginColumns - 3)} `.padStart(marginColumns))
 
-  const plot = Array.from({ length: height }, (_, line) => {
-    const eighths = levels.map((level) => Math.ceil(8 * (values.share(level) * height - line)))
-    const cells = eighths.map((count) => blocks[Math.max(0, Math.min(8, count))]).join('')
-    const tick = line === height - 1 ? formatNumber(values.max) : line === 0 ? formatNumber(values.min) : ''
-    const names = thresholds
-      .filter(({ value }) => toLine(value) === line)
-      .map(({ label, value }) => ` ${label}: ${formatNumber(value)}`)
-    return margin(tick) + paint(cells) + out.dim(truncate(names.join(','), out.columns - marginColumns - plotColumns))
+  const plot = ticks.map(({ value, label }, line) => {
+    const names = thresholds.filter((threshold) => threshold.value === value).map((threshold) => threshold.label)
+    const cells = path.map((current, column) => {
+      if (column === faultColumn && current === line) return out.orange('✗')
+      const stroke = pathStroke(line, path[column - 1] ?? current, current)
+      return stroke ? out.blue(stroke) : names.length > 0 ? out.dim('╌') : ' '
+    })
+    const legend = truncate(names.join(', '), out.columns - marginColumns - plotColumns - 1)
+    return `${margin(label)}${cells.join('')} ${legend}`.trimEnd()
   })
   const trackLines = tracks.map((track) => {
-    const columns = new Set(track.times.map(toColumn))
-    const cells = levels.map((_, column) => {
-      if (column === faultColumn && track.times.includes(fault.time)) return out.orange('✗')
-      return columns.has(column) ? '●' : ' '
-    })
-    return (
-      margin(track.label) +
-      cells.join('') +
-      out.dim(columns.size === 0 ? ` ${strings.none}` : ` ×${track.times.length}`)
+    if (track.times.length === 0) return margin(track.label) + out.dim(strings.none)
+    const faultIndex = track.times.lastIndexOf(fault.time)
+    // The fault's mark would hide the other events in its column, so they move aside.
+    const columns = Map.groupBy(
+      track.times.filter((_, i) => i !== faultIndex),
+      (time) => {
+        if (faultIndex < 0 || toColumn(time) !== faultColumn) return toColumn(time)
+        return time > fault.time ? faultColumn + 1 : faultColumn - 1
+      },
     )
+    const cells = levels.map((_, column) => {
+      if (column === faultColumn && faultIndex >= 0) return out.orange('✗')
+      return trackMark(columns.get(column)?.length ?? 0)
+    })
+    return margin(track.label) + cells.join('') + out.dim(` ${plural(track.times.length, 'time')}`)
   })
-  return [
-    ...plot.toReversed(),
-    ...trackLines,
-    margin(formatTime(times.min)) + out.orange(pointer(figure, faultColumn, out)),
-  ]
+  return [...plot, ...trackLines, margin(formatTime(times.min)) + out.orange(pointer(figure, faultColumn, out))]
 }
 
-/** Points at a column, with the fault's label on the side that has more room. */
+/**
+ * Returns the chart's lines, highest first. An even scale this short would put a near miss on its threshold, so the
+ * thresholds, the fault, and the extremes each get a line of their own, even if that exceeds `height`.
+ */
+function chooseTicks(
+  { points, fault, thresholds = [] }: LevelFigure,
+  levels: readonly number[],
+  height: number,
+): Tick[] {
+  const exact = [fault, ...thresholds].map(({ value }) => value)
+  const all = [...exact, ...points.map(({ value }) => value)]
+  const extremes = [Math.min(...all), Math.max(...all)].filter((extreme) =>
+    exact.every((value) => formatNumber(value) !== formatNumber(extreme)),
+  )
+  const ticks = [...new Set([...exact, ...extremes])]
+    .toSorted((a, b) => b - a)
+    .map((value) => ({ value, label: formatNumber(value) }))
+  while (ticks.length < height) {
+    // Each further line goes where rounding hides the most.
+    const errors = ticks.slice(1).map(({ value: low }, i) => {
+      const high = ticks[i]!.value
+      return (high - low) * levels.filter((level) => low < level && level < high).length
+    })
+    const largest = Math.max(0, ...errors)
+    if (largest === 0) break
+    const above = errors.indexOf(largest)
+    ticks.splice(above + 1, 0, { value: (ticks[above]!.value + ticks[above + 1]!.value) / 2, label: '' })
+  }
+  return ticks
+}
+
+/** Returns the index of the nearest tick. If it can, it avoids rounding onto a threshold that the level didn't reach. */
+function nearestTick({ thresholds = [] }: LevelFigure, ticks: readonly Tick[], level: number): number {
+  const sameSide = ticks.filter((tick) =>
+    thresholds.every(({ value }) => Math.sign(tick.value - value) === Math.sign(level - value)),
+  )
+  const distance = ({ value }: Tick): number => Math.abs(value - level)
+  const [nearest] = (sameSide.length > 0 ? sameSide : ticks).toSorted((a, b) => distance(a) - distance(b))
+  return ticks.indexOf(nearest!)
+}
+
+/** Returns what to draw on a line, in a column where the path moves from one line to another. */
+function pathStroke(line: number, from: number, to: number): string | undefined {
+  if (line < Math.min(from, to) || line > Math.max(from, to)) return undefined
+  if (from === to) return '─'
+  if (line === from) return to > from ? '╮' : '╯'
+  if (line === to) return to > from ? '╰' : '╭'
+  return '│'
+}
+
+/** Events that share a column are drawn as their count, or as `+` if that needs two digits. */
+function trackMark(count: number): string {
+  if (count > 9) return '+'
+  if (count > 1) return String(count)
+  return count === 1 ? '●' : ' '
+}
+
+/** Points at a column, with the fault's label on the side that has room. */
 function pointer({ fault }: LevelFigure, column: number, out: Output): string {
   const time = formatTime(fault.time)
-  if (column >= plotColumns / 2) return `${truncate(fault.label, column - 1).padStart(column - 1)} ^ ${time}`
-  return truncate(`${' '.repeat(column)}^ ${time}: ${fault.label}`, out.columns - marginColumns)
+  const room = out.columns - marginColumns
+  const after = `${' '.repeat(column)}^ ${time}: ${fault.label}`
+  if (after.length <= room || column < plotColumns / 2) return truncate(after, room)
+  return `${truncate(fault.label, column - 1).padStart(column - 1)} ^ ${time}`
 }
 
 function valueAt(points: LevelFigure['points'], time: number): number {

@@ -2,7 +2,7 @@
 import { formatExplanation } from '@peerlab/engine/judging'
 import { printable } from '../../grading/printable.ts'
 import type { Output } from '../../shared/output.ts'
-import { codeLines, explanationLines, figureLines, handlerStateLines, sentenceLines } from './failure-text.ts'
+import { explanationLines, figureLines, handlerStateLines, placeLines, sentenceLines } from './failure-text.ts'
 import { earlierCodeBlocks, formatHint } from './hint-text.ts'
 import { metricLines } from './results-screen.ts'
 import { heightOf, markdownLines, wrap } from './terminal-text.ts'
@@ -11,7 +11,8 @@ import type { WatchView } from './watch-view.ts'
 /** @param hints The number of hints that the student has seen for the current task. */
 export function moreBlocks(view: WatchView, hints: number, out: Output): string[][] {
   const { manifest, current, passed, text, language } = view
-  const [task, taskText] = [manifest.tasks[current], text.tasks[current]]
+  const task = manifest.tasks[current]
+  const taskText = text.tasks[current]
   const section = (heading: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : [...wrap(out.bold(heading), out.columns), ...lines]
   const quoted = (body: string): string[] => (body === '' ? [] : wrap(printable(body), out.columns, '  '))
@@ -60,7 +61,8 @@ export function paginate(blocks: readonly (readonly string[])[], rows: number, c
   return pages
 }
 
-function failureBlocks({ manifest, current, failure, place }: WatchView, out: Output): string[][] {
+export function failureBlocks(view: WatchView, out: Output): string[][] {
+  const { manifest, current, failure } = view
   if (failure === undefined) return []
   const { diagram, details, seed } = failure
   const { replay, dashboard, console } = details?.explanation ?? {}
@@ -74,7 +76,7 @@ function failureBlocks({ manifest, current, failure, place }: WatchView, out: Ou
     [...sentenceLines(failure, out), ...explanationLines(diagram, out)],
     figureLines(diagram, out),
     handlerStateLines(diagram?.state, out),
-    place ? codeLines(place, out, true) : [],
+    placeLines(view, out, { hasContext: true }),
     facts.flatMap((fact) => wrap(printable(fact), out.columns)),
   ]
 }

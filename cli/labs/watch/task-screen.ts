@@ -1,30 +1,38 @@
 /** The main screen of `lab watch`: one task, one failure, and the keys. */
 import { stripVTControlCharacters } from 'node:util'
+import type { FailureDiagram } from '@peerlab/engine/judging'
 import type { Output } from '../../shared/output.ts'
 import { liveRunLines, passesCore } from '../next-step.ts'
-import { codeLines, explanationLines, figureLines, handlerStateLines, sentenceLines } from './failure-text.ts'
+import { explanationLines, figureLines, handlerStateLines, placeLines, sentenceLines } from './failure-text.ts'
 import { hintLines } from './hint-text.ts'
 import { heightOf, markdownLines, spaced, truncate, wrap } from './terminal-text.ts'
 import type { WatchView } from './watch-view.ts'
 
+/** The blocks of lines that a screen is made of. */
+interface Parts {
+  readonly header: string[]
+  readonly lesson: string[]
+  readonly problem: string[]
+  readonly code: string[]
+  readonly footer: string[]
+}
+
 /** Arranges the screen around the lines of a figure. */
 type Layout = (drawn: string[]) => string[]
-type Choice = readonly [minFigureLines: number, layout: Layout]
 
 /** A diagram needs about this many lines to show a cause and its effect, so we give up blank lines before these. */
 const usefulFigureLines = 5
-
-/** The node's state only gets the room that's left after this many lines of the figure, and up to its own limit. */
-const reservedFigureLines = 7
-const maxStateLines = 7
+const maxStateLines = 5
 
 /**
  * @param keys The last lines of the screen.
  * @param hint The number of the hint that replaces the task's text, or 0 for none.
  */
 export function taskScreen(view: WatchView, keys: readonly string[], hint: number, out: Output): string[] {
-  const { failure, place } = view
-  const [task, taskText] = [view.manifest.tasks[view.current], view.text.tasks[view.current]]
+  const { failure } = view
+  const diagram = failure?.diagram
+  const task = view.manifest.tasks[view.current]
+  const taskText = view.text.tasks[view.current]
   const header = [headerLine(view, out)]
   const title = task ? wrap(out.bold(task.title), out.columns) : []
   const text = hint > 0 ? hintLines(view, hint, out) : markdownLines(taskText?.text ?? '', out)
@@ -33,65 +41,72 @@ export function taskScreen(view: WatchView, keys: readonly string[], hint: numbe
     hint === 0 && /\d/.test(taskText?.requirement ?? '')
       ? markdownLines(`To pass: ${taskText!.requirement}`, out).map(out.dim)
       : []
-  const sentence = failure ? sentenceLines(failure, out) : [out.dim('Checking …')]
-  const [code, codeInContext] = place ? [codeLines(place, out), codeLines(place, out, true)] : [[], []]
-  const footer = [...statusLines(view, out), ...keys]
-  // Until the student has tried the task, its text matters more than the starter's state.
-  const state = view.isAttempted && hint === 0 ? failure?.diagram?.state : undefined
-  const figure = (maxLines = Infinity): string[] => {
-    const reserved =
-      figureLines(failure?.diagram, out, reservedFigureLines).length || figureLines(failure?.diagram, out).length
-    const values = handlerStateLines(state, out, Math.min(maxStateLines, maxLines - reserved))
-    return [...figureLines(failure?.diagram, out, maxLines - values.length), ...values]
-  }
-  const freeRows = (lines: readonly string[]): number => out.rows - heightOf(lines, out.columns)
-
-  // A text that refers to details, such as a design brief, depends on its limits.
-  const lesson = [...title, ...text, ...(taskText?.details ? limits : [])]
-  const problem = [...sentence, ...explanationLines(failure?.diagram, out)]
-  const fullHeight = figure().length
-  const usefulHeight = Math.min(fullHeight, usefulFigureLines)
-  const roomy: Layout = (drawn) =>
-    spaced([header, [...title, ...text, ...limits], problem, drawn, codeInContext, footer])
-  const regular: Layout = (drawn) => spaced([header, lesson, problem, drawn, code, footer])
-  const compact: Layout = (drawn) =>
-    spaced([
-      [...header, ...lesson],
-      [...problem, ...drawn],
-      [...code, ...footer],
-    ])
-  const tight: Layout = (drawn) =>
-    spaced([
-      [...header, ...lesson],
-      [...problem, ...drawn, ...code, ...footer],
-    ])
+  // A task's text opens with what the starter does, which may contradict the failure of the student's own attempt.
+  const isEvidenceFirst = view.isAttempted === true && hint === 0
   const titleOnly = task ? wrap(`${out.bold(task.title)}  ${out.dim('(m shows the task)')}`, out.columns) : []
-  const withoutText: Layout = (drawn) => spaced([[...header, ...titleOnly], problem, drawn, code, footer])
-  const tightWithoutText: Layout = (drawn) =>
-    spaced([
-      [...header, ...titleOnly],
-      [...problem, ...drawn],
-      [...code, ...footer],
-    ])
-  const failureFirst: Choice[] = [
-    [fullHeight, regular],
-    [fullHeight, withoutText],
-    [Math.min(1, fullHeight), tightWithoutText],
-  ]
-  const choices: Choice[] = [
-    [fullHeight, roomy],
-    ...(view.isAttempted && hint === 0 ? failureFirst : []),
-    [usefulHeight, regular],
-    [usefulHeight, compact],
-    [0, tight],
-  ]
-  for (const [minFigureLines, layout] of choices) {
-    const drawn = figure(freeRows(layout([''])) + 1)
-    if (drawn.length >= minFigureLines && freeRows(layout(drawn)) >= 0) return layout(drawn)
-  }
+  const fullLesson = isEvidenceFirst ? titleOnly : [...title, ...text, ...limits]
+  // A text that refers to details, such as a design brief, depends on its limits.
+  const lesson = isEvidenceFirst || taskText?.details ? fullLesson : [...title, ...text]
+  const sentence = failure ? sentenceLines(failure, out) : [out.dim('Checking …')]
+  const problem = [...sentence, ...explanationLines(diagram, out)]
+  const code = placeLines(view, out, { hasContext: false })
+  const footer = [...statusLines(view, out), ...keys]
+  const state = isEvidenceFirst ? handlerStateLines(diagram?.state, out, maxStateLines) : []
+  const evidence = spaced([figureLines(diagram, out), state])
+  const complete = [
+    spaced([header, fullLesson, problem, evidence, placeLines(view, out, { hasContext: true }), footer]),
+    spaced([header, lesson, problem, evidence, code, footer]),
+  ].find((lines) => freeRows(lines, out) >= 0)
+  if (complete) return complete
+
+  const parts = { header, lesson, problem, code, footer }
+  const shortFooter = [...statusLines(view, out, { listsDetails: false }), ...keys]
+  const shortened = isEvidenceFirst
+    ? fitEvidence({ ...parts, footer: shortFooter }, diagram, out)
+    : fitFigure(parts, diagram, out)
+  if (shortened) return shortened
+
   const end = [...code.slice(0, 1), ...keys]
-  const kept = clip(sentence, freeRows([...header, ...end]), out)
-  return [...header, ...clip(lesson, freeRows([...header, ...kept, ...end]), out), ...kept, ...end]
+  const kept = clip(sentence, freeRows([...header, ...end], out), out)
+  return [...header, ...clip(lesson, freeRows([...header, ...kept, ...end], out), out), ...kept, ...end]
+}
+
+const freeRows = (lines: readonly string[], out: Output): number => out.rows - heightOf(lines, out.columns)
+const figureRoom = (layout: Layout, out: Output): number => freeRows(layout(['']), out) + 1
+
+/** Keeps the whole figure if it can, and gives the node's state the room that's left. */
+function fitEvidence(parts: Parts, diagram: FailureDiagram | undefined, out: Output): string[] | undefined {
+  const { header, lesson, problem, code, footer } = parts
+  const figureHeight = figureLines(diagram, out).length
+  const regular: Layout = (drawn) => spaced([header, lesson, problem, drawn, code, footer])
+  const compact: Layout = (drawn) => spaced([[...header, ...lesson], problem, drawn, code, footer])
+  const untitled: Layout = (drawn) => spaced([header, problem, drawn, code, footer])
+  const room = figureRoom(untitled, out)
+  const state = handlerStateLines(diagram?.state, out, Math.min(maxStateLines, room - figureHeight - 1))
+  const drawn = figureLines(diagram, out, room)
+  const screens = [regular, compact, untitled].map((layout) => layout(spaced([drawn, state])))
+  const screen = screens.find((lines) => freeRows(lines, out) >= 0)
+  return screen && drawn.length >= Math.min(figureHeight, usefulFigureLines) ? screen : fitFigure(parts, diagram, out)
+}
+
+/** Keeps all the parts, and shortens the figure. Returns undefined if they don't fit even without it. */
+function fitFigure(parts: Parts, diagram: FailureDiagram | undefined, out: Output): string[] | undefined {
+  const { header, lesson, problem, code, footer } = parts
+  const usefulHeight = Math.min(figureLines(diagram, out).length, usefulFigureLines)
+  const top = [...header, ...lesson]
+  const denseProblem = problem.filter(Boolean)
+  const layouts: Layout[] = [
+    (drawn) => spaced([header, lesson, problem, drawn, code, footer]),
+    (drawn) => spaced([top, problem, drawn, code, footer]),
+    (drawn) => spaced([top, [...denseProblem, ...drawn], [...code, ...footer]]),
+    (drawn) => spaced([top, [...denseProblem, ...drawn, ...code, ...footer]]),
+  ]
+  for (const layout of layouts) {
+    const drawn = figureLines(diagram, out, figureRoom(layout, out))
+    const isEnough = drawn.length >= usefulHeight || layout === layouts.at(-1)
+    if (isEnough && freeRows(layout(drawn), out) >= 0) return layout(drawn)
+  }
+  return undefined
 }
 
 /** Returns a line such as `03-gossip  ✓ ✓ ✗ · · ·  · · · ·        Task 3 of 10, 25 points`. */
@@ -118,17 +133,21 @@ export function headerLine({ manifest, passed, current, failure, isChecking }: W
 
 /** The notices, and one line that says what else `m` has to show. */
 export function statusLines(
-  { manifest, passed, notices, typeErrors, printed, language, text, current }: WatchView,
+  { manifest, passed, notices, typeErrors, printed, language, text, current, isAttempted }: WatchView,
   out: Output,
+  { listsDetails = true } = {},
 ): string[] {
+  const details = listsDetails ? text.tasks[current]?.details : undefined
   const count = ({ length }: readonly string[], noun: string): string[] =>
     length === 0 ? [] : [`${length} ${noun}${length === 1 ? '' : 's'}`]
   const more = [
     ...count(typeErrors, language === 'ts' ? 'type error' : 'compiler warning'),
     ...count(printed === '' ? [] : printed.split('\n'), 'console line'),
-    ...(text.tasks[current]?.details.match(/(?<=^## ).*/gm) ?? []).map((heading) => `"${heading}"`),
+    ...(details?.match(/(?<=^## ).*/gm) ?? []).map((heading) => `"${heading}"`),
   ]
-  const lines = [...notices, ...liveRunLines(manifest, passed)].flatMap((notice) => wrap(notice, out.columns))
+  // An invitation to move on would be out of place under a failed attempt.
+  const invitation = isAttempted ? [] : liveRunLines(manifest, passed)
+  const lines = [...notices, ...invitation].flatMap((notice) => wrap(notice, out.columns))
   return more.length === 0 ? lines : [...lines, out.dim(truncate(`Press m for ${more.join(', ')}`, out.columns))]
 }
 

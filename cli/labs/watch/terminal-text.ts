@@ -8,6 +8,9 @@ import { adaptCommands, type Output } from '../../shared/output.ts'
 const markdown = new MarkdownIt()
 type Token = ReturnType<typeof markdown.parse>[number]
 
+/** ASCII, box-drawing characters, and our own symbols each take one column. */
+const singleWidth = /^[ -~─-▟·…→●○■✓✗]*$/
+
 /** Wraps at word boundaries. The prefix starts the first line, and the others are indented to match it. */
 export function wrap(text: string, columns: number, prefix = ''): string[] {
   const margin = ' '.repeat(stripVTControlCharacters(prefix).length)
@@ -25,6 +28,25 @@ export function wrap(text: string, columns: number, prefix = ''): string[] {
     .map((line, i) => `${i === 0 ? prefix : margin}${line}`.trimEnd())
 }
 
+/** A bracketed value, a field with its value, and a word with its number, from the largest unit to the smallest. */
+const valueUnits = [/\{[^{}]*\}|\([^(){}]*\)/g, /\w+: [^\s,]+(?=,| ?\})/g, /\b(?:\w+ \d+(?![\d.]* ms)|[\d.]+ ms)\b/g]
+
+/** Wraps like {@link wrap}, but keeps each value on one line, as long as that takes no more lines. */
+export function wrapValues(text: string, columns: number, prefix = ''): string[] {
+  const plain = wrap(text, columns, prefix)
+  if (plain.length === 1) return plain
+  const width = columns - stripVTControlCharacters(prefix).length
+  for (const first of valueUnits.keys()) {
+    let joined = text
+    for (const unit of valueUnits.slice(first))
+      joined = joined.replaceAll(unit, (value) => value.replaceAll(' ', '\u00a0'))
+    const lines = wrap(joined, columns, prefix)
+    const splitsWord = joined.split(/[ \n]/).some((word) => heightOf([word], width) > 1)
+    if (!splitsWord && lines.length <= plain.length) return lines
+  }
+  return plain
+}
+
 /** Cuts untrusted text down to one line of at most this many columns. */
 export function truncate(text: string, columns: number): string {
   const line = adaptCommands(printable(text)).replaceAll(/[\n\t]/g, ' ')
@@ -37,7 +59,7 @@ export function heightOf(lines: readonly string[], columns: number): number {
 }
 
 function rowsOf(line: string, columns: number): string[] {
-  if (line.length <= columns && /^[ -~]*$/.test(line)) return [line]
+  if (line.length <= columns && singleWidth.test(stripVTControlCharacters(line))) return [line]
   return wrapAnsi(line, Math.max(1, columns), { hard: true, wordWrap: false, trim: false }).split('\n')
 }
 
@@ -56,7 +78,8 @@ const styleCode = (code: string, out: Output): string => (out.hasColor ? out.cya
 /** Renders Markdown as wrapped text. A table becomes a list, because few tables fit in 80 columns. */
 export function markdownLines(source: string, out: Output): string[] {
   const blocks: string[][] = []
-  let [bullet, cells] = ['', [] as string[]]
+  let bullet = ''
+  let cells = [] as string[]
   const tokens = markdown.parse(printable(source), {})
   for (const [i, token] of tokens.entries()) {
     const parent = tokens[i - 1]?.type

@@ -2,35 +2,59 @@
 import type { BitRows, CallsFigure, Comparison } from '@peerlab/engine/judging'
 import { findDifferences, type Span } from '../../../course/failures/differences.ts'
 import { strings } from '../../../course/failures/strings.ts'
+import { plainText } from '../../../course/labs/code-spans.ts'
 import { printable } from '../../grading/printable.ts'
 import type { Output } from '../../shared/output.ts'
-import { truncate, wrap } from './terminal-text.ts'
+import { truncate, wrap, wrapValues } from './terminal-text.ts'
+
+interface Side {
+  readonly label: string
+  readonly spans: readonly Span[]
+  readonly color: (text: string) => string
+  readonly hasCarets: boolean
+}
 
 const marginColumns = 14
 
 export function comparisonLines({ name, expected, actual }: Comparison, out: Output): string[] {
   const spans = findDifferences({ expected: printable(expected), actual: printable(actual) })
-  const side = (label: string, parts: readonly Span[], color: (text: string) => string): string[] => {
-    const text = parts.map((part) => (part.isDifferent ? color(out.bold(part.text)) : part.text)).join('')
-    return wrap(text, out.columns, `    ${label}`.padEnd(marginColumns))
-  }
-  const expectedLines = side(strings.expected, spans.expected, out.blue)
-  const actualLines = side(strings.actual, spans.actual, out.orange)
-  const carets = spans.actual.map(({ text, isDifferent }) => (isDifferent ? '^' : ' ').repeat(text.length)).join('')
-  const hasCarets = out.isLive && actualLines.length === 1 && spans.actual.length > 1
+  // If the student's value only lacks something, the carets point at that part of the expected one.
+  const isOmission = !spans.actual.some(({ isDifferent }) => isDifferent)
   return [
-    ...(name === undefined ? [] : wrap(out.bold(printable(name)), out.columns, '  ')),
-    ...expectedLines,
-    ...actualLines,
-    ...(hasCarets ? [' '.repeat(marginColumns) + out.orange(carets.trimEnd())] : []),
+    ...(name === undefined ? [] : wrap(out.bold(plainText(printable(name), (code) => code)), out.columns, '  ')),
+    ...sideLines({ label: strings.expected, spans: spans.expected, color: out.blue, hasCarets: isOmission }, out),
+    ...sideLines({ label: strings.actual, spans: spans.actual, color: out.orange, hasCarets: !isOmission }, out),
   ]
+}
+
+function sideLines({ label, spans, color, hasCarets }: Side, out: Output): string[] {
+  const value = spans
+    .map(({ text }) => text)
+    .join('')
+    .replaceAll(/[\t\u00a0]/g, ' ')
+  const mask = spans.map(({ text, isDifferent }) => (isDifferent ? '^' : ' ').repeat(text.length)).join('')
+  const showsCarets = hasCarets && out.isLive && spans.length > 1
+  const lines: string[] = []
+  let end = 0
+  for (const line of wrapValues(value, out.columns - marginColumns)) {
+    const start = Math.max(end, value.indexOf(line, end))
+    end = start + line.length
+    const carets = mask.slice(start, end).padEnd(line.length)
+    const painted = carets.replaceAll(/\^+| +/g, (run: string, offset: number) => {
+      const text = line.slice(offset, offset + run.length)
+      return run.startsWith('^') ? color(out.bold(text)) : text
+    })
+    lines.push(painted)
+    if (showsCarets && carets.includes('^')) lines.push(color(carets.trimEnd()))
+  }
+  return lines.map((line, i) => (i === 0 ? `    ${label}` : '').padEnd(marginColumns) + line)
 }
 
 /** @param maxLines The oldest calls that passed are dropped to fit. */
 export function callLines({ calls, bits }: CallsFigure, out: Output, maxLines: number): string[] {
   const failed = calls.at(-1)!
   const failure = [
-    ...wrap(printable(failed.call), out.columns, out.orange('  ✗ ')),
+    ...wrapValues(printable(failed.call), out.columns, out.orange('  ✗ ')),
     ...comparisonLines(failed, out),
     ...(bits === undefined ? [] : bitLines(bits, out)),
   ]

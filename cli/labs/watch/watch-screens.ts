@@ -4,16 +4,17 @@ import type { Output } from '../../shared/output.ts'
 import { drawScreen, screenOf } from '../check-screen.ts'
 import type { LabChecker } from '../lab-checker.ts'
 import { besideSolution } from '../show-solution.ts'
-import { codeLines, figureLines, handlerStateLines } from './failure-text.ts'
+import { figureLines, handlerStateLines, placeLines } from './failure-text.ts'
 import { postmortemLines } from './finished.ts'
 import { mainKeys, pageKeys, resultKeys, type Frame } from './key-bindings.ts'
 import { keyLines } from './keys.ts'
-import { moreBlocks, paginate } from './more-pages.ts'
+import { moreBlocks, paginate, failureBlocks } from './more-pages.ts'
 import { nextLabLines, resultsScreen } from './results-screen.ts'
 import { headerLine, taskScreen } from './task-screen.ts'
 import { codeText, markdownLines, spaced, wrap } from './terminal-text.ts'
 import type { ShownPage } from './watch-event.ts'
 import { isFinished } from './watch-view.ts'
+import { searchScreen } from './search-screen.ts'
 
 /** A page leaves room for the header, the keys, and a blank line next to each. */
 const pageMarginRows = 4
@@ -22,6 +23,7 @@ export function liveScreen(frame: Frame, out: Output): string[] {
   const { view, page, nextLab, shownHint = 0 } = frame
   if (page !== undefined) return pageScreen(page, frame, out)
   const keys = mainKeyLines(frame, out)
+  if (frame.search !== undefined) return searchScreen(view, frame.search, keys, out)
   if (isFinished(view)) return resultsScreen(view, { next: nextLab, extras: resultKeys(view), keys }, out)
   return taskScreen(view, keys, shownHint, out)
 }
@@ -30,6 +32,7 @@ export function liveScreen(frame: Frame, out: Output): string[] {
 export function plainScreen(frame: Frame, checker: LabChecker, { out, plain }: Context): string[] {
   const { view, nextLab } = frame
   const keys = mainKeyLines(frame, out)
+  if (frame.search !== undefined) return searchScreen(view, frame.search, keys, out)
   const diagram = view.failure?.diagram
   const kind = diagram?.figure?.kind
   return spaced([
@@ -38,16 +41,17 @@ export function plainScreen(frame: Frame, checker: LabChecker, { out, plain }: C
     // The report already quotes a call or a measurement.
     kind === 'calls' || kind === 'measurement' ? [] : figureLines(diagram, out),
     handlerStateLines(diagram?.state, out),
-    view.place ? codeLines(view.place, out) : [],
+    placeLines(view, out, { hasContext: false }),
     markdownLines(view.text.tasks[view.current]?.text ?? '', out),
     isFinished(view) && keys.length > 0 ? nextLabLines(nextLab, out) : [],
     keys,
   ])
 }
 
-export function topicBlocks(topic: ShownPage['topic'], { view, hintsSeen }: Frame, out: Output): string[][] {
+export function topicBlocks(topic: ShownPage['topic'], { view, hintsSeen, search }: Frame, out: Output): string[][] {
   switch (topic) {
     case 'more':
+      if (search?.status.kind === 'failed') return failureBlocks({ ...view, ...search.status.failure }, out)
       return moreBlocks(view, hintsSeen, out)
     case 'postmortem':
       return [postmortemLines(view.reference!.postmortem!, out).flatMap((text) => text.split('\n'))]

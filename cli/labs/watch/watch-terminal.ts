@@ -74,11 +74,18 @@ export class WatchTerminal {
     })
     const stop = (): void => void child.kill()
     process.on('exit', stop)
+    process.on('SIGINT', resetEsbuild)
     await once(child, 'exit').finally(() => process.off('exit', stop))
     out.line('\nPress any key to return to the lab.')
     const pressed = Promise.withResolvers<string>()
     await pressed.promise.finally(onKeys(process.stdin, pressed.resolve))
+    process.off('SIGINT', resetEsbuild)
     this.open()
     this.#listeners.onRedraw()
   }
+}
+
+/** Outside raw mode, Ctrl+C also kills esbuild's child process, and esbuild only starts a new one after `stop`. */
+function resetEsbuild(): void {
+  void import('esbuild').then((esbuild) => esbuild.stop())
 }

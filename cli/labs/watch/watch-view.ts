@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import type { FailureDiagram, Measurement, ResponsibleCode } from '@peerlab/engine/judging'
 import type { LabText } from '../../../course/labs/lab-text.ts'
-import { taskPlace } from '../../../course/labs/task-place.ts'
+import { findDeclaration, taskPlace } from '../../../course/labs/task-place.ts'
 import type { WatchFailure } from '../../../course/labs/watch-state.ts'
 import { readText } from '../../../shared/read-text.ts'
 import type { FailureDetails } from '../../grading/failure-details.ts'
@@ -12,9 +12,10 @@ import type { Manifest } from '../../grading/lab/manifest.ts'
 import { starterText } from '../../grading/lab/starter.ts'
 import type { Language } from '../../grading/languages/language.ts'
 import { printable } from '../../grading/printable.ts'
+import type { TaskVerdict } from '../../grading/report.ts'
 import type { LabChecker } from '../lab-checker.ts'
 import { translateFailure } from '../languages/translate.ts'
-import { fileToEdit } from '../next-step.ts'
+import { fileToEdit, passesCore } from '../next-step.ts'
 
 export interface WatchView {
   readonly manifest: Manifest
@@ -37,6 +38,8 @@ export interface WatchView {
   readonly printed: string
   readonly measured: readonly Measurement[]
   readonly reference?: ReferenceResult | undefined
+  /** Whether the lab has a search, and the code is ready for it. */
+  readonly canSearch?: boolean
 }
 
 export interface Failure extends WatchFailure {
@@ -44,6 +47,11 @@ export interface Failure extends WatchFailure {
   readonly details?: FailureDetails
   /** The task that failed. After an exception, it can be an earlier one than the current task. */
   readonly task?: string
+}
+
+export interface LocatedFailure {
+  readonly failure: Failure
+  readonly place: CodePlace | undefined
 }
 
 /** The line that's responsible for a failure. Without a note, it's just where the student works on the task. */
@@ -55,6 +63,9 @@ export interface CodePlace {
   readonly note?: string | undefined
   readonly method?: string | undefined
   readonly kind?: ResponsibleCode['kind']
+  readonly callers?: ResponsibleCode['callers']
+  /** The methods, functions, and classes in the file that the task is about. */
+  readonly declarations?: readonly string[]
   /** Where the student works on the task, if the responsible line is elsewhere, as in a provided handler. */
   readonly taskLine?: number
 }
@@ -89,6 +100,7 @@ export function watchView(checker: LabChecker, text: LabText, furthest: number, 
     printed,
     measured: report?.measured ?? [],
     reference,
+    canSearch: checker.hasFuzzer === true && loadError === undefined && passesCore(manifest, passed),
   }
   // The message of a load error has the file and line.
   if (loadError !== undefined) return { ...view, failure: { message: loadError } }
@@ -99,6 +111,13 @@ export function watchView(checker: LabChecker, text: LabText, furthest: number, 
   // Tasks can share a method, so saving again at the same task is better evidence than an edit.
   const isAttempted = checker.checkCount > 1 ? current <= furthest : isEdited
   return { ...view, failure, place, isAttempted }
+}
+
+/** Reads the responsible line now, so that later edits don't change what the failure quotes. */
+export function locateSearchFailure(checker: LabChecker, verdict: TaskVerdict): LocatedFailure {
+  const failure = { message: '', ...translateFailure(verdict, checker.manifest, checker.language) }
+  const code = failure.diagram?.code
+  return { failure, place: code && findPlace(checker, verdict.task, code).place }
 }
 
 export const isFinished = ({ current, failure, isChecking }: WatchView): boolean =>
@@ -144,7 +163,12 @@ function findPlace(
   )
   const lines = read(file)?.split(/\r?\n/) ?? []
   const taskCode = ranges.map(({ from, to }) => lines.slice(from - 1, to).join('\n'))
-  if (code === undefined) return { place: { path: pathOf(file), line }, taskCode }
+  if (code === undefined) {
+    // Rust and Go spell these names differently.
+    const names = language === 'ts' ? manifest.tasks.find(({ id }) => id === task)?.opens : undefined
+    const declarations = (names ?? []).filter((name) => findDeclaration(lines, name) !== undefined)
+    return { place: { path: pathOf(file), line, declarations }, taskCode }
+  }
   const isElsewhere =
     file === code.file && ranges.length > 0 && ranges.every(({ from, to }) => code.line < from || code.line > to)
   const place = {

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import { readPackagedManifests, type Manifest } from '../../grading/lab/manifest.ts'
 import type { Output } from '../../shared/output.ts'
-import { releasedHistory } from './released-history.ts'
+import { releasedHistory } from '../../compat/released-history.ts'
 import {
   applySync,
   mergeHistories,

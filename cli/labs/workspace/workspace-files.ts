@@ -45,15 +45,13 @@ export function starterFiles(manifest: Manifest): [path: string, text: string][]
 
 /** Returns a tsconfig.json that lets an editor resolve the labs' imports of the engine. */
 export function tsconfig(dir: string): string {
-  const engine = relative(dir, join(projectRoot, 'engine')).replaceAll('\\', '/')
-  const path = engine.startsWith('.') ? engine : `./${engine}`
   const compilerOptions = {
     target: 'es2024',
     lib: ['es2024', 'dom'], // The DOM library declares `console`.
     types: [],
     module: 'esnext',
     moduleResolution: 'bundler',
-    paths: Object.fromEntries(Object.entries(engineEntries).map(([name, file]) => [name, [`${path}/${file}`]])),
+    paths: enginePaths(dir),
     strict: true,
     exactOptionalPropertyTypes: true,
     allowImportingTsExtensions: true,
@@ -61,6 +59,28 @@ export function tsconfig(dir: string): string {
     skipLibCheck: true, // Some packages' types have errors in some versions of TypeScript.
   }
   return `${JSON.stringify({ compilerOptions, include: ['labs', 'protocols', 'scenarios', 'solutions', '*.ts'] }, null, 2)}\n`
+}
+
+/** Returns the tsconfig.json for a workspace's slides/, which also resolves `@peerlab/ui`. */
+export function slidesTsconfig(slidesDir: string): string {
+  const paths = { ...enginePaths(slidesDir), '@peerlab/ui/*': [pathToPeerlab(slidesDir, 'ui/public/*.ts')] }
+  const config = {
+    extends: '../tsconfig.json',
+    compilerOptions: { paths, types: ['vite/client'] },
+    include: ['**/*.ts', '**/*.vue', pathToPeerlab(slidesDir, 'ui/sandbox/script.d.ts')],
+  }
+  return `${JSON.stringify(config, null, 2)}\n`
+}
+
+function enginePaths(dir: string): { readonly [specifier: string]: readonly string[] } {
+  return Object.fromEntries(
+    Object.entries(engineEntries).map(([name, file]) => [name, [pathToPeerlab(dir, `engine/${file}`)]]),
+  )
+}
+
+function pathToPeerlab(dir: string, file: string): string {
+  const path = relative(dir, join(projectRoot, file)).replaceAll('\\', '/')
+  return path.startsWith('.') ? path : `./${path}`
 }
 
 function readme(manifests: readonly Manifest[]): string {

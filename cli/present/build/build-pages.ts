@@ -11,7 +11,7 @@ import type { PublicUrls } from './public-urls.ts'
 import { publishSite } from './publish-site.ts'
 import { redirectTo } from './redirect-page.ts'
 import { recordFile } from './site-record.ts'
-import { looksLikeSite } from './unrecorded-site.ts'
+import { looksLikeSite } from '../../compat/unrecorded-site.ts'
 
 export interface BuildRequest extends PublicUrls {
   readonly out: string

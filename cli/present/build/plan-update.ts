@@ -1,7 +1,7 @@
 import { lstatSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { hashFile, listFiles, readRecord, type SiteRecord } from './site-record.ts'
-import { findGeneratedFiles, looksLikeSite } from './unrecorded-site.ts'
+import { findGeneratedFiles, looksLikeSite } from '../../compat/unrecorded-site.ts'
 
 /** The changes that update an output directory to the newly built site. Paths are relative to the site's root. */
 export interface UpdatePlan {

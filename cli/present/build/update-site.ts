@@ -60,7 +60,8 @@ export async function updateSite({ siteDir, backupParentDir, build }: UpdateOpti
 function applyPlan({ write, remove }: UpdatePlan, siteDir: string, newDir: string, next: SiteRecord): void {
   // The staging directory is inside the site, because renaming doesn't work across file systems.
   const swapDir = join(siteDir, `${recordFile}.tmp`)
-  const [incoming, outgoing] = [join(swapDir, 'new'), join(swapDir, 'old')]
+  const incoming = join(swapDir, 'new')
+  const outgoing = join(swapDir, 'old')
   const moves: (readonly [from: string, to: string])[] = []
   const move = (path: string, fromDir: string, toDir: string): void => {
     replacePath(join(fromDir, path), withParent(join(toDir, path)))

@@ -5,7 +5,7 @@ import { movedPath } from '../../../course/modules/moved-files.ts'
 const reference = /(?<![\w./@-])(?:\.\.?|peerlab|@)\/[\w./@-]*\w/g
 
 /**
- * Updates the modules' references to files that Peerlab has moved since a release.
+ * Updates the modules' references to files that Peerlab has moved or changed since a release.
  *
  * @param added the paths in `files` that came from a module
  */
@@ -16,8 +16,8 @@ export function redirectImports(files: Map<string, Buffer>, added: readonly stri
     const redirected = text.replace(reference, (written) => {
       const target = targetOf(written, dir)
       // An author's own module can have the name of a directory that we no longer use.
-      const exists = [target, `${target.replace(/\.js$/, '')}.ts`].some((each) => files.has(each))
-      const moved = exists ? undefined : movedPath(target)
+      const isOwn = [target, `${target.replace(/\.js$/, '')}.ts`].some((each) => added.includes(each))
+      const moved = isOwn ? undefined : movedPath(target)
       if (moved === undefined || !files.has(moved)) return written
       return written.startsWith('peerlab/') ? `peerlab/${moved}` : posix.relative(dir, moved).replace(/^(?!\.)/, './')
     })

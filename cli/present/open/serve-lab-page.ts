@@ -26,7 +26,10 @@ export async function serveLabPage({ html, getState, getCode }: LabPageContent):
   ])
   const server = createServer(({ url = '' }, response) => {
     const route = routes.get(url)
-    if (route === undefined) return void response.writeHead(404).end()
+    if (route === undefined) {
+      response.writeHead(404).end()
+      return
+    }
     const type = url === base ? 'text/html; charset=utf-8' : 'application/json'
     route().then(
       (body) => response.writeHead(200, { 'content-type': type, 'cache-control': 'no-store' }).end(body),

@@ -1,8 +1,9 @@
 /** Checks a `<Demo>` without running it, for a plan's slides and for `module check`. */
 import { globSync } from 'node:fs'
 import { join } from 'node:path'
-import { checkParameters, scenarios, type RunSpec, type Scenario, type Tone } from '@peerlab/engine'
+import { checkParameters, scenarios, type RunSpec, type Scenario } from '@peerlab/engine'
 import * as v from 'valibot'
+import { coloredTones, toneName, toneNames } from '../../../recording/tones.ts'
 import { placeholderPattern } from '../../../recording/beats.ts'
 import { findBeatProblem, type Storyboard } from '../../../recording/check-beats.ts'
 import { findControlProblem, type Control } from '../../../recording/controls.ts'
@@ -47,21 +48,17 @@ export function findDemoProblem(props: DemoProps): string | undefined {
   )
 }
 
-const tones: readonly Tone[] = ['a', 'b', 'c', 'd', 'idle', 'dead']
+const invalidMarkup = new RegExp(String.raw`\{[\w\s@]*\}|\]\((?!(?:${coloredTones.join('|')})\))`)
 
 /** Finds the mistakes that let a demo run, but keep it from showing what its author meant. */
 function findDisplayProblem({ beats = [], results = [], arrange }: DemoProps): string | undefined {
   for (const [index, { caption, label, closeUp }] of beats.entries()) {
-    if (/\{[\w\s@]*\}|\]\((?![a-d]\))/.test(caption.replace(placeholderPattern, '')))
-      return `Beat ${index + 1} can't show "${caption}". Write a value as {name}, and colored text as [words](a), with a tone from a to d.`
+    if (invalidMarkup.test(caption.replace(placeholderPattern, '')))
+      return `Beat ${index + 1} can't show "${caption}". Write a value as {name}, and colored text as [words](good), (bad), (second), or (special).`
     if (arrange === 'panels' && label === undefined && !closeUp)
       return `Beat ${index + 1} needs a "label" for its panel.`
   }
-  return findUnknown(
-    'tone',
-    [...beats, ...results].flatMap(({ tone }) => tone ?? []),
-    tones,
-  )
+  return findUnknown('tone', [...beats, ...results].flatMap(({ tone }) => tone ?? []).map(toneName), toneNames)
 }
 
 const actionList = v.array(

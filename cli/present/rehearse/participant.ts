@@ -94,7 +94,8 @@ export class SimulatedParticipant {
 
   async #connect(): Promise<void> {
     const address = new URL(roomPath, this.#url.replace(/^http/, 'ws'))
-    const socket = (this.#socket = new WebSocket(address, { headers: { cookie: this.#cookie } }))
+    const socket = new WebSocket(address, { headers: { cookie: this.#cookie } })
+    this.#socket = socket
     const onMessage = contain('simulate a participant', ({ data }: { readonly data: unknown }) => {
       for (const [entry, value] of (JSON.parse(String(data)) as ServerMessage).entries)
         if (value === null) this.#entries.delete(entry)

@@ -36,7 +36,10 @@ export async function compileUpload(lab: string, files: SubmittedFiles): Promise
   const source = manifest && detectLanguage(manifest, uploaded).source
   if (source === undefined) return undefined
   try {
-    return await enqueue((signal, begin) => (begin(), compileSource(source, signal)))
+    return await enqueue((signal, begin) => {
+      begin()
+      return compileSource(source, signal)
+    })
   } catch (error) {
     if (!(error instanceof CompilerUnavailable)) throw error
     throw new RejectedRequestError(

@@ -62,7 +62,8 @@ export function startSharing({ out, err }: Context, port: number, publicOrigin?:
     const [current] = localAddresses()
     if (current !== undefined && current !== last)
       out.line(`The audience URL has changed to http://${current}:${port}/`)
-    return (last = current)
+    last = current
+    return last
   }
   return { key, host }
 }

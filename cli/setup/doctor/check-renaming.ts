@@ -11,7 +11,8 @@ const check = 'renaming'
  */
 export async function checkRenaming(workspace: string, rename = replacePath): Promise<DoctorResult> {
   return await withWorkspaceTempDir(workspace, (folder) => {
-    const [fresh, done] = [join(folder, 'new'), join(folder, 'done')]
+    const fresh = join(folder, 'new')
+    const done = join(folder, 'done')
     mkdirSync(fresh)
     for (let i = 0; i < 20; i++) writeFileSync(join(fresh, `${i}.js`), `export const number = ${i}\n`)
     try {

@@ -10,7 +10,7 @@ import { blobId, saveStarter } from '../../grading/lab/starter.ts'
 import { isInstalled, projectRoot, workspaceRoot } from '../../shared/project.ts'
 import { writeModulePackage } from '../../shared/module-package.ts'
 import { generateStarter } from '../../labs/starter/generate-starter.ts'
-import { tsconfig } from '../../labs/workspace/workspace-files.ts'
+import { slidesTsconfig, tsconfig } from '../../labs/workspace/workspace-files.ts'
 
 const gitignore = 'node_modules/\n.peerlab/\n.slidev/\ndist/\n'
 
@@ -32,7 +32,11 @@ export function initModule({ out }: Context, folder: string, name: string, isEmp
   const conflict = [...files.keys()].find((path) => existsSync(join(folder, path)))
   if (conflict !== undefined)
     throw new UsageError(`${conflict} already exists, so no files were written.`, 'Choose a different module name.')
-  const configFiles = [['tsconfig.json', tsconfig(folder)] as const, ['.gitignore', gitignore] as const]
+  const configFiles = Object.entries({
+    'tsconfig.json': tsconfig(folder),
+    'slides/tsconfig.json': slidesTsconfig(join(folder, 'slides')),
+    '.gitignore': gitignore,
+  })
   writeModulePackage(folder, name)
   for (const [path, text] of [...files, ...configFiles.filter(([path]) => !existsSync(join(folder, path)))]) {
     mkdirSync(dirname(join(folder, path)), { recursive: true })
@@ -62,7 +66,8 @@ function exampleFiles(name: string): Map<string, string> {
   const files = new Map(
     filesIn(templateDir).map((path) => [fill(path), fill(readFileSync(join(templateDir, path), 'utf8'))]),
   )
-  const [solutionPath, manifestPath] = [`solutions/${name}/relay.ts`, `labs/${name}/manifest.json`]
+  const solutionPath = `solutions/${name}/relay.ts`
+  const manifestPath = `labs/${name}/manifest.json`
   const solution = files.get(solutionPath)
   if (solution === undefined) {
     throw new UsageError(

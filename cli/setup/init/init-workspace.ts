@@ -61,7 +61,8 @@ export function describeLabs(manifests: readonly Manifest[]): string {
 export function announceUpdates({ err }: Context, dir: string): void {
   if (!existsSync(join(dir, 'labs'))) return
   try {
-    const [uninstalled, outdated] = [uninstalledLabs(dir), outdatedLabs(dir)]
+    const uninstalled = uninstalledLabs(dir)
+    const outdated = outdatedLabs(dir)
     if (uninstalled.length > 0) {
       err.line(`Note: Your class has new labs that aren't installed yet: ${uninstalled.join(', ')}.`)
       err.line('To install them, run: npm install')

@@ -12,7 +12,8 @@ const slides = join(projectRoot, 'slides')
  * to install Slidev, and students download about 1 MB for packages that take more than 100 MB when installed.
  */
 export async function bundlePackages(folder: string): Promise<void> {
-  const provided = [projectRoot, findPackage('@slidev/cli')!].flatMap(dependenciesOf)
+  // Slidev's client provides VueUse. Bundling that would give the pages a second copy of Vue.
+  const provided = [projectRoot, findPackage('@slidev/cli')!, findPackage('@slidev/client')!].flatMap(dependenciesOf)
   const names = pageDependencies().filter((name) => name !== '@slidev/cli' && !provided.includes(name))
   const entryPoints: Record<string, string> = {}
   const specifiers = importedSpecifiers()

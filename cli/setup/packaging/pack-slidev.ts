@@ -17,7 +17,8 @@ import { writeSlidevTheme } from './slidev-theme.ts'
 const target = resolve(process.argv[2] ?? '.')
 const tempDir = mkdtempSync(join(tmpdir(), 'peerlab-slidev-'))
 try {
-  const [addon, theme] = [join(tempDir, 'addon'), join(tempDir, 'theme')]
+  const addon = join(tempDir, 'addon')
+  const theme = join(tempDir, 'theme')
   await writeAddonPackage(addon)
   writeSlidevTheme(theme)
   for (const folder of [addon, theme])

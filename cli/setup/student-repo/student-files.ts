@@ -30,12 +30,9 @@ const topFiles = [
   'LICENSE',
   'labs/LICENSE',
   'package-lock.json',
-  'tests/support/browsers-apart.ts',
   'tests/support/load-esbuild.ts',
-  'tests/support/progress-reporter.ts',
   'tools/package.json',
   'tsconfig.json',
-  'vitest.config.ts',
 ]
 /** Excludes build output, solutions (including the one in the module template), and Peerlab's own tests. */
 const excludedName = /^(?:node_modules|dist|target|solutions|coverage|.*\.test\.ts|.*\.log|.*\.tsbuildinfo)$/
@@ -97,6 +94,7 @@ export function studentPackage(text: string): string {
     practice: 'peerlab practice',
     test: 'peerlab grade',
     'test:labs': 'node tests/labs/run.js',
+    generate: 'node cli/setup/generate-lists.ts',
   }
   return `${JSON.stringify({ ...all, scripts, devDependencies }, null, 2)}\n`
 }

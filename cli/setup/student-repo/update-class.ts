@@ -8,7 +8,7 @@ import { writeAtomically } from '../../../shared/write-atomically.ts'
 import { readText } from '../../../shared/read-text.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { formatCount } from '../../shared/format.ts'
-import { releasedHistory } from '../../labs/workspace/released-history.ts'
+import { releasedHistory } from '../../compat/released-history.ts'
 import {
   applySync,
   contentId,

@@ -1,7 +1,8 @@
 import { formatLogLine, SubjectRecorder, type Subject } from '@peerlab/engine/judging'
 import { safeLine } from '../../../shared/safe-text.ts'
 
-const [maxLines, maxLineLength] = [200, 200]
+const maxLines = 200
+const maxLineLength = 200
 
 /** Collects the start of a player's console output in one match, labeled with time and node. */
 export class ConsoleOutput {

@@ -44,7 +44,9 @@ export class MeteredSubject implements Subject {
         this.#outputChars -= serializedChars
         onPrint(text)
       },
-      onSteps: (steps) => void (this.#steps += steps),
+      onSteps: (steps) => {
+        this.#steps += steps
+      },
     })
   }
 
@@ -84,6 +86,7 @@ export class MeteredSubject implements Subject {
   }
 
   #fail(message: string): Failure {
-    return (this.#failure = { ok: false, error: { name: 'Limit', message } })
+    this.#failure = { ok: false, error: { name: 'Limit', message } }
+    return this.#failure
   }
 }

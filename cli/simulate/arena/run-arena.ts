@@ -89,7 +89,12 @@ async function play(
       isSample: i >= players.length,
       script: scripts[i]!,
     }))
-    const result = await playArena(manifest.id, entries, { seeds, onPlayed: (played) => void (done = played) })
+    const result = await playArena(manifest.id, entries, {
+      seeds,
+      onPlayed: (played) => {
+        done = played
+      },
+    })
     return withBotOrigins(result, bots)
   } finally {
     progress.end()

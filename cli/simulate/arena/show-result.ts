@@ -5,8 +5,9 @@ import { columns, formatNumber } from '../../shared/format.ts'
 /** The terminal shows at most this many rule violations and failures. The HTML page lists all of them. */
 const maxRemarks = 8
 
-/** The terminal limits how many players' console output it shows, and how many lines it shows for each player. */
-const [maxPrintedLines, maxPrinters] = [10, 3]
+// The terminal limits how many players' console output it shows, and how many lines it shows for each player.
+const maxPrintedLines = 10
+const maxPrinters = 3
 
 /** Prints the rankings. With --plain, each row becomes a sentence. */
 export function showResult({ out, plain }: Context, result: ArenaResult): void {

@@ -9,15 +9,12 @@ import {
   deliversOnce,
   dropsDuplicates,
   neverEchoes,
-  reaches,
   reportsOnlyReceived,
   respectsFanout,
 } from '../../../labs/03-gossip/contract/properties.ts'
-import {
-  servesRequestedRumors,
-  requestsMissingRumors,
-  announcesIds,
-} from '../../../labs/03-gossip/contract/repair-properties.ts'
+import { reaches } from '../../../labs/03-gossip/contract/reach-properties.ts'
+import { announcesIds } from '../../../labs/03-gossip/contract/repair-properties.ts'
+import { requestsMissingRumors, servesRequestedRumors } from '../../../labs/03-gossip/contract/request-properties.ts'
 
 /** The `gossip` scenario's parameters that we need here. The scenario has already validated them. */
 type LiveGossipValues = GossipValues & {

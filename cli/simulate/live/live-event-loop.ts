@@ -74,6 +74,7 @@ export async function runEventLoop(options: EventLoopOptions): Promise<EndReason
     })
   } finally {
     timers.clear()
-    network.onDeliver = network.onLost = () => {}
+    network.onDeliver = () => {}
+    network.onLost = () => {}
   }
 }

@@ -144,7 +144,8 @@ export class LiveNetwork implements Wire {
    * dial resolves, because a stream opened before then would dial a second connection.
    */
   async #connect(from: number, to: number): Promise<void> {
-    const [dialer, listener] = [this.#nodes[from]!, this.#nodes[to]!]
+    const dialer = this.#nodes[from]!
+    const listener = this.#nodes[to]!
     const signal = AbortSignal.any([this.#abort.signal, AbortSignal.timeout(setupTimeoutMs)])
     await dialer.dial(listener.getMultiaddrs(), { signal })
     while (listener.getConnections(dialer.peerId).length === 0) {

@@ -60,7 +60,8 @@ function showLatency({ out }: Context, { record, latency, addsLatency, speed }: 
 }
 
 function showMetrics({ out, plain }: Context, result: LiveResult): void {
-  const [measured, simulated] = [result.live.world.measures(), result.simulated.run.world.measures()]
+  const measured = result.live.world.measures()
+  const simulated = result.simulated.run.world.measures()
   const rows = result.live.scenario.measures.map(({ name, unit, label }) => {
     const formatValue = (value: number | null | undefined): string => {
       if (value === null || value === undefined) return unit === 'ms' ? 'not reached' : 'none'

@@ -71,7 +71,8 @@ interface BackgroundCurve extends Curve {
 }
 
 function renderChart(context: Context, measured: Curve, background: BackgroundCurve | null): string[] {
-  const [first, last] = [measured.points[0], measured.points.at(-1)]
+  const first = measured.points[0]
+  const last = measured.points.at(-1)
   if (first === undefined || first[0] === last![0]) return [] // There's no data, or it all has the same timestamp.
   return context.plain ? describeChart(measured, background) : drawChart(context, measured, background)
 }
@@ -85,7 +86,8 @@ function drawChart({ out }: Context, measured: Curve, background: BackgroundCurv
   const chartRows = rows.map(
     (row, y) => out.dim(row.slice(0, labelWidth + 2)) + overlay(row, backgroundRows[y] ?? '', out.cyan),
   )
-  const [start, end] = [formatMillis(times[0]!), formatMillis(times.at(-1)!)]
+  const start = formatMillis(times[0]!)
+  const end = formatMillis(times.at(-1)!)
   const legend = [
     `${out.cyan('──')} ${measured.label}`,
     ...(background === null ? [] : [`·· ${background.legendLabel}`]),
@@ -111,7 +113,8 @@ export function plotRows(
 
 /** Composites a foreground row over a background row, omitting the y-axis. */
 export function overlay(row: string, backgroundRows: string, paint: (text: string) => string): string {
-  const [front, back] = [row.slice(labelWidth + 2), backgroundRows.slice(labelWidth + 2)]
+  const front = row.slice(labelWidth + 2)
+  const back = backgroundRows.slice(labelWidth + 2)
   const backgroundAt = (at: number, length: number): string => back.slice(at, at + length).padEnd(length)
   return front
     .padEnd(back.length)

@@ -107,8 +107,10 @@ function isSame(a: LogEntry | undefined, b: LogEntry | undefined): boolean {
  * payloads.
  */
 function compareFingerprints(a: LoggedRun, b: LoggedRun, calls: readonly NondeterministicCall[]): RunDifference | null {
-  const [{ simulation }, other] = [a.run.session, b.run.session]
-  const [first, second] = [simulation.fingerprint, other.simulation.fingerprint]
+  const { simulation } = a.run.session
+  const other = b.run.session
+  const first = simulation.fingerprint
+  const second = other.simulation.fingerprint
   if (first === second) return null
   const location = { event: simulation.events, time: simulation.lastEventTime, node: -1, kind: 'fingerprint' }
   return { ...location, first, second, likelyCause: likelyCause(calls) }

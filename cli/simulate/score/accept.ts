@@ -3,7 +3,7 @@ import { UsageError } from '../../shared/failure.ts'
 import { didYouMean } from '../../shared/suggest.ts'
 import { note, type Remark } from './remark.ts'
 import { entriesOf } from './section.ts'
-import { trialNames } from './trials.ts'
+import { trialNames } from './check-trials.ts'
 
 export interface Acceptance {
   /** As the user wrote it, such as `withholding:blocks`. */

@@ -5,37 +5,22 @@ import { availableParallelism } from 'node:os'
 import { parseCount } from '../../shared/batch/parse-count.ts'
 import { BatchProgress } from '../../shared/batch/progress.ts'
 import type { Context } from '../../shared/context.ts'
-import { exitCodes, UsageError } from '../../shared/failure.ts'
+import { UsageError } from '../../shared/failure.ts'
 import { formatArgument } from '../../shared/format.ts'
 import { applyAcceptances, arithmeticIds, simulationIds, type Acceptance } from './accept.ts'
 import { checkArithmetic } from './arithmetic.ts'
 import { betterFile, compare } from './compare.ts'
 import { exampleConfig } from './example.ts'
 import { printComparison } from './print-comparison.ts'
+import { notModeled, printRemarks, printSummary, printTrials } from './print-report.ts'
 import { readConfig, toSetup } from './read-config.ts'
 import { incomplete, note, type Remark } from './remark.ts'
-import {
-  findingsOf,
-  isIncomplete,
-  notModeled,
-  printRemarks,
-  printSummary,
-  printTrials,
-  type FileReport,
-} from './report.ts'
 import { scaleTraffic } from './scale-traffic.ts'
 import { parseDuration } from './section.ts'
 import { describeTopics, limitSubnets } from './similar-topics.ts'
-import {
-  checkTrials,
-  chooseDuration,
-  chooseLag,
-  isAffordable,
-  obstacleTo,
-  runTrials,
-  trialNames,
-  type TrialSettings,
-} from './trials.ts'
+import { chooseDuration, chooseLag, isAffordable, obstacleTo, runTrials } from './trials.ts'
+import { checkTrials, trialNames, type TrialSettings } from './check-trials.ts'
+import { failureExitCode, isIncomplete, type FileReport } from './verdict.ts'
 
 const defaultSubnets = 2
 
@@ -59,31 +44,24 @@ export async function checkScores(context: Context, files: readonly string[], op
     throw new UsageError('Missing the file to check.', 'To create one, run: npx peerlab score --example config.json')
   const configs = files.map(readConfig)
   const setups = configs.map(toSetup)
-  const pause = parseTime('--pause', options.pause, '0s', '24h') ?? 60_000
   const jobs = parseCount('--jobs', options.jobs) ?? availableParallelism()
-  const subnets =
-    parseCount('--subnets', options.subnets) ??
-    (isAffordable(setups.map(scaleTraffic), pause) ? Infinity : defaultSubnets)
-  const simulated = setups.map((setup) => limitSubnets(setup, subnets))
-  const settings: TrialSettings = {
-    seeds: parseCount('--seeds', options.seeds) ?? 3,
-    duration:
-      parseTime('--duration', options.duration, '30s', '24h') ?? chooseDuration(simulated.map(scaleTraffic), pause),
-    pause,
-    lag: parseTime('--lag', options.lag, '0s', '1m') ?? chooseLag(setups),
-  }
+  const { simulated, settings } = planTrials(setups, options)
   const reports = configs.map((config, i): FileReport => ({
     file: files[i]!,
     arithmetic: [...applyAcceptances(checkArithmetic(config), config.acceptances, arithmeticIds), ...config.notes],
-    simulation: options.simulation ? describeOmittedTopics(setups[i]!, simulated[i]!, options) : [],
+    simulation: [],
     runs: [],
   }))
   if (!options.json) for (const { file, arithmetic } of reports) printRemarks(out, `Arithmetic: ${file}`, arithmetic)
-  if (options.simulation)
-    for (const [i, report] of reports.entries())
-      await addSimulation(context, report, simulated[i]!, { settings, jobs, acceptances: configs[i]!.acceptances })
-  if (reports.flatMap(findingsOf).length > 0) process.exitCode = exitCodes.checksFailed
-  else if (reports.some(isIncomplete)) process.exitCode = exitCodes.couldNotRun
+  if (options.simulation) {
+    for (const [i, report] of reports.entries()) {
+      const { acceptances } = configs[i]!
+      const omitted = describeOmittedTopics(setups[i]!, simulated[i]!, options)
+      const { simulation, runs } = await simulate(context, simulated[i]!, { settings, jobs, acceptances })
+      reports[i] = { ...report, simulation: [...omitted, ...simulation], runs }
+    }
+  }
+  process.exitCode = failureExitCode(reports)
 
   const [first, second] = reports.map((report, i) => ({
     ...report,
@@ -102,9 +80,30 @@ export async function checkScores(context: Context, files: readonly string[], op
   if (comparison !== null) printComparison(out, files, comparison)
 }
 
+/** Chooses the topics to simulate and the settings, which the files share so that their results are comparable. */
+function planTrials(
+  setups: readonly ScoreSetup[],
+  options: ScoreOptions,
+): { simulated: ScoreSetup[]; settings: TrialSettings } {
+  const pause = parseTime('--pause', options.pause, '0s', '24h') ?? 60_000
+  const subnets =
+    parseCount('--subnets', options.subnets) ??
+    (isAffordable(setups.map(scaleTraffic), pause) ? Infinity : defaultSubnets)
+  const simulated = setups.map((setup) => limitSubnets(setup, subnets))
+  const settings: TrialSettings = {
+    seeds: parseCount('--seeds', options.seeds) ?? 3,
+    duration:
+      parseTime('--duration', options.duration, '30s', '24h') ?? chooseDuration(simulated.map(scaleTraffic), pause),
+    pause,
+    lag: parseTime('--lag', options.lag, '0s', '1m') ?? chooseLag(setups),
+  }
+  return { simulated, settings }
+}
+
 /** Leaving topics out makes the check incomplete, unless the user asked for it. */
 function describeOmittedTopics(full: ScoreSetup, simulated: ScoreSetup, { subnets }: ScoreOptions): Remark[] {
-  const [total, joined] = [full, simulated].map(({ rates }) => Object.keys(rates).length)
+  const total = Object.keys(full.rates).length
+  const joined = Object.keys(simulated.rates).length
   if (joined === total) return []
   const sentences = [
     `Simulated nodes join ${joined} of the ${total} topics, because the others are similar.`,
@@ -120,35 +119,36 @@ function describeOmittedTopics(full: ScoreSetup, simulated: ScoreSetup, { subnet
   ]
 }
 
-async function addSimulation(
+async function simulate(
   context: Context,
-  report: FileReport,
   original: ScoreSetup,
   { settings, jobs, acceptances }: { settings: TrialSettings; jobs: number; acceptances: readonly Acceptance[] },
-): Promise<void> {
+): Promise<Pick<FileReport, 'simulation' | 'runs'>> {
   const setup = scaleTraffic(original)
   const obstacle = obstacleTo(setup, settings)
   if (obstacle !== undefined) {
-    report.simulation.push(incomplete('not-simulated', `Nothing was simulated, because ${obstacle}.`))
-    return
+    return { simulation: [incomplete('not-simulated', `Nothing was simulated, because ${obstacle}.`)], runs: [] }
   }
-  const busy = Object.entries(original.rates)
-    .map(([name, rate]) => ({ name, factor: Math.round(rate / setup.rates[name]!) }))
-    .filter(({ factor }) => factor > 1)
-  const scaled = describeTopics(busy, ({ factor }, label) => `${factor} on ${label}`)
-  if (scaled.length > 0)
-    report.simulation.push(note('scaled', `To save time, each simulated message counts as ${scaled.join(', ')}.`))
   const state = { parts: Object.keys(trialNames).length * settings.seeds, done: 0, before: 0, failed: 0 }
   const progress = new BatchProgress(context, 'runs', () => state)
-  try {
-    report.runs.push(...(await runTrials(setup, settings, jobs, () => state.done++)))
-  } finally {
-    progress.end()
+  const countRun = (): void => {
+    state.done++
   }
-  const remarks = checkTrials(setup, report.runs, settings)
+  const runs = await runTrials(setup, settings, jobs, countRun).finally(() => progress.end())
+  const remarks = checkTrials(setup, runs, settings)
   // A run that's too short can't show that an accepted finding is gone.
   const checkedIds = remarks.some(({ level }) => level === 'incomplete') ? [] : simulationIds
-  report.simulation.push(...applyAcceptances(remarks, acceptances, checkedIds))
+  const simulation = [...describeScaling(original, setup), ...applyAcceptances(remarks, acceptances, checkedIds)]
+  return { simulation, runs }
+}
+
+function describeScaling(original: ScoreSetup, scaled: ScoreSetup): Remark[] {
+  const busy = Object.entries(original.rates)
+    .map(([name, rate]) => ({ name, factor: Math.round(rate / scaled.rates[name]!) }))
+    .filter(({ factor }) => factor > 1)
+  if (busy.length === 0) return []
+  const factors = describeTopics(busy, ({ factor }, label) => `${factor} on ${label}`)
+  return [note('scaled', `To save time, each simulated message counts as ${factors.join(', ')}.`)]
 }
 
 function writeExample({ out }: Context, [file, other]: readonly string[]): void {

@@ -9,7 +9,7 @@ import {
 } from './outcomes.ts'
 import type { Config } from './read-config.ts'
 import { describeTopics } from './similar-topics.ts'
-import type { TrialRun } from './trials.ts'
+import type { TrialRun } from './check-trials.ts'
 
 export interface Candidate {
   readonly file: string
@@ -33,39 +33,22 @@ export interface Comparison {
   readonly differences: readonly Difference[]
 }
 
+type Measure = (candidate: Candidate) => Outcome[]
+
 /** A file is better only if every difference favors it. Findings don't count, so accepting one changes nothing. */
 export function compare(first: Candidate, second: Candidate): Comparison {
-  const differ = (scope: string | null, measure: (candidate: Candidate) => Outcome[]): Difference[] => {
-    const others = measure(second)
-    return measure(first).flatMap(({ side, label, value, margin, text }) => {
-      const other = others.find((each) => each.label === label)
-      if (other === undefined || other.value === value) return []
-      if (Math.abs(other.value - value) <= Math.max(margin, other.margin)) return []
-      const favorsFirst = side === 'honest' ? value > other.value : value < other.value
-      return {
-        side,
-        outcome: label,
-        scope,
-        results: [text, other.text],
-        favors: favorsFirst ? first.file : second.file,
-      }
-    })
-  }
+  const differ = (scope: string | null, measure: Measure): Difference[] =>
+    findDifferences(first, second, scope, measure)
   const shared = Object.keys(first.config.rates)
     .filter((name) => Object.hasOwn(second.config.rates, name))
     .map((name) => ({ name }))
   const hasSameTopics = [first, second].every(({ config }) => Object.keys(config.rates).length === shared.length)
-  const differences = [
-    ...differ(null, ({ config, runs }) => [
-      ...globalOutcomes(toModel(config)),
-      colocationOutcome(config.colocationWeight),
-      ...simulatedOutcomes(runs),
-    ]),
-    ...describeTopics(shared, ({ name }, label) =>
-      differ(label, ({ config }) => topicOutcomes(toModel(config), name)),
-    ).flat(),
-    ...(hasSameTopics ? [] : differ("each file's worst topic", worstTopicOutcomes)),
-  ]
+  const byTopic = describeTopics(shared, ({ name }, label) =>
+    differ(label, ({ config }) => topicOutcomes(toModel(config), name)),
+  )
+  const differences = [...differ(null, fileOutcomes), ...byTopic.flat()]
+  if (!hasSameTopics) differences.push(...differ("each file's worst topic", worstTopicOutcomes))
+
   const favored = new Set(differences.map(({ favors }) => favors))
   if (favored.size > 1) return { verdict: 'trade-off', differences }
   if (first.isIncomplete || second.isIncomplete) return { verdict: 'incomplete', differences }
@@ -76,12 +59,40 @@ export function betterFile(comparison: Comparison | null): string | null {
   return comparison?.verdict === 'better' ? comparison.differences[0]!.favors : null
 }
 
+function findDifferences(first: Candidate, second: Candidate, scope: string | null, measure: Measure): Difference[] {
+  const others = measure(second)
+  return measure(first).flatMap((outcome) => {
+    const other = others.find(({ label }) => label === outcome.label)
+    if (other === undefined || isTie(outcome, other)) return []
+    return {
+      side: outcome.side,
+      outcome: outcome.label,
+      scope,
+      results: [outcome.text, other.text],
+      favors: isBetter(outcome, other) ? first.file : second.file,
+    }
+  })
+}
+
+function isTie(a: Outcome, b: Outcome): boolean {
+  // Two infinite values are equal, but their difference is NaN.
+  return a.value === b.value || Math.abs(a.value - b.value) <= Math.max(a.margin, b.margin)
+}
+
+function isBetter(a: Outcome, b: Outcome): boolean {
+  return a.side === 'honest' ? a.value > b.value : a.value < b.value
+}
+
+function fileOutcomes({ config, runs }: Candidate): Outcome[] {
+  return [...globalOutcomes(toModel(config)), colocationOutcome(config.colocationWeight), ...simulatedOutcomes(runs)]
+}
+
 function worstTopicOutcomes({ config }: Candidate): Outcome[] {
   const model = toModel(config)
   const worst = new Map<string, Outcome>()
   for (const outcome of Object.keys(config.rates).flatMap((name) => topicOutcomes(model, name))) {
-    const { value } = worst.get(outcome.label) ?? outcome
-    if (outcome.side === 'honest' ? outcome.value <= value : outcome.value >= value) worst.set(outcome.label, outcome)
+    const previous = worst.get(outcome.label)
+    if (previous === undefined || !isBetter(outcome, previous)) worst.set(outcome.label, outcome)
   }
   return [...worst.values()]
 }

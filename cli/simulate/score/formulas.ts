@@ -1,5 +1,6 @@
 /** Computes the scores of a few typical peers from the parameters. docs/gossipsub-scoring.md explains the formulas. */
 import type { Millis } from '@peerlab/engine'
+import { sum } from '@peerlab/engine/measures'
 import type { Scoring, TopicScoring } from '@peerlab/engine/protocols'
 import type { ScoreSetup } from '@peerlab/engine/scenarios'
 
@@ -162,5 +163,3 @@ function firstDeliveryReward(topic: Topic): number {
   if (weight === 0) return 0
   return topic.topicWeight * weight * decay * Math.min(topic.messages / (1 - decay), topic.firstMessageDeliveriesCap)
 }
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)

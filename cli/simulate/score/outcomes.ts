@@ -12,7 +12,7 @@ import {
   withholder,
   type ScoreModel,
 } from './formulas.ts'
-import { maxNegativeShare, trialNames, valuesOf, type TrialRun } from './trials.ts'
+import { maxNegativeShare, trialNames, metricValues, type TrialRun } from './check-trials.ts'
 import { formatTime } from './wording.ts'
 
 export type Side = 'honest' | 'attackers'
@@ -92,15 +92,20 @@ export function simulatedOutcomes(runs: readonly TrialRun[]): Outcome[] {
     outcomes.push({ side, label, value: -share, margin, text: formatPercent(share) })
   }
   for (const trial of Object.keys(trialNames)) {
-    const lost = valuesOf(runs, trial, 'delivery').map((share) => 1 - share)
+    const lost = metricValues(runs, trial, 'delivery').map((share) => 1 - share)
     add('honest', `${trial} trial, messages lost`, lost, shareMargins.delivery)
-    add('honest', `${trial} trial, scores below 0`, valuesOf(runs, trial, 'belowZero'), shareMargins.allPeers)
-    add('honest', `${trial} trial, below gossipThreshold`, valuesOf(runs, trial, 'belowGossip'), shareMargins.allPeers)
+    add('honest', `${trial} trial, scores below 0`, metricValues(runs, trial, 'belowZero'), shareMargins.allPeers)
+    add(
+      'honest',
+      `${trial} trial, below gossipThreshold`,
+      metricValues(runs, trial, 'belowGossip'),
+      shareMargins.allPeers,
+    )
   }
-  add('honest', 'simulated slow peers below 0', valuesOf(runs, 'slow', 'outliersBelowZero'), shareMargins.outliers)
+  add('honest', 'simulated slow peers below 0', metricValues(runs, 'slow', 'outliersBelowZero'), shareMargins.outliers)
   // Penalizing everyone doesn't count as catching the withholder.
-  if (valuesOf(runs, 'withhold', 'belowZero').every((share) => share <= maxNegativeShare)) {
-    const caught = valuesOf(runs, 'withhold', 'outliersBelowZero')
+  if (metricValues(runs, 'withhold', 'belowZero').every((share) => share <= maxNegativeShare)) {
+    const caught = metricValues(runs, 'withhold', 'outliersBelowZero')
     add('attackers', 'simulated withholder below 0', caught, shareMargins.outliers)
   }
   return outcomes

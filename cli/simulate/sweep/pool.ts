@@ -34,7 +34,10 @@ export async function runInPool({ spec, runs, jobs, onResult, signal }: PoolOpti
           worker.on('error', () => undefined) // Ignore late errors from a retired worker.
           workers.delete(worker)
         }
-        const assignRun = (run: number): void => worker.postMessage((current = run))
+        const assignRun = (run: number): void => {
+          current = run
+          worker.postMessage(run)
+        }
         worker.on('message', (result: WorkerResult) => {
           try {
             onResult(result)

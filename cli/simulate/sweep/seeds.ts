@@ -18,7 +18,11 @@ export class Seeds {
   constructor(ranges: readonly SeedRange[]) {
     this.ranges = ranges
     let count = 0
-    this.#offsets = ranges.map((range) => (count += length(range)) - length(range))
+    this.#offsets = ranges.map((range) => {
+      const offset = count
+      count += length(range)
+      return offset
+    })
     this.count = count
   }
 
@@ -89,7 +93,8 @@ function length({ first, last }: SeedRange): number {
 
 /** Binary search for the last index that satisfies the predicate, or -1. The matching items must form a prefix. */
 function findLastIndexSorted<T>(list: readonly T[], predicate: (item: T) => boolean): number {
-  let [low, high] = [0, list.length]
+  let low = 0
+  let high = list.length
   while (low < high) {
     const middle = (low + high) >>> 1
     if (predicate(list[middle]!)) low = middle + 1

@@ -145,6 +145,7 @@ function comparePoints(
 function compareValues(parameter: Parameter, a: unknown, b: unknown): number {
   if (parameter.type === 'choice') return parameter.options.indexOf(String(a)) - parameter.options.indexOf(String(b))
   if (typeof a === 'number' && typeof b === 'number') return a - b
-  const [first, second] = [JSON.stringify(a), JSON.stringify(b)]
+  const first = JSON.stringify(a)
+  const second = JSON.stringify(b)
   return first < second ? -1 : first > second ? 1 : 0
 }

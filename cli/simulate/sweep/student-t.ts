@@ -31,7 +31,8 @@ export function twoSidedProbability(t: number, degrees: number): number {
 }
 
 function bisect(degrees: number): number {
-  let [low, high] = [1.9, 13]
+  let low = 1.9
+  let high = 13
   for (;;) {
     const middle = (low + high) / 2
     if (middle === low || middle === high) return middle

@@ -14,7 +14,8 @@ const dashes = [undefined, '8 4', '2 4', '10 4 2 4']
 /** With more series than this, we run out of distinct line styles. */
 export const maxSeries = colors.length * dashes.length
 
-const [panelWidth, panelHeight] = [560, 300]
+const panelWidth = 560
+const panelHeight = 300
 const margin = { left: 92, top: 62, bottom: 84 }
 const legendRowHeight = 22
 /** The approximate width of a character, in pixels. */
@@ -84,7 +85,8 @@ function makePanel(measure: Measure, data: PlotData, top: number): Panel {
   const ys = marks.flatMap(({ low, high, mean }) => [low, high, mean].filter((y) => y !== null)).map((y) => y * factor)
   const [yMin, yMax] = yRange(ys)
   const yTicks = ticks(yMin, yMax, 6)
-  const [xMin, xMax] = [Math.min(...xs), Math.max(...xs)]
+  const xMin = Math.min(...xs)
+  const xMax = Math.max(...xs)
   const toX = (x: number): number => margin.left + 24 + ((panelWidth - 48) * (x - xMin)) / (xMax - xMin || 1)
   const toY = (y: number): number =>
     top + margin.top + panelHeight - (panelHeight * (y * factor - yMin)) / (yMax - yMin || 1)
@@ -94,7 +96,8 @@ function makePanel(measure: Measure, data: PlotData, top: number): Panel {
 /** Returns the y-axis range, which includes 0 unless the values are clustered far from 0. */
 function yRange(values: readonly number[]): [number, number] {
   if (values.length === 0) return [0, 1]
-  const [min, max] = [Math.min(...values), Math.max(...values)]
+  const min = Math.min(...values)
+  const max = Math.max(...values)
   if (min === max) return min === 0 ? [0, 1] : [Math.min(0, min), Math.max(0, max)]
   const isClustered = max - min < 0.25 * Math.max(Math.abs(min), Math.abs(max))
   return isClustered ? [min, max] : [Math.min(0, min), Math.max(0, max)]
@@ -164,7 +167,8 @@ function renderSeries({ data, toX, toY }: Panel, marks: readonly PlotPoint[], se
 
 function errorBar(x: number, { low, high }: PlotPoint, toY: (y: number) => number, color: string): string {
   if (low === null || high === null) return ''
-  const [from, to] = [toY(low), toY(high)]
+  const from = toY(low)
+  const to = toY(high)
   const path = `M${(x - 5).toFixed(2)} ${from.toFixed(2)}h10m-5 0V${to.toFixed(2)}m-5 0h10`
   return element('path', { d: path, fill: 'none', stroke: color, 'stroke-width': 1.5 })
 }

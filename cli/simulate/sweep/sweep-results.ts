@@ -139,7 +139,8 @@ export class SweepResults {
 
   /** We don't store line numbers, so this rereads the files to locate the conflicting line. */
   async #conflictError(record: RunRecord, path: string, line: number): Promise<UsageError> {
-    const [key, digest] = [keyOf(record.parameters), digestOf(record)]
+    const key = keyOf(record.parameters)
+    const digest = digestOf(record)
     let otherLocation = ''
     for (const file of new Set(this.#files)) {
       await readRecords(file, (found, lineNumber) => {

@@ -29,7 +29,8 @@ function renderChart(
   scale: Scale,
 ): string[] {
   const points = withMean(marks)
-  const [first, last] = [points[0]!, points.at(-1)!]
+  const first = points[0]!
+  const last = points.at(-1)!
   const width = Math.max(20, Math.min(chartWidth, out.columns - labelWidth - 4))
   const xs = Array.from({ length: width }, (_, i) => first.x + ((last.x - first.x) * i) / (width - 1))
   const rows = (y: (mark: PlotPoint) => number, symbols: readonly string[]): string[] => {

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { linkBundledNode } from '../../../cli/setup/link-bundled-node.ts'
+import { linkBundledNode } from '../../../cli/setup/link-bundled-node.js'
 import manifest from '../../../cli/package.json' with { type: 'json' }
 import runtime from '../../../cli/runtime/package.json' with { type: 'json' }
 import { createTempDir } from '../support/fakes.ts'
@@ -38,7 +38,7 @@ describe('the launcher', () => {
       mkdirSync(join(dir, 'cli', 'bin'), { recursive: true })
       mkdirSync(nodeDir, { recursive: true })
       const script = join(dir, 'cli', 'bin', 'peerlab.js')
-      cpSync(launcher, script)
+      cpSync(dirname(launcher), dirname(script), { recursive: true })
       writeFileSync(join(dir, 'cli', 'package.json'), '{ "type": "module" }')
       mkdirSync(join(dir, 'cli', 'runtime'))
       writeFileSync(
@@ -72,7 +72,7 @@ describe('the launcher', () => {
     async () => {
       const cwd = createTempDir()
       const script = join(cwd, 'node_modules', 'peerlab', 'cli', 'bin', 'peerlab.js')
-      cpSync(launcher, script)
+      cpSync(dirname(launcher), dirname(script), { recursive: true })
       writeFileSync(join(script, '..', '..', 'package.json'), JSON.stringify(manifest))
       cpSync(join(launcher, '../../runtime'), join(script, '../../runtime'), { recursive: true })
       const { stderr } = await peerlab([], { script, cwd, node: node! })

@@ -17,7 +17,9 @@ afterAll(() => rmSync(dir, { recursive: true }))
 test('class grade requires the seed that class seeds lists', async () => {
   const code = 'export class EdgeNode {}\nexport function diagnosis() { return { seed: 1004 } }'
   writeFiles(dir, { 'roster.csv': 'id\ns1\n', 'in/s1/edge-node.ts': code })
-  const [roster, out, listing] = [join(dir, 'roster.csv'), join(dir, 'out'), captureOutput()]
+  const roster = join(dir, 'roster.csv')
+  const out = join(dir, 'out')
+  const listing = captureOutput()
   listSeeds(listing.context, roster, {})
   expect(listing.said()).toContain(String(assignedSeed('s1')))
   await gradeClass(

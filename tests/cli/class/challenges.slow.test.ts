@@ -1,12 +1,16 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { planGrading } from '../../../cli/class/plan-grading.ts'
 import { contentHash } from '../../../cli/class/submissions/lab-submission.ts'
 import { challengeResult } from '../../../cli/grading/challenge.ts'
 import { ClassRuns } from '../support/class-runs.ts'
 import { gossipWith, writeClass } from '../support/graded-class.ts'
+import { SandboxedGrader } from '../../../cli/class/submission-grader.ts'
+import { findManifest } from '../../../cli/grading/lab/manifest.ts'
+import { atRevision, revisionsOf } from '../../../cli/grading/lab/revisions.ts'
+import { Grader } from '../../../cli/grading/grader.ts'
 
 let dir: string
 beforeEach(() => void (dir = mkdtempSync(join(tmpdir(), 'peerlab-challenges-'))))
@@ -77,4 +81,18 @@ describe('a challenge that is uploaded separately from its lab', () => {
     await runs.grade('second', { 'ann_broadcast.ts': earning('gold', 5) })
     expect(resultOf(runs)).toEqual(['10', 'gold'])
   })
+})
+
+test.each([
+  ['an existing class', { revisions: { '17-full-node': 2 } }, 1],
+  ['a new class', undefined, 2],
+])('%s is graded with its own revision of the sync challenge', async (_, terms, revision) => {
+  const grade = vi.spyOn(Grader.prototype, 'grade').mockResolvedValue({ tasks: [] })
+  onTestFinished(() => grade.mockRestore())
+  const challenge = { lab: '17-full-node-challenge', files: [] }
+  await new SandboxedGrader(undefined).grade({
+    manifest: atRevision(findManifest('17-full-node'), revisionsOf(terms)),
+    labSubmission: { submission: 'ann', lab: '17-full-node', files: [], challenge },
+  })
+  expect(grade.mock.lastCall![0]).toMatchObject({ id: challenge.lab, revision })
 })

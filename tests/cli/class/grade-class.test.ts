@@ -28,7 +28,8 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 /** Runs a command and asserts that it leaves no lock file or signal listener behind. */
 async function run(command: (context: Context) => unknown) {
-  const [out, err] = [captureOutput(), captureOutput()]
+  const out = captureOutput()
+  const err = captureOutput()
   const listeners = process.listenerCount('SIGINT')
   let refusal = ''
   try {
@@ -263,10 +264,8 @@ describe('class merge', () => {
 
   it('rejects conflicting results for identical files, and lists at most five missing submissions', async () => {
     const submissions = ['ann', ...'abcdefg']
-    const [a, b] = [
-      storeClass('a', { submissions }, { ann: 'failed' }),
-      storeClass('b', { submissions }, { ann: 'crashed' }),
-    ]
+    const a = storeClass('a', { submissions }, { ann: 'failed' })
+    const b = storeClass('b', { submissions }, { ann: 'crashed' })
     expect((await merge([a, b], at('marks'))).refusal).toContain('different results for ann')
     expect((await merge([a], at('marks'))).refusal).toMatch(
       /^These shards have no results for 7 of 8 submissions: a, b, c, d, e and 2 more\.\n/,
@@ -283,7 +282,7 @@ describe('class merge', () => {
     expect(state.terms).toEqual(
       termsOf({
         ...terms,
-        revisions: { '16g-on-call': 1, '17-full-node': 1 },
+        revisions: { '16g-on-call': 1, '17-full-node': 1, '17-full-node-challenge': 1 },
         shard: '1/1',
         submissions: ['stranger'],
         returns: [],

@@ -51,7 +51,7 @@ it('when a submission matches no student, only its possible owners who submitted
     unsure: [['x', ['ann', 'bob']]],
   })
   const labSubmissions = [labSubmissionOf('b'), labSubmissionOf('x'), labSubmissionOf('d', { missing: 'untouched' })]
-  const { all, counted } = computeGrades({ terms, labSubmissions, report: () => undefined, maxPointsOf: () => 1 })
+  const { all, counted } = computeGrades({ terms, labSubmissions, report: () => undefined, findMaxPoints: () => 1 })
   expect(all.map(({ question }) => question)).toEqual([
     expect.stringMatching(/might belong to this student: x$/),
     undefined,

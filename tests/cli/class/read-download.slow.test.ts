@@ -39,7 +39,7 @@ it("a submission from a staff account is skipped with a notice, and a lab that n
   expect(all.unsure).toEqual([['x', []]])
   expect(all.returns).toEqual(all.submissions.map((name) => [name, `${name}/`]))
   expect(all.labSubmissions.map(({ lab }) => lab)).toEqual([gossip.id, gossip.id, gossip.id])
-  expect(all.account.join('\n')).toMatch(/staff and test accounts: tom\.\n[^]*Ignoring the column "Teams"/)
+  expect(all.summary.join('\n')).toMatch(/staff and test accounts: tom\.\n[^]*Ignoring the column "Teams"/)
   expect(all).not.toHaveProperty('sheet')
 })
 
@@ -47,21 +47,22 @@ it('reports work on an opt-in lab, but counts it only if the lab is named', asyn
   const paths = ['ann/gossip.ts', 'ann/wire.ts']
   const unnamed = await collect(paths, undefined, { manifests: parseLabList(undefined) })
   expect(unnamed.labs).toEqual(['03-gossip'])
-  expect(unnamed.account.join()).toContain('Not grading the work on 06c-wire')
+  expect(unnamed.summary.join()).toContain('Not grading the work on 06c-wire')
   const named = await collect(paths, undefined, { manifests: parseLabList('gossip,wire'), labsSpecified: true })
   expect(named.labs).toEqual(['03-gossip', '06c-wire'])
 })
 
 it('counts students rather than submissions, and counts each submission as one student if there is no roster', async () => {
   const paths = ['1 ann/gossip.ts', '2 ann/gossip.ts', '1 ann/next.ts']
-  const [known, unknown] = [await collect(paths, 'id\nann'), await collect([...paths, 'a.ts'])]
-  expect(known.account[1]).toEqual(expect.stringContaining('03-gossip (1 student), next (1 student)'))
+  const known = await collect(paths, 'id\nann')
+  const unknown = await collect([...paths, 'a.ts'])
+  expect(known.summary[1]).toEqual(expect.stringContaining('03-gossip (1 student), next (1 student)'))
   expect(known.warning).toBeUndefined()
   expect(unknown.warning).toMatchObject({
     message: expect.stringContaining('work for next (1 student).') as string,
     fix: expect.stringContaining('--labs 03-gossip.') as string,
   })
-  expect(unknown.account.slice(2)).toEqual(["Files that aren't part of any submission: a.ts."])
+  expect(unknown.summary.slice(2)).toEqual(["Files that aren't part of any submission: a.ts."])
   expect((await collect(['a/gossip.ts', 'b/next.ts'])).warning?.fix).toContain('--labs 03-gossip,next.')
   await expect(collect(['list.pdf'])).rejects.toThrow('No submissions found')
 })

@@ -3,8 +3,9 @@ import { zipSync } from 'fflate'
 import { describe, expect, it } from 'vitest'
 import { gossipWith, graded } from '../support/graded-class.ts'
 
-/** The fake grader gives these two files 10 and 25 points. */
-const [older, newer] = [gossipWith('deliver'), gossipWith('deliver', 'spread')]
+// The fake grader gives these two files 10 and 25 points.
+const older = gossipWith('deliver')
+const newer = gossipWith('deliver', 'spread')
 const penalty = { due: '2026-11-30T18:00', late: '10%/day', timeZone: 'Europe/Berlin' }
 const roster = 'id,name\nann,Ann Ash\n'
 const onTime = (text: string) => ({ text, time: Date.UTC(2026, 10, 1) })
@@ -51,7 +52,8 @@ describe("Moodle's worksheet", () => {
   const files = { 'Ann Ash/gossip.ts': onTime(newer), 'Bob Birch/gossip.ts': onTime(newer) }
   const english =
     'Identifier,Full name,Status,Due date,Grade,Maximum grade,Last modified (submission),Last modified (grade),Online text,extension'
-  const [usual, later] = ['Monday, 30 November 2026, 6:00 PM', 'Friday, 4 December 2026, 6:00 PM']
+  const usual = 'Monday, 30 November 2026, 6:00 PM'
+  const later = 'Friday, 4 December 2026, 6:00 PM'
   const granted = `Submitted for grading - Extension granted until: ${later}`
   /** Bob submits two days after the class's deadline. */
   const worksheet = ({

@@ -133,7 +133,8 @@ test('prints ranks, rule violations, and failed players as a table, or as senten
     showResult({ ...context, plain }, result)
     return outputChars().trimEnd().split('\n')
   }
-  const [tableLines, plainLines] = [linesOf(false), linesOf(true)]
+  const tableLines = linesOf(false)
+  const plainLines = linesOf(true)
   const cells = tableLines.slice(3, 8).map((line) => line.trim().split(/ {2,}/))
   expect(cells).toEqual([
     ['rank', 'file', 'time (s)', 'messages'],

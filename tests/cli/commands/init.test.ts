@@ -8,7 +8,7 @@ import { describeLabs, initWorkspace } from '../../../cli/setup/init/init-worksp
 import { deckDependencies, writeModulePackage } from '../../../cli/shared/module-package.ts'
 import { scenario } from '../../../cli/setup/init/new-module/scenarios/new-module.ts'
 import { Relay } from '../../../cli/setup/init/new-module/solutions/new-module/relay.ts'
-import { tsconfig, workspaceFiles } from '../../../cli/labs/workspace/workspace-files.ts'
+import { slidesTsconfig, tsconfig, workspaceFiles } from '../../../cli/labs/workspace/workspace-files.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { blobId, starterText } from '../../../cli/grading/lab/starter.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
@@ -160,6 +160,13 @@ describe('a workspace', () => {
 })
 
 describe('the module template', () => {
+  test("its slides' tsconfig.json resolves the entry points of ui/ and the engine", () => {
+    const dir = join(projectRoot, 'author', 'slides')
+    const { paths } = JSON.parse(slidesTsconfig(dir)).compilerOptions
+    expect(existsSync(resolve(dir, paths['@peerlab/ui/*'][0].replace('*', 'figures')))).toBe(true)
+    expect(existsSync(resolve(dir, paths['@peerlab/engine'][0]))).toBe(true)
+  })
+
   /** Delivers each [sender, message] pair to a relay, and returns what the relay sent and reported. */
   function relayed(messages: readonly (readonly [from: number, message: object])[]): string[] {
     const effects: string[] = []

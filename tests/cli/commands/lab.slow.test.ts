@@ -71,7 +71,7 @@ describe('peerlab lab', () => {
     writeFileSync(file, solution.replace(handler, "$&    if (message.type !== 'hello') throw new Error('what?')\n"))
     const broken = await lab('break', '00-hello')
     expect(broken.code).toBe(1)
-    expect(broken.stdout).toMatch(/doesn't affect your grade[^]*it threw Error: what\?[^]*replay +npx peerlab run/)
+    expect(broken.stdout).toMatch(/doesn't affect your grade[^]*If node 1 gets[^]*what\?[^]*replay +npx peerlab run/)
     const progress = JSON.parse(readFileSync(join(workspace, '.peerlab', 'progress.json'), 'utf8')) as object
     expect(progress).toMatchObject({ '00-hello': { find: { messages: 1 } } })
     // The run can also be replayed by the short name that earlier releases used.

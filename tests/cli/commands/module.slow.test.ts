@@ -1,9 +1,8 @@
-/** Tests the authoring tools: `module check`, `module starter`, and the automatic registration of new modules. */
+/** Tests the authoring tools: `module check` and `module starter`. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type * as Check from '../../../cli/labs/course/check-course.ts'
-import { listModules } from '../../../cli/labs/course/list-modules.ts'
 import type * as Show from '../../../cli/labs/course/show-course-check.ts'
 import type * as Write from '../../../cli/labs/course/write-starters.ts'
 import type * as Bundle from '../../../cli/grading/lab/bundle-contract.ts'
@@ -12,9 +11,9 @@ import type * as Folders from '../../../cli/grading/lab/lab-folders.ts'
 import { findManifest, type Manifest, type ManifestTask } from '../../../cli/grading/lab/manifest.ts'
 import type * as Starter from '../../../cli/grading/lab/starter.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
-import { filesOf, writeFiles } from '../support/class.ts'
+import { writeFiles } from '../support/class.ts'
 import { fakeGrader } from '../support/fake-grader.ts'
-import { createTempDir, cliErrorOf, restoreAfterEach } from '../support/fakes.ts'
+import { cliErrorOf, restoreAfterEach } from '../support/fakes.ts'
 import { terminal } from '../support/terminal.ts'
 import { beginWithLabs, inWorkspace, namesIn, runCli, workspace } from '../support/workspace.ts'
 
@@ -244,45 +243,4 @@ describe('module starter', () => {
     writeStarters(terminal(), 'hello')
     expect(namesIn()).toEqual(['labs'])
   })
-})
-
-describe('module registration', () => {
-  const slide = (id: string): string => `---\nsrc: ./${id}/slides.md\n---\n`
-  const imports = (...pairs: readonly string[]): string =>
-    pairs.map((pair) => pair.replace(/(.*) (.*)/, "import { $1 } from './$2'\n")).join('')
-
-  test('adds each new protocol, scenario, and deck once, and keeps the decks in directory order', () => {
-    const root = createTempDir()
-    writeFiles(root, {
-      'engine/protocols/index.ts': "export * from './old.ts'\n",
-      'engine/protocols/old.ts': 'export class Old implements Protocol {}',
-      'engine/protocols/ring.ts': '// A ring.\nexport class Ring<M> extends Base implements Protocol<M> {}',
-      'engine/protocols/helper.ts': '// export class Helper implements Protocol {}',
-      'engine/protocols/notes.md': 'export class Notes implements Protocol {}',
-      'engine/scenarios/registry.ts': 'const known = [\n  old,\n]\n',
-      'engine/scenarios/race/index.ts': 'export const race = defineScenario({',
-      'engine/scenarios/17-election/vote.ts': 'export const vote = defineScenario({',
-      'engine/scenarios/shared/world.ts': '',
-      'slides/course.md': `# Cover\n\n${slide('1')}\n${slide('removed')}\n# End\n`,
-      'slides/own/slides.md': '# Not built in',
-      'course/modules/scenario-list.ts': '',
-      ...Object.fromEntries(
-        ['1', '2', '3'].flatMap((id) => ['slides.md', 'index.ts'].map((file) => [`slides/${id}/${file}`, ''])),
-      ),
-    })
-    const changed = listModules(root)
-    const files = filesOf(root)
-    expect(Object.fromEntries(changed.map((list) => [list, files[list]]))).toEqual({
-      'engine/protocols/index.ts': "export * from './old.ts'\nexport * from './ring.ts'\n",
-      'engine/scenarios/registry.ts': `${imports('race race/index.ts', 'vote 17-election/vote.ts')}const known = [\n  old,\n  vote,\n  race,\n]\n`,
-      'slides/module-list.ts': expect.stringMatching(/'\.\/1\/index\.ts'[^]*id: '1'[^]*id: '2'[^]*id: '3'/),
-      'slides/course.md': `# Cover\n\n${['1', '2', '3'].map(slide).join('\n')}\n# End\n`,
-      'course/modules/scenario-list.ts': expect.stringContaining('= {}'),
-    })
-    expect(listModules(root)).toEqual([])
-    expect(filesOf(root)).toEqual(files)
-  })
-
-  test('listModules() writes nothing in a directory that has no scenario or deck registry', () =>
-    expect(listModules(createTempDir())).toEqual([]))
 })

@@ -73,7 +73,8 @@ describe('peerlab scenarios', () => {
 
 describe('peerlab systems', () => {
   it("lists every system, and prints one system's full field guide entry with a replay link", async () => {
-    const [all, json] = [await call(['systems']), await call(['systems', '--json'])]
+    const all = await call(['systems'])
+    const json = await call(['systems', '--json'])
     const entries = JSON.parse(json.stdout) as readonly { readonly id: string; readonly link: string }[]
     expect(entries.map(({ id }) => id)).toEqual(systems.map(({ id }) => id))
     for (const { id, name, years } of systems) expect(all.stdout).toContain(`${id}: ${name}, ${years}\n`)

@@ -24,7 +24,8 @@ test("a diagram names the send's line in a helper file, and leaves the report as
   const grade = (diagrams: boolean) =>
     grader.grade(findManifest('00-hello'), { folder, diagrams, onVerdict: (verdict) => verdicts.push(verdict) })
 
-  const [drawn, plain] = [await grade(true), await grade(false)]
+  const drawn = await grade(true)
+  const plain = await grade(false)
 
   expect(verdicts[0]!.diagram?.code).toEqual({ file: 'reply.ts', line: 3, method: 'reply', note: 'Sent hi to node 0' })
   expect(verdicts[1]!.diagram).toBeUndefined()

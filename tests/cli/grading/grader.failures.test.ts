@@ -201,7 +201,8 @@ describe('questions', () => {
 test("the grader passes the hidden-test key to its worker thread, but the report contains only the key's ID", () =>
   onFakeMachine(async (machine) => {
     const key = { bytes: Uint8Array.of(7), id: '01234567' }
-    const [open, hidden] = [await grade(machine), await grade(machine, {}, { key })]
+    const open = await grade(machine)
+    const hidden = await grade(machine, {}, { key })
     const grader = expect.any(String) as string
     expect(open.terms).toEqual({ grader, seeds: 'public' })
     expect(hidden.terms).toEqual({ grader, seeds: 'public and hidden', key: key.id })

@@ -152,13 +152,15 @@ test.each([
   'two runners take tasks from opposite ends of the task list, unless a task is prioritized (prioritized task: %s)',
   (first, taken) => {
     const job = new GradingJob<FakeRunner>(manifest, { folder: '', first })
-    const [one, other] = [{ kill: () => undefined }, { kill: () => undefined }]
+    const one = { kill: () => undefined }
+    const other = { kill: () => undefined }
     expect([one, other, one, other].map((runner) => job.next(runner))).toEqual(taken)
   },
 )
 
 test("one runner grades all of a challenge's medals, so that they can share their runs", () => {
   const job = new GradingJob<FakeRunner>({ ...manifest, challengeOf: '03-gossip' }, { folder: '' })
-  const [first, second] = [{ kill: () => undefined }, { kill: () => undefined }]
+  const first = { kill: () => undefined }
+  const second = { kill: () => undefined }
   expect([job.next(first), job.next(second), job.next(first)]).toEqual([tasks[0], undefined, tasks[1]])
 })

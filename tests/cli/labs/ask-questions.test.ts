@@ -20,7 +20,8 @@ async function runQuiz(...typed: readonly string[]): Promise<readonly string[]> 
     .filter(Boolean)
 }
 
-const [first, second] = ['1. How many?', '2. Who?  a) node 1  b) node 2']
+const first = '1. How many?'
+const second = '2. Who?  a) node 1  b) node 2'
 
 test('accepts correct answers in any equivalent spelling or keyboard layout', async () => {
   const expected = [first, 'Correct. Three arrived.', second, 'Correct. It sent.', 'You got 2 of 2 correct.']

@@ -29,12 +29,14 @@ describe('lab fuzz', () => {
   }
 
   test('prints the number of runs and suggests the next seed if it finds no failure', async () => {
-    const grader = fakeGrader(() => ({ measured: [{ name: 'tries', value: 40, limit: 0 }] }))
+    const tried = { delay: 900, drop: 0, duplicate: 0, crash: 0, message: 0 }
+    const search = { runs: 1840, budget: 2000, tried, skipped: ['restart'] }
+    const grader = fakeGrader(() => ({ verdicts: [{ task: 'fuzzer-12', status: 'passed', search }] }))
     const { code, out } = await runCli('lab fuzz hello --seed 12')
     expect(code).toBe(0)
     expect(out).toEqual(
       expect.stringMatching(
-        /your Hello class\..*\n\nNo failures found in 40 runs with seed 12\.\n.*fuzz 00-hello --seed 13\n$/,
+        /your Hello class\..*\n\nSurvived 1,840 runs with seed 12\.\n +900 with a late packet\n.*restart\.\n.*fuzz 00-hello --seed 13\n$/,
       ),
     )
     expect(grader.grade.mock.calls).toMatchObject([
@@ -67,7 +69,7 @@ describe('lab fuzz', () => {
     expect(await fuzzWith(0)).toEqual([undefined, undefined])
     expect(await fuzzWith(3)).toEqual([3, undefined])
     expect(await fuzzWith(2)).toEqual([2, undefined])
-    for (const messages of [0, 2, 3]) expect(await fuzzWith(messages)).toEqual([2, ['2 messages: with 2', linkWith(2)]])
+    for (const messages of [0, 2, 3]) expect(await fuzzWith(messages)).toEqual([2, ['2 faults: with 2', linkWith(2)]])
     await fuzzWith(1, {})
     expect(progress.of('00-hello')).toMatchObject({ passed: [], find: { property: '' } })
   })

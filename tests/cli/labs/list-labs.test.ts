@@ -59,6 +59,18 @@ test("lab list shows each lab's progress in columns and suggests the next lab", 
   expect(outputOf(listLabs)).toMatch(/\n\nYou've completed every lab\.\n$/)
 })
 
+test("lab list shows the saved result of stashed code, even after a hint, but doesn't count it", async () => {
+  pass(hello)
+  pass(gossip, 2)
+  writeFileSync(file, starterText(gossip, 'gossip.ts'))
+  await runCli('lab hint gossip')
+  expect(outputOf(listLabs).match(/\S.* of \d+ tasks?/g)).toEqual([
+    '1 of 1 task',
+    '0 of 10 tasks',
+    'Back at the starter. Last saved result: 2 of 10 tasks',
+  ])
+})
+
 test('"lab next" shows the README, the file to edit, and the check command, with relative paths when run in the workspace', async () => {
   pass(hello)
   pass(gossip, 1)

@@ -4,7 +4,7 @@ import { readLabText } from '../../../cli/labs/read-lab-text.ts'
 import { hintName } from '../../../course/labs/text/hint.ts'
 import { gossip } from '../support/class.ts'
 import { fakeGrader, type FakeResult } from '../support/fake-grader.ts'
-import { progress } from '../support/workspace.ts'
+import { editLab, progress } from '../support/workspace.ts'
 import { failing, ids, setUpWatching, watching } from '../support/watching.ts'
 
 setUpWatching()
@@ -73,5 +73,110 @@ test('shows the right task, hint, and page after any sequence of keys, checks, a
     const model: Model = { task: 0, hintsSeen: 0, isPaging: false }
     await fc.asyncModelRun(() => ({ model, real: after }), commands).finally(quit)
   })
+  await fc.assert(property, { seed: 1, numRuns: 10 })
+})
+
+const counts = { runs: 1840, budget: 2000, tried: { delay: 7, drop: 0 }, skipped: [] }
+const searchTitles = {
+  running: 'Run 1,840 of 2,000',
+  stopped: 'Stopped at run 1,840',
+  survived: 'Survived 1,840 runs',
+  failed: 'Run 1,840 broke your code',
+}
+
+interface SearchModel {
+  state?: keyof typeof searchTitles
+  seed: number
+  isOpen: boolean
+  isOutdated: boolean
+  /** Whether the first task fails. */
+  isBroken: boolean
+}
+
+interface SearchStep {
+  readonly when: (model: SearchModel) => boolean
+  readonly run: (model: SearchModel, press: Press) => Promise<string[]>
+}
+
+let runningSearch: { readonly task: string; readonly end: (status: 'passed' | 'failed') => void } | undefined
+
+const endSearch = (state: 'survived' | 'failed'): SearchStep => ({
+  when: (model) => model.state === 'running',
+  run(model, press) {
+    model.state = state
+    return press(() => runningSearch!.end(state === 'failed' ? state : 'passed'))
+  },
+})
+
+const save = ({ isBroken }: Pick<SearchModel, 'isBroken'>): SearchStep => ({
+  when: () => true,
+  run(model, press) {
+    if (model.state === 'running') model.state = 'stopped'
+    Object.assign(model, { isBroken, isOutdated: true, isOpen: model.isOpen && model.state === 'failed' })
+    found = isBroken ? failing(0) : failing(ids.length - 1)
+    editLab(gossip.id)
+    return press(() => vi.advanceTimersByTime(200))
+  },
+})
+
+const searchSteps: Record<string, SearchStep> = {
+  search: {
+    when: ({ state, isBroken }) => state !== 'running' && !isBroken,
+    run(model, press) {
+      if (model.state === 'survived' && !model.isOutdated) model.seed++
+      Object.assign(model, { state: 'running', isOpen: true, isOutdated: false })
+      return press('f')
+    },
+  },
+  survive: endSearch('survived'),
+  findBug: endSearch('failed'),
+  stopOrClose: {
+    when: ({ isOpen, isBroken }) => isOpen && !isBroken,
+    run(model, press) {
+      if (model.state === 'running') model.state = 'stopped'
+      else model.isOpen = false
+      return press('x')
+    },
+  },
+  save: save({ isBroken: false }),
+  breakTask: save({ isBroken: true }),
+}
+
+const searchCommand = fc.constantFrom(...Object.keys(searchSteps)).map((step): fc.AsyncCommand<SearchModel, Press> => ({
+  check: searchSteps[step]!.when,
+  async run(model, press) {
+    const screen = (await searchSteps[step]!.run(model, press)).at(-1)!
+    const isShown = model.isOpen && !model.isBroken
+    expect(screen).toContain(isShown ? searchTitles[model.state!] : `wrong in ${model.isBroken ? 0 : ids.length - 1}`)
+    expect(screen.includes('before your last edit')).toBe(isShown && model.isOutdated)
+    expect(screen.includes('Bob never answers')).toBe(isShown && model.state === 'failed')
+    expect(screen.includes('break it')).toBe(!model.isBroken)
+    expect(runningSearch?.task).toBe(model.state === 'running' ? `fuzzer-${model.seed}` : undefined)
+    expect(progress.of(gossip.id).passed).toEqual(model.isBroken ? ids.slice(1) : ids.slice(0, -1))
+  },
+  toString: () => step,
+}))
+
+test('shows the right search, and leaves progress alone, after any sequence of searches, stops, and saves', async () => {
+  fakeGrader(async ({ signal, onSearchProgress }, { tasks: [{ id: task }] }) => {
+    if (onSearchProgress === undefined) return found
+    const ending = Promise.withResolvers<'passed' | 'failed'>()
+    runningSearch = { task, end: ending.resolve }
+    signal!.addEventListener('abort', () => ending.resolve('passed'))
+    onSearchProgress({ ...counts, phase: 'single' })
+    const status = await ending.promise
+    runningSearch = undefined
+    return { verdicts: [{ task, status, message: 'Bob never answers', search: counts }] }
+  })
+  const property = fc.asyncProperty(
+    fc.commands([searchCommand], { maxCommands: 40, size: 'max' }),
+    async (commands) => {
+      found = failing(ids.length - 1)
+      const { after, quit } = watching({ isTTY: true })
+      await after()
+      const model: SearchModel = { seed: 1, isOpen: false, isOutdated: false, isBroken: false }
+      await fc.asyncModelRun(() => ({ model, real: after }), commands).finally(quit)
+    },
+  )
   await fc.assert(property, { seed: 1, numRuns: 10 })
 })

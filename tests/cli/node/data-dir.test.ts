@@ -29,7 +29,8 @@ test("respects the lock of another user's process", () => {
 })
 
 test('keeps one key per directory, and reads one that an editor has saved', () => {
-  const [first, second] = [tempDir(), tempDir()]
+  const first = tempDir()
+  const second = tempDir()
   writeFileSync(join(second, 'node.key'), `${'AB'.repeat(32)}\r\n`)
   expect(getOrCreateKey(first)).toEqual(getOrCreateKey(first))
   expect(getOrCreateKey(second)).toEqual(new Uint8Array(32).fill(0xab))

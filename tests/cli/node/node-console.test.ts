@@ -9,7 +9,8 @@ const status = { isOnline: true, name: 'Ada', peers: ['Bo'], head, targetHeight:
 afterEach(() => vi.restoreAllMocks())
 
 function open(isJson = false) {
-  const [out, err] = [[], []]
+  const out = []
+  const err = []
   const output = (lines: string[]) => ({
     line: (line) => lines.push(line),
     isLive: true,
@@ -36,20 +37,20 @@ test.each([
   screen.show({ ...status, targetHeight })
   expect(out).toEqual([
     expect.stringContaining('Joined as Ada'),
-    'Peers: Bo',
+    'Connected to 1 peer.',
     'Block 4  Bo: post a',
-    `Head: 01234567 at height ${text}`,
+    `Head: 01234567 at height ${text}, 1 peer`,
   ])
 })
 
 test.each([
   [{ targetHeight: 11 }, []],
   [{ isOnline: false }, [expect.stringContaining('Not connected')]],
-  [{ peers: ['Cy'] }, ['Peers: Cy']],
-  [{ peers: [] }, ['Peers: none']],
+  [{ peers: ['Cy', 'ffff4c77ab77'] }, []],
+  [{ peers: [] }, ['Your node has no peers left.']],
   [{ posts: [post('b'), post('a'), { ...post('a'), id: 'c' }] }, ['Block 4  Bo: post b', 'Block 4  Bo: post a']],
-  [{ head: { ...head, id: 'fork' } }, ['Head: fork at height 10']],
-  [{ head: null }, ['Head: unknown']],
+  [{ head: { ...head, id: 'fork' } }, ['Head: fork at height 10, 1 peer']],
+  [{ head: null }, ['Head: unknown, 1 peer']],
 ])('prints only what changed, and only once, after %j', (changes, lines) => {
   const { screen, out } = open()
   screen.show(status)
@@ -77,7 +78,9 @@ test('prints one warning per second, however many it suppresses', () => {
 
 test('posts each line that has text, and keeps running when stdin ends', () => {
   const stdin = mockStream('stdin', false)
-  const [{ screen, out }, onLine, onInterrupt] = [open(), vi.fn(), vi.fn()]
+  const { screen, out } = open()
+  const onLine = vi.fn()
+  const onInterrupt = vi.fn()
   screen.open(onLine, onInterrupt)
   stdin.emit('data', ' one \n  \ntwo\n')
   stdin.emit('end')
@@ -88,8 +91,10 @@ test('posts each line that has text, and keeps running when stdin ends', () => {
 })
 
 test.each([false, true])('in a terminal, shows the head in a prompt, unless --json is set (%s)', (isJson) => {
-  const [stdin, stdout] = [mockStream('stdin', true), mockStream('stdout', true)]
-  const [{ screen, out }, onInterrupt] = [open(isJson), vi.fn()]
+  const stdin = mockStream('stdin', true)
+  const stdout = mockStream('stdout', true)
+  const { screen, out } = open(isJson)
+  const onInterrupt = vi.fn()
   screen.open(vi.fn(), onInterrupt)
   screen.show(status)
   screen.line('notice')

@@ -10,7 +10,8 @@ import { expect, test, vi } from 'vitest'
 import { excerpt, formatCount, formatMillis, formatPercent } from '../../../cli/shared/format.ts'
 import type * as Keep from '../../../cli/shared/temp-module.ts'
 import { linkEngine } from '../../../cli/setup/link-engine.ts'
-import { linkBundledNode } from '../../../cli/setup/link-bundled-node.ts'
+import { linkUiTypes } from '../../../cli/setup/link-ui.ts'
+import { linkBundledNode } from '../../../cli/setup/link-bundled-node.js'
 import type * as Roots from '../../../cli/shared/module-roots.ts'
 import { Output, type Stream } from '../../../cli/shared/output.ts'
 import runtime from '../../../cli/runtime/package.json' with { type: 'json' }
@@ -109,16 +110,28 @@ test.each([
 )
 
 test("the bundled Node is linked only if it's installed and not linked yet", () => {
-  const execFileSync = vi.fn()
-  replace(childProcess, { execFileSync })
+  const execSync = vi.fn()
+  replace(childProcess, { execSync })
   const nodePackage = Object.keys(runtime.optionalDependencies).at(-1)!
   const calls = ['other', nodePackage, '.bin/node'].map((name) => {
     writeFiles(workspace, { [`node_modules/${name}`]: '' })
     linkBundledNode(workspace)
-    return execFileSync.mock.calls.length
+    return execSync.mock.calls.length
   })
   expect(calls).toEqual([0, 1, 1])
-  expect(String(execFileSync.mock.lastCall![1])).toEqual(expect.stringContaining(nodePackage))
+  expect(String(execSync.mock.lastCall![0])).toEqual(expect.stringContaining(nodePackage))
+})
+
+test('an installed package declares the types of each entry point of @peerlab/ui', () => {
+  writeFiles(workspace, {
+    'node_modules/peerlab/ui/public/charts.ts': '',
+    'node_modules/peerlab/ui/public/player.ts': '',
+  })
+  linkUiTypes(join(workspace, 'node_modules', 'peerlab'))
+  expect(filesOf(join(workspace, 'node_modules', '@peerlab', 'ui'))).toEqual({
+    'charts.d.ts': "export * from '../../peerlab/ui/public/charts.js'\n",
+    'player.d.ts': "export * from '../../peerlab/ui/public/player.js'\n",
+  })
 })
 
 test('the @peerlab/engine shim has code and types for each entry point, and is created only inside node_modules', () => {

@@ -28,6 +28,7 @@ export function fakeGrader(
   return {
     grade,
     reference: vi.spyOn(Grader.prototype, 'reference').mockResolvedValue({ measured, hasFuzzer: true }),
+    hasFuzzer: vi.spyOn(Grader.prototype, 'hasFuzzer').mockResolvedValue(true),
     warmUp: vi.spyOn(Grader.prototype, 'warmUp').mockResolvedValue(),
     close: vi.spyOn(Grader.prototype, 'close').mockResolvedValue(),
   }

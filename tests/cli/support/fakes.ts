@@ -31,7 +31,8 @@ const patchedGlobals = (
 export function restoreAfterEach(): void {
   let restore: () => void
   beforeEach(() => {
-    const [cwd, exitCode] = [process.cwd(), process.exitCode]
+    const cwd = process.cwd()
+    const exitCode = process.exitCode
     const listeners = signals.map((name) => process.listeners(name))
     for (const name of signals) process.removeAllListeners(name)
     process.exitCode = undefined

@@ -83,7 +83,7 @@ export async function graded(
     return {
       scores: Object.fromEntries(all.map(({ student, score }) => [student.name || student.id, score])),
       remarks: Object.fromEntries(all.map(({ student, remarks }) => [student.name || student.id, remarks.join('; ')])),
-      account: plan.account.join('\n'),
+      account: plan.summary.join('\n'),
       sheet: sheet === undefined ? '' : fillSheet(sheet, all),
     }
   } finally {

@@ -6,7 +6,8 @@ test.each([
   ['allows', 'sync/hello'],
   ['allows', 'sync/get-status'],
 ])("%s a victim's %s after the jam", (verdict, type) => {
-  const [victim, spared] = [1, 2]
+  const victim = 1
+  const spared = 2
   const round = new AttackRound([victim], 0)
   expect(round.blocks(victim, spared, { type }, 40_000)).toBe(verdict === 'blocks')
 })

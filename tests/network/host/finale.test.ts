@@ -1,5 +1,7 @@
 import { beforeEach, expect, test } from 'vitest'
 import { Finale } from '../../../network/host/finale.ts'
+import { describeStandingChange } from '../../../network/node/finale-notices.ts'
+import { switchFrames } from '../../../network/wire/frames.ts'
 
 const attacker = 99
 const peer = 98
@@ -260,4 +262,48 @@ test('caps the time at the limit if an update is late, and names no defense for 
   wait(1)
   expect(results('attack')).toEqual({ Ada: 35, Bo: 'left' })
   expect(results('defense')).toEqual({ Ada: 'none', Bo: undefined })
+})
+
+/** Returns a function that gives a node's notice since the previous call. */
+function followNode(address: number): () => string | undefined {
+  let standing
+  return () => {
+    const before = standing
+    standing = finale.standing(address)
+    expect(switchFrames.has({ type: 'tick', time: now, finale: standing })).toBe(true)
+    return describeStandingChange(before, standing)
+  }
+}
+
+test('tells only the victims that they are cut off, and gives each its own result once', () => {
+  const [ada, bo, cy] = [1, 2, 3].map(followNode)
+  attack()
+  atHead()
+  expect(ada()).toBe('Attack: your node is cut off from every honest peer.')
+  expect(cy()).toBeUndefined()
+  wait(38)
+  expect(ada()).toContain('The jam has lifted')
+  atHead('Ada')
+  wait(1)
+  expect(ada()).toBe('Result of the attack: your node was back at the head in 4 s.')
+  wait(31)
+  expect(ada()).toBeUndefined()
+  expect(bo()).toBe("Result of the attack: your node didn't get back. Next time, add feelers.")
+  expect(cy()).toContain('is cut off')
+  finale.control({})
+  expect(cy()).toBe('Your node is no longer cut off.')
+})
+
+test('tells each side of a partition how it fared', () => {
+  const [ada, bo] = [1, 2].map(followNode)
+  finale.control({ isPartitioned: true })
+  expect(bo()).toContain('cut off from half of the network')
+  atHead('Ada')
+  finale.control({})
+  expect(ada()).toBe('Result of the partition: your node stayed at the head.')
+  expect(bo()).toContain('has to reach the longer chain')
+  wait(2)
+  atHead('Ada', 'Bo')
+  wait(1)
+  expect(bo()).toBe('Result of the partition: your node was back at the head in 3 s.')
 })

@@ -21,7 +21,8 @@ beforeEach(() => {
 })
 
 async function withConfirmedPost(text = 'hello') {
-  const [ada, bo] = [startClient(dial, 'Ada'), startClient(dial, 'Bo')]
+  const ada = startClient(dial, 'Ada')
+  const bo = startClient(dial, 'Bo')
   ada.client.post(text)
   await advanceSeconds(14)
   return { ada, bo }
@@ -97,8 +98,12 @@ test('forks during a partition, and afterward tells the losing side what was und
   await advanceSeconds(20)
   expect(gap()).toBeLessThanOrEqual(1)
   expect(network.snapshot().finale.healing).toEqual({ forkHeight, elapsedMs: 20_000 })
-  expect((loser === ada ? bo : ada).notices).toEqual([])
-  expect(loser.notices).toEqual([
+  expect((loser === ada ? bo : ada).notices).toEqual([
+    'Partition: your node is cut off from half of the network.',
+    'Result of the partition: your node stayed at the head.',
+  ])
+  expect(loser.notices).toContainEqual(expect.stringContaining('your node was back at the head in'))
+  expect(loser.notices.filter((notice) => !/partition/i.test(notice))).toEqual([
     expect.stringMatching(/^Switched to a longer chain: 1[345] blocks undone$/),
     expect.stringContaining(`"${lostPost}" was undone`),
     expect.stringContaining('Sending it again'),
@@ -198,7 +203,8 @@ test('disconnects every removed participant, and nobody else', () => {
 })
 
 test('shows why each node left, for one minute', async () => {
-  const [ada, bo] = [rawPeer(network), rawPeer(network)]
+  const ada = rawPeer(network)
+  const bo = rawPeer(network)
   ada.joinAs('Ada')
   bo.joinAs('Bo')
   ada.handler.onClose()
@@ -226,7 +232,9 @@ test('reports whom it dropped, and forgets the reason once that node is back', (
   const onDrop = vi.fn()
   network.stop()
   network = startNetwork(dir, { onDrop })
-  const [ada, bo, stranger] = [rawPeer(network), rawPeer(network), rawPeer(network)]
+  const ada = rawPeer(network)
+  const bo = rawPeer(network)
+  const stranger = rawPeer(network)
   ada.joinAs('Ada')
   bo.joinAs('Bo')
   ada.handler.onClose()

@@ -6,9 +6,11 @@ import { tempDir } from '../../cli/support/network.ts'
 import { mockDisk } from '../../support/mock-disk.ts'
 
 test('is saved only once every log has caught up, and warns again about the next outage', () => {
-  const [disk, onWarning] = [mockDisk(), vi.fn()]
+  const disk = mockDisk()
+  const onWarning = vi.fn()
   const storage = new NetworkStorage(tempDir(), onWarning)
-  const [small, large] = [storage.open('small'), storage.open('large')]
+  const small = storage.open('small')
+  const large = storage.open('large')
   disk.freeBytes = 0
   small.write([['a', 1]])
   large.write([['a', 'x'.repeat(5000)]])

@@ -5,7 +5,9 @@ import { cases, fc } from '../../support/fast-check.ts'
 import { joinFrame, rawPeer } from '../../cli/support/network.ts'
 
 const packet = { type: 'packet', peer: 7, message: { type: 'ping' } } as const
-const [onPacket, onJoin, onLeave] = [vi.fn(), vi.fn(), vi.fn()]
+const onPacket = vi.fn()
+const onJoin = vi.fn()
+const onLeave = vi.fn()
 let now: number
 let hub: Switch
 
@@ -103,7 +105,8 @@ test.each([
 })
 
 test('drops only the nodes that have been silent', () => {
-  const [ada, bo] = [joined(), joined('Bo')]
+  const ada = joined()
+  const bo = joined('Bo')
   now = 30_000
   hub.tick()
   expect(ada.isClosed).toBe(false)
@@ -115,7 +118,8 @@ test('drops only the nodes that have been silent', () => {
 })
 
 test('replaces the old link when the same node joins again', () => {
-  const [first, second] = [joined(), joined()]
+  const first = joined()
+  const second = joined()
   first.handler.onClose()
   hub.send(first.address, packet)
   expect(first.last('drop')).toMatchObject({ reason: 'replaced' })
@@ -161,7 +165,8 @@ test('holds 500 connections, and has room again once one closes', () => {
 })
 
 test('reports each arrival and departure once, with the reason if it dropped the node', () => {
-  const [ada, bo] = [joined(), joined('Bo')]
+  const ada = joined()
+  const bo = joined('Bo')
   const drop = new Drop('removed', 'go')
   hub.drop(bo.address, drop)
   expect([ada, bo].map(({ address }) => hub.has(address))).toEqual([true, false])

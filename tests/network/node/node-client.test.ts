@@ -17,7 +17,8 @@ afterEach(() => vi.restoreAllMocks())
 async function join(options = {}) {
   useVirtualTime()
   const peersOf = vi.spyOn(NetworkView.prototype, 'peersOf').mockReturnValue([6, 7])
-  const [sent, commands] = [[], []]
+  const sent = []
+  const commands = []
   let handler
   const dial = (next) => {
     handler = next

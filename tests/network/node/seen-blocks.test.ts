@@ -15,7 +15,8 @@ test.each([
   ['adds nothing across a gap', [], third, third, 0],
   ['adds nothing under a forged head', [first], { ...third, signature: first.signature }, third, 0],
 ])('%s', (_title, storage, payload, head, height) => {
-  const [seen, chain] = [new SeenBlocks(rules, storage), new Blockchain(rules)]
+  const seen = new SeenBlocks(rules, storage)
+  const chain = new Blockchain(rules)
   seen.observe({ type: 'sync/blocks', blocks: [second, 'junk'] })
   seen.observe({ type: 'gossip/rumor', payload })
   seen.extend(chain, rules.idOf(head))
@@ -23,7 +24,8 @@ test.each([
 })
 
 test('recognizes the packed blocks of a range', () => {
-  const [seen, chain] = [new SeenBlocks(rules, [first]), new Blockchain(rules)]
+  const seen = new SeenBlocks(rules, [first])
+  const chain = new Blockchain(rules)
   seen.observe(packRange(2, [second, third]))
   seen.extend(chain, rules.idOf(third))
   expect(chain.height).toBe(3)
@@ -46,7 +48,8 @@ test('keeps the last 4,096 received blocks, and every stored one', () => {
 })
 
 test("continues from a block that's only in the chain", () => {
-  const [seen, chain] = [new SeenBlocks(rules, [second]), new Blockchain(rules)]
+  const seen = new SeenBlocks(rules, [second])
+  const chain = new Blockchain(rules)
   chain.add(first)
   seen.extend(chain, rules.idOf(second))
   expect(chain.height).toBe(2)

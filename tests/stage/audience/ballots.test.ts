@@ -42,7 +42,8 @@ beforeEach(async () => {
 })
 
 test('each phone gets one vote, which can be changed until the answer is revealed', async () => {
-  const [ann, bo] = [room.phone(), room.phone()]
+  const ann = room.phone()
+  const bo = room.phone()
   await ann.send(vote(0))
   await ann.send(vote(2))
   await bo.send(vote(2))
@@ -83,7 +84,8 @@ test('rejects a vote after the presenter leaves the question’s slide', async (
 test('a second question on the same slide closes the first question', async () => {
   const session = await openRoom()
   onTestFinished(session.close)
-  const [window, other] = [await session.presenter(), await session.window()]
+  const window = await session.presenter()
+  const other = await session.window()
   window.send(slidePositionEntry, { slide: 8, clicks: 0 })
   for (const id of ['fanout', 'second']) window.send(questionEntry, { ...question, id })
   await other.until((shown) => shown?.id === 'second', questionEntry)
@@ -101,7 +103,8 @@ test('strips control characters from a name and truncates it to 24 characters', 
 
 test('shows the audience the response count immediately, but hides the tally until the presenter reveals it', async () => {
   const asked = { ...question, id: 'hidden' }
-  const [other, phone] = [await room.window(), room.phone()]
+  const other = await room.window()
+  const phone = room.phone()
   presenter.send(questionEntry, asked)
   await presenter.until((votes) => votes !== undefined, privateVotesEntry('hidden'))
   await phone.send(vote(1, 'hidden'))

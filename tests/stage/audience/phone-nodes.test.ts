@@ -54,7 +54,9 @@ test('each node’s timeline matches the recorded states and identifies the send
 })
 
 test("once invited, each phone can perform one of the offered actions per run, and the audience can't see which actions were requested", async () => {
-  const [presenter, other, phone] = [await room.presenter(), await room.window(), room.phone()]
+  const presenter = await room.presenter()
+  const other = await room.window()
+  const phone = room.phone()
   const moments = [{ time: 0, label: 'up', tone: 'a', to: [] }]
   const demo = { slide: 3, size: 10, acts: { crash: 'crash' } }
   presenter.send(slidePositionEntry, { slide: 3, clicks: 0 })

@@ -27,7 +27,9 @@ beforeAll(async () => {
 afterAll(() => room.close())
 
 test('sorts questions by upvotes, counts one upvote per phone, and lets only the author withdraw a question', async () => {
-  const [ann, bo, cem] = [room.phone(), room.phone(), room.phone()]
+  const ann = room.phone()
+  const bo = room.phone()
+  const cem = room.phone()
   await ann.send({ ask: ' Why <b>\nnot</b> four? ' })
   await ann.send({ ask: 'Why <b> not</b> four?' })
   await bo.send({ ask: 'Who pays?' })

@@ -10,7 +10,8 @@ class FakeChannel extends EventEmitter {
 }
 
 function connect(bundle: BundleFile): BundleFile {
-  const [parent, child] = [new FakeChannel(), new FakeChannel()]
+  const parent = new FakeChannel()
+  const child = new FakeChannel()
   parent.peer = child
   child.peer = parent
   bundleForChild(child, bundle)

@@ -46,7 +46,8 @@ test('the file watcher publishes changes to lab code and progress files, and ign
   onTestFinished(() => void vi.useRealTimers())
   const labs = ['one', 'two'].map((lab) => join(folder, 'labs', lab))
   for (const lab of [...labs, join(folder, '.peerlab')]) mkdirSync(lab, { recursive: true })
-  const [room, published] = [new Room(() => true), [] as string[]]
+  const room = new Room(() => true)
+  const published = [] as string[]
   for (const name of [labEntry('one'), labEntry('two'), progressEntry]) room.watch(name, () => published.push(name))
   const stopWatching = watchWorkspace(folder, room)
   /** Writes a file and returns the names of the entries that were published as a result. */
@@ -124,7 +125,8 @@ test('the file watcher rereads a changed file on each of the next 25 polls, and 
     utimesSync(file, 1000, 1000)
     return Array.from({ length: pollCount }, () => files.fingerprint([file])).at(-1)!
   }
-  const [first, second] = [save('one', 25), save('two', 30)]
+  const first = save('one', 25)
+  const second = save('two', 30)
   expect(second).not.toBe(first)
   expect(save('six', 1)).toBe(second)
 })

@@ -11,7 +11,8 @@ import { openRoom } from '../support/room.ts'
 
 /** This setup is hoisted because the CLI resolves the workspace once, at import time. */
 const workspace = vi.hoisted(() => {
-  const [fs, os] = [process.getBuiltinModule('fs'), process.getBuiltinModule('os')]
+  const fs = process.getBuiltinModule('fs')
+  const os = process.getBuiltinModule('os')
   return (process.env['PEERLAB_WORKSPACE'] = fs.mkdtempSync(`${os.tmpdir()}/peerlab student `))
 })
 

@@ -19,7 +19,9 @@ const countdown = { question: 'fanout', left: 9 }
 test('only the controlling window can advance a demo, and closing that window pauses the demo and ends the countdown', async () => {
   const room = await openRoom()
   onTestFinished(room.close)
-  const [first, second, other] = [await room.presenter(), await room.presenter(), await room.window()]
+  const first = await room.presenter()
+  const second = await room.presenter()
+  const other = await room.window()
   first.send(demoEntry(3), demo)
   first.send(countdownEntry, countdown)
   second.send(demoEntry(4), demo)
@@ -43,7 +45,8 @@ test("the server keeps a window's connection open as long as the window responds
   onTestFinished(() => void vi.useRealTimers())
   const room = await openRoom()
   onTestFinished(room.close)
-  const [window, asleep] = [await room.window(), await room.window({}, { autoPong: false })]
+  const window = await room.window()
+  const asleep = await room.window({}, { autoPong: false })
   for (let beat = 0; beat < 50; beat++) {
     vi.advanceTimersByTime(heartbeatIntervalMs)
     await fetch(room.url + participantPath)
@@ -73,7 +76,8 @@ test('once the session state has the maximum number of keys, new keys are reject
   for (let i = 0; i < 20_000; i++) entries.set(`stroke ${i}`, '')
   const room = await openRoom({ store: () => store })
   onTestFinished(room.close)
-  const [presenter, other] = [await room.presenter(), await room.window()]
+  const presenter = await room.presenter()
+  const other = await room.window()
   presenter.send('one more', 1)
   presenter.send('stroke 7', '<path/>')
   await other.until((stroke) => stroke === '<path/>', 'stroke 7')

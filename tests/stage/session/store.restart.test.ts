@@ -66,7 +66,8 @@ test('restores the slide, votes, questions, lab work, and participant identities
 
 test('only the presenter can start a new session, which has none of the previous session’s state', async () => {
   const room = await open(newFile())
-  const [presenter, phone] = [await room.presenter(), room.phone()]
+  const presenter = await room.presenter()
+  const phone = room.phone()
   presenter.send('place', { slide: 8, clicks: 0 })
   await phone.send({ name: 'Ann', ask: 'Why?' })
   const startNewSession = (headers = {}) => fetch(room.url + newRoomPath, { method: 'POST', headers })

@@ -54,7 +54,8 @@ export function decodeResponse(bytes: Uint8Array, from: Peer, replyTo: number, p
   const sender = toKademliaId(from.id)
   const contacts = new Fields(bytes).all(field.closer).flatMap((each): Data[] => {
     const peer = new Fields(each)
-    const [id, addresses] = [peer.bytes(peerField.id), peer.all(peerField.addresses)]
+    const id = peer.bytes(peerField.id)
+    const addresses = peer.all(peerField.addresses)
     const address = id.length === 0 || addresses.length === 0 ? undefined : peers.addressOf({ id, addresses })
     return address === undefined ? [] : [{ id: toKademliaId(id), address }]
   })

@@ -2,14 +2,16 @@ import { GossipNode, startGossipsubNode } from './gossip-node.ts'
 import { topic } from './gossipsub-messages.ts'
 import { interopCheck, pollUntil, type InteropCheck, type InteropContext } from './interop-context.ts'
 
-/** The js-libp2p nodes form chains of this length, and only the lab's node connects one chain to another. */
-const [chainCount, chainLength] = [3, 2]
+// The js-libp2p nodes form chains of this length, and only the lab's node connects one chain to another.
+const chainCount = 3
+const chainLength = 2
 const nodeCount = chainCount * chainLength
 
 /** GossipSub's heartbeat interval. */
 const heartbeatMs = 1000
 
-const [labPayload, libp2pPayload] = ['hello from your node', 'hello from js-libp2p']
+const labPayload = 'hello from your node'
+const libp2pPayload = 'hello from js-libp2p'
 
 /** Tests that the gossip lab's code can publish to js-libp2p nodes, and can deliver and forward one of their messages. */
 export async function testGossipsubInterop({

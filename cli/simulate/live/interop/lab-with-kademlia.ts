@@ -17,7 +17,8 @@ export async function testKademliaInterop({
   const nodes = await Promise.all(Array.from({ length: nodeCount }, async () => stack.use(await startDhtNode())))
   // Each node bootstraps from the previous one and then discovers the rest.
   for (const [i, node] of nodes.slice(1).entries()) await node.dial(nodes[i]!.getMultiaddrs())
-  const [first, target] = [nodes[0]!, nodes.at(-1)!]
+  const first = nodes[0]!
+  const target = nodes.at(-1)!
   await pollUntil(async () => (await tryFindPeer(first, target)) !== undefined)
   const labNode = stack.use(
     await KademliaNode.start({ substitute, contacts: [toPeer(first)], onLine, onFailure: failure.reject }),

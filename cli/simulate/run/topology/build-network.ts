@@ -73,9 +73,11 @@ function mergeLinks(
     if (known === undefined || (millis ?? Infinity) < (known.millis ?? Infinity)) arcs.set(key, { from, to, millis })
     return known === undefined
   }
-  let [loops, parallel] = [0, 0]
+  let loops = 0
+  let parallel = 0
   for (const [i, link] of links.entries()) {
-    const [from, to] = [indexes.get(link.from)!, indexes.get(link.to)!]
+    const from = indexes.get(link.from)!
+    const to = indexes.get(link.to)!
     if (from === to) loops++
     else {
       if (!add(stated, from, to, latencies[i])) parallel++
@@ -112,7 +114,8 @@ function nodeNotes({ nodes }: GraphFile, names: readonly string[], edges: readon
   const report = (found: readonly string[], problem: string): void => {
     if (found.length > 0) notes.push(`Found ${formatCount(found.length, 'nodes')} ${problem}: ${examples(found)}.`)
   }
-  const [linked, declared] = [new Set(edges.flat()), new Set(nodes)]
+  const linked = new Set(edges.flat())
+  const declared = new Set(nodes)
   const isolated = names.filter((_, index) => !linked.has(index))
   report(isolated, 'without links')
   if (declared.size > 0) {

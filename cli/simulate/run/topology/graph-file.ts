@@ -54,7 +54,8 @@ export function quote(text: string): string {
 
 /** Returns a function that maps offsets to line numbers. Offsets must not decrease, which keeps the total cost linear. */
 export function lineCounter(text: string): (offset: number) => number {
-  let [position, line] = [0, 1]
+  let position = 0
+  let line = 1
   return (offset) => {
     for (; position < offset; position++) if (text[position] === '\n') line++
     return line

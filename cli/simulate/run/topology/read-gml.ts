@@ -50,7 +50,8 @@ export function readGml(text: string): GraphFile {
   }
 
   const links = listsOf(graph.entries, 'edge').map(({ entries, line }): FileLink => {
-    const [from, to] = [idOf(entries, 'source'), idOf(entries, 'target')]
+    const from = idOf(entries, 'source')
+    const to = idOf(entries, 'target')
     if (from === undefined || to === undefined)
       throw new GraphError(line, `Edge without a ${from === undefined ? 'source' : 'target'}`, "Add the node's ID.")
     return {

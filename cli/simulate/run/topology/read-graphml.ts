@@ -38,7 +38,8 @@ export function readGraphml(text: string): GraphFile {
   const [graph = root, ...otherGraphs] = childrenOf(root, 'graph')
   const nodes = new Set<string>()
   const links: FileLink[] = []
-  let [nestedGraphs, hyperedges] = [0, 0]
+  let nestedGraphs = 0
+  let hyperedges = 0
 
   // Uses its own stack so that deeply nested graphs can't overflow the call stack.
   const pending = [{ element: graph, isDirected: false }]
@@ -52,7 +53,8 @@ export function readGraphml(text: string): GraphFile {
       if (nodes.has(id)) throw duplicateNode(id, line)
       nodes.add(id)
     } else if (name === 'edge') {
-      const [from, to] = [required(element, 'source'), required(element, 'target')]
+      const from = required(element, 'source')
+      const to = required(element, 'target')
       links.push({ from, to, isDirected, attributes: dataOf(element, keys), line })
     } else if (name === 'hyperedge') {
       hyperedges++
@@ -118,7 +120,10 @@ function parse(text: string): Element {
       onopentag(tag, attributes) {
         const parent = open.at(-1)!
         // Editors such as yEd put their own XML inside <data>, and none of it is part of the graph.
-        if (hasText(parent)) return void open.push(parent)
+        if (hasText(parent)) {
+          open.push(parent)
+          return
+        }
         const localName = tag.slice(tag.indexOf(':') + 1)
         const prefix = tag.slice(0, -localName.length)
         if (parent === document) prefixes.add(prefix)

@@ -79,7 +79,7 @@ function grade(course: Class): ClassGrades {
         manifest.tasks.map((task) => ({ task: task.id, status: passed?.includes(task) ? 'passed' : 'failed' })),
       )
     },
-    maxPointsOf: () => 100,
+    findMaxPoints: () => 100,
   })
 }
 

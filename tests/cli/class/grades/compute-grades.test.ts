@@ -76,7 +76,7 @@ function gradesFor(
         passed.map(({ id }) => ({ task: id, status: 'passed' })),
       )
     },
-    maxPointsOf: () => 100,
+    findMaxPoints: () => 100,
   })
 }
 
@@ -140,10 +140,8 @@ it("counts a student's newest gradable submission, unless a newer submission is 
     ...more,
   })
   const work = labSubmission('work')
-  const [broken, unclear] = [
-    labSubmission('broken', { trouble: 'x' }),
-    labSubmission('unclear', { trouble: 'x', missing: 'unclear' }),
-  ]
+  const broken = labSubmission('broken', { trouble: 'x' })
+  const unclear = labSubmission('unclear', { trouble: 'x', missing: 'unclear' })
   const [absent, untouched] = (['absent', 'untouched'] as const).map((missing) =>
     labSubmission(missing, { trouble: 'x', missing }),
   ) as [LabSubmission, LabSubmission]

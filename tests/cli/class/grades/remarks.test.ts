@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { compareNames, submissionTimes } from '../../../../cli/class/grades/upload-times.ts'
 import { computeGrades, type GradeInputs } from '../../../../cli/class/grades/compute-grades.ts'
-import { ownershipOf } from '../../../../cli/class/grades/ownership.ts'
+import { findOwnership } from '../../../../cli/class/grades/ownership.ts'
 import { dayMs } from '../../../../cli/class/roster/timestamps.ts'
 import type { LabSubmission } from '../../../../cli/class/submissions/lab-submission.ts'
 import type { TaskVerdict } from '../../../../cli/grading/report.ts'
@@ -113,7 +113,7 @@ it.each<[what: string, labSubmissions: LabSubmission[], options: Case, remarks: 
       labSubmissions: dated,
       manualGrades: byHand,
       report,
-      maxPointsOf: () => 100,
+      findMaxPoints: () => 100,
     }).all
     expect(grade!.remarks).toEqual(
       remarks.map((each) => (typeof each === 'string' ? each : (expect.stringMatching(each) as string))),
@@ -153,14 +153,14 @@ it('assigns a submission to its owners and their groups, and leaves one with no 
     ['x', ['ann', 'cem']],
     ['y', ['left the class']],
   ] as const
-  const { owned, unmatched } = ownershipOf({ owners }, ['x', 'y', 'z'], students)
+  const { owned, unmatched } = findOwnership({ owners }, ['x', 'y', 'z'], students)
   expect(Object.fromEntries(owned)).toEqual({ ann: ['x'], bob: ['x'], cem: ['x'] })
   expect(unmatched).toEqual(['y', 'z'].map((name) => ({ name, candidates: [] })))
 })
 
 it('matches submissions by name if an earlier release stored no owners', () => {
   const students = [studentOf('ann', { name: 'Ash' }), studentOf('bob', { name: 'Ash' })]
-  const { owned, unmatched } = ownershipOf({}, ['ANN', 'ash'], students)
+  const { owned, unmatched } = findOwnership({}, ['ANN', 'ash'], students)
   expect([...owned]).toEqual([['ann', ['ANN']]])
   expect(unmatched).toEqual([{ name: 'ash', candidates: students }])
 })
@@ -169,7 +169,7 @@ it("a grade comes from the newest submission with lab work, and lists each lab's
   const gradeOf = (...labSubmissions: LabSubmission[]) => {
     const owners = labSubmissions.map(({ submission }) => [submission, ['ann']] as const)
     const terms = termsOf({ roster: [studentOf('ann')], owners, anyway: true, ...late, ...two })
-    return computeGrades({ terms, labSubmissions, report: () => reportOf(gossip, passes), maxPointsOf: () => 100 })
+    return computeGrades({ terms, labSubmissions, report: () => reportOf(gossip, passes), findMaxPoints: () => 100 })
       .all[0]!
   }
   const newer = labSubmissionOf('b', { ...absent, lab: 'next', handedInAt: onDay(3) })

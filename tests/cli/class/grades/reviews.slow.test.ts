@@ -33,7 +33,7 @@ const reportWith = (lab: Manifest, ...statuses: Status[]): LabReport =>
 
 function reasonsFor(report: LabReport, labSubmissions = [labSubmissionOf('ann', { lab: report.lab })]): string {
   const terms = termsOf({ labs: [report.lab] })
-  const { reviews } = computeGrades({ terms, labSubmissions, report: () => report, maxPointsOf: () => report.max })
+  const { reviews } = computeGrades({ terms, labSubmissions, report: () => report, findMaxPoints: () => report.max })
   return reviews.flatMap(({ reasons }) => reasons).join()
 }
 

@@ -11,7 +11,8 @@ import { projectRoot } from '../../../../cli/shared/project.ts'
 
 const template = (path: string): string => readFileSync(join(projectRoot, 'cli/setup/init/new-module', path), 'utf8')
 const marked = template('solutions/new-module/relay.ts')
-const [solution, starter] = [withoutMarkers(marked), generateStarter(marked, 'relay.ts')!]
+const solution = withoutMarkers(marked)
+const starter = generateStarter(marked, 'relay.ts')!
 
 const leaksFrom = (source: string, content: string | Uint8Array): boolean =>
   findCopies({ solution: new Map([['relay.ts', source]]), starter: [starter] }, new Map([['file', content]])).isLeak

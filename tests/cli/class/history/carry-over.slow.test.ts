@@ -15,7 +15,8 @@ import { gossipWith, type Files } from '../../support/graded-class.ts'
 
 const firstRelease = resolve(import.meta.dirname, '../../../released/1ec9040')
 const roster = 'id,name\nann,Ann Ash\nbob,Bob Birch\ncem,Cem Cedar\n'
-const [worth10, worth25] = [gossipWith('deliver'), gossipWith('deliver', 'spread')]
+const worth10 = gossipWith('deliver')
+const worth25 = gossipWith('deliver', 'spread')
 const onTime = { 'ann/gossip.ts': worth25, 'bob/gossip.ts': worth10 }
 const late = { 'cem/gossip.ts': worth10 }
 const onDay = (day: number, text: string): Files[string] => ({ text, time: Date.UTC(2026, 11, day) })

@@ -34,7 +34,8 @@ describe('ClassState', () => {
   it('lab submissions are replaced atomically, and only the results of removed submissions are deleted', () => {
     const state = inMemory()
     const graded = { digest: 'a', report: reportOf(gossip, []) }
-    const [ann, bob] = [labSubmissionOf('ann'), labSubmissionOf('bob')]
+    const ann = labSubmissionOf('ann')
+    const bob = labSubmissionOf('bob')
     state.setLabSubmissions([bob, ann])
     state.setResults(['ann', 'bob'].map((submission) => ({ submission, ...graded })))
     expect(() => state.setLabSubmissions([bob, bob])).toThrow('UNIQUE')

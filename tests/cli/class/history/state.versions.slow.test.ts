@@ -14,8 +14,9 @@ let folder: string
 beforeEach(() => (folder = mkdtempSync(join(tmpdir(), 'peerlab-versions-'))))
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-/** The fake grader gives these two files 25 and 10 points. */
-const [ann, bob] = [gossipWith('deliver', 'spread'), gossipWith('deliver')]
+// The fake grader gives these two files 25 and 10 points.
+const ann = gossipWith('deliver', 'spread')
+const bob = gossipWith('deliver')
 const plainRoster = 'id,name\nann,Ann Ash\nbob,Bob Birch\n'
 const expectedScores = { 'Ann Ash': 25, 'Bob Birch': 10 }
 const starter = starterText(gossip, 'gossip.ts')

@@ -110,7 +110,8 @@ it('the summary page shows at most 40 groups of similar failures with five stude
     }
     return sectionOf(page({ failures: range(kinds).map(() => failure) }), 'failures')
   }
-  const [full, over] = [shown(40, 5), shown(42, 7)]
+  const full = shown(40, 5)
+  const over = shown(42, 7)
   expect(tableOf(full)).toHaveLength(41)
   expect(tableOf(over)).toHaveLength(41)
   expect(textOf(full)).toMatch(/ 0, 1, 2, 3, 4$/)

@@ -8,7 +8,8 @@ import type { ImportSheet } from '../../../../cli/class/roster/import-sheet.ts'
 import { csvRows } from '../../../../cli/shared/csv-cells.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
 
-const [gossip, partitions] = ['03-gossip', '04-partitions'] as const
+const gossip = '03-gossip'
+const partitions = '04-partitions'
 
 /** Builds a grade from per-lab scores, where undefined means that the lab has no work. */
 function gradeOf(

@@ -192,7 +192,8 @@ describe('writing a package', () => {
   })
 
   it('every export produces identical files with a fixed timestamp', () => {
-    const [before, now] = [packages[0]![1], gradescopeFiles(lab, key)]
+    const before = packages[0]![1]
+    const now = gradescopeFiles(lab, key)
     expect([...now.keys()]).toEqual([...before.keys()])
     expect([...now].filter(([path, { data }]) => Buffer.compare(data, before.get(path)!.data) !== 0)).toEqual([])
     // The timestamp starts at byte 10 of the local header, and must always be January 1, 1980.

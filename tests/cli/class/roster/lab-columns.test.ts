@@ -5,7 +5,8 @@ import type { ImportSheet, GradeColumn } from '../../../../cli/class/roster/impo
 import { platformEntries, gradeTargets } from '../../../../cli/class/roster/lab-columns.ts'
 import { studentOf } from '../../support/class-data.ts'
 
-const [gossip, swarm] = ['03-gossip', '10-swarm']
+const gossip = '03-gossip'
+const swarm = '10-swarm'
 const column = (name: string, isUsed = false): GradeColumn => ({ name, max: 10, isUsed })
 const sheetOf = (platform: ImportSheet['platform'], ...marks: GradeColumn[]): ImportSheet => ({
   platform,

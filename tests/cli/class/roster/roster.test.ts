@@ -2,10 +2,9 @@ import { describe, expect, it } from 'vitest'
 import type { ClassTerms } from '../../../../cli/class/grades/class-terms.ts'
 import type { StudentGrade } from '../../../../cli/class/grades/student-grade.ts'
 import { computeGrades } from '../../../../cli/class/grades/compute-grades.ts'
-import { dayMs, latePenalty, parseLateRule, parseTimestamp } from '../../../../cli/class/roster/timestamps.ts'
+import { dayMs, parseTimestamp } from '../../../../cli/class/roster/timestamps.ts'
 import { parseRoster } from '../../../../cli/class/roster/roster.ts'
 import type { Student } from '../../../../cli/class/roster/student.ts'
-import { UsageError } from '../../../../cli/shared/failure.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
 import { gossip, reportOf } from '../../support/class.ts'
 
@@ -55,7 +54,8 @@ describe('parseTimestamp', () => {
         ]
         expect(forms.map((text) => [text, parseTimestamp(text)])).toEqual(forms.map((text) => [text, at]))
         expect(parseTimestamp(`${forms[0]!}+02:30`)).toBe(at - 150 * 60_000)
-        const [dayFirst, monthFirst] = [`${day}/${month}/${year} ${clock}`, `${month}/${day}/${year} ${half}`]
+        const dayFirst = `${day}/${month}/${year} ${clock}`
+        const monthFirst = `${month}/${day}/${year} ${half}`
         expect(parseTimestamp(dayFirst, { order: 'day first' })).toBe(at)
         expect(parseTimestamp(monthFirst, { order: 'month first' })).toBe(at)
         const isUnsure = day <= 12 && day !== month
@@ -81,22 +81,6 @@ describe('parseTimestamp', () => {
     'rejects the invalid timestamp %j',
     (text) => {
       expect(parseTimestamp(text)).toBeUndefined()
-    },
-  )
-})
-
-describe('late penalties', () => {
-  it('late penalties count a partial time unit as a whole one, and never exceed the maximum penalty', () => {
-    const rule = parseLateRule('10%/day', '25%')
-    expect([0, 1, dayMs, dayMs + 1, 9 * dayMs].map((late) => latePenalty(late, rule))).toEqual([0, 0.1, 0.1, 0.2, 0.25])
-    expect(latePenalty(90 * 60_000, parseLateRule('1.5 % / hour', undefined))).toBe(0.03)
-    expect(latePenalty(3 * dayMs, parseLateRule('10%/day', undefined))).toBe(0.3)
-  })
-
-  it.each([['10%'], ['10/day'], ['101%/day'], ['-1%/day'], ['10%/week']])(
-    'the late penalty rate %s is rejected',
-    (rule) => {
-      expect(() => parseLateRule(rule, undefined)).toThrow(UsageError)
     },
   )
 })
@@ -188,7 +172,7 @@ describe('computeGrades', () => {
         gossip,
         all.slice(0, submissions[name]![1]).map((task) => ({ task, status: 'passed' })),
       )
-    const result = computeGrades({ terms, labSubmissions, report, maxPointsOf: () => 100 })
+    const result = computeGrades({ terms, labSubmissions, report, findMaxPoints: () => 100 })
     const unmatched = result.unmatched.map(({ name }) => name)
     return { ...result, unmatched, of: (id) => result.all.find((grade) => grade.student.id === id)! }
   }

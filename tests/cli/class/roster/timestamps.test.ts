@@ -1,12 +1,6 @@
-/** Tests edge cases in dates and late penalties. Input that is almost valid must be rejected. */
+/** Tests edge cases in dates. Input that is almost valid must be rejected. */
 import { expect, it } from 'vitest'
-import {
-  inferDayOrder,
-  hasOffset,
-  latePenalty,
-  parseLateRule,
-  parseTimestamp,
-} from '../../../../cli/class/roster/timestamps.ts'
+import { inferDayOrder, hasOffset, parseTimestamp } from '../../../../cli/class/roster/timestamps.ts'
 
 const toIso = (timestamp: number | undefined): string | undefined =>
   timestamp === undefined ? undefined : new Date(timestamp).toISOString().replace(/(?:\.000)?Z$/, '')
@@ -59,15 +53,4 @@ it.each([
   [['13/12/2026', '12/13/2026'], undefined],
 ])('the dates %j imply the day/month order %s', (texts, order) => {
   expect(inferDayOrder(texts)).toBe(order)
-})
-
-it('accepts late penalties from 0% to 100% with spaces and decimals, and rejects other values', () => {
-  expect(parseLateRule(' 12.25 % / Hour ', ' 37.75 % ')).toEqual({ share: 0.1225, unit: 3_600_000, most: 0.3775 })
-  expect(parseLateRule('0%/day', '100%')).toMatchObject({ share: 0, most: 1 })
-  expect(parseLateRule('100%/day', '0%')).toMatchObject({ share: 1, most: 0 })
-  for (const max of ['101%', '50', '-5%', '5%/day'])
-    expect(() => parseLateRule('1%/day', max)).toThrow(`Invalid percentage "${max}" for --late-max`)
-  expect(() => parseLateRule('1%/days', undefined)).toThrow('Invalid rate "1%/days" for --late')
-  expect(() => parseLateRule(undefined, '50%')).toThrow('--late-max requires --late')
-  expect(latePenalty(-5, { share: 0.1, unit: 1, most: 1 })).toBe(0)
 })

@@ -221,7 +221,8 @@ describe('item analysis', () => {
     const values = fc.array(fc.tuple(fc.integer({ min: 0, max: 1 }), fc.integer({ min: 0, max: 90 })), { minLength: 2 })
     fc.assert(
       fc.property(values, (pairs) => {
-        const [xs, ys] = [pairs.map(([x]) => x), pairs.map(([, y]) => y)]
+        const xs = pairs.map(([x]) => x)
+        const ys = pairs.map(([, y]) => y)
         const found = correlation(xs, ys)
         expect(found === null).toBe(new Set(xs).size === 1 || new Set(ys).size === 1)
         if (found === null) return

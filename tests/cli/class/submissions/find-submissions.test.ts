@@ -73,7 +73,8 @@ it('groups loose files by student, and accepts code files not named after a lab 
     ['bob', 'bob/', 'helper.ts', 'gossip.ts'],
     ['cem (1)', 'cem (1)/', 'gossip.ts'],
   ]
-  const [known, unknown] = [await find(paths, true), await find(paths, false)]
+  const known = await find(paths, true)
+  const unknown = await find(paths, false)
   expect(filesOf(known)).toEqual([['ann.v2', 'ann.v2/', 'ann.v2.ts'], ...named])
   expect(known.notRead.map(({ name }) => name)).toEqual(['ann.pdf'])
   expect(filesOf(unknown)).toEqual(named)

@@ -22,8 +22,9 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-/** The fake grader gives these two files 25 and 10 points. */
-const [ann, bob] = ['deliver spread', 'deliver']
+// The fake grader gives these two files 25 and 10 points.
+const ann = 'deliver spread'
+const bob = 'deliver'
 const plainRoster = 'id,name\nann,Ann Ash\nbob,Bob Birch\n'
 const expectedScores = { 'Ann Ash': 25, 'Bob Birch': 10 }
 
@@ -337,10 +338,10 @@ describe('the summary before grading', () => {
   it('skips labs with no work unless --labs includes them', async () => {
     const own = { 'ann/gossip.ts': ann, 'bob/gossip.ts': bob }
     const { labs: _, ...request } = writeClass(folder, own, plainRoster)
-    const { term, account } = await planGrading(request)
+    const { term, summary } = await planGrading(request)
     const { labs } = term.terms
     expect(labs).toEqual(['03-gossip'])
-    expect(account).toContain(
+    expect(summary).toContain(
       'Found work for 03-gossip (2 students). Other labs will be skipped. To choose the labs yourself, use --labs.',
     )
     expect(

@@ -54,7 +54,8 @@ test("a lab bundled as an ES module uses the current process's lab library, and 
   const bundle = await bundleLab(labWith({ 'a.ts': text }), 'a.ts')
   expect(bundle.code).toContain(import.meta.resolve('@peerlab/engine/lab'))
   const { load, dispose } = bundleLoader(bundle)
-  const [first, second] = [await load(), await load()]
+  const first = await load()
+  const second = await load()
   expect([first, first, second].map((subject) => subject.call('count', []))).toMatchObject([
     { value: 1 },
     { value: 2 },

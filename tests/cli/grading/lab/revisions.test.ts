@@ -3,7 +3,7 @@ import { parseRevision, revisionsOf } from '../../../../cli/grading/lab/revision
 
 describe("the capstone's revision", () => {
   it.each([
-    ['is the latest in a new class', undefined, 2],
+    ['is the latest in a new class', undefined, 3],
     ['is 1 in a class from 493f770', {}, 1],
     ['is 2 in a class from 3a8eec4', { revisions: { '16g-on-call': 2 } }, 2],
     ['is 1 in a class from 493f770 that 3a8eec4 graded again', { revisions: { '16g-on-call': 1 } }, 1],

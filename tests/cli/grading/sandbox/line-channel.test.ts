@@ -100,7 +100,8 @@ test("the channel accepts a line of the maximum length and rejects a line that's
  * first request.
  */
 async function repliesTo(responses: readonly (readonly string[] | 'gone')[], early = ''): Promise<unknown[]> {
-  const [requests, responseStream] = [new PassThrough(), new PassThrough()]
+  const requests = new PassThrough()
+  const responseStream = new PassThrough()
   const { connection, close } = createBridge(requests, responseStream)
   if (connection.kind !== 'bridge') throw new Error('no bridge')
   const { port, responseCounter } = connection

@@ -6,7 +6,9 @@ import { EndlessLoop, formatErrorLocation, RemoteSubject } from '../../../../cli
 
 /** Creates a proxy for the student's code, backed by a fake sandbox that gives the same response to every request. */
 function respondingWith(response: string | undefined) {
-  const [requests, printed, steps] = [[] as string[], [] as string[], [] as number[]]
+  const requests = [] as string[]
+  const printed = [] as string[]
+  const steps = [] as number[]
   const subject = new RemoteSubject({
     callSandbox: (line) => (requests.push(line), response),
     // Maps each line of the bundle to the same line in a.ts.
@@ -72,7 +74,8 @@ test("throws if the sandbox reports an infinite loop or doesn't respond", () => 
 
 test("truncates an error's name, message, and stack", () => {
   const errorOf = (error: object) => (respondingWith(serialize({ error })).create() as { error: object }).error
-  const [name, message] = ['n'.repeat(100), 'm'.repeat(2000)]
+  const name = 'n'.repeat(100)
+  const message = 'm'.repeat(2000)
   expect(errorOf({ name, message })).toStrictEqual({ name, message })
   expect(errorOf({ name: `${name}n`, message: `${message}m` })).toEqual({ name: `${name} …`, message: `${message} …` })
   expect(errorOf({ name: 7, message: 'a  \n  b\nc', stack: 7 })).toStrictEqual({ name: 'Error', message: 'a b c' })

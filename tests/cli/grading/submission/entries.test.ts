@@ -35,7 +35,8 @@ function pack(files: readonly Packed[], { is64 = false, count = files.length } =
   const directory: Buffer[] = []
   let at = 0
   for (const { name: text, content: rawContent = 'text', size, flags = 0 } of files) {
-    const [name, content] = [Buffer.from(text), Buffer.from(rawContent)]
+    const name = Buffer.from(text)
+    const content = Buffer.from(rawContent)
     const data = deflateRawSync(content)
     const sum = crc32(content)
     const sizes = [size ?? content.length, data.length, at] as const

@@ -4,7 +4,7 @@ import { findManifest, readManifests } from '../../../../cli/grading/lab/manifes
 import { checkSteps, checkTaskTexts } from '../../../../cli/labs/course/check-steps.ts'
 import { readLabText } from '../../../../cli/labs/read-lab-text.ts'
 import { answerVersions, checkAnswers } from '../../../../cli/labs/course/answer-versions.ts'
-import { undoSteps } from '../../../../cli/labs/course/legacy-steps.ts'
+import { undoSteps } from '../../../../cli/compat/legacy-steps.ts'
 import { derivedFrom } from '../../../../cli/labs/starter/derived-file.ts'
 
 const multiaddr = findManifest('06a-multiaddr')

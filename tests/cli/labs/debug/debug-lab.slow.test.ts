@@ -26,7 +26,8 @@ test("pauses at the student's breakpoint and then in the failing handler", { tim
     await closed
     rmSync(workspace, { recursive: true })
   })
-  let [stdout, stderr] = ['', '']
+  let stdout = ''
+  let stderr = ''
   command.stdout.on('data', (data: Buffer) => (stdout += data.toString()))
   while (!/ws:\S+\s/.test(stderr)) stderr += String((await once(command.stderr, 'data'))[0])
   const [url] = /ws:\S+/.exec(stderr)!

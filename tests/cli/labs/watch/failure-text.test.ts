@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { figureLines } from '../../../../cli/labs/watch/failure-text.ts'
+import { figureLines, handlerStateLines } from '../../../../cli/labs/watch/failure-text.ts'
 import { heightOf } from '../../../../cli/labs/watch/terminal-text.ts'
 import { sampleFigures } from '../../../course/failures/figures.ts'
 import { terminal } from '../../support/terminal.ts'
@@ -21,24 +21,78 @@ test.each(Object.values(sampleFigures('\u001b[2J long '.repeat(30))))(
 
 test('a sequence that is too tall keeps the earlier change and the fault', () => {
   expect(draw(figures.sequence, 4)).toEqual([
-    '          node 0               node 2               node 1',
-    '          down                                      never dialed',
-    '   1000 ms  ┊                    ■ removes x          │',
-    '   9000 ms  ┊                    ◷ retry is due ✗ too late',
+    '          node 0               node 2                    node 1',
+    '          down                                           never dialed',
+    '   1000 ms  ┊                    ■ removes x               │',
+    '   9000 ms  ┊                    ◷ retry is due ✗ too late │',
   ])
 })
 
+function drawMessage(message: object, label = ''): string[] {
+  return draw({
+    kind: 'sequence',
+    nodes: [0, 1, 2].map((node) => ({ node, label: `node ${node}` })),
+    events: [{ time: 5, node: 0, kind: 'command', label, skipped: 0 }],
+    messages: [{ from: 0, to: 1, label: 'walk s1', sentAt: 0, status: 'sent', ...message }],
+  })
+}
+
+test('the lifelines move apart for the fields of a message', () => {
+  expect(drawMessage({ detail: 'asker 7, steps 4' })[1]).toContain('├─ walk s1, asker 7, steps 4 ─>│')
+})
+
+test('a message to its own sender keeps its fields', () => {
+  expect(drawMessage({ to: 0, detail: 'steps 4' })[1]).toContain('↻ to itself: walk s1, steps 4')
+})
+
+test('a long label wraps between the lifelines', () => {
+  const lines = drawMessage({}, 'word '.repeat(14).trim()).slice(1, -1)
+  expect(lines.join('').match(/word/g)).toHaveLength(14)
+  for (const line of lines) expect(line).toMatch(/[●│][ a-z]+│ +│$/)
+})
+
 test('a level shrinks to fit, and points at the wrong event', () => {
-  const [, plot, admitted, rejected, pointer] = draw(figures.level, 5)
-  expect(plot).toMatch(/8 █+▇+▆+▅+▄+▃+▂+▁+ +burst: 8$/)
-  expect(rejected).toMatch(/rejected +none$/)
-  expect([admitted.indexOf('✗'), pointer.indexOf('^')]).toEqual([55, 55])
+  const lines = draw(figures.level, 7)
+  const [admitted, rejected, pointer] = lines.slice(-3)
+  expect(lines).toHaveLength(7)
+  expect(rejected).toMatch(/rejected none$/)
+  expect([admitted.indexOf('✗'), pointer.indexOf('^')]).toEqual([52, 52])
+})
+
+test('a level that narrowly misses a threshold ends below its line', () => {
+  const fault = { time: 100, value: 0.9, label: 'admitted' }
+  const thresholds = [{ value: 1, label: 'needed' }]
+  const lines = draw({ kind: 'level', name: 'Tokens', points: [{ time: 0, value: 80 }, fault], thresholds, fault })
+  expect(lines.at(-3)).toMatch(/^ +1 ╌+│ needed$/)
+  expect(lines.at(-2)).toMatch(/^ +0\.9 +✗$/)
+})
+
+test('adjacent missing slots share one list', () => {
+  const slots = ['1', '2', '3', '4'].map((label) => ({ label, emphasis: label === '3' ? undefined : 'missing' }))
+  const lines = draw({ kind: 'slots', name: 'Nodes', rows: [{ label: 'expected', slots }] })
+  expect(lines[1]).toBe('  expected  (missing: 1, 2) [3] (missing: 4)')
+})
+
+test('a fault points at its slot if others follow it', () => {
+  const slots = [{ label: 'a' }, { label: 'b', emphasis: 'wrong' }, { label: 'c' }]
+  const lines = draw({ kind: 'slots', name: 'Bucket', rows: [{ label: 'after', slots, fault: 'dead' }] })
+  expect(lines.slice(1)).toEqual(['  after  [a] [✗ b] [c]', '             ^ dead'])
+})
+
+test('a state that is too tall loses its last rows, and the width of their names', () => {
+  const rows = [
+    { name: '#known', value: 'peer '.repeat(20) },
+    { name: '#connections', value: '{}' },
+  ]
+  const state = { event: 0, title: 'Node 0', rows }
+  expect(handlerStateLines(state, out, 3)[1]).toMatch(/^ {2}#known {2}peer/)
+  expect(handlerStateLines(state, out, 2)).toEqual([])
 })
 
 test('wrong and missing slots can be told apart without color', () => {
   expect(draw(figures.slots).slice(1)).toEqual([
     '  before  [node 4] [empty] +2 more',
-    '  after   [✗ x] (missing: node 4) ✗ evicted',
+    '  after   [✗ x]    (missing: node 4) ✗ evicted',
   ])
 })
 
@@ -52,4 +106,21 @@ test('a ranking that is too tall keeps the chosen and the wrong rows, and counts
 
 test('carets point at the part of a result that differs', () => {
   expect(draw(figures.calls).slice(-2)).toEqual(['    yours     [1, x, 3]', '                  ^'])
+})
+
+const drawCall = (expected: string, actual: string): string[] =>
+  draw({ kind: 'calls', calls: [{ call: 'f()', expected, actual, passed: false }] })
+
+test('carets point at the part that a result lacks', () => {
+  expect(drawCall('[1, 2]', '[1]').slice(1)).toEqual([
+    '    expected  [1, 2]',
+    '                ^^^',
+    '    yours     [1]',
+  ])
+})
+
+test('carets follow a result that wraps', () => {
+  const shared = 'word '.repeat(15)
+  const [value, carets] = drawCall(`${shared}1`, `${shared}2`).slice(-2)
+  expect(carets).toBe('^'.padStart(value.indexOf('2') + 1))
 })

@@ -49,12 +49,11 @@ function viewOf(manifest = findManifest('03-gossip')): WatchView {
 test('draws a delivered, a lost, and a missing message', () => {
   expect(sequenceLines(figure, out)).toEqual([
     '          node 5               node 0               node 1',
-    '            ⋮ 41 earlier events',
     '    200 ms  ● publishes m0       │                    │',
     '            ├──── rumor m0 ─────>│                    │',
     '    228 ms  │                    ● delivers m0        │',
-    '            │×────── have ───────┤                    │',
-    '            │                    │· ·  rumor m0 · · ·>○ ✗ never sent',
+    '            │×────── have ───────┤ lost               │',
+    '            │                    │ · · rumor m0 · · ·>○ ✗ never sent',
   ])
 })
 
@@ -107,6 +106,27 @@ test("a long task's text gives way to the whole figure only after an attempt", (
   expect(first.match(/rule/g)).toHaveLength(170)
   expect(later).toContain(sequenceLines(figure, out).join('\n'))
   expect(later).toContain('(m shows the task)')
+})
+
+test("after an attempt, the state outlasts the task's text, and the parts stay apart", () => {
+  const state = { event: 0, title: 'Node 0', rows: [{ name: '#seen', value: '{}' }] }
+  const failure = { message: '', diagram: { ...diagram, note: 'word '.repeat(30), state } }
+  const lines = taskScreen({ ...viewOf(), failure, isAttempted: true }, ['keys'], 0, out)
+  const evidence = ['', ...sequenceLines(figure, out), '', '  Node 0', '  #seen  {}', '', 'gossip.ts:66']
+  expect(lines.join('\n')).toContain(evidence.join('\n'))
+  expect(lines.length).toBeLessThanOrEqual(24)
+})
+
+test('without a mark, the screen gives a line number only until the first attempt', () => {
+  const view = { ...viewOf(), place: { path: 'gossip.ts', line: 66 } }
+  expect(taskScreen(view, [], 0, out).at(-1)).toBe('Edit gossip.ts:66')
+  expect(taskScreen({ ...view, isAttempted: true }, [], 0, out).at(-1)).toBe('Your code is in gossip.ts')
+})
+
+test("without a mark, the screen names the task's declarations", () => {
+  const place = { path: 'gossip.ts', line: 66, declarations: ['onMessage', '#push'] }
+  const lines = taskScreen({ ...viewOf(), place, isAttempted: true }, [], 0, out)
+  expect(lines.at(-1)).toBe('This task starts from onMessage and #push in gossip.ts')
 })
 
 test('a huge failure keeps the first line, the place, and the keys, and loses its control characters', () => {
@@ -214,4 +234,16 @@ test('the wire lab shows its live command once the core passes', () => {
   const draw = (current: number) => taskScreen({ ...view, current, passed: ids.slice(0, current) }, ['keys'], 0, out)
   expect(draw(4).join('\n')).not.toContain('peerlab live')
   expect(draw(5).join('\n')).toContain('peerlab live 06c-wire --with libp2p')
+})
+
+test("a plain diagram keeps a message's fields", () => {
+  const messages = [{ ...figure.messages[0]!, detail: 'ttl 3' }]
+  const text = sequenceLines({ ...figure, messages }, terminal({ isTTY: true, plain: true, columns: 200 }).out)
+  expect(text[0]).toContain('sends rumor m0 (ttl 3) to node 0')
+})
+
+test("after an attempt, the task's text is folded even if it fits, because it describes the starter", () => {
+  const view = { ...viewOf(), failure: { message: 'Wrong.' } }
+  expect(taskScreen(view, [], 0, out).join('\n')).not.toContain('(m shows the task)')
+  expect(taskScreen({ ...view, isAttempted: true }, [], 0, out).join('\n')).toContain('(m shows the task)')
 })

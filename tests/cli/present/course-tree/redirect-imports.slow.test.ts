@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { courseFiles } from '../../../../cli/present/course-tree/course-files.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
-import { movedFiles } from '../../../../course/modules/moved-files.ts'
+import { movedFiles, movedPath } from '../../../../course/modules/moved-files.ts'
 import { addModuleRoot } from '../../support/module-root.ts'
 
 test.each([
@@ -13,6 +13,10 @@ test.each([
   ['views/index.ts', '../../theme/views/use-size.js', '../../../ui/page/use-size.ts'],
   ['components/A.vue', '../../read/parts/Figure.vue?raw', '../../../apps/book/chapter/parts/Figure.vue?raw'],
   ['a.css', '../../node_modules/peerlab/slides/theme/styles/palette.css', '../../ui/styles/palette.css'],
+  ['a.ts', 'peerlab/ui/dashboard/plot.ts', 'peerlab/ui/compat/dashboard/plot.ts'],
+  ['a.ts', '../theme/dashboard/plot.ts', '../../ui/compat/dashboard/plot.ts'],
+  ['a.ts', '../03-gossip/views/strings', '../theme/compat/03-gossip/views/strings.ts'],
+  ['a.ts', '@peerlab/ui/player', '@peerlab/ui/player'],
   ['a.ts', '../theme/strings.ts', '../theme/strings.ts'],
   ['a.ts', '../theme/views/typo.ts', '../theme/views/typo.ts'],
 ])("in a module's %s, %s becomes %s", (file, before, after) => {
@@ -31,5 +35,5 @@ test("leaves an import of the module's own file alone, even if Peerlab once had 
 })
 
 test('every moved file exists at its new path', () => {
-  expect([...movedFiles.values()].filter((path) => !existsSync(join(projectRoot, path)))).toEqual([])
+  expect([...movedFiles.keys()].filter((path) => !existsSync(join(projectRoot, movedPath(path)!)))).toEqual([])
 })

@@ -8,7 +8,8 @@ import { Store } from '../../../../stage/session/store.ts'
 
 /** Set the workspace before the imports run, because the CLI reads it only once. */
 const workspace = vi.hoisted(() => {
-  const [fs, os] = [process.getBuiltinModule('fs'), process.getBuiltinModule('os')]
+  const fs = process.getBuiltinModule('fs')
+  const os = process.getBuiltinModule('os')
   return (process.env['PEERLAB_WORKSPACE'] = fs.mkdtempSync(`${os.tmpdir()}/peerlab-saved-room-`))
 })
 mkdirSync(sessionsDir, { recursive: true })

@@ -40,7 +40,8 @@ test('the first lab check saves a copy of the starter code without git, and prin
 })
 
 test('"module check" fails after an edit to the unmarked code, until "module starter" generates the starter again', async () => {
-  const [solution, starter] = [inFolder('solutions/two-hops/relay.ts'), inFolder('labs/two-hops/relay.ts')]
+  const solution = inFolder('solutions/two-hops/relay.ts')
+  const starter = inFolder('labs/two-hops/relay.ts')
   writeFileSync(solution, `\uFEFF${readFileSync(solution, 'utf8')}// A new comment.\n`.replaceAll('\n', '\r\n'))
   writeFileSync(starter, '// My own attempt.')
   expect(await peerlab('course', 'check', 'two-hops')).toMatchObject({

@@ -68,7 +68,8 @@ it("creates the same commit regardless of the instructor's git settings, and reu
   const git = (name: string, ...args: string[]): string =>
     execFileSync('git', args, { cwd: at(name), encoding: 'utf8' }).trim()
   const said = make('first')
-  const [key, commit] = [read('secret/key'), git('first', 'rev-parse', 'HEAD')]
+  const key = read('secret/key')
+  const commit = git('first', 'rev-parse', 'HEAD')
   expect(said).toContain(`${at('first')} (commit ${commit.slice(0, 10)}).\n`)
   expect(said).toContain('Keep a backup of this file')
   expect(key).toMatch(/^[0-9a-f]{64}\n$/)

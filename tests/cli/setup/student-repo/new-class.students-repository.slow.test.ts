@@ -62,8 +62,8 @@ describe('the student repository', () => {
     expect(files.get('README.md')).toContain(`| 03-gossip | \`engine/protocols/gossip.ts\` | ${share} |`)
   })
 
-  it('the student repository contains the files that its Vitest config imports', () => {
-    const imports = [...files.get('vitest.config.ts')!.matchAll(/from '\.\/(.+)'/g)].map(([, path]) => path!)
-    expect([...files.keys()]).toEqual(expect.arrayContaining(imports))
+  it("contains the labs' Vitest configuration and its setup file", () => {
+    const [setupFile] = /tests\/support\/[\w.-]+/.exec(files.get('tests/labs/vitest.config.ts')!)!
+    expect([...files.keys()]).toContain(setupFile)
   })
 })

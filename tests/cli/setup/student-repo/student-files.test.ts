@@ -41,7 +41,7 @@ it("the students' package.json gets new scripts and keeps its other fields", () 
     scripts: object
   }
   expect(rest).toEqual(kept)
-  expect(Object.keys(scripts)).toEqual(['start', 'practice', 'test', 'test:labs'])
+  expect(Object.keys(scripts)).toEqual(['start', 'practice', 'test', 'test:labs', 'generate'])
 })
 
 it("the students' README uses the first lab in its examples, and lists each lab's files and the files that resemble its solution", () => {

@@ -189,16 +189,14 @@ describe('an arena of audience submissions', () => {
 
   test("each arena player is named after its participant, and gets an attacker only if the attacker's starter file was modified", async () => {
     let written: unknown
-    const [players, started] = [
-      [
-        { name: '.a/b.c.', files: { 'table.ts': starterAttacker, 'attacker.ts': starterAttacker, '../notes.ts': '' } },
-        { name: 'Bob', files: { 'attacker.ts': 'mine' } },
-      ],
-      fakeProcesses((child) => {
-        written = filesOf(join(child.args.at(-1)!, '..', '..'))
-        child.end('{"the":"result"}')
-      }),
+    const players = [
+      { name: '.a/b.c.', files: { 'table.ts': starterAttacker, 'attacker.ts': starterAttacker, '../notes.ts': '' } },
+      { name: 'Bob', files: { 'attacker.ts': 'mine' } },
     ]
+    const started = fakeProcesses((child) => {
+      written = filesOf(join(child.args.at(-1)!, '..', '..'))
+      child.end('{"the":"result"}')
+    })
     expect(await playAudienceSubmissions('05-eclipse', players as never, 3)).toBe('{"the":"result"}')
     expect(written).toEqual({ '0/-a-b.c-/table.ts': starterAttacker, '1/Bob/attacker.ts': 'mine' })
     const { args, options } = started[0]!

@@ -190,7 +190,8 @@ describe('LiveNetwork', () => {
     const { network, received, send } = await setUp()
     send(0, [1], 'before')
     await until(() => received.length === 1)
-    const [first, second] = [network.nodes[0]!, network.nodes[1]!]
+    const first = network.nodes[0]!
+    const second = network.nodes[1]!
     await first.hangUp(second.peerId)
     await until(() => second.getConnections(first.peerId).length === 0)
     send(0, [1], 'after')

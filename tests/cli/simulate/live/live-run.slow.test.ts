@@ -120,7 +120,7 @@ describe('runLive', () => {
   })
 
   it('a live run ends once every node has the rumor, even if the nodes would keep gossiping forever', async () => {
-    const result = await play({ spec: specOf({ style: 'push-pull', period: 10 }) })
+    const result = await play({ spec: specOf({ style: 'push-pull', period: 100 }) })
     expect(result.reason).toBe('over')
     expect(failedChecks(result)).toEqual([])
     expect(result.record.spread.coverage).toBe(1)

@@ -69,7 +69,8 @@ test('Outbox queues messages under backpressure, drops the overflow, and flushes
 })
 
 test('Outbox reports in-flight messages as lost when a stream breaks, and opens a new stream for the next message', async () => {
-  const [first, second] = [new FakeStream(), new FakeStream()]
+  const first = new FakeStream()
+  const second = new FakeStream()
   const { outbox, lost } = outboxWith(first, second)
   outbox.write(sent(1))
   await settled()

@@ -40,7 +40,8 @@ test.each<[second: readonly Report[], difference: object]>([
 
 test('the comparison continues until both runs end, and calls onSlice after every slice except the last', () => {
   const onSlice = vi.fn()
-  const [short, long] = [fakeRun([baseline]), fakeRun([baseline], [], [baseline])]
+  const short = fakeRun([baseline])
+  const long = fakeRun([baseline], [], [baseline])
   expect(compareRuns(short, long, { onSlice }).difference).toMatchObject({ first: 'the run has ended' })
   expect(compareRuns(long, short).difference).toMatchObject({ second: 'the run has ended' })
   expect(onSlice).toHaveBeenCalledTimes(2)

@@ -156,7 +156,8 @@ describe('the list of unreached nodes', () => {
 
 test("--why defaults to the last rumor and rejects a node that doesn't exist", async () => {
   const answer = (rumors: number, text: string): string => {
-    const [trace, context] = [new Trace(), terminal()]
+    const trace = new Trace()
+    const context = terminal()
     const run = new Run({ scenario: 'gossip', seed: 3, parameters: { size: 20, rumors } }, { observe: () => [trace] })
     run.finish()
     printWhy(context, run, trace, readWhy(text)!)

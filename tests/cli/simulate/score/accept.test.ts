@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
-import { applyAcceptances, arithmeticIds } from '../../../../cli/simulate/score/accept.ts'
+import { applyAcceptances, arithmeticIds, simulationIds } from '../../../../cli/simulate/score/accept.ts'
 import { checkArithmetic } from '../../../../cli/simulate/score/arithmetic.ts'
+import { finding, note } from '../../../../cli/simulate/score/remark.ts'
+import { errorTextOf } from '../../support/class-data.ts'
 import { configWith } from './configs.ts'
 
 test.each([
@@ -22,10 +24,44 @@ test.each([
 })
 
 test.each([
-  [{ witholding: 'Known.' }, 'Did you mean "withholding"?'],
-  [{ withholding: true }, 'accept.withholding is true.'],
-  [{ 'withholding:votes': 'Known.' }, 'unknown topic'],
-  [{ 'trial-slow:blocks': 'Known.' }, 'covers the whole file'],
-])('rejects %j', (accept, message) => {
-  expect(() => configWith({ accept })).toThrow(message)
+  [{ witholding: 'Known.' }, /Did you mean "withholding"\?\nUse one of: withholding, invalid-messages/],
+  [{ withholding: true }, 'accept.withholding is true.\nGive each finding a reason'],
+  [{ withholding: ' ' }, 'accept.withholding is " ".'],
+  ['withholding', 'accept is "withholding".\nGive each finding a reason'],
+  [['withholding'], 'accept is ["withholding"].\nGive each finding a reason'],
+  [{ 'withholding:votes': 'Known.' }, 'unknown topic.\nUse a topic from rates.'],
+  [{ 'trial-slow:blocks': 'Known.' }, 'covers the whole file.\nUse "trial-slow".'],
+])('rejects %j, and says how to fix it', (accept, message) => {
+  expect(errorTextOf(() => configWith({ accept }))).toMatch(message)
+})
+
+test.each(['honest-deficit', 'broken-promise', 'free-promises', 'delivery-pause'])(
+  'accepting %s leaves other findings and notes alone',
+  (id) => {
+    const { acceptances } = configWith({ accept: { [id]: 'Known.' } })
+    const others = [finding('trial-slow', 'Slow.'), note(id, 'A note.')]
+    const remarks = applyAcceptances([finding(id, 'Bad.'), ...others], acceptances, simulationIds)
+    expect(remarks).toEqual([{ level: 'note', id, message: 'Bad.', accepted: 'Known.' }, ...others])
+  },
+)
+
+test.each([
+  [{ 'unscored:blocks_0': 'Old.' }, { level: 'finding', message: `Off. The file doesn't accept this for "blocks_1".` }],
+  [
+    { 'unscored:blocks_0': 'Old.', 'unscored:blocks_1': 'Idle.' },
+    { level: 'note', accepted: 'Old. Idle.' },
+  ],
+])('accepting %j turns a finding on two topics into %j', (accept, expected) => {
+  const { acceptances } = configWith({ topic: { count: 2 }, accept })
+  const remark = { ...finding('unscored', 'Off.'), topics: ['blocks_0', 'blocks_1'] }
+  expect(applyAcceptances([remark], acceptances, arithmeticIds)).toMatchObject([expected])
+})
+
+test('an acceptance for another topic is reported as unused', () => {
+  const { acceptances } = configWith({ topic: { count: 2 }, accept: { 'unscored:blocks_0': 'Old.' } })
+  const remark = { ...finding('unscored', 'Off.'), topics: ['blocks_1'] }
+  expect(applyAcceptances([remark], acceptances, arithmeticIds)).toEqual([
+    remark,
+    note('unused-accept', `The file accepts "unscored:blocks_0", but these checks didn't find that.`),
+  ])
 })

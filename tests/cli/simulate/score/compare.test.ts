@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { betterFile, compare } from '../../../../cli/simulate/score/compare.ts'
-import { configWith } from './configs.ts'
+import { configWith, mildTopic } from './configs.ts'
 
 const candidate = (file: string, changes = {}) => ({ file, config: configWith(changes), runs: [], isIncomplete: false })
 const mild = candidate('mild')
@@ -36,4 +36,36 @@ test.each([
   const comparison = compare({ ...mild, runs: runs(1) }, { ...mild, file: 'lossy', runs: runs(share), isIncomplete })
   expect(comparison.verdict).toBe(verdict)
   expect(betterFile(comparison)).toBe(better)
+})
+
+test('a single file has no comparison to win', () => {
+  expect(betterFile(null)).toBeNull()
+})
+
+test('two files that both tolerate any number of broken promises are the same', () => {
+  const changes = { params: { behaviourPenaltyWeight: 0 } }
+  expect(compare(candidate('a', changes), candidate('b', changes))).toEqual({ verdict: 'same', differences: [] })
+})
+
+test.each([
+  ['1900ms', 'same'],
+  ['1899ms', 'better'],
+])('with a margin of a twentieth of the larger value, a window of %s against 2s is %s', (window, verdict) => {
+  expect(compare(candidate('narrow', { topic: { meshMessageDeliveriesWindow: window } }), mild).verdict).toBe(verdict)
+})
+
+test("a difference on a shared topic is listed once, with the results in the files' order", () => {
+  expect(compare(candidate('off', { topic: { meshFailurePenaltyWeight: 0 } }), mild).differences).toMatchObject([
+    { scope: '"blocks"', results: ['no penalty', 'loses points'], favors: 'mild' },
+  ])
+})
+
+test.each([
+  { blocks: 1 / 12, votes: 1 / 12 },
+  { votes: 1 / 12, blocks: 1 / 12 },
+])('a file with an extra topic is compared by its worst one, given the rates %j', (rates) => {
+  const topics = { blocks: mildTopic, votes: { ...mildTopic, meshFailurePenaltyWeight: 0 } }
+  expect(compare(candidate('extra', { params: { topics }, rates }), mild).differences).toMatchObject([
+    { scope: "each file's worst topic", favors: 'mild' },
+  ])
 })

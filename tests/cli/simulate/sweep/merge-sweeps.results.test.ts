@@ -243,7 +243,8 @@ describe('plot axes', () => {
 
 describe('peerlab sweep merge', () => {
   it('prints a table and a chart within 80 columns, and writes CSV and SVG files', async () => {
-    const [csv, svg] = [join(folder, 'out.csv'), join(folder, 'out.svg')]
+    const csv = join(folder, 'out.csv')
+    const svg = join(folder, 'out.svg')
     const input = fileOf(lines)
     const { code, stdout, stderr } = await call(['sweep', 'merge', input, '--out', csv, '--plot', svg])
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' })

@@ -159,7 +159,9 @@ describe('--plot', () => {
   })
 
   test('the plot may overwrite an existing file, but not an input file or a directory', async () => {
-    const [first, second, old] = [fileOf(runs([1])), fileOf([run(1, { size: 9 })]), fileOf([])]
+    const first = fileOf(runs([1]))
+    const second = fileOf([run(1, { size: 9 })])
+    const old = fileOf([])
     expect(await cliErrorOf(() => merge([], { files: [first, second], plot: second }))).toMatch(
       /^2 --plot points to a file that this command already uses/,
     )

@@ -21,7 +21,8 @@ describe('ExactSums', () => {
           .map((value, i) => ({ value, key: keys[i] ?? -i }))
           .sort((a, b) => a.key - b.key)
           .map(({ value }) => value)
-        const [whole, parts] = [sumsOf(values), sumsOf(shuffled.slice(0, cut % values.length))]
+        const whole = sumsOf(values)
+        const parts = sumsOf(shuffled.slice(0, cut % values.length))
         parts.addAll(sumsOf(shuffled.slice(cut % values.length)))
         expect(parts.count).toEqual(whole.count)
         expect(parts.min).toEqual(whole.min)

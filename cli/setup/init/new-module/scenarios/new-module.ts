@@ -30,10 +30,10 @@ export const scenario = defineScenario({
   substituteParameters: {}, // lets a student's lab code replace the relay
   actions: nodeActions,
   states: [
-    { id: 'relay', label: 'relay', tone: 'd' },
-    { id: 'server', label: 'server', tone: 'c' },
+    { id: 'relay', label: 'relay', tone: 'special' },
+    { id: 'server', label: 'server', tone: 'second' },
     { id: 'behind', label: 'app with missing posts', tone: 'idle' },
-    { id: 'complete', label: 'app with every post', tone: 'a' },
+    { id: 'complete', label: 'app with every post', tone: 'good' },
     { id: 'down', label: 'crashed', tone: 'dead' },
   ],
   measures: [
@@ -47,8 +47,8 @@ export const scenario = defineScenario({
     click: 'crash',
     doubleClick: 'restart',
     messages: [
-      { type: 'post', label: 'post', tone: 'a' },
-      { type: 'subscribe', label: 'subscribe', tone: 'd' },
+      { type: 'post', label: 'post', tone: 'good' },
+      { type: 'subscribe', label: 'subscribe', tone: 'special' },
     ],
     marks: [],
   },

@@ -84,7 +84,8 @@ test.each([
   ['GET_PROVIDERS', 3],
   ['FIND_NODE', 4],
 ])('the node answers a %s request with a response of the same type that lists closer peers', (_, type) => {
-  const [peers, peer] = [new PeerBook(), { id: Uint8Array.of(1), addresses: [] }]
+  const peers = new PeerBook()
+  const peer = { id: Uint8Array.of(1), addresses: [] }
   const request = encodeFields([
     [1, type],
     [2, 'key'],

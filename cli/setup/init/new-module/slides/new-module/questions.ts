@@ -1,11 +1,13 @@
-export const crash = {
+import type { Prediction, QuizQuestion } from '@peerlab/ui/components'
+
+export const crash: Prediction = {
   id: 'new-module-crash',
   question: 'Two relays serve four apps, and one relay crashes. How many of the later posts does each app receive?',
   options: ['none', 'half of them', 'all'],
   answer: 2,
 }
 
-export const review = [
+export const review: readonly QuizQuestion[] = [
   {
     needs: ['two-relays'],
     question: 'An app subscribes to two relays. What does it have to do that it didn’t with one?',

@@ -1,6 +1,7 @@
 <!-- An example of a custom figure. It runs the scenario, crashes a relay midway, and plots when each app receives a post. -->
 <script setup lang="ts">
 import { Run } from '@peerlab/engine'
+import { colorOf } from '@peerlab/ui/figures'
 import { computed, ref } from 'vue'
 import { scenario } from '../../../scenarios/new-module.ts'
 
@@ -43,6 +44,6 @@ const yOf = (app: number): number => 40 + 50 * app
       <text :x="xOf(crashTime) + 8" y="250">a relay crashes</text>
     </g>
     <line :x1="xOf(crashTime)" :x2="xOf(crashTime)" y1="10" y2="255" stroke="currentColor" stroke-dasharray="4" />
-    <circle v-for="({ x, y }, i) in points" :key="i" :cx="x" :cy="y" r="4" fill="#2a78d6" />
+    <circle v-for="({ x, y }, i) in points" :key="i" :cx="x" :cy="y" r="4" :fill="colorOf('good')" />
   </svg>
 </template>

@@ -1,7 +1,7 @@
 /** Reads an author's steps.ts, which describes the same versions as `answerVersions`, but backward from the solution. */
 import type { SolutionStep } from '@peerlab/engine/judging'
-import type { Manifest } from '../../grading/lab/manifest.ts'
-import { applyPatch, type DerivedFiles } from '../starter/derived-file.ts'
+import type { Manifest } from '../grading/lab/manifest.ts'
+import { applyPatch, type DerivedFiles } from '../labs/starter/derived-file.ts'
 
 /**
  * Returns, for each task, the solution that does only what the tasks up to it ask. A task without a step shares the

@@ -1,15 +1,15 @@
-import type { ClassTerms } from '../grades/class-terms.ts'
-import type { Student } from '../roster/student.ts'
-import { classWideSheet } from '../roster/assignment-roster.ts'
+import type { ClassTerms } from '../class/grades/class-terms.ts'
+import type { Student } from '../class/roster/student.ts'
+import { classWideSheet } from '../class/roster/assignment-roster.ts'
 import {
   nameAfterLabs,
   toAssignmentTerms,
   type AssignmentTerms,
   type LabAssignment,
   type StoredTerm,
-} from '../term/assignment.ts'
-import type { StoredClass } from './history.ts'
-import { withUploads } from './versions.ts'
+} from '../class/term/assignment.ts'
+import type { StoredClass } from '../class/history/history.ts'
+import { withUploads } from '../class/history/versions.ts'
 
 /** Releases without assignments stored the last run's deadline in the terms, and one of these for each other deadline. */
 interface LabDeadline extends Pick<ClassTerms, 'labs' | 'due' | 'late'> {

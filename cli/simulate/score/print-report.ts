@@ -3,15 +3,10 @@ import { safeText } from '../../../shared/safe-text.ts'
 import { columns, formatCount, formatMillis, formatNumber, formatPercent } from '../../shared/format.ts'
 import type { Output } from '../../shared/output.ts'
 import type { Remark } from './remark.ts'
-import { networkSize, trialNames, valuesOf, worstRun, type TrialRun, type TrialSettings } from './trials.ts'
+import { networkSize } from './trials.ts'
+import { trialNames, metricValues, worstRun, type TrialRun, type TrialSettings } from './check-trials.ts'
+import { decideVerdict, listFindings, type FileReport } from './verdict.ts'
 import { formatTime } from './wording.ts'
-
-export interface FileReport {
-  readonly file: string
-  readonly arithmetic: readonly Remark[]
-  readonly simulation: Remark[]
-  readonly runs: TrialRun[]
-}
 
 export const notModeled = [
   'application scores that vary (P5)',
@@ -38,14 +33,6 @@ const metricLabels = {
 const outlierLabels: { readonly [trial: string]: string } = {
   slow: 'slow peers below 0',
   withhold: 'withholder below 0',
-}
-
-export function findingsOf({ arithmetic, simulation }: FileReport): Remark[] {
-  return [...arithmetic, ...simulation].filter(({ level }) => level === 'finding')
-}
-
-export function isIncomplete({ simulation }: FileReport): boolean {
-  return simulation.some(({ level }) => level === 'incomplete')
 }
 
 export function printRemarks(out: Output, title: string, remarks: readonly Remark[]): void {
@@ -78,7 +65,7 @@ export function printTrials(
     reports.every(({ runs }) => runs.length > 0) && allRuns.filter((run) => run.trial === trial).every(isUneventful)
   const trials = Object.entries(trialNames)
   for (const [trial, name] of trials.filter(([each]) => isQuiet(each))) {
-    const meshSize = formatRange('meshDegree', valuesOf(allRuns, trial, 'meshDegree'))
+    const meshSize = formatRange('meshDegree', metricValues(allRuns, trial, 'meshDegree'))
     out.line(`  ${name}: no loss, no score below 0, mesh size ${meshSize}`)
   }
   const rows = trials.flatMap(([trial, name]) => {
@@ -86,7 +73,7 @@ export function printTrials(
     const labels = Object.entries(metricLabels)
     if (trial in outlierLabels) labels.push(['outliersBelowZero', outlierLabels[trial]!])
     const cells = (metric: string): string[] =>
-      reports.map(({ runs }) => formatRange(metric, valuesOf(runs, trial, metric)))
+      reports.map(({ runs }) => formatRange(metric, metricValues(runs, trial, metric)))
     return [
       [''],
       [name, ...reports.map(({ file }) => file)],
@@ -110,19 +97,24 @@ export function printSummary(out: Output, reports: readonly FileReport[]): void 
     out.line()
   }
   out.line(wrapAnsi(`Not modeled: ${notModeled.join(', ')}.`, Math.min(out.columns, 100)))
-  for (const report of reports) out.line(out.bold(verdictOf(report)))
-  const [example] = reports.flatMap(findingsOf)
+  for (const report of reports) out.line(out.bold(describeVerdict(report)))
+  const [example] = reports.flatMap(listFindings)
   if (example !== undefined)
     out.line(`To accept a known problem, add it to the file: "accept": { "${example.id}": "your reason" }`)
 }
 
-function verdictOf(report: FileReport): string {
-  const { length } = findingsOf(report)
-  if (length > 0) return `${report.file} has ${formatCount(length, 'problems')}.`
-  if (isIncomplete(report))
-    return `${report.file} wasn't fully checked. To do only the arithmetic, pass --no-simulation.`
-  const hasAccepted = [...report.arithmetic, ...report.simulation].some(({ accepted }) => accepted !== undefined)
-  return `These checks found no ${hasAccepted ? 'new problem' : 'problem'} in ${report.file}, but they can't rule one out.`
+function describeVerdict(report: FileReport): string {
+  const { file } = report
+  switch (decideVerdict(report)) {
+    case 'problems':
+      return `${file} has ${formatCount(listFindings(report).length, 'problems')}.`
+    case 'incomplete':
+      return `${file} wasn't fully checked. To do only the arithmetic, pass --no-simulation.`
+    case 'accepted':
+      return `These checks found no new problem in ${file}, but they can't rule one out.`
+    case 'clean':
+      return `These checks found no problem in ${file}, but they can't rule one out.`
+  }
 }
 
 function formatRange(metric: string, values: readonly number[]): string {

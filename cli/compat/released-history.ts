@@ -1,8 +1,8 @@
 import { join } from 'node:path'
-import { readText } from '../../../shared/read-text.ts'
-import type { Manifest } from '../../grading/lab/manifest.ts'
+import { readText } from '../../shared/read-text.ts'
+import type { Manifest } from '../grading/lab/manifest.ts'
 import releasedFiles from './released-files.json' with { type: 'json' }
-import { fileId, type FileHistory } from './sync-files.ts'
+import { fileId, type FileHistory } from '../labs/workspace/sync-files.ts'
 
 /**
  * Reconstructs the history of a directory whose files were written before Peerlab recorded them. The directory's copy

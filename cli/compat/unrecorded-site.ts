@@ -1,7 +1,7 @@
 /** Earlier releases didn't record what they wrote, so we have to recognize their output by name and content. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
-import { listFiles } from './site-record.ts'
+import { listFiles } from '../present/build/site-record.ts'
 
 const typedocPage = /class="tsd-page-toolbar"/
 const generatedPage = new RegExp(

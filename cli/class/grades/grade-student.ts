@@ -1,0 +1,111 @@
+import { sum } from '@peerlab/engine/measures'
+import type { LabReport } from '../../grading/report.ts'
+import type { PlatformEntry } from '../roster/lab-columns.ts'
+import type { Student } from '../roster/student.ts'
+import { uploadName, type LabSubmission, type SubmissionTime } from '../submissions/lab-submission.ts'
+import type { ClassTerms } from './class-terms.ts'
+import { newestChallengeAttempt, type CountedWork } from './counted-work.ts'
+import { fixedGrades, noGrade, type LabOutcome } from './fixed-grades.ts'
+import { measureLateness } from './lateness.ts'
+import type { UnmatchedSubmission } from './ownership.ts'
+import { pendingGrade } from './pending-grades.ts'
+import { applyPenalty, meanPenalty, totalPoints } from './points.ts'
+import { gradeRemarks } from './remarks.ts'
+import type { LabGrade, ManualGrade, StudentGrade } from './student-grade.ts'
+import { unknownTime, type UploadOrder } from './upload-times.ts'
+
+/** The inputs that are the same for every student. */
+export interface AssignmentInputs {
+  readonly terms: Omit<ClassTerms, 'shard' | 'judgedBy'>
+  readonly manualGrades?: readonly ManualGrade[]
+  /** The IDs of the students who don't have to submit anything. */
+  readonly excused?: readonly string[] | undefined
+  readonly report: (submission: string, lab: string) => LabReport | undefined
+  /** Returns a lab's maximum points, which we need for students who have no report. */
+  readonly findMaxPoints: (lab: string) => number
+}
+
+/** The inputs to one student's grade. */
+interface StudentInputs {
+  readonly student: Student
+  /** In the order of the class's labs. */
+  readonly work: readonly CountedWork[]
+  /** The work from every submission that might count, newest first. */
+  readonly labSubmissions: readonly LabSubmission[]
+  readonly labTime: (labSubmission: LabSubmission) => SubmissionTime
+  readonly order: UploadOrder
+  readonly unmatched: readonly UnmatchedSubmission[]
+  /** The student's existing grades and statuses in the platform's gradebook. */
+  readonly entered: readonly PlatformEntry[]
+}
+
+/** Turns the work that counts into one student's grade for one assignment. */
+export function gradeStudent(assignment: AssignmentInputs, inputs: StudentInputs): StudentGrade {
+  const { terms, report, findMaxPoints, manualGrades = [], excused = [] } = assignment
+  const { student, work, labSubmissions, labTime, entered } = inputs
+  const submission = countedSubmission(work, labSubmissions)
+  const labs = work.map((each) => findReport(each, labSubmissions, report))
+  const times = work.map(({ labSubmission, isWork }) => (isWork ? labTime(labSubmission!) : unknownTime))
+  const lateness = times.map((time) => measureLateness(student, time, terms))
+  const latest = times.reduce((a, b) => ((b.at ?? 0) > (a.at ?? 0) ? b : a), unknownTime)
+
+  const fixed = fixedGrades({ student, work, manualGrades, entered })
+  const settled = terms.labs.filter((lab) => fixed.get(lab)?.byHand !== undefined)
+  const isExcused = excused.includes(student.id) && settled.length === 0 && !work.some(({ isWork }) => isWork)
+  const isDecided = isExcused || terms.labs.every((lab) => fixed.has(lab))
+  const pending = isDecided ? undefined : pendingGrade(work, { ...inputs, terms, settled })
+
+  const parts = work.map((each, i): LabGrade => {
+    const automatic = isExcused || pending ? noGrade : gradeWork(each, labs[i]!, lateness[i]!.penalty)
+    return { lab: each.lab, max: findMaxPoints(each.lab), ...(fixed.get(each.lab) ?? automatic) }
+  })
+  const penalties = parts.map(({ points }, i) => ({ points, penalty: lateness[i]!.penalty }))
+  const details = { terms, labSubmissions, submission, work, labs, parts, lateness, pending }
+  return {
+    student,
+    submission,
+    sources: labSubmissions.length === 0 ? [] : work.map(({ labSubmission }) => labSubmission?.submission ?? ''),
+    labs,
+    parts,
+    handedIn: latest.at,
+    handedInFrom: latest.from,
+    late: Math.max(0, ...lateness.map(({ late }) => late)),
+    penalty: meanPenalty(penalties.filter((_, i) => work[i]!.isWork)),
+    points: totalPoints(parts.map(({ points }) => points)),
+    score: totalPoints(parts.map(({ score }) => score)),
+    max: sum(parts.map(({ max }) => max)),
+    question: pending?.question,
+    unclearLabs: pending?.unclearLabs,
+    isExcused: isExcused ? true : undefined,
+    remarks: isExcused ? ['excused'] : gradeRemarks(details),
+  }
+}
+
+function gradeWork({ isWork }: CountedWork, report: LabReport | null, penalty: number): LabOutcome {
+  if (!isWork) return { points: 0, score: 0, isGraded: false }
+  if (report === null) return { points: null, score: null, isGraded: true }
+  return { points: report.score, score: applyPenalty(report.score, penalty), isGraded: true }
+}
+
+function findReport(
+  { lab, labSubmission }: CountedWork,
+  labSubmissions: readonly LabSubmission[],
+  report: AssignmentInputs['report'],
+): LabReport | null {
+  const own = labSubmission && report(labSubmission.submission, lab)
+  if (own === undefined) return null
+  // The newest attempt at the challenge may be in a different upload than the lab's work.
+  const attempt = newestChallengeAttempt(lab, labSubmissions)
+  const challenge = attempt && report(attempt.submission, lab)?.challenge
+  return challenge === undefined ? own : { ...own, challenge }
+}
+
+/** Returns the newest submission with work, or else the newest one that isn't just the starter code. */
+function countedSubmission(work: readonly CountedWork[], labSubmissions: readonly LabSubmission[]): string | null {
+  const withWork = work.flatMap(({ labSubmission, isWork }) => (isWork ? uploadName(labSubmission!) : []))
+  const others = work.flatMap(({ labSubmission }) =>
+    labSubmission && labSubmission.missing !== 'untouched' ? labSubmission.submission : [],
+  )
+  const counted = withWork.length > 0 ? withWork : others
+  return labSubmissions.find(({ submission }) => counted.includes(submission))?.submission ?? null
+}

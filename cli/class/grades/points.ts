@@ -1,0 +1,25 @@
+import { sum } from '@peerlab/engine/measures'
+
+/** Rounds halves up, as a spreadsheet does, even if floating-point error puts a value such as 1.005 just below one. */
+export function roundToHundredths(points: number): number {
+  return Math.round(Number((points * 100).toPrecision(12))) / 100
+}
+
+/** @param penalty the fraction to deduct, from 0 to 1 */
+export function applyPenalty(points: number, penalty: number): number {
+  return roundToHundredths(points * (1 - penalty))
+}
+
+/** Returns null if any of the values is null, because a partial total would look like a low grade. */
+export function totalPoints(values: readonly (number | null)[]): number | null {
+  return values.every((value) => value !== null) ? roundToHundredths(sum(values)) : null
+}
+
+/** Returns the mean of the penalties, weighted by points, or the highest penalty if there are no points. */
+export function meanPenalty(grades: readonly { readonly points: number | null; readonly penalty: number }[]): number {
+  const highest = Math.max(0, ...grades.map(({ penalty }) => penalty))
+  const earned = sum(grades.map(({ points }) => points ?? 0))
+  if (earned === 0 || grades.every(({ penalty }) => penalty === highest)) return highest
+  const deducted = sum(grades.map(({ points, penalty }) => (points ?? 0) * penalty))
+  return Number((deducted / earned).toFixed(4))
+}

@@ -1,0 +1,99 @@
+import { describe, expect, it } from 'vitest'
+import { studentReport } from '../../../../cli/class/outputs/student-report.ts'
+import { dayMs } from '../../../../cli/class/roster/timestamps.ts'
+import { studentOf } from '../../support/class-data.ts'
+import { due, gossip, gradeTerm, labAssignment, manualGrade, partitions, work } from '../../support/term-data.ts'
+
+const labs = [gossip, partitions]
+const week = labAssignment('week', labs)
+const unclear = { missing: 'unclear', trouble: 'two files' } as const
+
+it('applies an extension only to the student who has it, even within a group', () => {
+  const roster = [studentOf('ann', { group: 'red' }), studentOf('bob', { group: 'red', extension: { by: dayMs } })]
+  const assignment = labAssignment('week', labs, { terms: { roster } })
+  const { grades } = gradeTerm([assignment], [work('ann', gossip, { points: 50, daysLate: 2 })])
+  expect(grades.all).toMatchObject([
+    { score: 40, late: 2 * dayMs },
+    { score: 45, late: dayMs },
+  ])
+  expect(grades.counted).toEqual(['ann'])
+})
+
+it('gives 0 for a lab without work, but no grade for work that is waiting for the grader', () => {
+  const [ann, bob] = gradeTerm([week], [work('ann', gossip)]).grades.all
+  expect(ann.parts).toMatchObject([
+    { score: null, isGraded: true },
+    { score: 0, isGraded: false },
+  ])
+  expect(ann).toMatchObject({ score: null, sources: ['ann', ''] })
+  expect(bob).toMatchObject({ score: 0, sources: [], handedIn: null, handedInFrom: '' })
+})
+
+it("counts the newest of a student's own earlier versions that beat their late resubmission", () => {
+  const submitted = [
+    work('bob', gossip, { points: 10 }),
+    work('ann', gossip, { points: 100, daysLate: 3 }),
+    work('ann v1', gossip, { points: 80, daysLate: -2, supersededBy: 'ann' }),
+    work('ann v2', gossip, { points: 80, daysLate: -1, supersededBy: 'ann' }),
+  ]
+  expect(gradeTerm([week], submitted).grades).toMatchObject({
+    all: [{ score: 80, submission: 'ann', sources: ['ann v2', ''], handedIn: due - dayMs }, { score: 10 }],
+    counted: ['ann', 'bob'],
+    unmatched: [],
+  })
+})
+
+it('counts the upload that the roster selects, and lists a better one for review', () => {
+  const assignment = labAssignment('week', labs, { terms: { roster: [studentOf('ann', { submission: 'ann a' })] } })
+  const { grades } = gradeTerm(
+    [assignment],
+    [work('ann a', gossip, { points: 40 }), work('ann b', gossip, { points: 90 })],
+  )
+  expect(grades.all[0].score).toBe(40)
+  expect(grades.counted).toEqual(['ann a'])
+  expect(grades.reviews).toMatchObject([{ reasons: [expect.stringContaining('earns 90 points')] }])
+})
+
+it('takes the medal from the newest attempt at the challenge, and the points from the best work', () => {
+  const submitted = [
+    work('ann', gossip, { points: 90, challenge: {}, medal: 'bronze' }),
+    work('ann again', gossip, { points: 20, challenge: {}, medal: 'gold', daysLate: 1 }),
+  ]
+  expect(gradeTerm([week], submitted).grades.all[0].labs[0]).toMatchObject({ score: 90, challenge: { medal: 'gold' } })
+})
+
+it('withholds the grade for an ambiguous upload until that lab has a manual grade', () => {
+  const submitted = ['ann', 'bob'].flatMap((id) => [work(id, gossip, unclear), work(id, partitions, { points: 20.2 })])
+  const [ann, bob] = gradeTerm([week], submitted, { manualGrades: [manualGrade('bob', gossip, 10.1)] }).grades.all
+  expect(ann).toMatchObject({ score: null, question: '03-gossip: two files', unclearLabs: [gossip] })
+  expect(bob).toMatchObject({ points: 30.3, score: 30.3, question: undefined })
+})
+
+describe('an excused student', () => {
+  const excusedWeek = { ...week, excused: ['ann'] }
+
+  it('gets no grade instead of a zero', () => {
+    const [ann, bob] = gradeTerm([excusedWeek], []).grades.all
+    expect(ann).toMatchObject({ isExcused: true, score: null, remarks: ['excused'] })
+    expect(bob).toMatchObject({ isExcused: undefined, score: 0, remarks: ['nothing submitted'] })
+    expect(studentReport(ann)).toBe('# ann: excused\n')
+  })
+
+  it('raises no question for the instructor', () => {
+    const { grades } = gradeTerm([excusedWeek], [work('ann', gossip, unclear), work('bob', gossip, unclear)])
+    expect(grades.all.map(({ question }) => question)).toEqual([undefined, '03-gossip: two files'])
+  })
+
+  it('still sees the points for their work or their manual grade', () => {
+    const manualGrades = [manualGrade('ann', gossip, 30)]
+    expect(gradeTerm([excusedWeek], [work('ann', gossip, { points: 70 })]).grades.all[0].score).toBe(70)
+    expect(gradeTerm([excusedWeek], [], { manualGrades }).grades.all[0].score).toBe(30)
+  })
+})
+
+it("doesn't tell a student to wait for the deadline if every lab has a manual grade", () => {
+  const manualGrades = [...labs.map((lab) => manualGrade('ann', lab, 50)), manualGrade('bob', gossip, 50)]
+  const [ann, bob] = gradeTerm([week], [], { manualGrades, terms: { asOf: due - 1 } }).grades.all
+  expect(ann.remarks.join()).not.toContain('no grade yet')
+  expect(bob.remarks.join()).toContain('no grade yet')
+})

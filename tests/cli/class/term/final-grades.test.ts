@@ -1,0 +1,88 @@
+import { describe, expect, it } from 'vitest'
+import { emptyHistory } from '../../../../cli/class/history/history.ts'
+import { parseRoster } from '../../../../cli/class/roster/roster.ts'
+import type { FinalGrades } from '../../../../cli/class/term/final-grades.ts'
+import { studentOf } from '../../support/class-data.ts'
+import { exam, gossip, gradeTerm, labAssignment, manualGrade, partitions, work } from '../../support/term-data.ts'
+
+const week = labAssignment('week', [gossip])
+const submitted = [work('ann', gossip, { points: 80 }), work('bob', gossip, { points: 60 })]
+
+const listReviews = ({ grades }: FinalGrades): string[] =>
+  grades.reviews.map(({ student, lab }) => `${student.id} ${lab}`)
+
+it.each([
+  ['class.yaml', [40, 30]],
+  [undefined, [80, 60]],
+])('remembers percentages with a class file, and points without one (%s)', (classFile, scores) => {
+  const { rows } = gradeTerm([labAssignment('week', [gossip, partitions])], submitted, { terms: { classFile } })
+  expect(rows.map(({ score }) => score)).toEqual(scores)
+})
+
+it("remembers an exam's rounded score after the labs' scores", () => {
+  const [ann, bob] = gradeTerm([exam('midterm', { ann: 10 / 3 }), week], submitted).rows
+  expect(ann.parts).toMatchObject([{ lab: gossip }, { lab: 'midterm', score: 3.33, isGraded: true }])
+  expect(bob.parts).toMatchObject([{ lab: gossip }, { lab: 'midterm', score: null, isGraded: false }])
+})
+
+describe('a grade on the platform', () => {
+  const canvas = [
+    'Student,ID,SIS Login ID,Section,Gossip (7)',
+    'Points Possible,,,,200',
+    'Ash,ann,ann,1,',
+    'Birch,bob,bob,1,64.07',
+  ].join('\n')
+
+  it.each(['class.yaml', undefined])('replaces our score, with halves rounded up (class file: %s)', (classFile) => {
+    const { sheet } = parseRoster(canvas, 'canvas.csv')
+    const terms = classFile === undefined ? { classFile, sheet } : { classFile }
+    const final = gradeTerm([labAssignment('week', [gossip], { terms: { sheet } })], submitted, { terms })
+    expect(final.term.students.map(({ grade }) => grade)).toEqual([80, 32.04])
+    expect(listReviews(final)).toEqual(['bob 03-gossip'])
+  })
+
+  it('is kept instead of a zero for a student without work', () => {
+    const { sheet } = parseRoster(canvas, 'canvas.csv')
+    const { grades } = gradeTerm([labAssignment('week', [gossip], { terms: { sheet } })], [])
+    expect(grades.all.map(({ parts }) => parts[0])).toMatchObject([{ score: 0 }, { score: null, entered: '64.07' }])
+  })
+})
+
+describe('the review list', () => {
+  it("has a manual grade only if it's below what the student's own work earns", () => {
+    const manualGrades = [manualGrade('ann', gossip, 79), manualGrade('bob', gossip, 60)]
+    expect(listReviews(gradeTerm([week], submitted, { manualGrades }))).toEqual(['ann 03-gossip'])
+  })
+
+  it('has a score that went down since the last run', () => {
+    const students = [
+      ['ann', { labScores: { [gossip]: 80 } }],
+      ['bob', { labScores: { [gossip]: 61 } }],
+    ]
+    expect(listReviews(gradeTerm([week], submitted, { history: { ...emptyHistory, students } }))).toEqual([
+      'bob 03-gossip',
+    ])
+  })
+
+  it("has a score that's lower than a teammate's, whom it names", () => {
+    const roster = [studentOf('ann', { group: 'red' }), studentOf('bob', { group: 'red', name: 'Bob Birch' })]
+    const manualGrades = [manualGrade('bob', gossip, 81)]
+    const { grades } = gradeTerm([labAssignment('week', [gossip], { terms: { roster } })], submitted, { manualGrades })
+    expect(grades.reviews).toMatchObject([
+      { student: { id: 'ann' }, reasons: ['Bob Birch (bob), who is also in group red, has 81 points'] },
+    ])
+  })
+
+  it('has a missed exam, unless the student is excused from it or has a manual grade for it', () => {
+    const scores = ['ann', 'bob'].map((student) => ({ student, points: 0, isAbsent: true }))
+    const exams = [exam('midterm', {}, { scores, excused: ['ann'] }), exam('final', {}, { scores })]
+    const manualGrades = [manualGrade('bob', 'final', 0)]
+    expect(listReviews(gradeTerm(exams, [], { manualGrades }))).toEqual(['ann final', 'bob midterm'])
+  })
+
+  it('leaves out an excused lab, but not a lab that an excused exam asks about', () => {
+    const assignments = [{ ...week, excused: ['ann'] }, exam('midterm', {}, { labs: [gossip], excused: ['bob'] })]
+    const manualGrades = [manualGrade('ann', gossip, 0), manualGrade('bob', gossip, 0)]
+    expect(listReviews(gradeTerm(assignments, submitted, { manualGrades }))).toEqual(['bob 03-gossip'])
+  })
+})

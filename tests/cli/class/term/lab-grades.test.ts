@@ -1,0 +1,88 @@
+import { expect, it } from 'vitest'
+import { dayMs } from '../../../../cli/class/roster/timestamps.ts'
+import { countedLabSubmissions } from '../../../../cli/class/term/lab-grades.ts'
+import { studentOf, termsOf } from '../../support/class-data.ts'
+import { discovery, due, gossip, gradeTerm, labAssignment, partitions, work } from '../../support/term-data.ts'
+
+const first = labAssignment('first', [gossip])
+const second = labAssignment('second', [discovery, partitions])
+
+it("counts only the class's labs and submissions, including their earlier versions", () => {
+  const counted = [work('ann', gossip), work('ann v1', gossip, { supersededBy: 'ann' })]
+  const labSubmissions = [...counted, work('bob', gossip), work('ann', partitions)]
+  const terms = termsOf({ labs: [gossip], submissions: ['ann'] })
+  expect(countedLabSubmissions({ terms, labSubmissions })).toEqual(counted)
+})
+
+it("adds up each student's assignments, with the labs in course order", () => {
+  const submitted = [work('ann late', gossip, { points: 60, daysLate: 2 }), work('ann', partitions, { points: 40 })]
+  const { all, counted } = gradeTerm([first, second], submitted).grades
+  const [ann, bob] = all
+  expect(ann).toMatchObject({ points: 100, score: 88, max: 300, penalty: 0.12, late: 2 * dayMs })
+  expect(ann).toMatchObject({ submission: 'ann late', handedIn: due + 2 * dayMs, handedInFrom: 'platform' })
+  expect(ann).toMatchObject({ sources: ['', 'ann late', 'ann'], labs: [null, { score: 60 }, { score: 40 }] })
+  expect(bob).toMatchObject({ score: 0, submission: null, sources: [], handedIn: null, handedInFrom: '' })
+  expect(counted).toEqual(['ann late'])
+})
+
+it('keeps an undated submission when a later assignment has none', () => {
+  const { grades } = gradeTerm([first, second], [work('ann', gossip, { points: 60, handedInAt: undefined })])
+  expect(grades.all[0]).toMatchObject({ submission: 'ann', sources: ['', 'ann', ''] })
+})
+
+it("doesn't apply one assignment's extension to another", () => {
+  const roster = [studentOf('ann', { extension: { by: dayMs } }), studentOf('bob')]
+  const submitted = [gossip, partitions].map((lab) => work('ann', lab, { points: 50, daysLate: 1 }))
+  const { grades } = gradeTerm([labAssignment('first', [gossip], { terms: { roster } }), second], submitted)
+  expect(grades.all[0].parts.map(({ score }) => score)).toEqual([0, 50, 45])
+})
+
+it('has no total while one assignment has a question, and says which assignment each remark is about', () => {
+  const submitted = [work('ann', partitions, { missing: 'unclear', trouble: 'two files' }), work('bob', partitions)]
+  const [ann, bob] = gradeTerm([first, second], submitted).grades.all
+  expect(ann).toMatchObject({ score: null, question: '04-partitions: two files', unclearLabs: [partitions] })
+  expect(bob.remarks).toEqual(['first: nothing submitted', '04-partitions: not graded yet'])
+})
+
+it('leaves excused assignments out of the total and its maximum', () => {
+  const assignments = [
+    { ...first, excused: ['bob'] },
+    { ...second, excused: ['ann', 'bob'] },
+  ]
+  const [ann, bob] = gradeTerm(assignments, [work('ann', gossip, { points: 60 })]).grades.all
+  expect(ann).toMatchObject({ score: 60, max: 100, isExcused: undefined })
+  expect(bob).toMatchObject({ score: null, isExcused: true })
+})
+
+it('without a roster, gives 0 to a student who submitted only for another assignment', () => {
+  const terms = { roster: null }
+  const assignments = [gossip, partitions].map((lab) => labAssignment(lab, [lab], { terms }))
+  const submitted = [work('bob', gossip, { points: 60 }), work('ann', partitions, { points: 40 })]
+  expect(gradeTerm(assignments, submitted, { terms }).grades.all).toMatchObject([
+    { student: studentOf('ann'), parts: [{ score: 0 }, { score: 40 }] },
+    { student: { id: 'bob' }, parts: [{ score: 60 }, { score: 0 }] },
+  ])
+})
+
+it.each([
+  [false, ['zoe'], [false, true]],
+  [true, ['yan', 'zoe'], [true, true]],
+])("drops only a settled assignment's questions, unless this run has --anyway (%s)", (anyway, unmatched, questions) => {
+  const assignments = [
+    labAssignment('first', [gossip], { terms: { anyway: true } }),
+    labAssignment('second', [partitions]),
+  ]
+  const submitted = [gossip, partitions].flatMap((lab) => [
+    work('ann', lab, { points: 50, skipped: ['copy.ts'] }),
+    work('bob', lab, { points: 100 }),
+  ])
+  const strays = [work('yan', gossip), work('zoe', partitions)]
+  const { grades } = gradeTerm(assignments, [...submitted, ...strays], { terms: { anyway } })
+  expect(grades.unmatched.map(({ name }) => name)).toEqual(unmatched)
+  expect(grades.reviews.map(({ isQuestion }) => isQuestion)).toEqual(questions)
+})
+
+it("lists each submitter, and excuses nobody, if there's no roster and no lab assignment counts", () => {
+  const { grades } = gradeTerm([], [], { terms: { roster: null, submissions: ['ann', 'bob'] } })
+  expect(grades.all).toMatchObject(['ann', 'bob'].map((id) => ({ student: { id }, isExcused: undefined })))
+})

@@ -1,0 +1,93 @@
+/** Builds and grades a term in memory. Nothing runs in a sandbox: each piece of work states the points that it earns. */
+import type { ClassTerms } from '../../../cli/class/grades/class-terms.ts'
+import type { ManualGrade } from '../../../cli/class/grades/student-grade.ts'
+import { emptyHistory } from '../../../cli/class/history/history.ts'
+import { PlatformExport } from '../../../cli/class/outputs/platform-export.ts'
+import { dayMs } from '../../../cli/class/roster/timestamps.ts'
+import { uploadName, type LabSubmission } from '../../../cli/class/submissions/lab-submission.ts'
+import type {
+  Assignment,
+  AssignmentTerms,
+  LabAssignment,
+  ScoredAssignment,
+  StoredTerm,
+} from '../../../cli/class/term/assignment.ts'
+import { finalGrades, type FinalGrades } from '../../../cli/class/term/final-grades.ts'
+import type { LabReport } from '../../../cli/grading/report.ts'
+import { labSubmissionOf, studentOf, termsOf } from './class-data.ts'
+
+/** Each of these labs is worth 100 points. */
+export const discovery = '02-discovery'
+export const gossip = '03-gossip'
+export const partitions = '04-partitions'
+
+export const due = Date.UTC(2027, 1, 8)
+const roster = [studentOf('ann'), studentOf('bob')]
+
+export interface Work extends LabSubmission {
+  /** Undefined until the work has been graded. */
+  readonly points?: number
+  readonly medal?: string
+}
+
+/** The first word of a submission's name is its student's ID, as in `ann` or `ann again`. */
+export function work(
+  submission: string,
+  lab: string,
+  { daysLate = 0, ...fields }: Partial<Work> & { daysLate?: number } = {},
+): Work {
+  return labSubmissionOf(submission, { lab, handedInAt: new Date(due + daysLate * dayMs).toISOString(), ...fields })
+}
+
+export function manualGrade(student: string, lab: string, points: number): ManualGrade {
+  return { student, lab, points, why: 'appeal', at: '' }
+}
+
+/** An assignment for Ann and Bob, with a late penalty of 10% per day. */
+export function labAssignment(
+  name: string,
+  labs: string[],
+  fields: Partial<Omit<LabAssignment, 'terms'>> & { terms?: Partial<AssignmentTerms> } = {},
+): LabAssignment {
+  const late = { share: 0.1, unit: dayMs, most: 1 }
+  const terms = { labs, roster, due, late, submissions: [], ...fields.terms }
+  return { kind: 'labs', name, labs, origins: [], ...fields, terms }
+}
+
+/** An exam that's worth 6 points. */
+export function exam(
+  name: string,
+  pointsByStudent: Record<string, number>,
+  fields: Partial<ScoredAssignment> = {},
+): ScoredAssignment {
+  const scores = Object.entries(pointsByStudent).map(([student, points]) => ({ student, points }))
+  return { kind: 'exam', name, labs: [gossip], max: 6, scores, ...fields }
+}
+
+export function gradeTerm(
+  assignments: Assignment[],
+  submitted: Work[],
+  fields: Partial<Omit<StoredTerm, 'terms'>> & { terms?: Partial<ClassTerms> } = {},
+): FinalGrades {
+  const labs = assignments.flatMap((each) => (each.kind === 'labs' ? each.terms.labs : []))
+  const stored: StoredTerm = {
+    assignments: assignments.map((each) => (each.kind === 'labs' ? withSubmissions(each, submitted) : each)),
+    labSubmissions: submitted,
+    manualGrades: [],
+    history: emptyHistory,
+    ...fields,
+    terms: termsOf({ labs, roster, submissions: submitted.map(uploadName), classFile: 'class.yaml', ...fields.terms }),
+  }
+  const report = (submission: string, lab: string): LabReport | undefined => {
+    const { points, medal } = submitted.find((each) => each.submission === submission && each.lab === lab)!
+    if (points === undefined) return undefined
+    return { lab, score: points, tasks: [], challenge: medal && { medal } } as LabReport
+  }
+  return finalGrades(stored, report, new PlatformExport(new Map()))
+}
+
+function withSubmissions(assignment: LabAssignment, submitted: Work[]): LabAssignment {
+  const submissions = submitted.filter(({ lab }) => assignment.labs.includes(lab)).map(uploadName)
+  const owners = submissions.map((name) => [name, name.split(' ', 1)] as const)
+  return { ...assignment, terms: { ...assignment.terms, submissions, owners } }
+}
