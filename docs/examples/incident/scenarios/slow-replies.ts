@@ -51,14 +51,17 @@ export default defineIncident({
   build(context) {
     const { random, conditions, monitor, now, nameOf } = context
     const clients = peerNames(8)
-    const [culprit, onset] = [random.pick(clients), between(random, 10_000, 40_000)]
+    const culprit = random.pick(clients)
+    const onset = between(random, 10_000, 40_000)
     addRedHerrings(context, { fleet: ['rpc'], durationMs, onset })
     const queries = Array.from({ length: 290 }, (_, id) => {
-      const [time, client] = [200 * id, clients[id % clients.length]!]
+      const time = 200 * id
+      const client = clients[id % clients.length]!
       const isLarge = conditions === 'incident' && client === culprit && time >= onset
       return { time, client, to: 'rpc', message: { type: 'query', id, rows: isLarge ? 2000 : 10 } }
     })
-    const [executed, fast] = [new Set<number>(), new Set<number>()]
+    const executed = new Set<number>()
+    const fast = new Set<number>()
     return {
       nodes: [
         {
