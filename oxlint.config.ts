@@ -12,6 +12,10 @@ const globalBans: readonly Syntax[] = [
     selector: 'ExpressionStatement > :matches(BinaryExpression, MemberExpression, Identifier)',
     message: 'This expression has no effect. Assign it, return it, or call it.',
   },
+  {
+    selector: "VariableDeclarator[id.type='ArrayPattern'] > ArrayExpression.init:not(:has(> SpreadElement))",
+    message: 'Declare each variable on its own line, next to its value.',
+  },
 ]
 
 const noModuleReset: Syntax = {
@@ -183,6 +187,12 @@ export default defineConfig({
       ],
       rules: { 'peerlab/browser-support': 'error' },
     },
+    {
+      files: ['{apps,cli,compiler,course,engine,network,recording,shared,slides,stage,tools,ui}/**'],
+      // Threefry is written with one round per line.
+      excludeFiles: ['engine/core/counter-hash.ts', 'engine/judging/**', 'apps/practice/{checks,failure}/**'],
+      rules: { 'peerlab/plain-statements': 'error' },
+    },
     // Tests establish the shape of untyped values through their assertions.
     { files: ['tests/**'], rules: setLevel(unsafe, 'off') },
     {
@@ -193,7 +203,12 @@ export default defineConfig({
     // The grader is exempt because it awaits code that may run in another process.
     {
       files: ['engine/**/*.ts'],
-      excludeFiles: ['engine/judging/*.ts', 'engine/judging/history/*.ts'],
+      excludeFiles: [
+        'engine/compat/judging.ts',
+        'engine/judging/*.ts',
+        'engine/judging/history/*.ts',
+        'engine/judging/search/*.ts',
+      ],
       rules: deterministicRules('engine'),
     },
     {
@@ -207,8 +222,10 @@ export default defineConfig({
       files: [
         'tests/{engine,published}/**/*.ts',
         'tests/labs/*/**/*.ts',
+        'engine/compat/judging.ts',
         'engine/judging/*.ts',
         'engine/judging/history/*.ts',
+        'engine/judging/search/*.ts',
         'labs/*/contract/**/*.ts',
       ],
       rules: banned({ ...noWallClock, syntax: [...noWallClock.syntax, noModuleReset] }),

@@ -22,7 +22,8 @@ describeChapter('06-kademlia', [
     return `take ${few}, ${more}, and ${most} hops`
   },
   () => {
-    const [time, stretch] = [measureOf(lookup(21), 'time'), measureOf(lookup(21), 'stretch')]
+    const time = measureOf(lookup(21), 'time')
+    const stretch = measureOf(lookup(21), 'stretch')
     return `takes ${time} ms to find a peer that's ${time / stretch} ms away`
   },
   () => `from ${meanTime()} to ${meanTime({ dead: 0.3 })}`,

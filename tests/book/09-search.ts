@@ -30,7 +30,8 @@ function probesAtScale(rule: ReplicationStrategy): string {
   return thousands(10 * Math.round(expectedProbes(demand, allocateReplicas(rule, demand, 100_000), 100_000) / 10))
 }
 
-const [ttl3, ttl5] = [among200('flooding', { ttl: 3 }), among200('flooding', { ttl: 5 })]
+const ttl3 = among200('flooding', { ttl: 3 })
+const ttl5 = among200('flooding', { ttl: 5 })
 const ring = among200('expanding-ring', { ttl: 5 })
 const fullFlood = among200('flooding', { interval: 1000 })
 const walk = (walkers: number): RunSpec => among200('walkers', { walkers, interval: 1000 })

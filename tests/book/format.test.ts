@@ -13,8 +13,8 @@ const parse = (...blocks: string[]) => parseChapter('05-eclipse', ['# Title', ..
 const compile = (...blocks: string[]) => chapterTemplate(parse(...blocks))
 
 test('a chapter can color words, including words with other markup', async () => {
-  expect(await compile('[*very* honest]{.a} peers')).toContain(
-    '<span class="tone is-a"><em>very</em> honest</span> peers',
+  expect(await compile('[*very* honest]{.good} peers')).toContain(
+    '<span class="tone is-good"><em>very</em> honest</span> peers',
   )
 })
 
@@ -35,7 +35,7 @@ test('components that are nested on one line count as one block', () => {
 })
 
 test('each section of a chapter becomes a search entry without markup', () => {
-  const chapter = parse('## Free keys? <!-- replaces 3 -->', 'A [key]{.b} is **free**.', '<Demo scenario="sybil" />')
+  const chapter = parse('## Free keys? <!-- replaces 3 -->', 'A [key]{.bad} is **free**.', '<Demo scenario="sybil" />')
   expect(searchEntriesOf(chapter, 'Eclipse attacks')[1]).toEqual({
     name: 'Free keys?',
     about: 'Eclipse attacks',

@@ -50,7 +50,8 @@ test.each([
   '$copies replicas beat an equally large erasure code when the offline fraction exceeds $published',
   ({ copies, needed, published }) => {
     const total = copies * needed
-    let [low, high] = [0.01, 0.99]
+    let low = 0.01
+    let high = 0.99
     while (high - low > 1e-6) {
       const away = (low + high) / 2
       if (fragmentAvailability(needed, total, 1 - away) > fragmentAvailability(1, copies, 1 - away)) low = away

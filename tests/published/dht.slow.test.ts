@@ -48,7 +48,9 @@ function fullTable(nodes: readonly Contact[], self: Contact, k: number, random: 
   const places = placesOf(nodes.length)
   // Nodes that share a prefix with this one form a contiguous range. The next bit splits that range into the nodes that
   // still match and the nodes that belong in this bit's bucket.
-  for (let [low, high, bit] = [0, nodes.length, 0]; high - low > 1; bit++) {
+  let low = 0
+  let high = nodes.length
+  for (let bit = 0; high - low > 1; bit++) {
     const isSet = ({ id }: Contact): boolean => ((id[bit >> 3]! << (bit & 7)) & 0x80) !== 0
     let parting = low
     for (let end = high; parting < end;) {

@@ -7,7 +7,8 @@ import { test } from 'vitest'
 import { finished, measured } from '../support/scenario-runs.ts'
 import { expectPublished } from './results.ts'
 
-const [d, a] = [0.1, 0.05]
+const d = 0.1
+const a = 0.05
 
 test.each([
   { way: 'escrow', published: 0.005, source: 'd · a' },

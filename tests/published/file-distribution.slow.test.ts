@@ -143,7 +143,8 @@ describe('client-server distribution', () => {
   // The server sends its first packet to the slowest client. That client's downlink then stays saturated, because the
   // remaining pipelined packets arrive faster than the downlink can deliver them.
   test('distribution time is F/d_min plus headers, latency, and one piece when a slow client is the bottleneck', () => {
-    const [serverUpload, slowest] = [1000 * upload, upload / 2]
+    const serverUpload = 1000 * upload
+    const slowest = upload / 2
     const time = download(10, serverUpload / hour, (node) => (node === 1 ? slowest / hour : Infinity))
     expect(time).toBeCloseTo(2 * latency + (wire[0]! * hour) / serverUpload + (packets * hour) / slowest, 3)
     const fluid = clientServerTime({ fileSize: 1, peers: 10, serverUpload: 1000, slowestDownload: 1 / 2 }) * hour

@@ -105,7 +105,8 @@ test.each([
   ['modest', { timeInMeshWeight: 0.01, timeInMeshQuantum: 1000 }, 0, -200],
 ])("js-libp2p's default P3 on a quiet topic, with a %s P1", (name, p1, degree, score) => {
   const runs = simulate(oneBlockPerSlot(createTopicScoreParams(p1), 1000), { duration: 60_000 })
-  const [quantity, source] = [`js-libp2p's default P3 on a quiet topic, ${name} P1`, 'Inferred from Aztec #18242']
+  const quantity = `js-libp2p's default P3 on a quiet topic, ${name} P1`
+  const source = 'Inferred from Aztec #18242'
   expectPublished(
     { quantity: `${quantity}: mesh size`, source, published: degree, tolerance: 0.25 },
     metric(runs, 'meshDegree'),

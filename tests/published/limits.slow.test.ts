@@ -80,10 +80,8 @@ test('100 sensors with a 1% duty cycle lose 86% of their frames on one channel',
 })
 
 test('rewardScale() matches the HIP 17 example for a crowded hexagon', () => {
-  const [own, around] = [
-    { hotspots: 61, limit: 4 },
-    { hotspots: 106, limit: 49 },
-  ]
+  const own = { hotspots: 61, limit: 4 }
+  const around = { hotspots: 106, limit: 49 }
   expectExact(
     { quantity: 'reward scale with 61 hotspots in a hexagon and 106 in its parent', source: 'HIP 17' },
     { own: rewardScale([own]).toFixed(3), both: rewardScale([own, around]).toFixed(3) },

@@ -29,7 +29,8 @@ test.each([
 test('the Bitcoin white paper underestimates the double-spend probability by a factor of 2.4', () => {
   const situation = { share: 0.1, confirmations: 6 }
   const quantity = 'double spending: formula for 10% of the hash rate and 6 confirmations'
-  const [exact, paper] = [0.000591, 0.000243]
+  const exact = 0.000591
+  const paper = 0.000243
   const ofPaper = { quantity: `${quantity}, white paper`, source: 'Nakamoto 2008', published: paper, tolerance: 1e-6 }
   expectPublished({ quantity, source: 'Rosenfeld 2014', published: exact, tolerance: 1e-6 }, [
     doubleSpendOdds(situation),

@@ -12,7 +12,8 @@ import { expect, test } from 'vitest'
 import { expectPublished, seeds } from './results.ts'
 
 const hour = 3_600_000
-const [size, records] = [600, 60]
+const size = 600
+const records = 60
 
 /** Returns the fraction of records that at least one node still holds after `hours`, if nodes never rejoin. */
 function surviving(seed: number, hours: number, meanSession: number): number {

@@ -1,6 +1,5 @@
-// Runs the published-results tests with their full seed counts, which takes a long time. See tests/labs/run.js for why
-// this is a script. Measurements are saved for `npm run published:table`, and test files that don't run keep their
-// previous rows.
+// Runs the published-results tests with their full seed counts, which takes a long time. It's a script because each
+// shell sets environment variables differently.
 import { spawnSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'

@@ -28,7 +28,8 @@ test.each([
 ] as const)(
   'with the replication rule "%s" and a Zipf exponent of %d, a search needs %d probes on average',
   (rule, exponent, published) => {
-    const [size, items] = [100_000, 1000]
+    const size = 100_000
+    const items = 1000
     const demand = new Zipf(items, exponent).shares()
     const expected = expectedProbes(demand, allocateReplicas(rule, demand, size), size)
     expect(Math.abs(expected / published - 1)).toBeLessThan(0.01)

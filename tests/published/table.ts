@@ -76,7 +76,8 @@ export function differences(
 ): string[] {
   const key = ({ quantity, source, published, tolerance }: Row): string =>
     [quantity, source, published, tolerance].join(' | ')
-  const [testedKeys, tableKeys] = [tested.map(key), inTable.map(key)]
+  const testedKeys = tested.map(key)
+  const tableKeys = inTable.map(key)
   return [
     ...testedKeys.filter((each) => !tableKeys.includes(each)).map((each) => `missing from the table: ${each}`),
     ...inTable
@@ -108,7 +109,8 @@ function link(title: string): string {
 }
 
 function generatedRange(text: string): { readonly from: number; readonly to: number } {
-  const [from, to] = [text.indexOf(begin), text.indexOf(end)]
+  const from = text.indexOf(begin)
+  const to = text.indexOf(end)
   if (from < 0 || to < from) throw new Error(`docs/published-results.md must contain the markers ${begin} and ${end}.`)
   return { from: from + begin.length, to }
 }

@@ -3,11 +3,17 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { readManifests } from '../../cli/grading/lab/manifest.ts'
+import { findOutdatedLists } from '../../cli/setup/outdated-lists.ts'
+import { projectRoot } from '../../cli/shared/project.ts'
 import { courseModules, sources } from '../../slides/modules.ts'
 import { countWords, readModules, slidesFolder } from '../support/decks.ts'
 
 const modules = await readModules()
 const ids = courseModules.map(({ id }) => id)
+
+test('the lists of protocols, scenarios, and modules are up to date', () => {
+  expect([...findOutdatedLists(projectRoot).keys()], 'To update them, run: npm run generate').toEqual([])
+})
 
 test('slides/modules.ts lists every deck directory in order', () => {
   expect(ids).toEqual(modules.map(({ id }) => id))

@@ -154,8 +154,8 @@ describe.each([course, ...modules])('the slides of $id', ({ slides }) => {
 })
 
 test('component names are unique across modules, because slides refer to components by name alone', () => {
-  const names = globSync(['*/{components,overlays}/**/*.vue', '../ui/**/*.vue'], { cwd: slidesFolder }).map((file) =>
-    basename(file),
+  const names = globSync(['*/{components,overlays}/**/*.vue', '../ui/!(compat)/**/*.vue'], { cwd: slidesFolder }).map(
+    (file) => basename(file),
   )
   expect(names.length).toBeGreaterThan(0)
   expect(names.filter((name, i) => names.indexOf(name) < i)).toEqual([])

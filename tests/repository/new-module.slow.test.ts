@@ -1,8 +1,8 @@
 /**
- * Verifies the claim in CONTRIBUTING.md that adding a module requires only new files. We add tests/new-module to a copy
- * of the project and run the same checks that apply to every other module.
+ * Verifies the claim in CONTRIBUTING.md that adding a module takes only new files and `npm run generate`. We add
+ * tests/new-module to a copy of the project and run the same checks that apply to every other module.
  */
-import { execFile } from 'node:child_process'
+import { execFile, execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -12,10 +12,15 @@ import { copyProject } from '../support/copy-project.ts'
 
 const root = join(import.meta.dirname, '..', '..')
 const copy = mkdtempSync(join(tmpdir(), 'peerlab-module-'))
+let warning: string
+let generated: string
 
 beforeAll(() => {
   copyProject(copy)
   cpSync(join(root, 'tests', 'new-module'), copy, { recursive: true })
+  const options = { cwd: copy, encoding: 'utf8' } as const
+  warning = spawnSync(process.execPath, ['cli/bin/peerlab.js', '--version'], options).stderr
+  generated = execFileSync(process.execPath, ['tools/generate.ts'], options)
 })
 
 afterAll(() => rmSync(copy, { recursive: true, force: true }))
@@ -52,7 +57,11 @@ test.concurrent('a new module’s lab passes peerlab module check', async () => 
   expect(output).toContain('18-election')
 })
 
-test.concurrent('npm run docs:reference adds a new module’s scenario to the reference', async () => {
-  expect(await run('tools/reference/write-reference.ts')).not.toContain('FAILED')
+test('the CLI warns about an outdated list, and leaves it for npm run generate to write', () => {
+  expect(warning).toMatch(/out of date: .*engine\/scenarios\/registry\.ts.*\n.*run generate/)
+  expect(generated).toContain('Wrote engine/scenarios/registry.ts')
+})
+
+test('npm run generate adds a new module’s scenario to the reference', () => {
   expect(readFileSync(join(copy, 'docs', 'scenario-reference.md'), 'utf8')).toContain('\n## election\n')
 })

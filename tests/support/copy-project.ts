@@ -11,12 +11,13 @@ export function copyProject(copy: string): void {
   const isCopied = (path: string): boolean => !/^(?:node_modules|dist|\.git|\.slidev|\.peerlab)$/.test(basename(path))
   cpSync(root, copy, { recursive: true, filter: isCopied })
   for (const workspace of ['.', 'cli', 'slides']) {
-    const [from, to] = [join(root, workspace, 'node_modules'), join(copy, workspace, 'node_modules')]
+    const from = join(root, workspace, 'node_modules')
+    const to = join(copy, workspace, 'node_modules')
     if (!existsSync(from)) continue
     mkdirSync(join(to, '@peerlab'), { recursive: true })
     for (const name of readdirSync(from)) {
       if (name !== '@peerlab' && name !== '.cache') symlinkSync(join(from, name), join(to, name), 'junction')
     }
-    for (const name of ['engine', 'slides']) symlinkSync(join(copy, name), join(to, '@peerlab', name), 'junction')
+    for (const name of ['engine', 'slides', 'ui']) symlinkSync(join(copy, name), join(to, '@peerlab', name), 'junction')
   }
 }

@@ -21,8 +21,11 @@ import { variantsOf } from './scenario-variants.ts'
 function planFor({ scenario, session }: Run): Recorded<ActionInput>[] {
   const { size, lastEventTime: end } = session.simulation
   const { crash, restart: _restart, ...others } = scenario.actions
+  // The full node's attackers take these orders only in the stages that are made for them.
+  const stageActions = scenario.id === 'full-node' ? ['forge', 'fork'] : []
+  const names = Object.keys(others).filter((action) => !stageActions.includes(action))
   // The rentable hosts have the highest node indices.
-  const scenarioActions = Object.keys(others).map((action) => ({
+  const scenarioActions = names.map((action) => ({
     action,
     with: action === 'rent' ? { node: size - 1 } : {},
   }))

@@ -69,7 +69,9 @@ export function natRun(options: {
 }
 
 export const relayEndpoint: Endpoint = { ip: '1.0.0.1', port: 4001 }
-export const [relay, alice, bob] = [0, 1, 2] as const
+export const relay = 0
+export const alice = 1
+export const bob = 2
 
 export interface PunchRunOptions {
   /** Where Alice and Bob are located. By default, each is behind its own port-restricted cone NAT. */

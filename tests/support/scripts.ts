@@ -184,7 +184,8 @@ export class ScriptedRun {
   #inject(from: number, to: number, energy: number): void {
     const { addresses, now } = this.simulation
     const id = `injected/${++this.injected}`
-    const [sender, receiver] = [addresses.addressOf(from), addresses.addressOf(to)]
+    const sender = addresses.addressOf(from)
+    const receiver = addresses.addressOf(to)
     this.ledger.set(id, { from: sender, to: receiver, time: now })
     this.simulation.inject(from, to, { type: 'chat', id, energy, mention: sender } as Chat)
   }

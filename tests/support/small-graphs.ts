@@ -26,7 +26,8 @@ export function allDistances(topology: Topology): number[][] {
 /** Returns an infinite regular tree truncated `depth` hops from its root, node 0. Nodes are numbered breadth-first. */
 export function regularTree(degree: number, depth: number): Topology {
   const edges: [number, number][] = []
-  let [level, size] = [[0], 1]
+  let level = [0]
+  let size = 1
   for (let hop = 1; hop <= depth; hop++) {
     const next: number[] = []
     for (const parent of level) {

@@ -13,7 +13,8 @@ const sized = (bytes: readonly number[]): Code => [unsigned(bytes.length), bytes
 const encodeName = (name: string): Code => sized([...new TextEncoder().encode(name)])
 
 function signed(value: number): number[] {
-  const [low, rest] = [value & 127, value >> 7]
+  const low = value & 127
+  const rest = value >> 7
   return rest === (low & 64 ? -1 : 0) ? [low] : [low | 128, ...signed(rest)]
 }
 

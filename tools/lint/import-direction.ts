@@ -28,8 +28,11 @@ const allowlists = [
     ],
   },
   { layer: 'engine/layers/', allow: ['engine/core/', 'engine/crypto/', 'engine/layers/'] },
-  { layer: 'engine/protocols/', allow: ['engine/core/', 'engine/crypto/', 'engine/layers/', 'engine/protocols/'] },
-  { layer: 'engine/measures/', allow: ['engine/core/', 'engine/measures/'] },
+  {
+    layer: 'engine/protocols/',
+    allow: ['engine/core/', 'engine/crypto/', 'engine/layers/', 'engine/protocols/', 'engine/compat/protocols.ts'],
+  },
+  { layer: 'engine/measures/', allow: ['engine/core/', 'engine/measures/', 'engine/compat/measures.ts'] },
   { layer: 'engine/framework/', allow: ['engine/core/', 'engine/measures/', 'engine/framework/'] },
   {
     layer: 'engine/scenarios/',
@@ -41,6 +44,7 @@ const allowlists = [
       'engine/measures/',
       'engine/framework/',
       'engine/scenarios/',
+      'engine/compat/scenarios.ts',
     ],
   },
   { layer: 'engine/judging/subject/', allow: ['engine/core/', 'engine/judging/subject/'] },
@@ -55,13 +59,14 @@ const allowlists = [
       'engine/framework/',
       'engine/scenarios/',
       'engine/judging/',
+      'engine/compat/judging.ts',
       '@noble/hashes',
     ],
   },
   { layer: 'engine/lab.ts', allow: ['engine/core/', 'engine/crypto/', 'engine/layers/', '@noble/hashes'] },
   { layer: 'engine/capstone.ts', allow: ['engine/protocols/'] },
   { layer: 'engine/index.ts', allow: ['engine/'] },
-  { layer: 'engine/released-names.ts', allow: ['engine/'] },
+  { layer: 'engine/compat/', allow: ['engine/'] },
   { layer: 'labs/*/contract/', allow: ['own/', '@peerlab/engine', '@peerlab/engine/judging', '@noble/hashes'] },
   { layer: 'labs/17-full-node/', allow: ['own/', '@peerlab/engine/lab', '@peerlab/engine/capstone'] },
   { layer: 'labs/17-full-node-challenge/', allow: ['own/', '@peerlab/engine/lab', '@peerlab/engine/capstone'] },
@@ -100,7 +105,24 @@ const cliLayers = [
 
 /** The directories of ui/, from lowest to highest. */
 const uiLayers =
-  'styles page sandbox room arena figures charts votes player labs views demo pictures debugger dashboard'.split(' ')
+  'build styles page sandbox room arena figures charts votes player labs views demo pictures debugger dashboard public compat'.split(
+    ' ',
+  )
+
+/**
+ * The private parts of ui/ that a few built-in modules use, to drive the live session or to draw over a built-in view.
+ * They change too often to promise them to authors.
+ */
+const privateUiForModules = [
+  'dashboard/',
+  'demo/presented/',
+  'labs/',
+  'player/run-',
+  'room/',
+  'views/network/(?:link-opacity|places)',
+  'views/world',
+  'votes/(?:strings|use-|VoteInvitation|votes)',
+]
 
 const browserDirection = `Imports go one way: ui ← slides ← apps. ${moveDownAdvice}`
 
@@ -143,7 +165,19 @@ const denylists: readonly { layer: string; except?: RegExp; deny: RegExp; advice
       advice: publicOnly,
     },
   ]),
+  ...['apps/', 'slides/'].map((layer) => ({
+    layer,
+    deny: /^(?:ui|slides\/theme)\/compat\//,
+    advice: "It exists only for authors' older modules.",
+  })),
   { layer: 'slides/', deny: /^apps\//, advice: browserDirection },
+  {
+    layer: 'slides/',
+    except: /^slides\/\D/,
+    deny: new RegExp(`^(?:peerlab/)?ui/(?!${privateUiForModules.join('|')})`),
+    advice: "Import it from '@peerlab/ui/components', /figures, /charts, /player, or /pictures. See ui/public/.",
+  },
+  { layer: 'ui/', deny: /^@peerlab\/ui\//, advice: 'Inside ui/, import the file by its relative path.' },
   { layer: 'ui/', deny: /^(?:apps|(?:@peerlab\/)?slides)\//, advice: browserDirection },
   { layer: 'ui/', deny: /^[@#]slidev\//, advice: 'It also runs without Slidev. Use useSlide() from ui/page/host.ts.' },
   ...oneWay('ui', uiLayers),

@@ -26,7 +26,7 @@ const mainExports = new Set([
 /** Maps each moved value to its new entry point. Related types moved along with the values. */
 const moved = new Map(
   Array.from(
-    read('released-names.ts').matchAll(/@deprecated Import it from '(.+?)'\. \*\/ (\w+)/g),
+    read('compat/main.ts').matchAll(/@deprecated Import it from '(.+?)'\. \*\/ (\w+)/g),
     ([, entryPoint, name]) => [name, entryPoint],
   ),
 )

@@ -2,6 +2,7 @@
 import { browserSupport } from './browser-support.ts'
 import { importDirection } from './import-direction.ts'
 import { mainEntry } from './main-entry.ts'
+import { plainStatements } from './plain-statements.ts'
 import type { Node, Rule, Syntax } from './rule.ts'
 
 /** Reimplements ESLint's rule of the same name, which oxlint lacks. */
@@ -27,5 +28,6 @@ export default {
     'import-direction': importDirection,
     'main-entry': mainEntry,
     'no-restricted-syntax': noRestrictedSyntax,
+    'plain-statements': plainStatements,
   },
 }

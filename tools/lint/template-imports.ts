@@ -36,6 +36,7 @@ function checkTag(file: string, candidates: readonly string[]): string | undefin
   // The book compiles chapters, and gives them its own components.
   if (/\/chapter[\w-]*\.md$/.test(file) && candidates.some((each) => each.startsWith('apps/book/chapter/parts/')))
     return undefined
+  if (file.startsWith('slides/') && candidates.some((each) => each.startsWith('ui/'))) return undefined
   const messages = candidates.map((each) =>
     checkImport(file, `./${posix.relative(posix.dirname(file), each)}`.replace('./../', '../')),
   )

@@ -10,7 +10,7 @@ export function cliReference(program: Command): string {
     '# CLI reference',
     'This page lists every `peerlab` command with its arguments, options, and examples.',
     'Run a command as `npx peerlab <command>`, and add `--help` to read the same text in your terminal. To update ' +
-      'this page, edit the help text in `cli/commands/` and run `npm run docs:reference`.',
+      'this page, edit the help text in `cli/commands/` and run `npm run generate`.',
     '## Commands',
     table(
       ['Role', 'Command', 'Description'],

@@ -15,7 +15,7 @@ export function scenarioReference(scenarios: readonly Scenario[]): string {
         'has a value, and the unit `share` means a fraction from 0 to 1.',
     ].join('\n'),
     'To see the parameters and metrics in your terminal, run `npx peerlab scenarios <scenario>`. To update this ' +
-      'page, edit the definitions in `engine/scenarios/` and run `npm run docs:reference`.',
+      'page, edit the definitions in `engine/scenarios/` and run `npm run generate`.',
     '## Common actions',
     actionTable(Object.entries(nodeActions)),
     '## Index',

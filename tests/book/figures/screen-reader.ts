@@ -30,7 +30,9 @@ export function watchButtons({ root }: Reader): () => void {
   function check(): void {
     const silent: string[] = []
     for (const button of root.querySelectorAll('[role=button]')) {
-      const tones = ['a', 'b', 'c', 'd'].filter((tone) => new RegExp(`(?:fill|tone)-${tone}\\b`).test(button.innerHTML))
+      const tones = ['good', 'bad', 'second', 'special'].filter((tone) =>
+        new RegExp(`(?:fill|tone)-${tone}\\b`).test(button.innerHTML),
+      )
       const drawn = [button.textContent, ...tones].join()
       const spoken = ['label', 'pressed', 'disabled'].map((name) => button.getAttribute(`aria-${name}`)).join(' ')
       const before = previous.get(button)

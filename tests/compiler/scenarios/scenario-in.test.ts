@@ -2,7 +2,8 @@ import { findScenario } from '@peerlab/engine'
 import { expect, test } from 'vitest'
 import { scenarioIn } from '../../../compiler/scenarios/scenario-in.ts'
 
-const [gossip, hello] = [findScenario('gossip'), findScenario('hello')]
+const gossip = findScenario('gossip')
+const hello = findScenario('hello')
 const helpers = { size: 7, none: null, make: () => 1, half: { create: () => 1 }, otherHalf: { parameters: {} } }
 
 test('returns the default export, or else the only export that looks like a scenario', () => {

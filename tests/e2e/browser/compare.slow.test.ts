@@ -60,7 +60,8 @@ function eventsOf(spec: RunSpec): TracedEvent[] {
 
 /** Finds the time at which two runs diverge by comparing their events, independently of the player. */
 function firstDifference(one: RunSpec, two: RunSpec): number {
-  const [a, b] = [eventsOf(one), eventsOf(two)]
+  const a = eventsOf(one)
+  const b = eventsOf(two)
   const key = ({ time, kind, node, peer }: TracedEvent): string => [time, kind, node, peer].join()
   const i = a.findIndex((event, at) => b[at] === undefined || key(event) !== key(b[at]))
   return Math.min(a[i]!.time, b[i]?.time ?? Infinity)

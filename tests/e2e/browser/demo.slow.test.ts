@@ -78,7 +78,8 @@ function fingerprintOf(link: string): string {
 describe('a demo', () => {
   test('a demo shows the same state at a given time regardless of the seek order', async () => {
     const { demo } = await openDemo()
-    const [end, { spec }] = [await demo.end(), readLink(await demo.link())]
+    const end = await demo.end()
+    const { spec } = readLink(await demo.link())
     const seen = new Map<number, string>()
     for (const fraction of [0, 1, 0.3, 0.7, 0.3, 1, 0]) {
       await demo.scrub(end * fraction)
@@ -101,7 +102,8 @@ describe('a demo', () => {
 
   test('a demo advances while playing and stops when paused', async () => {
     const { page, demo } = await openDemo()
-    const [time, reached] = [await demo.time(), await demo.result()]
+    const time = await demo.time()
+    const reached = await demo.result()
     await demo.playUntil(async () => (await demo.result()) > reached)
     const paused = await demo.time()
     expect(paused).toBeGreaterThan(time)

@@ -21,7 +21,8 @@ const deck = '03-gossip'
 let port = 0
 let server: StageServer
 let browser: Browser
-let [demoSlide, predictSlide] = [0, 0]
+let demoSlide = 0
+let predictSlide = 0
 let [projector, notes, phone, first, second] = [] as unknown as Page[]
 
 /** An in-memory stand-in for the saved state that survives a server restart. */
@@ -144,7 +145,8 @@ test('a show-of-hands tally appears in every window, and only the presenter can 
 test('an audience window follows the beats that the projector and the presenter view play', async () => {
   await projector!.evaluate(`location.hash = '#/${demoSlide}'`)
   await expectAllAt(demoSlide)
-  const [presenter, follower] = [await DemoPage.on(projector!), await DemoPage.on(first!)]
+  const presenter = await DemoPage.on(projector!)
+  const follower = await DemoPage.on(first!)
   for (const [page, press, beat] of [
     [projector, 'PageDown', 1],
     [notes, 'PageDown', 2],
@@ -160,14 +162,16 @@ test('an audience window follows the beats that the projector and the presenter 
 })
 
 test('the demo in an audience window stays in sync and never runs ahead of the projector, even after the projector reloads', async () => {
-  const [presenter, follower] = [await DemoPage.on(projector!), await DemoPage.on(first!)]
+  const presenter = await DemoPage.on(projector!)
+  const follower = await DemoPage.on(first!)
   await presenter.showControls()
   await presenter.control('fanout').fill('4')
   await presenter.settled()
   await eventually(() => follower.control('fanout').inputValue()).toBe('4')
   await eventually(async () => {
     // Reading the follower first gives the presenter's clock more time to advance.
-    const [behind, ahead] = [await follower.time(), await presenter.time()]
+    const behind = await follower.time()
+    const ahead = await presenter.time()
     expect(behind).toBeLessThanOrEqual(ahead)
     return behind
   }).toBeGreaterThan(0)

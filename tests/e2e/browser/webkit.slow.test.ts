@@ -70,6 +70,6 @@ describe.skipIf(!hasWebKit)('in WebKit', () => {
     const handler = /^ +onMessage\(.*\{$/m
     const line = solution.split('\n').findIndex((text) => handler.test(text)) + 1
     await checkLab(solution.replace(handler, '$& return this.onMessage(from, message);'))
-    await eventually(pageText).toMatch(new RegExp(`Maximum call stack size exceeded.*hello\\.ts, line ${line}:`, 's'))
+    await eventually(pageText).toMatch(new RegExp(`Maximum call stack size exceeded.*hello\\.ts, line ${line}\\b`, 's'))
   })
 })

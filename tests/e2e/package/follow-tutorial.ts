@@ -15,7 +15,8 @@ const buildCommand = /^npx peerlab (?:start|rehearse|practice|build|export acks|
  * @param packages A node_modules directory with Peerlab, which stands in for the tutorial's `npm install`.
  */
 export function followTutorial(parent: string, packages: string, env: NodeJS.ProcessEnv): void {
-  const [author, students] = [join(parent, 'author'), join(parent, 'students')]
+  const author = join(parent, 'author')
+  const students = join(parent, 'students')
   const shell = (cwd: string, line: string, exitCode = 0): string => {
     const PATH = [join(packages, '.bin'), env['PATH']].join(delimiter)
     const command = `${line.replace(/^npx /, '')} 2>&1` // npx would only add to the startup time.

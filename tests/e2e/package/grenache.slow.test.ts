@@ -28,7 +28,8 @@ test('the Grenache sample calls a service that was announced to a different Grap
   const port = await findFreePort(apiB + 1)
   for (const grape of await Promise.all([startGrape(dhtA, apiA, dhtB), startGrape(dhtB, apiB, dhtA)]))
     onTestFinished(() => new Promise<void>((done) => grape.stop(done)))
-  const [shop, customer] = [connect(apiA), connect(apiB)]
+  const shop = connect(apiA)
+  const customer = connect(apiB)
   const requests: unknown[] = []
   const server = await serve(shop, 'apples', port, (payload) => {
     requests.push(payload)

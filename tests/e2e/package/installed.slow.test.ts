@@ -121,8 +121,9 @@ describe.each(['peerlab', 'peerlab-engine', 'slidev-addon-peerlab', 'slidev-them
   it('passes publint', async () => {
     const { messages, pkg } = await publint({ pkgDir: dir, pack: false, level: 'warning' })
     const problems = messages.map((message) => formatMessage(message, pkg, { color: false }))
-    // The engine's nested manifest is deliberate: it becomes a workspace's manifest in an exported autograder.
-    expect(problems.filter((text) => !text?.startsWith('./engine/package.json has an "exports" field'))).toEqual([])
+    // Both directories become packages of their own: engine/ in an exported autograder, and ui/ in an author's build.
+    const deliberate = /^\.\/(?:engine|ui)\/package\.json has an "exports" field/
+    expect(problems.filter((text) => !deliberate.test(text ?? ''))).toEqual([])
   })
 
   it('the package has a publishable manifest and omits everything that is only needed in a Git clone', () => {

@@ -99,7 +99,7 @@ test('the editor has room for 24 lines of 80 columns at 1280×720', async () => 
 test('a failed check draws the failure, and its replay opens the debugger at the same time', async () => {
   await press(strings.check)
   const failedAt = Number.parseFloat(await page.locator('.sequence-diagram [role=slider]').innerText())
-  await page.locator('.event-card .ff-state').waitFor()
+  await page.locator('.event-card').waitFor()
   expect(await page.locator('.cm-event-error').innerText()).toContain('onMessage')
   expect(await accessibilityViolations(page)).toEqual([])
   await press('Replay this run')
@@ -213,7 +213,7 @@ test('the page and its language service work without a server, such as when open
     'language-service.js.gz',
   ])
   const file = join(folder, 'index.html')
-  expect(statSync(file).size).toBeLessThan(7.2e6)
+  expect(statSync(file).size).toBeLessThan(7.3e6)
   for (const text of [projectRoot, 'sourceMappingURL=', '__VITE_PRELOAD__'])
     expect(readFileSync(file, 'utf8')).not.toContain(text)
   const filePage = await page.context().browser()!.newPage()

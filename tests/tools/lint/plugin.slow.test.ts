@@ -67,7 +67,6 @@ describe('determinism rules', () => {
     'export function f(process: number, performance: number) { return process + performance }',
     'export function* count() { yield 1 }',
     'export type Later = Promise<Date>',
-    'let x, y\nx = 1, y = 2\nexport const z = x + y',
   ])('allows %s', async (code) => {
     for (const file of simulationFiles) expect(await lint(file, code), file).toEqual([])
   })
@@ -304,5 +303,17 @@ describe('browser support', () => {
     ['ui/x.ts', 'Object.values({}).map(String)'],
   ])('allows %s to call %s', async (file, code) => {
     expect(await lint(file, `export const x = ${code}`)).toEqual([])
+  })
+})
+
+describe('side effects inside expressions', () => {
+  const lintBody = (code: string) => lint('cli/x.ts', `export function run(f, x) { f(x); ${code} }`)
+
+  it.each(['f((x = 1))', 'return void (x += 1)', 'return (f(), x)', 'x && f()'])('rejects %s', async (code) => {
+    expect(await lintBody(code)).toEqual([expect.stringContaining('its own statement')])
+  })
+
+  it.each(['f(() => (x = 1))', 'return (x ??= f())', 'return (0, eval)(x)'])('allows %s', async (code) => {
+    expect(await lintBody(code)).toEqual([])
   })
 })

@@ -10,7 +10,7 @@ import { scenarioReference } from '../../../tools/reference/scenario-reference.t
 
 test.each(Object.entries(referencePages()))('%s matches the code that it is generated from', (path, expected) => {
   const actual = readFileSync(join(projectRoot, path), 'utf8')
-  expect(actual, `${path} is out of date. To regenerate it, run: npm run docs:reference`).toBe(expected)
+  expect(actual, `${path} is out of date. To regenerate it, run: npm run generate`).toBe(expected)
 })
 
 test('the CLI reference shows literals as code, links to the manual, and escapes table syntax', () => {

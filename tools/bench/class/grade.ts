@@ -36,7 +36,8 @@ else {
 async function measure(manifest: Manifest): Promise<void> {
   const { id: lab } = manifest
   const dir = mkdtempSync(join(tmpdir(), 'peerlab-bench-class-'))
-  const [submissions, key] = [join(dir, 'submissions'), join(dir, 'key')]
+  const submissions = join(dir, 'submissions')
+  const key = join(dir, 'key')
   try {
     await writeClass(submissions, manifest)
     writeFileSync(key, 'the same key for every benchmark')
@@ -48,7 +49,8 @@ async function measure(manifest: Manifest): Promise<void> {
     )
     // A clone bundles the grader on first use, which isn't part of grading.
     await peerlab('grade', lab, '--submission', foldersOf(lab).solution)
-    const [start, stop] = [performance.now(), watchUsage({ includeSelf: false })]
+    const start = performance.now()
+    const stop = watchUsage({ includeSelf: false })
     await peerlab('class', 'grade', classFile)
     const result = { lab, students, seconds: Math.round((performance.now() - start) / 1000), ...stop() }
     if (values.json) console.log(JSON.stringify(result, null, 2))

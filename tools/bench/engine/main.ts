@@ -63,7 +63,8 @@ async function measureAll(): Promise<void> {
   const averaging = sizes.flatMap(workloadsFor).map((workload) => report(printResult, measure(workload)))
   const results: unknown[] = averaging
   if (values.nodes === undefined) {
-    const [first, last] = [averaging.slice(0, 2), averaging.slice(-2)]
+    const first = averaging.slice(0, 2)
+    const last = averaging.slice(-2)
     for (const [i, { latency }] of first.entries()) {
       const growth = first[i]!.eventsPerSecond / last[i]!.eventsPerSecond
       if (!values.json)

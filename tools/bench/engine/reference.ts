@@ -54,10 +54,15 @@ export function setUpReference(workload: Workload, topology: Topology, seed: num
 
   function grow(): void {
     capacity *= 2
-    const [oldTimes, oldSequences, oldIds] = [times, sequences, ids]
-    ;(times = new Float64Array(capacity)).set(oldTimes)
-    ;(sequences = new Float64Array(capacity)).set(oldSequences)
-    ;(ids = new Int32Array(capacity)).set(oldIds)
+    const oldTimes = times
+    const oldSequences = sequences
+    const oldIds = ids
+    times = new Float64Array(capacity)
+    times.set(oldTimes)
+    sequences = new Float64Array(capacity)
+    sequences.set(oldSequences)
+    ids = new Int32Array(capacity)
+    ids.set(oldIds)
   }
 
   function removeFirst(): void {

@@ -137,17 +137,20 @@ async function countSteps(labDir: string, module: Uint8Array): Promise<StepCount
   const checks = pathToFileURL(join(labDir, 'contract', 'index.ts')).href
   const { contract } = (await import(checks)) as { readonly contract: Contract }
   const program = new WasmProgram(module)
-  let [maxStepsPerCall, maxStepsPerTask] = [0, 0]
+  let maxStepsPerCall = 0
+  let maxStepsPerTask = 0
   let subject: WasmSubject | undefined
   for (const task of contract.tasks(publicDraw)) {
     let total = 0
     const onSteps = (steps: number): void => {
       maxStepsPerCall = Math.max(maxStepsPerCall, steps)
-      maxStepsPerTask = Math.max(maxStepsPerTask, (total += steps))
+      total += steps
+      maxStepsPerTask = Math.max(maxStepsPerTask, total)
     }
     const { status } = await judgeTask(task, async () => {
       subject?.dispose()
-      return (subject = new WasmSubject(program, { onSteps }))
+      subject = new WasmSubject(program, { onSteps })
+      return subject
     })
     if (status !== 'passed') throw new Error(`The module fails ${contract.lab}/${task.id}.`)
   }

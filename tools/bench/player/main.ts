@@ -85,7 +85,8 @@ async function measurePlay(browser: Browser, url: string): Promise<void> {
     if (time !== undefined) times.push({ slide, time })
   }
   times.sort((a, b) => a.time - b.time)
-  const [median, slowest] = [times[times.length >> 1]!, times.at(-1)!]
+  const median = times[times.length >> 1]!
+  const slowest = times.at(-1)!
   const count = `median of ${times.length} slides`
   report('play to first packet', `${median.time.toFixed(0)} ms, ${count}`, '200 ms')
   report('', `slowest: ${slowest.time.toFixed(0)} ms, on slide ${slowest.slide}`)

@@ -1,4 +1,4 @@
-import type { Prediction } from '../../ui/votes/prediction.ts'
+import type { Prediction } from '@peerlab/ui/components'
 
 export const agreement: Prediction = {
   id: 'election-agreement',

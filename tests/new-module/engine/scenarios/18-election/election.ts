@@ -12,7 +12,7 @@ export const election = defineScenario({
   substituteParameters: {},
   states: [
     { id: 'wrong', label: 'follows another node', tone: 'idle' },
-    { id: 'right', label: 'follows the leader', tone: 'a' },
+    { id: 'right', label: 'follows the leader', tone: 'good' },
     { id: 'down', label: 'crashed', tone: 'dead' },
   ],
   measures: [{ name: 'agreed', unit: 'share', of: 'nodes', label: 'nodes that follow the leader' }],
