@@ -96,7 +96,7 @@ function chartLines(figure: StateFigure | MeasurementFigure, out: Output, maxLin
   }
 }
 
-/** Once the student has tried the task, any line number reads as the place of the bug, so only a mark gets one. */
+/** Once the student has tried the task, any line or method reads as the place of the bug, so only a mark gets one. */
 export function placeLines(
   { place, isAttempted }: WatchView,
   out: Output,
@@ -104,14 +104,7 @@ export function placeLines(
 ): string[] {
   if (place === undefined) return []
   if (!isAttempted) return codeLines(place, out, hasContext)
-  if (place.note === undefined) {
-    const { path, declarations = [] } = place
-    const subject =
-      declarations.length === 0
-        ? 'Your code is'
-        : `This task starts from ${new Intl.ListFormat('en').format(declarations)}`
-    return wrap(out.dim(`${subject} in ${path}`), out.columns)
-  }
+  if (place.note === undefined) return wrap(out.dim(`Your code is in ${place.path}`), out.columns)
   const { taskLine: _taskLine, ...marked } = place
   return codeLines(marked, out, hasContext)
 }

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import type { FailureDiagram, Measurement, ResponsibleCode } from '@peerlab/engine/judging'
 import type { LabText } from '../../../course/labs/lab-text.ts'
-import { findDeclaration, taskPlace } from '../../../course/labs/task-place.ts'
+import { taskPlace } from '../../../course/labs/task-place.ts'
 import type { WatchFailure } from '../../../course/labs/watch-state.ts'
 import { readText } from '../../../shared/read-text.ts'
 import type { FailureDetails } from '../../grading/failure-details.ts'
@@ -64,8 +64,6 @@ export interface CodePlace {
   readonly method?: string | undefined
   readonly kind?: ResponsibleCode['kind']
   readonly callers?: ResponsibleCode['callers']
-  /** The methods, functions, and classes in the file that the task is about. */
-  readonly declarations?: readonly string[]
   /** Where the student works on the task, if the responsible line is elsewhere, as in a provided handler. */
   readonly taskLine?: number
 }
@@ -163,12 +161,7 @@ function findPlace(
   )
   const lines = read(file)?.split(/\r?\n/) ?? []
   const taskCode = ranges.map(({ from, to }) => lines.slice(from - 1, to).join('\n'))
-  if (code === undefined) {
-    // Rust and Go spell these names differently.
-    const names = language === 'ts' ? manifest.tasks.find(({ id }) => id === task)?.opens : undefined
-    const declarations = (names ?? []).filter((name) => findDeclaration(lines, name) !== undefined)
-    return { place: { path: pathOf(file), line, declarations }, taskCode }
-  }
+  if (code === undefined) return { place: { path: pathOf(file), line }, taskCode }
   const isElsewhere =
     file === code.file && ranges.length > 0 && ranges.every(({ from, to }) => code.line < from || code.line > to)
   const place = {

@@ -123,12 +123,6 @@ test('without a mark, the screen gives a line number only until the first attemp
   expect(taskScreen({ ...view, isAttempted: true }, [], 0, out).at(-1)).toBe('Your code is in gossip.ts')
 })
 
-test("without a mark, the screen names the task's declarations", () => {
-  const place = { path: 'gossip.ts', line: 66, declarations: ['onMessage', '#push'] }
-  const lines = taskScreen({ ...viewOf(), place, isAttempted: true }, [], 0, out)
-  expect(lines.at(-1)).toBe('This task starts from onMessage and #push in gossip.ts')
-})
-
 test('a huge failure keeps the first line, the place, and the keys, and loses its control characters', () => {
   const lines = taskScreen({ ...viewOf(), failure: { message: '漢\u001b[2J '.repeat(500) } }, ['keys'], 0, out)
   expect(heightOf(lines, 80)).toBe(24)
