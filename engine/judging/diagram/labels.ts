@@ -66,6 +66,11 @@ function selectFields(own: readonly Field[], shown: readonly string[] | undefine
   return (scalars.length > 0 ? scalars : readable).slice(0, maxDetails)
 }
 
+/** Whether a message has a field, at a depth that its label can show. */
+export function hasField(message: Message, name: string): boolean {
+  return selectFields(Object.entries(unwrap(message)), [name]).length > 0
+}
+
 /** Returns the fields of an object, or of a list's only object. */
 function listNestedFields([, value]: Field): Field[] {
   const inner: unknown = Array.isArray(value) && value.length === 1 ? value[0] : value

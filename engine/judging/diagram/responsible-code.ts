@@ -7,7 +7,7 @@ import type { Clues } from '../history/investigate.ts'
 import { handlerNames, type SubjectFailure } from '../subject/subject.ts'
 import type { ResponsibleCode } from './failure-diagram.ts'
 import { findEffect, type Fault } from './find-fault.ts'
-import { formatClock, formatTimerTime, labelOf, summaryOf, timerLabel } from './labels.ts'
+import { formatClock, formatTimerTime, hasField, labelOf, summaryOf, timerLabel } from './labels.ts'
 import type { Focus } from './focus.ts'
 import {
   callSite,
@@ -81,11 +81,12 @@ export function decidingCode(name: string, sources: SourceFiles, className?: str
 
 /** Returns the call that produced a wrong output, or else the handler that should have reacted differently. */
 export function responsibleCode(
-  { due, timer, blamesCaller, comparison, fields, nodeNames, neglected, related = [], report: wanted }: Focus,
+  focus: Focus,
   fault: Fault,
   replay: Replay,
   sources: SourceFiles,
 ): ResponsibleCode | undefined {
+  const { due, timer, blamesCaller, nodeNames, neglected, related = [], report: wanted } = focus
   const { event } = fault
   const handler = replay.handlers.get(event.number)
   if (handler === undefined || fault.kind === 'unknown') return undefined
@@ -99,30 +100,17 @@ export function responsibleCode(
   const isDispatched = entry !== undefined && event.kind === 'message' && !isRejected
   const definition = isDispatched ? followDispatch(sources, entry, (event.subject as Message).type) : entry
   const findSite = blamesCaller ? decisionSite : callSite
-  const findCall = (output: Fault): Position | undefined =>
-    findSite(findEffect(output, replay.evidence, handler.effects)?.stack, sources) ?? definition
+  const stack = findEffect(fault, replay.evidence, handler.effects)?.stack
+  const call = findSite(stack, sources) ?? definition
 
   if (fault.kind === 'packet') {
     const { message, to } = fault.packet
-    const call = findCall(fault)
-    if (call === undefined) return undefined
-    const stack = findEffect(fault, replay.evidence, handler.effects)?.stack
-    const note = `Sent ${labelOf(message).label} to ${nameNode(to, nodeNames)}`
-    const field = comparison?.name ?? (fields?.length === 1 && !blamesCaller ? fields[0] : undefined)
-    const caller = comparison && findHelperCall(stack, sources, call)
-    // If a shared helper sets the wrong field itself, either it or its caller may be at fault.
-    if (field === undefined || readReachableCode(sources, findEnclosing(sources, call)).includes(field))
-      return caller ? undefined : withNote(call, note)
-    // The sender only passed the value on. If several callers handle it, we can't tell which one is wrong.
-    const users = findFramesUsing(stack, sources, field)
-    return users.length > 1 ? undefined : withNote(users[0] ?? caller ?? call, note)
+    const sender = call && findBuilder(message, call, stack, focus, sources)
+    return withNote(sender, `Sent ${labelOf(message).label} to ${nameNode(to, nodeNames)}`)
   }
   if (fault.kind === 'report') {
     const { report } = fault
-    return withNote(
-      findCall(fault),
-      `Reported ${summaryOf(report.event, report.detail)} at ${nameNode(event.node, nodeNames)}`,
-    )
+    return withNote(call, `Reported ${summaryOf(report.event, report.detail)} at ${nameNode(event.node, nodeNames)}`)
   }
   const needsTimer = timer === true && (due !== undefined || event.kind !== 'timer')
   if (needsTimer && handler.effects.every((each) => each.do !== 'set-timer'))
@@ -137,6 +125,26 @@ export function responsibleCode(
   const { message, to } = fault.packet
   const receiver = to === undefined ? '' : ` to ${nameNode(to, nodeNames)}`
   return markEntry(definition, `${handled} without sending ${labelOf(message).label}${receiver}`)
+}
+
+/** Returns the frame that put the wrong value in a message, or undefined if several frames may have. */
+function findBuilder(
+  message: Message,
+  send: Position,
+  stack: string | undefined,
+  { blamesCaller, comparison, fields = [] }: Focus,
+  sources: SourceFiles,
+): Position | undefined {
+  // `fields` also selects fields of the node's state, which say nothing about who built the message.
+  const shown = fields.length === 1 && !blamesCaller ? fields.find((name) => hasField(message, name)) : undefined
+  const field = comparison?.name ?? shown
+  const caller = comparison && findHelperCall(stack, sources, send)
+  // If a shared helper sets the wrong field itself, either it or its caller may be at fault.
+  if (field === undefined || readReachableCode(sources, findEnclosing(sources, send)).includes(field))
+    return caller ? undefined : send
+  // The sender only passed the value on.
+  const users = findFramesUsing(stack, sources, field)
+  return users.length > 1 ? undefined : (users[0] ?? caller ?? send)
 }
 
 function describeInput({ kind, subject }: TracedEvent): string {

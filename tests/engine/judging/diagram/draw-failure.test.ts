@@ -25,7 +25,7 @@ function recorderFor(source: string): TaskRecorder {
 }
 
 /** Draws the failure at node 1's last injected hello. The handler is on line 3, and its body starts on line 5. */
-async function draw(body: string[], expectation: Expectation, actions = [hello]) {
+async function draw(body: string[], expectation: Expectation, actions = [hello], helper: string[] = []) {
   const source = [
     '({ Hello: class Hello {',
     '  constructor(host) { this.host = host; this.seen = new Set(); this.all = [] }',
@@ -33,6 +33,7 @@ async function draw(body: string[], expectation: Expectation, actions = [hello])
     '    if (!id) return',
     ...body.map((line) => `    ${line}`),
     '  }',
+    ...helper,
     '  #decide() {}',
     '  onTimer() {}',
     '} })',
@@ -176,6 +177,19 @@ test.each([
   ['reports ready after sending', [send(1), "this.host.report('ready')"]],
 ])('the row of a wrong packet says "%s"', async (label, body) => {
   expect((await draw(body, { packets: 0 })).figure.events.at(-1)?.label).toBe(label)
+})
+
+test.each([
+  ['the message', 'ttl', 5],
+  ["the node's state", 'seen', 8],
+])('if a helper sends the packet, a field of %s (%s) marks line %i', async (_, field, line) => {
+  const { code } = await draw(
+    ['this.reply(from, { ttl: this.seen.size })'],
+    { ...prose, packet: 'welcome', fields: [field] },
+    [hello],
+    ['  reply(to, rest) {', "    this.host.send(to, { type: 'welcome', ...rest })", '  }'],
+  )
+  expect(code?.line).toBe(line)
 })
 
 test('a check can ask for no mark', async () => {
