@@ -263,6 +263,7 @@ const share = ref(initialShare)
           v-show="hasEditor && shows('code')"
           v-slot="{ status }"
           ref="editor"
+          :class="{ 'has-failure': failure && !isOutdated }"
           v-bind="{ lab, labWork, highlights }"
           :task="task?.id"
         >

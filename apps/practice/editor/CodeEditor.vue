@@ -6,7 +6,13 @@ import { useIntersectionObserver } from '@vueuse/core'
 import { onBeforeUnmount, onMounted, ref, shallowRef, watch } from 'vue'
 import type { CompileError } from '../../../ui/labs/code/compile-error.ts'
 import { createEditorExtensions, showCompileErrors, type TypeProblem } from './editor.ts'
-import { eventHighlights, scrollToLine, showHighlights, type LineHighlight } from './event-highlights.ts'
+import {
+  eventHighlights,
+  scrollToLine,
+  showHighlights,
+  type LineHighlight,
+  type ScrollTarget,
+} from './event-highlights.ts'
 import type { Files } from '../../../ui/labs/code/labs.ts'
 import { languageClient } from './language/client.ts'
 import { languageExtensions } from './language/extensions.ts'
@@ -137,7 +143,7 @@ defineExpose({
     view.focus()
   },
   unfoldAll: () => view?.dispatch({ effects: setFolds.of([]) }),
-  scrollTo: (line: number) => view && scrollToLine(view, line),
+  scrollTo: (target: ScrollTarget) => view && scrollToLine(view, target),
   /** Moves the cursor to a compile error. */
   goTo({ at }: CompileError) {
     if (view === undefined) return

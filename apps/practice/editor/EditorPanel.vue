@@ -2,7 +2,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { taskPlace } from '../../../course/labs/task-place.ts'
-import type { SourceLine } from '../../../recording/debugger/tracer.ts'
 import type { Files, Lab } from '../../../ui/labs/code/labs.ts'
 import FilePicker from '../FilePicker.vue'
 import { download } from '../files.ts'
@@ -14,7 +13,7 @@ import VersionList from '../VersionList.vue'
 import { syncStatus } from '../workspace/connect.ts'
 import { strings as workspaceStrings } from '../workspace/strings.ts'
 import CodeEditor from './CodeEditor.vue'
-import type { LineHighlight } from './event-highlights.ts'
+import type { LineHighlight, ScrollTarget } from './event-highlights.ts'
 import { planFolds } from './plan-folds.ts'
 
 const { lab, labWork, task } = defineProps<{
@@ -69,7 +68,7 @@ function goToCompileError(): void {
 
 defineExpose({
   goToCompileError,
-  scrollTo: (target: SourceLine) => inFile(target.file, () => editor.value?.scrollTo(target.line)),
+  scrollTo: (target: ScrollTarget) => inFile(target.file, () => editor.value?.scrollTo(target)),
 })
 </script>
 

@@ -24,7 +24,8 @@ const editorTheme = EditorView.theme({
     backgroundColor: 'color-mix(in srgb, var(--tone-good) 8%, transparent)',
   },
   '.cm-activeLineGutter': { boxShadow: 'inset 3px 0 var(--tone-good)', color: 'var(--ink)', fontWeight: '700' },
-  '&:has(.cm-event-error) :is(.cm-activeLine, .cm-activeLineGutter):not(.cm-event)': {
+  // Beside a failure, the cursor's line would look like the place of the bug.
+  '&:is(.has-failure *, :has(.cm-event-error)) :is(.cm-activeLine, .cm-activeLineGutter):not(.cm-event)': {
     background: 'none',
     boxShadow: 'none',
   },

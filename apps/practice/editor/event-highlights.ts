@@ -10,6 +10,14 @@ export interface LineHighlight extends SourceLine {
   readonly note?: string
 }
 
+export interface ScrollTarget extends SourceLine {
+  /** Puts the line near the top instead of in the middle, so that the method's body is in view. */
+  readonly isMethod?: boolean
+}
+
+/** Leaves room for a short doc comment above a method. */
+const methodMarginPx = 70
+
 const setHighlights = StateEffect.define<readonly LineHighlight[]>()
 
 const decorations = StateField.define<DecorationSet>({
@@ -46,10 +54,11 @@ export function showHighlights(view: EditorView, highlights: readonly LineHighli
 }
 
 /** Leaves the cursor and the focus alone, so that the arrow keys keep stepping through events. */
-export function scrollToLine(view: EditorView, line: number): void {
+export function scrollToLine(view: EditorView, { line, isMethod }: ScrollTarget): void {
   const { doc } = view.state
   const { from } = doc.line(Math.min(line, doc.lines))
-  view.dispatch({ effects: [unfoldAt.of(from), EditorView.scrollIntoView(from, { y: 'center' })] })
+  const scroll = EditorView.scrollIntoView(from, isMethod ? { y: 'start', yMargin: methodMarginPx } : { y: 'center' })
+  view.dispatch({ effects: [unfoldAt.of(from), scroll] })
 }
 
 function decorate(highlights: readonly LineHighlight[], doc: Text): DecorationSet {

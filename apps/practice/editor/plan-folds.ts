@@ -26,7 +26,7 @@ export function planFolds(source: string, starter: string, { line, ranges }: Omi
   const doc = textOf(source)
   const isNeeded = (range: LineRange): boolean =>
     [...ranges, { from: line, to: line }].some((each) => overlaps(each, range))
-  const provided = providedSections(doc).filter((section) => !isNeeded(section))
+  const provided = providedSections(doc, starter).filter((section) => !isNeeded(section))
   const foldable = new Set(ranges.length === 0 ? [] : declarationsOf(textOf(starter)).map(({ name }) => name))
 
   const groups: Declaration[][] = []
@@ -58,20 +58,26 @@ export function planFolds(source: string, starter: string, { line, ranges }: Omi
 const textOf = (source: string): Text => Text.of(source.split(/\r\n?|\n/))
 const overlaps = (a: LineRange, b: LineRange): boolean => a.from <= b.to && b.from <= a.to
 
-/** A starter's sections begin with a comment such as `// ── Provided: helpers ──`. The first includes the imports. */
-function providedSections(doc: Text): Fold[] {
+/**
+ * A starter's sections begin with a comment such as `// ── Provided: helpers ──`, and the first includes the imports.
+ * A section that the student has edited doesn't count, because its label would vouch for their code.
+ */
+function providedSections(doc: Text, starter: string): Fold[] {
   const headings = doc.toJSON().flatMap((text, i) => {
     const [, label] = /^\s*\/\/ ── (.+?) ─/.exec(text) ?? []
     return label === undefined ? [] : { label, line: i + 1 }
   })
-  return headings
-    .map(({ label, line }, i) => ({
-      label,
-      from: i === 0 ? 1 : line,
-      to: (headings[i + 1]?.line ?? doc.lines + 1) - 1,
-    }))
-    .filter(({ label }) => /^(?:Provided|Given)/.test(label))
+  const original = withoutFormatting(starter)
+  return headings.flatMap(({ label, line }, i) => {
+    const to = (headings[i + 1]?.line ?? doc.lines + 1) - 1
+    const code = doc.sliceString(doc.line(line).from, doc.line(to).to)
+    const isProvided = /^(?:Provided|Given)/.test(label) && original.includes(withoutFormatting(code))
+    return isProvided ? { label, from: i === 0 ? 1 : line, to } : []
+  })
 }
+
+/** Removes the characters that a formatter may add or change. */
+const withoutFormatting = (code: string): string => code.replace(/[\s;,'"]/g, '')
 
 function declarationsOf(doc: Text): Declaration[] {
   const declarations: (Omit<Declaration, 'to'> & { to: number })[] = []

@@ -5,10 +5,10 @@ import type { SourceLine } from '../../../recording/debugger/tracer.ts'
 import { hashSource } from '../../../recording/loaded-lab.ts'
 import { sourceViewerKey } from '../../../ui/debugger/source-viewer.ts'
 import { strings } from '../../../ui/debugger/strings.ts'
-import type { LineHighlight } from './event-highlights.ts'
+import type { LineHighlight, ScrollTarget } from './event-highlights.ts'
 
 export interface EditorControls {
-  readonly scrollTo: (line: SourceLine) => unknown
+  readonly scrollTo: (target: ScrollTarget) => unknown
   /** Brings the editor into view, if it's hidden behind a tab. */
   readonly open: () => unknown
 }
@@ -47,7 +47,10 @@ export function useFollowedEvent(
     if (followed.value && matches(followed.value)) return highlightsOf(followed.value)
     return culprit.value ? [{ ...culprit.value, kind: 'error' }] : []
   })
-  watch(culprit, (line) => line && editor.scrollTo(line))
+  watch(
+    culprit,
+    (mark) => mark && editor.scrollTo({ ...mark, isMethod: mark.kind === 'entry' || mark.kind === 'decision' }),
+  )
   watch(followed, () => {
     // A run can play or restart while the student types, and that mustn't scroll the cursor out of view.
     const isTyping = document.activeElement?.closest('.code-editor')

@@ -50,3 +50,12 @@ test('never hides the cursor, even if the student deleted the heading of their s
   const folds = planFolds(starter.replace('// ── Your code ──', ''), starter, inOnMessage)
   expect(folds.filter(({ from, to }) => from <= 10 && 10 <= to)).toEqual([])
 })
+
+test.each([
+  ['edits it', 'Ping {}', 'Ping { id: number }', false],
+  ['reformats it', 'Ping {}', 'Ping { };', true],
+  ['adds an import', '{ Host }', '{ Address, Host }', true],
+])('a section keeps its Provided label only if its code is intact, after the student %s', (_, old, edit, keeps) => {
+  const labels = planFolds(starter.replace(old, edit), starter, inOnMessage).map(({ label }) => label)
+  expect(labels.includes('Provided: messages')).toBe(keeps)
+})
