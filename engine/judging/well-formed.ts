@@ -29,8 +29,14 @@ interface Mismatch extends Pick<Violation, 'expected' | 'happened'> {
   readonly actual: string
 }
 
+/** A message or a report, as a noun and as what the node did. */
+interface OutputText {
+  readonly name: string
+  readonly action: string
+}
+
 const builtInDescriptions = new Map<Shape<unknown>, string>([
-  [address, 'an address (a number)'],
+  [address, 'an address (an integer from 0 to 2^48 - 1)'],
   [flag, 'true or false'],
   [bytes, 'a Uint8Array'],
 ])
@@ -49,6 +55,22 @@ export function findMismatch(value: unknown, shape: Shape<unknown>, path: string
   const wanted = describeShape(shape)
   const actual = show(value)
   return { path, wanted, actual, expected: `${path} to be ${wanted}`, happened: `${path} is ${actual}` }
+}
+
+/**
+ * Returns a sentence that says which rule a message breaks, or undefined if it's valid.
+ *
+ * @param kinds The fields of each message type, such as `schema.kinds`.
+ */
+export function describeMalformed(message: unknown, kinds: { readonly [type: string]: Fields }): string | undefined {
+  const { type } = fieldsOf(message)
+  if (typeof type !== 'string' || !Object.hasOwn(kinds, type)) return 'The protocol has no such type.'
+  const mismatch = findMismatch(message, record(kinds[type]!), 'message')
+  return mismatch && `Its \`${withoutRoot(mismatch.path)}\` must be ${mismatch.wanted}.`
+}
+
+function withoutRoot(path: string): string {
+  return path.replace(/^\w+\./, '')
 }
 
 function partsOf(
@@ -87,7 +109,12 @@ export function wellFormed({
       const mismatch = shape && findMismatch(message, shape, 'message')
       if (mismatch && isLabHandler(evidence, from, cause))
         return {
-          ...violationAt(evidence, cause, `sent ${show(message)}`, mismatch),
+          ...violationAt(
+            evidence,
+            cause,
+            { name: `${message.type} message`, action: `sent ${show(message)}` },
+            mismatch,
+          ),
           rule: 'output/message-shape',
           packet: { to, message },
         }
@@ -101,7 +128,12 @@ export function wellFormed({
       const mismatch = shape && findMismatch(detail, shape, 'detail')
       if (mismatch && isLabHandler(evidence, node, cause))
         return {
-          ...violationAt(evidence, cause, `reported '${name}' with ${show(detail)}`, mismatch),
+          ...violationAt(
+            evidence,
+            cause,
+            { name: `'${name}' report`, action: `reported '${name}' with ${show(detail)}` },
+            mismatch,
+          ),
           rule: 'output/report-shape',
           report: { event: name, detail },
         }
@@ -140,15 +172,19 @@ function isLabHandler({ trace, labNodes }: Evidence, node: number, event: number
 }
 
 /** Quotes the incoming message too, because a handler that doesn't validate its input may have copied the bad value. */
-function violationAt({ trace }: Evidence, at: number, action: string, mismatch: Mismatch): Violation {
+function violationAt({ trace }: Evidence, at: number, { name, action }: OutputText, mismatch: Mismatch): Violation {
   const { expected, happened, path, wanted, actual } = mismatch
   const { time, node, kind, subject } = trace.event(at)
   const [, field = ''] = path.split(/[.[]/)
   const input = kind === 'message' ? ` It was handling ${show(subject)}.` : ''
   return {
-    sentence: { should: `\`${path}\` should be ${wanted}`, but: `it's ${actual}` },
+    sentence: {
+      should: `In node ${node}'s ${name}, \`${withoutRoot(path)}\` should be ${wanted}`,
+      but: `it's ${actual}`,
+    },
     // A missing field may be there under another name.
     note: actual === 'undefined' ? `Node ${node} ${action}.` : describeCopy(subject, field, actual),
+    mark: `invalid ${field || 'detail'}`,
     fields: [field],
     expected,
     happened: `at ${ms(time)} node ${node} ${action}, where ${happened}.${input}`,

@@ -15,7 +15,8 @@ import type { Millis } from '../core/time.ts'
 import { areSameBytes } from '../core/typed-array.ts'
 import { bytes, listOf, sizedMessages, whole, type MessageOf } from '../layers/message-schema.ts'
 
-const schema = sizedMessages((pieceCount) => {
+/** The valid messages for a file with the given number of pieces. */
+export const downloadSchema = sizedMessages((pieceCount) => {
   const piece = whole(0, pieceCount - 1)
   return {
     /** Announces pieces that the sender has. */
@@ -27,7 +28,7 @@ const schema = sizedMessages((pieceCount) => {
   }
 })
 
-type Kinds = ReturnType<typeof schema>['kinds']
+type Kinds = ReturnType<typeof downloadSchema>['kinds']
 export type Offer = MessageOf<Kinds, 'have'>
 export type PieceRequest = MessageOf<Kinds, 'request'>
 export type PieceReply = MessageOf<Kinds, 'piece'>
@@ -163,5 +164,5 @@ function pickPiece(
 
 /** Validates every field of an untrusted message, for a file with the given number of pieces. */
 export function isDownloadMessage(message: Message, pieces: number): message is DownloadMessage {
-  return schema(pieces).has(message)
+  return downloadSchema(pieces).has(message)
 }

@@ -11,7 +11,15 @@ import type { FailureDiagram, ResponsibleCode } from './failure-diagram.ts'
 import { findFault, type Fault } from './find-fault.ts'
 import type { Focus } from './focus.ts'
 import { labelOf, shortenIds, shortenNonces, truncate } from './labels.ts'
-import { decidingCode, earlierCode, markEntry, responsibleCode, throwingCode, withNote } from './responsible-code.ts'
+import {
+  decidingCode,
+  describeHelpers,
+  earlierCode,
+  markEntry,
+  responsibleCode,
+  throwingCode,
+  withNote,
+} from './responsible-code.ts'
 import { contains, findDefinition, findEnclosing, findField, type SourceFiles } from './search-source.ts'
 import { writeHeadline } from './headline.ts'
 import { drawSequence, drawSteps } from './sequence.ts'
@@ -160,7 +168,7 @@ function drawDirectCheck(finding: Finding, { operation, sources }: FailureContex
   const handler = operation?.kind === 'deliver' ? handlerNames[operation.event.kind] : undefined
   const name = operation?.kind === 'call' ? operation.name : why.length > 0 ? (called ?? handler) : handler
   const definition = name === undefined || finding.isChoice ? undefined : findDefinition(sources, name)
-  const lastCall = `The check failed after a call to ${name}()`
+  const lastCall = `The check failed after ${name}() ran${describeHelpers(definition, sources)}`
   if (why.length > 0) {
     const code = markEntry(definition, lastCall)
     return { ...text, figure: drawSteps(finding), ...(code && { code }) }
@@ -171,11 +179,12 @@ function drawDirectCheck(finding: Finding, { operation, sources }: FailureContex
     const { actual } = figure.calls.at(-1)!
     // If the check draws the result itself, the raw value adds nothing.
     const isQuoted = actual.length <= maxReturnedLength && focus.figure === undefined
-    const code = withNote(definition, `Returned ${isQuoted ? actual : 'the wrong result'}`)
+    const code = markEntry(definition, `Returned ${isQuoted ? actual : 'the wrong result'}`)
     return { ...text, setting: total > 1 ? `on call ${position} of ${total}` : '', figure, ...(code && { code }) }
   }
   const code = markEntry(definition, lastCall)
-  if (focus?.comparison === undefined) {
+  // A table of calls would present the first of two labeled values as the right answer.
+  if (focus?.comparison === undefined || focus.comparison.labels !== undefined) {
     const note = [text.note ?? [], finding.isChoice || focus?.figure ? [] : `The call was ${call}.`].flat().join(' ')
     return { ...text, ...(note !== '' && { note }), ...(code && { code }) }
   }

@@ -19,6 +19,7 @@ import {
   drawLookup,
   drawRestart,
   drawTimers,
+  drawWithLastChange,
   findEntry,
   hasChanged,
   type ItemTest,
@@ -133,7 +134,7 @@ function showWrongValue(call: FailingCall): StateRow[] {
   const counters = call.fields
     .filter(({ name, after }) => output[plainName(name)] === after)
     .filter((field) => (properties.length > 0 ? properties.includes(plainName(field.name)) : wasIncremented(field)))
-  if (counters.length > 0) return counters.map((field) => drawField(field))
+  if (counters.length > 0) return counters.map(drawWithLastChange)
   return Object.entries(output).flatMap(([name, value]) => {
     const isWrong = name === focus.comparison?.name && show(value) === focus.comparison.actual
     const remark = isWrong ? describeOrigin(value, call) : undefined

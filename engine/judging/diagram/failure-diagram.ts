@@ -31,6 +31,8 @@ export interface Comparison {
   readonly name?: string
   readonly expected: string
   readonly actual: string
+  /** Replaces `expected` and `yours`, as when the code produced both values. Each has up to 9 characters. */
+  readonly labels?: { readonly expected: string; readonly actual: string }
 }
 
 /** The earlier change of state that led to the failure. */

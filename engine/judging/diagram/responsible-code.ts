@@ -22,6 +22,7 @@ import {
   findRemoval,
   followDispatch,
   isProvided,
+  listHelpers,
   readReachableCode,
   topFrame,
   type Position,
@@ -29,6 +30,7 @@ import {
 } from './search-source.ts'
 
 const maxCallers = 2
+const maxHelpers = 2
 
 /** Returns the earlier line that caused the failure: the one that removed a forgotten item, or that set a timer. */
 export function earlierCode(
@@ -76,7 +78,15 @@ export function throwingCode(
 export function decidingCode(name: string, sources: SourceFiles, className?: string): ResponsibleCode | undefined {
   const [method = '', owner = className] = name.split('.').reverse()
   const position = findDefinition(sources, method, owner)
-  return position && { ...position, note: `The check tests what ${method}() decides`, kind: 'decision' }
+  const note = `The check tests what ${method}() decides${describeHelpers(position, sources)}`
+  return position && { ...position, note, kind: 'decision' }
+}
+
+/** Returns a suffix such as `, using #slotOf()`, because a marked method's bug is often in its helper. */
+export function describeHelpers(method: Position | undefined, sources: SourceFiles): string {
+  const helpers = method === undefined ? [] : listHelpers(sources, method).map((name) => `${name}()`)
+  if (helpers.length === 0) return ''
+  return `, using ${helpers.length > maxHelpers ? 'its helpers' : helpers.join(' and ')}`
 }
 
 /** Returns the call that produced a wrong output, or else the handler that should have reacted differently. */

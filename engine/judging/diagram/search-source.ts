@@ -153,12 +153,25 @@ export function readReachableCode(sources: SourceFiles, method: Position | undef
   return lines.map(({ text }) => text).join('\n')
 }
 
+/** Returns the names of the student's own methods that a method calls directly. */
+export function listHelpers(sources: SourceFiles, method: Position): string[] {
+  const names = readBody(sources, method).flatMap(({ text }) => listCallees(text))
+  return [...new Set(names)].filter((name) => {
+    const definition = findDefinition(sources, name)
+    return definition !== undefined && !isProvided(sources, definition)
+  })
+}
+
+function listCallees(code: string): string[] {
+  return Array.from(code.matchAll(/\bthis\.(#?\w+)\(/g), ([, name]) => name!)
+}
+
 function readWithCallees(sources: SourceFiles, method: Position): SourceLine[] {
   const lines = readBody(sources, method)
   const visited = new Set<string>()
   // The loop also visits the lines that it appends.
   for (const { text } of lines) {
-    for (const [, callee = ''] of text.matchAll(/\bthis\.(#?\w+)\(/g)) {
+    for (const callee of listCallees(text)) {
       const definition = visited.has(callee) ? undefined : findDefinition(sources, callee)
       visited.add(callee)
       if (definition !== undefined) lines.push(...readBody(sources, definition))

@@ -4,6 +4,7 @@ import type { HandlerClues } from '../history/investigate.ts'
 import { isSameState, type FieldHistory } from '../history/read-fields.ts'
 import { isLibraryTimer } from '../history/timer-log.ts'
 import type { StateValue } from '../subject/node-state.ts'
+import { handlerNames } from '../subject/subject.ts'
 import type { StateRow } from './failure-diagram.ts'
 import { describeChanges, formatEntry, formatState, isList, type Entry } from './format-state.ts'
 import { formatClock, quoteTimer } from './labels.ts'
@@ -25,6 +26,13 @@ export function drawField(field: FieldHistory, properties: readonly string[] = [
   if (!hasChanged(field)) return { name, value: formatState(before, { properties }) }
   if (isCollection(before)) return { name, value: '', change: describeChanges(before, after, properties) }
   return { name, value: formatState(before), change: formatState(after, { properties }) }
+}
+
+/** If the call only read a field, also says which earlier call left that value in it. */
+export function drawWithLastChange(field: FieldHistory): StateRow {
+  if (hasChanged(field) || field.lastChange === undefined) return drawField(field)
+  const { kind, now } = field.lastChange.input
+  return { ...drawField(field), remark: `unchanged since ${handlerNames[kind]} at ${formatClock(now)}` }
 }
 
 /** Shows only an item's entry, and returns undefined if the field had none before or after the call. */

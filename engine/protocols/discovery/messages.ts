@@ -2,7 +2,8 @@ import { isAddress } from '../../core/address.ts'
 import type { Message } from '../../core/data.ts'
 import { listOf, sizedMessages, type MessageOf } from '../../layers/message-schema.ts'
 
-const schema = sizedMessages((maxPeers) => ({
+/** The valid messages, given the most addresses that a list may have. */
+export const discoverySchema = sizedMessages((maxPeers) => ({
   /** `hello` requests a connection, `welcome` accepts it, and `bye` closes it or signals an unknown connection. */
   hello: {},
   welcome: {},
@@ -15,12 +16,12 @@ const schema = sizedMessages((maxPeers) => ({
   full: { peers: listOf(isAddress, 0, maxPeers) },
 }))
 
-type Kinds = ReturnType<typeof schema>['kinds']
+type Kinds = ReturnType<typeof discoverySchema>['kinds']
 export type DiscoverySignal = MessageOf<Kinds, 'hello' | 'welcome' | 'get-peers' | 'ping' | 'pong' | 'bye'>
 export type DiscoveryPeers = MessageOf<Kinds, 'peers' | 'full'>
 
 export type DiscoveryMessage = DiscoverySignal | DiscoveryPeers
 
 export function isDiscoveryMessage(message: Message, maxPeers: number): message is DiscoveryMessage {
-  return schema(maxPeers).has(message)
+  return discoverySchema(maxPeers).has(message)
 }

@@ -171,11 +171,11 @@ function whyNotAnswered(evidence: DownloadEvidence, node: number, request: SentR
   const roundFault = findRoundFault(evidence, rounds.length === 0 ? node : peer)
   if (roundFault !== undefined) return roundFault
   return violation('download/retry', {
-    should: `Node ${node} should request piece ${piece} again after ${who(peer)} ${crashMs === undefined ? "didn't answer" : 'crashed'}`,
+    should: `Node ${node} should request piece ${piece} again after ${crashMs === undefined ? 'no answer arrived' : `${who(peer)} crashed`}`,
     but: 'it never retried',
     related: [request.event],
     ...stalledAt(evidence, node),
-    ...(rounds[0] && { at: rounds[0].number, mark: 'timed out, but not retried', about: { piece } }),
+    ...(rounds[0] && { at: rounds[0].number, mark: 'no retry', about: { piece } }),
   })
 }
 

@@ -1,5 +1,6 @@
 import type { Address } from '@peerlab/engine'
-import { ms, nodeAt, plural, show, violation, who } from '@peerlab/engine/judging'
+import { downloadSchema } from '@peerlab/engine/protocols'
+import { describeMalformed, ms, nodeAt, plural, show, violation, who } from '@peerlab/engine/judging'
 import {
   checkAccepted,
   checkRestored,
@@ -361,10 +362,11 @@ export const completes: DownloadProperty = {
 /** Also checks the converse: a well-formed message must not be reported as malformed. */
 export const dropsMalformed: DownloadProperty = {
   title: 'a malformed message is reported and has no other effect',
-  check: ({ walk }) =>
+  check: ({ walk, pieces }) =>
     walk((nodeEvent) => {
       if (nodeEvent.event.kind !== 'message') return undefined
-      return nodeEvent.message === undefined ? { rejects: true } : checkAccepted(nodeEvent)
+      if (nodeEvent.message !== undefined) return checkAccepted(nodeEvent)
+      return { rejects: true, note: describeMalformed(nodeEvent.event.subject, downloadSchema(pieces).kinds) }
     }),
 }
 

@@ -1,4 +1,5 @@
-import { ms, plural, received, violation, who } from '@peerlab/engine/judging'
+import { discoverySchema } from '@peerlab/engine/protocols'
+import { describeMalformed, ms, plural, received, violation, who } from '@peerlab/engine/judging'
 import { type Address } from '@peerlab/engine'
 import { describeOverQuota, listedNodes, listsWrongNode, traceExtraDial } from './diagnosis.ts'
 import { isSolicited, mayBePending, opensByWelcome, isConnectedReport, type DiscoveryProperty } from './evidence.ts'
@@ -281,7 +282,8 @@ export const dropsMalformed: DiscoveryProperty = {
   check: ({ walk, options }) =>
     walk(({ event, message }) => {
       if (event.kind !== 'message') return undefined
-      if (message === undefined) return { rejects: true }
+      if (message === undefined)
+        return { rejects: true, note: describeMalformed(event.subject, discoverySchema(options.maxShared).kinds) }
       return {
         rule: 'discovery/accept-valid',
         neverReports: 'malformed',

@@ -137,7 +137,7 @@ export const answersHello: DiscoveryProperty = {
           .join(' and then ') || 'neither welcome nor full'
       const isWrongChoice = answers.length === 1
       const usage = isWrongChoice ? `, with ${taken} of ${plural(inboundSlots, 'inbound slot')} taken` : ''
-      const limits = `Inbound slots are limit ${options.limit} - target ${options.target}.`
+      const limits = `Of its ${plural(options.limit, 'slot')} (\`limit\`), it must keep ${options.target} (\`target\`) for its own dials.`
       const bye = received({ trace }, 'bye', { node }).findLast(({ time }) => time < event.time)
       const others =
         bye === undefined ? `It also has ${plural(outbound, 'outbound connection')}.` : `Node ${bye.from} had left.`

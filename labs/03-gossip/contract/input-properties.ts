@@ -1,13 +1,22 @@
-import type { Message, TracedEvent } from '@peerlab/engine'
+import { listOf, shapeOf, text, whole, type Message, type TracedEvent } from '@peerlab/engine'
 import { isRumor, type Rumor } from '@peerlab/engine/protocols'
-import { each, fieldsOf, received, show, violation } from '@peerlab/engine/judging'
+import { describeMalformed, each, fieldsOf, received, show, violation } from '@peerlab/engine/judging'
 import { idsOf, isInjection, type RumorEvidence, type RumorProperty } from './evidence.ts'
 import { deliveredIn } from './properties.ts'
+
+const idList = { ids: listOf(text(Infinity), 0, Infinity) }
+const documentedFields = {
+  rumor: { id: text(Infinity), payload: shapeOf('present', (value) => value !== undefined), ttl: whole(1) },
+  have: idList,
+  want: idList,
+}
 
 export const dropsMalformed: RumorProperty = each(
   'a node reports a malformed message and otherwise ignores it',
   (evidence) => received(evidence),
-  ({ event, message }, { trace }) => isInjection(trace, event.cause) && !isWellFormed(message) && { rejects: true },
+  ({ event, message }, { trace }) =>
+    isInjection(trace, event.cause) &&
+    !isWellFormed(message) && { rejects: true, note: describeMalformed(message, documentedFields) },
 )
 
 /** Catches validation that's too strict, and malformed messages that leave state behind. */

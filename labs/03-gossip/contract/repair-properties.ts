@@ -75,6 +75,9 @@ function describeLateHave(evidence: RumorEvidence, { from, message }: SentPacket
   }
 }
 
+/** The timer may belong in `onStart`, in `onTimer`, or where a rumor arrives, so no method gets the mark. */
+const missingRound = { mark: 'no round follows', timer: true, method: null }
+
 export const announcesIds: RumorProperty = {
   title: 'nodes announce their rumor IDs',
   check({ sent, trace, receipts }) {
@@ -86,7 +89,7 @@ export const announcesIds: RumorProperty = {
       but: timer ? 'its timer fired and sent no have message' : 'no timer fired after it got one',
       at: (timer ?? receipt)?.number,
       background: false,
-      ...(timer ? { packet: 'have', related: [receipt?.number] } : { mark: 'no round follows', timer: true }),
+      ...(timer ? { packet: 'have', related: [receipt?.number] } : missingRound),
     })
   },
 }
@@ -147,7 +150,7 @@ function findUnannounced({ trace, sent, receipts }: RumorEvidence): Violation | 
     related: [event.number],
     ...(nextRound
       ? { at: nextRound.number, packet: 'have', mark: `omits ${id}`, method: null }
-      : { at: event.number, mark: 'no round follows', timer: true, background: false }),
+      : { at: event.number, ...missingRound, background: false }),
   })
 }
 

@@ -87,7 +87,7 @@ export function explainTie(forward: unknown, backward: unknown): ViolationFacts 
 }
 
 /** Sorts both stores, so that only a real difference is highlighted. */
-export function compareStores(expected: unknown, actual: unknown): ViolationFacts['comparison'] {
+export function compareStores(expected: unknown, actual: unknown): NonNullable<ViolationFacts['comparison']> {
   const format = (store: unknown): string =>
     Array.isArray(store) ? `[${store.map(formatEntry).sort().join(', ')}]` : show(store)
   return { expected: format(expected), actual: format(actual) }

@@ -162,7 +162,7 @@ export function* checkMergeLaws(seed: number): Check {
       should: "merge() should ignore the order of an entry's fields",
       but: 'reordering them changed the winner',
       cause: fieldOrderCause,
-      comparison: compareStores(other, one),
+      comparison: { ...compareStores(other, one), labels: { expected: 'one order', actual: 'the other' } },
     })
   }
   return undefined
@@ -211,13 +211,13 @@ export function* checkDigest(seed: number): Check {
       rule: 'partitions/digest-order',
       should: 'digest() should ignore the order of the entries',
       but: 'reordering them changed the digest',
-      comparison: { expected: show(digest), actual: show(others[moved]) },
+      comparison: { expected: show(digest), actual: show(others[moved]), labels: orderLabels },
       figure: {
         kind: 'slots',
         name: 'The same entries, by key',
         rows: [
-          { label: 'first call', slots: drawKeys(base) },
-          { label: 'second call', slots: drawKeys(orders[moved + 1]!), fault: 'different digest' },
+          { label: orderLabels.expected, slots: drawKeys(base) },
+          { label: orderLabels.actual, slots: drawKeys(orders[moved + 1]!), fault: 'different digest' },
         ],
       },
     })
@@ -229,7 +229,7 @@ export function* checkDigest(seed: number): Check {
       should: "digest() should ignore the order of an entry's fields",
       but: 'reordering them changed the digest',
       cause: fieldOrderCause,
-      comparison: { expected: show(digest), actual: show(reordered) },
+      comparison: { expected: show(digest), actual: show(reordered), labels: orderLabels },
     })
   }
   const stores: readonly (readonly [difference: string, store: Store])[] = [
@@ -288,6 +288,7 @@ function drawKeys(store: Store): Slot[] {
   return store.map(({ key }) => ({ label: show(key) }))
 }
 
+const orderLabels = { expected: 'original', actual: 'reordered' }
 const fieldOrderCause = 'A peer may encode the fields in any order.'
 
 function withReversedFields(store: Store): Store {

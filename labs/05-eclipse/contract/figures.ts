@@ -61,17 +61,17 @@ export function tableFigure(
   return { kind: 'slots', name: 'Your table', rows }
 }
 
-/** Shows how many slots each source filled, and marks the one that took the total over the limit. */
+/** Shows a running total of the sources' slots, and marks the source that took it over the limit. */
 export function sourcesFigure(
   shares: readonly { readonly sender: Address; readonly count: number }[],
   limit: number,
 ): RankingFigure {
   const rows = shares.map(({ sender, count }, i) => {
-    const before = shares.slice(0, i).reduce((sum, share) => sum + share.count, 0)
-    const crossesLimit = before <= limit && before + count > limit
-    return { label: showAddress(sender), value: count, ...(crossesLimit && { fault: `total passes ${limit}` }) }
+    const total = shares.slice(0, i + 1).reduce((sum, share) => sum + share.count, 0)
+    const crossesLimit = total - count <= limit && total > limit
+    return { label: showAddress(sender), value: total, ...(crossesLimit && { fault: `over ${limit}` }) }
   })
-  return { kind: 'ranking', name: 'Slots filled by each source in the netgroup', rows }
+  return { kind: 'ranking', name: "The netgroup's slots, after each of its sources", rows }
 }
 
 /** Ranks the addresses that were chosen most and least often. */

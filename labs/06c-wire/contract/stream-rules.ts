@@ -270,7 +270,7 @@ export const returnsCredit: StreamRule = ({ id, read, isEnded, wasReset }, { fra
   if (returned > read) {
     return violation('wire/credit-on-read', {
       should: `Stream ${id} should return credit only for the ${read} bytes read`,
-      but: `it returned ${returned}`,
+      but: updates.length > 1 ? `its updates add up to ${returned}` : `it returned ${returned}`,
       note:
         updates.length > 1 && updates.at(-1)!.length === read
           ? 'The last update equals all the bytes read so far.'

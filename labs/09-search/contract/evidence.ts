@@ -1,5 +1,15 @@
-import type { Message, Trace, TracedEvent } from '@peerlab/engine'
+import { address, listOf, messages, text, whole, type Message, type Trace, type TracedEvent } from '@peerlab/engine'
 import type { Evidence, Property } from '@peerlab/engine/judging'
+
+const searchFields = { id: text(Infinity), item: text(Infinity) }
+const walkerFields = { ...searchFields, steps: whole(1, Infinity) }
+
+export const schema = messages({
+  walk: { ...walkerFields, asker: address },
+  check: walkerFields,
+  'go-on': walkerFields,
+  hit: { ...searchFields, holders: listOf(address, 1, 1) },
+})
 
 /** The union of all search message fields. Each message type has only some of them. */
 export type MessageFields = {
@@ -135,13 +145,5 @@ function deliveriesOf({ run, trace, reportedBy }: Evidence): Delivery[] {
 
 /** Validates a message against the format in the README. */
 export function isWellFormed(message: Message | MessageFields): boolean {
-  const { type, id, item, steps, asker, holders } = message as Partial<MessageFields>
-  if (typeof id !== 'string' || typeof item !== 'string') return false
-  if (type === 'hit') return Array.isArray(holders) && holders.length === 1 && isAddress(holders[0])
-  if (!Number.isInteger(steps) || steps! < 1) return false
-  return type === 'walk' ? isAddress(asker) : type === 'check' || type === 'go-on'
-}
-
-function isAddress(value: unknown): boolean {
-  return Number.isInteger(value) && (value as number) >= 0 && (value as number) < 2 ** 48
+  return schema.has(message as Message)
 }

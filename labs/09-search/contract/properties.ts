@@ -1,5 +1,6 @@
 import { groupBy, type Message } from '@peerlab/engine'
 import {
+  describeMalformed,
   each,
   fieldsOf,
   plural,
@@ -22,6 +23,7 @@ import {
 import {
   isInjection,
   isWellFormed,
+  schema,
   type MessageFields,
   type Delivery,
   type Options,
@@ -367,7 +369,9 @@ export function costsAtMost(limit: number): WalkProperty {
 export const dropsMalformed: WalkProperty = each(
   'a node reports a malformed message and otherwise ignores it',
   (evidence) => received(evidence),
-  ({ event, message }, { trace }) => isInjection(trace, event.cause) && !isWellFormed(message) && { rejects: true },
+  ({ event, message }, { trace }) =>
+    isInjection(trace, event.cause) &&
+    !isWellFormed(message) && { rejects: true, note: describeMalformed(message, schema.kinds) },
 )
 
 /** Returns the action that a node should take when a walker arrives. */

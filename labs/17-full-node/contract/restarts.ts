@@ -59,7 +59,8 @@ function findLoss(
     nodes: [request.to],
     packet: request,
     mark: `resumes at height ${resumedHeight}`,
-    method: 'onStart',
+    // The bug can be in how the chain was saved, or in how it was loaded.
+    method: null,
     cause: spec.actions?.some(({ input }) => input.action === 'fork')
       ? 'Blocks on two branches can have the same height or parent. Can one of them replace or hide the other in storage?'
       : 'A crash can come between two writes. After each one, can onStart still find every block of the best chain?',

@@ -1,5 +1,5 @@
 import { bytes, listOf, orNull, record, whole, type Address, type Data, type Host } from '@peerlab/engine'
-import { findMismatch, gather, inject, LocalSubject, wellFormed } from '@peerlab/engine/judging'
+import { describeMalformed, findMismatch, gather, inject, LocalSubject, wellFormed } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
 
 function check({ sends = 1, reports = 1 }: { sends?: Data; reports?: Data }) {
@@ -35,4 +35,12 @@ test('findMismatch points to the innermost invalid value', () => {
     expected: 'result[1].id to be a Uint8Array',
     happened: 'result[1].id is [1]',
   })
+})
+
+test.each([
+  [{ type: 'have', pieces: [3, 16] }, 'Its `pieces[1]` must be an integer (0 to 15).'],
+  [{ type: 'constructor' }, 'The protocol has no such type.'],
+  [{ type: 'have', pieces: [15] }, undefined],
+])('describeMalformed explains %j as %s', (message, reason) => {
+  expect(describeMalformed(message, { have: { pieces: listOf(whole(0, 15), 0, 16) } })).toBe(reason)
 })

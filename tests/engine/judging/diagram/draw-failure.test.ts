@@ -192,6 +192,12 @@ test.each([
   expect(code?.line).toBe(line)
 })
 
+test('the mark on a deciding method names the helpers that it calls', async () => {
+  const helper = ['  choose() {', '    this.#decide()', '  }']
+  const { code } = await draw([], { ...prose, method: 'choose' }, [hello], helper)
+  expect(code?.note).toBe('The check tests what choose() decides, using #decide()')
+})
+
 test('a check can ask for no mark', async () => {
   expect((await draw([send(1)], { ...prose, packet: 'welcome', method: null })).code).toBeUndefined()
 })
@@ -259,6 +265,12 @@ describe('the earlier change of state', () => {
       hellos(2),
     )
     expect(state?.rows[0]?.change).toBe('a: since still 7')
+  })
+
+  test('says which call left the wrong value in a field', async () => {
+    const body = ["if (id !== 'h3') this.n = id === 'h0' ? 5 : 7", send(7)]
+    const { state } = await draw(body, { ...prose, packet: 'welcome', fields: ['n'] }, hellos(4))
+    expect(state?.rows[0]?.remark).toMatch(/^unchanged since onMessage at [23]\d\d ms$/)
   })
 
   test('shows no state for a message that should have been rejected', async () => {
