@@ -38,6 +38,8 @@ export interface Label extends Box, Pick<LabelRequest, 'tone' | 'keyword'> {
 export const textChar = { width: 7.9, height: 18 }
 export const headlineChar = { width: 10.6, height: 23 }
 
+/** In pixels. A keyword is set in bold, which is wider. */
+const boldAllowance = 8
 const maxLines = 2
 /** In pixels. A centered label that moved further would no longer seem to belong to its anchor. */
 const maxSlide = 45
@@ -140,7 +142,7 @@ function candidatesFor({ headline, texts, keyword, tone, anchors, isBeside }: La
     const headlines = wrap(headline ?? '', Math.floor((maxLength * textChar.width) / headlineChar.width))
     const width = Math.max(
       ...headlines.map((line) => headlineChar.width * line.length),
-      ...lines.map((line) => textChar.width * line.length),
+      ...lines.map((line, i) => textChar.width * line.length + (i === 0 && keyword ? boldAllowance : 0)),
     )
     const height = textChar.height * lines.length + headlineChar.height * headlines.length
     return anchors.flatMap((anchor) =>

@@ -46,7 +46,18 @@ function arrangeSlots({ rows }: SlotsFigure, columnLengths: readonly number[]): 
   return fittedLength <= paneLength && rows.length <= 3 ? 'ff-fitted ff-labels-above' : labels
 }
 
-export function slotsHtml(figure: SlotsFigure): Markup {
+/** Among labeled slots, a dashed or blank box doesn't explain itself. */
+function spellOutGaps(figure: SlotsFigure): SlotsFigure {
+  if (figure.rows.every(({ slots }) => slots.every(({ label }) => label === undefined))) return figure
+  const spellOut = (slot: Slot): Slot => {
+    if (slot.emphasis === 'missing') return { detail: strings.missing, ...slot }
+    return slot.isEmpty ? { detail: strings.empty, ...slot } : slot
+  }
+  return { ...figure, rows: figure.rows.map((row) => ({ ...row, slots: row.slots.map(spellOut) })) }
+}
+
+export function slotsHtml(original: SlotsFigure): Markup {
+  const figure = spellOutGaps(original)
   const { rows } = figure
   const columns = Math.max(1, ...rows.map(({ slots, omitted }) => slots.length + (omitted ? 1 : 0)))
   const lengths = Array.from({ length: columns }, (_, i) =>

@@ -15,10 +15,11 @@ export function comparisonHtml(comparison: Comparison): Markup {
 
 function valuesHtml(comparison: Comparison): Markup {
   const { expected, actual } = findDifferences(comparison)
+  const { labels = strings } = comparison
   return html`<dl>
-    <dt>${strings.expected}</dt>
+    <dt>${labels.expected}</dt>
     <dd>${spansHtml(expected, 'right')}</dd>
-    <dt>${strings.actual}</dt>
+    <dt>${labels.actual}</dt>
     <dd>${spansHtml(actual, 'wrong')}</dd>
   </dl>`
 }

@@ -15,7 +15,7 @@ interface Tick {
 const marginColumns = 13
 const plotColumns = 40
 const minColumns = 80
-const maxPlotLines = 5
+const maxPlotLines = 7
 
 /** In a narrow or plain terminal, the chart becomes a few sentences. */
 export function levelLines(figure: LevelFigure, out: Output, maxLines: number): string[] {
@@ -58,14 +58,14 @@ export function levelLines(figure: LevelFigure, out: Output, maxLines: number): 
       if (column === faultColumn && faultIndex >= 0) return out.orange('✗')
       return trackMark(columns.get(column)?.length ?? 0)
     })
-    return margin(track.label) + cells.join('') + out.dim(` ${plural(track.times.length, 'time')}`)
+    return margin(track.label) + cells.join('') + out.dim(`  (${track.times.length} in all)`)
   })
   return [...plot, ...trackLines, margin(formatTime(times.min)) + out.orange(pointer(figure, faultColumn, out))]
 }
 
 /**
  * Returns the chart's lines, highest first. An even scale this short would put a near miss on its threshold, so the
- * thresholds, the fault, and the extremes each get a line of their own, even if that exceeds `height`.
+ * thresholds, the fault, and distant extremes each get a line of their own, even if that exceeds `height`.
  */
 function chooseTicks(
   { points, fault, thresholds = [] }: LevelFigure,
@@ -74,9 +74,11 @@ function chooseTicks(
 ): Tick[] {
   const exact = [fault, ...thresholds].map(({ value }) => value)
   const all = [...exact, ...points.map(({ value }) => value)]
-  const extremes = [Math.min(...all), Math.max(...all)].filter((extreme) =>
-    exact.every((value) => formatNumber(value) !== formatNumber(extreme)),
-  )
+  const range = Math.max(...all) - Math.min(...all)
+  const extremes = [Math.min(...all), Math.max(...all)].filter((extreme) => {
+    const isNearFault = Math.abs(extreme - fault.value) < range / 10 && isOnSameSide(thresholds, extreme, fault.value)
+    return !isNearFault && exact.every((value) => formatNumber(value) !== formatNumber(extreme))
+  })
   const ticks = [...new Set([...exact, ...extremes])]
     .toSorted((a, b) => b - a)
     .map((value) => ({ value, label: formatNumber(value) }))
@@ -96,12 +98,14 @@ function chooseTicks(
 
 /** Returns the index of the nearest tick. If it can, it avoids rounding onto a threshold that the level didn't reach. */
 function nearestTick({ thresholds = [] }: LevelFigure, ticks: readonly Tick[], level: number): number {
-  const sameSide = ticks.filter((tick) =>
-    thresholds.every(({ value }) => Math.sign(tick.value - value) === Math.sign(level - value)),
-  )
+  const sameSide = ticks.filter((tick) => isOnSameSide(thresholds, tick.value, level))
   const distance = ({ value }: Tick): number => Math.abs(value - level)
   const [nearest] = (sameSide.length > 0 ? sameSide : ticks).toSorted((a, b) => distance(a) - distance(b))
   return ticks.indexOf(nearest!)
+}
+
+function isOnSameSide(thresholds: readonly Tick[], a: number, b: number): boolean {
+  return thresholds.every(({ value }) => Math.sign(a - value) === Math.sign(b - value))
 }
 
 /** Returns what to draw on a line, in a column where the path moves from one line to another. */

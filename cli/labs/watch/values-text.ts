@@ -16,14 +16,14 @@ interface Side {
 
 const marginColumns = 14
 
-export function comparisonLines({ name, expected, actual }: Comparison, out: Output): string[] {
+export function comparisonLines({ name, expected, actual, labels = strings }: Comparison, out: Output): string[] {
   const spans = findDifferences({ expected: printable(expected), actual: printable(actual) })
   // If the student's value only lacks something, the carets point at that part of the expected one.
   const isOmission = !spans.actual.some(({ isDifferent }) => isDifferent)
   return [
     ...(name === undefined ? [] : wrap(out.bold(plainText(printable(name), (code) => code)), out.columns, '  ')),
-    ...sideLines({ label: strings.expected, spans: spans.expected, color: out.blue, hasCarets: isOmission }, out),
-    ...sideLines({ label: strings.actual, spans: spans.actual, color: out.orange, hasCarets: !isOmission }, out),
+    ...sideLines({ label: labels.expected, spans: spans.expected, color: out.blue, hasCarets: isOmission }, out),
+    ...sideLines({ label: labels.actual, spans: spans.actual, color: out.orange, hasCarets: !isOmission }, out),
   ]
 }
 

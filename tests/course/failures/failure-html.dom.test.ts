@@ -99,3 +99,15 @@ test.each([
   expect(page.texts('.ff-measurement')).toEqual([text])
   expect(page.all('.ff-measurement')[0].getAttribute('style')).toBe(style)
 })
+
+test('a missing or empty slot says so when its neighbors have labels', () => {
+  const slots = [{ label: 'node 1' }, { label: 'node 2', emphasis: 'missing' }, { isEmpty: true }]
+  const page = draw({ kind: 'slots', name: 'Peers', rows: [{ label: 'unchoked', slots }] })
+  expect(page.texts('.ff-box')).toEqual(['node 1', 'node 2 missing', 'empty'])
+})
+
+test("a comparison's labels replace expected and yours", () => {
+  const comparison = { expected: '1', actual: '2', labels: { expected: 'original', actual: 'reordered' } }
+  const page = parse(failureHtml({ sentence: { should: 'A', but: 'b' }, comparison }))
+  expect(page.texts('dt, dd')).toEqual(['original', '1', 'reordered', '2'])
+})
