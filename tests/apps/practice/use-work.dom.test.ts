@@ -227,18 +227,27 @@ test('the compiler reuses one worker, handles one request at a time, and skips s
   expect(vi.getTimerCount()).toBe(0)
 })
 
-test('the time limit starts once the worker is ready, and a second timeout is reported without a line', async () => {
+test('a slow worker gets 30 seconds once it is ready, and its timeout is reported without a line', async () => {
   const { source, workers } = await compilerWithWorkers()
   const result = outcomeOf(new source.Compiler().compile(starter))
-  for (const attempt of [0, 1]) {
-    await pass(30_000)
-    await workers[attempt]!.say('started')
-    await pass(4999)
-    expect(workers[attempt]!.isTerminated).toBe(false)
-    await pass(1)
-    expect(workers[attempt]!.isTerminated).toBe(true)
-  }
+  await pass(30_000)
+  await workers[0]!.say('started')
+  await pass(29_999)
+  expect(workers[0]!.isTerminated).toBe(false)
+  await pass(1)
+  expect(workers[0]!.isTerminated).toBe(true)
   expect(result.value?.faults).toMatchObject([{ line: 0, message: strings.checks.compileTimedOut }])
+})
+
+test('a newer edit waits at most five seconds for a compile that hangs', async () => {
+  const { source, workers } = await compilerWithWorkers()
+  const compiler = new source.Compiler()
+  void compiler.compile(filesOf('hangs'))
+  await settle()
+  await workers[0]!.say('started')
+  void compiler.compile(filesOf('fixed'))
+  await pass(5000)
+  expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([true, false])
 })
 
 test('the compiler reports a worker that fails, and replaces it', async () => {

@@ -3,8 +3,12 @@ import type { Compiled } from './compile.ts'
 import type { Files } from './labs.ts'
 import { strings } from '../strings.ts'
 
-/** A typical solution compiles in a few milliseconds, but a busy machine can be much slower. */
+/**
+ * A typical solution compiles in milliseconds, but a new worker on a busy machine can take seconds. So we extend the
+ * timeout a few times, unless a newer request is waiting.
+ */
 const compileTimeoutMs = 5000
+const maxExtensions = 5
 
 /** Only a broken worker takes this long to start. */
 const startupTimeoutMs = 120_000
@@ -18,7 +22,7 @@ export class Compiler {
   /** Resolves to undefined if a newer request superseded this one before it started. */
   compile(files: Files): Promise<Compiled | undefined> {
     this.#latestFiles = files
-    const compiled = this.#queue.then(() => (files === this.#latestFiles ? this.#compileWithRetry(files) : undefined))
+    const compiled = this.#queue.then(() => (files === this.#latestFiles ? this.#compileOrExplain(files) : undefined))
     this.#queue = compiled
     return compiled
   }
@@ -33,9 +37,8 @@ export class Compiler {
     this.#worker = undefined
   }
 
-  async #compileWithRetry(files: Files): Promise<Compiled> {
-    let result = await this.#compileInWorker(files)
-    if (result === 'compileTimedOut' && files === this.#latestFiles) result = await this.#compileInWorker(files)
+  async #compileOrExplain(files: Files): Promise<Compiled> {
+    const result = await this.#compileInWorker(files)
     if (typeof result !== 'string') return result
     const fault = { file: Object.keys(files)[0]!, line: 0, column: 0, at: 0, message: strings.checks[result] }
     return { scripts: {}, faults: [fault], isInterrupted: true }
@@ -45,11 +48,17 @@ export class Compiler {
     const worker = (this.#worker ??= new CompileWorker())
     let timer: ReturnType<typeof setTimeout> | undefined
     const result = await new Promise<Compiled | Interruption>((resolve) => {
+      const startTimeout = (extensions: number): void => {
+        timer = setTimeout(() => {
+          if (extensions < maxExtensions && files === this.#latestFiles) startTimeout(extensions + 1)
+          else resolve('compileTimedOut')
+        }, compileTimeoutMs)
+      }
       timer = setTimeout(() => resolve('workerFailed'), startupTimeoutMs)
       worker.onmessage = ({ data }: MessageEvent<'started' | Compiled>) => {
         if (data !== 'started') return resolve(data)
         clearTimeout(timer)
-        timer = setTimeout(() => resolve('compileTimedOut'), compileTimeoutMs)
+        startTimeout(0)
       }
       worker.onerror = () => resolve('workerFailed')
       worker.postMessage(files)
