@@ -35,7 +35,8 @@ async function checkLab(code: string): Promise<void> {
   await webkit.press(practice.check)
 }
 
-describe.skipIf(!hasWebKit)('in WebKit', () => {
+// The page's own timeouts use the wall clock, and other test files can starve a browser that renders in software.
+describe.skipIf(!hasWebKit)('in WebKit', { retry: 1 }, () => {
   beforeAll(async () => {
     webkit = await launchWebKit()
   }, 120_000)
