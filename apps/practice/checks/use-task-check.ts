@@ -78,9 +78,7 @@ export function useTaskCheck(lab: Lab, step: Readonly<Ref<Step>>, labWork: LabWo
     if (failing.value === undefined || failing.value.status === 'passed') {
       const message = checkedStep.value === step.value ? errorMessage.value : undefined
       if (message === undefined) return undefined
-      // The task that happened to reach a loop first says less than the loop's line.
-      const diagram = checks.loopDiagram.value
-      return { heading: headingFor(diagram ? undefined : checks.current.value), message, diagram }
+      return { heading: headingFor(checks.current.value), message, diagram: checks.loopDiagram.value }
     }
     const { task, finding } = failing.value
     return { heading: headingFor(task), ...explainFinding(lab, finding, checkedCode.value) }

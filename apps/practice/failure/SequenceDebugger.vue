@@ -151,6 +151,12 @@ watch(shown, (current, _, onCleanup) => {
 .position {
   margin-right: 6px;
 }
+@media (max-width: 500px) {
+  .bar p {
+    line-height: 1.25;
+    white-space: normal;
+  }
+}
 .bar .button {
   width: 32px;
   padding: 3px 0;

@@ -82,6 +82,10 @@ const passCount = computed(() => lab.tasks.filter(({ id }) => passed.includes(id
   .predictions {
     grid-area: 3 / 1 / 4 / -1;
   }
+  /* The column beside the picture can outgrow the window, which mustn't stretch the picture out of view. */
+  .picture-view {
+    max-height: max(100vh - 220px, var(--scene-height));
+  }
 }
 @media (min-width: 1200px) {
   .lab-results:has(.predictions) {
