@@ -80,7 +80,9 @@ export function isAddress(value: unknown): value is Address {
  */
 export function checkAddress(value: unknown): Address {
   if (isAddress(value)) return value
+  // Without quotes, a key from for…in or Object.keys would look like a valid address.
+  const shown = typeof value === 'string' ? `the string "${value}"` : String(value)
   throw new RangeError(
-    `send(to: ${String(value)}): not an address. Use an address from host.neighbors, the \`from\` argument, or a message that you've validated`,
+    `send(to: ${shown}): not an address. Use an address from host.neighbors, the \`from\` argument, or a message that you've validated`,
   )
 }

@@ -166,7 +166,11 @@ const maxQuotedErrorLength = 64
 /** Ends a headline about an exception. A long message goes in the note. */
 export function describeThrow({ name, message }: SubjectFailure): { readonly but: string; readonly note?: string } {
   // Safari ends some messages with a period, and the headline adds its own.
-  const clause = message.replace(/(?<=\w)\.$/, '').replace(' (cannot read property Symbol(Symbol.iterator))', '')
+  const clause = message
+    .replace(/(?<=\w)\.$/, '')
+    .replace(' (cannot read property Symbol(Symbol.iterator))', '')
+    // V8 prints this.#peers as this[#peers].
+    .replace(/\[(#\w+)\]/g, '.$1')
   if (clause.length <= maxQuotedErrorLength) return { but: `it threw ${name}: ${clause}` }
   return { but: `it threw ${name}`, note: asSentence(`The error was: ${message}`) }
 }

@@ -3,7 +3,7 @@ import type { Clues, HandlerClues } from '../history/investigate.ts'
 import type { HandlerCall } from '../history/node-history.ts'
 import { handlerNames } from '../subject/subject.ts'
 import { describeOrigin } from './describe-origin.ts'
-import { describeChanges } from './format-state.ts'
+import { describeChanges, formatState } from './format-state.ts'
 import { formatClock, formatTimerTime, timerLabel, unwrap } from './labels.ts'
 
 type Change = NonNullable<Clues['change']>
@@ -21,6 +21,7 @@ export function describeClues({ change, timer, handler }: Clues): string | undef
     return `${describeCall(call)} set ${timerLabel(name)} with a delay of ${formatTimerTime(delay)}${origin}${replaced}.`
   }
   if (change === undefined) return undefined
+  if (change.kind === 'added') return describeAddition(change, handler)
   const isStale = change.kind === 'removed' && handler !== undefined && wasTimerPending(handler, change.call)
   return `${describeChange(change)}.${isStale ? ' The timer stayed set.' : ''}`
 }
@@ -52,11 +53,21 @@ function describeCall({ input }: HandlerCall): string {
   return `At ${formatClock(input.now)}, \`${handlerNames[input.kind]}\``
 }
 
-function describeChange({ kind, item, field, call, keptIn, isForgotten, before, after }: Change): string {
+function describeAddition(change: Change, handler: HandlerClues | undefined): string {
+  const { item, field, call, keptIn, isForgotten, after } = change
+  const added = `${describeCall(call)} added ${item} to \`${field}\``
+  if (handler?.deletesItem) {
+    // A number is usually the time or the count that decided when to remove the item.
+    const value = typeof after === 'number' ? ` with the value ${formatState(after)}` : ''
+    return `${added}${value}. ${describeCall(handler)} removed it.`
+  }
+  if (keptIn !== field) return `${added}.`
+  return `${added}, ${isForgotten ? 'which still had it at the failure' : 'and nothing removed it'}.`
+}
+
+function describeChange({ kind, item, field, call, keptIn, before, after }: Change): string {
   if (kind === 'updated')
     return `${describeCall(call)} updated ${item} in \`${field}\`${inParentheses(describeChanges(before ?? null, after ?? null))}`
-  const kept = isForgotten ? ', which still has it' : ', and nothing removed it'
-  if (kind === 'added') return `${describeCall(call)} added ${item} to \`${field}\`${keptIn === field ? kept : ''}`
   const actor = call.input.kind === 'start' ? `At ${formatClock(call.input.now)}, the restart` : describeCall(call)
   return `${actor} removed ${item} from \`${field}\`${keptIn === undefined ? '' : `, but \`${keptIn}\` still had it`}`
 }

@@ -66,7 +66,7 @@ export function drawFailure(finding: Finding, known: FailureContext): FailureDia
         step,
         nodeOf,
         hasThrown: finding.kind === 'crashed',
-        errorName: context.error?.name,
+        error: context.error,
         origin: clues.timer ? 'timer' : clues.change && 'change',
       }),
     code: code && { ...code, method: marked?.method },

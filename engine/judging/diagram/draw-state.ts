@@ -7,7 +7,7 @@ import { isSameState, type FieldHistory } from '../history/read-fields.ts'
 import { fieldsOf } from '../queries.ts'
 import { storageName, type StateValue } from '../subject/node-state.ts'
 import { show } from '../subject/show.ts'
-import { handlerNames } from '../subject/subject.ts'
+import { handlerNames, type SubjectFailure } from '../subject/subject.ts'
 import { describeOrigin } from './describe-origin.ts'
 import type { HandlerState, StateRow } from './failure-diagram.ts'
 import type { Focus } from './focus.ts'
@@ -33,7 +33,7 @@ interface StateContext {
   readonly step: string | undefined
   readonly nodeOf: NodeLookup
   readonly hasThrown: boolean
-  readonly errorName: string | undefined
+  readonly error: SubjectFailure | undefined
   /** What the failure's text already gives as its origin. */
   readonly origin: 'timer' | 'change' | undefined
 }
@@ -160,10 +160,11 @@ function showNeverFilled({ fields, lookups, sources, className }: FailingCall): 
 }
 
 /** A lookup only explains an exception if it found nothing, and the code may have used the result. */
-function showMissingEntry({ fields, lookups, hasThrown, errorName }: FailingCall): StateRow[] {
+function showMissingEntry({ fields, lookups, hasThrown, error }: FailingCall): StateRow[] {
   const last = lookups.at(-1)
   const field = fields.find(({ name }) => name === last?.field)
-  if (!hasThrown || errorName !== 'TypeError' || last === undefined || field === undefined) return []
+  const usedUndefined = hasThrown && error?.name === 'TypeError' && !error.message.includes('is not a function')
+  if (!usedUndefined || last === undefined || field === undefined) return []
   const row = findEntry(field.after, (key) => key === last.key) ? undefined : drawLookup(field, last.key, [])
   return row === undefined ? [] : [row]
 }

@@ -36,7 +36,8 @@ export function formatState(
     return kind === 'array' ? `[${text}]` : `{${text}}`
   }
   const wanted = findProperties(value, properties)
-  if (wanted.length > 0) return `{${wanted.map(format).join(', ')}${wanted.length < size ? ', …' : ''}}`
+  const isWhole = entries.every((entry) => wanted.includes(entry))
+  if (wanted.length > 0) return `{${wanted.map(format).join(', ')}${isWhole ? '' : ', …'}}`
   const parts: string[] = []
   for (const part of entries.filter(isReadable).map(format))
     if (measure([...parts, part].join(', ')) + 2 <= length) parts.push(part)

@@ -68,7 +68,8 @@ export function throwingCode(
   if (site === undefined) return undefined
   const own = isProvided(sources, site) ? findOwnFrame(stack, sources) : undefined
   const helper = findEnclosing(sources, site)?.method ?? 'a helper'
-  const note = own === undefined ? `Threw ${name}` : `Threw ${name} (from ${helper}, line ${site.line})`
+  const action = invalid === undefined ? `Threw ${name}` : 'Passed invalid data to the host'
+  const note = own === undefined ? action : `${action} (from ${helper}, line ${site.line})`
   const marked = own ?? site
   const callers = findCallers(stack, sources, marked).slice(0, maxCallers)
   return { ...marked, note, kind: 'exception', ...(callers.length > 0 && { callers }) }

@@ -153,12 +153,12 @@ export function readReachableCode(sources: SourceFiles, method: Position | undef
   return lines.map(({ text }) => text).join('\n')
 }
 
-/** Returns the names of the student's own methods that a method calls directly. */
+/** Returns the names of the student's other methods that a method calls directly. */
 export function listHelpers(sources: SourceFiles, method: Position): string[] {
   const names = readBody(sources, method).flatMap(({ text }) => listCallees(text))
   return [...new Set(names)].filter((name) => {
     const definition = findDefinition(sources, name)
-    return definition !== undefined && !isProvided(sources, definition)
+    return definition !== undefined && definition.line !== method.line && !isProvided(sources, definition)
   })
 }
 

@@ -10,7 +10,7 @@ import { identifyFields, shortenIds, truncate, unwrap } from '../diagram/labels.
 import { fieldsOf } from '../queries.ts'
 import type { Effect, FieldLookup, NodeEvent, Subject } from '../subject/subject.ts'
 import { findChange, type ChangeQuery, type StateChange } from './find-change.ts'
-import { findItem } from './find-item.ts'
+import { createMatcher, findItem } from './find-item.ts'
 import { NodeHistory, type HandlerCall } from './node-history.ts'
 import { readFields, type FieldHistory } from './read-fields.ts'
 import { isLibraryTimer, type TimerRecord } from './timer-log.ts'
@@ -23,6 +23,8 @@ export interface HandlerClues {
   readonly fields: readonly FieldHistory[]
   readonly effects: readonly Effect[]
   readonly lookups: readonly FieldLookup[]
+  /** Whether the call deleted the item of {@link Clues.change}. Snapshots miss that if it then added the item again. */
+  readonly deletesItem?: boolean
   /** The packet or report that broke the rule, if this call produced it. */
   readonly wrongEffect?: Effect | undefined
   /** An earlier call on the same node that the check named. */
@@ -89,7 +91,8 @@ export async function investigate(
     ...call,
     node,
     effects,
-    lookups,
+    lookups: lookups.filter(({ isDeletion }) => !isDeletion),
+    deletesItem: change !== undefined && lookups.some((lookup) => isDeletionOf(item, change.field, lookup, nodeOf)),
     wrongEffect: findEffect(fault, replay.evidence, effects),
     fields: await readFields(history, call),
     related: related.at(-1),
@@ -97,6 +100,12 @@ export async function investigate(
     timers: replay.timers.filter((timer) => timer.node === node),
   }
   return { ...clues, handler }
+}
+
+function isDeletionOf(item: Item, field: string, lookup: FieldLookup, nodeOf: NodeLookup): boolean {
+  if (!lookup.isDeletion || lookup.field !== field) return false
+  const [noun, wanted] = Object.entries(item)[0]!
+  return createMatcher(noun, wanted, nodeOf)(lookup.key, 'member')
 }
 
 export function identifyItem(input: NodeEvent): Item | undefined {

@@ -81,10 +81,11 @@ export interface SubjectFailure {
   readonly stack?: string
 }
 
-/** A call to `has` or `get` on a Map or a Set in one of a node's fields. */
+/** A call to `has`, `get`, or `delete` on a Map or a Set in one of a node's fields. */
 export interface FieldLookup {
   readonly field: string
   readonly key: string | number
+  readonly isDeletion?: boolean
 }
 
 export const maxLookups = 50

@@ -1,11 +1,11 @@
 import { readContents } from './read-object.ts'
 import { maxLookups, type FieldLookup } from './subject.ts'
 
-const lookupMethods = ['has', 'get']
+const lookupMethods = ['has', 'get', 'delete']
 const maxFields = 100
 const maxKeyLength = 200
 
-/** Runs a handler, and keeps its latest calls to `has` and `get` on the node's own Maps and Sets in `lookups`. */
+/** Runs a handler, and adds its latest `has`, `get`, and `delete` calls on the node's Maps and Sets to `lookups`. */
 export function watchLookups<T>(protocol: object, lookups: FieldLookup[], handle: () => T): T {
   const { keys, values } = readContents(protocol, maxFields)
   const patches: { readonly collection: object; readonly method: string }[] = []
@@ -17,7 +17,8 @@ export function watchLookups<T>(protocol: object, lookups: FieldLookup[], handle
       const value = (...args: unknown[]): unknown => {
         const key = args[0]
         const isReadable = typeof key === 'string' ? key.length <= maxKeyLength : Number.isFinite(key)
-        if (isReadable) lookups.push({ field: String(keys[i]), key: key as FieldLookup['key'] })
+        if (isReadable)
+          lookups.push({ field: String(keys[i]), key: key as FieldLookup['key'], isDeletion: method === 'delete' })
         if (lookups.length > maxLookups) lookups.shift()
         return Reflect.apply(original, collection, args)
       }

@@ -102,12 +102,13 @@ describe('host.send', () => {
     expect(simulation.packets).toEqual({ sent: 1, copied: 0, delivered: 0, dropped: 1, inFlight: 0 })
   })
 
-  test.each([undefined, null, NaN, -1, 1.5, Infinity, '3', maxAddress + 1])(
-    'throws for the malformed address %s',
-    (to) => {
-      expect(() => sendTo(to)).toThrow(`send(to: ${String(to)}): not an address. Use an address from host.neighbors`)
-    },
-  )
+  test.each([undefined, null, NaN, -1, 1.5, Infinity, maxAddress + 1])('throws for the malformed address %s', (to) => {
+    expect(() => sendTo(to)).toThrow(`send(to: ${String(to)}): not an address. Use an address from host.neighbors`)
+  })
+
+  test('says that an address is a string, since its digits look valid', () => {
+    expect(() => sendTo('3')).toThrow('send(to: the string "3"): not an address')
+  })
 
   test('a packet that a node sends to itself is delivered through the network', () => {
     const simulation = startedSimulation({

@@ -25,7 +25,12 @@ function recorderFor(source: string): TaskRecorder {
 }
 
 /** Draws the failure at node 1's last injected hello. The handler is on line 3, and its body starts on line 5. */
-async function draw(body: string[], expectation: Expectation, actions = [hello], helper: string[] = []) {
+async function draw(
+  body: string[],
+  expectation: Expectation | ((run) => Expectation),
+  actions = [hello],
+  helper: string[] = [],
+) {
   const source = [
     '({ Hello: class Hello {',
     '  constructor(host) { this.host = host; this.seen = new Set(); this.all = [] }',
@@ -46,7 +51,7 @@ async function draw(body: string[], expectation: Expectation, actions = [hello],
       received(run, 'hello')
         .filter(({ from }) => from > 1)
         .slice(-1),
-    () => expectation,
+    (_, run) => (typeof expectation === 'function' ? expectation(run) : expectation),
   )
   const finding = firstFinding(gather(spec, await recorder.subject(), 'Hello'), [property])!
   const diagram = (await recorder.annotate(finding, { 'lab.ts': source })).diagram!
@@ -193,9 +198,18 @@ test.each([
 })
 
 test('the mark on a deciding method names the helpers that it calls', async () => {
-  const helper = ['  choose() {', '    this.#decide()', '  }']
+  const helper = ['  choose() {', '    this.#decide()', '    this.choose()', '  }']
   const { code } = await draw([], { ...prose, method: 'choose' }, [hello], helper)
   expect(code?.note).toBe('The check tests what choose() decides, using #decide()')
+})
+
+test("calling a missing method isn't blamed on an earlier lookup, and is quoted as written", async () => {
+  const { state, sentence } = await draw(
+    ["this.seen.add('present')", "this.seen.has('absent')", 'this.#decide.push(1)'],
+    undefined,
+  )
+  expect(state).toBeUndefined()
+  expect(sentence.but).toContain('this.#decide.push is not a function')
 })
 
 test('a check can ask for no mark', async () => {
@@ -265,6 +279,19 @@ describe('the earlier change of state', () => {
       hellos(2),
     )
     expect(state?.rows[0]?.change).toBe('a: since still 7')
+  })
+
+  test.each([
+    ['h0', /with the value 70\. At [23]\d\d ms, `onMessage` removed it\.$/],
+    ['h9', /which still had it/],
+  ])('if the failing call deletes %s and then adds h0, the clue about h0 matches %s', async (key, text) => {
+    const body = [`this.times.delete('${key}')`, "this.times.set('h0', 70)"]
+    const withFirst = (run) => ({
+      ...forgot,
+      related: [received(run, 'hello').find(({ from }) => from === 3)!.event.number],
+    })
+    const { earlier } = await draw(body, withFirst, hellos(2), ['  times = new Map()'])
+    expect(earlier?.text).toMatch(text)
   })
 
   test('says which call left the wrong value in a field', async () => {
