@@ -115,6 +115,17 @@ export const mistakes: readonly Mistake[] = [
     says: /each of \d+ nodes sent only to the first 3 of host\.neighbors/,
   },
   {
+    name: 'samples-only-when-publishing',
+    changes: [
+      [
+        'chosen = this.#host.random',
+        'chosen = others.length < neighbors.length ? others.slice(0, this.#options.fanout) : this.#host.random',
+      ],
+    ],
+    task: 'fanout',
+    says: /sent only to the first \d of host\.neighbors/,
+  },
+  {
     name: 'repairs-while-that-is-off',
     changes: [['if (repairInterval === 0 || repairRounds === 0) return\n', '']],
     task: 'ttl',

@@ -25,7 +25,7 @@ import {
   sharesNoState,
 } from './properties.ts'
 import { gossipQuestions } from './questions.ts'
-import { reaches, reachesWithinTtl, reachesWithRepair } from './reach-properties.ts'
+import { reaches, reachesAtRandom, reachesWithinTtl, reachesWithRepair } from './reach-properties.ts'
 import {
   announcesForRepairRounds,
   announcesIds,
@@ -138,7 +138,7 @@ export const contract = labContract<RumorEvidence>({
         fanout: draw.integer(`fanout ${i}`, { usual: 3 + i, from: 3, to: 6 }),
         rumors: 3,
       }),
-      properties: [respectsFanout, choosesRandomPeers, resamplesPerRumor, reaches(0.7)],
+      properties: [respectsFanout, choosesRandomPeers, resamplesPerRumor, reachesAtRandom(0.7)],
     })),
     'bad-input': [{ spec: malformedMessages(draw), properties: [acceptsUnusualRumors, reaches(1), countsHops] }],
     repair: [

@@ -1,5 +1,15 @@
 import { firstDifference, groupBy } from '@peerlab/engine'
-import { each, fieldsOf, maxPackets, numberParameter, plural, reported, show, violation } from '@peerlab/engine/judging'
+import {
+  each,
+  fieldsOf,
+  maxPackets,
+  numberParameter,
+  plural,
+  reported,
+  show,
+  violation,
+  type Violation,
+} from '@peerlab/engine/judging'
 import { isInjection, payloadOf, pushesBy, type Receipt, type RumorEvidence, type RumorProperty } from './evidence.ts'
 
 export const reportsOnlyReceived: RumorProperty = each(
@@ -81,6 +91,7 @@ export const deliversOnce: RumorProperty = {
       const incarnation = crashes.filter((crash) => crash.node === node && crash.number < cause).length
       if (delivered.has(`${node}/${incarnation}/${id}`)) {
         const copies = receiptsAt(node, id).filter((receipt) => receipt.event.number <= cause)
+        const isOwnRumor = copies.length > 1 && copies[0]!.rumor === undefined
         return violation('gossip/deliver-once', {
           should: `Node ${node} should deliver rumor ${id} only once`,
           but: `it reported ${id} as delivered again, on copy ${copies.length}`,
@@ -90,6 +101,11 @@ export const deliversOnce: RumorProperty = {
           fields: [],
           related: [copies[0]?.event.number],
           forgot: { rumor: id },
+          // Either publishing didn't record the rumor, or this copy wasn't looked up.
+          ...(isOwnRumor && {
+            but: `it delivered ${id} when publishing it, and again when a copy came back`,
+            method: null,
+          }),
         })
       }
       delivered.add(`${node}/${incarnation}/${id}`)
@@ -252,28 +268,31 @@ function describeFanouts(evidence: RumorEvidence, minCandidates: number): string
 
 export const choosesRandomPeers: RumorProperty = {
   title: 'a node chooses recipients at random',
-  check(evidence) {
-    const fanout = numberParameter(evidence, 'fanout')
-    const { topology } = evidence.run.session.simulation
-    const choices = evidence.receipts.flatMap(({ event, id, isFirst }) => {
-      const others = [...topology.neighbors(event.node)].filter((peer) => peer !== event.peer)
-      const recipients = isFirst ? pushesBy(evidence, event.number, id).map(({ to }) => to) : []
-      if (recipients.length < fanout || others.length < 2 * fanout) return []
-      return [{ event, isFixed: others.slice(0, fanout).every((peer) => recipients.includes(peer)) }]
-    })
-    const [first] = choices
-    // With random selection, the chance that five nodes all pick the first neighbors in their lists is at most one in
-    // three million.
-    if (first === undefined || choices.length < 5 || choices.some(({ isFixed }) => !isFixed)) return undefined
-    return violation('gossip/random-neighbors', {
-      should: 'Nodes should pick recipients at random',
-      but: `each of ${choices.length} nodes sent only to the first ${fanout} of host.neighbors`,
-      at: first.event.number,
-      packet: 'rumor',
-      mark: 'not random',
-      ...aboutRecipients,
-    })
-  },
+  check: (evidence) => findFixedRecipients(evidence, evidence.receipts),
+}
+
+/** Returns a violation if each of these copies was passed on to the first neighbors in the node's list. */
+export function findFixedRecipients(evidence: RumorEvidence, receipts: readonly Receipt[]): Violation | undefined {
+  const fanout = numberParameter(evidence, 'fanout')
+  const { topology } = evidence.run.session.simulation
+  const choices = receipts.flatMap(({ event, id, isFirst }) => {
+    const others = [...topology.neighbors(event.node)].filter((peer) => peer !== event.peer)
+    const recipients = isFirst ? pushesBy(evidence, event.number, id).map(({ to }) => to) : []
+    if (recipients.length < fanout || others.length < 2 * fanout) return []
+    return [{ event, isFixed: others.slice(0, fanout).every((peer) => recipients.includes(peer)) }]
+  })
+  const [first] = choices
+  // With random selection, the chance that five nodes all pick the first neighbors in their lists is at most one in
+  // three million.
+  if (first === undefined || choices.length < 5 || choices.some(({ isFixed }) => !isFixed)) return undefined
+  return violation('gossip/random-neighbors', {
+    should: 'Nodes should pick recipients at random',
+    but: `each of ${choices.length} nodes sent only to the first ${fanout} of host.neighbors`,
+    at: first.event.number,
+    packet: 'rumor',
+    mark: 'not random',
+    ...aboutRecipients,
+  })
 }
 
 export const resamplesPerRumor: RumorProperty = {

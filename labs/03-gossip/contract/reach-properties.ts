@@ -2,6 +2,7 @@
 import { distancesFrom, explainRumor } from '@peerlab/engine/measures'
 import { fieldsOf, names, numberParameter, plural, violation, type ViolationFacts } from '@peerlab/engine/judging'
 import { pushesBy, type RumorEvidence, type RumorProperty } from './evidence.ts'
+import { findFixedRecipients } from './properties.ts'
 import { findRepairFault } from './repair-properties.ts'
 
 /** @param minShare the fraction of online nodes that must receive each rumor */
@@ -41,6 +42,19 @@ export function reachesWithRepair(minShare: number): RumorProperty {
     check(evidence) {
       const shortfall = reach.check(evidence)
       return shortfall && (findRepairFault(evidence) ?? shortfall)
+    },
+  }
+}
+
+/** Like {@link reaches}, but blames the forwarders' choice of recipients if it's never random. */
+export function reachesAtRandom(minShare: number): RumorProperty {
+  const reach = reaches(minShare)
+  return {
+    title: reach.title,
+    check(evidence) {
+      const shortfall = reach.check(evidence)
+      const forwarded = evidence.receipts.filter(({ rumor }) => rumor !== undefined)
+      return shortfall && (findFixedRecipients(evidence, forwarded) ?? shortfall)
     },
   }
 }
@@ -113,5 +127,5 @@ function whereItStopped(evidence: RumorEvidence, id: string, missing: readonly n
       state: [],
     }
   }
-  return { method: null }
+  return { method: null, neglected: { node: missing[0]!, mark: `never gets ${id}` } }
 }

@@ -14,7 +14,7 @@ export function putFigure(
   const fields = ({ sequence, value }: SignedRecord): Slot[] => [
     { label: `version ${sequence}` },
     ...(code === 302 && known !== undefined
-      ? [{ label: `Uint8Array(${value.length})`, detail: quoteBytes(value) ?? 'value' }]
+      ? [{ label: quoteBytes(value) ?? `${value.length} bytes`, detail: 'Uint8Array' }]
       : []),
   ]
   const disputed = new Map([

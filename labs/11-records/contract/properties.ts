@@ -135,7 +135,7 @@ export const republishes: RecordProperty = {
         related: [restart?.number ?? cause],
         background: false,
         fields: [],
-        state: lastEvent === restart ? ['timers'] : [],
+        state: lastEvent.number === restart?.number ? ['timers'] : [],
         packet: { to, message: 'put' },
         ...(!hasFired && { timer: true, due }),
         // The fault can be in #announce, or in a missing call to it.

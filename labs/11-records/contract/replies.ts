@@ -75,7 +75,7 @@ export function wrongPutReply(request: ObservedRequest, put: PutRecord, rules: R
   return violation(rule, {
     ...rejection,
     but: 'it accepted the put',
-    figure: drawSize(put, expectedCode, rules, 'stored') ?? putFigure(request, put, expectedCode, 'stored'),
+    figure: drawSize(put, expectedCode, rules, 'accepted') ?? putFigure(request, put, expectedCode, 'accepted'),
     // A helper may verify signatures or compare values.
     ...((expectedCode === 206 || (expectedCode === 302 && known?.sequence === sequence)) && { method: null }),
   })

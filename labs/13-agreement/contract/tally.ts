@@ -159,7 +159,7 @@ export function explainFewestVotes(
       method: '#hasQuorum',
     }
   return {
-    note: "Only the prepare phase took an extra vote, as if the leader's proposal didn't count as one.",
+    note: "Followers waited for one prepare too many, as if the leader's proposal didn't count as a prepare vote.",
     method: '#recordVote',
   }
 }
