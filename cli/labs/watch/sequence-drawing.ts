@@ -90,7 +90,8 @@ function eventItems(figure: SequenceFigure, event: SequenceRow, index: number): 
   // An arrow is drawn when it's sent, so it would seem to arrive before the node's events in between.
   const isOvertaken =
     received !== undefined && figure.events.slice(received.sentAt + 1, index).some(({ node }) => node === event.node)
-  const arrival = received && (sent.length === 0 || isOvertaken) ? `gets ${received.label}` : ''
+  const sentAt = isOvertaken ? ` (sent at ${formatTime(figure.events[received.sentAt]!.time)})` : ''
+  const arrival = received && (sent.length === 0 || isOvertaken) ? `gets ${received.label}${sentAt}` : ''
   const label = isBystander(figure, index) ? '' : event.label
   const text = clean([label || arrival, change].filter(Boolean).join(', '))
   const isArrival = text === arrival && received?.sentAt === index - 1

@@ -51,20 +51,31 @@ test('a long label wraps between the lifelines', () => {
   for (const line of lines) expect(line).toMatch(/[●│][ a-z]+│ +│$/)
 })
 
-test('a level shrinks to fit, and points at the wrong event', () => {
-  const lines = draw(figures.level, 7)
-  const [admitted, rejected, pointer] = lines.slice(-3)
-  expect(lines).toHaveLength(7)
-  expect(rejected).toMatch(/rejected none$/)
-  expect([admitted.indexOf('✗'), pointer.indexOf('^')]).toEqual([52, 52])
+/** A bucket of eight tokens that loses one to each request. */
+function drawBucket(times: number[], maxLines?: number): string[] {
+  const points = times.flatMap((time, i) => [8 - i, 7 - i].map((value) => ({ time, value })))
+  const fault = { ...points.at(-2), label: 'wrong' }
+  const tracks = [{ label: 'admitted', times }]
+  return draw(
+    { kind: 'level', name: 'Tokens', points, tracks, thresholds: [{ value: 1, label: 'needed' }], fault },
+    maxLines,
+  )
+}
+
+test('a level draws equal steps equally, and counts simultaneous events together', () => {
+  expect(drawBucket([10, 20, 30, 30, 30]).slice(1)).toEqual([
+    '       10 ms  8 ████████████████████████ then 1 admitted',
+    '       20 ms  7 █████████████████████    then 1 admitted',
+    '       30 ms  6 ██████████████████       then 2 admitted',
+    '       30 ms  4 ████████████             ✗ wrong',
+    '      needed  1 ░░░',
+  ])
 })
 
-test('a level that narrowly misses a threshold ends below its line', () => {
-  const fault = { time: 100, value: 0.9, label: 'admitted' }
-  const thresholds = [{ value: 1, label: 'needed' }]
-  const lines = draw({ kind: 'level', name: 'Tokens', points: [{ time: 0, value: 80 }, fault], thresholds, fault })
-  expect(lines.at(-3)).toMatch(/^ +1 ╌+│ needed$/)
-  expect(lines.at(-2)).toMatch(/^ +0\.9 +✗$/)
+test('a level that shrinks to fit still counts every event', () => {
+  const lines = drawBucket([10, 20, 30, 40, 50, 60, 70, 80], 6)
+  expect(lines).toHaveLength(6)
+  expect(lines.join('').match(/\d(?= admitted)/g)).toEqual(['3', '3', '1'])
 })
 
 test('adjacent missing slots share one list', () => {
