@@ -86,8 +86,7 @@ export function decidingCode(name: string, sources: SourceFiles, className?: str
 /** Returns a suffix such as `, using #slotOf()`, because a marked method's bug is often in its helper. */
 export function describeHelpers(method: Position | undefined, sources: SourceFiles): string {
   const helpers = method === undefined ? [] : listHelpers(sources, method).map((name) => `${name}()`)
-  if (helpers.length === 0) return ''
-  return `, using ${helpers.length > maxHelpers ? 'its helpers' : helpers.join(' and ')}`
+  return helpers.length === 0 || helpers.length > maxHelpers ? '' : `, using ${helpers.join(' and ')}`
 }
 
 /** Returns the call that produced a wrong output, or else the handler that should have reacted differently. */

@@ -215,7 +215,7 @@ export const ignoresUnsolicitedLists: DiscoveryProperty = {
           mark: 'unsolicited address',
           method: null,
           packet: { to, message },
-          related: [list?.event.number],
+          related: [list?.event.number, isFull ? undefined : previous?.event.number],
           fields: ['peers'],
           state: [],
           nodes: list && [list.from],

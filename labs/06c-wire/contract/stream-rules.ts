@@ -226,7 +226,7 @@ const sendsData: StreamRule = (stream, { frames, before, after }) => {
   return violation('wire/send-bytes', {
     should: `Stream ${id} should send ${plural(expected.length - start, 'waiting byte')}${limit}`,
     but: `it sent ${describeWrongBytes(actual.subarray(start), expected.subarray(start))}`,
-    note: isLate ? "It sent them only at the stream's next event." : undefined,
+    note: isLate ? "They stayed queued until the stream's next event." : undefined,
     missing: 'DATA',
     ...pointers,
   })

@@ -173,6 +173,8 @@ export const sendsHit = rule(
         note: `Node ${event.node} ${source}${isLastStep ? ", which counts even on a walker's last step" : ''}.`,
         fields: ['item'],
         ...(isCached && {
+          should: `answer a walk for ${show(item)} with a hit from its replica`,
+          fields: [],
           related: [replica.event],
           forgot: { item },
           state: ['replica', 'cache', 'copy'],
