@@ -4,7 +4,7 @@ import type { TracedEvent } from '../../core/trace.ts'
 import type { Replay } from '../debug/replay-failure.ts'
 import { nameNode } from '../format.ts'
 import type { Clues } from '../history/investigate.ts'
-import { handlerNames, type SubjectFailure } from '../subject/subject.ts'
+import { handlerNames, type Effect, type SubjectFailure } from '../subject/subject.ts'
 import type { ResponsibleCode } from './failure-diagram.ts'
 import { findEffect, type Fault } from './find-fault.ts'
 import { formatClock, formatTimerTime, hasField, labelOf, summaryOf, timerLabel } from './labels.ts'
@@ -107,8 +107,9 @@ export function responsibleCode(
   const isRejected = reports.some((each) => each.event === 'malformed')
   const handled = `Handled ${describeInput(event)} at ${nameNode(event.node, nodeNames)}`
   if (wanted === 'malformed' && !isRejected) return markEntry(entry, `${handled} without reporting 'malformed'`)
-  const isDispatched = entry !== undefined && event.kind === 'message' && !isRejected
-  const definition = isDispatched ? followDispatch(sources, entry, (event.subject as Message).type) : entry
+  const branch = event.kind === 'message' ? (event.subject as Message).type : String(event.subject)
+  const isDispatched = entry !== undefined && ['message', 'timer'].includes(event.kind) && !isRejected
+  const definition = isDispatched ? followDispatch(sources, entry, branch) : entry
   const findSite = blamesCaller ? decisionSite : callSite
   const stack = findEffect(fault, replay.evidence, handler.effects)?.stack
   const call = findSite(stack, sources) ?? definition
@@ -125,6 +126,9 @@ export function responsibleCode(
   const needsTimer = timer === true && (due !== undefined || event.kind !== 'timer')
   if (needsTimer && handler.effects.every((each) => each.do !== 'set-timer'))
     return markEntry(definition, `${handled} without setting a timer`)
+  const isAboutTimers = event.kind === 'timer' && focus.state?.includes('timers') === true
+  if (isAboutTimers && due !== undefined && !setsTimer(handler.effects, due - event.time))
+    return markEntry(definition, `${handled} without setting a timer for ${formatClock(due)}`)
   // This handler was right not to act yet, and we can't tell which one should have.
   if (due !== undefined && due > event.time) return undefined
   if (fault.kind === 'missing-report') return markEntry(definition, `${handled} without reporting '${fault.name}'`)
@@ -155,6 +159,10 @@ function findBuilder(
   // The sender only passed the value on.
   const users = findFramesUsing(stack, sources, field)
   return users.length > 1 ? undefined : (users[0] ?? caller ?? send)
+}
+
+function setsTimer(effects: readonly Effect[], delayMs: number): boolean {
+  return effects.some((effect) => effect.do === 'set-timer' && Math.abs(effect.delay - delayMs) < 1)
 }
 
 function describeInput({ kind, subject }: TracedEvent): string {

@@ -117,15 +117,15 @@ export function findField(sources: SourceFiles, name: string): Position | undefi
   return initialized.length === 1 ? initialized[0]!.position : undefined
 }
 
-/** Returns the method to which a handler passes every message of a type, or else the handler. */
+/** Returns the method to which a handler passes every message of a type (or timer of a name), or else the handler. */
 export function followDispatch(sources: SourceFiles, handler: Position, type: string): Position {
   const body = readBody(sources, handler)
     .map(({ text }) => text)
     .join('\n')
-  const test = `(?:type === |case )['"]${toPattern(type)}['"]`
+  const test = `(?:type === |name === |case )['"]${toPattern(type)}['"]`
   if (body.match(new RegExp(test, 'g'))?.length !== 1) return handler
   const call = String.raw`(?:return \[?)?this\.(#?\w+)\([^\n]*`
-  const branchEnd = String.raw`\n\s*(?:\}|else\b|case\b|default\b|break\b|if \(\S*type ===)`
+  const branchEnd = String.raw`\n\s*(?:\}|else\b|case\b|default\b|break\b|if \(\S*(?:type|name) ===)`
   const [, method] = new RegExp(`${test}(?::|[^\\n]*?\\))[\\s{]+${call}${branchEnd}`).exec(`${body}\n}`) ?? []
   return (method === undefined ? undefined : findDefinition(sources, method)) ?? handler
 }

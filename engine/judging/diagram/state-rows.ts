@@ -101,7 +101,11 @@ export function drawTimers({ event, input, timers, effects }: HandlerClues): Sta
   const set = pending
     .filter(({ setIn }) => setIn === event)
     .map((timer) => `${quoteTimer(timer.name)} to fire in ${formatClock(timer.delay)}`)
-  if (set.length > 0) return { name, value: `set ${set.length > maxTimers ? `${set.length} timers` : set.join(', ')}` }
+  if (set.length > 0) {
+    const hasLapsed = input.kind === 'timer' && pending.every((timer) => timer.name !== input.name)
+    const value = `set ${set.length > maxTimers ? `${set.length} timers` : set.join(', ')}`
+    return { name, value, ...(hasLapsed && { remark: `but not ${quoteTimer(input.name)} again` }) }
+  }
   if (input.kind === 'timer') return { name, value: `${quoteTimer(input.name)} fired, and wasn't set again` }
   const [next] = pending
   const canceled = effects

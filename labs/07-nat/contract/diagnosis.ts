@@ -19,7 +19,7 @@ type Location = Omit<ViolationFacts, 'should'>
 /** Tells a timer that fired to no effect from one that didn't fire when the missing action was due. */
 export function locateOverdue({ trace }: PunchEvidence, start: Start, delay: Millis): Location {
   const due = start.time + delay
-  const { node } = trace.event(start.cause)
+  const { node, kind } = trace.event(start.cause)
   const fired = [...trace.events()].filter(
     (each) => each.kind === 'timer' && each.node === node && Math.abs(each.time - due) < 1,
   )
@@ -30,7 +30,8 @@ export function locateOverdue({ trace }: PunchEvidence, start: Start, delay: Mil
       at: start.cause,
       due,
       state: ['timers'],
-      method: null,
+      // A relayed message passes through several methods, any of which could have set the timer.
+      method: kind === 'timer' && fired.length === 0 ? undefined : null,
     }
   return {
     but: `it didn't when timer ${show(timer.subject)} fired`,

@@ -86,3 +86,18 @@ test('findCallers lists each calling method once, innermost first', () => {
     { method: 'handle', line: 8 },
   ])
 })
+
+test.each([
+  ['probe', 6],
+  ['retry', 7],
+])('the timer "%s" is handled at line %i', (name, line) => {
+  const source = `class Punch {
+  onTimer(name) {
+    if (name === 'probe') this.#probe()
+    if (name === 'retry') this.#retry()
+  }
+  #probe() {}
+  #retry() {}
+}`
+  expect(followDispatch({ 'lab.ts': source }, { file: 'lab.ts', line: 2 }, name).line).toBe(line)
+})
