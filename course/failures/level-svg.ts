@@ -14,7 +14,10 @@ const trackHeight = 26
 export function levelSvg(figure: LevelFigure, width: number): Markup {
   const { points, fault, thresholds = [], tracks = [] } = figure
   const { times, values } = levelScales(figure)
-  const marginTexts = [formatNumber(values.min), formatNumber(values.max), ...tracks.map(({ label }) => label)]
+  const marginTexts = [
+    ...[values.min, values.max, fault.value].map((value) => formatNumber(value)),
+    ...tracks.map(({ label }) => label),
+  ]
   const marginRight = Math.ceil(textChar.width * Math.max(...marginTexts.map(({ length }) => length))) + 4
   const left = marginRight + 14
   const right = width - rightMargin
@@ -27,7 +30,9 @@ export function levelSvg(figure: LevelFigure, width: number): Markup {
   const path = curve.map(({ x, y }) => `${x} ${y}`).join('L')
   const faultAt = { x: toX(fault.time), y: toY(fault.value) }
   const axisY = plotBottom + tracks.length * trackHeight + 14
-  const ticks = [...thresholds.map(({ value }) => value), 0, values.max, values.min].filter((value, i, all) =>
+  // An extreme that's level with the fault would look like the fault's value.
+  const extremes = [values.max, values.min].filter((value) => Math.abs(toY(value) - faultAt.y) >= textChar.height)
+  const ticks = [...thresholds.map(({ value }) => value), 0, fault.value, ...extremes].filter((value, i, all) =>
     all.slice(0, i).every((other) => Math.abs(toY(other) - toY(value)) >= textChar.height - 3),
   )
   const thresholdLabels = thresholds.map(({ value, label }): LabelRequest => {

@@ -164,6 +164,12 @@ export const mistakes: readonly Mistake[] = [
     says: /after 7500 ms of silence\n.*never reported 'disconnected'/,
   },
   {
+    name: 'probes-with-a-pong',
+    changes: [["send(peer, { type: 'ping' })", "send(peer, { type: 'pong' })"]],
+    task: 'silence',
+    says: /sent pong, which gets no answer/,
+  },
+  {
     name: 'answers-no-ping',
     changes: [["if (message.type === 'ping') this.#host.send(from, { type: 'pong' })", '']],
     task: 'silence',

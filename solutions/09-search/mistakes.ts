@@ -205,7 +205,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'keeps-nothing',
     changes: [['    this.#replica = item\n', '']],
     task: 'copies',
-    says: /to send one hit/,
+    says: /with a hit from its replica/,
   },
   {
     name: 'keeps-every-copy',
@@ -282,7 +282,7 @@ export const mistakes: readonly Mistake[] = [
       ['this.#host.send(to,', 'if (this.#replica === item) this.#replica = undefined\n      this.#host.send(to,'],
     ],
     task: 'copies',
-    says: /to send one hit to node \d+, the walker's previous hop/,
+    says: /with a hit from its replica/,
   },
   {
     name: 'counts-steps-in-one-byte',

@@ -13,6 +13,8 @@ export interface LineHighlight extends SourceLine {
 export interface ScrollTarget extends SourceLine {
   /** Puts the line near the top instead of in the middle, so that the method's body is in view. */
   readonly isMethod?: boolean
+  /** These lines are unfolded too, because a helper often throws over its caller's argument. */
+  readonly callers?: readonly { readonly line: number }[]
 }
 
 /** Leaves room for a short doc comment above a method. */
@@ -54,11 +56,12 @@ export function showHighlights(view: EditorView, highlights: readonly LineHighli
 }
 
 /** Leaves the cursor and the focus alone, so that the arrow keys keep stepping through events. */
-export function scrollToLine(view: EditorView, { line, isMethod }: ScrollTarget): void {
+export function scrollToLine(view: EditorView, { line, isMethod, callers = [] }: ScrollTarget): void {
   const { doc } = view.state
   const { from } = doc.line(Math.min(line, doc.lines))
   const scroll = EditorView.scrollIntoView(from, isMethod ? { y: 'start', yMargin: methodMarginPx } : { y: 'center' })
-  view.dispatch({ effects: [unfoldAt.of(from), scroll] })
+  const unfolds = [{ line }, ...callers].map((each) => unfoldAt.of(doc.line(Math.min(each.line, doc.lines)).from))
+  view.dispatch({ effects: [...unfolds, scroll] })
 }
 
 function decorate(highlights: readonly LineHighlight[], doc: Text): DecorationSet {

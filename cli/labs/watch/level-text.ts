@@ -12,7 +12,7 @@ interface Row {
 }
 
 const labelColumns = 10
-const maxBarColumns = 24
+const maxBarColumns = 16
 /** A narrower terminal keeps the numbers and drops the bars. */
 const minColumns = 80
 const maxSamples = 7
@@ -42,16 +42,14 @@ function sampleRows({ points, tracks = [], fault }: LevelFigure, count: number):
   const all = tracks.flatMap(({ label, times }) => times.map((time) => ({ label, time })))
   // The fault's event has its own row, but other events can share its time.
   const faultEvent = all.findLast(({ time }) => time === fault.time)
-  const events = all.filter((event) => event.time <= fault.time && event !== faultEvent)
+  const events = all.filter((event) => event.time <= fault.time && event !== faultEvent).sort((a, b) => a.time - b.time)
   const moments = (events.length > 0 ? events : points.filter(({ time }) => time < fault.time)).map(({ time }) => time)
-  const times = thinOut(
-    [...new Set(moments)].sort((a, b) => a - b),
-    count,
-  )
+  const times = thinOut([...new Set(moments)], count)
   return times.map((start, i) => {
     const following = events.filter(({ time }) => start <= time && time < (times[i + 1] ?? Infinity))
     const counts = [...Map.groupBy(following, ({ label }) => label)].map(([label, { length }]) => `${length} ${label}`)
-    const remark = counts.length === 0 ? '' : `then ${counts.join(', ')}`
+    const end = following.at(-1)?.time ?? start
+    const remark = counts.join(', ') + (end > start ? ` by ${formatTime(end)}` : '')
     return { kind: 'sample', label: formatTime(start), value: valueBefore(points, start), remark }
   })
 }

@@ -1,5 +1,5 @@
 /** Pings and the idle timeout. */
-import { fieldsOf, ms, plural, violation } from '@peerlab/engine/judging'
+import { fieldsOf, ms, plural, violation, type Evidence, type SentPacket } from '@peerlab/engine/judging'
 import { findLastPacket, findRounds } from './diagnosis.ts'
 import type { DiscoveryProperty } from './evidence.ts'
 
@@ -70,6 +70,18 @@ export const keepsLivePeers: DiscoveryProperty = {
         const pinged = nodeState.pinged.get(peer)
         const lastPacket = findLastPacket(evidence, { node, peer }, event.number)
         const idleMs = event.time - (lastPacket?.time ?? held.since)
+        const wrongProbe = pinged === undefined ? findUnpromptedPong(evidence, node, peer, event.number) : undefined
+        if (wrongProbe !== undefined) {
+          return violation('discovery/keep-live-peer', {
+            should: `Node ${node} should send ping to an idle peer`,
+            but: 'it sent pong, which gets no answer',
+            note: `It later dropped node ${peer}, which was online.`,
+            at: wrongProbe.cause,
+            packet: wrongProbe,
+            mark: 'not a ping',
+            state: [],
+          })
+        }
         return violation('discovery/keep-live-peer', {
           should: `Node ${node} should ping a peer after ${ms(silence / 3)} of silence`,
           but:
@@ -93,6 +105,17 @@ export const keepsLivePeers: DiscoveryProperty = {
       return undefined
     })
   },
+}
+
+function findUnpromptedPong(
+  { sent, trace }: Evidence,
+  node: number,
+  peer: number,
+  before: number,
+): SentPacket | undefined {
+  return sent
+    .filter(({ from, to, message }) => from === node && to === peer && message.type === 'pong')
+    .find(({ cause }) => cause < before && trace.event(cause).kind === 'timer')
 }
 
 export const dropsIdlePeers: DiscoveryProperty = {

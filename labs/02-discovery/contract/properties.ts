@@ -8,7 +8,7 @@ import {
   type DiscoveryEvidence,
   type DiscoveryProperty,
 } from './evidence.ts'
-import { findRounds } from './diagnosis.ts'
+import { findRounds, listedNodes } from './diagnosis.ts'
 import { diagnoseBelowTarget, findStoppedRounds, missingRedial } from './stalls.ts'
 
 export const reportsOnlyConnections: DiscoveryProperty = {
@@ -102,16 +102,25 @@ export const dialsOnlyReceivedAddresses: DiscoveryProperty = {
 
 export const neverDialsItself: DiscoveryProperty = {
   title: 'a node never dials itself, even if a list contains its address',
-  check: ({ walk }) =>
-    walk(({ node, sent }) => {
+  check: ({ walk, trace, nodeAt }) =>
+    walk(({ event, node, sent }) => {
       const packet = sent.find(({ to }) => to === node)
       if (packet === undefined) return undefined
+      const list = received({ trace }, undefined, { node }).find(
+        ({ time, message }) => time <= event.time && listedNodes({ nodeAt }, message).includes(node),
+      )
       return violation('discovery/dial-self', {
         should: `Node ${node} should send only to other nodes`,
         but: `it sent ${packet.message.type} to itself`,
         packet,
         mark: 'sent to itself',
         method: null,
+        ...(list &&
+          packet.message.type === 'hello' && {
+            note: `Node ${list.from}'s list included node ${node}'s own address.`,
+            related: [list.event.number],
+            fields: ['peers'],
+          }),
       })
     }),
 }

@@ -219,7 +219,7 @@ export function drawInvalidBytes(input: Uint8Array, at: number, fault: string, s
     figure: {
       kind: 'bytes',
       name: `The end of the ${input.length}-byte input, in hex`,
-      rows: [{ label: `offset ${start}`, fields, fault }],
+      rows: [{ label: `from byte ${start}`, fields, fault }],
     },
     ...(isInVarint && misreadsVarint(input, at, subject) && { method: 'decodeVarint' }),
   }

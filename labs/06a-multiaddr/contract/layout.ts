@@ -64,7 +64,7 @@ function drawField({ role, bytes }: Field, emphasis?: Emphasis): ByteField {
 export function drawFields(fields: readonly Field[], marked: Field, fault: string): BytesFigure {
   const own = fields.filter(({ component }) => component === marked.component)
   const drawn = own.map((field) => drawField(field, field === marked ? 'subject' : undefined))
-  const rows = [{ label: `offset ${own[0]!.start}`, fields: drawn, fault }]
+  const rows = [{ label: `from byte ${own[0]!.start}`, fields: drawn, fault }]
   return { kind: 'bytes', name: `The input's ${marked.component.protocol} component, in hex`, rows }
 }
 

@@ -194,5 +194,8 @@ export function describeBucketUpdate(
         target !== undefined &&
         omitted.every((node) => listBucketMates(evidence, event.peer).includes(node)),
     )
-  return earlier && `An earlier find-node came from node ${earlier.event.peer}, in the same bucket.`
+  return (
+    earlier &&
+    `Every missing contact shares a bucket with node ${earlier.event.peer}, which sent an earlier find-node. Does updating a bucket keep its other contacts?`
+  )
 }

@@ -81,10 +81,27 @@ export function scoreFigure(evidence: DosEvidence, arrival: RequestArrival): Lev
     kind: 'level',
     name: `The score that ${peerName(arrival)} should have`,
     points,
-    thresholds: [{ value: numberParameter(evidence, 'graylist'), label: 'graylistAt' }],
+    thresholds: scoreThresholds(evidence, shown),
     tracks: decisionTracks(shown),
     fault: { ...points.at(-1)!, label: `wrongly ${decision(arrival)}` },
   }
+}
+
+/**
+ * The checks allow for a second of decay and one point. If that excused an earlier request, the chart shows the margin,
+ * because the request would otherwise look like a fault that we missed.
+ */
+function scoreThresholds(
+  evidence: DosEvidence,
+  requests: readonly RequestArrival[],
+): NonNullable<LevelFigure['thresholds']> {
+  const graylistAt = { value: numberParameter(evidence, 'graylist'), label: 'graylistAt' }
+  const decay = numberParameter(evidence, 'decay')
+  const wasExcused = requests
+    .slice(0, -1)
+    .some(({ outcome, score }) => outcome === 'admitted' && score < graylistAt.value)
+  if (!wasExcused || decay === 0) return [graylistAt]
+  return [graylistAt, { value: roundScore((graylistAt.value - 1) / decay), label: 'tolerance' }]
 }
 
 /** A score drops by a point at each rejection, and decays exponentially until the next request. */

@@ -50,7 +50,8 @@ function describeEarlyTimeout(
   if (isUnmoved) {
     return violation('dos/extend-deadline', {
       should: `Part 2 should move the deadline to 2 × ${ms(pace)} after part 1`,
-      but: "part 1's timer still ended the request",
+      but: "the server kept part 1's deadline",
+      cause: 'Did it accept part 2 as the next part, and then set the timer again?',
       related: [first.number, gaveUp.cause],
       at: received[1]!.number,
       mark: 'deadline not moved',

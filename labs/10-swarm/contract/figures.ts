@@ -111,7 +111,10 @@ export function slotsFigure({ event, interested, unchoked }: Round, slots: numbe
     label: waiting.length === 1 ? who(waiting[0]!) : 'a neighbor',
     emphasis: 'missing',
   }))
-  const candidates = [...interested.keys()].map((peer) => ({ label: who(peer) }))
+  // The unchoked ones come first, so that they line up and aren't the ones that a long row omits.
+  const candidates = [...unchoked.filter((peer) => interested.has(peer)), ...waiting].map((peer) => ({
+    label: who(peer),
+  }))
   return {
     kind: 'slots',
     name: `Node ${event.node} has ${plural(slots, 'upload slot')}`,

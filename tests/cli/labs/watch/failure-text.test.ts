@@ -64,11 +64,11 @@ function drawBucket(times: number[], maxLines?: number): string[] {
 
 test('a level draws equal steps equally, and counts simultaneous events together', () => {
   expect(drawBucket([10, 20, 30, 30, 30]).slice(1)).toEqual([
-    '       10 ms  8 ████████████████████████ then 1 admitted',
-    '       20 ms  7 █████████████████████    then 1 admitted',
-    '       30 ms  6 ██████████████████       then 2 admitted',
-    '       30 ms  4 ████████████             ✗ wrong',
-    '      needed  1 ░░░',
+    '       10 ms  8 ████████████████ 1 admitted',
+    '       20 ms  7 ██████████████   1 admitted',
+    '       30 ms  6 ████████████     2 admitted',
+    '       30 ms  4 ████████         ✗ wrong',
+    '      needed  1 ░░',
   ])
 })
 
