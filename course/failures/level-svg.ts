@@ -37,7 +37,15 @@ export function levelSvg(figure: LevelFigure, width: number): Markup {
   )
   const thresholdLabels = thresholds.map(({ value, label }): LabelRequest => {
     const anchors = along({ x: left, y: toY(value) + 4 }, { x: right, y: toY(value) + 4 }, 8)
-    return { headline: undefined, texts: [label], tone: 'soft', anchors, isBeside: false }
+    const ambiguous = thresholds
+      .filter((other) => other.value !== value)
+      .map((other) => ({
+        x: left,
+        y: toY(other.value) - textChar.height / 2,
+        width: right - left,
+        height: textChar.height,
+      }))
+    return { headline: undefined, texts: [label], tone: 'soft', anchors, isBeside: false, ambiguous }
   })
   const obstacles = [around(faultAt, 12), ...pointsOn(curve).map((point) => around(point, 4))]
   const frame = { x: left, y: plotTop - 22, width: right - left, height: plotBottom - plotTop + 22 }

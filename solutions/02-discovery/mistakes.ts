@@ -85,7 +85,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'remembers-the-dead',
     changes: [["if (this.#known.has(peer)) this.#host.report('forgot', { peer })\n    this.#known.delete(peer)", '']],
     task: 'dead',
-    says: /dialed that node 4 times in a row without a response/,
+    says: /dialed it 4 times in a row without a response/,
   },
   {
     name: 'takes-late-welcomes',

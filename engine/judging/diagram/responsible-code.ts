@@ -128,7 +128,7 @@ export function responsibleCode(
     return markEntry(definition, `${handled} without setting a timer`)
   const isAboutTimers = event.kind === 'timer' && focus.state?.includes('timers') === true
   if (isAboutTimers && due !== undefined && !setsTimer(handler.effects, due - event.time))
-    return markEntry(definition, `${handled} without setting a timer for ${formatClock(due)}`)
+    return markEntry(definition, `${handled} without setting a timer to fire at ${formatClock(due)}`)
   // This handler was right not to act yet, and we can't tell which one should have.
   if (due !== undefined && due > event.time) return undefined
   if (fault.kind === 'missing-report') return markEntry(definition, `${handled} without reporting '${fault.name}'`)

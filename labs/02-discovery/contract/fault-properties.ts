@@ -30,7 +30,7 @@ export const forgetsDeadAddresses: DiscoveryProperty = {
         if (count <= maxFailedDials) continue
         return violation('discovery/forget-dead-address', {
           should: `Node ${node} should forget node ${to} when a dial times out`,
-          but: `it dialed that node ${count} times in a row without a response`,
+          but: `it dialed it ${count} times in a row without a response`,
           background: false,
           fields: [],
           state: ['known', 'address'],

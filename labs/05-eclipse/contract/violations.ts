@@ -174,7 +174,7 @@ export function findMixedUpMaps(
 /** Says nothing if the table saves addresses in a format that we can't read. */
 function explainSaved(table: TableHarness, name: MapName, before: Record<MapName, Slots>): Explanation {
   const isSaved = (slots: Slots): boolean => [...slots.values()].every((address) => table.appearsInStorage(address))
-  if (isSaved(before[name])) return { note: `save() did store every address in \`${name}\`.` }
+  if (isSaved(before[name])) return { note: `Every address from \`${name}\` did reach \`host.storage\`.` }
   return Object.values(before).some(isSaved)
     ? { note: `save() left out addresses from \`${name}\`.`, method: 'save' }
     : {}

@@ -111,3 +111,17 @@ test("a comparison's labels replace expected and yours", () => {
   const page = parse(failureHtml({ sentence: { should: 'A', but: 'b' }, comparison }))
   expect(page.texts('dt, dd')).toEqual(['original', '1', 'reordered', '2'])
 })
+
+test('the labels of two close thresholds keep the order of their lines', () => {
+  const thresholds = [
+    { value: -40, label: 'upper' },
+    { value: -45.6, label: 'lower' },
+  ]
+  const fault = { time: 100, value: -56, label: 'wrong' }
+  const page = draw({ kind: 'level', name: 'Score', points: [{ time: 0, value: 0 }, fault], thresholds, fault })
+  const [upper, lower] = page
+    .all('.ff-label')
+    .map((label) => Number.parseFloat(label.getAttribute('transform').split(' ')[1]))
+  expect(lower - upper).toBeGreaterThan(24)
+  expect(lower - upper).toBeLessThan(50)
+})
