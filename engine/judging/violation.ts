@@ -77,13 +77,14 @@ export function toFinding<Context extends Partial<Finding>>(
 /** A violation may have other fields, and those might not survive being sent to another thread. */
 function pickPointers(pointers: Pointers): Pointers {
   const { sentence, packet, report, timer, due, mark, method, nodes, nodeOrder, neglected, related } = pointers
-  const { blamesCaller, about, forgot, comparison, measured, figure, background, fields, state } = pointers
+  const { blamesCaller, about, isStale, forgot, comparison, measured, figure, background, fields, state } = pointers
   const inSequence = { blamesCaller, packet, report, timer, due, mark, nodes, nodeOrder, neglected, related }
   const selection = { background, fields, state }
   return withoutUndefined({
     sentence,
     method,
     about,
+    isStale,
     forgot,
     comparison,
     measured,

@@ -56,6 +56,8 @@ export interface Pointers {
   readonly state?: readonly string[] | undefined
   /** Shows the last change to this item in the node's state before the marked event. */
   readonly about?: Item | undefined
+  /** The node should have removed the item in `about`, so the failure also says where it's still kept. */
+  readonly isStale?: boolean | undefined
   /** The node acts as if it had forgotten this item. If it removed the item from its state, that gets the mark. */
   readonly forgot?: Item | undefined
   /** Two values in the same format. Their difference is highlighted. */

@@ -81,7 +81,9 @@ export async function investigate(
   const isLoss = focus.forgot !== undefined && change?.kind === 'removed' && change.keptIn === undefined
   const earlierCall = timing.timer?.call ?? (isLoss ? change.call : undefined)
   const call = earlierCall ?? markedCall
-  const clues = { ...timing, change: change && { ...change, item: name } }
+  // Saying that the node kept an item suggests that it was wrong to, which only the check can know.
+  const keptIn = query.isForgotten || focus.isStale ? change?.keptIn : undefined
+  const clues = { ...timing, change: change && { ...change, keptIn, item: name } }
   if (call === undefined) return clues
   const { node } = fault.event
   const { effects = [], lookups = [] } = replay.handlers.get(call.event) ?? {}

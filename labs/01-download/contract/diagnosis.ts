@@ -84,7 +84,7 @@ export function checkRestored({ event, node, record, sent, reports }: NodeEvent)
     should: `Node ${node} should report and announce its ${plural(record.ownedBeforeRestart.size, 'piece')} after a restart`,
     but: `it reported ${reported.size} and announced ${announced.size}`,
     at: event.number,
-    mark: announced.has(piece) ? 'pieces not reported' : 'pieces not restored',
+    mark: announced.has(piece) ? 'pieces not reported' : 'pieces are gone',
     state: ['storage', 'piece'],
     background: false,
     // If the piece left no trace, the fault may be in saving or in loading.

@@ -175,7 +175,7 @@ function whyNotAnswered(evidence: DownloadEvidence, node: number, request: SentR
     but: 'it never retried',
     related: [request.event],
     ...stalledAt(evidence, node),
-    ...(rounds[0] && { at: rounds[0].number, mark: 'no retry', about: { piece } }),
+    ...(rounds[0] && { at: rounds[0].number, mark: 'no retry', about: { piece }, isStale: true }),
   })
 }
 

@@ -50,6 +50,7 @@ export const reportsOnlyVerified: DownloadProperty = {
             method: null,
             report,
             about: { piece },
+            isStale: true,
           })
         }
         return violation('download/report-only-received', {

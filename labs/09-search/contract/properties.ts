@@ -319,6 +319,7 @@ export const answersChecks = rule(
       because: describeEnding(delivery) ?? `search ${message.id} isn't active`,
       note: evidence.sentBy(event.number).length > 0 ? describeAnswers(evidence) : undefined,
       about: { search: message.id },
+      isStale: true,
       mark: 'search is over',
       fields: [],
       // Either this handler ignored the search's state, or an earlier one left it active.

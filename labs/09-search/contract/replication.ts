@@ -95,6 +95,7 @@ export const evictsOldReplica = rule(
       method: null,
       related: [replica?.event],
       about: { item: message.item },
+      isStale: true,
     },
 )
 

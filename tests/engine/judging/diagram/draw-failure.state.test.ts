@@ -57,6 +57,14 @@ describe('the earlier change of state', () => {
     expect(earlier?.text).toMatch(text)
   })
 
+  test.each([
+    [true, /added hello h0 to `seen`, and nothing removed it\.$/],
+    [false, /added hello h0 to `seen`\.$/],
+  ])('with isStale %s, the clue about a kept item matches %s', async (isStale, text) => {
+    const { earlier } = await draw(['this.seen.add(id)'], { ...prose, about: { hello: 'h0' }, isStale }, hellos(3))
+    expect(earlier?.text).toMatch(text)
+  })
+
   test('says which call left the wrong value in a field', async () => {
     const body = ["if (id !== 'h3') this.n = id === 'h0' ? 5 : 7", send(7)]
     const { state } = await draw(body, { ...prose, packet: 'welcome', fields: ['n'] }, hellos(4))
