@@ -48,7 +48,7 @@ export function levelSvg(figure: LevelFigure, width: number): Markup {
     return { headline: undefined, texts: [label], tone: 'soft', anchors, isBeside: false, ambiguous }
   })
   const obstacles = [around(faultAt, 12), ...pointsOn(curve).map((point) => around(point, 4))]
-  const frame = { x: left, y: plotTop - 22, width: right - left, height: plotBottom - plotTop + 22 }
+  const frame = { x: left, y: plotTop - 22, width: right - left, height: plotBottom - plotTop + 22 + textChar.height }
   const trackRows = tracks.map((track, i) => {
     const y = plotBottom + (i + 1) * trackHeight
     const dots = track.times.map(

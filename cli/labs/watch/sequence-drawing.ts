@@ -93,7 +93,8 @@ function eventItems(figure: SequenceFigure, event: SequenceRow, index: number): 
   const sentAt = isOvertaken ? ` (sent at ${formatTime(figure.events[received.sentAt]!.time)})` : ''
   const arrival = received && (sent.length === 0 || isOvertaken) ? `gets ${received.label}${sentAt}` : ''
   const label = isBystander(figure, index) ? '' : event.label
-  const text = clean([label || arrival, change].filter(Boolean).join(', '))
+  const actions = isOvertaken ? [arrival, label] : [label || arrival]
+  const text = clean([...actions, change].filter(Boolean).join(', '))
   const isArrival = text === arrival && received?.sentAt === index - 1
   const own: Item = {
     role: fault !== undefined ? 'fault' : change !== undefined ? 'cause' : isArrival ? 'arrival' : 'context',

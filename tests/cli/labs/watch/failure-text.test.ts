@@ -135,3 +135,17 @@ test('carets follow a result that wraps', () => {
   const [value, carets] = drawCall(`${shared}1`, `${shared}2`).slice(-2)
   expect(carets).toBe('^'.padStart(value.indexOf('2') + 1))
 })
+
+test('a message that arrives after a later event says when it was sent', () => {
+  const lines = draw({
+    kind: 'sequence',
+    nodes: [0, 1].map((node) => ({ node, label: `node ${node}` })),
+    events: [
+      { time: 5, node: 0, kind: 'command', label: '', skipped: 0 },
+      { time: 7, node: 1, kind: 'timer', label: 'tick', skipped: 0 },
+      { time: 9, node: 1, kind: 'message', label: 'reports', skipped: 0 },
+    ],
+    messages: [{ from: 0, to: 1, label: 'ping', sentAt: 0, receivedAt: 2, status: 'sent' }],
+  })
+  expect(lines.at(-1)).toMatch(/9 ms .* gets ping \(sent at 5 ms\), reports$/)
+})
