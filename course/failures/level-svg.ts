@@ -45,7 +45,8 @@ export function levelSvg(figure: LevelFigure, width: number): Markup {
         width: right - left,
         height: textChar.height,
       }))
-    return { headline: undefined, texts: [label], tone: 'soft', anchors, isBeside: false, ambiguous }
+    const text = ticks.includes(value) ? label : `${label} (${formatNumber(value)})`
+    return { headline: undefined, texts: [text], tone: 'soft', anchors, isBeside: false, ambiguous }
   })
   const obstacles = [around(faultAt, 12), ...pointsOn(curve).map((point) => around(point, 4))]
   const frame = { x: left, y: plotTop - 22, width: right - left, height: plotBottom - plotTop + 22 + textChar.height }

@@ -122,6 +122,7 @@ test('the labels of two close thresholds keep the order of their lines', () => {
   const [upper, lower] = page
     .all('.ff-label')
     .map((label) => Number.parseFloat(label.getAttribute('transform').split(' ')[1]))
+  expect(page.texts('.ff-label')).toEqual(['upper', 'lower (-45.6)'])
   expect(lower - upper).toBeGreaterThan(24)
   expect(lower - upper).toBeLessThan(50)
 })
