@@ -242,9 +242,11 @@ function lastMessageBeforeTimer(trace: Trace, event: number, node: number): read
   return received === undefined || isInChain ? [] : stepsTo(trace, received.number).slice(-1)
 }
 
-function describeInvalidOutput(node: number, message: string, { path }: InvalidData): Focus {
+function describeInvalidOutput(node: number, message: string, { path, problem, undefinedField }: InvalidData): Focus {
+  // The error's advice to omit an undefined field is wrong if the protocol requires that field.
+  const fact = undefinedField === undefined ? message : `${path} ${problem}`
   // A relay's envelope has the student's message in its own `message` field.
-  const but = message.replace('message.message', 'message')
+  const but = fact.replace('message.message', 'message')
   return {
     sentence: { should: `Node ${node} should output only valid data`, but },
     fields: path.split('.').slice(-1),

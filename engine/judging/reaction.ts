@@ -94,7 +94,7 @@ function checkRejection({ subject }: TracedEvent, output: Output): Deviation | u
   const should = "call host.report('malformed', { type }) and do nothing else"
   const other = output.reports.find(({ event }) => event !== 'malformed')
   if (other !== undefined) return { should, did, report: other.event }
-  return { should, did, packet: output.sent[0], report: 'malformed' }
+  return { should, did, packet: output.sent[0], report: 'malformed', mark: output.sent[0] && 'should send nothing' }
 }
 
 function checkReports({ reports: wanted, neverReports }: Reaction, { reports }: Output): Deviation | undefined {

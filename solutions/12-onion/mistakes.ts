@@ -191,7 +191,7 @@ export const mistakes: readonly Mistake[] = [
       ['this.#seenNonces.add(nonce)', 'this.#seenNonces.set(nonce, this.#host.now)'],
     ],
     task: 'replay',
-    says: /repeated an earlier one after almost 24 hours/,
+    says: /came back to this one after almost 24 hours/,
   },
   {
     name: 'pads-in-front',

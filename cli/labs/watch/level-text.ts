@@ -15,7 +15,7 @@ const labelColumns = 10
 const maxBarColumns = 16
 /** A narrower terminal keeps the numbers and drops the bars. */
 const minColumns = 80
-const maxSamples = 7
+const maxSamples = 5
 
 export function levelLines(figure: LevelFigure, out: Output, maxLines: number): string[] {
   const { fault, thresholds = [] } = figure

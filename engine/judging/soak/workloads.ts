@@ -71,7 +71,7 @@ export function volumeSoak<E extends Evidence>(workload: Workload<E> & VolumeOpt
     const stride = Math.ceil(distance / probesPerRound)
     const times = Math.ceil(distance / stride)
     const note = (n: number): string =>
-      `This repeated an earlier one${when}, with ${next - 1 - n} newer ${unit} in between. ${limits}`
+      `The test came back to this one${when}, with ${next - 1 - n} newer ${unit} in between. ${limits}`
     schedule.add({ operation: probe, times, every, n: next - distance + (times - 1) * stride, by: -stride, note })
   }
   // Probes reorder an LRU cache, so later rounds leave room for the entries that the previous round refreshed.

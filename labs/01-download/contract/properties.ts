@@ -188,7 +188,7 @@ export const reportsPieces: DownloadProperty = {
         ...(isBanned && {
           note: `sha256(data) has the same bytes as options.hashes[${piece}].`,
           report: 'banned',
-          mark: 'honest peer',
+          mark: 'wrongly banned',
           state: [],
         }),
       })

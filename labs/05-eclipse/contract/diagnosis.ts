@@ -48,7 +48,7 @@ export function probeTriedLimit(table: TableHarness, seed: number): string | und
   table.hear(randomAddresses(seed, 'probe news', 100), source)
   return table.heard.size > options.heardPerGroup
     ? 'In a separate test, the limit per netgroup had no effect in `heard` either.'
-    : 'They spread as if each had its own netgroup. In a separate test, the limit in `heard` worked.'
+    : 'In a separate test, the limit in `heard` worked, so compare how the two maps choose a slot.'
 }
 
 /** Checks, in an empty table, whether the limit follows the advertised addresses instead of their source. */

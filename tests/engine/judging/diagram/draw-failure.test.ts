@@ -149,6 +149,11 @@ test("calling a missing method isn't blamed on an earlier lookup, and is quoted 
   expect(sentence.but).toContain('this.#decide.push is not a function')
 })
 
+test("an undefined field's headline doesn't advise leaving the field out", async () => {
+  const { sentence } = await draw(["this.host.send(from, { type: 'welcome', n: undefined })"], undefined)
+  expect(sentence.but).toBe('message.n is undefined')
+})
+
 test('a check can ask for no mark', async () => {
   expect((await draw([send(1)], { ...prose, packet: 'welcome', method: null })).code).toBeUndefined()
 })
