@@ -1,5 +1,13 @@
 /** Pings and the idle timeout. */
-import { fieldsOf, ms, plural, violation, type Evidence, type SentPacket } from '@peerlab/engine/judging'
+import {
+  fieldsOf,
+  ms,
+  plural,
+  violation,
+  type Evidence,
+  type SentPacket,
+  type ViolationFacts,
+} from '@peerlab/engine/judging'
 import { findLastPacket, findRounds } from './diagnosis.ts'
 import type { DiscoveryProperty } from './evidence.ts'
 
@@ -71,17 +79,6 @@ export const keepsLivePeers: DiscoveryProperty = {
         const lastPacket = findLastPacket(evidence, { node, peer }, event.number)
         const idleMs = event.time - (lastPacket?.time ?? held.since)
         const wrongProbe = pinged === undefined ? findUnpromptedPong(evidence, node, peer, event.number) : undefined
-        if (wrongProbe !== undefined) {
-          return violation('discovery/keep-live-peer', {
-            should: `Node ${node} should send ping to an idle peer`,
-            but: 'it sent pong, which gets no answer',
-            note: `It later dropped node ${peer}, which was online.`,
-            at: wrongProbe.cause,
-            packet: wrongProbe,
-            mark: 'not a ping',
-            state: [],
-          })
-        }
         return violation('discovery/keep-live-peer', {
           should: `Node ${node} should ping a peer after ${ms(silence / 3)} of silence`,
           but:
@@ -100,6 +97,7 @@ export const keepsLivePeers: DiscoveryProperty = {
           state: idleState,
           nodes: [peer],
           report: { event: name, detail },
+          ...(wrongProbe && describeWrongProbe(wrongProbe)),
         })
       }
       return undefined
@@ -116,6 +114,20 @@ function findUnpromptedPong(
   return sent
     .filter(({ from, to, message }) => from === node && to === peer && message.type === 'pong')
     .find(({ cause }) => cause < before && trace.event(cause).kind === 'timer')
+}
+
+function describeWrongProbe(pong: SentPacket): ViolationFacts {
+  return {
+    should: `Node ${pong.from} should send ping to an idle peer`,
+    but: 'it sent pong, which gets no answer',
+    note: `It later dropped node ${pong.to}, which was online.`,
+    at: pong.cause,
+    packet: pong,
+    mark: 'not a ping',
+    method: undefined,
+    report: undefined,
+    state: [],
+  }
 }
 
 export const dropsIdlePeers: DiscoveryProperty = {
