@@ -28,6 +28,8 @@ function listFiles(): TextFile[] {
 const files = existsSync(path.join(root, '.git')) ? listFiles() : []
 
 const code = /\.[jt]s$/
+/** A snapshot records a program's output, including its whitespace. */
+const isHandwritten = (name: string): boolean => !name.includes('/snapshots/')
 const doc = /^\/\*\*\n \* [A-Z][^]*?\n \*\//
 
 /** Returns `file:line` for each matching line. */
@@ -45,7 +47,7 @@ function invalidNames(isValid: (name: string) => boolean): string[] {
 
 describe.skipIf(files.length === 0)('house style', () => {
   it('no line has trailing whitespace', () => {
-    expect(findMatches(/[ \t\r]$/)).toEqual([])
+    expect(findMatches(/[ \t\r]$/, isHandwritten)).toEqual([])
   })
 
   it('code is indented with spaces', () => {
@@ -58,7 +60,19 @@ describe.skipIf(files.length === 0)('house style', () => {
   })
 
   it('every file ends with exactly one newline', () => {
-    expect(files.filter(({ text }) => text !== '' && !/[^\n]\n$/.test(text)).map(({ name }) => name)).toEqual([])
+    const invalid = files.filter(({ text }) => text !== '' && !/[^\n]\n$/.test(text))
+    expect(invalid.map(({ name }) => name).filter(isHandwritten)).toEqual([])
+  })
+
+  // Vitest reports an obsolete inline snapshot, but not an obsolete file.
+  it('every snapshot is named by a test beside its directory', () => {
+    const unused = invalidNames((name) => {
+      const [dir, snapshot] = name.split('/snapshots/')
+      if (snapshot === undefined) return true
+      const mention = new RegExp(`['\`/]${path.posix.parse(snapshot).name}['\`.]`)
+      return files.some((file) => path.posix.dirname(file.name) === dir && mention.test(file.text))
+    })
+    expect(unused, "Delete the file, or spell out its name in the test's source").toEqual([])
   })
 
   it('only lab starter files contain to-do markers', () => {
