@@ -17,6 +17,27 @@ interface Work {
 const storedRevisions: Record<string, Revisions> = {
   '3a8eec4': { '16g-on-call': 2 },
   ba20092: { '16g-on-call': 2, '17-full-node': 3, '17-full-node-challenge': 2 },
+  a5f0013: {
+    '01-download': 2,
+    '02-discovery': 2,
+    '03-gossip': 2,
+    '04-partitions': 2,
+    '05-eclipse': 2,
+    '06a-multiaddr': 2,
+    '06b-kademlia': 2,
+    '06c-wire': 2,
+    '07-nat': 2,
+    '08-dos': 2,
+    '09-search': 2,
+    '10-swarm': 2,
+    '11-records': 2,
+    '12-onion': 2,
+    '13-agreement': 2,
+    '14-storage': 2,
+    '16g-on-call': 2,
+    '17-full-node': 3,
+    '17-full-node-challenge': 2,
+  },
 }
 
 /**

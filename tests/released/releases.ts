@@ -1,32 +1,29 @@
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { basename, join, posix, relative } from 'node:path'
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { basename, dirname, join, posix, relative } from 'node:path'
 import { transformSync } from 'esbuild'
+import { unzipSync } from 'fflate'
 
-/** Oldest first, because each directory holds only the files that changed since the previous release. */
+/** Oldest first, because a release stores only the files that changed since the previous one. */
 export const releases = ['1ec9040', 'ebacf80', '991f7a0', 'b385bb4', '493f770', '3a8eec4', 'ba20092']
 
 /** The contents of a lab's files, by name. */
 export type Sources = Readonly<Record<string, string>>
 
-/** Maps each file that isn't stored to the identical one that is. Both paths start with their release. */
-export const duplicatesFile = join(import.meta.dirname, 'duplicates.json')
+export const archivePath = join(import.meta.dirname, 'code.zip')
 
-const duplicates: Readonly<Record<string, string>> = JSON.parse(readFileSync(duplicatesFile, 'utf8'))
+/** Every release's TypeScript files, by paths that start with the release. */
+export const archivedCode = unzipSync(readFileSync(archivePath))
 
-/** Lists the files that are stored for a release, by their path in it. */
-export function storedFiles(release: string): Map<string, string> {
+/** Reads the files that are new in a release, from its directory and from the archive, by their path in the release. */
+export function newFiles(release: string): Map<string, Buffer> {
+  const files = new Map<string, Buffer>()
+  for (const [path, bytes] of Object.entries(archivedCode)) {
+    if (path.startsWith(`${release}/`)) files.set(posix.relative(release, path), Buffer.from(bytes))
+  }
   const dir = join(import.meta.dirname, release)
-  const entries = existsSync(dir) ? readdirSync(dir, { recursive: true, withFileTypes: true }) : []
-  const files = entries.filter((entry) => entry.isFile()).map(({ parentPath, name }) => join(parentPath, name))
-  return new Map(files.map((file) => [relative(dir, file).replaceAll('\\', '/'), file]))
-}
-
-/** Lists the files that are new in a release, by their path in it, with the place where each one is stored. */
-export function newFiles(release: string): Map<string, string> {
-  const files = storedFiles(release)
-  for (const [duplicate, stored] of Object.entries(duplicates)) {
-    if (duplicate.startsWith(`${release}/`))
-      files.set(posix.relative(release, duplicate), join(import.meta.dirname, stored))
+  for (const entry of existsSync(dir) ? readdirSync(dir, { recursive: true, withFileTypes: true }) : []) {
+    const file = join(entry.parentPath, entry.name)
+    if (entry.isFile()) files.set(relative(dir, file).replaceAll('\\', '/'), readFileSync(file))
   }
   return files
 }
@@ -37,16 +34,16 @@ export function copyRelease(release: string, dir: string): void {
     const files = newFiles(layer)
     const replaced = ['workspace', 'term', ...(files.has('class.key') ? ['class-in'] : [])]
     for (const name of replaced) rmSync(join(dir, name), { recursive: true, force: true })
-    for (const [path, stored] of files) {
-      if (!path.startsWith('solutions/')) cpSync(stored, join(dir, path))
+    for (const [path, bytes] of files) {
+      if (!path.startsWith('solutions/')) write(join(dir, path), bytes)
     }
   }
 }
 
 /** Copies the contents of a release's `workspace/`. */
 export function copyWorkspace(release: string, dir: string): void {
-  for (const [path, stored] of newFiles(release)) {
-    if (path.startsWith('workspace/')) cpSync(stored, join(dir, relative('workspace', path)))
+  for (const [path, bytes] of newFiles(release)) {
+    if (path.startsWith('workspace/')) write(join(dir, relative('workspace', path)), bytes)
   }
 }
 
@@ -54,7 +51,7 @@ export function copyWorkspace(release: string, dir: string): void {
 export function readSources(release: string, dir: string): Sources {
   const files = layersOf(release).flatMap((layer) => [...newFiles(layer)])
   const inDir = files.filter(([path]) => posix.dirname(path) === dir)
-  return Object.fromEntries(inDir.map(([path, stored]) => [basename(path), readFileSync(stored, 'utf8')]))
+  return Object.fromEntries(inDir.map(([path, bytes]) => [basename(path), bytes.toString()]))
 }
 
 /** Removes comments, types, formatting, and local names, since they can't affect a grade. */
@@ -64,4 +61,9 @@ export function normalizeCode(source: string): string {
 
 function layersOf(release: string): string[] {
   return releases.slice(0, releases.indexOf(release) + 1)
+}
+
+function write(file: string, bytes: Buffer): void {
+  mkdirSync(dirname(file), { recursive: true })
+  writeFileSync(file, bytes)
 }

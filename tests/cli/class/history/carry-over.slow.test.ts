@@ -8,9 +8,11 @@ import { planGrading } from '../../../../cli/class/plan-grading.ts'
 import { regradeClass } from '../../../../cli/class/regrade-class.ts'
 import type { Student } from '../../../../cli/class/roster/student.ts'
 import { withdraw } from '../../../../cli/class/withdraw.ts'
+import { copyRelease } from '../../../released/releases.ts'
 import { keywordGrader } from '../../support/class.ts'
 import { studentOf } from '../../support/class-data.ts'
 import { changesIn, ClassRuns } from '../../support/class-runs.ts'
+import { createTempDir } from '../../support/fakes.ts'
 import { gossipWith, type Files } from '../../support/graded-class.ts'
 
 const firstRelease = resolve(import.meta.dirname, '../../../released/1ec9040')
@@ -303,7 +305,9 @@ describe('the results directory', () => {
   it("doesn't treat starter code that the first release stored as a student's earlier work", async () => {
     const runs = new ClassRuns('id\nann\nbob\n')
     cpSync(join(firstRelease, 'marks'), runs.out, { recursive: true })
-    const options = { submissions: join(firstRelease, 'class-in'), labs: 'multiaddr', key: 'none', due: 'none' }
+    const dir = createTempDir()
+    copyRelease('1ec9040', dir)
+    const options = { submissions: join(dir, 'class-in'), labs: 'multiaddr', key: 'none', due: 'none' }
     expect((await runs.grade('unused', {}, options)).output).not.toMatch(/Keeping earlier work.*bob/)
   })
 

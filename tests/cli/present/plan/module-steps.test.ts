@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
@@ -86,10 +86,7 @@ test('a reading list keeps the sources of skipped slides', () => {
 
 describe('the built-in decks', () => {
   const course = readCourse()
-  const released = releases
-    .flatMap((release) => newFiles(release).get('slide-names.txt') ?? [])
-    .map((file) => readFileSync(file, 'utf8'))
-    .join('')
+  const released = releases.map((release) => newFiles(release).get('slide-names.txt')?.toString() ?? '').join('')
 
   test.each(
     released
