@@ -120,7 +120,7 @@ export function readLink(link: string): RunLink {
   for (const field of query.split(/[;&]/).filter((part) => part !== '')) {
     const [name = '', raw = ''] = field.split(/=(.*)/s)
     const value = decode(name, raw)
-    if (name === 'seed') seed = value === '' ? NaN : Number(value)
+    if (name === 'seed') seed = parseSeed(value)
     else if (name === 'lab') lab = value
     else if (name === 'lab-options') labOptions = parseObject(value, 'lab options')
     else if (name === 'at') notes.playhead = parseTime(value)
@@ -133,9 +133,7 @@ export function readLink(link: string): RunLink {
     else if (name === 'drawing') drawing = parseDrawing(value)
     else if (!ambiguousTrackingNames.includes(name)) throw new UnknownParameter(name, Object.keys(definitions), id)
   }
-  if (seed === undefined || !Number.isSafeInteger(seed) || seed < 0) {
-    throw new RangeError(`the link's seed is ${describe(seed)}; it must be a non-negative integer`)
-  }
+  if (seed === undefined) throw new RangeError('the link has no seed; it needs one, such as seed=7')
   return {
     spec: {
       scenario: id,
@@ -173,6 +171,14 @@ function parseAction(text: string): Recorded<ActionInput> {
     ...(after === undefined ? {} : { after: Number(after) }),
     input: { action, with: parseObject(values ?? '', 'action arguments') },
   }
+}
+
+function parseSeed(text: string): number {
+  const seed = text === '' ? NaN : Number(text)
+  if (seed >= 0 && Number.isSafeInteger(seed)) return seed
+  throw new RangeError(
+    `the link's seed is ${describe(text)}; it must be an integer from 0 to ${Number.MAX_SAFE_INTEGER}`,
+  )
 }
 
 function parseTime(text: string): number {

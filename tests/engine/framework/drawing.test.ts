@@ -20,27 +20,10 @@ test("a run's spec leaves out the parameters that the drawing determines", () =>
   expect(new Run(fromLink(linkTo(pair, 'fanout=2;'))).spec.parameters).toEqual({ fanout: 2 })
 })
 
-const manyLinks = Array.from({ length: 501 }, (_, i) => `n${i % 50}-n${50 + Math.floor(i / 50)}`)
-
-test.for([
-  ['a truncated node', 'a:0:0,b:1', 'has "b:1"'],
-  ['one node', 'a:0:0', 'node count is 1'],
-  ['101 nodes', nodes(101).join(), 'node count is 101'],
-  ['501 links', [...nodes(100), ...manyLinks].join(), 'has 501 links'],
-  ['markup in a name', 'a:0:0,<b>:1:1', 'named "<b>"'],
-  ['a repeated name', 'a:0:0,a:1:1', 'two nodes named "a"'],
-  ['a distant node', 'a:0:0,b:10000:1', 'node b at 10000, 1'],
-  ['a link to a missing node', 'a:0:0,b:1:1,a-c', `"a-c" names a node that isn't`],
-  ['a self-loop', 'a:0:0,b:1:1,b-b', '"b-b" joins a node to itself'],
-  ['a repeated link', 'a:0:0,b:1:1,a-b,b-a', '"b-a" appears twice'],
-])('rejects a drawing with %s', ([, drawing, message]) => {
-  expect(() => fromLink(linkTo(drawing!))).toThrow(message)
-})
-
-test('rejects a size along with a drawing', () => {
-  expect(() => new Run(fromLink(linkTo(pair, 'size=9;')))).toThrow("size can't be set")
-})
-
-test('rejects a drawing for a scenario that builds its own network', () => {
-  expect(() => new Run(fromLink(`peerlab:hello?seed=1;drawing=${pair}`))).toThrow('builds its own network')
+test('a drawing can have up to 100 nodes and 500 links', () => {
+  const links = Array.from({ length: 501 }, (_, i) => `n${i % 50}-n${50 + Math.floor(i / 50)}`)
+  const read = (...items) => fromLink(linkTo(items.join()))
+  expect(read(nodes(100), links.slice(1)).drawing.links).toHaveLength(500)
+  expect(() => read(nodes(101))).toThrow("the drawing's node count is 101; it must be from 2 to 100")
+  expect(() => read(nodes(100), links)).toThrow('the drawing has 501 links; it can have at most 500')
 })

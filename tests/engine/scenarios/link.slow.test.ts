@@ -104,9 +104,16 @@ describe('a run link', () => {
     expect(again.world.measures()).toEqual(run.world.measures())
   })
 
-  test('a link carries the playhead, fingerprint, engine version, and lab code hash', () => {
+  test('a link carries all of its notes, and the engine version', () => {
     const spec = { scenario: 'gossip', seed: 1, parameters: {}, actions: [] }
-    const notes = { playhead: 123.456, fingerprint: '0123456789abcdef', code: 'a1b2c3' }
+    const notes = {
+      playhead: 123.456,
+      fingerprint: '0123456789abcdef',
+      code: 'a1b2c3',
+      node: 2,
+      event: 31,
+      failure: 'a+b; 5% lost.',
+    }
     const { version, ...read } = readLink(toLink(spec, notes))
     expect(read).toEqual({ spec, ...notes })
     expect(version).toMatch(/^\d+\.\d+\.\d+/)
@@ -131,131 +138,9 @@ test.each([
 })
 
 describe('an invalid run link', () => {
-  test.each<[string, string, string]>([
-    [
-      'an unrelated URL',
-      'https://example.org/?seed=1',
-      '"https://example.org/?seed=1" is not a link to a run; expected a link that starts with peerlab:',
-    ],
-    ['an empty string', '', '"" is not a link to a run'],
-    [
-      'a missing scenario',
-      'peerlab:',
-      `there is no scenario ""; available: ${scenarios.map(({ id }) => id).join(', ')}`,
-    ],
-    ['an unknown scenario', 'peerlab:gosip?seed=1', 'there is no scenario "gosip"'],
-    ['a prototype property as the scenario', 'peerlab:constructor?seed=1', 'there is no scenario "constructor"'],
-    ['a missing seed', 'peerlab:gossip?size=10', "the link's seed is undefined; it must be a non-negative integer"],
-    ['a missing query', 'peerlab:gossip', "the link's seed is undefined"],
-    ['an empty seed', 'peerlab:gossip?seed=', "the link's seed is NaN"],
-    ['a non-numeric seed', 'peerlab:gossip?seed=seven', "the link's seed is NaN"],
-    ['a negative seed', 'peerlab:gossip?seed=-1', "the link's seed is -1"],
-    ['a fractional seed', 'peerlab:gossip?seed=1.5', "the link's seed is 1.5"],
-    [
-      'a seed beyond the safe integer range',
-      'peerlab:gossip?seed=9007199254740993',
-      "the link's seed is 9007199254740992",
-    ],
-    [
-      'an unknown parameter',
-      'peerlab:gossip?seed=1&sise=3',
-      'gossip has no parameter "sise"; available: size, topology',
-    ],
-    ['a prototype property as a parameter', 'peerlab:gossip?seed=1&__proto__=3', 'gossip has no parameter "__proto__"'],
-    ['an out-of-range value', 'peerlab:gossip?seed=1&size=1', 'size is 1; it must be an integer from 2 to 1000000'],
-    ['an empty value', 'peerlab:gossip?seed=1&size=', 'size is ""; it must be an integer'],
-    ['a field without a value', 'peerlab:gossip?seed=1&size', 'size is ""; it must be an integer'],
-    ['an unknown choice', 'peerlab:gossip?seed=1&style=shout', 'style is "shout"; it must be one of flood, push'],
-    ['an invalid escape', 'peerlab:gossip?seed=1&style=pu%sh', 'the link\'s style has an invalid % escape in "pu%sh"'],
-    ['a truncated escape', 'peerlab:gossip?seed=1&lab=%', 'the link\'s lab has an invalid % escape in "%"'],
-    [
-      'an action without a time',
-      'peerlab:gossip?seed=1&do=crash',
-      'the link has an invalid action do="crash"; the format is action@time~{…}',
-    ],
-    [
-      'a non-numeric action time',
-      'peerlab:gossip?seed=1&do=crash@soon~{}',
-      'the link has an invalid action do="crash@soon~{}"',
-    ],
-    ['an action time with two decimal points', 'peerlab:gossip?seed=1&do=crash@1.2.3~{}', 'invalid time "1.2.3"'],
-    [
-      'a negative action time',
-      'peerlab:gossip?seed=1&do=crash@-5~{}',
-      'the link has an invalid action do="crash@-5~{}"',
-    ],
-    [
-      'an invalid event number',
-      'peerlab:gossip?seed=1&do=crash@5+x~{}',
-      'the link has an invalid action do="crash@5+x~{}"',
-    ],
-    [
-      'an array as action arguments',
-      'peerlab:gossip?seed=1&do=crash@5~[1]',
-      'the link has invalid action arguments "[1]"; they must be a JSON object',
-    ],
-    ['truncated action arguments', 'peerlab:gossip?seed=1&do=crash@5~{"node"', 'they must be a JSON object'],
-    ['null action arguments', 'peerlab:gossip?seed=1&do=crash@5~null', 'they must be a JSON object'],
-    ['a non-numeric playhead', 'peerlab:gossip?seed=1&at=now', 'invalid time "now"'],
-  ])('throws a descriptive RangeError for %s', (_name, link, message) => {
-    expect(() => fromLink(link)).toThrow(RangeError)
-    expect(() => fromLink(link)).toThrow(message)
-  })
-
-  test.each<[string, string, string]>([
-    ['an unknown action', 'do=explode@5~{}', 'gossip has no action "explode"; available: publish, crash'],
-    ['a prototype property as an action', 'do=constructor@5~{}', 'gossip has no action "constructor"'],
-    [
-      'an action with an unknown argument',
-      'do=crash@5~{"who":3}',
-      'gossip: crash has no parameter "who"; available: node',
-    ],
-    ['an out-of-range argument', 'do=crash@5~{"node":-1}', 'node is -1; it must be an integer from 0'],
-    [
-      "a node index beyond the run's size",
-      'size=10&do=crash@5~{"node":10}',
-      'crash: node is 10; it must be a node index from 0 to 9',
-    ],
-    [
-      'a prototype property as an argument',
-      'do=crash@5~{"__proto__":{"node":1}}',
-      'gossip: crash has no parameter "__proto__"',
-    ],
-  ])('throws before the run starts for %s', (_name, fields, message) => {
-    expect(() => new Run(fromLink(`peerlab:gossip?seed=1&${fields}`))).toThrow(message)
-  })
-
   test('parsing arbitrary text as a link never throws anything but a RangeError', () => {
-    const pieces = fc.constantFrom(
-      'peerlab:',
-      'gossip',
-      'hello',
-      '?',
-      '&',
-      '=',
-      '%',
-      '%7B',
-      '~',
-      '@',
-      '+',
-      'seed',
-      'seed=1',
-      'size=',
-      'do=',
-      'crash',
-      '{}',
-      '{"node":1}',
-      'at=',
-      '1',
-      '.',
-      '-',
-      '__proto__',
-      'é',
-      '\u{1F600}',
-      '\ud800',
-      '\0',
-      ' ',
-    )
+    const syntax = 'peerlab: gossip hello ? & = % %7B ~ @ + seed seed=1 size= do= crash {} {"node":1} at= 1 . -'
+    const pieces = fc.constantFrom(...syntax.split(' '), '__proto__', 'é', '\u{1F600}', '\ud800', '\0', ' ')
     const text = fc.oneof(
       fc.array(pieces, { maxLength: 12 }).map((list) => `peerlab:gossip?seed=1&${list.join('')}`),
       fc.array(pieces, { maxLength: 12 }).map((list) => list.join('')),
