@@ -30,7 +30,7 @@ export function newPlan({ out }: Context, file: string, from: string): void {
     writeFileSync(file, withComments(readText(source.path)), { flag: 'wx' })
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
-    throw new UsageError(`${file} already exists.`, 'Choose another name, as in: npx peerlab plan new meetup.yaml')
+    throw new UsageError(`${file} already exists.`, 'Choose another name for the new plan.')
   }
   out.line(`Wrote ${file}, based on the ${source.id} plan.`)
   out.line(`To check it and see its timetable, run: npx peerlab plan show ${formatArgument(file)}`)

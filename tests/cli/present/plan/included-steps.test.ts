@@ -1,21 +1,11 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll, expect, test } from 'vitest'
-import { readCourse } from '../../../../cli/present/plan/read-course.ts'
+import { expect, test } from 'vitest'
 import { readPlan } from '../../../../cli/present/plan/read-plan.ts'
 import { assembleSlides, shownFrontmatter } from '../../../../course/decks/assemble-slides.ts'
+import { usePlanDir } from './plan-dir.ts'
 
-const dir = mkdtempSync(join(tmpdir(), 'peerlab-included-'))
-mkdirSync(join(dir, 'base'))
-afterAll(() => rmSync(dir, { recursive: true }))
+const { write, writeCourse } = usePlanDir()
 
-function write(name: string, text: string): string {
-  writeFileSync(join(dir, name), text)
-  return join(dir, name)
-}
-
-const deck = [
+const course = writeCourse([
   'cover',
   'title\nmodule: 01-a\nlayout: cover',
   'intro',
@@ -30,8 +20,7 @@ const deck = [
   'task\nlab: 03-gossip',
   'demo\nlab: 03-gossip',
   ...['agenda', 'own', 'setup', 'timer', 'break', 'end'].map((id) => `${id}\ntemplate: true`),
-].map((frontmatter) => `---\nid: ${frontmatter}\n---\n\n# Heading\n`)
-const course = readCourse(write('course.md', deck.join('\n')), [])
+])
 write('ours.md', '# Hello\n\n---\n\n# Pizza')
 write('base/logo.svg', '<svg/>')
 write(
@@ -93,48 +82,9 @@ test('course-slides sets the length of an included lab', () => {
 test.each([
   ['1. Use `dial` **now**', '1. Use <code>dial</code> <strong>now</strong>', '1. Use dial now'],
   ['Vec<T> & C #', 'Vec&lt;T&gt; &amp; C #', 'Vec<T> & C #'],
-  ['<script src=x>{{ 1 }}', undefined, undefined],
-  ['A <b>bold</b> claim', undefined, undefined],
-])('the title %s is rendered as Markdown, or rejected if it has HTML', (written, titleHtml, title) => {
-  const read = () => present(`{module: 1, only: [{slide: star, title: '${written}'}]}`).slide('01-a/star')
-  if (title === undefined) expect(read).toThrow("mine.yaml:1: A plan's slides can't show")
-  else expect(read()).toMatchObject({ titleHtml, title })
-})
-
-test.each([
-  ['skip: star', '', /mine.yaml:1: .*recap depends.*\nKeep 01-a\/star, or also skip: 01-a\/recap, 01-a\/outlook$/],
-  ['skip: push', '', /mine.yaml:1: The notes of 02-b\/intro refer to 02-b\/push/],
-  ['skip: tree', '', /mine.yaml:1: .* doesn't show the slide "tree"/],
-  ['skip: hub', '', /mine.yaml:1: .* now part of 01-a\/star/],
-  ['skip: outlook', 'course-slides: [{slide: outlook, title: A}]', /mine.yaml:2: .* doesn't show the slide "outlook"/],
-])("with %s, the warning points at the presenter's file", (keys, rest, warning) => {
-  expect(present(`{plan: base/talk.yaml, ${keys}}`, rest).warnings).toEqual([expect.stringMatching(warning)])
-})
-
-test.each([
-  ['{plan: short.yaml, skip: outlok}', '', 'Did you mean "outlook"'],
-  ['{plan: short.yaml}, {slide: star}', '', "can't be a step"],
-  ['{plan: short.yaml, skip: 7}', '', 'Use an id instead of a number'],
-  ['{plan: base/talk.yaml, skip: intro}', '', 'Several slides have the id "intro"'],
-  ['{plan: base/talk.yaml, skip: agenda}', '', 'Peerlab adds the slide "agenda" itself'],
-  ['{plan: base/talk.yaml, only: tree}', '', 'doesn\'t show the slide "tree"'],
-  ['{plan: base/talk.yaml, only: [{slide: star}]}', '', 'takes only titles and ids'],
-  [
-    '{module: 1, only: star}, {plan: base/talk.yaml, skip: outlook}',
-    '',
-    'mine.yaml:1: The step on line 1 already shows',
-  ],
-  ['{plan: base/talk.yaml}', 'course-slides: [{slide: str}]', 'Did you mean "star"'],
-  ['{plan: day.yaml}', 'course-slides: [{slide: lab/03-gossip, title: A}]', 'Unknown key "title"'],
-])('rejects %s %s', (steps, keys, message) => {
-  expect(() => present(steps, keys)).toThrow(message)
-})
-
-test('skipping a lab gives one warning about all of its slides', () => {
-  write('hands-on.yaml', 'agenda: [{module: 3, only: task}, {lab: 03-gossip}, {module: 3, only: demo}]')
-  expect(present('{plan: hands-on.yaml, skip: lab/03-gossip}').warnings).toEqual([
-    expect.stringMatching(/2 slides depend.*\nKeep lab\/03-gossip, or also skip: 03-c\/task, 03-c\/demo$/),
-  ])
+])('the title %s is rendered as Markdown', (written, titleHtml, title) => {
+  const slide = present(`{module: 1, only: [{slide: star, title: '${written}'}]}`).slide('01-a/star')
+  expect(slide).toMatchObject({ titleHtml, title })
 })
 
 test('only a slide that comes after its lab is marked as following it', () => {

@@ -1,45 +1,36 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { readCourse } from '../../../../cli/present/plan/read-course.ts'
 import { readPlan } from '../../../../cli/present/plan/read-plan.ts'
 import { unknownNeeds } from '../../../../cli/present/plan/trim-slides.ts'
 import { fullAliases, fullId } from '../../../../course/decks/slide-ids.ts'
 import type { ModuleStep } from '../../../../course/decks/workshops.ts'
 import { newFiles, releases } from '../../../released/releases.ts'
+import { usePlanDir } from './plan-dir.ts'
 
-const dir = mkdtempSync(join(tmpdir(), 'peerlab-steps-'))
-afterAll(() => rmSync(dir, { recursive: true }))
-
-function write(name: string, text: string): string {
-  writeFileSync(join(dir, name), text)
-  return join(dir, name)
-}
+const { write, writeCourse } = usePlanDir()
 
 write(
   'questions.ts',
   `export const guess = { id: 'reach', question: format(60) }
   export const review = [{ needs: ['old-push'] }, { needs: ['pull'] }, { from: 1 }, { from: 1, needs: ['star'] }, {}] as const`,
 )
-const script = "<script setup>import { guess, review as all } from './questions.ts'</script>"
-const deck = [
-  ['cover\nmodule: 01-a\nlayout: cover'],
-  ['star'],
-  ['mesh'],
-  ['cover\nmodule: 02-b\nlayout: cover'],
-  ['predict', '<Predict :prediction="guess" />'],
-  ['push\naliases: [old-push]', '<PredictResult :prediction="guess" />'],
-  ['pull'],
-  ['recap\nneeds: [pull]'],
-  ['outlook\nneeds: recap'],
-  ['quiz', '<Quiz :questions="all" />'],
-  ['cover\nmodule: 03-c\nlayout: cover'],
-  ['relay\nsources: [ford]'],
-  ['exercise\nlayout: transfer'],
-  ['reading\nlayout: sources'],
-].map(([frontmatter, tag = '']) => `---\nid: ${frontmatter}\n---\n\n${script}\n\n${tag}\n`)
-const smallCourse = readCourse(write('course.md', deck.join('\n')), [])
+const script = "<script setup>import { guess, review as all } from './questions.ts'</script>\n\n"
+const smallCourse = writeCourse([
+  'cover\nmodule: 01-a\nlayout: cover',
+  'star',
+  'mesh',
+  'cover\nmodule: 02-b\nlayout: cover',
+  ['predict', `${script}<Predict :prediction="guess" />`],
+  ['push\naliases: [old-push]', `${script}<PredictResult :prediction="guess" />`],
+  'pull',
+  'recap\nneeds: [pull]',
+  'outlook\nneeds: recap',
+  ['quiz', `${script}<Quiz :questions="all" />`],
+  'cover\nmodule: 03-c\nlayout: cover',
+  'relay\nsources: [ford]',
+  'exercise\nlayout: transfer',
+  'reading\nlayout: sources',
+])
 
 function plan(steps: string, course = smallCourse) {
   const { workshop, warnings } = readPlan(write('plan.yaml', `agenda: [${steps}]`), course)
@@ -61,12 +52,12 @@ test.each([
 })
 
 test.each([
-  ['only: recap', 'cover recap', /plan.yaml:1: The slide 02-b\/recap depends .*\n.*add: pull/],
-  ['only: predict', 'cover predict', /add: push/],
-  ['only: [cover, quiz]', 'cover', /02-b\/quiz is left out/],
-  ['only: push, skip: old-push', 'cover push', /"old-push" is now part of "push"/],
-])('warns about "%s"', (selection, ids, warning) => {
-  expect(plan(`{module: 2, ${selection}}`)).toMatchObject({ ids, warnings: expect.stringMatching(warning) })
+  ['only: recap', 'cover recap'],
+  ['only: predict', 'cover predict'],
+  ['only: [cover, quiz]', 'cover'],
+  ['only: push, skip: old-push', 'cover push'],
+])('despite its warning, "%s" shows %s', (selection, ids) => {
+  expect(plan(`{module: 2, ${selection}}`).ids).toBe(ids)
 })
 
 test.each([

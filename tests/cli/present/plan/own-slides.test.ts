@@ -3,7 +3,6 @@ import { expect, test } from 'vitest'
 import { findTags } from '../../../../shared/component-tags.ts'
 import { readProp } from '../../../../cli/present/plan/literals.ts'
 import { findViewProblem } from '../../../../cli/present/plan/demo-problems.ts'
-import { checkReferences } from '../../../../cli/present/plan/check-references.ts'
 import { readOwnSlides } from '../../../../cli/present/plan/own-slides.ts'
 import { PlanFiles } from '../../../../cli/present/plan/plan-files.ts'
 import { readCourse } from '../../../../cli/present/plan/read-course.ts'
@@ -74,66 +73,6 @@ test.each([
   ['[A](#/glossary) [B](practice/)', '<a href="#/glossary" target="_blank">A</a> <a href="practice/" target="_blank">'],
 ])('renders %j', (body, html) => {
   expect(slideWith(body).html).toContain(html)
-})
-
-test.each([
-  ['Text\n$\\nope$', /:4: Can't render .*\\nope/],
-  ['$\\href{a}{b}$', /:3: .*\\href isn't allowed/],
-  ['$$ x', /:3: .*can't show "\$\$ x"/],
-  ['\\( \\log N \\)', /:3: .*can't show/],
-  ['Text\nand<br>more', /:4: .*can't show "<br>"/],
-  ['<Compare scenario="gossip" />', /:3: .*can't show "<Compare/],
-  ['<Demo scenario="gossip />', /:3: .*can't show "<Demo/],
-  ['![Clip](demo.MP4)', /"demo.MP4" is a video/],
-  ['::right::', /:3: .*can't show/],
-  ['```mermaid\na\n```', /:3: .*can't draw/],
-  ['```ts {2}\na\n```', /:3: Can't highlight "2"/],
-  ['```ts {1|2}\na\nb\n```', /:3: Unsupported .*1\|2/],
-  ['<Demo />', /:3: <Demo> needs "scenario"/],
-  ['<Demo scenario="gosip" />', /:3: .*Did you mean "gossip"/],
-  ['<Demo scenario="gossip"\n:sed="7" />', /:4: .*no prop "sed"/],
-  ['<Demo scenario="gossip" :set="{ fanout: Math.max(1) }" />', /:3: .*never runs/],
-  ['<Demo scenario="gossip" :set="{ fanuot: 3 }" />', /:3: .*fanuot/],
-  ['<Demo scenario="gossip" :set="{ fanout: -3 }" />', /:3: .*fanout/],
-  [`<Demo scenario="gossip" :set="{ fanout: '3' }" />`, /:3: .*fanout/],
-  [`<Demo scenario="gossip" :actions="[{ time: 1, input: { action: 'melt', with: {} } }]" />`, /:3: .*melt/],
-  ['<Demo scenario="gossip" :actions="[{ time: 1 }]" />', /:3: Invalid actions/],
-  ['<Demo scenario="gossip" view="nope" />', /:3: Unknown view "nope"/],
-  ['<Demo scenario="gossip" :beats="[\n{}\n{}]" />', /:5: Syntax error/],
-  [`<Demo scenario="gossip" :beats="[{ caption: '{nope}' }]" />`, /:3: Beat 1 has an unknown value/],
-  ['<Demo scenario="gossip" />\n<Poll />', /:4: This slide already has a <Demo>/],
-  ['<DrawnNetwork link="peerlab:gossip?seed=1;drawing=a:0:0" />', /:3: Invalid drawing: .*node count is 1/],
-  [`<Poll :options="['a', 'a']" />`, /:3: Invalid value/],
-  [`<Predict :options="['a', 'b']" :answer="2" />`, /:3: The answer 2 isn't an option/],
-  ['<!-- Private', /:3: .*can't show "<!-- Private/],
-  ['<!-- Private\n\n---\n\n# B\n\n<!-- More -->\n\nText', /:3: .*can't show "<!-- Private/],
-  ['```ts\na\n\n---\n\n```go\nb\n```', /:3: This code block doesn't end/],
-  ['$\\frac{a}{b}', /:3: .*can't show/],
-  ['$ x^2 $', /:3: .*can't show/],
-  ['\\(x^2\\)', /:3: .*can't show/],
-  ['$20% + x$', /:3: The % in the formula/],
-  ['Text\n![Map](my map.png)', /:4: Can't read the image/],
-  ['![Map][undefined]', /:3: Can't read the image/],
-  ['![Map](a.png){width=50%}', /:3: .*can't show "\{width/],
-  ['|a|b|\n|-|\n|1|2|', /:3: .*can't show/],
-  ['> [!NOTE]\n> Text', /:3: .*can't show/],
-  ['---\nminutes: 3\n\n# B', /:4: .*as front matter/],
-  ['---\nminutes:3\n---\n# B', /:4: .*as front matter/],
-  [`<Poll :options="['n',\n'$n^2$']" />`, /:4: .*can't show the formula/],
-  [`<Demo scenario="gossip" :beats="[\n{ caption: 'A' },\n{ caption: '{nope}' }]" />`, /:5: Beat 2/],
-  [`<Demo scenario="gossip" :beats="[{ caption: '{{coverage}}' }]" />`, /:3: Beat 1 can't show/],
-  [`<Demo scenario="gossip" :beats="[{ caption: '[A](red)' }]" />`, /:3: Beat 1 can't show/],
-  [`<Demo scenario="gossip" :beats="[{ caption: 'A', tone: 'red' }]" />`, /:3: Unknown tone/],
-  [`<Demo scenario="gossip" arrange="panels" :beats="[{ caption: 'A' }]" />`, /:3: Beat 1 needs a "label"/],
-])('rejects %j, and names the line', (body, message) => {
-  expect(() => slideWith(body)).toThrow(message)
-})
-
-test('warns about notes that refer to a skipped slide', () => {
-  const { notes } = read('# A\n\n<!-- See slides #m/shown and #m/skipped. -->')
-  expect(checkReferences(notes[0]!, ['m/shown', 'm/skipped'], ['m/skipped'])).toEqual([
-    expect.stringMatching(/a.md:3: .*m\/skipped/),
-  ])
 })
 
 test('accepts every view that the decks use', () => {

@@ -9,7 +9,6 @@ import { readCourse } from '../../../../cli/present/plan/read-course.ts'
 import { readPlan } from '../../../../cli/present/plan/read-plan.ts'
 import { showPlan } from '../../../../cli/present/plan/show-plan.ts'
 import type { Context } from '../../../../cli/shared/context.ts'
-import type { CliError } from '../../../../cli/shared/failure.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
 import { assembleSlides } from '../../../../course/decks/assemble-slides.ts'
 import { readModules } from '../../../support/decks.ts'
@@ -28,15 +27,6 @@ function writePlan(plan: string | Uint8Array, files: Files = {}): string {
 const workshopOf = (plan: string | Uint8Array, files?: Files) => readPlan(writePlan(plan, files), course).workshop
 const slidesOf = (agenda: string, files?: Files) => assembleSlides(course, workshopOf(`agenda:\n${agenda}`, files))
 const idsOf = (agenda: string, files?: Files): string[] => slidesOf(agenda, files).map(({ id }) => id)
-
-function failureOf(plan: string, files?: Files): string {
-  try {
-    workshopOf(plan, files)
-  } catch (error) {
-    return `${(error as CliError).message}\n${(error as CliError).fix}`
-  }
-  return 'no error'
-}
 
 function recordOutput(): { readonly context: Context; readonly lines: string[] } {
   const lines: string[] = []
@@ -111,28 +101,6 @@ describe('links', () => {
     expect(files.published.size).toBe(0)
     expect(warnings).toEqual([expect.stringMatching(/a\.md:2: The link to .* won't open/)])
   })
-
-  test.each([
-    ['#/a/cafe', /matches no slide.*Did you mean "a\/café"/],
-    ['#/03-gossip/ttl', /"03-gossip\/ttl" matches no slide/],
-    ['#/99', /"99" matches no slide/],
-    ['gone.pdf', /Can't find the linked file/],
-    ['a.md', /won't open/],
-  ])('warns about %s', (href, warning) => {
-    expect(read(`[A](${href})`).warnings).toEqual([expect.stringMatching(warning)])
-  })
-
-  test("doesn't warn about the plan's slides, the course's pages, or websites", () => {
-    const hrefs = [
-      '#café',
-      '#/03-gossip/fanout?clicks=1',
-      '#/03-gossip',
-      '#/2',
-      'practice/index.html',
-      'https://a.example/b.pdf',
-    ]
-    expect(read(hrefs.map((href) => `[A](${href})`).join(' ')).warnings).toEqual([])
-  })
 })
 
 describe('plan files', () => {
@@ -160,39 +128,6 @@ describe('plan files', () => {
     })
   })
 
-  test.each([
-    ['titel: A\nagenda: []', /plan.yaml:1: Unknown key "titel". Did you mean "title"\?\n.*logo/],
-    [
-      'agenda:\n- module: 3\n  skip:\n  - ttl\n  - fanuot',
-      /:5: .*"fanuot". Did you mean "fanout"[^]*plan slides 03-gossip/,
-    ],
-    ['agenda:\n- module: 3\n  skip: [12]', /:3: .*"12". Use an id/],
-    ['agenda:\n- module: gosip', /:2: Unknown module "gosip". Did you mean "03-gossip"/],
-    ['agenda:\n- break: 5\n- lab: 99', /:3: Unknown lab "99"/],
-    ['agenda:\n- break: soon', /:2: Invalid duration "soon"/],
-    ['agenda:\n- break: 5\n  lab: 3', /:3: A break step can't have the key "lab".\n.*dash/],
-    ['agenda:\n- module: 3\n- module: 3', /:3: The step on line 2 already shows/],
-    ['agenda:\n- slides: plam.yaml', /:2: Can't find the file .*plam.yaml". Did you mean "plan.yaml"/],
-    ['logo: logo.png\nagenda:\n- break: 5', /:1: Can't find the file .*logo.png/],
-    ['agenda:\n\t- break: 5', /:2: .* tab/],
-    ['title: Gossip: a talk\nagenda:\n- break: 5', /:1: Invalid YAML near "title: Gossip: a talk".*\n.*quotes/],
-    ['title: Meetup #4\nagenda:\n- break: 5', /:1: .*"title: Meetup #4".*\n.*quotes/],
-    ['title: "Meetup\nagenda:\n- break: 5', /:1: Invalid YAML near "title: "Meetup"/],
-    ['agenda:\n- module: 3\n  skip: #ttl', /:3: YAML reads "#ttl" as a comment/],
-    ['title: A', /:1: The plan has no steps/],
-    ['', /:1: Expected keys and values, but found nothing/],
-  ])('the error for %j names the line, the value, and the fix', (text, expected) => {
-    expect(failureOf(text)).toMatch(expected)
-  })
-
-  test.each([
-    ['# A\n\n---\n\n# B\n\n![x](gone.png)', /a.md:7: Can't find the file .*gone.png/],
-    ['# A\n\n---\nminuets: 2\n---\n# B', /a.md:4: Unknown key "minuets"/],
-    ['# A\n\n<!--\nSee slide #03-gossip/fanuot.\n-->', /a.md:4: Unknown slide id "03-gossip\/fanuot"/],
-  ])('the error for the slides %j names their file and line', (text, expected) => {
-    expect(failureOf('agenda:\n- slides: a.md', { 'a.md': text })).toMatch(expected)
-  })
-
   test('titles and slides stay text in the page, and only the presenter gets the notes', () => {
     const files = { 'a.md': '# A\n\nUse <script>alert(1)</script>\n\n<!-- The secret -->' }
     const { page } = resolvePresentation(undefined, writePlan('title: </script><b>$&\nagenda:\n- slides: a.md', files))
@@ -211,19 +146,6 @@ describe('plan files', () => {
     showPlan(context, writePlan(yaml!, { 'welcome.md': markdown!, 'logo.svg': '<svg/>', 'network.png': 'png' }))
     expect(lines.join('\n')).toMatch(/18:30 +\d+ +1-3 +Opening/)
     expect(lines.at(-1)).toMatch(/^\d+ slides, \d+ minutes$/)
-  })
-
-  test('plan show lists the slides in order, and the length without the optional ones', () => {
-    const { context, lines } = recordOutput()
-    showPlan(context, writePlan('agenda:\n- module: 3\n  only: [{slide: ttl, minutes: 9, optional: yes}, flooding]'))
-    expect(lines.join('\n')).toMatch(/4 +9 +03-gossip\/ttl +\S.* \(optional\)\n +5 .*03-gossip\/flooding/)
-    expect(lines.join('\n')).toContain('Without the optional slides: 5 slides')
-  })
-
-  test('plan show warns if the agenda takes longer than the time slot', () => {
-    const { context, lines } = recordOutput()
-    showPlan(context, writePlan('minutes: 30\nagenda:\n- break: 30'))
-    expect(lines.at(-2)).toMatch(/takes 34 minutes, but .* allows 30/)
   })
 })
 

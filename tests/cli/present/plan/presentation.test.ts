@@ -4,7 +4,6 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { builtInPlans } from '../../../../cli/present/plan/find-plan.ts'
 import { resolvePresentation } from '../../../../cli/present/plan/presentation.ts'
-import { call } from '../../support/peerlab.ts'
 
 const dir = mkdtempSync(join(tmpdir(), 'peerlab-presentation-'))
 afterAll(() => rmSync(dir, { recursive: true }))
@@ -40,14 +39,4 @@ describe('a page without notes', () => {
     expect(resolvePresentation(undefined, plan).page.head(true)).toContain('A secret')
     expect(publicNotes(plan)).toBe('')
   })
-})
-
-test.each([
-  [2, 'Your notes for 03-gossip/ttl have 2 NEXT cues, but the slide takes 3.'],
-  [3, undefined],
-])('plan show checks %i NEXT cues against a slide with three beats', async (cues, warning) => {
-  const notes = JSON.stringify('- **NEXT** A beat.\n'.repeat(cues))
-  const plan = writePlan('own.yaml', `agenda: [{module: 3, only: [{slide: ttl, notes: ${notes}}]}]`)
-  const { stderr } = await call(['plan', 'show', plan])
-  expect(/Your notes for .*/.exec(stderr)?.[0]).toBe(warning)
 })

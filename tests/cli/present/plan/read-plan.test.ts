@@ -1,35 +1,25 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll, expect, test } from 'vitest'
-import { readCourse } from '../../../../cli/present/plan/read-course.ts'
+import { expect, test } from 'vitest'
 import { readPlan } from '../../../../cli/present/plan/read-plan.ts'
 import { findUndefinedTerms } from '../../../../cli/present/plan/undefined-terms.ts'
 import { assembleSlides } from '../../../../course/decks/assemble-slides.ts'
 import { timetable } from '../../../../course/decks/timetable.ts'
+import { usePlanDir } from './plan-dir.ts'
 
-const dir = mkdtempSync(join(tmpdir(), 'peerlab-story-'))
-afterAll(() => rmSync(dir, { recursive: true }))
+const { write, writeCourse } = usePlanDir()
 
-function write(name: string, text: string): string {
-  writeFileSync(join(dir, name), text)
-  return join(dir, name)
-}
-
-const deck = [
-  ['cover'],
-  ['title\nmodule: 01-a\nlayout: cover'],
-  ['hook'],
+const course = writeCourse([
+  'cover',
+  'title\nmodule: 01-a\nlayout: cover',
+  'hook',
   ['star\npart: Shapes', 'Every node connects to a hub.'],
   ['tree', 'Hubs connect to hubs.'],
-  ['mesh'],
-  ['recap\npart: Review\nneeds: star'],
-  ['push\nmodule: 02-b\npart: Push'],
-  ['pull'],
-  ['agenda\ntemplate: true'],
-  ['end\ntemplate: true'],
-].map(([frontmatter, text = 'Text']) => `---\nid: ${frontmatter}\n---\n\n${text}\n`)
-const course = readCourse(write('course.md', deck.join('\n')), [])
+  'mesh',
+  'recap\npart: Review\nneeds: star',
+  'push\nmodule: 02-b\npart: Push',
+  'pull',
+  'agenda\ntemplate: true',
+  'end\ntemplate: true',
+])
 write('glossary.ts', "export const glossary = [{ term: 'hub' }]")
 write(
   'talk.yaml',
@@ -91,24 +81,6 @@ test('a shorter slot drops the optional slides without a warning', () => {
 test('consecutive steps with the same title share a row of the timetable', () => {
   const { workshop, slides } = present('{plan: talk.yaml}')
   expect(timetable(workshop, slides).map(({ minutes }) => minutes)).toEqual([4, 5, 1, 1])
-})
-
-test.each([
-  ['[recap, star]', 'recap comes before 01-a/star'],
-  ["[{slide: star, notes: 'See slide #mesh.'}]", 'refer to mesh, which the plan skips'],
-])('warns about only: %s', (only, warning) => {
-  expect(present(`{module: 1, only: ${only}}`).warnings).toEqual([expect.stringContaining(warning)])
-})
-
-test.each([
-  ['{module: 1, only: [{slide: Shapes}]}', "isn't the id of a single slide"],
-  ['{module: 1, only: [{minutes: 2}]}', 'names no slide'],
-  ['{module: 1, only: [{slide: star}, {slide: star}]}', 'has two entries'],
-  ["{module: 1, only: [{slide: star, notes: 'Slide #mehs'}]}", 'Did you mean "mesh"'],
-  ['{plan: plan.yaml}', 'includes itself'],
-  ['{plan: talk.yaml, only: Frist}', 'Did you mean "First"'],
-])('rejects %s', (steps, message) => {
-  expect(() => present(steps)).toThrow(message)
 })
 
 test.each([

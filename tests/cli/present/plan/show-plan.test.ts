@@ -1,0 +1,31 @@
+import { test } from 'vitest'
+import { writeFiles } from '../../support/class.ts'
+import { expectCommands } from '../../support/commands.ts'
+import { createTempDir } from '../../support/fakes.ts'
+
+const meetup = `title: Gossip night
+starts: 18:30
+minutes: 45
+agenda:
+  - slides: welcome.md
+  - module: 3
+    only:
+      - {slide: ttl, minutes: 9, optional: yes, notes: "- **NEXT** One.\\n- **NEXT** Two."}
+      - {slide: flooding, title: Tell *everyone*}
+  - {break: 7.5, title: Pizza}
+  - {lab: 03-gossip, minutes: 20}
+  - break: 5
+  - {module: 4, title: Forks, only: fork-choice}
+  - questions: 4
+`
+
+test('the plan commands print a timetable with its warnings, and copy a built-in plan', async () => {
+  const dir = createTempDir()
+  writeFiles(dir, {
+    'meetup.yaml': meetup,
+    'welcome.md': '# Welcome\n\n---\nminutes: 2\n---\n\n# Our sponsors',
+    'short.yaml': 'minutes: 9\nagenda: [break: 5]',
+    'longer.yaml': 'agenda: [plan: short.yaml, questions: 1]',
+  })
+  await expectCommands(import.meta.dirname, 'plan.txt', dir)
+})

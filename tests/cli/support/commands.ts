@@ -1,0 +1,41 @@
+import { readFileSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { engineVersion } from '@peerlab/engine'
+import { expectTranscript, oneLine } from '../../support/transcript.ts'
+import { createTempDir } from './fakes.ts'
+import { call } from './peerlab.ts'
+
+/**
+ * Runs the `peerlab` and `cat` commands of a transcript in `cwd`. Stdout is indented, stderr follows `!`, and an exit
+ * code other than 0 follows `?`. If a command prints only an error, its message is on the same line as its exit code.
+ */
+export function expectCommands(dir: string, name: string, cwd = createTempDir()): Promise<void> {
+  return expectTranscript(dir, name, async (line) => {
+    const [program, ...args] = line.match(/"[^"]*"|'[^']*'|\S+/g)!.map((word) => word.replace(/^(["'])(.*)\1$/, '$2'))
+    if (program === 'cat') return prefixLines('  ', readFileSync(resolve(cwd, args[0]!), 'utf8')).join('\n')
+    const result = await call(args, { cwd })
+    const [stdout, stderr] = [result.stdout, result.stderr].map((text) => normalize(text, cwd)) as [string, string]
+    if (stdout === '' && stderr.startsWith('Error: ')) return `? ${result.code} ${oneLine(stderr)}`
+    const status = result.code === 0 ? [] : [`? ${result.code}`]
+    return [...prefixLines('! ', stderr), ...prefixLines('  ', stdout), ...status].join('\n')
+  })
+}
+
+function prefixLines(prefix: string, text: string): string[] {
+  return text === ''
+    ? []
+    : text
+        .replace(/\r?\n$/, '')
+        .split(/\r?\n/)
+        .map((line) => prefix + line)
+}
+
+/** Hides what varies between machines and releases. Progress lines appear only if the machine is slow. */
+function normalize(text: string, cwd: string): string {
+  return text
+    .replaceAll(cwd, '<dir>')
+    .replace(/<dir>\S*/g, (path) => path.replaceAll('\\', '/'))
+    .replaceAll(engineVersion, '<version>')
+    .replace(/(?<=Took )[\d.,]+(?= s)|(?<="(?:wallSeconds|rssBytes)": ?)[\d.e-]+/g, '<n>')
+    .replace(/^[\d,]+ of [\d,]+ runs \(.*\n/gm, '')
+}
