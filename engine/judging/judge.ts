@@ -78,7 +78,7 @@ export async function judgeCases<E extends Evidence>(
     const subject: SubjectFactory = () => baseHarness.subject({ together })
     const harness = { ...baseHarness, subject }
     const evidence = await interpretRun(spec, harness, subject)
-    const finding = firstFinding(evidence, properties)
+    const finding = await firstLastingFinding(evidence, properties, harness)
     if (finding?.kind === 'missing') return { finding }
     if (finding !== undefined) {
       const { reference } = harness
@@ -96,6 +96,23 @@ async function interpretRun<E extends Evidence>(
   subject: SubjectFactory,
 ): Promise<E> {
   return harness.interpret(gather(spec, await subject(), harness.class))
+}
+
+/** Like {@link firstFinding}, but excuses a property that holds in a run that lasts until its `deadline`. */
+async function firstLastingFinding<E extends Evidence>(
+  evidence: E,
+  properties: readonly Property<E>[],
+  harness: Omit<Harness<E>, 'reference'>,
+): Promise<Finding | undefined> {
+  const finding = firstFinding(evidence, properties)
+  const goal = properties.find(({ title }) => title === finding?.property)
+  if (goal?.deadline === undefined) return finding
+  const { spec } = evidence
+  const longerSpec = { ...spec, parameters: { ...spec.parameters, duration: goal.deadline } }
+  const longer = await interpretRun(longerSpec, harness, harness.subject)
+  if (longer.failure !== undefined || goal.check(longer) !== undefined) return finding
+  const others = properties.filter((property) => property !== goal)
+  return firstLastingFinding(evidence, others, harness)
 }
 
 /** Returns the run's crash, or else the first property that it violates. */

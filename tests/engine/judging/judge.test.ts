@@ -100,6 +100,29 @@ network   2 nodes (smallest failing run found)
 replay    npx peerlab run "peerlab:hello?seed=11;lab=00-hello;at=38.023;at-node=1;at-event=3;size=2;failed-check=0+answers%3B+expected+one+answer"`)
 })
 
+test.each([
+  [4000, 'passed'],
+  [6000, 'failed'],
+])('a goal that is reached at %i ms, with a deadline of 5000 ms in a run of 1000 ms, has %s', async (time, status) => {
+  const slow = nodeThat(
+    () => undefined,
+    (host) => host.report('ready'),
+    (host) => host.setTimer('tick', time),
+  )
+  const goal = (title: string): Property => ({
+    title,
+    deadline: 5000,
+    check: ({ trace }) => (trace.reports.length > 0 ? undefined : { expected: 'a report', happened: 'none' }),
+  })
+  const spec = { scenario: 'bootstrap', seed: 1, parameters: { size: 2, joining: 0, duration: 1000 } }
+  expect(await runTask(slow, [{ spec, properties: [goal('first'), goal('second')] }])).toMatchObject({ status })
+  const rule = { ...goal('has no deadline'), deadline: undefined }
+  expect(await findingOf(slow, [{ spec, properties: [goal('first'), rule] }])).toMatchObject({
+    property: status === 'passed' ? 'has no deadline' : 'first',
+    spec,
+  })
+})
+
 test('reports a missing export without listing any simulation events', async () => {
   expect(await findingOf({ Other: Hello })).toMatchObject({
     ...{
