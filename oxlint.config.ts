@@ -221,7 +221,7 @@ export default defineConfig({
       excludeFiles: [
         'labs/*/contract/**',
         'labs/**/*.test.ts',
-        'solutions/*/{mistakes,opponents,steps}.ts',
+        'solutions/*/{mistakes,valid-designs,opponents,steps}.ts',
         messageBoard,
       ],
       rules: deterministicRules('lab'),

@@ -258,7 +258,7 @@ async function gradeTask(
     }
     recorder = new TaskRecorder(Object.assign(startRun, { source: subject }), createOutputSender())
     if (!draw.isHidden) publicTest = { recorder }
-    const result = await judgeTask(task, recorder.subject).catch((error: unknown) =>
+    const result = await judgeTask(task, recorder.subject, undefined, resetUsage).catch((error: unknown) =>
       replay !== undefined && error instanceof RangeError
         ? {
             task: id,

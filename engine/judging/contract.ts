@@ -114,6 +114,8 @@ export interface Finding {
   readonly isChoice?: true
   /** Set if we didn't look for a smaller run. */
   readonly isFullSize?: true
+  /** Set if the run's zero-delay timers were merged into the events that set them, which renumbers its events. */
+  readonly hasMergedTimers?: true
   /** The failing function call, formatted as source code. */
   readonly call?: string
   /** The console output near the failure. A `TaskRecorder` adds it if the code printed anything in that run. */
@@ -130,15 +132,3 @@ export type Verdict = Pick<Outcome, 'search'> &
     | { readonly task: string; readonly status: 'passed'; readonly measured: readonly Measurement[] }
     | { readonly task: string; readonly status: Finding['kind']; readonly finding: Finding }
   )
-
-/** Runs a task's checks against the code under test. */
-export async function judgeTask(
-  task: ContractTask,
-  subject: SubjectFactory,
-  stage?: 'short' | 'soak',
-): Promise<Verdict> {
-  const { finding, measured = [], search } = await task.check(subject, stage)
-  return finding === undefined
-    ? { task: task.id, status: 'passed', measured, ...(search && { search }) }
-    : { task: task.id, status: finding.kind, finding, ...(search && { search }) }
-}

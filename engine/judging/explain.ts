@@ -30,6 +30,7 @@ export function failureNotes({
   cause,
   call,
   focus,
+  hasMergedTimers,
 }: Finding): LinkNotes & { failure: string } {
   const last = why.at(-1)
   const node = last !== undefined && last.node >= 0 ? last.node : focus?.nodes?.[0]
@@ -38,7 +39,8 @@ export function failureNotes({
     : `${happened}${/[.?]$/.test(happened) ? ' Expected' : '; expected'} ${expected}`
   const facts = call === undefined ? headline : `${call}: ${headline}`
   const failure = onOneLine(cause === undefined ? facts : `${asSentence(facts)} ${cause}`)
-  return { playhead: last?.time, node, event, failure }
+  // A replay gives each timer its own event, so only the time and the node carry over from a merged run.
+  return { playhead: last?.time, node, event: hasMergedTimers ? undefined : event, failure }
 }
 
 /** A longer link would crowd out the failure message. */

@@ -10,6 +10,9 @@ export interface Mistake {
   readonly says: RegExp
 }
 
+/** A known-right solution: a patch that makes another choice that the tasks allow, and must still pass all of them. */
+export type ValidDesign = Pick<Mistake, 'name' | 'changes'>
+
 /**
  * Applies the patch. Throws if a search string doesn't occur exactly once, which means that the patch is out of date.
  */
@@ -18,7 +21,7 @@ export function applyMistake(solution: string, { name, changes }: Pick<Mistake, 
     const matches = source.split(search).length - 1
     if (matches !== 1)
       throw new Error(
-        `can't apply known-wrong solution ${name}: "${search}" must occur once in the reference solution, but occurs ${matches} times`,
+        `can't apply ${name}: "${search}" must occur once in the reference solution, but occurs ${matches} times`,
       )
     return source.replace(search, () => replacement)
   }, solution)

@@ -74,6 +74,7 @@ const allowlists = [
   { layer: 'labs/17-full-node-challenge/', allow: ['own/', '@peerlab/engine/lab', '@peerlab/engine/capstone'] },
   { layer: 'labs/*/', allow: ['own/', '@peerlab/engine/lab'] },
   { layer: 'solutions/*/mistakes.ts', allow: ['@peerlab/engine/judging'] },
+  { layer: 'solutions/*/valid-designs.ts', allow: ['@peerlab/engine/judging'] },
   { layer: 'solutions/*/opponents.ts', allow: ['@peerlab/engine/judging'] },
   { layer: 'solutions/17-full-node/', allow: ['own/', '@peerlab/engine/lab', '@peerlab/engine/capstone'] },
   { layer: 'solutions/17-full-node-challenge/', allow: ['own/', '@peerlab/engine/lab', '@peerlab/engine/capstone'] },

@@ -15,7 +15,7 @@ import { findManifest } from './manifest.ts'
 
 /**
  * Bundles a third-party lab's checks, because Node won't load TypeScript from packages, and returns the bundle's URL.
- * The bundle also exports `solution`, `mistakes`, `opponents`, and `steps` if they exist.
+ * The bundle also exports `solution`, `mistakes`, `validDesigns`, `opponents`, and `steps` if they exist.
  *
  * @param engineLocation Selects the copy of the engine that the checks import.
  */
@@ -27,6 +27,7 @@ export async function bundleContract(lab: string, engineLocation: BundleTarget):
   const exported = [
     ['* as solution', join(solution, files[0]!)],
     ['{ mistakes }', join(solution, 'mistakes.ts')],
+    ['{ validDesigns }', join(solution, 'valid-designs.ts')],
     ['{ opponents }', join(solution, 'opponents.ts')],
     ['{ steps }', join(solution, 'steps.ts')],
   ] as const

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import type { Contract, Mistake, Opponent, SolutionStep } from '@peerlab/engine/judging'
+import type { Contract, Mistake, Opponent, SolutionStep, ValidDesign } from '@peerlab/engine/judging'
 import { projectRoot } from '../../shared/project.ts'
 import { foldersOf } from './lab-folders.ts'
 
@@ -16,15 +16,19 @@ export async function contractOf(lab: string): Promise<Contract> {
 /** Returns a lab's known-wrong solutions, or an empty list if it has no mistakes.ts. */
 export const mistakesOf = (lab: string): Promise<readonly Mistake[]> => listOf(lab, 'mistakes')
 
+/** Returns a lab's known-right solutions, or an empty list if it has no valid-designs.ts. */
+export const validDesignsOf = (lab: string): Promise<readonly ValidDesign[]> =>
+  listOf(lab, 'validDesigns', 'valid-designs')
+
 /** Returns a lab's arena bots, or an empty list if it has no opponents.ts. */
 export const opponentsOf = (lab: string): Promise<readonly Opponent[]> => listOf(lab, 'opponents')
 
 /** Returns the code that each task adds to a lab's solution, or an empty list if it has no steps.ts. */
 export const stepsOf = (lab: string): Promise<readonly SolutionStep[]> => listOf(lab, 'steps')
 
-async function listOf<T>(lab: string, name: string): Promise<readonly T[]> {
+async function listOf<T>(lab: string, name: string, file = name): Promise<readonly T[]> {
   const { root, solution } = foldersOf(lab)
-  const path = join(solution, `${name}.ts`)
+  const path = join(solution, `${file}.ts`)
   if (!existsSync(path)) return []
   const url = root === projectRoot ? pathToFileURL(path).href : await checksUrl(lab)
   return ((await import(url)) as { readonly [name: string]: readonly T[] })[name]!

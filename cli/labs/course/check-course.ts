@@ -1,20 +1,20 @@
 import { existsSync, globSync } from 'node:fs'
 import { join } from 'node:path'
 import { findScenario, Run, scenarios } from '@peerlab/engine'
-import { formatExplanation, toExplanation, publicDraw, type Mistake } from '@peerlab/engine/judging'
+import { publicDraw, rewrites, type Mistake } from '@peerlab/engine/judging'
 import { challengeIdOf, isChallengeId, medals } from '../../../course/labs/challenges.ts'
 import { fileKinds } from '../../../shared/file-limits.ts'
 import { readText } from '../../../shared/read-text.ts'
 import { Grader } from '../../grading/grader.ts'
-import { contractOf, mistakesOf } from '../../grading/lab/contract-of.ts'
+import { contractOf, mistakesOf, validDesignsOf } from '../../grading/lab/contract-of.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import { findManifest, readManifests, starterNames, type Manifest } from '../../grading/lab/manifest.ts'
 import { blobId, saveStarters, starterText } from '../../grading/lab/starter.ts'
 import { locateError } from '../../shared/locate-error.ts'
 import { projectRoot } from '../../shared/project.ts'
-import { derivedFrom, withOrigins, type DerivedFiles } from '../starter/derived-file.ts'
+import { derivedFrom, withOrigins } from '../starter/derived-file.ts'
 import { findStaleStarter, generatedStarters, starterFiles } from '../starter/marked-solution.ts'
-import { patchedSolution } from '../starter/solution-text.ts'
+import { checkMistake, checkRewrite, checkValidDesign } from './check-edits.ts'
 import { checkSteps, checkTaskTexts, solutionVersions } from './check-steps.ts'
 import {
   findInSandbox,
@@ -39,6 +39,9 @@ export interface CourseCheckResult {
   readonly warning?: string | undefined
 }
 
+/** Chooses which of a lab's edited solutions to grade, which is where nearly all of the time goes. */
+export type SelectEdits = <T>(all: readonly T[], kind: 'steps' | 'mistakes' | 'designs' | 'rewrites') => readonly T[]
+
 /** A lab's starter code must score below this, out of 100 points. */
 const starterScoreLimit = 15
 
@@ -46,16 +49,19 @@ const starterScoreLimit = 15
 const minWrongSolutions = 8
 
 /** Validates the labs for an author, and yields the result of each check as it finishes. */
-export async function* checkCourse(manifests = readManifests()): AsyncGenerator<CourseCheckResult> {
+export async function* checkCourse(
+  manifests = readManifests(),
+  select: SelectEdits = (all) => all,
+): AsyncGenerator<CourseCheckResult> {
   const grader = new Grader()
   try {
-    for (const manifest of manifests) yield* checkLab(manifest, grader)
+    for (const manifest of manifests) yield* checkLab(manifest, grader, select)
   } finally {
     await grader.close()
   }
 }
 
-async function* checkLab(manifest: Manifest, grader: Grader): AsyncGenerator<CourseCheckResult> {
+async function* checkLab(manifest: Manifest, grader: Grader, select: SelectEdits): AsyncGenerator<CourseCheckResult> {
   const lab = manifest.id
   saveStarters(manifest)
   const stale = findStaleStarter(manifest)
@@ -84,13 +90,14 @@ async function* checkLab(manifest: Manifest, grader: Grader): AsyncGenerator<Cou
   if (rules.size > 0 || mustListRules(manifest))
     yield { lab, check: 'every rule has a known-wrong solution', ...advice(checkRules(manifest, rules, mistakes)) }
   yield { lab, check: 'the starter earns almost no points', problem: await checkStarter(manifest, grader) }
-  yield { lab, check: 'the reference solution earns full points', problem: await checkSolution(manifest, grader) }
+  const solutionProblem = await checkSolution(manifest, grader)
+  yield { lab, check: 'the reference solution earns full points', problem: solutionProblem }
   const stepsCheck = 'the tasks can be done one at a time'
   const versions = await solutionVersions(manifest).catch((error: Error) => error)
   if (versions instanceof Error) yield { lab, check: stepsCheck, problem: versions.message }
   else if (versions.length > 0) {
     yield { lab, check: 'the answers lead to the reference solution', ...advice(checkAnswers(manifest)) }
-    yield { lab, check: stepsCheck, problem: await checkSteps(manifest, versions, grader) }
+    yield { lab, check: stepsCheck, problem: await checkSteps(manifest, select(versions, 'steps'), grader) }
   }
   const { findStarterProblem } = await contractOf(lab)
   if (findStarterProblem !== undefined) {
@@ -109,12 +116,21 @@ async function* checkLab(manifest: Manifest, grader: Grader): AsyncGenerator<Cou
       }
     }
   }
-  for (const mistake of mistakes) {
+  for (const mistake of select(mistakes, 'mistakes')) {
     yield {
       lab,
       check: `the known-wrong solution ${mistake.name} is caught`,
       problem: await checkMistake(manifest, mistake, grader),
     }
+  }
+  if (solutionProblem !== undefined) return
+  for (const design of select(await validDesignsOf(lab), 'designs')) {
+    const problem = await checkValidDesign(manifest, design, grader)
+    yield { lab, check: `the valid design ${design.name} earns full points`, problem }
+  }
+  for (const rewrite of select(rewrites, 'rewrites')) {
+    const problem = await checkRewrite(manifest, rewrite)
+    yield { lab, check: `a solution that ${rewrite.description} earns full points`, ...advice(problem) }
   }
 }
 
@@ -243,31 +259,6 @@ async function checkParentSolution(challenge: Manifest): Promise<string | undefi
   const entry = `export { ${parent.exports[0]} as ${challenge.exports[0]} } from './${parent.files[0]}'`
   const [verdict] = await gradeInProcess(challenge, [...files, [challenge.files[0]!, entry]], 'silver')
   return verdict?.status === 'passed' ? `solutions/${parent.id} earns silver; lower the limit` : undefined
-}
-
-async function checkMistake(manifest: Manifest, mistake: Mistake, grader: Grader): Promise<string | undefined> {
-  const { id } = manifest
-  const { task, says } = mistake
-  const advice = `Update its changes in solutions/${id}/mistakes.ts.`
-  let files: DerivedFiles
-  try {
-    files = patchedSolution(id, manifest.files, mistake, 'mistakes.ts')
-  } catch (error) {
-    return `${(error as Error).message}\n${advice}`
-  }
-  const timeout = await findTimeout(manifest, files, grader, task)
-  if (timeout !== undefined) return says.test(timeout) ? undefined : `task ${task} doesn't finish: ${timeout}`
-  const verdicts = await gradeDerived(manifest, files, grader, task)
-  if (typeof verdicts === 'string') return `${verdicts}\n${advice}`
-  const [verdict] = verdicts
-  if (verdict === undefined) return `the lab has no checks for task ${task}`
-  if (verdict.status === 'passed') return `task ${task} passes despite the bug`
-  const explanation = toExplanation(verdict.finding, { lab: id, task })
-  const message = formatExplanation(explanation)
-  if (says.test(message)) return undefined
-  const located =
-    verdict.status === 'crashed' ? await findInSandbox(manifest, files, grader, 'crashed', task) : undefined
-  return `the failure message from ${task} doesn't match the "says" pattern: ${located ?? formatExplanation(explanation, commandLabels)}`
 }
 
 /** Returns what's wrong with a challenge's manifest, if anything. */

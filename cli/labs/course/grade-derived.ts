@@ -1,4 +1,4 @@
-/** Grades the code that `module check` derives from a lab: its starter and its known-wrong solutions. */
+/** Grades the code that `module check` derives from a lab: its starter and the edits of its solution. */
 import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -79,14 +79,16 @@ export async function gradeInProcess(
   texts: FileContents,
   only?: string,
 ): Promise<readonly Verdict[]> {
-  return await withLoadedCode(manifest, texts, async (load) => {
-    const verdicts: Verdict[] = []
-    for (const task of (await contractOf(manifest.id)).tasks(publicDraw)) {
-      const isSelected = only === undefined ? manifest.tasks.some(({ id }) => id === task.id) : task.id === only
-      if (isSelected) verdicts.push(await judgeTask(task, load))
-    }
-    return verdicts
-  })
+  return await withLoadedCode(manifest, texts, (load) => judgeLab(manifest, load, only))
+}
+
+export async function judgeLab(manifest: Manifest, load: SubjectFactory, only?: string): Promise<readonly Verdict[]> {
+  const verdicts: Verdict[] = []
+  for (const task of (await contractOf(manifest.id)).tasks(publicDraw)) {
+    const isSelected = only === undefined ? manifest.tasks.some(({ id }) => id === task.id) : task.id === only
+    if (isSelected) verdicts.push(await judgeTask(task, load))
+  }
+  return verdicts
 }
 
 export async function withLoadedCode<T>(

@@ -18,7 +18,7 @@ export function solutionFile(lab: string, file: string): DerivedFile {
 export const solutionText = (lab: string, file: string): string => solutionFile(lab, file).text
 
 /**
- * Returns a known-wrong solution or a bot. Throws if the patch doesn't apply.
+ * Returns a known-wrong solution, a valid design, or a bot. Throws if the patch doesn't apply.
  *
  * @param list the file that defines the patch
  */
@@ -26,7 +26,7 @@ export function patchedSolution(
   lab: string,
   files: readonly string[],
   patch: Pick<Mistake, 'name' | 'changes'>,
-  list: 'mistakes.ts' | 'opponents.ts',
+  list: 'mistakes.ts' | 'valid-designs.ts' | 'opponents.ts',
 ): DerivedFiles {
   const solution = new Map(files.map((file) => [file, solutionFile(lab, file)]))
   const line = readText(join(foldersOf(lab).solution, list))

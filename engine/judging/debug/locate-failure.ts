@@ -50,8 +50,12 @@ export function locateHandler(
   trace: Trace,
   events: readonly number[],
 ): FailureLocation {
+  const isMergedTimer = (index: number): boolean =>
+    operations[index - 1]?.kind === 'deliver' && events[index - 1] === events[index]
   const findLast = (matches: (node: number, time: number, index: number) => boolean): number =>
-    operations.findLastIndex((each, index) => each.kind === 'deliver' && matches(each.node, each.event.now, index))
+    operations.findLastIndex(
+      (each, index) => each.kind === 'deliver' && !isMergedTimer(index) && matches(each.node, each.event.now, index),
+    )
   const handlerOf = (step: Step): number =>
     findLast(
       (node, time, index) =>

@@ -1,6 +1,8 @@
 import type { Finding } from '../contract.ts'
 import { evidenceOf, failureIn, recordRun, type Evidence } from '../evidence.ts'
 import { TimerLog, type TimerRecord } from '../history/timer-log.ts'
+import { forwardTo } from '../subject/forward.ts'
+import { mergeZeroDelayTimers } from '../subject/merge-timers.ts'
 import { substituteWith } from '../subject/subject-protocol.ts'
 import type { Effect, FieldLookup, NodeEvent, NodeSetup, Subject } from '../subject/subject.ts'
 import { locateHandler, type FailureLocation } from './locate-failure.ts'
@@ -46,7 +48,8 @@ const maxReplayEvents = 500_000
 /** @param recorder Wraps a fresh instance of the code under test. */
 export function replayFailure(finding: Finding, recorder: SubjectRecorder, options: ReplayOptions): Replay {
   const { setups, maxOperations, withHandlers } = options
-  const { operations, subject } = recorder
+  const { operations } = recorder
+  const subject = finding.hasMergedTimers ? mergeZeroDelayTimers(recorder.subject) : recorder.subject
   const packet = finding.focus?.packet
   const marked = (typeof packet === 'object' ? packet.cause : undefined) ?? finding.event ?? finding.focus?.thrownIn
   const handlers = new Map<number, TracedHandler>()
@@ -59,9 +62,8 @@ export function replayFailure(finding: Finding, recorder: SubjectRecorder, optio
     timers.onHandled(trace.length, node, event, effects)
     return reply
   }
-  const { create, remove, call, onNodeStart } = subject
   const className = setups[0]!.class
-  const createNode = substituteWith({ create, remove, call, onNodeStart: onNodeStart!, deliver }, { class: className })
+  const createNode = substituteWith({ ...forwardTo(subject), deliver }, { class: className })
   // An author's check may override options by wrapping the subject, and then describes them in `call`.
   const overrides = finding.call === undefined ? [] : setups
   const record = recordRun(finding.spec, (host, setup) =>

@@ -1,5 +1,6 @@
 import type { Millis } from '../../core/time.ts'
 import type { Evidence } from '../evidence.ts'
+import { forwardTo } from '../subject/forward.ts'
 import type { Effect, NodeEvent, Subject } from '../subject/subject.ts'
 
 export interface HandlerCall {
@@ -18,12 +19,7 @@ export interface ObservedRun<E extends Evidence = Evidence> {
 export function observeRun<E extends Evidence>(subject: Subject, run: (subject: Subject) => E): ObservedRun<E> {
   const calls: HandlerCall[] = []
   const evidence = run({
-    onNodeStart: (now, nodeOf) => subject.onNodeStart?.(now, nodeOf),
-    create: (setup) => subject.create(setup),
-    remove: (node) => subject.remove(node),
-    call: (name, args) => subject.call(name, args),
-    inspect: (node) => subject.inspect?.(node),
-    measure: (node) => subject.measure?.(node),
+    ...forwardTo(subject),
     deliver(node, event) {
       const reply = subject.deliver(node, event)
       if (reply.ok) calls.push({ node, time: event.now, event, effects: reply.effects })

@@ -1,6 +1,7 @@
 /** The search behind `peerlab lab fuzz` and Try to break it. */
 import type { Finding, Outcome } from '../contract.ts'
 import type { Evidence } from '../evidence.ts'
+import { judgeTask } from '../judge-task.ts'
 import { describeFaults } from './describe-faults.ts'
 import { allowForgeries, drawRound, planSearch } from './plan.ts'
 import type { FaultKind, SearchCounts, SearchOptions, SearchRun } from './progress.ts'
@@ -94,8 +95,8 @@ export async function findPassingTasks(
   for (const id of ids) {
     const task = tasks.find((each) => each.id === id)
     if (task === undefined) throw new RangeError(`the search target lists "${id}", which isn't one of the lab's tasks`)
-    const { finding } = await task.check(subject, 'short')
-    if (finding === undefined) passing.push(id)
+    const { status } = await judgeTask(task, subject, 'short')
+    if (status === 'passed') passing.push(id)
   }
   return passing
 }

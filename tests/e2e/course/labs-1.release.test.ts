@@ -1,3 +1,3 @@
 import { testLabs } from './check-labs.ts'
 
-testLabs(0)
+testLabs(1, 4)

@@ -1,3 +1,3 @@
 import { testLabs } from './check-labs.ts'
 
-testLabs(1)
+testLabs(3, 4)

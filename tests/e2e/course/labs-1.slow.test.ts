@@ -1,0 +1,3 @@
+import { fewMistakes, testLabs } from './check-labs.ts'
+
+testLabs(1, 2, fewMistakes)

@@ -1,0 +1,3 @@
+import { testLabs } from './check-labs.ts'
+
+testLabs(2, 4)

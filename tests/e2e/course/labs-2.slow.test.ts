@@ -1,0 +1,3 @@
+import { fewMistakes, testLabs } from './check-labs.ts'
+
+testLabs(2, 2, fewMistakes)
