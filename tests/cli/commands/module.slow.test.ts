@@ -49,6 +49,13 @@ export const mistakes = [
   { ...silent, name: 'lost', task: 'gone' },
 ]`
 
+const validDesigns = `const send = "this.#host.send(from, { type: 'welcome' })"
+export const validDesigns = [
+  { name: 'reports-too', changes: [[send, send + "; this.#host.report('answered')"]] },
+  { name: 'answers-twice', changes: [[send, send + '; ' + send]] },
+  { name: 'outdated', changes: [['no such text', '']] },
+]`
+
 /** Writes a custom lab into the workspace. */
 function writeCustomLab(changes: Partial<Manifest> = {}, text = starter): Manifest {
   const lab = { ...hello, id: 'mine', starter: { 'hello.ts': blobId(text) }, tasks: [free, answer], ...changes }
@@ -59,6 +66,7 @@ function writeCustomLab(changes: Partial<Manifest> = {}, text = starter): Manife
     'labs/mine/contract/index.ts': contract,
     'solutions/mine/hello.ts': solution,
     'solutions/mine/mistakes.ts': mistakes,
+    'solutions/mine/valid-designs.ts': validDesigns,
   })
   return lab
 }
@@ -164,6 +172,24 @@ describe('module check', () => {
     expect(namesIn('.peerlab', 'starters')).toEqual([blobId(starter)])
   })
 
+  test("fails if a valid design loses points or doesn't apply", async () => {
+    fakeGrader()
+    const lab = writeCustomLab()
+    expect(await problemOf('reports-too', lab)).toBe('none')
+    expect(await problemOf('answers-twice', lab)).toMatch(/^task answer fails:\nproperty [^]*remove this design\.$/)
+    expect(await problemOf('outdated', lab)).toBe(
+      `can't apply outdated: "no such text" must occur once in the reference solution, but occurs 0 times\n` +
+        'Update its changes in solutions/mine/valid-designs.ts.',
+    )
+  })
+
+  test("only warns if a rewrite of an author's solution loses points", async () => {
+    fakeGrader()
+    const lab = writeCustomLab()
+    writeFiles(workspace, { 'solutions/mine/hello.ts': starter })
+    expect(await problemOf('other random numbers', lab)).toMatch(/^warning: task answer fails:\n/)
+  })
+
   test('checks every lab by default and passes if there are no problems', async () => {
     fakeGrader()
     const context = terminal()
@@ -187,7 +213,7 @@ describe('a custom lab', () => {
     expect(await mistakesOf('none')).toEqual([])
     const exportsOf = async (): Promise<string[]> =>
       Object.keys((await import(await bundleContract('mine', 'node'))) as object)
-    expect(await exportsOf()).toEqual(['contract', 'mistakes', 'solution'])
+    expect(await exportsOf()).toEqual(['contract', 'mistakes', 'solution', 'validDesigns'])
     rmSync(join(workspace, 'solutions'), { recursive: true })
     expect(await exportsOf()).toEqual(['contract'])
   })
