@@ -1,12 +1,12 @@
-import { firstDifference } from '../core/data.ts'
 import type { TracedReport } from '../core/trace.ts'
 import type { SentPacket } from './evidence.ts'
 import { plural } from './format.ts'
+import { wrongField } from './queries.ts'
 import { show } from './subject/show.ts'
 
 /**
  * Describes how a node mishandled a malformed message. Returns undefined if the node called `host.report('malformed', {
- * type })` exactly once and had no other visible effect.
+ * type })` exactly once and had no other visible effect. The detail may have more fields, such as a reason.
  *
  * @param effects The reports and packets that the message's handler produced.
  */
@@ -20,7 +20,7 @@ export function wrongRejection(
   if (effects.sent.length > 0) return `sent ${plural(effects.sent.length, 'packet')}`
   if (report === undefined) return 'did not report it'
   const { type } = message as { readonly type?: unknown }
-  const hasCorrectDetail = firstDifference({ type }, report.detail) === undefined
+  const hasCorrectDetail = wrongField(report.detail, { type }) === undefined
   return hasCorrectDetail
     ? undefined
     : `reported it with ${report.detail === undefined ? 'no detail' : show(report.detail)} instead of ${show({ type })}`

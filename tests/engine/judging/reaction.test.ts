@@ -33,6 +33,7 @@ test.each<[string, Reaction, Handler[]]>([
   ['a packet that differs from the forbidden one', { neverSends: sends }, [reply('welcome', 2)]],
   ['a report with extra fields', { reports: { name: 'met', fields: { n: 1 } } }, [report('met', { n: 1, m: 2 })]],
   ['a correct rejection', { rejects: true }, [report('malformed', { type: 'hello' })]],
+  ['a rejection that adds a reason', { rejects: true }, [report('malformed', { type: 'hello', reason: 'too long' })]],
 ])('accepts %s', (_, reaction, steps) => {
   expect(check(reaction, ...steps)).toBeUndefined()
 })
