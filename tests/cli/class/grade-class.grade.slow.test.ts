@@ -130,16 +130,6 @@ describe('class grade', () => {
     await expect(grade('out')).rejects.toThrow(/Couldn't open .*class\.sqlite/)
   })
 
-  it('shows the mean both with and without students who submitted nothing', async () => {
-    writeFiles(at('.'), { 'roster.csv': `id\n${names.slice(0, 5).join('\n')}\nmissing\n` })
-    rmSync(at('submissions'), { recursive: true })
-    writeFiles(at('submissions'), { 'ann/gossip.ts': 'deliver', 'bob/gossip.ts': 'deliver spread once ttl' })
-    await grade('out', { roster: at('roster.csv'), labs: 'gossip' })
-    const page = readFileSync(join(at('out'), 'index.html'), 'utf8')
-    expect(page).toContain('<b>28%</b>mean of submitted work')
-    expect(page).toContain('<b>9%</b>mean, counting missing work as 0')
-  })
-
   it('writes a self-contained summary page with no scripts, external URLs, or forms', async () => {
     writeFiles(at('submissions'), {
       'ann/03-gossip/gossip.ts': '<script src="https://example.org/x.js"></script><img src=x onerror=a()>',

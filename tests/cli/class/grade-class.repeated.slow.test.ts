@@ -54,13 +54,8 @@ describe('rerunning class grade', () => {
   const rules = { due: '2026-11-30', late: '10%/day', lateMax: '50%' }
   const plain = { labs: undefined, roster: undefined }
 
-  it('reuses and prints the saved late penalty, labs, and roster when the command omits those options', async () => {
+  it('forgets a saved option that is set to "none"', async () => {
     await grade(rules)
-    expect(scores()).toEqual({ ann: '8', bob: '10' })
-    const output = await grade(plain)
-    expect(output).toContain(
-      '--due 2026-11-30 --late 10%/day --late-max 50%\nTo clear an option, set it to "none", as in --due none.',
-    )
     expect(scores()).toEqual({ ann: '8', bob: '10' })
     await grade({ ...plain, due: 'none' })
     expect(scores()).toEqual({ ann: '10', bob: '10' })

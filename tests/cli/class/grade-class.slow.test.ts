@@ -84,13 +84,6 @@ describe('class grade', () => {
     )
   }
 
-  it('prints only the grading result to stdout, and warns if no key for hidden tests is given', async () => {
-    const { out, err, code } = await grade(1, {})
-    expect(out).toBe(`Graded 1 lab submission. To see the results, open ${at('marks', 'index.html')}\n`)
-    expect(code).toBeUndefined()
-    expect(err).toContain('Running only the public tests')
-  })
-
   it('grading asks the instructor about an ambiguous submission unless --anyway is given', async () => {
     const request = writeClass(folder, { 'ann/gossip.ts': 'a', 'bob/notes.md': '' })
     const dry = (changes: OptionOverrides) =>

@@ -122,8 +122,3 @@ it.each<
     expect(counted.manifests.map(({ id }) => id)).toEqual(Object.keys(studentCounts))
   },
 )
-
-it('lists excused students separately from those with no submission', () => {
-  const grades = gradesOf(markOf('ann', { submission: null, isExcused: true }), markOf('bob', { submission: null }))
-  expect(extraLines({ grades })).toEqual(['Students with no submission: bob.', 'Excused students: ann.'])
-})

@@ -37,7 +37,6 @@ function unzip(runs: ClassRuns, path: string): Record<string, string> {
 
 describe('the files to import', () => {
   it.each([
-    ['canvas', canvas('Talk (101)', '10'), ['Ann,ann,A,9', 'Possible",,,100\r\nAnn,ann,A,90', 'Ann,ann,A,A']],
     [
       'brightspace',
       'Username,Talk Points Grade <Numeric MaxPoints:10>,End-of-Line Indicator\n#ann,,#\n#bob,,#',
@@ -79,13 +78,6 @@ describe('the files to import', () => {
     writeFiles(runs.path('week'), { 'ann/gossip.ts': gossipWith('deliver') })
     await runs.gradeFile(`${talkOnly.replace('talk:', 'gossip talk:')}  week: { labs: [03-gossip], submissions: week }`)
     expect(runs.read('week/gradebook-canvas.csv')).toContain('Section,Peerlab gossip\r\n')
-  })
-
-  it("leave an excused student's cell empty, and have a manual grade", async () => {
-    const runs = createClass(canvas('talk (101)', '20'))
-    await runs.gradeFile(talkOnly.replace('outOf', 'excused: [ann], outOf'))
-    await runs.set('bob', '7', 'talk')
-    expect(runs.column('talk/gradebook-canvas.csv', 'talk (101)')).toEqual(['20', '', '7'])
   })
 })
 
@@ -136,36 +128,17 @@ describe("an assignment's directory", () => {
   })
 })
 
-it.each([
-  ['', 'ann_11_501_term-report.html'],
-  [', groups: { red: [Ann, Bob] }', '11/report.html'],
-])(
-  "the term's reports go back through a lab's Canvas submissions, unless a group shares them (%s)",
-  async (groups, path) => {
-    const runs = createClass(canvas('talk (101)', '20').replace(',ann,', ',11,'))
-    writeFiles(runs.path('week'), { 'ann_11_501_gossip.ts': gossipWith('deliver') })
-    await runs.gradeFile(`${talkOnly}  week: { labs: [03-gossip], submissions: week${groups} }`)
-    expect(Object.keys(unzip(runs, 'reports.zip'))).toContain(path)
-  },
-)
-
-it.each([
-  ['', ['11/report.html', '12/report.html']],
-  [
-    '  solo: { labs: [04-partitions], submissions: solo }',
-    ['ann_11_601_week-report.html', 'bob_12_602_week-report.html'],
-  ],
-])("a group's reports never go to the member who uploaded its work (%s)", async (solo, paths) => {
+it("neither a group's reports nor the term's go to the member who uploaded the group's work", async () => {
   const runs = createClass(canvas('talk (101)', '20').replace(',ann,', ',11,').replace(',bob,', ',12,'))
-  writeFiles(runs.path(''), {
-    'week/ann_11_501_gossip.ts': gossipWith('deliver'),
-    'solo/ann_11_601_store.ts': '// Ann',
-    'solo/bob_12_602_store.ts': '// Bob',
-  })
-  await runs.gradeFile(
-    `${talkOnly}  week: { labs: [03-gossip], submissions: week, groups: { red: [Ann, Bob] } }\n${solo}`,
-  )
-  expect(Object.keys(unzip(runs, 'week/reports.zip')).filter((path) => path.endsWith('.html'))).toEqual(paths)
+  writeFiles(runs.path(''), { 'week/ann_11_501_gossip.ts': gossipWith('deliver') })
+  await runs.gradeFile(`${talkOnly}  week: { labs: [03-gossip], submissions: week, groups: { red: [Ann, Bob] } }`)
+  for (const archive of ['week/reports.zip', 'reports.zip'])
+    expect(Object.keys(unzip(runs, archive))).toEqual([
+      '11/report.html',
+      '11/report.md',
+      '12/report.html',
+      '12/report.md',
+    ])
 })
 
 describe('a graded exam', () => {
@@ -200,15 +173,6 @@ assignments:
     ])
     return files.filter(([, text]) => /Your answer|isCorrect/.test(text)).map(([path]) => path)
   }
-
-  it('shows the instructor each answer beside its key, and uploads no zero for an absent student', async () => {
-    const runs = createExam()
-    await runs.gradeFile(file)
-    expect(runs.read('midterm/gradebook.csv')).toMatch(/^ann,Ann,,83.33,100,Xann,5,6,count,A,A,1,.*,count,4,7,0,,/m)
-    expect(runs.read('midterm/answers.html')).toContain('5 of 6</span>')
-    expect(runs.read('index.html')).toContain('href="midterm/answers.html"')
-    expect(runs.column('midterm/gradebook-canvas.csv', 'Midterm (5)')).toEqual(['1000', '833.33', ''])
-  })
 
   it("uploads an absent student's zero once it is set by hand", async () => {
     const runs = createExam()

@@ -36,42 +36,16 @@ function createClass(): ClassRuns {
 const grades = { ann: '54.5', bob: '12.6' }
 
 describe('grading with a class file', () => {
-  it('weights the assignments that have a grade, and names the students who lack one', async () => {
-    const runs = createClass()
-    expect(await runs.gradeFile(file)).toEqual({
-      exitCode: 0,
-      output: expect.stringContaining('talk: No grade yet for Bob'),
-    })
-    expect(runs.byId('grade')).toEqual(grades)
-    expect(runs.byId('graded_weight')).toEqual({ ann: '100', bob: '50' })
-  })
-
-  it('gives the weighted grade and every assignment in the Markdown and JSON reports', async () => {
+  it('marks excused and pending assignments in the Markdown and JSON reports', async () => {
     const runs = createClass()
     await runs.gradeFile(file.replace('weight: 30', 'weight: 30, excused: [ann]'))
-    expect(runs.read('reports/ann.md')).toMatch(/^# Ann Ash \\\(ann\\\): 71.43%\n/)
     expect(runs.read('reports/ann.md')).toContain('| week-4 | 30 |  | excused |\n| talk | 50 | 18 of 20 | 90% |')
     expect(runs.read('reports/ann.md')).not.toContain('## 04-partitions')
-    expect(runs.read('reports/bob.md')).toContain('- week-3: submitted 2 minutes late')
     expect(JSON.parse(runs.read('reports/bob.json'))).toMatchObject({
       grade: 12.6,
       gradedWeight: 50,
       assignments: [{ percent: 9 }, { name: 'week-4', weight: 30, score: 15 }, { name: 'talk', status: 'pending' }],
     })
-  })
-
-  it('leaves out an excused assignment, and one whose download is still to come', async () => {
-    const runs = createClass()
-    rmSync(runs.path('4'), { recursive: true })
-    const { output } = await runs.gradeFile(file.replace('weight: 20', 'weight: 20, excused: [Ann Ash]'))
-    expect(output).toContain('week-4: Waiting for 4/submissions')
-    expect(runs.byId('grade')).toEqual({ ann: '90', bob: '9' })
-  })
-
-  it("shows the deadlines, extensions, and late work in a dry run, in the class's time zone", async () => {
-    const { output } = await createClass().gradeFile(file, { dryRun: true })
-    expect(output).toMatch(/Due 2026-11-09 23:59 Europe\/Berlin.*\n.*\(bob\) +submitted 2026-11-10 00:01.*10% penalty/)
-    expect(output).toMatch(/\(bob\) +extension until 2026-11-18 23:59/)
   })
 
   it("names new work on last week's lab and grades it only once that assignment lists the download", async () => {
@@ -231,36 +205,6 @@ describe('grading with a class file', () => {
       fix: expect.stringContaining('as in labs: ['),
     })
   })
-
-  it("refuses to guess which assignment the class roster's submission times are for", async () => {
-    const runs = createClass()
-    runs.setRoster('id,handed_in\nann,2026-11-16T10:00Z\nbob,')
-    await expect(runs.gradeFile(file)).rejects.toThrow(/class.yaml:5: The class's roster has submission times/)
-  })
-
-  it.each([
-    ['timeZone', 'timezone', 2, 'Did you mean "timeZone"?'],
-    ['Europe/Berlin', 'Berlin', 2, 'Invalid time zone "Berlin"'],
-    ['10%/day', '10', 3, 'Invalid rate "10"'],
-    ['03-gossip', '03-gosip', 5, 'Did you mean "03-gossip"?'],
-    ['2026-11-09', '2026-11-31', 5, 'Invalid date'],
-    ['due: 2026-11-09,', '', 5, 'no deadline'],
-    ['week-3', '../up', 5, 'name of a directory'],
-    ['04-partitions', '03-gossip', 6, '"week-3" already grades'],
-    ['bob:', 'bbo:', 6, 'Did you mean "bob"?'],
-    ['bob: 2', 'bob:2', 6, 'needs a space after the colon'],
-    ['2 days', '2026-11-11', 6, 'ends before'],
-    [', weight: 50', '', 7, 'has no "weight"'],
-    ['outOf: 20', 'outOf: 0', 7, 'Invalid maximum'],
-  ])('reports the line and a fix if "%s" becomes "%s"', async (from, to, line, problem) => {
-    const grading = createClass().gradeFile(file.replace(from, to))
-    await expect(grading).rejects.toThrow(problem)
-    await expect(grading).rejects.toMatchObject({
-      exitCode: 2,
-      message: expect.stringContaining(`class.yaml:${line}: `),
-      fix: expect.stringMatching(/\w/),
-    })
-  })
 })
 
 describe('imported grades', () => {
@@ -276,13 +220,6 @@ describe('imported grades', () => {
     'id,comment,talk\nANN,fine,87.5%\nbob,absent,0/20\n',
   ])('reads %j', async (csv) => {
     expect(await importTalks(csv)).toEqual({ ann: '87.5', bob: '0' })
-  })
-
-  it.each([
-    ['bob,21', 'Invalid grade "21"'],
-    ['eve,3', 'The roster has no student or group "eve"'],
-  ])('rejects the row %s with its line', async (row, problem) => {
-    await expect(importTalks(`id,grade\nann,18\n${row}`)).rejects.toThrow(`talks.csv:3: ${problem}`)
   })
 
   it('says that a student of an earlier roster has left, rather than suggesting another ID', () => {

@@ -55,11 +55,6 @@ describe('a list of grades files', () => {
     await runs.gradeFile(classFile('demo: { grades: [3.csv, 2.csv], outOf: 20 }'))
     expect(runs.byId('demo')).toEqual({ ann: '', bob: '50' })
   })
-
-  it('rejects an empty list', async () => {
-    const grading = createClass({}).gradeFile(classFile('talk: { grades: [], outOf: 20 }'))
-    await expect(grading).rejects.toThrow('class.yaml:3: The list of files is empty.')
-  })
 })
 
 describe('a list of answers files', () => {

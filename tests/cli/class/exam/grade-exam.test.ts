@@ -8,6 +8,8 @@ import { findAnswered, gradeExam, toScores, type ExamResults } from '../../../..
 import { normalizeAnswer } from '../../../../cli/class/exam/read-answers.ts'
 import { findBetterSheets } from '../../../../cli/class/exam/wrong-sheets.ts'
 import { studentWithId } from '../../../../cli/class/roster/student.ts'
+import { expectTranscript } from '../../../support/transcript.ts'
+import { formatError } from '../../support/class-data.ts'
 import { freezeSheets, sheetOf } from '../../support/exam-sheets.ts'
 
 const exam = { out: mkdtempSync(join(tmpdir(), 'peerlab-exam-')), name: 'midterm' }
@@ -28,6 +30,16 @@ function grade(content: string | Buffer, students = [ann, bob]): ExamResults {
 
 function points({ scores }: ExamResults): string[] {
   return [...scores].map(([id, score]) => `${id}: ${score.points}/${score.max}`)
+}
+
+function describeAnswers(content: string): string[] {
+  try {
+    const results = grade(content)
+    const problems = results.problems.map(({ student = 'nobody', message }) => `Problem for ${student}: ${message}`)
+    return [...points(results), ...problems, ...results.notes]
+  } catch (error) {
+    return formatError(error).split('\n')
+  }
 }
 
 test("each row is graded against its own student's key, and a blank isn't the number 0", () => {
@@ -60,34 +72,12 @@ test.each([
   expect(results).toMatchObject({ absent: ['001'], problems: [] })
 })
 
-test.each([
-  ['003,,A,3,B,C,0,D,', 'line 3: No student matches "003"'],
-  ['002,XABC,A,3,B,C,0,D,', 'for sheet "XABC", but the sheet for 002 is X002'],
-  ['002,,A,3,B,C,0,D,\n002,,B,3,B,C,0,D,', `line 3 and ${file}, line 4 have different answers for 002`],
-  [',X999,A,3,B,C,0,D,', 'No student matches "X999"'],
-  ['002,,,,,,,,good', 'has "good"'],
-  ['002,,A,3,B,C,0,D,-1', 'has "-1"'],
-  ['002,,A,3,B,C,0,D,1\n002,,A,3,B,C,0,D,2', 'line 4 have different answers'],
-  ['002,,A,3,B,C,0,D,\n002,XABC,A,3,B,C,0,D,', 'line 4: The answers are for sheet "XABC"'],
-  ['002,,A,3,B,C,0,D,4', 'has "4". Enter the points from 0 to 3'],
-])('the row %j gets no score, and the others still do', (row, message) => {
-  const results = grade(`id,sheet,${columns},why\n001,,E,1,A,A,2,B,\n${row}`)
-  expect(points(results)).toEqual(['001: 6/6'])
-  expect(results.problems).toMatchObject([{ message: expect.stringContaining(message) }])
-})
-
-test('names both rows when two students have swapped IDs', () => {
-  const { problems } = grade(`id,name,${columns}\n001,Ann Müller,A,3,B,C,0,D\n002,Bob <script>,E,1,A,A,2,B`)
-  for (const line of [2, 3])
-    expect(problems.some(({ message }) => message.includes(`line ${line}: This row`))).toBe(true)
-})
-
-test("a row with one student's ID and another's name counts for neither", () => {
-  const { problems, scores } = grade(`id,name,${columns}\n001,Ann Müller,A,3,B,C,0,D`)
-  expect(problems.map(({ student }) => student)).toEqual(['002', '001'])
-  expect(problems[0].message).toContain('matches several students: 001, 002')
-  expect(scores.size).toBe(0)
-})
+test('a faulty row gets no score and a message, while the other rows still count', () =>
+  expectTranscript(import.meta.dirname, 'answers.txt', (content) =>
+    describeAnswers(content.replace('q1-6', columns))
+      .map((line) => `  ${line.replaceAll(file, 'answers.csv')}`)
+      .join('\n'),
+  ))
 
 test('the why question counts only where it has points, and the others are named', () => {
   const results = grade(`id,${columns},why\n002,A,3,B,C,0,D,1.5\n001,E,1,A,A,2,B,`)
@@ -96,31 +86,6 @@ test('the why question counts only where it has points, and the others are named
   const bounds = grade(`id,${columns},Question 7\n002,A,3,B,C,0,D,3\n001,E,1,A,A,2,B,0`)
   expect(points(bounds)).toEqual(['002: 9/9', '001: 6/9'])
   expect(bounds.notes).toEqual([])
-})
-
-test('an answer of the wrong kind counts as wrong, with a note', () => {
-  const results = grade(`id,${columns}\n002,A/B,x3,,C,0.5,D`)
-  expect(points(results)).toEqual(['002: 2/6'])
-  expect(results.notes).toEqual(
-    ['1 needs a letter', '2 needs a whole number', '5 needs a whole number'].map((text) =>
-      expect.stringContaining(`line 2: Question ${text}`),
-    ),
-  )
-})
-
-test.each([
-  ['id,q1,q2,q3,q5,q6\n002,A,3,B,0,D', 'no column for question 4'],
-  [`${columns}\nA,3,B,C,0,D`, 'no column that identifies the student'],
-  [`id,${columns},Question 2\n002,,,,,,,`, 'several columns for question "2"'],
-  [`id,${columns},why,Oral part\n002,,,,,,,,`, 'several columns for question "why"'],
-  ['002,A,3,B,C,0,D', 'no header row'],
-])('the file %j is an error', (content, message) => {
-  expect(() => grade(content)).toThrow(message)
-})
-
-test('names the columns that have values but no meaning', () => {
-  const { notes } = grade(`Timestamp,id,Room,Seat,Q8,${columns}\nnow,002,12,,x,A,3,B,C,0,D\nnow,001,,,,E,1,A,A,2,B`)
-  expect(notes).toEqual([`Ignored these columns in ${file}: Room, Q8.`])
 })
 
 test.each(

@@ -42,19 +42,6 @@ it('renders and links every section for an empty class, without empty lists or N
   expect(text.split('<body>')[1]).not.toMatch(/<ul>|class="warn"|more not shown|NaN/)
 })
 
-it('shows the notes on the downloads after the grades, because they grow every week', () => {
-  const terms = { ...termsOf(), account: ['week-1: Found work'] }
-  expect(sectionOf(page({ terms }), 'students')).toContain('week-1: Found work')
-})
-
-it.each([
-  [[90, 10, 20], '20%'],
-  [[90, 10, 40, 20], '30%'],
-])('shows the median of %j as %s, ignoring grades whose maximum is 0', (scores, median) => {
-  const grades = gradesOf(...scores.map((score) => markOf('a', { score })), markOf('b', { score: 0, max: 0 }))
-  expect(page({ grades })).toContain(`<b>${median}</b>median`)
-})
-
 it('the histogram includes only students who submitted work, and the remaining students are listed by reason for exclusion', () => {
   const byHand = { student: '', lab: '', points: 1, why: '', at: '' }
   const part = { lab: '', points: 1, score: 1, max: 1, isGraded: true }

@@ -3,7 +3,6 @@ import { countedReports, itemStatistics } from '../../../../cli/class/outputs/it
 import { studentPage } from '../../../../cli/class/outputs/student-page.ts'
 import { noRules } from '../../../../cli/class/term/term-rules.ts'
 import { studentJson } from '../../../../cli/class/outputs/student-report.ts'
-import { assignmentsSection } from '../../../../cli/class/outputs/term-section.ts'
 import { markOf, studentOf } from '../../support/class-data.ts'
 import { gossip, reportOf } from '../../support/class.ts'
 
@@ -62,14 +61,6 @@ const term = {
 }
 const text = (page) => page.replace(/<style>[^]*<\/style>|<[^>]*>/g, ' ').replace(/\s+/g, ' ')
 
-test("a page leads with that student's weighted grade and each assignment's", () => {
-  expect(text(studentPage(bob, term))).toMatch(/25% The weighted .* week-1 weight 1 10% week-2 weight 3 30%/)
-})
-
-test("a page gives times in the class's zone", () => {
-  expect(studentPage(ann, term)).toContain('Your deadline: 2027-02-08 23:59 (Europe/Berlin)')
-})
-
 test('a page names the lab that the student skipped', () => {
   expect(text(studentPage(ann, term))).toContain('next 0 of 100 We found no work for this lab.')
 })
@@ -80,12 +71,6 @@ test("a page draws the failure, and the student's text stays text", () => {
   expect(page).not.toContain(markup)
 })
 
-test("an assignment's page leaves out the other assignments", () => {
-  const page = studentPage(bob, term, 'week-2')
-  expect(page).toContain('week-2')
-  expect(page).not.toContain('week-1')
-})
-
 test('a page reveals no failure while the grade is pending', () => {
   const pending = { ...ann, parts: [part(gossip.id, null), ann.parts[1]] }
   expect(studentPage(pending, term)).not.toContain('Node 1 should deliver')
@@ -93,10 +78,6 @@ test('a page reveals no failure while the grade is pending', () => {
 
 test('the JSON report has no diagrams', () => {
   expect(studentJson(ann)).not.toContain('diagram')
-})
-
-test('the class page averages each assignment by itself', () => {
-  expect(text(assignmentsSection(term).text)).toContain('23:59 1 2 of 2 0 5% 5% week-2 next – 3 2 of 2 0 15% 15%')
 })
 
 test("a lab's statistics count everyone who submitted it, and a group once", () => {

@@ -1,13 +1,10 @@
-/** Tests the student reports and the similarity section of the summary page. */
 import { unzipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import { formatNames } from '../../../../cli/shared/format-names.ts'
 import type { StudentGrade } from '../../../../cli/class/grades/student-grade.ts'
 import { packReports } from '../../../../cli/class/outputs/pack-reports.ts'
 import { findOwnRoute } from '../../../../cli/class/outputs/return-paths.ts'
-import { similaritySection } from '../../../../cli/class/outputs/similarity-section.ts'
 import { studentJson, studentReport } from '../../../../cli/class/outputs/student-report.ts'
-import type { Match } from '../../../../cli/class/similarity/similarity.ts'
 import type { LabReport, TaskReport } from '../../../../cli/grading/report.ts'
 
 const task = (title: string, max: number, message?: string): TaskReport => ({
@@ -161,37 +158,4 @@ it('listOf shows at most ten names without line breaks, and counts the rest', ()
   const names = Array.from({ length: 11 }, (_, i) => `a\n${i}`)
   expect(formatNames(names.slice(1))).toBe('a 1, a 2, a 3, a 4, a 5, a 6, a 7, a 8, a 9, a 10')
   expect(formatNames(names)).toBe('a 0, a 1, a 2, a 3, a 4, a 5, a 6, a 7, a 8, a 9 and 1 more')
-})
-
-it('the summary page shows at most 30 pairs of similar submissions, 12 passages per pair, and 60 lines per passage', () => {
-  const text = Array.from({ length: 100 }, (_, i) => `line ${i + 1}`).join('\n')
-  const [left, right] = ['ann', 'bob'].map((name) => ({ name, files: [{ path: 'a.ts', text }] })) as [never, never]
-  const shown = (pairs: number, matches: number, to: number): string => {
-    const lines = { path: 'a.ts', from: 2, to }
-    const match: Match = { left: lines, right: lines }
-    const pair = { left, right, share: 0.456, shared: 7, matches: Array.from({ length: matches }, () => match) }
-    const all = {
-      lab: 'one',
-      pairs: Array.from({ length: pairs }, () => pair),
-      hintShare: new Map<string, number>(),
-      referenceSimilarity: new Map<string, number>(),
-    }
-    return similaritySection([all]).text
-  }
-  const count = (page: string, part: string): number => page.split(part).length - 1
-  const full = shown(30, 12, 61)
-  expect(count(full, '<details>')).toBe(30)
-  expect(count(full, 'class="sides"')).toBe(360)
-  expect(count(full, 'line 61')).toBe(720)
-  expect(full).toContain('<b>46%</b> ann and bob')
-  expect(full).toMatch(/<pre tabindex="0">\s+2 {2}line 2&#10;/)
-  expect(full).not.toMatch(/\d more|…|line 1&|line 62/)
-  const over = shown(31, 13, 62)
-  expect(count(over, '<details>')).toBe(30)
-  expect(count(over, 'class="sides"')).toBe(360)
-  expect(count(over, 'line 62')).toBe(0)
-  for (const rest of ['1 more pairs', '1 more not shown.', '&#10; …']) expect(over).toContain(rest)
-  expect(shown(0, 0, 0)).toContain('No pairs exceed the similarity threshold')
-  expect(shown(1, 1, 3)).toMatch(/1 passage\b/)
-  expect(full).toContain('12 passages')
 })

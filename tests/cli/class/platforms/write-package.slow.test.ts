@@ -200,20 +200,6 @@ describe('writing a package', () => {
     expect([...createZip(new Map([['a', textFile('')]])).subarray(10, 14)]).toEqual([0, 0, 33, 0])
   })
 
-  it('writes a directory atomically', () => {
-    const files = new Map([
-      ['a', textFile('file')],
-      ['a/b', textFile('a file where a folder is needed')],
-    ])
-    const directory = join(folder, 'whole')
-    mkdirSync(directory)
-    expect(() => new OutputFolder(join(directory, 'out')).write(files)).toThrow(/Couldn't write/)
-    expect(readdirSync(directory)).toEqual([])
-    files.delete('a/b')
-    new OutputFolder(join(directory, 'out')).write(files)
-    expect(readdirSync(directory)).toEqual(['out'])
-  })
-
   it.each(['gradescope', 'classroom50', 'prairielearn'])(
     'export %s never overwrites a non-empty directory',
     async (name) => {

@@ -9,7 +9,6 @@ import { readRoster } from '../../../../cli/class/roster/read-roster.ts'
 import { readTable } from '../../../../cli/class/roster/read-table.ts'
 import { parseRoster, type Roster, type RosterOptions } from '../../../../cli/class/roster/roster.ts'
 import { displayName, type Student } from '../../../../cli/class/roster/student.ts'
-import { errorTextOf } from '../../support/class-data.ts'
 
 const roster = (text: string, options?: RosterOptions): Roster => parseRoster(text, 'a.csv', options)
 
@@ -44,10 +43,7 @@ describe('readTable', () => {
     expect(table(text)?.rows).toEqual([{ line, cells }])
   })
 
-  it('rejects shifted cells and unclosed quotes, and looks for the header only in the first 20 lines', () => {
-    expect(() => table('sep=,\nid,name\na,b,,c')).toThrow('line 3 has 4 cells, but the header has 2')
-    expect(() => table('id,name\na;b')).toThrow('line 2 has 1 cell,')
-    expect(() => table('"id,name')).toThrow("isn't valid CSV: Quote Not Closed")
+  it('looks for the header only in the first 20 lines', () => {
     expect(table(`${'title\n'.repeat(20)}id\na`)).toBeUndefined()
   })
 })
@@ -103,21 +99,6 @@ describe('parsing roster rows', () => {
     expect(students).toMatchObject([{ submission }])
     expect(remarks).toEqual([expect.stringMatching(/^The roster has 1 duplicate row\./)])
   })
-
-  it.each([
-    ['id,name,timestamp\na,Ann,2026-11-01\na,Bob,2026-11-02', 'line 3: duplicate ID "a" (first used on line 2)'],
-    ['id,timestamp\na,2026-11-01\na,', '(first used on line 2)'],
-    ['id,timestamp\na,\na,2026-11-01', '(first used on line 2)'],
-    ['id,email\n,a@x', 'line 2: the student ID is empty'],
-    ['id\n"1,23457E+11"', 'its last digits are lost'],
-    ['id,extension\na,3 days or so', 'You can also give a number of days'],
-    ['id,extension\na,about 3', 'the extension "about 3" is'],
-    ['id\nTotal', 'has no students'],
-    [' \n', 'is empty'],
-    [`\n${'x'.repeat(300)}\ny`, `Its first line is "${'x'.repeat(200)}".`],
-  ])('rejects %j', (text, reason) => {
-    expect(errorTextOf(() => roster(text))).toContain(reason)
-  })
 })
 
 it.each([
@@ -135,18 +116,6 @@ it.each([
 ])('the roster %j has %i timestamps without a time zone (platform export: %s)', (text, withoutZone, lacksZone) => {
   expect(roster(text)).toMatchObject({ withoutZone, lacksZone })
 })
-
-it.each<[header: string, columns: string, remarks: string[]]>([
-  ['id,Teams,Lab group,Due date', '', ['"group=Teams"', '"extension=Due date"']],
-  ['id,group,Teams,extension,Due date', '', []],
-  ['id,Teams', 'submission=Teams', []],
-])(
-  'a remark points out a column that looks like a group or extension, unless that field is already mapped: %s',
-  (header, columns, remarks) => {
-    const { remarks: actual } = roster(`${header}\na,`, { columns })
-    expect(actual).toEqual(remarks.map((remark) => expect.stringContaining(remark) as string))
-  },
-)
 
 it('rejects a roster file that is missing, oversized, or a workbook, and reports a guessed encoding', () => {
   const folder = mkdtempSync(join(tmpdir(), 'peerlab-roster-'))

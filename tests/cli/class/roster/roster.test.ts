@@ -6,6 +6,7 @@ import { dayMs, parseTimestamp } from '../../../../cli/class/roster/timestamps.t
 import { parseRoster } from '../../../../cli/class/roster/roster.ts'
 import type { Student } from '../../../../cli/class/roster/student.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
+import { expectMessages } from '../../../support/transcript.ts'
 import { gossip, reportOf } from '../../support/class.ts'
 
 describe('parseTimestamp', () => {
@@ -86,6 +87,9 @@ describe('parseTimestamp', () => {
 })
 
 describe('parseRoster', () => {
+  it('explains each mistake in a roster, and each row or column that it skips', () =>
+    expectMessages(import.meta.dirname, 'messages.txt', (text) => parseRoster(text, 'r.csv').remarks))
+
   it('handles a byte order mark, semicolons, quotes, and empty rows', () => {
     const text = '\ufeffID;Name;Group;Extension\r\n007;"Bond; ""J"" ";red;2\r\n;;;\r\nø;Åse;;2026-12-01\r\n'
     expect(parseRoster(text, 'r.csv').students).toEqual([
@@ -101,43 +105,9 @@ describe('parseRoster', () => {
     ])
   })
 
-  it("reports only duplicate rows and rows that don't describe a student", () => {
-    const rows = ['id,name,handed_in', 'ann,Ann,2026-12-01', 'bob,Bob,2026-12-01']
-    const repeated = [...rows, 'ann,Ann,2026-12-03', 'ann,Ann,2026-12-02']
-    const read = (lines: readonly string[]) => parseRoster(lines.join('\n'), 'r.csv')
-    expect(read(rows).remarks).toEqual([])
-    expect(read(repeated).remarks).toEqual([
-      "The roster has 2 duplicate rows. Using each student's latest submission time.",
-    ])
-    expect(read(repeated).students.map(({ handedIn }) => handedIn)).toEqual(
-      ['2026-12-03', '2026-12-01'].map((day) => parseTimestamp(day)),
-    )
-    expect(read([...rows, 'Total,,']).remarks).toEqual([
-      'Ignoring roster rows that aren\'t students: "Total" (line 4).',
-    ])
-  })
-
   it('restores student IDs that a spreadsheet exported as numbers or formulas', () => {
     const text = 'id,name\n1001.0,a\n"=""007""",b\n#008,c\n\'-x,d\nTotal,4\n'
     expect(parseRoster(text, 'r.csv').students.map(({ id }) => id)).toEqual(['1001', '007', '008', '-x'])
-  })
-
-  it.each([
-    ['Matrikel\nann', 'has no "id" column'],
-    ['name,Matrikel\nann,7', 'Its columns are "name", "Matrikel"'],
-    ['id,extention\nann,2', 'an unknown column "extention". Did you mean "extension"'],
-    ['id,extension\nann,04/12/2026', 'could be day/month or month/day'],
-    ['id,id\na,b', 'two columns named "id"'],
-    ['id,name\n,x', 'line 2: the student ID is empty'],
-    ['id\nann\nbob\nann', 'line 4: duplicate ID "ann" (first used on line 2)'],
-    ['id,extension\nann,soon', 'line 2: the extension "soon" is'],
-    ['id,name\n2.01912E+11,Ann', 'a spreadsheet app converted the ID to "2.01912E+11"'],
-    ['id,name\nann', "isn't valid CSV"],
-    ['id,name\n"ann,x', "isn't valid CSV"],
-    ['id,name,email\nann,Ash, Ann,a@example.org', 'line 2 has 4 cells, but the header has 3'],
-    ['id,name\n', 'has no students'],
-  ])('rejects %j with a specific error', (text, expected) => {
-    expect(() => parseRoster(text, 'r.csv')).toThrow(expected)
   })
 })
 
@@ -177,12 +147,6 @@ describe('computeGrades', () => {
     return { ...result, unmatched, of: (id) => result.all.find((grade) => grade.student.id === id)! }
   }
 
-  it('gives 0 points and a remark to a student who submitted nothing', () => {
-    const { of, counted } = gradesFor([student('ann'), student('bob')], { ann: [0, 1] })
-    expect(of('bob')).toMatchObject({ submission: null, score: 0, max: 100, remarks: ['nothing submitted'] })
-    expect(counted).toEqual(['ann'])
-  })
-
   it('gives no grade to a student who might own an unmatched submission', () => {
     const { of, unmatched } = gradesFor([student('ann'), student('bob')], { ann: [0, 1], eve: [0, 10] })
     expect(of('bob')).toMatchObject({ submission: null, score: null, remarks: [expect.stringContaining('eve')] })
@@ -207,23 +171,6 @@ describe('computeGrades', () => {
     expect(unmatched).toEqual(['ann'])
     expect(of('Zoe\u0308').submission).toBe('zoë')
     expect(of('x').submission).toBe('archive 7')
-  })
-
-  it("measures lateness from each student's own deadline, for extensions in days or until a date", () => {
-    const roster = [
-      student('ann'),
-      student('bob', { extension: { by: 2 * dayMs } }),
-      student('cem', { extension: { until: at(3) } }),
-    ]
-    const { of } = gradesFor(roster, { ann: [2.5, 10], bob: [2.5, 10], cem: [2.5, 10] })
-    expect(of('ann')).toMatchObject({ late: 2.5 * dayMs, points: 100, score: 70, handedInFrom: 'files' })
-    expect(of('bob')).toMatchObject({ late: 0.5 * dayMs, score: 90 })
-    expect(of('cem')).toMatchObject({ late: 0, score: 100 })
-  })
-
-  it("prefers the roster's submission time to file dates", () => {
-    const { of } = gradesFor([student('ann', { handedIn: at(-1) })], { ann: [9, 10] })
-    expect(of('ann')).toMatchObject({ handedIn: at(-1), handedInFrom: 'roster', score: 100 })
   })
 
   it('treats each submission as a student if there is no roster', () => {

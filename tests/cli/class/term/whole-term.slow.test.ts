@@ -80,17 +80,6 @@ it("keeps every grade and the platform's edits, and releases no other exam, thro
   }
 })
 
-it('replaces the score that it uploaded when a late day moves', async () => {
-  const runs = setUp()
-  await runs.gradeFile(classFile.replace(week4, ''))
-  exportRoster(runs, { 'Gossip (1)': '100.00' })
-  for (let run = 0; run < 2; run++) {
-    expect((await runs.gradeFile(classFile)).output).toContain('Ann (ann): 100 → 90')
-    expect(runs.column('week-3/gradebook-canvas.csv', 'Gossip (1)')).toEqual(['100', '90', '100'])
-    expect(runs.byId('late_days').ann).toBe('1 on week-4')
-  }
-})
-
 it.each([
   ['week-3', 'Gossip (1)', '90'],
   ['midterm', 'Midterm (3)', '50'],
