@@ -150,7 +150,7 @@ function toUserError(error: unknown, spec: RunSpec): unknown {
   // Each parameter is valid on its own, but the combination isn't.
   if (error instanceof RangeError) {
     return new UsageError(
-      `Invalid parameters for "${spec.scenario}": ${error.message}.`,
+      `Invalid parameters for "${spec.scenario}": ${error.message.replace(/\.$/, '')}.`,
       'Change the parameter with --set name=value.',
       error,
     )

@@ -64,6 +64,12 @@ export function comparisonChartLines(context: Context, measured: Curve, other: C
   )
 }
 
+/** Returns the part of a curve up to x = `end`. */
+export function cutOff(curve: Curve, end: number): Curve {
+  const before = curve.points.filter(([x]) => x < end)
+  return before.length === curve.points.length ? curve : { ...curve, points: [...before, [end, valueAt(curve, end)]] }
+}
+
 /** The reference curve that's drawn behind the measured one. */
 interface BackgroundCurve extends Curve {
   readonly legendLabel: string

@@ -155,7 +155,7 @@ function makeRun(spec: RunSpec, options: RunOptions, progress: Progress): Run {
     // Either the parameters are invalid in combination, or the link has an action that the scenario doesn't support.
     if (!(error instanceof RangeError) || error instanceof ScenarioProblem) throw error
     throw new UsageError(
-      `Invalid parameters for "${spec.scenario}": ${error.message}.`,
+      `Invalid parameters for "${spec.scenario}": ${error.message.replace(/\.$/, '')}.`,
       'Change the parameter with --set name=value, or edit it in the link.',
       error,
     )

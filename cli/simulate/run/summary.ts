@@ -2,7 +2,7 @@ import { customTopologyParameters, type Run, type RunSpec } from '@peerlab/engin
 import type { Context } from '../../shared/context.ts'
 import { columns, formatArgument, formatCount, formatMillis, formatNumber } from '../../shared/format.ts'
 import { toCliLink } from '../scenarios/custom-scenario.ts'
-import { chartLines, curvePoints } from './chart.ts'
+import { chartLines, curvePoints, cutOff } from './chart.ts'
 import type { TimedRunResult } from './run-result.ts'
 
 /**
@@ -24,7 +24,9 @@ export function printSummary(
   out.line(`${out.bold(run.scenario.title)}, seed ${run.seed}${formatOverrides(replaySpec(run, topology), topology)}`)
   out.line()
   printMetrics(context, run, result)
-  const chart = chartLines(context, run.world.curves(curvePoints))
+  const { measured, formula } = run.world.curves(curvePoints)
+  // The chart spans the longer curve, and we have no measurements after --until.
+  const chart = chartLines(context, { measured, formula: formula && cutOff(formula, until ?? Infinity) })
   if (chart.length > 0) out.line()
   for (const line of chart) out.line(line)
   out.line()

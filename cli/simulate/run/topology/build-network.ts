@@ -89,7 +89,7 @@ function mergeLinks(
   const choice = latencies.some((millis) => millis !== undefined) ? ', keeping the lowest latency' : ''
   const notes = [
     loops > 0 && `Skipped ${formatCount(loops, 'links')} from a node to itself.`,
-    parallel > 0 && `Merged ${formatCount(parallel, 'parallel links')} that connect the same pair of nodes${choice}.`,
+    parallel > 0 && `Merged ${formatCount(parallel, 'parallel links')} between the same pair of nodes${choice}.`,
   ]
   return { arcs: [...stated.values()], notes: notes.filter((note) => note !== false) }
 }
