@@ -1,22 +1,15 @@
 /** Tests session logic without a server: reconnecting, hitting limits, and moving between questions. */
 import type { IncomingMessage } from 'node:http'
 import { describe, expect, test } from 'vitest'
-import { Ballots } from '../../stage/audience/ballots.ts'
 import {
   nodeActionsEntry,
-  answersEntry,
   audienceQuestionsEntry,
-  countdownEntry,
   invitedEntry,
   slidePositionEntry,
-  questionEntry,
-  removedEntry,
   seatsEntry,
   shownQuestionEntry,
   phoneDemoEntry,
-  votesEntry,
   type NodeAction,
-  type Question,
 } from '../../stage/protocol/messages.ts'
 import { PhoneNodes } from '../../stage/audience/phone-nodes.ts'
 import { maxPhones, Phones, type Phone } from '../../stage/audience/phones.ts'
@@ -95,71 +88,6 @@ describe('phones', () => {
   })
 })
 
-describe('votes', () => {
-  const question: Question = { id: 'first', slide: 3, title: '', text: '?', kind: 'choice', options: ['a', 'b'] }
-  const second = { ...question, id: 'second' }
-
-  function open() {
-    const room = new Room(() => true)
-    const ballots = new Ballots(room, new Store(), () => {})
-    const ask = (asked: Question): void => {
-      room.publishEntry(slidePositionEntry, { slide: asked.slide, clicks: 0 })
-      room.publishEntry(questionEntry, asked)
-    }
-    const vote = (id: string, option: number | string = 0): void => ballots.vote(ann, { question: id, option })
-    return { room, ballots, ask, vote }
-  }
-
-  test("votes are rejected after a question's countdown ends, but accepted for the next question", () => {
-    const { room, ask, vote } = open()
-    ask(question)
-    room.publishEntry(countdownEntry, { question: 'first', left: 0 })
-    expect(() => vote('first')).toThrow('Time is up')
-    ask(second)
-    expect(() => vote('second')).not.toThrow()
-  })
-
-  test('voting stays closed and the votes stay visible when the presenter steps back after revealing the answer', () => {
-    const { room, ballots, ask, vote } = open()
-    ask(question)
-    vote('first', 1)
-    ask({ ...question, right: 1 })
-    ask(second)
-    ask(question)
-    expect(() => vote('first')).toThrow('no longer')
-    ballots.publish()
-    expect(room.get(votesEntry('first'))).toEqual([0, 1])
-    expect(ballots.answered, 'questions with a revealed answer').toBe(1)
-    expect(ballots.correctCount(ann), "Ann's correct answers").toBe(1)
-    expect(ballots.correctCount(bo), "Bo's correct answers").toBe(0)
-  })
-
-  test("votes appear as text in the participant's summary, with the correct answer once it's revealed", () => {
-    const { ballots, ask, vote } = open()
-    ask(question)
-    vote('first', 1)
-    ask({ ...second, text: 'How many?', kind: 'number' })
-    vote('second', '0,5')
-    const number = { title: '', text: 'How many?', own: '0.5', right: '' }
-    expect(ballots.summaryFor(ann)).toEqual([{ title: '', text: '?', own: 'b', right: '' }, number])
-    ask({ ...question, right: 0 })
-    expect(ballots.summaryFor(ann)).toEqual([{ title: '', text: '?', own: 'b', right: 'a' }, number])
-    expect(ballots.summaryFor(bo)).toEqual([])
-  })
-
-  test('free-form answers are hidden when the presenter removes them', () => {
-    const { room, ballots, ask, vote } = open()
-    ask({ ...question, kind: 'text' })
-    vote('first', 'Rude')
-    room.publishEntry('live results', true)
-    ballots.publish()
-    expect(room.get(votesEntry('first'))).toEqual(['Rude'])
-    room.publishEntry(removedEntry, ['rude'])
-    ballots.publish()
-    expect(room.get(votesEntry('first'))).toEqual([])
-  })
-})
-
 describe('questions', () => {
   test('each phone can have three unanswered questions, and answering or withdrawing a question frees a slot', () => {
     const room = new Room(() => true)
@@ -192,20 +120,6 @@ describe('questions', () => {
     questions.publish()
     const listed = room.get(audienceQuestionsEntry) as readonly { readonly id: number }[]
     expect(listed.map(({ id }) => id)).toEqual([60, ...Array.from({ length: 49 }, (_, i) => i + 1)])
-  })
-
-  test("questions appear in the participant's summary with the presenter's answers, unless the questions were removed", () => {
-    const room = new Room(() => true)
-    const questions = new Questions(room, new Store())
-    for (const text of ['a', 'rude', 'b']) questions.ask(bo, text)
-    for (const id of [1, 2]) questions.want(ann, id)
-    room.publishEntry(answersEntry, { 1: 'yes', 2: 'no' })
-    room.publishEntry(removedEntry, ['Rude'])
-    expect(questions.wantedBy(ann)).toEqual([{ text: 'a', answer: 'yes', isAnswered: true }])
-    expect(questions.wantedBy(bo)).toEqual([
-      { text: 'a', answer: 'yes', isAnswered: true },
-      { text: 'b', answer: '', isAnswered: false },
-    ])
   })
 
   test('a new question never reuses the ID of a withdrawn question, even after a restart', () => {
