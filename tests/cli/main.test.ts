@@ -1,13 +1,12 @@
 /**
  * Checks that each command receives its arguments and options, and tests the error handling that all commands share.
  */
-import { homedir } from 'node:os'
+import { tmpdir } from 'node:os'
 import { describe, expect, test, vi } from 'vitest'
 import { createContext } from '../../cli/shared/context.ts'
 import { UsageError } from '../../cli/shared/failure.ts'
-import { expandHome, main } from '../../cli/main.ts'
+import { main } from '../../cli/main.ts'
 import { printFailure } from '../../cli/shared/print-failure.ts'
-import { writeFiles } from './support/class.ts'
 import { fakePorts, fakeProcesses, replace, restoreAfterEach } from './support/fakes.ts'
 import { terminal } from './support/terminal.ts'
 import { beginWithLabs, runCli, workspace } from './support/workspace.ts'
@@ -16,7 +15,6 @@ restoreAfterEach()
 beginWithLabs('00-hello', '03-gossip')
 
 test.each([
-  ['build --out labs', "labs isn't a Peerlab site"],
   ['class new labs --key key', 'labs'],
   ['class grade work --out marks --labs nope', 'Unknown lab "nope"'],
   ['class set ann gossip 1 --why a --out nowhere', 'nowhere'],
@@ -24,27 +22,13 @@ test.each([
   ['class regrade nowhere --task a', 'nowhere'],
   ['class merge one', 'Missing required option --out'],
   ['class merge one --out one', 'is one of the shards'],
-  ['export element nope', 'Unknown scenario "nope"'],
   ['grade nope', 'Unknown lab "nope"'],
-  ['systems nope', 'Unknown system "nope"'],
+  [`grade 03-gossip ${tmpdir()}`, `--submission ${tmpdir()}`],
+  ['grade 03-gossip --submission nowhere', "nowhere doesn't exist"],
+  ['grade 03-gossip --submission labs/03-gossip/gossip.ts', 'the directory that contains it'],
   ['lab join --session ftp://a', 'Invalid address "ftp://a" for --session'],
   ['lab send --session ftp://a', 'Invalid address "ftp://a" for --session'],
   ['lab watch --session ftp://a', 'Invalid address "ftp://a" for --session'],
-  ['live gossip more', 'Unexpected argument "more"'],
-  ['live gossip --set fanout=1 --set fanout=2', '"fanout" is set twice'],
-  ['live hello --with nobody', `Lab 00-hello can't be tested against "nobody"`],
-  ['open peerlab:hello?seed=1 --port high', 'for --port'],
-  ['practice --port high', 'for --port'],
-  ['rehearse nope', 'Unknown deck "nope"'],
-  ['rehearse --plan nope', 'Unknown plan "nope"'],
-  ['rehearse --audience 5 --port high', 'for --port'],
-  ['session report', 'no saved sessions'],
-  ['run gossip more', 'Unexpected argument "more"'],
-  ['sweep gossip more', 'Unexpected argument "more"'],
-  ['sweep gossip --set fanout=1 --set fanout=2', '"fanout" is set twice'],
-  ['sweep merge a --seeds 1', '--seeds is an option of "peerlab sweep", not of "peerlab sweep merge"'],
-  ['trace a --open --port high', 'for --port'],
-  ['trace a --open', 'No files found at a.'],
 ])('"%s" exits with code 2 and reports: %s', async (line, expected) => {
   fakePorts()
   fakeProcesses((child) => child.end())
@@ -55,8 +39,6 @@ test.each([
 test.each([
   ['export --plan half-day gradescope nope', '"export gradescope" ignores --plan.'],
   ['export classroom50 nope --with-clicks --with-notes', 'ignores --with-clicks and --with-notes.'],
-  ['live hello --with nobody --nodes 5 --seed 1 --set a=1 --lab a', 'ignores --nodes, --seed, --set, and --lab.'],
-  ['live hello more --with nobody', '"live --with" ignores "more".'],
 ])('%s warns about the input that it ignores', async (line, warning) => {
   expect((await runCli(line)).err).toContain(warning)
 })
@@ -66,25 +48,7 @@ test.each(['export element nope --out a.js', 'export nope --with-notes', 'live h
   async (line) => expect((await runCli(line)).err).not.toContain('Warning'),
 )
 
-test('"session report" rejects a date on which no session was saved', async () => {
-  writeFiles(workspace, { '.peerlab/rooms/2026-01-02-10-00.jsonl': '' })
-  expect((await runCli('session report 1999')).err).toContain('No session started on "1999"')
-})
-
 describe('an error message', () => {
-  test.each([
-    ['lab wach', 'Unknown command "wach". Did you mean "watch"?\nTo list the commands, run: npx peerlab lab --help'],
-    ['hlep', 'Unknown command "hlep". Did you mean "help"?\nTo list the commands, run: npx peerlab --help'],
-    [
-      'course',
-      '"peerlab module" requires a subcommand: new, check, starter.\nFor usage, run: npx peerlab module --help',
-    ],
-    ['lab reset', "Missing required argument 'lab'.\nFor usage, run: npx peerlab lab reset --help"],
-    ['doctor --jsn', "Unknown option '--jsn'. Did you mean --json?\nFor usage, run: npx peerlab doctor --help"],
-  ])('the error message for "%s" states the problem and the fix', async (line, expected) =>
-    expect((await runCli(line)).err).toBe(`Error: ${expected}\n`),
-  )
-
   const errorWithCode = (code: string): Error => Object.assign(new Error('no x\nmore'), { code })
 
   test.each<[error: unknown, code: number, expected: RegExp]>([
@@ -127,8 +91,4 @@ test('exits quietly on EPIPE, but rethrows other output errors', async () => {
   expect(exit.mock.calls).toEqual([[], []])
   expect(createContext(['run', '--plain']).plain).toBe(true)
   expect(createContext(['run']).plain).toBe(false)
-})
-
-test('expands ~ only at the start of a path', () => {
-  expect(['--out=~/a', 'a~/b', '~ann/b'].map(expandHome)).toEqual([`--out=${homedir()}/a`, 'a~/b', '~ann/b'])
 })

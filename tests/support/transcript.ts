@@ -48,4 +48,4 @@ export function expectMessages(dir: string, name: string, messagesFor: (input: s
 export const oneLine = (text: string): string => text.trimEnd().replaceAll('\n', ' ↵ ')
 
 /** Some messages list every scenario or lab, and a new module shouldn't change their snapshots. */
-const abbreviateCatalogs = (text: string): string => text.replace(/((?:[\w-]+, ){2})(?:[\w-]+, ){18,}[\w-]+/g, '$1…')
+const abbreviateCatalogs = (text: string): string => text.replace(/((?:[\w-]+, ){2})(?:[\w-]+, ){14,}[\w-]+/g, '$1…')

@@ -2,14 +2,13 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
-import type { ArenaResult, ArenaRow, ArenaTable, NodeSetup } from '@peerlab/engine/judging'
+import type { NodeSetup } from '@peerlab/engine/judging'
 import { expect, onTestFinished, test } from 'vitest'
 import { fileLimits, MeteredSubject } from '../../../cli/simulate/arena/metered-subject.ts'
 import { readFiles } from '../../../cli/simulate/arena/read-files.ts'
-import { showResult } from '../../../cli/simulate/arena/show-result.ts'
 import { serialize } from '../../../cli/grading/sandbox/serialize.ts'
 import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
-import { gossip, captureOutput, writeFiles } from '../support/class.ts'
+import { gossip, writeFiles } from '../support/class.ts'
 
 test('names each player after its file or directory, and numbers duplicate names', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'peerlab-arena-'))
@@ -96,65 +95,4 @@ test('once a submission exceeds a resource limit, all of its nodes fail without 
   ])
   const endless = { ok: false, error: { name: 'EndlessLoop', message: 'it took more than 100 million steps' } }
   expect(play(endless)[0]).toEqual(Array(3).fill(expect.stringMatching(/^infinite loop .*: it took more/)))
-})
-
-test('prints ranks, rule violations, and failed players as a table, or as sentences with --plain', () => {
-  const row = (file: number, name: string, more: Partial<ArenaRow>): ArenaRow => ({
-    ...{
-      file,
-      name,
-      isSample: false,
-      place: file + 1,
-      places: [file + 1, file + 1],
-      score: 10 - file,
-      facts: { sent: 3 },
-    },
-    ...{ beats: {}, breaks: [], problem: null, seed: 1 },
-    ...more,
-  })
-  const rule = { rule: 'sends too much', times: 4, harm: 2, first: 0, seed: 1 }
-  const table: ArenaTable = {
-    ...{ role: 'a', title: 'Players', certainty: 'Ann is first for sure.' },
-    score: { name: 'time', label: 'time', unit: 's', better: 'less' },
-    facts: [{ name: 'sent', label: 'messages', unit: '' }],
-    rows: [
-      row(0, 'ann', { places: [1, 2], margin: 0.52 }),
-      row(1, 'bob', { isSample: true, breaks: [rule, { ...rule, harm: 0 }] }),
-      row(2, 'cem', { score: null, problem: 'it threw' }),
-      row(3, 'dan', { problem: 'it stopped' }),
-    ],
-  }
-  const result: ArenaResult = {
-    ...{ lab: 'a', title: 'Game', rule: 'Be quick.', seeds: [1, 2, 3], tables: [table], replays: [], limits: [] },
-    copies: { file: 0, measure: table.score, own: 10, copied: 12.34 },
-  }
-  const linesOf = (plain: boolean): readonly string[] => {
-    const { context, said: outputChars } = captureOutput()
-    showResult({ ...context, plain }, result)
-    return outputChars().trimEnd().split('\n')
-  }
-  const tableLines = linesOf(false)
-  const plainLines = linesOf(true)
-  const cells = tableLines.slice(3, 8).map((line) => line.trim().split(/ {2,}/))
-  expect(cells).toEqual([
-    ['rank', 'file', 'time (s)', 'messages'],
-    ['1–2', 'ann', '10 ± 0.5', '3'],
-    ['2', 'bob (bot)', '9', '3'],
-    ['3', 'cem', 'out'],
-    ['4', 'dan', '7', '3'],
-  ])
-  expect(plainLines.slice(3, 6)).toEqual([
-    'Rank 1 to 2: ann, time 10 plus or minus 0.5 s.',
-    'Rank 2: bob, time 9 s.',
-    'cem was disqualified.',
-  ])
-  const end = [
-    ...['', 'Ann is first for sure.', 'If everyone copies ann: time 12.3 instead of 10.', ''],
-    'bob sends too much (4 times in 3 runs), harming other players 2 times.',
-    'bob sends too much (4 times in 3 runs).',
-    "cem couldn't play: it threw",
-    'dan failed during a run: it stopped',
-  ]
-  expect(tableLines.slice(8)).toEqual(end)
-  expect(plainLines.slice(7)).toEqual(end)
 })

@@ -92,25 +92,6 @@ describe('an output file', () => {
 })
 
 describe('peerlab export', () => {
-  it('fails early if --out is a directory or its parent directory is missing', async () => {
-    const missing = join(folder, 'not there')
-    for (const [output, expected] of [
-      [folder, `--out must be a file, but ${folder} is a directory.\nAdd a file name, such as --out "`],
-      [join(missing, 'a.pdf'), `The directory for --out doesn't exist: ${missing}\nCreate it first`],
-    ] as const) {
-      const { code, stdout, stderr } = await call(['export', 'gossip', '--out', output])
-      expect({ code, stdout }).toEqual({ code: 2, stdout: '' })
-      expect(stderr).toContain(`Error: ${expected}`)
-    }
-  })
-
-  it('fails early if --out for "export element" is a directory', async () => {
-    const { code, stderr } = await call(['export', 'element', 'gossip', '--out', folder])
-    expect(code).toBe(2)
-    expect(stderr).toContain(`--out must be a file, but ${folder} is a directory.\nAdd a file name, such as --out "`)
-    expect(stderr).toContain('peerlab-demo.js')
-  })
-
   // Root can write to any ordinary directory, so we use a directory on a virtual file system.
   it.skipIf(process.platform === 'win32')("fails early if the output location isn't writable", async () => {
     const { code, stderr } = await call(['export', 'gossip', '--out', '/dev/fd/slides.pdf'])

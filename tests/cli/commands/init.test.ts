@@ -42,12 +42,13 @@ describe('a new module', () => {
       starter: { 'relay.ts': blob },
     })
     expect(readdirSync(join(folder, '.peerlab', 'starters'))).toEqual([blob])
-    expect(out.match(/(?<=^ {2}).*/gm)).toEqual(Object.keys(files).filter((path) => path.includes('my-2-hops')))
-    expect(out).toMatch(
-      /^Created the module "my-2-hops" in [^]*\n\n.*PEERLAB_WORKSPACE.*\n.*run my-2-hops.*\n.*starter my-2-hops\n.*check my-2-hops\n.*start my-2-hops\n$/,
-    )
+    expect(files).toHaveProperty(['slides/my-2-hops/slides.md'])
     expect(files).toHaveProperty(['package.json'])
-    expect(out, 'a clone already has Slidev').not.toContain('npm install')
+    const text = out
+      .replace(/(?<=Select it: +)\S.*PEERLAB_WORKSPACE.*/, '<set PEERLAB_WORKSPACE>')
+      .replace(folder, '<dir>')
+      .replace(/node .*?peerlab\.js"?/g, '<peerlab>')
+    await expect(text).toMatchFileSnapshot('snapshots/module-new.txt')
   })
 
   test.each([

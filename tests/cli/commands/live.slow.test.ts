@@ -24,43 +24,11 @@ function workspaceWith(text: string): string {
   return workspace
 }
 
-const anyDrawing = /[\u2500-\u257f·✓✗]/
-
-/** Each command line, with the fragments that its error must contain. read-live.test.ts covers the other cases. */
-const misuses: readonly (readonly [args: readonly string[], fragments: readonly string[]])[] = [
-  [
-    [...live, '--node', '5'],
-    ['--node', 'Did you mean --nodes?', 'npx peerlab live --help'],
-  ],
-  [
-    [...live, '--nodes', '5000'],
-    ['Invalid value "5000" for --nodes', 'from 2 to 200'],
-  ],
-  [
-    [...live, '--nodes', '5', '--set', 'degree=9'],
-    ['Invalid parameters for "gossip"', 'degree'],
-  ],
-  [
-    [...live, '--nodes', '200', '--set', 'topology=complete'],
-    ['19,900 connections', 'the maximum is 2,000', '--set topology=ring'],
-  ],
-  [
-    [...live, '--set', 'style=pull', '--set', 'period=1', '--set', 'loss=1'],
-    ['more than 100,000 events', 'a longer period'],
-  ],
-  [[...live, '--lab', '03-gosip'], ['Unknown lab "03-gosip"']],
-  [
-    [...live, '--lab', '03-gossip', '--set', 'style=push'],
-    ['Invalid parameters for "gossip"', 'style=gossip'],
-  ],
-]
-
 describe('peerlab live with invalid usage', () => {
-  it.each(misuses)('%j exits with code 2 and prints the problem and the fix', async (args, fragments) => {
-    const { code, stdout, stderr } = await call(args)
-    expect({ code, stdout }).toEqual({ code: 2, stdout: '' })
-    expect(stderr).toMatch(/^Error: .+\n.+\n$/)
-    for (const part of fragments) expect(stderr).toContain(part)
+  it('refuses a run that would flood the machine, before it starts a node', async () => {
+    const flood = ['--set', 'style=pull', '--set', 'period=1', '--set', 'loss=1']
+    const stderr = expect.stringMatching(/more than 100,000 events.*\n.*a longer period/)
+    expect(await call([...live, ...flood])).toEqual({ code: 2, stdout: '', stderr })
   })
 
   it.skipIf(process.platform === 'win32')("explains how to raise the open file limit if it's too low", async () => {
@@ -73,32 +41,14 @@ describe('peerlab live with invalid usage', () => {
 })
 
 describe.concurrent('peerlab live', () => {
-  it('prints the measured and simulated results side by side, with a curve for each and the check results', async () => {
+  it('floods a real network with as many messages as the simulator', async () => {
     const { code, stdout, stderr } = await call([...live, '--nodes', '7', '--seed', '3', '--set', 'style=flood'])
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
     expect(stdout).toMatch(/^Gossip on real connections, seed 3, with style=flood, degree=6\n/)
     expect(stdout).toContain('7 js-libp2p nodes on 127.0.0.1, 21 connections (TCP, Noise, Yamux)')
-    expect(stdout).toMatch(
-      /While the rumor spread, a message took [\d.]+ ms on average \(range: [\d.]+ ms to [\d.]+ ms\)\./,
-    )
-    expect(stdout).toMatch(/^ +measured +simulated$/m)
-    expect(stdout).toMatch(/^ +informed +100% +100%$/m)
-    expect(stdout).toMatch(/^ +messages +36 +36$/m)
-    expect(stdout).toMatch(/── measured {3}·· simulated/)
+    expect(stdout).toMatch(/^ +informed +100% +100%$[^]*^ +messages +36 +36$/m)
     expect(stdout).toMatch(/^ {2}✓ every online node receives every rumor$/m)
-    expect(stdout).toMatch(/^ {2}✓ all ports are released after the run$/m)
-    expect(stdout).toMatch(/Ended after .+ no events remain\. Stopped all 7 nodes\./)
-    expect(stdout).toMatch(/npx peerlab run "peerlab:gossip\?seed=3[;&].*style=flood/)
-    expect(stdout).not.toContain('formula')
-  })
-
-  it('prints no charts or symbols with --plain', async () => {
-    const { code, stdout } = await call([...live, '--nodes', '4', '--seed', '3', '--plain'])
-    expect(code).toBe(0)
-    expect(stdout).not.toMatch(anyDrawing)
-    expect(stdout).toMatch(/^informed: measured [\d.]+%, simulated [\d.]+%$/m)
-    expect(stdout).toMatch(/^At [\d.]+ ms: measured [\d.]+%; simulated [\d.]+%\.$/m)
-    expect(stdout).toMatch(/^passed: all ports are released after the run$/m)
+    expect(stdout).toMatch(/no events remain\. Stopped all 7 nodes\.\nReplay .*seed=3;.*style=flood/)
   })
 
   it('prints exactly the documented keys with --json', async () => {

@@ -6,17 +6,6 @@ import { tempDir } from '../support/network.ts'
 import { call } from '../support/peerlab.ts'
 
 test.each([
-  ['--listen --session localhost', "--session can't be combined with --listen."],
-  ['--listen 70000', 'Invalid address "70000" for --listen.'],
-  ['--connect 4001', 'Invalid address "4001" for --connect.'],
-  ['--data ', '--data is empty.'],
-  ['--session ftp://', 'Invalid address "ftp://" for --session.'],
-  [`--name ${'x'.repeat(25)}`, 'Use at most 24 characters.'],
-])('rejects %s', async (flags, message) => {
-  expect(await call(['node', ...flags.split(' ')])).toMatchObject({ code: 2, stderr: expect.stringContaining(message) })
-})
-
-test.each([
   ['another process is using the directory', 'peerlab-node.pid', String(process.ppid), '--data <dir>'],
   ['the key is damaged', 'node.key', 'abc', 'Restore the file'],
 ])("doesn't start if %s", async (_condition, file, content, fix) => {

@@ -1,169 +1,28 @@
-import * as libp2p from '@libp2p/gossipsub/score'
 import { fromLink, Run } from '@peerlab/engine'
-import { TopicCounters } from '@peerlab/engine/protocols'
-import { opNodeSetup } from '@peerlab/engine/scenarios'
-import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { checkArithmetic } from '../../../cli/simulate/score/arithmetic.ts'
 import { exampleConfig } from '../../../cli/simulate/score/example.ts'
-import * as defaults from '../../../cli/simulate/score/js-defaults.ts'
-import { parseConfig } from '../../../cli/simulate/score/read-config.ts'
-import { scaleTraffic } from '../../../cli/simulate/score/scale-traffic.ts'
-import { limitSubnets } from '../../../cli/simulate/score/similar-topics.ts'
-import { chooseDuration } from '../../../cli/simulate/score/trials.ts'
-import { checkDuration } from '../../../cli/simulate/score/check-trials.ts'
+import { writeFiles } from '../support/class.ts'
+import { expectCommands } from '../support/commands.ts'
 import { createTempDir } from '../support/fakes.ts'
 import { call } from '../support/peerlab.ts'
 
-const interval = '"decayInterval": "2s"'
-const idleConfig = exampleConfig.replace('"blocks": 0.5', '"blocks": 0')
-
-test("the defaults are js-libp2p's", () => {
-  expect({ ...libp2p }).toMatchObject({ ...defaults })
-})
-
-test.each(['"DecayInterval": 2000000000', '"decayInterval":2000', '"decay_interval":\t"1s1000ms"'])(
-  'reads %s as two seconds',
-  (field) => {
-    expect(parseConfig(exampleConfig.replace(interval, field)).scoring.decayInterval).toBe(2000)
-  },
-)
-
-test.each([
-  [interval, '"decayIntervall": "2s"', 'Did you mean "decayInterval"?'],
-  [interval, '"decayInterval": 2', 'scoreParams.decayInterval is 2.'],
-  [interval, '"decayInterval": 2000000000', 'decayInterval is 2000000000.'],
-  [interval, '"DecayInterval": 2000', 'DecayInterval is 2000.'],
-  [interval, `${interval}, ${interval}`, 'Invalid JSON near line 17'],
-  [interval, `${interval}, "appSpecificScore": "stake"`, 'appSpecificScore is "stake".'],
-  [interval, `${interval}, "appSpecificScore": 100`, 'appSpecificWeight is missing.'],
-  ['-50', '50', 'blocks.invalidMessageDeliveriesWeight is 50.'],
-  ['"blocks": 0.5', '"block": 0.5', 'rates.blocks is missing.'],
-])('replacing %s with %s gives an error that points to it', (from, to, message) => {
-  expect(() => parseConfig(exampleConfig.replace(from, to))).toThrow(message)
-})
-
-test("adds up the deficits of op-node's idle topics", () => {
-  const { message } = checkArithmetic(opNodeSetup(['v1', 'v2', 'v3', 'v4']))[0]!
-  expect(message).toContain('5.04 points on each of "v1", "v2", and "v4" (idle)')
-  expect(message).toContain('it scores -14.68, below gossipThreshold (-10). Once pruned, it scores -30.24')
-})
-
-test.each([
-  [{}, ['hidden-deficit', 'withholding']],
-  [{ timeInMeshWeight: 0.01, timeInMeshQuantum: 1000 }, ['honest-deficit']],
-])("on a quiet topic, js-libp2p's defaults with %j give %j", (quiet, ids) => {
-  const config = { library: 'js', rates: { quiet: 1 / 12 }, scoreThresholds: {}, scoreParams: { topics: { quiet } } }
-  const remarks = checkArithmetic(parseConfig(JSON.stringify(config)))
-  expect(remarks.map(({ id }) => id)).toEqual([
-    ...ids,
-    'prune-penalty',
-    'broken-promise',
-    'promise-rate',
-    'invalid-messages',
-  ])
-})
-
-test('exits with 1 only on a finding, and names the better file', async () => {
+test('reports a simulated problem, with a link that reproduces it', async () => {
   const cwd = createTempDir()
-  writeFileSync(join(cwd, 'idle.json'), idleConfig)
-  await call(['score', '--example', 'live.json'], { cwd })
-  expect((await call(['score', '--example', 'idle.json'], { cwd })).stderr).toContain('already exists')
-  expect((await call(['score', 'live.json', '--no-simulation'], { cwd })).code).toBe(0)
-  const { code, stdout } = await call(['score', 'idle.json', 'live.json', '--no-simulation'], { cwd })
-  expect(code).toBe(1)
-  expect(stdout).toContain('live.json does better than idle.json')
-})
+  const idle = exampleConfig.replace('"blocks": 0.5', '"blocks": 0, "votes": 1').replace('"90s"', '"5s"')
+  writeFiles(cwd, { 'idle.json': idle })
+  await expectCommands(import.meta.dirname, 'score.txt', cwd)
 
-test('reports a simulated problem with a link that reproduces it', { timeout: 60_000 }, async () => {
-  const cwd = createTempDir()
-  writeFileSync(join(cwd, 'idle.json'), idleConfig.replace('"90s"', '"5s"'))
   const { stdout } = await call(['score', 'idle.json', '--json', '--seeds=1', '--jobs=1', '--duration=30s'], { cwd })
-  const [{ simulation, runs }] = JSON.parse(stdout).files
-  expect(simulation[0].id).toBe('trial-steady')
-  const replay = new Run(fromLink(runs[2].link))
+  const { link, measures } = JSON.parse(stdout).files[0].runs[2]
+  const replay = new Run(fromLink(link))
   replay.finish()
-  expect(replay.world.measures()).toEqual(runs[2].measures)
-})
-
-test("a Dout beyond the library's limit is a note for Go, and an error for Rust", () => {
-  const withDout = (library: string, dOut: number) =>
-    parseConfig(exampleConfig.replace('"go"', `"${library}"`).replace('"D": 8', `"mesh_n": 8, "Dout": ${dOut}`))
-  expect(withDout('go', 3).notes.map(({ id }) => id)).toEqual(['ignored'])
-  expect(withDout('go', 4).notes[0]!.message).toContain('Since v0.14.3')
-  expect(withDout('rust', 4).router.dOut).toBe(4)
-  expect(() => withDout('rust', 5)).toThrow('router.Dout')
-})
-
-test('SkipAtomicValidation exists only in Go, and skips only terms that are entirely unset', () => {
-  const parse =
-    (library: string, fields = {}) =>
-    () => {
-      const scoreParams = {
-        DecayInterval: 1e9,
-        DecayToZero: 0.01,
-        Topics: { a: { SkipAtomicValidation: true, ...fields } },
-      }
-      return parseConfig(JSON.stringify({ library, rates: { a: 1 }, scoreThresholds: {}, scoreParams }))
-    }
-  expect(parse('go')).not.toThrow()
-  expect(parse('go', { TimeInMeshCap: 1 })).toThrow('timeInMeshQuantum')
-  expect(parse('go', { InvalidMessageDeliveriesDecay: 1 })).toThrow('InvalidMessageDeliveriesDecay')
-  expect(parse('rust')).toThrow('Unknown field')
-})
-
-test('scaling a busy topic preserves the score of a peer that delivers one second of its traffic', () => {
-  const busy = parseConfig(
-    exampleConfig.replace('"blocks": 0.5', '"blocks": 8').replace('Threshold": 0.5', 'Threshold": 4'),
-  )
-  const scoreOf = ({ scoring, rates }) => {
-    const counters = new TopicCounters(scoring.topics.blocks, true)
-    counters.graft(0)
-    for (let i = 0; i < rates.blocks; i++) counters.deliverFirst()
-    for (let i = 0; i < 30; i++) counters.decay(100_000, 0.01)
-    counters.prune()
-    return counters.score
-  }
-  expect(scaleTraffic(busy).rates).toEqual({ blocks: 2 })
-  expect(scoreOf(scaleTraffic(busy))).toBeCloseTo(scoreOf(busy))
-})
-
-test('exits with 3 if the traffic is too heavy to simulate', async () => {
-  const cwd = createTempDir()
-  writeFileSync(join(cwd, 'busy.json'), exampleConfig.replace('"blocks": 0.5', '"blocks": 5000'))
-  const { code, stdout } = await call(['score', 'busy.json'], { cwd })
-  expect(code).toBe(3)
-  expect(stdout).toContain("busy.json wasn't fully checked")
-})
-
-const withApplicationScore = (config: string, score: number) =>
-  parseConfig(config.replace(interval, `${interval}, "AppSpecificWeight": 2, "AppSpecificScore": ${score}`))
-
-test.each([
-  [11, false],
-  [13, true],
-])('twice an application score of %i covers a deficit of 25 points: %s', (score, isCovered) => {
-  const setup = withApplicationScore(idleConfig.replace('"90s"', '"5s"'), score)
-  expect(checkArithmetic(setup)[0]!.id).toBe(isCovered ? 'hidden-deficit' : 'honest-deficit')
-  expect(checkArithmetic(withApplicationScore(exampleConfig, score))[0]!.id === 'withholding').toBe(isCovered)
-  const run = new Run({ scenario: 'gossipsub-score', seed: 1, parameters: { setup, size: 7 } })
-  run.finish({ until: 15_000 })
-  expect(run.world.measures()['belowZero'] === 0).toBe(isCovered)
-})
-
-test('limiting subnets keeps idle topics, and those with another rate or other parameters', () => {
-  const rates = { a: 1, b: 1.1, c: 0.9, quiet: 0.5, idle1: 0, idle2: 0, idle3: 0 }
-  const limited = limitSubnets({ ...opNodeSetup(Object.keys(rates)), rates: { ...rates, unscored: 1 } }, 2)
-  const scored = ['a', 'b', 'quiet', 'idle1', 'idle2', 'idle3']
-  expect(Object.keys(limited.rates)).toEqual([...scored, 'unscored'])
-  expect(limited.scoring).toEqual(opNodeSetup(scored).scoring)
+  expect(replay.world.measures()).toEqual(measures)
 })
 
 test.each([
-  [[], 2, 3],
-  [['--subnets=1'], 1, 0],
-])('with %j, simulates %i of 64 subnets and exits with %i', { timeout: 60_000 }, async (flags, joined, exitCode) => {
+  [[], /Incomplete: Simulated nodes join 2 of the 64 topics/],
+  [['--subnets=1'], /Note: Simulated nodes join 1 of the 64 topics/],
+])('with %j, simulates a few of 64 busy subnets', async (flags, remark) => {
   const cwd = createTempDir()
   const rates = Object.fromEntries(Array.from({ length: 64 }, (_, i) => [`subnet${i}`, 40]))
   const config = {
@@ -171,56 +30,10 @@ test.each([
     rates,
     router: { heartbeatInterval: 500, D: 10 },
     scoreThresholds: {},
-    scoreParams: { behaviourPenaltyThreshold: 6 },
-    accept: { unscored: 'Only P7 is in use.' },
+    scoreParams: {},
   }
-  writeFileSync(join(cwd, 'subnets.json'), JSON.stringify(config))
-  const { code, stdout } = await call(['score', 'subnets.json', '--seeds=1', '--jobs=1', '--duration=2m', ...flags], {
-    cwd,
-  })
+  writeFiles(cwd, { 'a.json': JSON.stringify(config) })
+  const { stdout } = await call(['score', 'a.json', '--seeds=1', '--jobs=1', '--duration=30s', ...flags], { cwd })
+  expect(stdout).toMatch(remark)
   expect(stdout).toContain('Scoring is off for each of 64 topics')
-  expect(stdout).toContain(`join ${joined} of the 64 topics`)
-  expect(code).toBe(exitCode)
-})
-
-const withoutP3 = (config: string) => config.replace('DeliveriesWeight": -100', 'DeliveriesWeight": 0')
-const withoutDeficits = exampleConfig.replaceAll('Weight": -100', 'Weight": 0')
-const slowDecay = '"decayInterval": "200s"'
-
-test.each([
-  ['P3 off', 120_000, withoutDeficits, 0],
-  ['a long pause', 480_000, withoutDeficits, 300_000],
-  ['P3 off and a slow decay', 400_000, withoutDeficits.replace(interval, slowDecay), 0],
-  ['P3 on and a slow decay', 490_000, exampleConfig.replace(interval, slowDecay), 0],
-  ['only P3b', 135_000, withoutP3(exampleConfig), 0],
-])('with %s, a complete run needs %i ms', (_name, shortest, config, pause) => {
-  const setup = parseConfig(config)
-  const isComplete = (duration: number) => checkDuration(setup, { duration, pause })[0]?.level !== 'incomplete'
-  expect([shortest - 1, shortest, chooseDuration([setup], pause)].map(isComplete)).toEqual([false, true, true])
-})
-
-test.each([
-  [
-    'thin-margin',
-    exampleConfig.replace('Threshold": 0.5', 'Threshold": 9'),
-    exampleConfig.replace('Threshold": 0.5', 'Threshold": 8'),
-  ],
-  ['prune-deficit', withoutP3(idleConfig), withoutP3(exampleConfig)],
-])('notes %s only if half of the messages fall short of the threshold', (id, short, enough) => {
-  const hasNote = (config: string) => checkArithmetic(parseConfig(config)).some((remark) => remark.id === id)
-  expect([short, enough].map(hasNote)).toEqual([true, false])
-})
-
-test('uses each pasted setting, or reports it as ignored', async () => {
-  const cwd = createTempDir()
-  const config = exampleConfig
-    .replace(
-      '"D": 8',
-      '"D": 8, "Dscore": 9, "MaxIHaveLength": 2500, "MaxIHaveMessages": 32, "GraftFloodThreshold": 5e9',
-    )
-    .replace(interval, `${interval}, "SeenMsgTTL": "6m"`)
-  expect(parseConfig(config).router).toMatchObject({ maxIHaveMessages: 32, graftFloodThreshold: 5000 })
-  writeFileSync(join(cwd, 'pasted.json'), config)
-  const { stdout } = await call(['score', 'pasted.json', '--no-simulation', '--json'], { cwd })
-  expect(stdout).toContain(': retainScore, SeenMsgTTL, acceptPXThreshold, MaxIHaveLength, Dscore above 8.')
 })

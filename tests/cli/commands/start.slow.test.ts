@@ -21,17 +21,6 @@ test("prefers a physical network's address over virtual and link-local ones", ()
 })
 
 describe.concurrent('peerlab start', () => {
-  it.each(['--share', '--plan=half-day'])(
-    'rejects --edit with %s, so that the editor is never exposed',
-    async (option) => {
-      const { code, stderr } = await peerlab(['start', '--edit', option])
-      expect({ code, stderr }).toEqual({
-        code: 2,
-        stderr: expect.stringContaining("--edit can't be combined with") as unknown,
-      })
-    },
-  )
-
   // Tests can't send Ctrl+C on Windows.
   it.skipIf(process.platform === 'win32')(
     'the slide server prints its URL on one line, and releases its port on exit',

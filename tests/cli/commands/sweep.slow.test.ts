@@ -1,16 +1,6 @@
 /** Tests the real `peerlab sweep` when it's interrupted, killed, resumed, and sharded. */
 import { engineVersion, Run } from '@peerlab/engine'
-import {
-  appendFileSync,
-  copyFileSync,
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  truncateSync,
-  writeFileSync,
-} from 'node:fs'
+import { appendFileSync, existsSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
@@ -99,15 +89,6 @@ describe('peerlab sweep', () => {
     expect(allLines).toEqual(expected.toSorted())
   })
 
-  it("doesn't repeat runs whose results are already in the output file", async () => {
-    copyFileSync(pathOf('whole'), pathOf('twice'))
-    const before = readFileSync(pathOf('twice'), 'utf8')
-    const { code, stdout } = await sweepInto('twice')
-    expect(code).toBe(0)
-    expect(stdout).toContain(`Saved 300 runs to ${pathOf('twice')} (0 new).`)
-    expect(readFileSync(pathOf('twice'), 'utf8')).toBe(before)
-  })
-
   it('resumes without losing results after being killed while writing a result line', async () => {
     const { name } = await interrupted('SIGKILL')
     const kept = linesOf(name)
@@ -192,25 +173,6 @@ describe('peerlab sweep', () => {
     expect(again.code).toBe(1)
     expect(again.stderr).toContain('5 runs failed (')
     expect(readFileSync(pathOf('endless'), 'utf8')).toBe(before)
-  })
-
-  it('writes nothing with --dry-run', async () => {
-    const { code, stdout, stderr } = await sweepInto('dry', '--dry-run', '--shard', '2/7')
-    expect({ code, stdout }).toEqual({ code: 0, stdout: '' })
-    expect(stderr).toContain('300 runs across 6 points')
-    expect(existsSync(pathOf('dry'))).toBe(false)
-  })
-
-  it.each([
-    [['gosip', '--seeds', '1'], 'Did you mean "gossip"?'],
-    [['gossip', '--seed', '1'], '--seed'],
-    [['gossip', '--seeds', '1', '--set', 'fanout=0..3'], 'Invalid value "0" for fanout'],
-  ])('rejects %j before creating the result file', async (args, expected) => {
-    const { code, stdout, stderr } = await call(['sweep', ...args, '--out', pathOf('misuse')])
-    expect({ code, stdout }).toEqual({ code: 2, stdout: '' })
-    expect(stderr).toMatch(/^Error: .+\n.+\n$/)
-    expect(stderr).toContain(expected)
-    expect(readdirSync(folder).filter((name) => name.startsWith('misuse'))).toEqual([])
   })
 })
 

@@ -8,7 +8,6 @@ import {
   formatPercent,
 } from '../../../cli/shared/format.ts'
 import { Output, type Stream } from '../../../cli/shared/output.ts'
-import { chartLines } from '../../../cli/simulate/run/chart.ts'
 import { closest } from '../../../cli/shared/suggest.ts'
 
 function output({ isTTY = true, plain = false, columns = 80 } = {}): Output {
@@ -75,86 +74,5 @@ describe('output', () => {
     vi.stubEnv('NO_COLOR', '1')
     onTestFinished(() => void vi.unstubAllEnvs())
     expect(output().bold('x')).toBe('x')
-  })
-})
-
-describe('the chart', () => {
-  const measured = {
-    label: 'informed',
-    points: [
-      [0, 0],
-      [50, 0.5],
-      [100, 1],
-    ],
-  } as const
-  const formula = {
-    label: 'theory',
-    points: [
-      [0, 0],
-      [100, 0.5],
-    ],
-  } as const
-  const draw = (plain: boolean, columns = 80): string[] => {
-    const out = output({ isTTY: false, plain, columns })
-    return chartLines({ plain, out, err: out }, { measured, formula })
-  }
-
-  it.each([60, 80, 200])('the chart fits into %d columns', (columns) => {
-    for (const line of draw(false, columns)) expect(line.length).toBeLessThanOrEqual(columns)
-  })
-
-  it('draws the measured curve as a line and the formula as dots', () => {
-    const text = draw(false).join('\n')
-    expect(text).toMatch(/[╭╯─]/)
-    expect(text).toContain('·')
-    expect(text).toContain('100%')
-  })
-
-  const lastOf = (points: readonly (readonly [number, number])[]): string | undefined => {
-    const out = output({ isTTY: false, plain: true, columns: 80 })
-    return chartLines({ plain: true, out, err: out }, { measured: { label: 'up', points }, formula: null }).at(-1)
-  }
-
-  it.each([
-    [
-      'the end of a curve that drops late',
-      [
-        [0, 1],
-        [90, 1],
-        [100, 0.25],
-      ],
-      'At 100 ms: up 25%.',
-    ],
-    [
-      'the full length of a constant curve',
-      [
-        [0, 1],
-        [100, 1],
-      ],
-      'At 100 ms: up 100%.',
-    ],
-    [
-      'values above 1 as numbers instead of percentages',
-      [
-        [0, 0],
-        [100, 53.6],
-      ],
-      'At 100 ms: up 53.6.',
-    ],
-    [
-      'a rise without the long plateau after it',
-      [
-        [0, 0],
-        [100, 1],
-        [10_000, 1],
-      ],
-      'At 150 ms: up 100%.',
-    ],
-  ] as const)("the chart's plain-text description shows %s", (_what, points, words) => {
-    expect(lastOf(points)).toBe(words)
-  })
-
-  it('describes the curves in words with --plain', () => {
-    expect(draw(true).at(-1)).toBe('At 100 ms: informed 100%; formula (theory) 50%.')
   })
 })

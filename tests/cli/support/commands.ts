@@ -12,7 +12,8 @@ import { call } from './peerlab.ts'
 export function expectCommands(dir: string, name: string, cwd = createTempDir()): Promise<void> {
   return expectTranscript(dir, name, async (line) => {
     const [program, ...args] = line.match(/"[^"]*"|'[^']*'|\S+/g)!.map((word) => word.replace(/^(["'])(.*)\1$/, '$2'))
-    if (program === 'cat') return prefixLines('  ', readFileSync(resolve(cwd, args[0]!), 'utf8')).join('\n')
+    if (program === 'cat')
+      return prefixLines('  ', normalize(readFileSync(resolve(cwd, args[0]!), 'utf8'), cwd)).join('\n')
     const result = await call(args, { cwd })
     const [stdout, stderr] = [result.stdout, result.stderr].map((text) => normalize(text, cwd)) as [string, string]
     if (stdout === '' && stderr.startsWith('Error: ')) return `? ${result.code} ${oneLine(stderr)}`
@@ -30,12 +31,13 @@ function prefixLines(prefix: string, text: string): string[] {
         .map((line) => prefix + line)
 }
 
-/** Hides what varies between machines and releases. Progress lines appear only if the machine is slow. */
+/** Hides what can vary between machines and releases: paths, times, a float's last digits, and progress lines. */
 function normalize(text: string, cwd: string): string {
   return text
     .replaceAll(cwd, '<dir>')
     .replace(/<dir>\S*/g, (path) => path.replaceAll('\\', '/'))
     .replaceAll(engineVersion, '<version>')
     .replace(/(?<=Took )[\d.,]+(?= s)|(?<="(?:wallSeconds|rssBytes)": ?)[\d.e-]+/g, '<n>')
+    .replace(/(\.\d{6})\d+/g, '$1…')
     .replace(/^[\d,]+ of [\d,]+ runs \(.*\n/gm, '')
 }

@@ -6,7 +6,9 @@ import { expect, test, vi } from 'vitest'
 import { readTraces } from '../../../../cli/present/trace/read-traces.ts'
 import { showTrace } from '../../../../cli/present/trace/show-trace.ts'
 import { createTempDir, cliErrorOf } from '../../support/fakes.ts'
-import { cellsOf, terminal } from '../../support/terminal.ts'
+import { terminal } from '../../support/terminal.ts'
+import { writeFiles } from '../../support/class.ts'
+import { expectCommands } from '../../support/commands.ts'
 
 const event = (type: number, peer: string, millis: number, detail: object): string =>
   JSON.stringify({ type, peerID: btoa(peer), timestamp: 1e15 + millis * 1e6, ...detail })
@@ -29,32 +31,6 @@ async function printTrace(lines: readonly string[], plain = true) {
     err: context.captured.err,
   }
 }
-
-test('prints a table of counts and delays, and a cumulative chart of deliveries', async () => {
-  const lines = [published(), delivered('bob', 50), delivered('cid', 100), delivered('bob', 70, 'ann', 'unknown')]
-  const { parts } = await printTrace(lines, false)
-  expect([parts.length, parts[0], cellsOf(parts[1]!).map((row) => row.join(' '))]).toEqual([
-    ...[3, ['3 nodes, 100 ms, topic t']],
-    [
-      'messages 2',
-      'delivered 3',
-      'duplicates 0',
-      'rejected 0',
-      'RPCs sent 0',
-      'RPCs dropped 0',
-      'median delay 50 ms',
-      'p99 delay 100 ms',
-      'max delay 100 ms',
-    ],
-  ])
-  expect((await printTrace(lines)).parts[2]!.map((line) => line.match(/\d+/g)!.join())).toEqual([
-    '20,20',
-    '40,40',
-    '60,60',
-    '80,80',
-    '100,100',
-  ])
-})
 
 test('the chart of a large trace ends at the last delivery', async () => {
   const lines = Array.from({ length: 2001 }, (_, i) => delivered(`p${i}`, (i + 1) / 20.01))
@@ -102,18 +78,6 @@ test.each<[delays: readonly number[], late: readonly string[]]>([
   },
 )
 
-test("reports a slow node's median delay and the peer that delivered most of its messages", async () => {
-  const slow = [delivered('eve', 90, 'bob', 'm'), delivered('eve', 100, 'ann', 'n'), delivered('eve', 70, 'ann', 'o')]
-  const { parts } = await printTrace([
-    ...['m', 'n', 'o'].map((id) => published(id)),
-    delivered('bob', 10),
-    delivered('cid', 10),
-    ...slow,
-  ])
-  const [ann] = (await readTraces([fileOf([published()])])).peers
-  expect(parts[3]).toEqual([expect.stringMatching(`has a median delay of 90 ms; 2 of 3 messages came from ${ann}$`)])
-})
-
 test('reads every trace in a directory once, regardless of its name, depth, compression, and size', async () => {
   const folder = createTempDir()
   writeFileSync(join(folder, 'a.json'), `${published()}\n${' '.repeat(2 ** 20)}\n${delivered('bob', 1)}`)
@@ -142,4 +106,26 @@ test.each<[content: Uint8Array, expected: string]>([
     expect.stringMatching(`^2 .*${expected}`),
   )
   expect(onProgress.mock.calls).toEqual([])
+})
+
+test('"peerlab trace" summarizes the files that match a glob, and explains those that it can’t read', async () => {
+  const dir = createTempDir()
+  const message = { messageID: btoa('m'), topic: 't', receivedFrom: btoa('ann') }
+  const eve = [
+    delivered('eve', 90, 'bob'),
+    delivered('eve', 100, 'ann', 'n'),
+    delivered('eve', 70, 'ann', 'o'),
+    event(2, 'eve', 130, { duplicateMessage: message }),
+    event(1, 'eve', 140, { rejectMessage: { ...message, messageID: btoa('x'), reason: 'invalid signature' } }),
+  ]
+  writeFiles(dir, {
+    'node-ann.json': ['m', 'n', 'o'].map((id) => published(id)).join('\n'),
+    'node-eve.json': eve.join('\r\n'),
+    'log.json': 'started\n',
+  })
+  const others = [delivered('bob', 10, 'ann'), delivered('cid', 30, 'bob'), delivered('bob', 70, 'ann', 'unknown')]
+  writeFileSync(join(dir, 'node-others.json.gz'), gzipSync(others.join('\n')))
+  writeFileSync(join(dir, 'cut.gz'), gzipSync(Uint8Array.of(40, 0x08, 0, 0x12, 3, 1, 2, 3)))
+  writeFileSync(join(dir, 'half.gz'), gzipSync('x'.repeat(99)).subarray(0, 4))
+  await expectCommands(import.meta.dirname, 'trace.txt', dir)
 })

@@ -47,37 +47,26 @@ async function doctor(line: string, diskError?: unknown) {
   return await result
 }
 
-test('--json prints the documented checks and keys, with a fix only for failed checks', async () => {
-  const { code, out } = await doctor('doctor --json', new Error('broken'))
-  const names = [
-    'node',
-    'packages',
-    'install-scripts',
-    'renaming',
-    'judging',
-    'browser',
-    'folder',
-    'port',
-    'file-watching',
-  ]
-  expect(code).toBe(1)
-  expect(JSON.parse(out)).toEqual([
-    ...names.map((check) => ({ check, ok: true, message: expect.stringMatching(/^[^\n]+$/) as string, fix: null })),
-    {
-      check: 'disk',
-      ok: false,
-      message: 'The "disk" check couldn\'t run: broken',
-      fix: expect.stringContaining('npm ci'),
-    },
-  ])
+test('prints one line per check, and exits with code 0 if they all pass', async () => {
+  const { code, out } = await doctor('doctor')
+  const text = out
+    .replace(process.execPath, '<browser>')
+    .replace(/(?<=Node |esbuild )\d+\.\d+\.\d+/g, '<version>')
+    .replaceAll(projectRoot, '<project>')
+  await expect(text).toMatchFileSnapshot('snapshots/doctor.txt')
+  expect(code).toBe(0)
+  expect(process.listenerCount('SIGINT')).toBe(1)
 })
 
-test('prints one line per check and exits with code 0 if they all pass', async () => {
-  const { code, out } = await doctor('doctor')
-  expect(code).toBe(0)
-  expect(out).toEqual(expect.stringMatching(/^(?:✓ .*\n){9}✓ The disk containing \S+ has 1,000 MB free\.\n$/))
-  expect(process.listenerCount('SIGINT')).toBe(1)
-  expect(out).toContain('✓ The grader can run lab code in its sandbox.\n')
+test('--json prints the documented checks and keys, with a fix only for failed checks', async () => {
+  const { code, out } = await doctor('doctor --json', new Error('broken'))
+  const passed = 'node packages install-scripts renaming judging browser folder port file-watching'.split(' ')
+  const message = 'The "disk" check couldn\'t run: broken'
+  expect(code).toBe(1)
+  expect(JSON.parse(out)).toEqual([
+    ...passed.map((check) => ({ check, ok: true, message: expect.any(String), fix: null })),
+    { check: 'disk', ok: false, message, fix: expect.stringContaining('npm ci') },
+  ])
 })
 
 test.each<[line: string, error: unknown, last: RegExp]>([

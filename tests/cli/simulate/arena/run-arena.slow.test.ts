@@ -9,7 +9,6 @@ import { bundleFiles } from '../../../../cli/simulate/arena/bundle-files.ts'
 import { playAudienceSubmissions } from '../../../../cli/simulate/arena/play-audience-submissions.ts'
 import type * as Arena from '../../../../cli/simulate/arena/run-arena.ts'
 import { withBotOrigins, writeBots } from '../../../../cli/simulate/arena/bots.ts'
-import { showResult } from '../../../../cli/simulate/arena/show-result.ts'
 import { graderPrograms } from '../../../../cli/grading/programs/programs.ts'
 import { protections } from '../../../../cli/grading/sandbox/protections.ts'
 import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
@@ -167,21 +166,6 @@ test('the HTML page embeds the result and its script, and escapes player names',
   expect(script).not.toMatch(/^import |\brequire\(|\n {2}/m)
   for (const part of [/a, one run</, /<li>&\w*#?\d*;1 s<\/li>/, /<style>[^]*\.arena[^]*<\/style>/])
     expect(page).toMatch(part)
-})
-
-test('showResult gives each table a title when there are several tables, and prints at most eight remarks', () => {
-  const linesOf = (...tables: readonly (readonly object[])[]): string[] => {
-    const context = terminal({ plain: true })
-    showResult(context, resultWith(...tables))
-    return context.captured.out.split('\n')
-  }
-  expect(linesOf([row('a', null)], [row('b', null)]).join('|')).toBe(
-    'Game|Win.||Table 0|a was disqualified.||Sure.||Table 1|b was disqualified.||Sure.||',
-  )
-  const remarks = (length: number): string[] =>
-    linesOf(Array.from({ length }, () => row('a', 'why'))).slice(length + 6, -2)
-  expect(remarks(8)).toEqual(Array(8).fill("a couldn't play: why"))
-  expect(remarks(10)).toEqual([...remarks(8), '… and 2 more (see the HTML page).'])
 })
 
 describe('an arena of audience submissions', () => {

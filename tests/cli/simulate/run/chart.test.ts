@@ -73,3 +73,10 @@ test('the chart is omitted if the curve has no points or all of its points have 
   expect(plainLines(curve('up'))).toEqual([])
   expect(plainLines(curve('up', 5, 0, 5, 1))).toEqual([])
 })
+
+test.each([
+  ['drops late', [0, 1, 90, 1, 100, 0.25], 'At 100 ms: up 25%.'],
+  ['is constant', [0, 1, 100, 1], 'At 100 ms: up 100%.'],
+])('shows the whole of a curve that %s', (_, points, end) => {
+  expect(plainLines(curve('up', ...points)).at(-1)).toBe(end)
+})

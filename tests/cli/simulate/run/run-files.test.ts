@@ -73,20 +73,6 @@ describe('--topology', () => {
     expect(new Set(millis)).toEqual(new Set(['0 2: 5', '2 0: 7', '1 2: 1', '2 1: 1']))
   })
 
-  test.each([
-    ['word.csv', 'from,to,latency\na,b,1\nb,c,fast\n', 'word.csv:3: Invalid latency "fast"'],
-    ['half.csv', 'from,to\na,\n', 'half.csv:2: Expected two nodes'],
-    ['open.gml', 'graph [\n  edge [ source 0 target 1\n', 'open.gml:2: Missing "]"'],
-    ['empty.csv', '', 'empty.csv: No links found'],
-    [
-      'edge.graphml',
-      '<graphml>\n<graph>\n<edge source="a"/></graph></graphml>',
-      'edge.graphml:3: <edge> without "target"',
-    ],
-  ])('reports the location of the error in %s', (name, content, message) => {
-    expect(() => readTopology(writeFixture(name, content))).toThrow(message)
-  })
-
   test('runs on the network from the topology file and includes that file in the replay command', async () => {
     writeFixture('row.csv', 'from,to,latency\na,b,10\nb,c,20\n')
     const args = ['run', 'gossip', '--seed', '1', '--set', 'style=flood', '--topology', 'row.csv']
@@ -97,24 +83,6 @@ describe('--topology', () => {
     const replay = await call(['run', link!, '--topology', 'row.csv'], { cwd: folder })
     const fingerprintOf = (text: string): string => /Fingerprint \w+/.exec(text)![0]
     expect(fingerprintOf(replay.stdout)).toBe(fingerprintOf(stdout))
-  })
-
-  test.each([
-    [
-      ['run', 'kademlia', '--seed', '1'],
-      /"kademlia" builds its own network.*\nScenarios that support it: gossip, gossipsub/,
-    ],
-    [['run', 'gossip', '--seed', '1', '--set', 'size=9'], /can't set size when you use --topology/],
-    [
-      ['run', 'hello', '--seed', '1', '--trace', 'x.json'],
-      /--trace only works with the gossipsub.*\n.*"hello".*--packets/,
-    ],
-  ])('rejects incompatible options: %j', async (args, message) => {
-    writeFixture('row.csv', 'a,b,10\nb,c,20\n')
-    const rest = args.includes('--trace') ? [] : ['--topology', 'row.csv']
-    const { code, stderr } = await call([...args, ...rest], { cwd: folder })
-    expect(code).toBe(2)
-    expect(stderr).toMatch(message)
   })
 })
 

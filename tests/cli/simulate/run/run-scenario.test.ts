@@ -6,13 +6,11 @@ import { join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
 import type * as Load from '../../../../cli/grading/lab/load-lab.ts'
 import type * as Running from '../../../../cli/simulate/run/run-scenario.ts'
-import type * as WithLab from '../../../../cli/simulate/run/resolve-lab.ts'
-import { cliErrorOf, restoreAfterEach } from '../../support/fakes.ts'
+import { restoreAfterEach } from '../../support/fakes.ts'
 import { terminal } from '../../support/terminal.ts'
 import { beginWithLabs, inWorkspace, runCli, workspace } from '../../support/workspace.ts'
 
 const { runScenario } = await inWorkspace<typeof Running>('simulate/run/run-scenario.ts')
-const { resolveLab } = await inWorkspace<typeof WithLab>('simulate/run/resolve-lab.ts')
 await inWorkspace<typeof Load>('grading/lab/load-lab.ts')
 
 restoreAfterEach()
@@ -110,15 +108,6 @@ test('--json prints only JSON, regardless of the other options', async () => {
   }
 })
 
-test("lists the nodes that the rumor didn't reach, unless --why is given", async () => {
-  const headingsFor = async (extraArgs: string) =>
-    (await runCli(`run peerlab:gossip?seed=3&size=20&fanout=1${extraArgs}`)).out.match(
-      /^(?:Still in state|Why|Events around|Check)/gm,
-    )
-  expect(await headingsFor('')).toEqual(['Still in state'])
-  expect(await headingsFor(' --why 1')).toEqual(['Why'])
-})
-
 test('prints a status line on a TTY while setting up a large network, and clears the line before printing an error', async () => {
   vi.spyOn(findScenario('gossip'), 'create').mockImplementation(() => {
     throw new Error('too large')
@@ -128,18 +117,4 @@ test('prints a status line on a TTY while setting up a large network, and clears
   const error = expect.stringMatching(/^Error: too large/) as string
   expect(await errOf(49_999)).toEqual([error])
   expect(await errOf(50_000)).toEqual(['', 'Setting up 50,000 nodes…', error])
-})
-
-test("--lab expands the lab ID and rejects a lab that doesn't belong to the scenario", async () => {
-  expect(await resolveLab({ scenario: 'hello', seed: 1, lab: 'hel' })).toEqual({
-    scenario: 'hello',
-    seed: 1,
-    lab: '00-hello',
-  })
-  expect(await cliErrorOf(() => resolveLab({ scenario: 'hello', seed: 1, lab: 'design' }))).toMatch(
-    /^2 .* its code selects runs/,
-  )
-  expect(await cliErrorOf(() => resolveLab({ scenario: 'gossip', seed: 1, lab: 'hello' }))).toMatch(
-    /^2 .*\nUse "hello" instead/,
-  )
 })

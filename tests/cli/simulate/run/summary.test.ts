@@ -1,13 +1,16 @@
 /** Tests the text around the metrics in `peerlab run`: progress, title, end reason, and unreached nodes. */
-import { engineVersion, fromLink, Run, Trace } from '@peerlab/engine'
+import { engineVersion, fromLink, Run } from '@peerlab/engine'
 import { describe, expect, test, vi } from 'vitest'
 import { finishRun, type TimedRunResult } from '../../../../cli/simulate/run/run-result.ts'
 import { Progress } from '../../../../cli/simulate/run/progress.ts'
 import { fingerprintMismatchWarning, versionMismatchWarning } from '../../../../cli/simulate/run/replay-warnings.ts'
 import { printSummary } from '../../../../cli/simulate/run/summary.ts'
-import { printUnreachedNodes, printWhy, readWhy } from '../../../../cli/simulate/run/why.ts'
-import { cliErrorOf, restoreAfterEach, withClock } from '../../support/fakes.ts'
-import { cellsOf, terminal, type TerminalOptions } from '../../support/terminal.ts'
+import { printUnreachedNodes } from '../../../../cli/simulate/run/why.ts'
+import { createTempDir, restoreAfterEach, withClock } from '../../support/fakes.ts'
+import { terminal, type TerminalOptions } from '../../support/terminal.ts'
+import { writeFiles } from '../../support/class.ts'
+import { expectCommands } from '../../support/commands.ts'
+import { call } from '../../support/peerlab.ts'
 
 restoreAfterEach()
 
@@ -24,24 +27,6 @@ describe('printSummary', () => {
     printSummary(context, run, result, { until, topology: undefined, name: undefined })
     return context.captured.out.split('\n\n')
   }
-
-  test('prints a title with the overridden parameters, followed by the metrics, a chart, and the replay command', () => {
-    const [title, measures, chart, end, more] = summaryOf('hello?seed=2&size=3&do=crash@900~{}')
-    expect(title).toBe('Hello, seed 2, with size=3, 1 action')
-    expect(cellsOf(measures!.split('\n'))).toEqual([
-      ['nodes that answered', '2 nodes'],
-      ['messages', '4'],
-    ])
-    expect(more).toBeUndefined()
-    expect(chart).toMatch(/── answered$/)
-    expect(end).toMatch(
-      /^Ended after 900 ms .* events: no events remain\. .*\nFingerprint \w+ \(.*\nTo replay: .*seed=2.*crash.*"\n$/,
-    )
-    expect(summaryOf('hello?seed=2', { until: 0 })).toEqual([
-      ...['Hello, seed 2', expect.any(String)],
-      expect.stringMatching(/^Ended .*--until limit was reached[^]* "peerlab:hello\?seed=2" --until 0\n$/),
-    ])
-  })
 
   test.each([
     [undefined, 'none'],
@@ -167,20 +152,15 @@ describe('the list of unreached nodes', () => {
   })
 })
 
-test("--why defaults to the last rumor and rejects a node that doesn't exist", async () => {
-  const answer = (rumors: number, text: string): string => {
-    const trace = new Trace()
-    const context = terminal()
-    const run = new Run({ scenario: 'gossip', seed: 3, parameters: { size: 20, rumors } }, { observe: () => [trace] })
-    run.finish()
-    printWhy(context, run, trace, readWhy(text)!)
-    return context.captured.out
-  }
-  expect([answer(2, ' 19 '), answer(2, '19:m0')].map((text) => /^\nWhy\? .*\b(m\d)/.exec(text)?.[1])).toEqual([
-    'm1',
-    'm0',
-  ])
-  expect(answer(0, '1')).toMatch(/^\n--why has nothing to explain.*\n$/)
-  expect(await cliErrorOf(() => answer(1, '20'))).toMatch(/^2 .*\nThe nodes in this network are numbered 0 to 19\.$/)
-  expect(() => readWhy('1x')).toThrow('Invalid value "1x" for --why')
+test.each(['run.txt', 'run-errors.txt'])('"peerlab run" prints what %s shows', async (name) => {
+  const dir = createTempDir()
+  writeFiles(dir, { 'my net.csv': 'from,to,latency\na,b,10\nb,c,20\nc,d,\na,a,1\n', 'ring.ts': '' })
+  await expectCommands(import.meta.dirname, name, dir)
+})
+
+test.each([
+  ['--set rumors=0 --why 1', /\n\n--why has nothing to explain.*\n$/],
+  ['--set size=20 --set rumors=0', /not reached\n[^┤┼]*$/],
+])('with %s, no rumor is explained or charted', async (flags, ending) => {
+  expect((await call(['run', 'gossip', '--seed', '3', ...flags.split(' ')])).stdout).toMatch(ending)
 })

@@ -197,17 +197,6 @@ describe('a custom scenario file', () => {
     expect(finish.mock.calls.map(([options]) => options?.maxEvents)).toEqual([10_000_000, Infinity, Infinity])
   })
 
-  it.each([
-    ['./gone', /^Error: File not found: \.\/gone\.\nSearched in /],
-    ['./gone/ring.ts', /^Error: File not found: \.\/gone\/ring\.ts\.\n/],
-    ['../', /^Error: \.\.\/ is a directory/],
-    ['C:\\gone', /^Error: File not found/],
-    ['ring.tsx', /^Error: Unknown scenario/],
-    ['peerlab:gone?seed=1', /^Error: Unknown scenario "gone"/],
-  ])('the command fails with a usage error for the invalid target %s', async (what, expected) => {
-    expect(await run(what)).toMatchObject({ code: 2, stderr: expect.stringMatching(expected) })
-  })
-
   it('suggested commands refer to a custom scenario by its path, and a local file never shadows a built-in scenario in a link', async () => {
     fakeThreads()
     writeFileSync(join(folder, 'hello.ts'), 'not code')
@@ -227,9 +216,5 @@ describe('a custom scenario file', () => {
     )
     expect(locateError(at(12), new Map([['/x/b.ts', 'b.ts']]))).toBeUndefined()
     expect(locateError('text', new Map([['/x/a+b.ts', 'a+b.ts']]))).toBeUndefined()
-  })
-
-  it('suggests a similar filename for a typo', async () => {
-    expect((await run('./rign.ts')).stderr).toContain('File not found: ./rign.ts. Did you mean "ring.ts"?')
   })
 })

@@ -1,66 +1,21 @@
 /** Tests the scenario and system listings, and the discovery of module scenarios. */
-import { findScenario, scenarios } from '@peerlab/engine'
+import { scenarios } from '@peerlab/engine'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { projectRoot } from '../../../../cli/shared/project.ts'
-import { allowedWithUnit, listScenarios } from '../../../../cli/simulate/scenarios/list-scenarios.ts'
 import type * as OfModules from '../../../../cli/grading/lab/module-scenario.ts'
 import { listSystems } from '../../../../cli/simulate/systems/list-systems.ts'
 import { systems } from '../../../../course/field-guide/index.ts'
 import { writeFiles } from '../../support/class.ts'
-import { cellsOf, terminal } from '../../support/terminal.ts'
+import { terminal } from '../../support/terminal.ts'
 import { beginWithLabs, inWorkspace, workspace } from '../../support/workspace.ts'
+import { expectCommands } from '../../support/commands.ts'
+import { call } from '../../support/peerlab.ts'
 
 const { moduleScenario, moduleScenarios } = await inWorkspace<typeof OfModules>('grading/lab/module-scenario.ts')
 
 beginWithLabs()
-
-async function sectionsOf(id: string | undefined, plain = false): Promise<string[][]> {
-  const context = terminal({ plain })
-  await listScenarios(context, { id, json: false })
-  return context.captured.out.split('\n\n').map((part) => part.trimEnd().split('\n'))
-}
-
-test("shows a scenario's parameters with defaults and ranges, its metrics, and a command to run it", async () => {
-  const [head, parameters, metrics, end] = await sectionsOf('hello')
-  expect(head).toEqual(['hello: Hello', `  ${findScenario('hello').summary}`])
-  expect(end).toEqual(['To run it: npx peerlab run hello --seed 7'])
-  expect(cellsOf(parameters!.slice(1))).toEqual([
-    ['size', '8', '2 to 1,000 nodes', 'size'],
-    ['latency', '50', '0 to 10,000 ms', 'mean latency'],
-  ])
-  expect(cellsOf(metrics!)).toEqual([
-    ['Metrics:'],
-    ['answers', 'nodes that answered', 'nodes'],
-    ['messages', 'messages', 'messages'],
-  ])
-})
-
-test('with --plain, describes each parameter and metric in a sentence', async () => {
-  const [head, parameters, metrics] = await sectionsOf('hello', true)
-  expect(head![1]).toEqual(findScenario('hello').summary)
-  expect(parameters![1]).toBe('size: size; an integer from 2 to 1000 (nodes); default 8.')
-  expect(metrics![1]).toBe('answers: nodes that answered (unit: nodes).')
-  expect(allowedWithUnit(findScenario('gossip').parameters['loss']!)).toMatch(/0 to 1$/)
-})
-
-test("lists a choice parameter's options on a separate line, and shows a boolean parameter's allowed values", async () => {
-  const rows = cellsOf((await sectionsOf('gossip'))[1]!)
-  const at = rows.findIndex(([name]) => name === 'style')
-  expect(rows[at]!).toHaveLength(3)
-  expect(rows[at + 1]).toEqual([expect.stringContaining('flood')])
-  const withBoolean = scenarios.find(({ parameters }) =>
-    Object.values(parameters).some(({ type }) => type === 'boolean'),
-  )!
-  expect((await sectionsOf(withBoolean.id))[1]!.join('\n')).toMatch(/ {2}true or false {2}/)
-})
-
-test('the scenario list uses two lines per scenario and ends with example commands', async () => {
-  const [list, end] = await sectionsOf(undefined)
-  expect(list!.length).toEqual(2 * scenarios.length)
-  expect(end!.join('\n')).toEqual(expect.stringMatching(/scenarios (\S+)\n.* run \1 --seed 7$/))
-})
 
 test('finds module scenarios among the top-level TypeScript files in scenarios/ and rejects paths as IDs', () => {
   expect(moduleScenarios()).toEqual([])
@@ -89,4 +44,38 @@ test('"peerlab systems" prints a code sample only for systems that have one, and
     expect(outputFor(id).split('\n\nSearch: ')[0]).toBe(`${name}, ${years}`)
   }
   expect(outputFor(undefined)).toMatch(new RegExp(`\n\n.* systems ${systems[0]!.id}\n$`))
+})
+
+test('describes one scenario or system in full', () => expectCommands(import.meta.dirname, 'scenarios.txt'))
+
+test('lists every scenario with its summary, and ends with example commands', async () => {
+  const [list, end] = (await call(['scenarios'])).stdout.split('\n\n')
+  expect(list).toBe(scenarios.map(({ id, title, summary }) => `${id}: ${title}\n  ${summary}`).join('\n'))
+  expect(end).toMatch(/scenarios (\S+)\n.* run \1 --seed 7\n$/)
+})
+
+test("shows a Boolean parameter's allowed values", async () => {
+  const { id } = scenarios.find(({ parameters }) => Object.values(parameters).some(({ type }) => type === 'boolean'))!
+  expect((await call(['scenarios', id])).stdout).toMatch(/ {2}true or false {2}/)
+})
+
+test("--json lists every scenario with the documented keys, using null for those that don't apply", async () => {
+  const entries = JSON.parse((await call(['scenarios', '--json'])).stdout)
+  const expected = scenarios.map(({ id, title, parameters, measures }) => ({
+    id,
+    title,
+    parameters: Object.entries(parameters).map(([name, parameter]) => {
+      const { type, unit = null, min = null, max = null, options = null, label, description = null } = parameter
+      return { name, type, unit, min, max, options, default: parameter.default, label, description }
+    }),
+    measures: measures.map(({ name, unit, label }) => ({ name, unit, label })),
+  }))
+  expect(entries).toEqual(expected)
+})
+
+test('"peerlab systems" lists every system, as text and as JSON', async () => {
+  const { stdout } = await call(['systems'])
+  expect(stdout.match(/^[\w-]+: .*/gm)).toEqual(systems.map(({ id, name, years }) => `${id}: ${name}, ${years}`))
+  const entries = JSON.parse((await call(['systems', '--json'])).stdout)
+  expect(entries).toMatchObject(systems.map(({ id }) => ({ id, link: expect.stringMatching(/^peerlab:/) })))
 })

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import { applyAcceptances, arithmeticIds, simulationIds } from '../../../../cli/simulate/score/accept.ts'
 import { checkArithmetic } from '../../../../cli/simulate/score/arithmetic.ts'
 import { finding, note } from '../../../../cli/simulate/score/remark.ts'
-import { errorTextOf } from '../../support/class-data.ts'
 import { configWith } from './configs.ts'
 
 test.each([
@@ -21,18 +20,6 @@ test.each([
   expect(remarks.filter(({ level, id }) => level === 'finding' || id === 'unused-accept').map(({ id }) => id)).toEqual(
     ids,
   )
-})
-
-test.each([
-  [{ witholding: 'Known.' }, /Did you mean "withholding"\?\nUse one of: withholding, invalid-messages/],
-  [{ withholding: true }, 'accept.withholding is true.\nGive each finding a reason'],
-  [{ withholding: ' ' }, 'accept.withholding is " ".'],
-  ['withholding', 'accept is "withholding".\nGive each finding a reason'],
-  [['withholding'], 'accept is ["withholding"].\nGive each finding a reason'],
-  [{ 'withholding:votes': 'Known.' }, 'unknown topic.\nUse a topic from rates.'],
-  [{ 'trial-slow:blocks': 'Known.' }, 'covers the whole file.\nUse "trial-slow".'],
-])('rejects %j, and says how to fix it', (accept, message) => {
-  expect(errorTextOf(() => configWith({ accept }))).toMatch(message)
 })
 
 test.each(['honest-deficit', 'broken-promise', 'free-promises', 'delivery-pause'])(

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { checkDuration, checkTrials, trialNames, worstRun } from '../../../../cli/simulate/score/check-trials.ts'
 import { finding } from '../../../../cli/simulate/score/remark.ts'
+import { chooseDuration } from '../../../../cli/simulate/score/trials.ts'
 import { configWith, mildTopic } from './configs.ts'
 
 const settings = { seeds: 2, duration: 3_600_000, pause: 60_000, lag: 3000 }
@@ -71,6 +72,12 @@ test.each([
     duration: 480_000,
     advice: '8m',
   },
+  {
+    purpose: 'test P3, which starts after 384 s',
+    changes: { topic: { meshMessageDeliveriesWeight: 0 } },
+    duration: 576_000,
+    advice: '20m',
+  },
   { purpose: 'test P3, which starts after 384 s', changes: {}, duration: 576_000, advice: '20m' },
   {
     purpose: 'test scores that decay every 100 s',
@@ -81,6 +88,7 @@ test.each([
 ])('a run needs $duration ms to $purpose', ({ purpose, changes, pause = 0, duration, advice }) => {
   const config = configWith(changes)
   expect(checkDuration(config, { duration, pause }).map(({ level }) => level)).not.toContain('incomplete')
+  expect(chooseDuration([config], pause)).toBeGreaterThanOrEqual(duration)
   expect(checkDuration(config, { duration: duration - 1, pause })).toEqual([
     {
       level: 'incomplete',

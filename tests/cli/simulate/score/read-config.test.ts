@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
 import { configWith } from './configs.ts'
+import { exampleConfig } from '../../../../cli/simulate/score/example.ts'
+import { parseConfig } from '../../../../cli/simulate/score/read-config.ts'
+import { expectMessages } from '../../../support/transcript.ts'
 
 test.each(['24s', 'fades in 24s', { secs: 24, nanos: 0 }])('reads the fade time %j as a decay factor', (time) => {
   expect(configWith({ params: { behaviourPenaltyDecay: time } }).scoring.behaviourPenaltyDecay).toBeCloseTo(0.1, 9)
@@ -15,15 +18,15 @@ test('a count repeats a topic and its rate', () => {
   expect(Object.keys(scoring.topics)).toEqual(['blocks_0', 'blocks_1'])
 })
 
-test('notes only a time that was probably meant as seconds', () => {
-  const { notes } = configWith({ router: { pruneBackoff: 60, iwantFollowUpTime: 1000 } })
-  expect(notes).toMatchObject([{ message: 'router.pruneBackoff is only 60 ms. If you meant seconds, write "60s".' }])
+test('an invalid field is quoted as it was written, with what is allowed', () => {
+  const valid = { library: 'js', rates: { a: 1 }, scoreThresholds: {}, scoreParams: {} }
+  return expectMessages(import.meta.dirname, 'config-errors.txt', (fields) => {
+    const { notes } = parseConfig(JSON.stringify({ ...valid, ...JSON.parse(`{${fields}}`) }))
+    return notes.map(({ id, message }) => `Note (${id}): ${message}`)
+  })
 })
 
-test.each([
-  [{ topic: { count: 0 } }, 'count is 0'],
-  [{ topic: { count: 2 }, rates: { blocks: 1, blocks_1: 2 } }, '"blocks_1" is already'],
-  [{ params: { behaviourPenaltyDecay: '1s' } }, 'behaviourPenaltyDecay is "1s"'],
-])('rejects %j', (changes, message) => {
-  expect(() => configWith(changes)).toThrow(message)
+test('a repeated field is a syntax error, with its line', () => {
+  const repeated = exampleConfig.replace('"decayInterval": "2s",', '$& $&')
+  expect(() => parseConfig(repeated)).toThrow('Invalid JSON near line 17, column 28.')
 })

@@ -84,33 +84,16 @@ describe('merge warnings', () => {
     expect(JSON.parse(out)).toMatchObject({
       ...{ scenario: 'hello', version: engineVersion, runs: 4, failed: 1, duplicates: 1, by: ['size'] },
       missing: { runs: 2, seeds: 1, points: 2 },
+      groups: [
+        { values: { size: 8 }, runs: 3, measures: { answers: { mean: 7 / 3 } } },
+        { values: { size: 9 }, failed: 1 },
+      ],
     })
     expect(err).toContain('Averaging over all values of latency. Use --by to separate them.')
   })
 })
 
 describe('merge output', () => {
-  test('the output has a title, a table, and a legend when the sweep has one parameter combination', async () => {
-    const parts = (await merge(runs([1, 2]))).out.split('\n\n')
-    expect(parts).toEqual([
-      `Hello, 2 runs, engine ${engineVersion}`,
-      expect.stringContaining('answers'),
-      expect.stringMatching(/^±.*\n$/),
-    ])
-  })
-
-  test('the output includes a chart if there are several parameter combinations, and explains the "none" column only if it\'s shown', async () => {
-    const records = [
-      ...runs([1, 2]),
-      run(1, { size: 9 }),
-      run(2, { size: 9 }, { measures: { answers: null, messages: 2 } }),
-    ]
-    const { out } = await merge(records, { metric: ['answers, messages'] })
-    expect(out).toMatch(/^Hello, 4 runs across 2 points, [^]*\nNone: .*\n\nnodes that answered \(nodes\)\n/)
-    expect((await merge(records, { metric: ['messages'] })).out).not.toContain('None')
-    expect((await merge(records, {}, true)).out).toMatch(/\nPlus or minus: .*\nNone: .*\n$/)
-  })
-
   test('charts the first metric that varies', async () => {
     const records = [run(1), run(1, { size: 9 }, { measures: { answers: 1, messages: 3 } })]
     expect((await merge(records, { metric: ['answers,messages'] })).out).toMatch(/^messages.*\n +3 ┤/m)
@@ -120,12 +103,6 @@ describe('merge output', () => {
     const plot = join(createTempDir(), 'a.svg')
     expect((await merge([run(1), run(1, { size: 9 })], { plot })).out).not.toContain('95%')
     expect(readFileSync(plot, 'utf8')).toContain('One run per point.')
-  })
-
-  test('names the files that it saved, except with --json', async () => {
-    const out = join(createTempDir(), 'a.csv')
-    expect((await merge(runs([1]), { out })).out).toContain(`Saved ${out}.`)
-    expect((await merge(runs([1]), { out, json: true })).out).not.toContain('Saved')
   })
 
   test("lists the scenario's primary metric first by default", async () => {
@@ -149,27 +126,6 @@ describe('--plot', () => {
     expect(await notes([run(1, { size: 3 }), run(1)])).toBeNull()
     expect(await notes(grid(1))).toEqual(['With latency=0.'])
     expect(await notes(grid(2), ['size'])).toEqual(['Averaged over all values of latency.'])
-  })
-
-  test('requires a varying parameter and allows at most 24 series', async () => {
-    expect(await cliErrorOf(() => plotOf(runs([1])))).toMatch(/^2 There's nothing to plot/)
-    expect(await cliErrorOf(() => plotOf(grid(25), ['size', 'latency']))).toMatch(/^2 This plot would have 25 series/)
-    expect(await plotOf(grid(24), ['size', 'latency'])).toContain('latency=23')
-    expect(await plotOf(grid(25))).toContain('size=3')
-  })
-
-  test('the plot may overwrite an existing file, but not an input file or a directory', async () => {
-    const first = fileOf(runs([1]))
-    const second = fileOf([run(1, { size: 9 })])
-    const old = fileOf([])
-    expect(await cliErrorOf(() => merge([], { files: [first, second], plot: second }))).toMatch(
-      /^2 --plot points to a file that this command already uses/,
-    )
-    expect(await cliErrorOf(() => merge([], { files: [first], plot: createTempDir() }))).toMatch(
-      /^2 --plot must be a file[^]*sweep\.svg/,
-    )
-    await merge([], { files: [first, second], plot: old })
-    expect(readFileSync(old, 'utf8')).toMatch(/^<svg/)
   })
 })
 
@@ -283,12 +239,14 @@ describe('--reference', () => {
     const [measured, reference] = readFileSync(options.plot, 'utf8').match(/<polyline points="[^"]+"/g)!
     expect(reference).toBe(measured)
   })
+})
 
-  test.each([
-    [{ reference: ['4=1,8='] }, 'Invalid point "8="'],
-    [{ plot: undefined }, 'requires --plot'],
-    [{ metric: ['messages', 'answers'] }, 'requires a single metric'],
-  ])('rejects %o', async (overrides, error) => {
-    await expect(merge(records, { ...request(), ...overrides })).rejects.toThrow(error)
-  })
+test('a plot has at most 24 series, and may replace an existing file', async () => {
+  const plot = fileOf([])
+  const grid = (length: number) =>
+    Array.from({ length }, (_, latency) => [2, 3].map((size) => run(1, { size, latency })))
+  const request = { plot, by: ['size', 'latency'] }
+  await expect(merge(grid(25).flat(), request)).rejects.toThrow('This plot would have 25 series')
+  await merge(grid(24).flat(), request)
+  expect(readFileSync(plot, 'utf8')).toContain('latency&#61;23')
 })

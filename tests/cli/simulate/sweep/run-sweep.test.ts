@@ -171,25 +171,12 @@ test(
   }),
 )
 
-test('rejects incompatible parameter values before the sweep starts, if the networks are small enough to check', async () => {
-  const request: SweepRequest = { scenario: 'gossip', extraArgs: [], seeds: '1', out: 'a' }
-  expect(await cliErrorOf(() => readSweep({ ...request, set: ['size=20,4', 'degree=9'] }))).toMatch(
-    /^2 Scenario "gossip" can't run with size=4 degree=9: /,
-  )
-  expect(readSweep({ ...request, set: ['size=200001,4', 'degree=9'] }).runs).toBe(2)
-  expect(readSweep(request).plan.spec.maxEvents).toBe(1e9)
-  expect(await cliErrorOf(() => readSweep({ ...request, out: '' }))).toContain('Missing the required option --out')
+test("doesn't try out the parameters before a sweep if the networks are large", () => {
+  const request = { scenario: 'gossip', extraArgs: [], seeds: '1', out: 'a', set: ['size=200001,4', 'degree=9'] }
+  expect(readSweep(request).runs).toBe(2)
 })
 
-test.each([
-  ['size=3', '--set size=3'],
-  ['gossip', 'one scenario at a time'],
-  ['more', 'sweep --help'],
-])('the unexpected command-line argument %s produces the hint "%s"', async (argument, hint) => {
-  expect(await cliErrorOf(() => readSweep({ scenario: 'hello', extraArgs: [argument] }))).toContain(hint)
-})
-
-test('accepts signs and exponents in ranges, and explains invalid ranges', async () => {
+test('accepts signs and exponents in ranges, and rejects anything else', () => {
   const valuesOf = (text: string) => readAxes(findScenario('hello'), [`latency=${text}`])[0]!.values
   expect(['+1e1..3E+1:1e1', '.5..150e-2:.5', '1.0..2.', '5..5'].map(valuesOf)).toEqual([
     [10, 20, 30],
@@ -197,19 +184,6 @@ test('accepts signs and exponents in ranges, and explains invalid ranges', async
     [1, 2],
     [5],
   ])
-  for (const [text, expected] of [
-    ...['x1..2', '1..2x', '1..2:', '1..2:.', '1..2:e1', '..2'].map((each) => [each, 'Invalid range']),
-    ...[
-      ['1..2.5', 'needs a step'],
-      ['0.5..2', 'needs a step'],
-      ['1..1:0', 'Invalid step 0'],
-      ['1..2:-1', 'Invalid step -1'],
-    ],
-    ...[
-      ['3..1:-1', 'latency=1..3:1'],
-      ['1..10001:9999.5', 'Invalid value "10001"'],
-      ['0..10000:0.001', '10,000,001 runs'],
-    ],
-  ])
-    expect(await cliErrorOf(() => valuesOf(text!))).toContain(expected)
+  for (const text of ['x1..2', '1..2x', '1..2:', '1..2:.', '1..2:e1', '..2'])
+    expect(() => valuesOf(text)).toThrow(`Invalid range "${text}"`)
 })

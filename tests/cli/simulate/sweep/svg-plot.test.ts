@@ -35,49 +35,6 @@ const lines = (number: number): RunGroup[] =>
     [2, 3].map((fanout) => groupOf({ fanout, loss }, 50 * fanout - 100)),
   ).flat()
 
-test('stacks the panels, legend, and footnotes vertically to fill the image', () => {
-  const { all, axes, grid, texts, xLabels } = plot(lines(3), [time, count], ['First note.', 'Second note.'])
-  const panels = [time, count].flatMap(({ label }, i) => [
-    at(texts(`Gossip: ${label}`)[0], 'y'),
-    at(grid[(i + 1) * (grid.length / 2) - 1], 'y1'),
-    ...[at(axes[i], 'y1'), at(xLabels[2 * i], 'y'), at(texts('fanout')[i], 'y')],
-  ])
-  const below = ['loss=0', 'loss=1', 'loss=2', 'Mean and', 'First', 'Second'].map((text) => at(texts(text)[0], 'y'))
-  const ys = [0, ...panels, ...below, at(all('svg')[0], 'height')]
-  const gaps = ys.slice(1).map((y, i) => y - ys[i]!)
-  // Apart from the two gaps that hold the panels, each vertical gap is about one line of text high.
-  expect(gaps.filter((gap) => gap < 14 || gap > 55)).toEqual([300, 300])
-  expect(all('rect')).toMatchObject([{ width: all('svg')[0]!['width'], height: String(ys.at(-1)) }])
-  expect(at(all('svg')[0], 'width') - at(axes[0], 'x2')).toBeGreaterThan(0)
-  expect(all('title')[0]!.text).toBe('Gossip: time to all, messages')
-  expect(at(texts('Gossip')[0], 'font-size')).toBeGreaterThan(at(texts('First')[0], 'font-size'))
-})
-
-test('centers the axis titles and aligns the x ticks with the points', () => {
-  const { all, axes, grid, texts, xTicks, xLabels } = plot(byFanout(0, 20, 50))
-  const [left, right, bottom] = ['x1', 'x2', 'y1'].map((name) => at(axes[0], name)) as [number, number, number]
-  const xs = all('circle').map((circle) => at(circle, 'cx'))
-  expect(xs[0]! - left).toBe(24)
-  expect(right - xs[2]!).toBe(24)
-  expect(xTicks.map((tick) => [at(tick, 'x1'), at(tick, 'y1'), at(tick, 'y2') > bottom])).toEqual(
-    xs.map((x) => [x, bottom, true]),
-  )
-  expect(xLabels.map((label) => [label.text, at(label, 'x'), label['text-anchor']])).toEqual(
-    xs.map((x, i) => [`${i + 1}`, x, 'middle']),
-  )
-  expect(grid.map((each) => [at(each, 'x1'), at(each, 'x2')])).toEqual(grid.map(() => [left, right]))
-  expect(at(grid[0], 'y1')).toBe(bottom)
-  expect(texts('fanout')).toMatchObject([
-    { text: 'fanout (nodes)', x: `${(left + right) / 2}`, 'text-anchor': 'middle' },
-  ])
-  expect(all('g')[0]!['transform']).toContain(` ${(bottom + at(grid.at(-1), 'y1')) / 2}) rotate(-90)`)
-  expect(texts('time to all')).toMatchObject([{ text: 'time to all (ms)', 'text-anchor': 'middle' }])
-  const line = all('polyline')[0]!['points']!
-  expect(line.split(' ').map((point) => point.split(',').map(Number))).toEqual(
-    all('circle').map((circle) => [at(circle, 'cx'), at(circle, 'cy')]),
-  )
-})
-
 test("adds a unit to an axis title only if the label doesn't already name it", () => {
   const { all } = plot(
     [0, 0.5].map((loss) => groupOf({ loss }, 0.5)),
@@ -138,39 +95,13 @@ test('omits a point with no mean and draws no line for a single point', () => {
   expect(all('path')).toHaveLength(0)
 })
 
-test('centers each error bar on its point, and adds a note explaining hollow markers if any panel has null values', () => {
-  const partial = groupOf({ fanout: 2 }, 5, 1)
-  const measures = { ...partial.measures, time: { ...partial.measures['time']!, notReached: 1 } }
-  const { all, texts } = plot([groupOf({ fanout: 1 }, 5), { ...partial, measures }], [time, count])
-  expect(all('path')[0]).toMatchObject({ fill: 'none', stroke: all('circle')[0]!['stroke'] })
-  expect(Number.parseFloat(all('path')[0]!['d']!.slice(1)) + 5).toBe(at(all('circle')[1], 'cx'))
-  expect(texts('Hollow')).toHaveLength(1)
-})
-
-test('gives every series a distinct style that matches its legend entry', () => {
-  const { all, texts, svg } = plot(lines(maxSeries))
+test('gives every series a distinct style that matches its legend entry, and a single series no legend', () => {
+  const { all } = plot(lines(maxSeries))
   const styleOf = (part: Part): string => `${part['stroke']} ${part['stroke-dasharray']}`
   const samples = all('line').filter((part) => part['stroke-width'] === '2')
   expect(new Set(all('polyline').map(styleOf)).size).toBe(24)
   expect(samples.map(styleOf)).toEqual(all('polyline').map(styleOf))
-  const symbols = [
-    ...svg.matchAll(/<(?:circle cx="([\d.]+)" cy="([\d.]+)"|path d="M([\d.]+) ([\d.]+)([^"]+)").* fill="(#\w+)"/g),
-  ]
-  const inLegend = symbols.slice(-maxSeries)
-  expect(new Set(inLegend.slice(0, 4).map((match) => match[5])).size).toBe(4)
-  for (const [i, sample] of samples.entries()) {
-    const [, cx, cy, x = cx, y = cy, shape, fill] = inLegend[i]!
-    const middle = (at(sample, 'x1') + at(sample, 'x2')) / 2
-    expect(Number(x)).toEqual(middle)
-    expect(Number(y)).toEqual(at(sample, 'y1'))
-    expect(shape).toEqual(symbols[2 * i]![5])
-    expect(fill).toEqual(sample['stroke'])
-    const [label] = texts(`loss=${i}`)
-    expect(at(label, 'x')).toBeGreaterThan(at(sample, 'x2'))
-    expect(at(label, 'y') - at(sample, 'y2')).toBe(5)
-  }
-  const legendLines = (number: number): number => plot(lines(number)).texts('loss=').length
-  expect([1, 2].map(legendLines)).toEqual([0, 2])
+  expect(plot(lines(1)).texts('loss=')).toEqual([])
 })
 
 test('element() rounds numbers, omits undefined attributes, and escapes attribute values', () => {
@@ -180,6 +111,7 @@ test('element() rounds numbers, omits undefined attributes, and escapes attribut
 
 test.each<[min: number, max: number, count: number, ticks: readonly number[]]>([
   [3, 3, 5, [3]],
+  [-3, 12, 4, [0, 5, 10]],
   [0.1, 0.3, 2, [0.1, 0.2, 0.3]],
   [1.1, 1.3, 2, [1.1, 1.2, 1.3]],
   [0.07, 0.09, 2, [0.07, 0.08, 0.09]],

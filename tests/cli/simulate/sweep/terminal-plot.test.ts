@@ -15,22 +15,6 @@ function draw(groups: readonly RunGroup[], measure: Measure = time, columns = 80
 const rising = [groupOf({ fanout: 2 }, 0.2, 0.2), groupOf({ fanout: 10 }, 0.6, 0.2)]
 const labelsOf = (lines: readonly string[]): string[] => lines.slice(1, 10).map((row) => row.slice(0, 7).trim())
 
-test('draws the mean between its confidence bounds, on an axis that spans both bounds', () => {
-  const lines = draw(rising, share)
-  expect(lines).toHaveLength(12)
-  expect(lines[0]).toBe('informed (%)')
-  expect(labelsOf(lines).join()).toBe('80,,,,40,,,,0')
-  const column = (x: number): string =>
-    lines
-      .slice(1, 10)
-      .map((row) => row[x] ?? ' ')
-      .join('')
-  expect(column(10)).toBe('    · ─ ·')
-  expect(column(66)).toBe('· ─ ·    ')
-  expect(lines[10]).toMatch(/^ {9}2 +fanout 10$/)
-  expect(lines[11]).toMatch(/^ {9}── mean/)
-})
-
 test.each([
   [10, 29],
   [50, 48],

@@ -7,6 +7,7 @@ import { describe, expect, test } from 'vitest'
 import type { FileNetwork } from '../../../../../cli/simulate/run/topology/build-network.ts'
 import { withFileNetwork, readTopology } from '../../../../../cli/simulate/run/topology/read-topology.ts'
 import { createTempDir, cliErrorOf } from '../../../support/fakes.ts'
+import { expectMessages } from '../../../../support/transcript.ts'
 
 function networkOf(content: string | Uint8Array): FileNetwork {
   const file = join(createTempDir(), 'net')
@@ -161,57 +162,6 @@ describe('GraphML', () => {
   })
 })
 
-test('the summary counts nodes, links, and latencies, and names the ignored columns', () => {
-  expect(networkOf('from,to,latency,cost,type\na,b,5,1,directed\nb,c,,2,fiber').summary).toBe(
-    '3 nodes, 2 links, 1 with a latency, 1 one-way; ignored columns: cost, type',
-  )
-})
-
-test.each([
-  ['from,to,rtt_ms\na,b,5', '"rtt_ms" isn\'t used'],
-  ["a b {'weight': 5}", '"weight" isn\'t used'],
-  ['a b 5', 'the third column is read as the latency'],
-  ['here,there\na,b\nb,c', 'Read "here,there" as a link'],
-  ['Title\nfrom,to\na,b', 'Skipped 1 row above the header'],
-  ['a,b\na,a', 'Skipped 1 link from a node to itself'],
-  ['a,b\na,b', 'Merged 1 parallel link'],
-  ['a,b\nB.,c', '2 nodes with almost the same name: "b", "B."'],
-  ['graph [ node [ id 0 ] node [ label "x" ] edge [ source 0 target 1 ] ]', '1 node without links: "x"'],
-  ['graph [ node [ id 0 ] edge [ source 0 target 1 ] ]', 'links to but doesn\'t declare: "1"'],
-  ['graph [ edge [ source 0 target 1 ] ] graph [ ]', 'only the first of 2 graphs'],
-  [`<graphml><graph>${edge('a', 'b')}</graph><graph/></graphml>`, 'only the first of 2 graphs'],
-  [`<gexf><graph><edges>${edge('a', 'b')}</edges></graph></gexf>`, 'The root element is "gexf"'],
-])('reading the topology %j adds a note about what was skipped or assumed', (content, note) => {
-  expect(networkOf(content).notes.join('\n')).toContain(note)
-})
-
-test.each([
-  ['a,b,5\nb,c,-1', 'net:2: Invalid latency "-1"'],
-  ['a,b,0x10', 'net:1: Invalid latency "0x10"'],
-  ['a,b,5 km', 'net:1: Invalid latency "5 km"'],
-  ['a,b,1e99', 'net:1: Latency "1e99" is too large'],
-  ['a,b,"1,200"', 'net:1: Ambiguous latency "1,200"'],
-  ['a;b;5\nb;c;1.200', 'net:2: Ambiguous latency "1.200"'],
-  ['from,to,latency\na,b,10,5', 'net:2: Expected 3 columns but found 4'],
-  ['New York Paris {}', 'net:1: Expected 2 columns but found 3'],
-  ['# comment\na,b\n\n,c', 'net:4: Expected two nodes'],
-  ['a,b\nb,"c', 'net:2: Unmatched quotation mark'],
-  ['from,latency\na,5\nb,7', 'net:1: Expected two node columns'],
-  ['Id,Label\n0,a\n1,b', 'net:1: Found a table of nodes'],
-  ['graph [ node [ id 1 ]\nnode [ id 1 ] ]', 'net:2: Duplicate node ID "1"'],
-  ['graph [\nedge [ source 1 ] ]', 'net:2: Edge without a target'],
-  ['graph [ ]\n] edge [ ]', 'net:2: Expected a key but found "]"'],
-  ['graph [\nlabel "open ]', 'net:2: Missing or incomplete value for "label"'],
-  [graphml('<node id="a"/>\n<node id="a"/>'), 'net:2: Duplicate node ID "a"'],
-  [graphml(edge('a', 'b', '', 'directed="maybe"')), 'net:1: Invalid direction "maybe"'],
-  [`<graphml><graph>\n${edge('a', 'b')}`, 'net:2: Unexpected end of the XML document'],
-  ['{"nodes": [], "links": []}', 'net: Unsupported format (JSON)'],
-  ['digraph G {\na -> b\n}', 'net: Unsupported format (Graphviz DOT)'],
-  ['PK\u0003\u0004\0\0', 'net: Unsupported format (a spreadsheet'],
-])('the topology %j is rejected with an error that gives the line and the invalid value', (content, message) => {
-  expect(() => networkOf(content)).toThrow(message)
-})
-
 test("a run uses the file's size, links, and latencies, and falls back to the scenario's latency for other links", async () => {
   const network = networkOf('from,to,ms,type\na,b,5,directed\nb,c,,')
   const { spec, adapt } = withFileNetwork({ scenario: 'gossip', seed: 1, parameters: { loss: 0.5 } }, network)
@@ -222,4 +172,14 @@ test("a run uses the file's size, links, and latencies, and falls back to the sc
   expect(latency!.micros(1, 0, () => 0)).toBe(9000)
   expect(adapt({} as NetworkOptions)).toEqual({ topology })
   expect(await cliErrorOf(() => readTopology(join(createTempDir(), 'gone')))).toMatch(/^2 Couldn't read .*gone: ENOENT/)
+})
+
+test('a file gets a summary and notes, or an error with its line and a fix', async () => {
+  process.chdir(createTempDir())
+  await expectMessages(import.meta.dirname, 'messages.txt', (content) => {
+    writeFileSync('net', content)
+    const { summary, notes } = readTopology('net')
+    return [summary, ...notes]
+  })
+  expect(() => networkOf('PK\u0003\u0004\0\0')).toThrow('net: Unsupported format (a spreadsheet')
 })

@@ -7,6 +7,9 @@ import { readSweep, type SweepRequest } from '../../../../cli/simulate/sweep/rea
 import { readSeeds } from '../../../../cli/simulate/sweep/seeds.ts'
 import { isInShard, parseShard, shardOf, sizeOfShard } from '../../../../cli/shared/batch/shard.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
+import { readdirSync } from 'node:fs'
+import { expectCommands } from '../../support/commands.ts'
+import { createTempDir } from '../../support/fakes.ts'
 
 const gossip = findScenario('gossip')
 const valuesOf = (text: string): readonly unknown[] => readAxes(gossip, [text])[0]!.values
@@ -43,39 +46,6 @@ describe('parsing --set for a sweep', () => {
       cases(300),
     )
   })
-
-  it.each([
-    ['fanuot=1..3', 'Did you mean "fanout"?'],
-    ['fanout=0..3', 'Invalid value "0" for fanout'],
-    ['fanout=1..65', 'Invalid value "65" for fanout'],
-    ['fanout=1..3:0.5', 'Invalid value "1.5" for fanout'],
-    ['fanout=3..1', 'is descending'],
-    ['fanout=1..3:0', 'Invalid step 0'],
-    ['fanout=1..3:-1', 'Invalid step -1'],
-    ['fanout=1..x', 'Invalid range "1..x"'],
-    ['fanout=1..3:', 'Invalid range "1..3:"'],
-    ['fanout=1-3', 'Invalid value "1-3" for fanout'],
-    ['fanout=1,,3', 'empty value'],
-    ['fanout=1..3,2', 'lists 2 twice'],
-    ['loss=0.1..0.5', 'needs a step'],
-    ['loss=0..1:1e-9', 'the maximum is 10,000,000'],
-    ['topology=ring,strar', 'Did you mean "star"?'],
-    ['topology=ring,ring', 'lists ring twice'],
-    ['fanout', 'Missing value in --set fanout'],
-  ])('rejects %s', (text, expected) => {
-    let message = ''
-    try {
-      readAxes(gossip, [text])
-    } catch (error) {
-      const { message: what, fix } = error as { message: string; fix: string }
-      message = `${what} ${fix}`
-    }
-    expect(message).toContain(expected)
-  })
-
-  it("rejects a parameter that's set twice", () => {
-    expect(() => readAxes(gossip, ['fanout=1..3', 'fanout=5'])).toThrow('"fanout" is set twice')
-  })
 })
 
 describe('readSeeds', () => {
@@ -92,8 +62,6 @@ describe('readSeeds', () => {
     'rejects the invalid seed list %j',
     (text) => expect(() => readSeeds(text)).toThrow(/--seeds|runs/),
   )
-
-  it('requires --seeds', () => expect(() => readSeeds(undefined)).toThrow('Missing the required option --seeds'))
 
   it("indexes seeds in ascending order and returns -1 for a seed that isn't in the list", () => {
     const some = fc.uniqueArray(fc.nat(60), { minLength: 1, maxLength: 40 })
@@ -252,21 +220,10 @@ describe('readSweep', () => {
       maxEvents: 1e9,
     })
   })
+})
 
-  it.each<readonly [request: Partial<SweepRequest>, expected: string]>([
-    [{ scenario: undefined }, 'Missing the scenario'],
-    [{ scenario: 'gosip' }, 'Did you mean "gossip"?'],
-    [{ scenario: 'peerlab:gossip?seed=7' }, "can't sweep a link"],
-    [{ extraArgs: ['fanout=2'] }, 'Unexpected argument "fanout=2"'],
-    [{ seeds: '1..x' }, 'Invalid value "1..x" for --seeds'],
-    [{ set: ['fanout=1..3', 'fanout=4'] }, '"fanout" is set twice'],
-    [{ seeds: '1..4000000' }, '12,000,000 runs'],
-    [{ set: ['size=4,20', 'degree=3,9'] }, '"gossip" can\'t run with size=4 degree=9: '],
-    [{ shard: '3/2' }, 'Invalid value "3/2" for --shard'],
-    [{ jobs: '0' }, 'Invalid value "0" for --jobs'],
-    [{ maxEvents: '-1' }, 'Invalid value "-1" for --max-events'],
-    [{ out: '' }, 'Missing the required option --out'],
-  ])('rejects %j', (request, expected) => {
-    expect(() => readSweep({ ...validRequest, ...request })).toThrow(expected)
-  })
+it('an invalid sweep is explained before any file is created', async () => {
+  const dir = createTempDir()
+  await expectCommands(import.meta.dirname, 'sweep-errors.txt', dir)
+  expect(readdirSync(dir)).toEqual([])
 })
