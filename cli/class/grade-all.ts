@@ -49,7 +49,7 @@ export async function runAll<T, Result, Grader extends Closable>(
     let grader = options.createGrader(options.key)
     try {
       for (let next = queue.next(); next.done !== true && !signal.aborted; next = queue.next()) {
-        const result = await withTimeout(run.bind(undefined, grader, next.value, signal), signal)
+        const result = await awaitJob(run(grader, next.value, signal), grader, signal)
         if (signal.aborted) return
         if (result instanceof Error) {
           await closeWithTimeout(grader)
@@ -67,7 +67,8 @@ export async function runAll<T, Result, Grader extends Closable>(
   await Promise.all(Array.from({ length: Math.min(options.jobs, gradingJobs.length) }, worker))
 }
 
-async function withTimeout<Result>(run: () => Promise<Result>, signal: AbortSignal): Promise<Result | Error> {
+/** Returns the job's result, or an error if it throws or times out. */
+async function awaitJob<Result>(job: Promise<Result>, grader: Closable, signal: AbortSignal): Promise<Result | Error> {
   let timer: NodeJS.Timeout | undefined
   let shortenTimeout = (): void => undefined
   const timeout = new Promise<Error>((resolve) => {
@@ -78,9 +79,11 @@ async function withTimeout<Result>(run: () => Promise<Result>, signal: AbortSign
     restartTimer(timeoutsMs.job)
     shortenTimeout = () => restartTimer(timeoutsMs.stop)
   })
+  // A job that we've abandoned may resume after its grader is closed, and start a thread that keeps this process alive.
+  void timeout.then(() => Promise.allSettled([job])).then(() => closeWithTimeout(grader))
   signal.addEventListener('abort', shortenTimeout)
   try {
-    return await Promise.race([run(), timeout])
+    return await Promise.race([job, timeout])
   } catch (error) {
     return error instanceof Error ? error : new Error(String(error))
   } finally {

@@ -75,6 +75,24 @@ test('after an abort, starts no jobs, reports no results, and waits five seconds
   expect(counts.closed).toBe(2)
 })
 
+test('closes a grader again if an abandoned job restarts it, so that the process can exit after Ctrl+C', async () => {
+  const events: string[] = []
+  const grader: SubmissionGrader = {
+    grade: async () => {
+      await new Promise((resolve) => setTimeout(resolve, 7000))
+      events.push('thread started')
+      return reportOf(gossip, [])
+    },
+    close: async () => void events.push('closed'),
+  }
+  const controller = new AbortController()
+  const options = { createGrader: () => grader, key: undefined, jobs: 1, signal: controller.signal }
+  void gradeAll(jobsOf('a'), options, () => events.push('reported'))
+  controller.abort()
+  await vi.advanceTimersByTimeAsync(7000)
+  expect(events).toEqual(['closed', 'thread started', 'closed'])
+})
+
 test("stops waiting after five seconds if a grader's close() hangs", async () => {
   const grader: SubmissionGrader = {
     grade: async () => reportOf(gossip, []),
