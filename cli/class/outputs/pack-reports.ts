@@ -1,6 +1,7 @@
 import { textFile, type PackageFiles } from '../platforms/package-files.ts'
 import { createZip } from '../platforms/write-package.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
+import { isCanvasName } from '../submissions/platform-names.ts'
 import { studentFileName } from './file-names.ts'
 
 /** The start of each student's paths in a feedback archive, by their ID. */
@@ -26,8 +27,11 @@ export function packReports(
   for (const [prefix, recipients] of byPrefix) {
     for (const grade of recipients) {
       const name = recipients.length === 1 ? 'report' : studentFileName(grade.student.id)
-      for (const [extension, text] of Object.entries(render(grade)))
-        files.set(`${prefix}${name}.${extension}`, textFile(text))
+      for (const [extension, text] of Object.entries(render(grade))) {
+        const path = `${prefix}${name}.${extension}`
+        // Canvas renames each file after the submission, as in gossip.ts, and only Markdown is readable under that name.
+        if (extension === 'md' || !isCanvasName(path)) files.set(path, textFile(text))
+      }
     }
   }
   return createZip(files)

@@ -59,7 +59,7 @@ export function findLabRoute({ assignment, grades }: GradedAssignment, labs: rea
  * submission, so the reports go through the last lab assignment that students submitted alone. A group's would show each
  * student's grades to their teammates.
  *
- * @param label tells the reports apart from that assignment's own
+ * @param label tells the reports apart from that assignment's own, except on Canvas, which renames them
  */
 export function findReturnRoute(
   sheet: ImportSheet | undefined,

@@ -42,6 +42,10 @@ function brightspacePattern(date: string): RegExp {
   return new RegExp(String.raw`^(?<submission>${owner} - ${when})(?: - (?<file>.+)|\.zip)?$`, 'iu')
 }
 
+/** Canvas: ashann_1001_456_gossip.ts, ashann_LATE_1001_456_gossip.ts, and ashann_1001_text.html or _link.html */
+const canvasPattern =
+  /^(?<submission>(?<who>[\p{L}\p{N}_]+?)(?<late>_LATE)?_(?<number>\d+))_(?:\d+_|(?=(?:text|link)\.html$))(?<file>.+)$/iu
+
 /**
  * The platforms' naming schemes (see docs/gradebooks.md). The group `who` captures a name, `number`
  * captures a user ID, and `end` captures text that ends with a login but has an unknown prefix.
@@ -56,8 +60,7 @@ const namingSchemes = [
   // time is the best candidate, because a group's name can contain a year too.
   brightspacePattern(String.raw`(?:${inPart}{0,20}?\d(?! - )\D){2}${inPart}{0,20}?\d\d(?:(?! - )\D){0,12}?`),
   brightspacePattern(String.raw`${inPart}{6,40}?(?<!\.[a-z]{2,4})`),
-  // Canvas: ashann_1001_456_gossip.ts, ashann_LATE_1001_456_gossip.ts, and ashann_1001_text.html or _link.html
-  /^(?<submission>(?<who>[\p{L}\p{N}_]+?)(?<late>_LATE)?_(?<number>\d+))_(?:\d+_|(?=(?:text|link)\.html$))(?<file>.+)$/iu,
+  canvasPattern,
 ]
 
 export function parsePlatformName(name: string): PlatformName | undefined {
@@ -80,6 +83,10 @@ export function parsePlatformName(name: string): PlatformName | undefined {
     }
   }
   return undefined
+}
+
+export function isCanvasName(name: string): boolean {
+  return namingSchemes.find((pattern) => pattern.test(name)) === canvasPattern
 }
 
 /** Returns the suffixes that could be a name after an unknown prefix: `lab-ann-ash`, `ann-ash`, and `ash`. */
