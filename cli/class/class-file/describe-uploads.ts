@@ -1,7 +1,7 @@
 import { letterGradeName, termGradeName } from '../roster/named-columns.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { gradeTargets } from '../roster/lab-columns.ts'
-import { formatOf } from '../roster/platform-sheets.ts'
+import { formatOf, warnIfIgnored } from '../roster/platform-sheets.ts'
 import { labAssignments, scoredAssignments, type StoredTerm } from '../term/assignment.ts'
 import { findSheet } from '../term/scored-assignment.ts'
 
@@ -35,6 +35,8 @@ function isWorksheet(sheet: ImportSheet): boolean {
 function describeColumn(sheet: ImportSheet, name: string, key: string): string {
   if (sheet.usesScale === true) return "There's no file to import, because the assignment uses a scale, not points."
   const { column, isNew } = gradeTargets(sheet, [name])[0]!
+  const [warning] = warnIfIgnored(sheet, column.name)
+  if (warning !== undefined) return warning
   const scale = column.max === 0 || name === letterGradeName ? '' : ` (out of ${column.max})`
   if (!isNew) return `The import fills in "${column.name}"${scale}.`
   return `The import creates "${column.name}". To use an existing column, add: columns: { ${key}: <its header> }`

@@ -2,7 +2,7 @@ import { csvCell, type CsvValue } from '../../shared/csv-cells.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { gradeTargets } from '../roster/lab-columns.ts'
-import { formatOf } from '../roster/platform-sheets.ts'
+import { formatOf, warnIfIgnored } from '../roster/platform-sheets.ts'
 import { feedbackComment, gradeCells, type ExportRecord } from '../history/platform-grades.ts'
 import { asFlag, type SpellOption } from '../spell-option.ts'
 
@@ -67,6 +67,7 @@ export function describeGradeColumns(
   const canChoose = targets.some(({ isNew }) => isNew) && example !== undefined
   return [
     `gradebook-${platform}.csv will have ${destinations.join('; ')}.`,
+    ...targets.flatMap(({ column }) => warnIfIgnored(sheet, column.name)),
     ...(canChoose
       ? [`To use an existing column instead, add an option such as ${spell('columns', { [labs[0]!]: example.name })}.`]
       : []),

@@ -16,6 +16,8 @@ interface PlatformSheet {
    * columns.
    */
   maxOf(name: string, at: number, table: Table): string | undefined
+  /** The import skips every column whose header matches this, even if it's an assignment's. */
+  readonly reservedWords?: RegExp
   isComment?(name: string): boolean
   /** Whether a column that takes no points can hold a letter grade. */
   isTextColumn?(name: string): boolean
@@ -55,6 +57,7 @@ export const platformSheets: readonly PlatformSheet[] = [
     isKept: (_, at, header) => at <= findColumn(header, 'section'),
     maxOf: (name, at, { rows }) =>
       / \(\d+\)$/.test(name) ? (rows.find(({ cells }) => isPointsPossible(cells))?.cells[at] ?? '') : undefined,
+    reservedWords: /(?:Current|Final) (?:Score|Points|Grade)|Override (?:Score|Grade)/,
     maxPointsLabel: '    Points Possible',
   },
   {
@@ -116,6 +119,16 @@ export const platformSheets: readonly PlatformSheet[] = [
 
 export function formatOf({ platform }: Pick<PlatformSheet, 'platform'>): PlatformSheet {
   return platformSheets.find((each) => each.platform === platform)!
+}
+
+/** Returns a warning if the platform would ignore this column of an import file. */
+export function warnIfIgnored(sheet: Pick<PlatformSheet, 'platform'>, header: string): string[] {
+  const words = formatOf(sheet).reservedWords?.exec(header)?.[0]
+  if (words === undefined) return []
+  return [
+    `The platform won't import "${header}", because it reserves "${words}" for its own totals. ` +
+      'Use a column with another name, and export the roster again.',
+  ]
 }
 
 /** Returns the platform that exported a roster, if we recognize it. */

@@ -73,6 +73,19 @@ describe('the files to import', () => {
     expect(runs.column('gradebook-canvas.csv', 'Total (3)')).toEqual(['50', '45', ''])
   })
 
+  it('come with a warning for each column that Canvas would ignore', async () => {
+    const runs = createClass(canvas('Final Grade (1),Gossip: Current Score (2),Final talk (3)', '5,5,5', ',,', ',,'))
+    writeFiles(runs.path('week'), { 'ann/gossip.ts': gossipWith('deliver') })
+    const columns = 'columns: { grade: Final Grade (1), talk: Final talk (3) }'
+    const week = '  week: { labs: [03-gossip], submissions: week }'
+    const { output } = await runs.gradeFile(`${columns}\n${talkOnly}${week}`, { dryRun: true })
+    const fix = 'for its own totals. Use a column with another name, and export the roster again.'
+    expect(output.match(/.*won't import.*/g)).toEqual([
+      `week: The platform won't import "Gossip: Current Score (2)", because it reserves "Current Score" ${fix}`,
+      `Term grade: The platform won't import "Final Grade (1)", because it reserves "Final Grade" ${fix}`,
+    ])
+  })
+
   it("don't put a lab in the column of an assignment that mentions its topic", async () => {
     const runs = createClass(canvas('Gossip talk (1)', '20'))
     writeFiles(runs.path('week'), { 'ann/gossip.ts': gossipWith('deliver') })
