@@ -1,7 +1,10 @@
 /** Decides what students see of a graded exam. Nothing else gives a key or a question's result to a student. */
 import { describeActions, optionLetters, type ExamQuestion } from '../../../course/labs/exam/question.ts'
+import { formatNames } from '../../shared/format-names.ts'
+import type { ManualGrade } from '../grades/student-grade.ts'
+import { displayName, type Student } from '../roster/student.ts'
 import { scoredAssignments, type StoredTerm } from '../term/assignment.ts'
-import type { ExamScore } from '../term/scored-assignment.ts'
+import { findBreakdown, type ExamScore, type ScoredAssignment } from '../term/scored-assignment.ts'
 import type { AssignmentGrade, TermResults } from '../term/term-results.ts'
 import { printableSheets } from './exam-files.ts'
 import type { ExamReview, QuestionReview } from './exam-review.ts'
@@ -17,15 +20,36 @@ export function withExamReviews(term: TermResults, stored: StoredTerm, out: stri
     const exam = released.find(({ name }) => name === grade.name)
     const score = exam?.scores?.find(({ student }) => student === id)?.breakdown
     const sheet = exam?.sheets.find(({ student, code }) => student.id === id && code === score?.code)
-    // A student whose row has only dashes, or only the why question's points, may still have to sit the exam.
-    const hasSat = grade.status === 'graded' && score?.answers.some(({ given }) => given !== '')
-    return hasSat && sheet !== undefined ? { ...grade, review: reviewSheet(sheet, score!) } : grade
+    const isShown = grade.status === 'graded' && hasSat(score) && sheet !== undefined
+    return isShown ? { ...grade, review: reviewSheet(sheet, score!) } : grade
   }
   const students = term.students.map((own) => ({
     ...own,
     assignments: own.assignments.map((grade) => withReview(grade, own.student.id)),
   }))
   return { ...term, students }
+}
+
+/** Names the students who may still sit an exam whose keys their classmates are about to get. */
+export function warnAboutAbsences(
+  exam: ScoredAssignment,
+  students: readonly Student[],
+  manualGrades: readonly ManualGrade[],
+): string[] {
+  const { name, isReleased, scores, excused = [] } = exam
+  if (isReleased !== true || scores === null) return []
+  const settled = [...excused, ...manualGrades.filter(({ lab }) => lab === name).map(({ student }) => student)]
+  const absent = students.filter(({ id }) => !settled.includes(id) && !hasSat(findBreakdown(exam, id)))
+  if (absent.length === 0) return []
+  return [
+    `${name}: The exam is released, but there are no graded answers from ${formatNames(absent.map(displayName))}. ` +
+      'If they will take it later, wait before you return the reports. Otherwise, excuse them or set their grade.',
+  ]
+}
+
+/** A student whose row has only dashes, or only the why question's points, may still have to sit the exam. */
+function hasSat(score: ExamScore | undefined): boolean {
+  return score?.answers.some(({ given }) => given !== '') === true
 }
 
 function reviewSheet({ parts }: Sheet, { answers, why: points }: ExamScore): ExamReview {

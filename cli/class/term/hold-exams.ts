@@ -8,6 +8,7 @@ import { gradeExam, toScores } from '../exam/grade-exam.ts'
 import type { Candidate } from '../exam/make-sheet.ts'
 import { prepareExam } from '../exam/prepare-exam.ts'
 import type { AnswersSource } from '../exam/read-answers.ts'
+import { warnAboutAbsences } from '../exam/release-exams.ts'
 import { findBetterSheets } from '../exam/wrong-sheets.ts'
 import type { ClassState } from '../history/state.ts'
 import { storedGrades } from '../history/stored-class.ts'
@@ -43,8 +44,9 @@ export async function holdExams(
     await prepareExam(context, { out, name, sheets, candidates, key, jobs, signal, answers })
     if (signal.aborted) return notes
     const { notes: own, problems, ...outcome } = scoreExam(exam, plan, answers)
-    graded.set(exam, { ...exam, ...outcome })
-    notes.push(...own, ...problems)
+    const scored = { ...exam, ...outcome }
+    graded.set(exam, scored)
+    notes.push(...own, ...problems, ...warnAboutAbsences(scored, listStudents(term.terms), term.manualGrades))
     if (problems.length > 0) process.exitCode ??= exitCodes.checksFailed
   }
   if (graded.size > 0) state.store({ ...term, assignments: term.assignments.map((each) => graded.get(each) ?? each) })

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { withExamReviews } from '../../../../cli/class/exam/release-exams.ts'
+import { warnAboutAbsences, withExamReviews } from '../../../../cli/class/exam/release-exams.ts'
 import { examSection } from '../../../../cli/class/outputs/exam-section.ts'
 import { questionStatistics } from '../../../../cli/class/outputs/item-analysis.ts'
 import type { ScoredAssignment } from '../../../../cli/class/term/scored-assignment.ts'
@@ -80,6 +80,25 @@ it.each([
   ['the score is for another sheet', {}, { code: 'Xbob' }],
 ])('shows nothing if %s', (_, fields, score) => {
   expect(reviewsOf(fields, score)).toEqual([])
+})
+
+it('warns about each student who may still sit a released exam', () => {
+  const blank = { answers: [{ given: '' }] }
+  const scores = [
+    { student: 'sat', points: 0, breakdown: { answers } },
+    { student: 'blank', points: 0, breakdown: blank },
+    ...['absent', 'excused', 'confirmed'].map((student) => ({ student, points: 0, isAbsent: true })),
+  ]
+  const students = [...scores.map(({ student }) => student), 'pending'].map((id) => studentOf(id))
+  const manualGrades = [
+    { student: 'confirmed', lab: 'midterm' },
+    { student: 'absent', lab: 'final' },
+  ]
+  const warn = (fields: Partial<ScoredAssignment>) =>
+    warnAboutAbsences(exam('midterm', {}, { scores, excused: ['excused'], ...fields }), students, manualGrades)
+  expect(warn({ isReleased: true })).toEqual([expect.stringContaining(' from blank, absent, pending. ')])
+  expect(warn({})).toEqual([])
+  expect(warn({ isReleased: true, scores: null })).toEqual([])
 })
 
 it("correlates each kind of question with the same sheet's other answers", () => {
