@@ -4,7 +4,7 @@ import { messageBoard } from '../../course/labs/message-board.ts'
 import { UsageError } from '../shared/failure.ts'
 import { closestNumbered } from '../shared/suggest.ts'
 import { labsFolder } from '../grading/lab/lab-folders.ts'
-import { findManifest, readManifests, UnknownLab, type Manifest } from '../grading/lab/manifest.ts'
+import { findManifest, isExtra, readManifests, UnknownLab, type Manifest } from '../grading/lab/manifest.ts'
 import { fuzzerSeed, withFuzzer } from '../grading/lab/with-fuzzer.ts'
 import { isComplete, labsInWorkspace, nextLab } from './next-step.ts'
 import type { ProgressFile } from './progress.ts'
@@ -20,10 +20,13 @@ export function resolveLab(name: string | undefined, progress: ProgressFile): Ma
   const currentLab = manifests.find(({ id }) => id === labDirName)
   if (currentLab !== undefined) return currentLab
   if (labDirName === messageBoard.id) throw notALab()
-  const last = labsInWorkspace(manifests).find(({ id }) => id === progress.last)
+  const labs = labsInWorkspace(manifests)
+  const last = labs.find(({ id }) => id === progress.last)
   if (last !== undefined && !isComplete(last, progress.of(last.id))) return last
   const lab =
-    nextLab(manifests, progress) ?? labsInWorkspace(manifests).findLast(({ challengeOf }) => challengeOf === undefined)
+    nextLab(manifests, progress) ??
+    labs.findLast((each) => !isExtra(each)) ??
+    labs.findLast(({ challengeOf }) => challengeOf === undefined)
   if (lab === undefined) throw new UsageError(`${labsFolder} has no labs.`, 'To copy them, run: npx peerlab init')
   return lab
 }

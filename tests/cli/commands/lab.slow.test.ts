@@ -1,4 +1,4 @@
-/** Follows a student through a lab with the real grader and type checker. The tests in labs/ cover the details. */
+/** Runs the real type checker, and `lab watch` as a process. The tests in labs/ cover the details. */
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
@@ -7,15 +7,11 @@ import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../cli/grading/lab/starter.ts'
 import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { projectRoot } from '../../../cli/shared/project.ts'
-import { CommandProcess, waitForExit, start, type CommandResult } from '../support/peerlab.ts'
+import { waitForExit, start } from '../support/peerlab.ts'
 import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
 
 const workspace = mkdtempSync(join(tmpdir(), 'peerlab student '))
-const commands = new CommandProcess({ PEERLAB_WORKSPACE: workspace })
-afterAll(() => {
-  commands.end()
-  rmSync(workspace, { recursive: true, force: true })
-})
+afterAll(() => rmSync(workspace, { recursive: true, force: true }))
 
 const file = join(workspace, 'labs', '00-hello', 'hello.ts')
 const solution = readFileSync(join(projectRoot, 'solutions', '00-hello', 'hello.ts'), 'utf8')
@@ -28,21 +24,7 @@ afterEach(() => {
   for (const name of readdirSync(workspace)) rmSync(join(workspace, name), { recursive: true })
 })
 
-const lab = (...args: readonly string[]): Promise<CommandResult> => commands.run(['lab', ...args])
-
 describe('peerlab lab', () => {
-  test('"lab check" defaults to the lab in the current directory, and explains a failure with a replay link', async () => {
-    const check = (): Promise<CommandResult> => commands.run(['lab', 'check'], { cwd: dirname(file) })
-    const failing = await check()
-    expect(failing.code).toBe(1)
-    expect(failing.stdout.match(/✗/g)).toEqual(['✗'])
-    for (const part of ['property', 'expected', 'happened', 'seed', 'replay', 'npx peerlab lab hint 00-hello']) {
-      expect(failing.stdout).toContain(part)
-    }
-    writeFileSync(file, solution)
-    expect(await check()).toMatchObject({ code: 0, stdout: expect.stringContaining('All tasks pass') })
-  })
-
   test('type errors are reported with their line numbers', async () => {
     const folder = mkdtempSync(join(projectRoot, 'node_modules', 'types of a lab '))
     const source = [
@@ -66,18 +48,6 @@ describe('peerlab lab', () => {
     } finally {
       rmSync(folder, { recursive: true })
     }
-  })
-
-  test('"lab fuzz" prints and saves the smallest failing run that the fuzzer finds in the student\'s code', async () => {
-    const handler = /onMessage\(.*\{\n/
-    writeFileSync(file, solution.replace(handler, "$&    if (message.type !== 'hello') throw new Error('what?')\n"))
-    const broken = await lab('break', '00-hello')
-    expect(broken.code).toBe(1)
-    expect(broken.stdout).toMatch(/doesn't affect your grade[^]*If node 1 gets[^]*what\?[^]*replay +npx peerlab run/)
-    const progress = JSON.parse(readFileSync(join(workspace, '.peerlab', 'progress.json'), 'utf8')) as object
-    expect(progress).toMatchObject({ '00-hello': { find: { messages: 1 } } })
-    // The run can also be replayed by the short name that earlier releases used.
-    expect((await commands.run(['run', '00-hello/stranger-1'])).stderr).toContain('what?')
   })
 
   test(

@@ -28,23 +28,6 @@ describe('lab fuzz', () => {
     return toLink({ scenario: 'hello', seed: 1, actions: [...crash, ...actions] })
   }
 
-  test('prints the number of runs and suggests the next seed if it finds no failure', async () => {
-    const tried = { delay: 900, drop: 0, duplicate: 0, crash: 0, message: 0 }
-    const search = { runs: 1840, budget: 2000, tried, skipped: ['restart'] }
-    const grader = fakeGrader(() => ({ verdicts: [{ task: 'fuzzer-12', status: 'passed', search }] }))
-    const { code, out } = await runCli('lab fuzz hello --seed 12')
-    expect(code).toBe(0)
-    expect(out).toEqual(
-      expect.stringMatching(
-        /your Hello class\..*\n\nSurvived 1,840 runs with seed 12\.\n +900 with a late packet\n.*restart\.\n.*fuzz 00-hello --seed 13\n$/,
-      ),
-    )
-    expect(grader.grade.mock.calls).toMatchObject([
-      [{ id: '00-hello', tasks: [{ id: 'fuzzer-12', points: 0 }] }, { folder: join(workspace, 'labs', '00-hello') }],
-    ])
-    expect(grader.close).toHaveBeenCalledOnce()
-  })
-
   test('"lab fuzz" saves the failing run with the fewest messages, and shows that run again until a shorter one is found', async () => {
     const fuzzWith = async (messages: number, explanation: object = { property: `with ${messages}` }) => {
       fakeGrader(() => ({

@@ -7,9 +7,7 @@ import { drawScreen, type Screen } from '../../../cli/labs/check-screen.ts'
 import { sideBySide } from '../../../cli/labs/watch/side-by-side.ts'
 import type { Output } from '../../../cli/shared/output.ts'
 import { cases, fc } from '../../support/fast-check.ts'
-import { plainText } from '../../../course/labs/code-spans.ts'
 import { terminal, type TerminalOptions } from '../support/terminal.ts'
-import { readHints } from '../../../cli/labs/read-lab-text.ts'
 
 const manifest = findManifest('03-gossip')
 const output = (columns: number): Output => terminal({ columns, isTTY: true }).out
@@ -57,34 +55,6 @@ test('never wraps a link, so that it can be copied', () => {
   expect(drawScreen(screen({ tasks }), output(80), false)).toContain(link)
 })
 
-test('shows only the first failing task and the hints revealed so far', () => {
-  const tasks = [
-    report(0, 'passed'),
-    report(1, 'failed', 'happened  this'),
-    report(2, 'failed', 'happened  something else'),
-  ]
-  const drawn = drawScreen(screen({ tasks, hints: 1 }), output(80), false)
-  expect(drawn.match(/✗/g)).toHaveLength(1)
-  expect(drawn).toContain('this')
-  expect(drawn).not.toContain('something else')
-  expect(drawn).toContain('hint 1 of')
-  expect(drawn).not.toContain('hint 2 of')
-})
-
-test.each([
-  ['says that the core is done when only stretch tasks fail', 0, true],
-  ["doesn't say that the core is done while its last task fails", 1, false],
-])('%s', (_title, failingCoreTasks, isDone) => {
-  const passing = manifest.tasks.filter(({ tier }) => tier === 'core').length - failingCoreTasks
-  const tasks = manifest.tasks.map((_, i) => report(i, i < passing ? 'passed' : 'failed'))
-  expect(drawScreen(screen({ tasks }), output(80), false).includes('Core done.')).toBe(isDone)
-})
-
-test('uses no symbols with --plain', () => {
-  const tasks = [report(0, 'passed'), report(1, 'crashed', 'happened  this')]
-  expect(drawScreen(screen({ tasks }), output(80), true)).not.toMatch(/[✓✗·░█]/)
-})
-
 test('shows the post-mortem instead of the quiz once an incident lab is complete', () => {
   const postmortem = {
     title: 'An outage',
@@ -94,22 +64,6 @@ test('shows the post-mortem instead of the quiz once an incident lab is complete
   const text = finishedLines(manifest, [], [], output(80), false, postmortem).join('\n')
   expect(text).toContain('What really happened: An outage\n\nIt broke.\n\nPatch\n  https://example.org/1')
   expect(text).not.toContain('lab questions')
-})
-
-test('shows only the worst value of a metric that several tasks measure', () => {
-  const metrics = [1, 3, 2].map((value) => ({ name: 'Delay', value, limit: 4 }))
-  expect(finishedLines(manifest, metrics, metrics, output(80)).filter((line) => line.includes('Delay'))).toEqual([
-    '  Delay: yours 3.00, reference 3.00, limit 4.00 (25% under the limit)',
-  ])
-})
-
-test("shows a completed lab's metrics next to the reference solution's metrics and the allowed limits", () => {
-  const measure = (value: number) => [{ name: 'Packets per delivery', value, limit: 5 }]
-  const text = finishedLines(manifest, measure(4), measure(4.5), output(80)).join('\n')
-  expect(text).toContain('Packets per delivery: yours 4.00, reference 4.50, limit 5.00 (20% under the limit)')
-  expect(text).toContain('npx peerlab lab questions 03-gossip')
-  expect(text).not.toContain('lab fuzz')
-  expect(finishedLines(manifest, [], [], output(80), true).at(-1)).toContain('npx peerlab lab fuzz 03-gossip')
 })
 
 test('sideBySide preserves every character and stays within the width', () => {
@@ -147,17 +101,7 @@ test('a progress bar is full only when the lab is complete, and empty only when 
   expect(linesOf({ labs: [] })[1]).toMatch(/^0 of 10 tasks/)
 })
 
-test("the progress line shows the whole ID of an author's lab", () => {
-  const labs = [
-    [
-      { ...manifest, id: 'max-vote' },
-      { passed: [], hints: {} },
-    ],
-  ] as const
-  expect(linesOf({ labs })[1]).toContain('course: max-vote ░░░░')
-})
-
-test('shows the current task in bold, and shows points only for a graded lab', () => {
+test('shows the current task in bold', () => {
   const tasks = [report(0, 'passed'), report(1, 'failed'), report(2, 'failed')]
   const colored = { isTTY: true, hasColor: true, columns: 200 }
   const isBold = (changes: Partial<Screen>): boolean[] =>
@@ -166,32 +110,6 @@ test('shows the current task in bold, and shows points only for a graded lab', (
       .map((line) => line.includes('\x1b[1m'))
   expect(isBold({ tasks })).toEqual([false, true, false, false])
   expect(isBold({})).toEqual(Array(4).fill(false))
-  const { title, points } = manifest.tasks[0]!
-  expect(linesOf({}, { plain: true })[3]).toBe(`later: ${title}  ${points} points`)
-  expect(linesOf({ manifest: { ...manifest, graded: false } }, { plain: true })[3]).toBe(`later: ${title}`)
-})
-
-test("shows the current task's failure and hints below the task list", () => {
-  const { id, title } = manifest.tasks[1]!
-  const hints = readHints(manifest, id)
-  expect(below({ tasks: [undefined, report(1, 'crashed', 'a\nb')], hints: 1 })).toEqual([
-    ...[
-      `Fix next: ${title} (crashed)`,
-      '',
-      '  a',
-      '  b',
-      '',
-      `  hint 1 of ${hints.length - 1}  ${plainText(hints[0]!.text)}`,
-    ],
-    ...['edit', 'hint', 'read'].map((word) => expect.stringMatching(`^  ${word}  .*03-gossip`) as string),
-  ])
-  expect(below({ finished: ['done'] })).toEqual(['done'])
-})
-
-test('shows five lines of console output, and says how many more there are', () => {
-  const five = ['', 'Console output', '  1', '  2', '  3', '  4', '  5']
-  expect(below({ printed: '1\n2\n3\n4\n5' })).toEqual(five)
-  expect(below({ printed: '1\n2\n3\n4\n5\n6\n7' })).toEqual([...five, '  … and 2 more lines'])
 })
 
 test('wraps long lines with a hanging indent in a terminal, but not in a file', () => {

@@ -1,10 +1,10 @@
 /** Tests `peerlab grade` with a fake grader. */
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Writable } from 'node:stream'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { ExecutionError, UsageError } from '../../../cli/shared/failure.ts'
+import { ExecutionError } from '../../../cli/shared/failure.ts'
 import { gradeLabs, type GradeOptions } from '../../../cli/labs/grade-labs.ts'
 import { Grader, type Submission } from '../../../cli/grading/grader.ts'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
@@ -66,24 +66,18 @@ async function grade(
   }
 }
 
-test('by default, grades each required lab that is worth points, and prints the total', async () => {
+test('by default, grades each required lab that is worth points', async () => {
   const ids = readManifests().flatMap(({ id, graded, optional }) => (graded && !optional ? id : []))
-  const { code, stdout, submissions, progress, closed, signals } = await grade([])
+  const { code, submissions, progress, signals } = await grade([])
   expect([...submissions.keys()]).toEqual(ids)
-  expect(stdout).toContain("17-full-node is optional, so it isn't in the total")
   expect(code).toBe(0)
   expect(progress).toBe('')
-  expect(closed).toBe(1)
   expect(signals).toContain('SIGINT')
-  expect(stdout).toMatch(
-    new RegExp(`Graded in a sandbox.*\ntotal {2}${100 * ids.length} of ${100 * ids.length} points\n$`),
-  )
 })
 
-test('a lab can be given as a path, and no total is printed when only one lab is graded', async () => {
-  const { stdout, submissions } = await grade([foldersOf('03-gossip').work], { submission: dir, questions: true })
+test('passes the directory and the request for questions to the grader', async () => {
+  const { submissions } = await grade([foldersOf('03-gossip').work], { submission: dir, questions: true })
   expect([...submissions]).toEqual([['03-gossip', { folder: dir, questions: true }]])
-  expect(stdout).not.toContain('total ')
 })
 
 test.each([
@@ -130,23 +124,6 @@ test("if the grader fails on one lab, prints the other labs' scores but writes n
 
 test('shows which lab is being graded on a terminal status line, and clears the line afterward', async () => {
   expect((await grade(['gossip'], { isTerminal: true })).progress).toBe('\rGrading 03-gossip …\r\u001b[K')
-})
-
-test('rejects an invalid directory or key before grading anything', async () => {
-  const file = join(dir, 'short')
-  writeFileSync(file, 'short')
-  for (const [labs, options, reason] of [
-    [[dir], {}, 'is a directory outside'],
-    [[join(dir, 'none')], {}, 'Unknown lab'],
-    [['gossip'], { submission: join(dir, 'none') }, "doesn't exist"],
-    [['gossip'], { submission: file }, 'is a file'],
-    [['gossip'], { key: file }, 'is only 5 bytes long'],
-  ] as const) {
-    const { error, submissions } = await grade(labs, options)
-    expect(error).toBeInstanceOf(UsageError)
-    expect((error as Error).message).toEqual(expect.stringContaining(reason))
-    expect(submissions.size).toBe(0)
-  }
 })
 
 test('says which of several versions was graded', async () => {

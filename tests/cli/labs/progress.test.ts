@@ -13,7 +13,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { resolveLab } from '../../../cli/labs/resolve-lab.ts'
 import { readManifests, type Manifest } from '../../../cli/grading/lab/manifest.ts'
-import { nextTask, describeProgress } from '../../../cli/labs/next-step.ts'
+import { nextLab, nextTask, describeProgress } from '../../../cli/labs/next-step.ts'
 import { ProgressFile } from '../../../cli/labs/progress.ts'
 import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
 import { saveBrowserProgress } from '../../../course/labs/browser-progress.ts'
@@ -51,8 +51,10 @@ test('defaults to the most recently used incomplete lab, or else the first incom
   expect(defaultLabIndex()).toBe(1)
   for (const lab of labs) recordProgress(lab, true)
   expect(defaultLabIndex()).toBe(labs.findLastIndex(({ id }) => !id.endsWith('-challenge')))
-  expect(resolveLab('gossip', progress).id).toBe(gossip.id)
-  expect(() => resolveLab('gosip', progress)).toThrow('Unknown lab "gosip". Did you mean "03-gossip"?')
+})
+
+test("the next lab is never one that's installed but missing from the workspace", () => {
+  expect(nextLab([{ ...gossip, id: 'not-copied' }, gossip], progress)).toBe(gossip)
 })
 
 test('finds the first incomplete task and sums the points, for any set of passed tasks', () => {

@@ -1,13 +1,13 @@
-import fc from 'fast-check'
-import { expect, test, vi } from 'vitest'
-import { readLabText } from '../../../cli/labs/read-lab-text.ts'
-import { hintName } from '../../../course/labs/text/hint.ts'
-import { gossip } from '../support/class.ts'
+import { appendFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { beforeEach, expect, test, vi } from 'vitest'
+import { cases, fc } from '../../support/fast-check.ts'
 import { fakeGrader, type FakeResult } from '../support/fake-grader.ts'
-import { editLab, progress } from '../support/workspace.ts'
-import { failing, ids, setUpWatching, watching } from '../support/watching.ts'
+import { progress, workspace } from '../support/workspace.ts'
+import { failing, setUpWatching, watching } from './watching.ts'
 
 setUpWatching()
+beforeEach(() => save())
 
 interface Model {
   task: number
@@ -18,8 +18,11 @@ interface Model {
 type Press = ReturnType<typeof watching>['after']
 
 let found: FakeResult
-const { tasks } = readLabText(gossip, 'ts')
-const hintCount = ({ task }: Model): number => tasks[task]!.hints.length
+const ids = ['reply', 'retry', 'backoff']
+/** The label of the h key before each of a task's hints. */
+const hintKeys = [['hint 1 of 2', 'hint 2 of 2', 'the answer'], ['the answer']]
+const hintCount = ({ task }: Model): number => hintKeys[task]!.length
+const save = (): void => appendFileSync(join(workspace, 'labs', 'ping', 'ping.ts'), '// edited\n')
 const nextHint = (model: Model): number =>
   ((model.shownHint ?? model.hintsSeen % hintCount(model)) + 1) % (hintCount(model) + 1)
 
@@ -39,26 +42,25 @@ const steps: Record<string, (model: Model, press: Press) => Promise<string[]>> =
     return press('\u001b[200~hq\u001b[201~r')
   },
   passTask(model, press) {
-    Object.assign(model, { task: model.task + 1, hintsSeen: 0, shownHint: undefined, isPaging: false })
-    found = failing(model.task)
+    Object.assign(model, { task: 1, hintsSeen: 0, shownHint: undefined, isPaging: false })
+    found = failing('retry')
     return press('r')
   },
   hintInBrowser(model, press) {
     model.hintsSeen++
-    progress.update(gossip.id, (before) => ({ ...before, hints: { [ids[model.task]!]: model.hintsSeen } }))
+    progress.update('ping', (before) => ({ ...before, hints: { [ids[model.task]!]: model.hintsSeen } }))
     return press(() => vi.advanceTimersByTime(200))
   },
 }
 
 const command = fc.constantFrom(...Object.keys(steps)).map((step): fc.AsyncCommand<Model, Press> => ({
-  check: (model) => step !== 'hintInBrowser' || model.hintsSeen < hintCount(model),
+  check: (model) => ({ hintInBrowser: model.hintsSeen < hintCount(model), passTask: model.task === 0 })[step] ?? true,
   async run(model, press) {
     const screen = (await steps[step]!(model, press)).at(-1)
-    const number = nextHint(model)
-    const hintKey = `h ${number === 0 ? 'task text' : hintName(tasks[model.task]!.hints, number - 1)}`
+    const hintKey = `h ${hintKeys[model.task]![nextHint(model) - 1] ?? 'task text'}`
     expect(screen).toContain(`Task ${model.task + 1} of`)
     expect(screen).toContain(model.isPaging ? 'Page 1 of' : hintKey)
-    expect(progress.of(gossip.id).hints[ids[model.task]!] ?? 0).toBe(model.hintsSeen)
+    expect(progress.of('ping').hints[ids[model.task]!] ?? 0).toBe(model.hintsSeen)
   },
   toString: () => step,
 }))
@@ -66,14 +68,14 @@ const command = fc.constantFrom(...Object.keys(steps)).map((step): fc.AsyncComma
 test('shows the right task, hint, and page after any sequence of keys, checks, and hints from the browser', async () => {
   fakeGrader(() => found)
   const property = fc.asyncProperty(fc.commands([command], { maxCommands: 9, size: 'max' }), async (commands) => {
-    progress.update(gossip.id, () => ({ passed: [], hints: {} }))
-    found = failing(0)
+    progress.update('ping', () => ({ passed: [], hints: {} }))
+    found = failing('reply')
     const { after, quit } = watching({ isTTY: true })
     await after()
     const model: Model = { task: 0, hintsSeen: 0, isPaging: false }
     await fc.asyncModelRun(() => ({ model, real: after }), commands).finally(quit)
   })
-  await fc.assert(property, { seed: 1, numRuns: 10 })
+  await fc.assert(property, cases(10))
 })
 
 const counts = { runs: 1840, budget: 2000, tried: { delay: 7, drop: 0 }, skipped: [] }
@@ -108,13 +110,13 @@ const endSearch = (state: 'survived' | 'failed'): SearchStep => ({
   },
 })
 
-const save = ({ isBroken }: Pick<SearchModel, 'isBroken'>): SearchStep => ({
+const saveStep = ({ isBroken }: Pick<SearchModel, 'isBroken'>): SearchStep => ({
   when: () => true,
   run(model, press) {
     if (model.state === 'running') model.state = 'stopped'
     Object.assign(model, { isBroken, isOutdated: true, isOpen: model.isOpen && model.state === 'failed' })
-    found = isBroken ? failing(0) : failing(ids.length - 1)
-    editLab(gossip.id)
+    found = isBroken ? failing('reply') : failing('backoff')
+    save()
     return press(() => vi.advanceTimersByTime(200))
   },
 })
@@ -138,8 +140,8 @@ const searchSteps: Record<string, SearchStep> = {
       return press('x')
     },
   },
-  save: save({ isBroken: false }),
-  breakTask: save({ isBroken: true }),
+  save: saveStep({ isBroken: false }),
+  breakTask: saveStep({ isBroken: true }),
 }
 
 const searchCommand = fc.constantFrom(...Object.keys(searchSteps)).map((step): fc.AsyncCommand<SearchModel, Press> => ({
@@ -147,12 +149,12 @@ const searchCommand = fc.constantFrom(...Object.keys(searchSteps)).map((step): f
   async run(model, press) {
     const screen = (await searchSteps[step]!.run(model, press)).at(-1)!
     const isShown = model.isOpen && !model.isBroken
-    expect(screen).toContain(isShown ? searchTitles[model.state!] : `wrong in ${model.isBroken ? 0 : ids.length - 1}`)
+    expect(screen).toContain(isShown ? searchTitles[model.state!] : `${model.isBroken ? 'reply' : 'backoff'} is wrong`)
     expect(screen.includes('before your last edit')).toBe(isShown && model.isOutdated)
     expect(screen.includes('Bob never answers')).toBe(isShown && model.state === 'failed')
     expect(screen.includes('break it')).toBe(!model.isBroken)
     expect(runningSearch?.task).toBe(model.state === 'running' ? `fuzzer-${model.seed}` : undefined)
-    expect(progress.of(gossip.id).passed).toEqual(model.isBroken ? ids.slice(1) : ids.slice(0, -1))
+    expect(progress.of('ping').passed).toEqual(model.isBroken ? ids.slice(1) : ids.slice(0, -1))
   },
   toString: () => step,
 }))
@@ -171,12 +173,12 @@ test('shows the right search, and leaves progress alone, after any sequence of s
   const property = fc.asyncProperty(
     fc.commands([searchCommand], { maxCommands: 40, size: 'max' }),
     async (commands) => {
-      found = failing(ids.length - 1)
+      found = failing('backoff')
       const { after, quit } = watching({ isTTY: true })
       await after()
       const model: SearchModel = { seed: 1, isOpen: false, isOutdated: false, isBroken: false }
       await fc.asyncModelRun(() => ({ model, real: after }), commands).finally(quit)
     },
   )
-  await fc.assert(property, { seed: 1, numRuns: 10 })
+  await fc.assert(property, cases(10))
 })

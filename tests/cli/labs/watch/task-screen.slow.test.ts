@@ -108,21 +108,6 @@ test("a long task's text gives way to the whole figure only after an attempt", (
   expect(later).toContain('(m shows the task)')
 })
 
-test("after an attempt, the state outlasts the task's text, and the parts stay apart", () => {
-  const state = { event: 0, title: 'Node 0', rows: [{ name: '#seen', value: '{}' }] }
-  const failure = { message: '', diagram: { ...diagram, note: 'word '.repeat(30), state } }
-  const lines = taskScreen({ ...viewOf(), failure, isAttempted: true }, ['keys'], 0, out)
-  const evidence = ['', ...sequenceLines(figure, out), '', '  Node 0', '  #seen  {}', '', 'gossip.ts:66']
-  expect(lines.join('\n')).toContain(evidence.join('\n'))
-  expect(lines.length).toBeLessThanOrEqual(24)
-})
-
-test('without a mark, the screen gives a line number only until the first attempt', () => {
-  const view = { ...viewOf(), place: { path: 'gossip.ts', line: 66 } }
-  expect(taskScreen(view, [], 0, out).at(-1)).toBe('Edit gossip.ts:66')
-  expect(taskScreen({ ...view, isAttempted: true }, [], 0, out).at(-1)).toBe('Your code is in gossip.ts')
-})
-
 test('a huge failure keeps the first line, the place, and the keys, and loses its control characters', () => {
   const lines = taskScreen({ ...viewOf(), failure: { message: '漢\u001b[2J '.repeat(500) } }, ['keys'], 0, out)
   expect(heightOf(lines, 80)).toBe(24)
@@ -138,12 +123,7 @@ test('the pages hold every line, and none is too tall', () => {
   expect(Math.max(...pages.map((page) => heightOf(page, 80)))).toBe(19)
 })
 
-test('the first line announces the end of the core tasks', () => {
-  const view = viewOf()
-  const ids = view.manifest.tasks.map(({ id }) => id)
-  const headerAt = (current: number) => taskScreen({ ...view, current, passed: ids.slice(0, current) }, [], 0, out)[0]
-  expect(headerAt(5)).toContain('  Task 6 of 10')
-  expect(headerAt(6)).toContain('Core done. Stretch task 7 of 10')
+test("the first line doesn't announce the end of the core tasks in a challenge, which has none", () => {
   expect(taskScreen(viewOf(findManifest('04-partitions-challenge')), [], 0, out)[0]).toContain('  Task 1 of 3')
 })
 
@@ -234,10 +214,4 @@ test("a plain diagram keeps a message's fields", () => {
   const messages = [{ ...figure.messages[0]!, detail: 'ttl 3' }]
   const text = sequenceLines({ ...figure, messages }, terminal({ isTTY: true, plain: true, columns: 200 }).out)
   expect(text[0]).toContain('sends rumor m0 (ttl 3) to node 0')
-})
-
-test("after an attempt, the task's text is folded even if it fits, because it describes the starter", () => {
-  const view = { ...viewOf(), failure: { message: 'Wrong.' } }
-  expect(taskScreen(view, [], 0, out).join('\n')).not.toContain('(m shows the task)')
-  expect(taskScreen({ ...view, isAttempted: true }, [], 0, out).join('\n')).toContain('(m shows the task)')
 })

@@ -1,4 +1,4 @@
-/** Runs `lab watch` on the gossip lab, with a fake keyboard and type checker. */
+/** Runs `lab watch` on a sample lab, with a fake keyboard and type checker. */
 import childProcess from 'node:child_process'
 import { PassThrough } from 'node:stream'
 import { setImmediate } from 'node:timers/promises'
@@ -6,19 +6,18 @@ import { beforeEach, vi } from 'vitest'
 import { graderPrograms } from '../../../cli/grading/programs/programs.ts'
 import type * as Check from '../../../cli/labs/check-lab.ts'
 import type * as Watch from '../../../cli/labs/watch-lab.ts'
-import { gossip } from './class.ts'
-import type { FakeResult } from './fake-grader.ts'
-import { replace, restoreAfterEach } from './fakes.ts'
-import { terminal, type TerminalOptions } from './terminal.ts'
-import { beginWithLabs, inWorkspace, editLab } from './workspace.ts'
+import type { FakeResult } from '../support/fake-grader.ts'
+import { replace, restoreAfterEach } from '../support/fakes.ts'
+import { terminal, type TerminalOptions } from '../support/terminal.ts'
+import { inWorkspace, workspace } from '../support/workspace.ts'
+import { beginWithSampleLabs } from './sample-labs.ts'
 
 const { watchLab } = await inWorkspace<typeof Watch>('labs/watch-lab.ts')
 const { checkLab } = await inWorkspace<typeof Check>('labs/check-lab.ts')
 await graderPrograms()
 
-export const ids = gossip.tasks.map(({ id }) => id)
-export const failing = (...indexes: readonly number[]): FakeResult => ({
-  verdicts: indexes.map((i) => ({ task: ids[i]!, status: 'failed', message: `wrong in ${i}` })),
+export const failing = (...tasks: readonly string[]): FakeResult => ({
+  verdicts: tasks.map((task) => ({ task, status: 'failed', message: `${task} is wrong` })),
 })
 const clear = '\u001b[H\u001b[J'
 
@@ -29,8 +28,8 @@ export let keys: PassThrough
 /** Starts each test with a workspace, a keyboard, and fake timers. */
 export function setUpWatching(): void {
   restoreAfterEach()
-  beginWithLabs('00-hello', '03-gossip')
-  beforeEach(() => editLab('03-gossip'))
+  beginWithSampleLabs()
+  beforeEach(() => process.chdir(workspace))
   beforeEach(() => {
     compiler.output = ''
     keys = Object.assign(new PassThrough(), { isTTY: true, setRawMode: () => {} })
@@ -59,14 +58,14 @@ export function watching(options: TerminalOptions = {}, once = false) {
   const context = terminal({ plain: options.isTTY !== true, ...options })
   const page = { url: 'http://127.0.0.1:1/', close: vi.fn() }
   const servePage = vi.fn<Watch.ServePage>().mockResolvedValue(page)
-  const ended = once ? checkLab(context, 'gossip') : watchLab(context, 'gossip', servePage)
+  const ended = once ? checkLab(context, 'ping') : watchLab(context, 'ping', servePage)
   const after = async (act: string | (() => unknown) = () => {}): Promise<string[]> => {
     if (typeof act === 'string') keys.emit('data', Buffer.from(act))
     else act()
     await setImmediate()
     const { out } = context.captured
     context.captured.out = ''
-    return out.split(options.isTTY === true ? clear : /^(?=03-gossip {2})/m).slice(out.startsWith('03-gossip') ? 0 : 1)
+    return out.split(options.isTTY === true ? clear : /^(?=ping {2})/m).slice(out.startsWith('ping ') ? 0 : 1)
   }
   const screenAfter = async (key?: string) => (await after(key)).at(-1)
   return {
