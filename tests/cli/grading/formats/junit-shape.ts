@@ -41,11 +41,6 @@ export function validateJunit(xml: string): string[] {
   ]
 }
 
-export function testCases(xml: string): Suite['testcase'] {
-  const { testsuites } = parser.parse(xml) as { testsuites: { testsuite: readonly Suite[] } }
-  return testsuites.testsuite.flatMap(({ testcase }) => testcase)
-}
-
 function suiteErrors(suite: Suite): string[] {
   const keys = Object.keys(suite).filter((key) => !['@', 'properties', 'testcase', 'system-out', '#text'].includes(key))
   return [

@@ -41,18 +41,9 @@ export function reportOf(tasks: readonly TaskReport[], overrides: Partial<LabRep
   }
 }
 
-const hidden = sampleReport(['passed', 'failed'], {
-  terms: { grader: '0.1.0', seeds: 'public and hidden', key: '0123abcd' },
-})
-
 /** Typical reports, keyed by description. */
 export const samples: { readonly [what: string]: readonly LabReport[] } = {
-  'all passed': [
-    sampleReport(['passed', 'passed'], {
-      measured: [{ name: 'Packets per delivery', value: 4.25, limit: 5 }],
-      output: 'hi\n',
-    }),
-  ],
+  'all passed': [sampleReport(['passed', 'passed'])],
   'none passed': [sampleReport(['failed', 'failed'])],
   'a mixture': [sampleReport(['passed', 'failed', 'timed-out', 'crashed', 'missing'])],
   'zero tests': [sampleReport([])],
@@ -61,14 +52,25 @@ export const samples: { readonly [what: string]: readonly LabReport[] } = {
       sampleReport(['crashed', 'crashed']).tasks.map((task) => ({ ...task, message: 'gossip.ts:1:1: Unexpected "}"' })),
     ),
   ],
-  'an unexpected task': [sampleReport(['passed'], { unexpected: ['free-points'] })],
-  'a hidden failure': [
-    { ...hidden, tasks: hidden.tasks.map(({ seed: _, ...task }) => ({ ...task, isHidden: task.status !== 'passed' })) },
-  ],
 }
 
-/** Not every platform accepts a report with several labs. */
-export const twoLabs = [sampleReport(['passed', 'timed-out']), sampleReport(['crashed'], { lab: '07-dht' })]
+const [first, second, third] = sampleReport(['passed', 'failed', 'timed-out']).tasks
+const shared = { terms: { grader: '0.1.0', seeds: 'public and hidden', key: '0123abcd' } } as const
+
+/** Has every kind of result. Not every platform accepts a report with several labs. */
+export const twoLabs = [
+  reportOf([first!, { ...second!, max: 20, isHidden: true }, { ...third!, max: 10, message: undefined }], {
+    ...shared,
+    unexpected: ['free-points'],
+    measured: [{ name: 'Packets', value: 4.25, limit: 5 }],
+    output: 'hi <b>',
+    languageNote: 'Using TypeScript.',
+  }),
+  reportOf(
+    sampleReport(['crashed', 'missing', 'passed']).tasks.map((task) => ({ ...task, max: 10, score: task.score && 10 })),
+    { ...shared, lab: '07-nat', gradedAt: '2026-06-01T14:34:00.000Z', seconds: 2.25, output: 'bye' },
+  ),
+]
 
 /** Generates reports with adversarial text in every field that a submission can influence. */
 export const nastyReport = fc

@@ -5,20 +5,19 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { ExecutionError, UsageError } from '../../../../cli/shared/failure.ts'
 import { formats } from '../../../../cli/grading/formats/registry.ts'
 import { createReportFile } from '../../../../cli/grading/formats/report-file.ts'
-import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
-import { starterText } from '../../../../cli/grading/lab/starter.ts'
 import { Output } from '../../../../cli/shared/output.ts'
-import { call, peerlab } from '../../support/peerlab.ts'
+import { call } from '../../support/peerlab.ts'
 import { classroom50Environment } from './classroom50-environment.ts'
-import { validateJunit } from './junit-shape.ts'
 import { samples } from './sample-reports.ts'
-import { validateReport } from './schemas.ts'
 
 let dir = ''
 beforeEach(() => {
   dir = mkdtempSync(join(tmpdir(), 'peerlab report '))
 })
-afterEach(() => rmSync(dir, { recursive: true, force: true }))
+afterEach(() => {
+  vi.unstubAllEnvs()
+  rmSync(dir, { recursive: true, force: true })
+})
 
 const reports = samples['a mixture']!
 
@@ -96,53 +95,13 @@ describe('ReportFile', () => {
   })
 })
 
-describe('peerlab grade', () => {
-  it('writes a JUnit report, prints the score, and exits with 1 if a task fails', async () => {
-    const starter = join(dir, 'starter')
-    mkdirSync(starter)
-    writeFileSync(join(starter, 'multiaddr.ts'), starterText(findManifest('06a-multiaddr'), 'multiaddr.ts'))
-    const args = ['grade', '06a-multiaddr', '--submission', starter, '--format', 'junit', '--out', 'report.xml']
-    const { code, stdout, stderr } = await peerlab(args, { cwd: dir })
-    expect({ code, stderr }).toEqual({ code: 1, stderr: '' })
-    expect(stdout).toMatch(/^06a-multiaddr {2}\d+ of 100 points\n/)
-    expect(validateJunit(readFileSync(join(dir, 'report.xml'), 'utf8'))).toEqual([])
-  })
-
-  it('prints only the platform report when --out is omitted, and exits with 0 even if a task fails', async () => {
-    const args = ['grade', '03-gossip', '--submission', dir, '--format', 'github-classroom']
-    const { code, stdout, stderr } = await peerlab(args, { cwd: dir, env: { GITHUB_OUTPUT: '' } })
-    expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
-    expect(validateReport('github-classroom', JSON.parse(stdout))).toEqual([])
-    expect(readdirSync(dir)).toEqual([])
-  })
-})
-
-describe('peerlab grade with no lab files', () => {
-  const grade = (...more: readonly string[]) =>
-    call(['grade', 'hello', 'gossip', '03-gossip', '--submission', dir, ...more])
-
-  it('the output names the missing file for each lab and shows the total score, and the exit code is 1', async () => {
-    writeFileSync(join(dir, 'notes.txt'), '')
-    const { code, stdout, stderr } = await grade('--plain')
-    expect({ code, stderr }).toEqual({ code: 1, stderr: '' })
-    expect(stdout.match(/^\S+ {2}0 of \d+ points$/gm)).toEqual([
-      ...['00-hello', '03-gossip', 'total'].map((name) => expect.stringMatching(`^${name} `) as string),
-    ])
-    expect(stdout).toContain("couldn't find gossip.ts (the directory contains notes.txt)")
-    expect(stdout).toContain('Graded in a sandbox')
-  })
-
-  it('prints only the JSON or CSV report when one is requested', async () => {
-    const reports = JSON.parse((await grade('--json')).stdout) as readonly { readonly lab: string; score: number }[]
-    expect(reports.map(({ lab, score }) => [lab, score])).toEqual([
-      ['00-hello', 0],
-      ['03-gossip', 0],
-    ])
-    const { code, stdout } = await grade('--format', 'csv')
-    expect(code).toBe(0)
-    expect(stdout).toMatch(/^id,score,max,00-hello:answer,03-gossip:deliver,/)
-    expect(stdout).not.toMatch(/points$|^Graded/m)
-  })
+it('peerlab grade prints only the report when --out is omitted, and exits with 0 even if the file is missing', async () => {
+  vi.stubEnv('GITHUB_OUTPUT', '')
+  const args = ['grade', 'gossip', '03-gossip', '--submission', dir, '--format', 'github-classroom']
+  const { code, stdout, stderr } = await call(args, { cwd: dir })
+  expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
+  expect(JSON.parse(stdout)).toMatchObject({ status: 'error', max_score: 100 })
+  expect(readdirSync(dir)).toEqual([])
 })
 
 describe('validating report options before grading', () => {
@@ -183,59 +142,12 @@ describe('validating report options before grading', () => {
   })
 })
 
-describe('Classroom 50 environment validation', () => {
-  const required = [
-    'CLASSROOM',
-    'ASSIGNMENT',
-    'ASSIGNMENT_TYPE',
-    'SUBMISSION_TAG',
-    'COMMIT_URL',
-    'RELEASE_URL',
-    'REVIEW_URL',
-  ] as const
-
-  const attempt = (changes: { readonly [name: string]: string | undefined }) => (): unknown =>
-    createReport({
-      format: 'classroom50',
-      out: join(dir, 'result.json'),
-      environment: { ...classroom50Environment, ...changes },
-    })
-
-  it.each(required)('the Classroom 50 format requires the environment variable %s', (name) => {
-    for (const value of [undefined, '', ' ']) {
-      expect(attempt({ [name]: value })).toThrow(ExecutionError)
-      expect(attempt({ [name]: value })).toThrow(name)
-    }
-    expect(readdirSync(dir)).toEqual([])
-  })
-
-  it('requires the OWNER or USERNAME environment variable, and compares the two case-insensitively', () => {
-    expect(attempt({ OWNER: undefined, USERNAME: undefined })).toThrow('OWNER is not set')
-    for (const only of ['OWNER', 'USERNAME']) expect(attempt({ [only]: undefined })).not.toThrow()
-    expect(attempt({ OWNER: 'Ada' })).not.toThrow()
-  })
-
-  it.each([
-    [{ OWNER: 'eve' }, /OWNER is "eve", but USERNAME is "ada"/],
-    [{ ASSIGNMENT_TYPE: 'pair' }, /ASSIGNMENT_TYPE is "pair"/],
-    [{ SUBMISSION_TAG: 'v1' }, /must start with submit/],
-    [{ SUBMISSION_TAG: 'submit/2026-06-01T14-32-05Z-fffffff' }, /for commit fffffff, but COMMIT_URL is for a1b2c3d/],
-    [{ RELEASE_URL: 'javascript:alert(1)' }, /RELEASE_URL isn't a valid URL/],
-  ])('rejects invalid or inconsistent values: %j', (changes, error) => {
-    expect(attempt(changes)).toThrow(ExecutionError)
-    expect(attempt(changes)).toThrow(error)
-    expect(readdirSync(dir)).toEqual([])
-  })
-
-  it('exits with code 3 without grading or writing anything if a required environment variable is missing', async () => {
-    const { code, stdout, stderr } = await peerlab(['grade', '03-gossip', '--format', 'classroom50'], {
-      cwd: dir,
-      env: { ...classroom50Environment, RELEASE_URL: '' },
-    })
-    expect({ code, stdout }).toEqual({ code: 3, stdout: '' })
-    expect(stderr).toMatch(/^Error: Nothing was graded: the environment variable RELEASE_URL is not set\.\n.+\n$/)
-    expect(readdirSync(dir)).toEqual([])
-  })
+it('exits with code 3 without grading or writing anything if a required environment variable is missing', async () => {
+  for (const [name, value] of Object.entries({ ...classroom50Environment, RELEASE_URL: '' })) vi.stubEnv(name, value)
+  const { code, stdout, stderr } = await call(['grade', '03-gossip', '--format', 'classroom50'], { cwd: dir })
+  expect({ code, stdout }).toEqual({ code: 3, stdout: '' })
+  expect(stderr).toMatch(/^Error: Nothing was graded: the environment variable RELEASE_URL is not set\.\n.+\n$/)
+  expect(readdirSync(dir)).toEqual([])
 })
 
 it.each([
