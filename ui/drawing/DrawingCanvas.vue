@@ -42,8 +42,10 @@ const picked = ref<string>()
 const stretched = shallowRef<{ readonly from: DrawnNode; readonly to: Point }>()
 const hovered = shallowRef<{ readonly node: DrawnNode; readonly startsLink: boolean }>()
 const hasKeyboardFocus = ref(false)
+// A key can erase a node in the middle of a gesture that refers to it.
 watch([run, tool], () => {
   picked.value = undefined
+  stretched.value = undefined
   hovered.value = undefined
 })
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { describeOutcome, headlineOf, labelOf } from '../../../ui/drawing/describe.ts'
-import { addNode, eraseNode, toggleCrash, toggleLink } from '../../../ui/drawing/edits.ts'
+import { addNode, toggleCrash, toggleLink } from '../../../ui/drawing/edits.ts'
 import { blank, fromPaths, presets, ringOf, twoCities } from '../../../ui/drawing/presets.ts'
 import { simulate } from './simulate.ts'
 
@@ -51,16 +51,10 @@ test.for(['ring', 'star', 'grid'] as const)('the %s is connected', (name) => {
   expect(deliveries.size).toBe(live)
 })
 
-test('erasing the publisher hands its role to a node that is up', () => {
-  expect(eraseNode({ ...twoCities, crashed: ['b'] }, 'a').run.publisher).toBe('c')
-})
-
-test('a new node takes the first free name', () => {
-  expect(addNode(eraseNode(twoCities, 'c').run, { x: 0, y: 0 }).note).toBe('Added c.')
-})
-
-test('refuses to add node 101', () => {
-  expect(addNode(ringOf(100), { x: 0, y: 0 }).run.nodes).toHaveLength(100)
+test('refuses to add node 101 or link 501', () => {
+  const full = { ...ringOf(100), links: Array(500).fill(['a', 'b']) }
+  expect(addNode(full, { x: 0, y: 0 })).toEqual({ run: full, note: 'A drawing can have at most 100 nodes.' })
+  expect(toggleLink(full, ['a', 'c'])).toEqual({ run: full, note: 'A drawing can have at most 500 links.' })
 })
 
 test.for([

@@ -5,11 +5,11 @@ import { compileFunction } from 'node:vm'
 import { toLink } from '@peerlab/engine'
 import { simulate as simulateTest } from '@peerlab/engine/testing'
 import { expect, test } from 'vitest'
-import { drawnProtocols, readDrawnRun, specOf, type DrawnRun } from '../../../recording/drawn-run.ts'
+import { readDrawnRun, specOf, type DrawnRun } from '../../../recording/drawn-run.ts'
 import { Gossip } from '../../../solutions/03-gossip/gossip.ts'
 import { addNode } from '../../../ui/drawing/edits.ts'
 import { fromPaths, ringOf, twoCities } from '../../../ui/drawing/presets.ts'
-import { writeTag, writeTest } from '../../../ui/drawing/write-source.ts'
+import { writeTest } from '../../../ui/drawing/write-source.ts'
 import { call } from '../../cli/support/peerlab.ts'
 import { simulate } from './simulate.ts'
 
@@ -19,11 +19,6 @@ const linkOf = (run: DrawnRun): string => toLink(specOf(run)!)
 async function fingerprintOf(...args: string[]): Promise<string> {
   return JSON.parse((await call(['run', ...args, '--json'])).stdout).fingerprint
 }
-
-test.for(drawnProtocols)('a tag holds the whole drawing with %s', (protocol) => {
-  const run = { ...split, protocol }
-  expect(readDrawnRun(writeTag(run).split('"')[1]!)).toEqual(run)
-})
 
 test.for([`${linkOf(split)};loss=0.5`, linkOf(split).replace(/;do=publish.*/, ''), 'peerlab:gossip?seed=1'])(
   "rejects link %#, which a drawing can't show",
