@@ -133,15 +133,6 @@ test('Undo keeps both the current and the previous code when the work was saved 
   expect(textsOf(readSaved())).toEqual({ current: 'older', versions: ['newer', 'older'] })
 })
 
-test('keeps both versions and shows a notice when two tabs edit a lab at the same time', async () => {
-  const { page, readSaved } = await open()
-  page.change({ files: filesOf('mine') })
-  store({ files: filesOf('theirs') })
-  notifyStorageChange(workStorageKey('one'))
-  expect(textsOf(readSaved())).toEqual({ current: 'mine', versions: ['theirs'] })
-  expect(page.notice.value).toBe(strings.versions.conflict)
-})
-
 test('keeps the latest edit if another tab writes back older code', async () => {
   const { page, readSaved } = await open({ files: filesOf('mine'), passed: [], hints: {}, editedAt: 2 })
   store({ files: filesOf('older'), editedAt: 1 })

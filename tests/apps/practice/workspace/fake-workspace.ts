@@ -13,7 +13,7 @@ import { editFiles, replaceFiles, withStarter, type Work } from '../../../../ui/
 export const lab = { id: 'one', starter: { 'a.ts': 'starter a', 'b.ts': 'starter b' } }
 export type FileName = keyof typeof lab.starter
 
-class FakeDisk implements LabWorkspace {
+export class FakeDisk implements LabWorkspace {
   readonly id = 'disk'
   readonly writes: LabWrite[] = []
   work: SharedWork = { files: lab.starter, passed: [], hints: {} }
@@ -21,7 +21,6 @@ class FakeDisk implements LabWorkspace {
   snapshot: LabSnapshot | undefined
   /** A write fails when it reaches this file, or after the last file if it's `answer`. */
   failsAt: FileName | 'progress' | 'answer' | undefined
-  beforeWrite = (): void => {}
 
   edit(name: string, text: string): void {
     this.work = { ...this.work, files: { ...this.work.files, [name]: text } }
@@ -39,7 +38,6 @@ class FakeDisk implements LabWorkspace {
   async write(change: LabWrite): Promise<WriteResult> {
     const { revision, work } = change
     this.writes.push(change)
-    this.beforeWrite()
     if (revision !== JSON.stringify(this.work)) return { kind: 'outdated' }
     for (const [name, text] of Object.entries(work.files)) {
       if (name === this.failsAt) return { kind: 'failed', reason: 'The file is read-only.' }

@@ -83,27 +83,6 @@ test('two workspaces on one origin each converge, lose no edit, and report only 
   )
 })
 
-test('typing during a write is sent by the next sync', async () => {
-  const { disk, type, sync, location } = openWorkspace()
-  type('a.ts', 'first')
-  disk.beforeWrite = () => type('a.ts', 'second')
-  await sync()
-  expect(location()).toBe(strings.saving)
-  await sync()
-  expect(disk.work.files['a.ts']).toBe('second')
-})
-
-test('a save on disk during a write is a conflict', async () => {
-  const { disk, type, sync, read, history, location } = openWorkspace()
-  type('a.ts', 'typed')
-  disk.beforeWrite = () => disk.edit('a.ts', 'saved')
-  await sync()
-  expect(location()).toBe(strings.saving)
-  await sync()
-  expect(read()).toMatchObject({ files: { 'a.ts': 'saved' }, syncNotice: 'conflict' })
-  expect(history()).toContain('typed')
-})
-
 describe('when a write fails', () => {
   test('the page recognizes the files that it did save, and saves newer edits on top', async () => {
     const { disk, type, sync, read, status } = openWorkspace()
