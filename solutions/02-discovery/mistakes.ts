@@ -414,7 +414,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'waits-for-a-refused-dial',
     changes: [['this.#dials.delete(from)\n    this.#verify(from)', 'this.#verify(from)']],
     task: 'limits',
-    says: /listed in a full message\n.*never dialed it/,
+    says: /accepted a welcome from node 0, which it wasn't dialing/,
   },
   {
     name: 'rejects-a-ping',

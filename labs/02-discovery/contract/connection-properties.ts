@@ -46,13 +46,11 @@ export const suggestsPeersWhenFull: DiscoveryProperty = {
   check: ({ walk }) =>
     walk(({ event, node, nodeState, sent }) => {
       const full = sent.find(isTo(event.peer, 'full'))
-      const { peers } = (full?.message ?? {}) as { readonly peers?: readonly Address[] }
-      const others = [...nodeState.confirmedPeers].filter(
-        (peer) => peer !== event.peer && nodeState.connections.has(peer),
-      )
-      if (full === undefined || peers?.length !== 0 || others.length === 0) return undefined
+      if (full === undefined || listIn(full.message).length > 0) return undefined
+      const other = [...nodeState.confirmedPeers].find((peer) => peer !== event.peer && nodeState.connections.has(peer))
+      if (other === undefined) return undefined
       return brokenRule('discovery/suggest-when-full', {
-        should: `Node ${node} should suggest other peers, such as node ${others[0]!}`,
+        should: `Node ${node} should suggest other peers, such as node ${other}`,
         but: `it sent full with an empty list to node ${event.peer}`,
         packet: full,
         mark: 'empty list',
@@ -61,10 +59,7 @@ export const suggestsPeersWhenFull: DiscoveryProperty = {
     }),
 }
 
-/**
- * The number of full-length address lists that we need to see before concluding that the addresses aren't chosen at
- * random.
- */
+/** We compare this many full-length lists, over at least as many rounds, since a node may reuse a sample for a while. */
 const minListsToCompare = 4
 
 /** Lists that are cut from one fixed sequence never disagree about which of two addresses comes first. */
@@ -79,18 +74,21 @@ export const sharesRandomSample: DiscoveryProperty = {
   title: 'a node shares a random sample of its addresses',
   check(evidence) {
     const { walk, nodeAt } = evidence
-    const { maxShared } = evidence.options
-    const lists = new Map<number, (readonly Address[])[]>()
+    const { maxShared, period } = evidence.options
+    const lists = new Map<number, SentPacket[]>()
     return walk(({ event, node, nodeState, sent }) => {
       // We can detect a bias only if the node has more addresses than fit in one list.
       if (nodeState.confirmedPeers.size < maxShared + 4) return undefined
-      const fullLists = [...(lists.get(node) ?? []), ...sent.map(({ message }) => listIn(message))].filter(
-        ({ length }) => length === maxShared,
+      const replies = [...(lists.get(node) ?? []), ...sent].filter(
+        ({ message }) => listIn(message).length === maxShared,
       )
-      lists.set(node, fullLists)
+      lists.set(node, replies)
+      if (replies.length < minListsToCompare) return undefined
+      if (replies.at(-1)!.time - replies[0]!.time < minListsToCompare * period) return undefined
+      const fullLists = replies.map(({ message }) => listIn(message))
       const distinct = new Set(fullLists.flat())
       // The requester is excluded from each list, so even a fixed prefix can cover maxShared + 1 addresses.
-      if (fullLists.length < minListsToCompare || distinct.size > maxShared + 1) return undefined
+      if (distinct.size > maxShared + 1) return undefined
       const forgotten = variesInOrder(fullLists) ? findForgottenPeer(evidence) : undefined
       if (forgotten !== undefined) return forgotten
       const shared = [...distinct].map((address) => nodeAt(address))

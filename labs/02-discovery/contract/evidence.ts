@@ -19,11 +19,18 @@ export interface TrackedConnection {
   readonly event: number
 }
 
+interface TrackedDial {
+  readonly time: number
+  readonly event: number
+  /** Until this time, the node has to wait for the answer. */
+  readonly deadline: number
+}
+
 /** The state of one node instance, reconstructed from its packets and its `disconnected` reports. */
 export interface NodeState {
   readonly started: number
-  /** Unanswered dials, with the time and event number of the latest attempt to each peer. */
-  readonly pendingDials: Map<number, { readonly time: number; readonly event: number }>
+  /** The latest unanswered dial to each peer. */
+  readonly pendingDials: Map<number, TrackedDial>
   readonly connections: Map<number, TrackedConnection>
   /** Number of unanswered get-peers requests sent to each peer. */
   readonly openRequests: Map<number, number>
@@ -36,7 +43,7 @@ export interface NodeState {
    * address.
    */
   readonly verifiedPeers: Set<number>
-  /** Peers that sent something other than hello, welcome, or bye, which shows that they receive this node's packets. */
+  /** Peers that any design would share: they aren't bootnodes, and sent something other than hello, welcome, or bye. */
   readonly confirmedPeers: Set<number>
   /**
    * Maps each legitimately learned peer to the nodes that it was learned from. A node may learn of peers from solicited
@@ -61,6 +68,8 @@ export interface NodeEvent {
   readonly message: { readonly type: string; readonly peers?: readonly Address[] } | undefined
   readonly sent: readonly SentPacket[]
   readonly reports: readonly TracedReport[]
+  /** True if the message is a `welcome` that opens a connection. */
+  readonly completesDial: boolean
 }
 
 export interface DiscoveryEvidence extends Evidence {
@@ -88,7 +97,7 @@ export function discoveryEvidence(evidence: Evidence): DiscoveryEvidence {
     typeof address === 'number' ? simulation.addresses.nodeOf(address as Address) : -1
   const isUnderTest = (node: number): boolean => ['honest', 'slow', 'gone'].includes(roles[node] ?? '')
   const arrivals = drawArrivals(roles, run.parameters as RoleValues, run.seed)
-  const context: Context = { options, nodeAt }
+  const context: Context = { options, nodeAt, roles }
   const steps = stepsOf(evidence, context, isUnderTest, arrivals)
   const states = new Map<number, NodeState>()
   walk(context, steps, states, () => undefined)
@@ -105,13 +114,10 @@ export function discoveryEvidence(evidence: Evidence): DiscoveryEvidence {
   }
 }
 
-interface Context {
-  readonly options: Required<DiscoveryOptions>
-  readonly nodeAt: (address: unknown) => number
-}
+type Context = Pick<DiscoveryEvidence, 'options' | 'nodeAt' | 'roles'>
 
 /** The part of a NodeEvent that's the same for every property, so we compute it only once. */
-interface Step extends Omit<NodeEvent, 'nodeState'> {
+interface Step extends Omit<NodeEvent, 'nodeState' | 'completesDial'> {
   /** True if the submitted code starts or restarts in this event. */
   readonly isStart: boolean
   /** The message's sender and the nodes listed in the message. */
@@ -158,10 +164,13 @@ function walk(
   states: Map<number, NodeState>,
   visit: (nodeEvent: NodeEvent) => Violation | undefined,
 ): Violation | undefined {
-  for (const { event, node, message, sent, reports, isStart, named } of steps) {
+  for (const step of steps) {
+    const { event, node, message, sent, reports, isStart, named } = step
     if (isStart) states.set(node, newNodeState(event.time, states.get(node)))
-    const nodeEvent = { event, node, nodeState: states.get(node)!, message, sent, reports }
-    recordAddresses(nodeEvent, named)
+    const nodeState = states.get(node)!
+    const completesDial = opensByWelcome(context, step, nodeState)
+    const nodeEvent = { event, node, nodeState, message, sent, reports, completesDial }
+    recordAddresses(context, nodeEvent, named)
     const violation = visit(nodeEvent)
     if (violation !== undefined) return violation
     recordConnections(context, nodeEvent)
@@ -189,35 +198,42 @@ function newNodeState(started: number, before: NodeState | undefined): NodeState
 }
 
 /** Records the addresses in a message before the properties run, since the handler may use them immediately. */
-function recordAddresses({ event: { peer, time }, nodeState, message }: NodeEvent, named: Step['named']): void {
+function recordAddresses({ roles }: Context, { event, nodeState, message }: NodeEvent, named: Step['named']): void {
   if (message === undefined) return
+  const { peer, time } = event
   nodeState.lastPacketFrom.set(peer, time)
   nodeState.verifiedPeers.add(peer)
   for (const each of named) nodeState.mentionedPeers.add(each)
   for (const each of isSolicited(nodeState, message, peer) ? named : [peer]) {
     if (nodeState.addressSources.get(each)?.add(peer) === undefined) nodeState.addressSources.set(each, new Set([peer]))
   }
-  if (!['hello', 'welcome', 'bye'].includes(message.type)) nodeState.confirmedPeers.add(peer)
+  if (roles[peer] !== 'bootnode' && !['hello', 'welcome', 'bye'].includes(message.type))
+    nodeState.confirmedPeers.add(peer)
 }
 
 /** Updates the node's dials and connections from the message it received and the packets and reports it produced. */
-function recordConnections(context: Context, { event, nodeState, message, sent, reports }: NodeEvent): void {
+function recordConnections(context: Context, nodeEvent: NodeEvent): void {
+  const { event, nodeState, message, sent, reports, completesDial } = nodeEvent
   const { time, number, peer } = event
+  // Allow for floating-point error, because a node may give up at exactly the timeout.
+  const deadline = time + context.options.dialTimeout - 0.001
   if (message !== undefined) {
     nodeState.pinged.delete(peer)
     if (message.type === 'bye') nodeState.connections.delete(peer)
+    // The tasks don't say whether a bye ends a dial, so a node may either give up or keep waiting.
+    const dial = nodeState.pendingDials.get(peer)
+    if (message.type === 'bye' && dial !== undefined) nodeState.pendingDials.set(peer, { ...dial, deadline: time })
     if (message.type === 'get-peers') nodeState.lastRequestFrom.set(peer, time)
     if (message.type === 'full') nodeState.pendingDials.delete(peer)
     if (message.type === 'peers')
       nodeState.openRequests.set(peer, Math.max(0, (nodeState.openRequests.get(peer) ?? 0) - 1))
   }
-  const isAccepted = opensByWelcome(context.options, { event, nodeState, message, reports, nodeAt: context.nodeAt })
-  if (isAccepted) {
+  if (completesDial) {
     nodeState.connections.set(peer, { isOutgoing: true, since: time, event: number })
     nodeState.pendingDials.delete(peer)
   }
   for (const { to, message: packet } of sent) {
-    if (packet.type === 'hello') nodeState.pendingDials.set(to, { time, event: number })
+    if (packet.type === 'hello') nodeState.pendingDials.set(to, { time, event: number, deadline })
     if (packet.type === 'get-peers') nodeState.openRequests.set(to, (nodeState.openRequests.get(to) ?? 0) + 1)
     if (packet.type === 'ping' && !nodeState.pinged.has(to)) nodeState.pinged.set(to, time)
     if (packet.type === 'bye') nodeState.connections.delete(to)
@@ -257,29 +273,20 @@ export function mayBePending(
   return call !== undefined && time - call.time <= dialTimeout + period
 }
 
-/**
- * Returns true if a `welcome` opens a connection, meaning that it answers a dial in time. For up to one round after the
- * timeout, a node may either accept or reject the `welcome`, so we rely on the node's report.
- */
-export function opensByWelcome(
-  { dialTimeout, period }: Required<DiscoveryOptions>,
-  {
-    event,
-    nodeState,
-    message,
-    reports,
-    nodeAt,
-  }: Pick<NodeEvent, 'event' | 'nodeState' | 'message' | 'reports'> & { readonly nodeAt: (address: unknown) => number },
+/** Past a dial's deadline, a node may either accept or reject the `welcome` for a while, so we rely on its report. */
+function opensByWelcome(
+  { options, nodeAt }: Context,
+  { event, message, reports }: Step,
+  nodeState: NodeState,
 ): boolean {
   const call = nodeState.pendingDials.get(event.peer)
   if (message?.type !== 'welcome' || call === undefined) return false
-  const waited = event.time - call.time
   // In a simultaneous dial, the `hello` has already opened the connection, and the `welcome` can only change the
   // connection's direction.
-  if (waited < dialTimeout && !nodeState.connections.has(event.peer)) return true
+  if (event.time < call.deadline && !nodeState.connections.has(event.peer)) return true
   const connectedReport = reports.find((report) => isConnectedReport(report, event.peer, nodeAt))
   return (
-    waited <= dialTimeout + period &&
+    mayBePending(options, nodeState, event.peer, event.time) &&
     connectedReport !== undefined &&
     !isRepeated(nodeState, event.peer, connectedReport)
   )

@@ -1,8 +1,8 @@
 import { discoverySchema } from '@peerlab/engine/protocols'
-import { brokenRule, describeMalformed, ms, plural, received, who } from '@peerlab/engine/judging'
+import { brokenRule, describeMalformed, fieldsOf, ms, plural, received, who } from '@peerlab/engine/judging'
 import { type Address } from '@peerlab/engine'
 import { describeOverQuota, listedNodes, listsWrongNode, traceExtraDial } from './diagnosis.ts'
-import { isSolicited, mayBePending, opensByWelcome, isConnectedReport, type DiscoveryProperty } from './evidence.ts'
+import { isSolicited, mayBePending, isConnectedReport, type DiscoveryProperty } from './evidence.ts'
 
 /**
  * A node may dial an unresponsive address this many times in a row. The count resets when the node learns the address
@@ -44,19 +44,23 @@ export const forgetsDeadAddresses: DiscoveryProperty = {
 
 export const neverDialsTwice: DiscoveryProperty = {
   title: "a node doesn't dial a peer that is already connected or has a dial pending",
-  check: ({ walk, options }) =>
-    walk(({ event, node, nodeState, sent }) => {
+  check: ({ walk, options, nodeAt }) =>
+    walk(({ event, node, nodeState, message: input, sent, reports }) => {
+      // A node may dial a peer again in the very event that ends their connection or dial.
+      const closed = reports
+        .filter((report) => report.event === 'disconnected')
+        .map(({ detail }) => nodeAt(fieldsOf(detail).peer))
+      if (input?.type === 'bye' || input?.type === 'full') closed.push(event.peer)
       const dialed = new Set<number>()
       for (const { to, message } of sent) {
         if (message.type !== 'hello' || to < 0) continue
         const dial = nodeState.pendingDials.get(to)
-        // Allow for floating-point error, because a node may redial at exactly the deadline.
-        const isPending = dial !== undefined && event.time - dial.time < options.dialTimeout - 0.001
-        if (!nodeState.connections.has(to) && !isPending && !dialed.has(to)) {
+        const isPending = dial !== undefined && event.time < dial.deadline && !closed.includes(to)
+        const connection = closed.includes(to) ? undefined : nodeState.connections.get(to)
+        if (connection === undefined && !isPending && !dialed.has(to)) {
           dialed.add(to)
           continue
         }
-        const connection = nodeState.connections.get(to)
         const redial = { packet: { to, message }, mark: 'dialed again' }
         if (connection !== undefined) {
           return brokenRule('discovery/dial-connected-peer', {
@@ -111,10 +115,9 @@ export const refusesLateWelcomes: DiscoveryProperty = {
 export const keepsLimits: DiscoveryProperty = {
   title: 'a node has at most `target` outbound and `limit - target` inbound connections',
   check: (evidence) =>
-    evidence.walk(({ event, node, nodeState, message, sent, reports }) => {
-      const { options, nodeAt } = evidence
-      const { target } = options
-      if (!opensByWelcome(options, { event, nodeState, message, reports, nodeAt })) return undefined
+    evidence.walk(({ event, node, nodeState, sent, completesDial }) => {
+      const { target } = evidence.options
+      if (!completesDial) return undefined
       const outgoing = [...nodeState.connections].filter(([, { isOutgoing }]) => isOutgoing)
       const ended = outgoing.filter(([peer]) => sent.some(({ to, message: { type } }) => to === peer && type === 'bye'))
       const isRefused = sent.some(({ to, message: { type } }) => to === event.peer && type === 'bye')
@@ -131,24 +134,21 @@ export const keepsLimits: DiscoveryProperty = {
     }),
 }
 
-/** A list must also exclude the addresses of its sender and its recipient. */
-export const sharesOnlyVerified: DiscoveryProperty = {
-  title: 'an address list has at most maxShared entries, all distinct and verified',
+export const sharesValidLists: DiscoveryProperty = {
+  title: "an address list has at most maxShared distinct entries, and neither its sender's nor its recipient's",
   check: ({ walk, options, nodeAt }) =>
-    walk(({ node, nodeState, sent }) => {
+    walk(({ node, sent }) => {
       for (const reply of sent) {
         const { to, message: packet } = reply
         if (packet.type !== 'peers' && packet.type !== 'full') continue
         const { peers } = packet as { readonly type: string; readonly peers: readonly Address[] }
         const listed = peers.map(nodeAt)
-        const unverified = listed.find((peer) => !nodeState.verifiedPeers.has(peer) && peer !== node)
-        const list = { packet: reply }
         if (listed.length > options.maxShared) {
           return brokenRule('discovery/max-shared', {
             should: `Node ${node} should share at most ${options.maxShared} addresses (maxShared)`,
             but: `its ${packet.type} message lists ${listed.length}`,
             mark: `${listed.length} addresses`,
-            ...list,
+            packet: reply,
             shows: ['line', 'fields'],
           })
         }
@@ -157,14 +157,26 @@ export const sharesOnlyVerified: DiscoveryProperty = {
             should: `Node ${node} should list each address once`,
             but: `its ${packet.type} message has a duplicate address`,
             mark: 'duplicate address',
-            ...list,
+            packet: reply,
           })
         }
         if (listed.includes(node) || listed.includes(to)) return listsWrongNode(reply, listed)
+      }
+      return undefined
+    }),
+}
+
+export const sharesOnlyVerified: DiscoveryProperty = {
+  title: 'an address list has at most maxShared entries, all distinct and verified',
+  check: (evidence) =>
+    sharesValidLists.check(evidence) ??
+    evidence.walk(({ node, nodeState, sent }) => {
+      for (const reply of sent) {
+        const unverified = listedNodes(evidence, reply.message).find((peer) => !nodeState.verifiedPeers.has(peer))
         if (unverified === undefined) continue
         return brokenRule('discovery/share-only-verified', {
           should: `Node ${node} should share only verified addresses`,
-          but: `its ${packet.type} message lists ${who(unverified)}, from which it had never received a packet`,
+          but: `its ${reply.message.type} message lists ${who(unverified)}, from which it had never received a packet`,
           ...(unverified >= 0 && { about: { node: unverified } }),
           packet: reply,
           mark: `lists ${who(unverified)}`,
@@ -293,6 +305,7 @@ export const dropsMalformed: DiscoveryProperty = {
 /** A node that has joined before should be able to rejoin without a bootnode. */
 export const rejoinsAfterRestart: DiscoveryProperty = {
   title: 'a restarted node dials its saved addresses',
+  deadline: 90_000,
   check({ trace, run, states, roles, sent, isCounted }) {
     for (const { kind, node, number, time } of trace.events()) {
       if (kind !== 'crash' || time === 0 || !isCounted(node) || states.get(node)!.connections.size > 1) continue

@@ -238,7 +238,7 @@ function readvertisedAddress(draw: Draw): RunSpec {
     type: 'peers',
     peers: [unguessableAddresses(5, seed).addressOf(node)],
   }))
-  return alone(seed, { target: 1, duration: 28_000 }, [
+  return alone(seed, { target: 1, silence: 600_000, duration: 28_000 }, [
     ...welcomes(500),
     inject(4500, 0, 1, solicited!),
     inject(5000, 0, 1, unsolicited!),
@@ -354,14 +354,14 @@ function crashedPeers(draw: Draw): RunSpec {
   ])
 }
 
-/** A node restarts twice after the bootnode has crashed, so it can rejoin only through its saved addresses. */
+/** Once it has had ten rounds to save its peers' addresses, a node restarts twice, and the bootnode is gone. */
 function restartWithoutBootnode(draw: Draw): RunSpec {
   const node = draw.integer('node that restarts', { usual: 5, from: 1, to: 15 })
-  return run(draw.seed('restart'), { size: 16, duration: 25_000 }, [
-    act(9000, 'crash', { node: 0 }),
-    act(9500, 'crash', { node }),
-    act(11_000, 'restart', { node }),
-    act(17_000, 'crash', { node }),
-    act(18_000, 'restart', { node }),
+  return run(draw.seed('restart'), { size: 16, silence: 600_000, duration: 35_000 }, [
+    act(19_000, 'crash', { node: 0 }),
+    act(19_500, 'crash', { node }),
+    act(21_000, 'restart', { node }),
+    act(27_000, 'crash', { node }),
+    act(28_000, 'restart', { node }),
   ])
 }

@@ -89,7 +89,7 @@ export function interruptedSaves(seed: number): SearchCase<DiscoveryEvidence> {
   ])
   return {
     needs: ['restart'],
-    spec: runAlone(seed, { target: 4, duration: 55_000 }, joins),
+    spec: runAlone(seed, { target: 4, duration: 150_000 }, joins),
     safety: [persistsOnlyVerified],
     progress: [keepsSavedAddresses],
     faults: { until: 25_000, crash: { downMs: 1500, midHandler: true }, limit: 2 },

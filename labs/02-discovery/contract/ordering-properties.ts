@@ -4,11 +4,11 @@ import type { DiscoveryProperty } from './evidence.ts'
 
 export const completesDialOnHello: DiscoveryProperty = {
   title: 'a hello from a node that is being dialed opens an outbound connection',
-  check: ({ walk, options }) =>
+  check: ({ walk }) =>
     walk(({ event: { peer, time }, nodeState, message }) => {
       const dial = nodeState.pendingDials.get(peer)
       if (message?.type !== 'hello' || dial === undefined || nodeState.connections.has(peer)) return undefined
-      if (time - dial.time >= options.dialTimeout - 1) return undefined
+      if (time >= dial.deadline - 1) return undefined
       return {
         rule: 'discovery/crossed-hellos',
         sends: { to: peer, message: 'welcome' },

@@ -1,27 +1,21 @@
 import { brokenRule, fieldsOf, ms, names, plural, received, show, stalledAt, who } from '@peerlab/engine/judging'
 import { topologyFromEdges } from '@peerlab/engine'
 import { componentSizes } from '@peerlab/engine/measures'
-import {
-  mayBePending,
-  opensByWelcome,
-  isConnectedReport,
-  type DiscoveryEvidence,
-  type DiscoveryProperty,
-} from './evidence.ts'
+import { mayBePending, isConnectedReport, type DiscoveryEvidence, type DiscoveryProperty } from './evidence.ts'
 import { findRounds, listedNodes } from './diagnosis.ts'
 import { diagnoseBelowTarget, findStoppedRounds, missingRedial } from './stalls.ts'
 
 export const reportsOnlyConnections: DiscoveryProperty = {
   title: 'a node reports a connection only after a hello and a welcome',
   check: ({ walk, nodeAt, options }) =>
-    walk(({ event, node, nodeState, message, sent, reports }) => {
+    walk(({ event, node, nodeState, message, sent, reports, completesDial }) => {
       for (const report of reports) {
         if (report.event !== 'connected') continue
         const peer = nodeAt(fieldsOf(report.detail).peer)
         const welcomes =
           message?.type === 'hello' && sent.some(({ to, message: { type } }) => type === 'welcome' && to === peer)
         const isThis = peer >= 0 && peer === event.peer
-        if (isThis && (welcomes || opensByWelcome(options, { event, nodeState, message, reports, nodeAt }))) continue
+        if (isThis && (welcomes || completesDial)) continue
         const dial = nodeState.pendingDials.get(peer)
         const connection = nodeState.connections.get(peer)
         if (connection !== undefined) {
@@ -135,17 +129,14 @@ export const answersHello: DiscoveryProperty = {
       if (message?.type !== 'hello' || nodeState.connections.has(peer)) return undefined
       const inboundSlots = options.limit - options.target
       const taken = [...nodeState.connections.values()].filter(({ isOutgoing }) => !isOutgoing).length
-      const answers = sent.filter(({ to, message: { type } }) => to === peer && (type === 'welcome' || type === 'full'))
-      const answer = answers[0]?.message.type
+      const packets = sent.filter(({ to, message: { type } }) => to === peer && (type === 'welcome' || type === 'full'))
+      const answers = [...new Set(packets.map(({ message: { type } }) => type))]
+      const [answer] = answers
       const wanted = taken < inboundSlots ? 'welcome' : 'full'
       if (answers.length === 1 && (answer === wanted || mayBePending(options, nodeState, peer, event.time)))
         return undefined
       const outbound = nodeState.connections.size - taken
-      const did =
-        answers
-          .map(({ message: { type } }) => type)
-          .slice(0, 2)
-          .join(' and then ') || 'neither welcome nor full'
+      const did = answers.join(' and then ') || 'neither welcome nor full'
       const isWrongChoice = answers.length === 1
       const usage = isWrongChoice ? `, with ${taken} of ${plural(inboundSlots, 'inbound slot')} taken` : ''
       const limits = `Of its ${plural(options.limit, 'slot')} (\`limit\`), it must keep ${options.target} (\`target\`) for its own dials.`
@@ -157,7 +148,7 @@ export const answersHello: DiscoveryProperty = {
         but: `it sent ${did}${usage}`,
         note: isWrongChoice ? `${limits}${answer === 'full' ? ` ${others}` : ''}` : undefined,
         mark: isWrongChoice ? `${plural(Math.max(0, inboundSlots - taken), 'slot')} free` : 'second answer',
-        packet: answers.at(-1) ?? { to: peer, message: wanted },
+        packet: packets.at(-1) ?? { to: peer, message: wanted },
         related: answer === 'full' ? [bye?.event.number] : [],
         shows: ['line', 'background'],
       })
@@ -167,10 +158,9 @@ export const answersHello: DiscoveryProperty = {
 export const reportsConnections: DiscoveryProperty = {
   title: 'a node reports each new connection and its direction',
   check: ({ walk, options, nodeAt }) =>
-    walk(({ event, node, nodeState, message, sent, reports }) => {
+    walk(({ event, node, nodeState, message, sent, reports, completesDial: isOutgoing }) => {
       const { peer } = event
       if (nodeState.connections.has(peer)) return undefined
-      const isOutgoing = opensByWelcome(options, { event, nodeState, message, reports, nodeAt })
       const isIncoming =
         message?.type === 'hello' && sent.some(({ to, message: { type } }) => to === peer && type === 'welcome')
       if (!isOutgoing && !isIncoming) return undefined
@@ -214,9 +204,9 @@ export const reportsConnections: DiscoveryProperty = {
 
 export const requestsPeersOnConnect: DiscoveryProperty = {
   title: 'a node requests addresses as soon as its dial succeeds',
-  check: ({ walk, options, nodeAt }) =>
-    walk(({ event, nodeState, message, reports }) => {
-      if (!opensByWelcome(options, { event, nodeState, message, reports, nodeAt })) return undefined
+  check: ({ walk }) =>
+    walk(({ event, completesDial }) => {
+      if (!completesDial) return undefined
       return {
         rule: 'discovery/request-on-connect',
         sends: { to: event.peer, message: 'get-peers' },
@@ -255,6 +245,8 @@ export const answersGetPeers: DiscoveryProperty = {
 
 export const joinsThroughBootnode: DiscoveryProperty = {
   title: 'a node without connections keeps dialing its bootnodes until one responds',
+  // With the longest backoff, a node that picks one of four bootnodes at random gets over 45 tries.
+  deadline: 600_000,
   check(evidence) {
     const { run, trace, options, states, isCounted, sent } = evidence
     const { simulation } = run.session
@@ -314,6 +306,9 @@ export const joinsThroughBootnode: DiscoveryProperty = {
   },
 }
 
+/** Enough for a node that dials one address at a time. */
+const joinDeadline = 60_000
+
 /**
  * @param minShare the fraction of honest nodes that must reach `target`, counting only connections that both ends have
  * open
@@ -324,6 +319,7 @@ export function reachesTarget(minShare = 1): DiscoveryProperty {
       minShare === 1
         ? 'every node reaches its outbound connection target'
         : `at least ${100 * minShare}% of nodes reach their outbound connection target`,
+    deadline: joinDeadline,
     check(evidence) {
       const { states, isCounted, options } = evidence
       const nodes = [...states.keys()].filter(isCounted)
@@ -342,6 +338,7 @@ export function reachesTarget(minShare = 1): DiscoveryProperty {
 /** The bootnode must not be a single point of failure for the network. */
 export const staysConnected: DiscoveryProperty = {
   title: 'the network stays connected without the bootnodes',
+  deadline: joinDeadline,
   check(evidence) {
     const { states, isCounted, run } = evidence
     const edges = [...states.keys()]

@@ -7,7 +7,7 @@ import {
   sharesRandomSample,
   suggestsPeersWhenFull,
 } from './connection-properties.ts'
-import { dropsMalformed, neverDialsTwice, refusesLateWelcomes, sharesOnlyVerified } from './fault-properties.ts'
+import { dropsMalformed, neverDialsTwice, refusesLateWelcomes, sharesValidLists } from './fault-properties.ts'
 import { completesDialOnHello, tracksWhoIsConnected, waitsForNewListing, welcomesAgain } from './ordering-properties.ts'
 import {
   answersGetPeers,
@@ -18,7 +18,6 @@ import {
   requestsPeersOnConnect,
 } from './properties.ts'
 import { alone, run, welcomes, type Actions } from './runs.ts'
-import { skipClosingEvents } from './search.ts'
 import { keepsActivePeers, keepsDialing } from './soak-properties.ts'
 import { dialsReceivedAddresses, requestsPeersEveryRound } from './solo-properties.ts'
 
@@ -33,7 +32,7 @@ const size = 18
 const patient = { dialTimeout: 30_000 }
 
 const accepts = [answersHello, welcomesAgain, reportsConnections, tracksWhoIsConnected]
-const shares = [answersGetPeers, suggestsPeersWhenFull, sharesOnlyVerified, sharesRandomSample]
+const shares = [answersGetPeers, suggestsPeersWhenFull, sharesValidLists]
 
 export function scriptedCases(draw: Draw) {
   const seed = draw.seed('scripted peers')
@@ -54,7 +53,7 @@ export function scriptedCases(draw: Draw) {
         [3000, 5000, 7000, 9000, 11_000, 13_000].flatMap((time) => send(time, 'get-peers', crowd)),
         send(13_500, 'get-peers', [...strangers, 13, 0]),
       ),
-      properties: [...accepts, ...shares],
+      properties: [...accepts, ...shares, sharesRandomSample],
     },
     enter: {
       spec: run(seed, { size: 4, bootnodes: 3, joining: 0, period: 500, dialTimeout: 3500, duration: 160_000 }, [
@@ -122,11 +121,12 @@ export function scriptedCases(draw: Draw) {
       ),
       properties: [...accepts, completesDialOnHello, ...shares],
     },
-    // A node may well dial the bootnode again, so we refuse it until the suggested addresses have had their turn.
+    // The refusal ends the dial, so the welcome is unrequested. A node may dial the bootnode again, and we keep refusing.
     refused: {
       spec: script(
         { ...patient, target: 2, duration: 30_000 },
         list(2100, 'full', [2, 3]),
+        send(2110, 'welcome', [0]),
         Array.from({ length: 25 }, (_, i) => list(3100 + 1000 * i, 'full', [])).flat(),
       ),
       properties: [dialsReceivedAddresses],
@@ -141,7 +141,7 @@ export function scriptedCases(draw: Draw) {
         ['hello', 'get-peers', 'ping', 'pong', 'bye'].flatMap((type, i) => send(10_000 + 100 * i, type, [4])),
         ['peers', 'full'].flatMap((type) => [[], crowd.slice(-maxShared)].flatMap((all) => list(11_000, type, all))),
       ),
-      properties: [dropsMalformed, skipClosingEvents(neverDialsTwice), reportsConnections],
+      properties: [dropsMalformed, neverDialsTwice, reportsConnections],
     },
     badInputBeforeReply: {
       spec: script(patient, send(2100, 'welcome', [0]), malformed(2110, 0), reply, send(9000, 'bye', [0])),

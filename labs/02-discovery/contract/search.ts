@@ -7,7 +7,7 @@ import {
   suggestsPeersWhenFull,
   waitsForIdleTimeout,
 } from './connection-properties.ts'
-import { mayBePending, type DiscoveryEvidence, type DiscoveryProperty, type NodeEvent } from './evidence.ts'
+import type { DiscoveryEvidence, DiscoveryProperty, NodeEvent } from './evidence.ts'
 import {
   forgetsDeadAddresses,
   ignoresUnsolicitedLists,
@@ -47,7 +47,7 @@ export function searchTarget(always: readonly DiscoveryProperty[]): SearchTarget
       const rules = [
         ...always,
         neverDialsItself,
-        skipClosingEvents(neverDialsTwice),
+        neverDialsTwice,
         answersHello,
         welcomesAgain,
         suggestsPeersWhenFull,
@@ -64,14 +64,14 @@ export function searchTarget(always: readonly DiscoveryProperty[]): SearchTarget
         waitsForNewListing,
         ...(passes('silence') ? [answersPings, keepsOpenConnections] : []),
         ...(passes('hearsay') ? [sharesOnlyVerified, ignoresUnsolicitedLists, forgetsDeadAddresses] : []),
-      ].map(skipAmbiguousNodes)
-      const idleRules = [pingsOnlyIdlePeers, waitsForIdleTimeout, closesIdleConnections].map(skipAmbiguousNodes)
+      ]
+      const idleRules = [pingsOnlyIdlePeers, waitsForIdleTimeout, closesIdleConnections]
       const crashes = { ...faults, crash: { downMs: 1500 } }
       return [
         {
-          spec: network({ size: 3 + random.integer(2), duration: 18_000 }),
+          spec: network({ size: 3 + random.integer(2), duration: 22_000 }),
           safety: rules,
-          progress: [joinsThroughBootnode, skipAmbiguousNodes(keepsLooking)],
+          progress: [joinsThroughBootnode, keepsLooking],
           faults,
           weight: 2,
         },
@@ -85,15 +85,12 @@ export function searchTarget(always: readonly DiscoveryProperty[]): SearchTarget
         { needs: ['restart', 'hearsay'], spec: network({}), safety: [...rules, persistsOnlyVerified], faults: crashes },
         {
           needs: ['restart'],
-          spec: network({ duration: 26_000 }, [act(savedBy, 'crash', { node: 0 })]),
+          spec: network({ duration: 90_000 }, [act(savedBy, 'crash', { node: 0 })]),
           safety: [],
           progress: [dialsSavedAddresses],
           generators: [drawRestarts],
         },
-        unorderedMessages(seed, { target: 1 + random.integer(2), limit: 3 }, [
-          ...rules,
-          skipAmbiguousNodes(keepsLooking),
-        ]),
+        unorderedMessages(seed, { target: 1 + random.integer(2), limit: 3 }, [...rules, keepsLooking]),
         {
           ...unorderedMessages(seed, { target: 2, limit: 4, silence: 6000 }, [...rules, ...idleRules]),
           needs: ['silence'],
@@ -116,52 +113,18 @@ function drawRestarts(_baseline: DiscoveryEvidence, random: Random): Actions {
   ])
 }
 
-/**
- * The README doesn't say whether a `bye` ends a pending dial, or whether a repeated `hello` may replace a connection.
- * After either, we can't tell what state a node should be in.
- */
-function skipAmbiguousNodes(property: DiscoveryProperty): DiscoveryProperty {
-  return {
-    ...property,
-    check(evidence) {
-      const ambiguous = new Set<number>()
-      return skipEvents(property, ({ node, event, nodeState, message, reports }) => {
-        if (message?.type === 'bye' && mayBePending(evidence.options, nodeState, event.peer, event.time))
-          ambiguous.add(node)
-        if (message?.type === 'hello' && reports.some((report) => report.event === 'disconnected')) ambiguous.add(node)
-        return ambiguous.has(node)
-      }).check(evidence)
-    },
-  }
-}
-
-/** A node may dial a peer again in the very event that ends their connection or dial. */
-export function skipClosingEvents(property: DiscoveryProperty): DiscoveryProperty {
-  return skipEvents(
-    property,
-    ({ message, reports }) => message?.type === 'full' || reports.some(({ event }) => event === 'disconnected'),
-  )
-}
-
-function skipEvents(property: DiscoveryProperty, isSkipped: (event: NodeEvent) => boolean): DiscoveryProperty {
-  return {
-    ...property,
-    check: (evidence) =>
-      property.check({
-        ...evidence,
-        walk: (visit) => evidence.walk((event) => (isSkipped(event) ? undefined : visit(event))),
-      }),
-  }
-}
-
 /** Only a `bye` or the idle timeout ends a connection. */
 const keepsOpenConnections: DiscoveryProperty = {
   title: keepsActivePeers.title,
-  check: (evidence) =>
-    skipEvents(keepsActivePeers, ({ event, message, nodeState: { connections, lastPacketFrom } }) => {
-      const isIdle = (peer: number): boolean => event.time - lastPacketFrom.get(peer)! >= evidence.options.silence - 1
-      return message?.type === 'bye' || [...connections.keys()].some(isIdle)
-    }).check(evidence),
+  check(evidence) {
+    const mayClose = ({ event, message, nodeState: { connections, lastPacketFrom } }: NodeEvent): boolean =>
+      message?.type === 'bye' ||
+      [...connections.keys()].some((peer) => event.time - lastPacketFrom.get(peer)! >= evidence.options.silence - 1)
+    return keepsActivePeers.check({
+      ...evidence,
+      walk: (visit) => evidence.walk((each) => (mayClose(each) ? undefined : visit(each))),
+    })
+  },
 }
 
 const maxIdleRounds = 5

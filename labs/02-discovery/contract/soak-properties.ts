@@ -5,8 +5,11 @@
 import { brokenRule, fieldsOf, ms, plural } from '@peerlab/engine/judging'
 import type { DiscoveryProperty, NodeState } from './evidence.ts'
 
-/** The time allowed for a restarted node to try all of its saved addresses when none of those addresses responds. */
-export const redialWindowMs = 130_000
+/** As documented in `enter`. */
+const maxBackoffRounds = 10
+
+/** Enough for a restarted node to try 30 dead addresses, one at a time and with the longest backoff. */
+export const redialWindowMs = 480_000
 
 /** Until a node receives another message, it can't share more addresses than its address table and connections hold. */
 export const sharesAtMostMaxKnown: DiscoveryProperty = {
@@ -36,10 +39,11 @@ export const keepsDialing: DiscoveryProperty = {
   title: 'a node without connections never stops dialing',
   check({ walk, trace, run, options: { dialTimeout, period } }) {
     let last = { node: -1, time: Infinity, number: 0 }
+    // A node may notice both the timeout and the end of its backoff a round late.
     const stalled = (now: number, at: number) =>
-      now - last.time > dialTimeout + 4 * period
+      now - last.time > dialTimeout + (maxBackoffRounds + 2) * period + 1
         ? brokenRule('discovery/keep-dialing', {
-            should: `Node ${last.node} should keep dialing while it has no connections`,
+            should: `Node ${last.node} should dial again within ${maxBackoffRounds} rounds while it has no connections`,
             but: `it dialed no peer for ${ms(Math.round(now - last.time))}`,
             mark: 'still no dial',
             related: [last.number],

@@ -170,7 +170,7 @@ export function soak(draw: Draw) {
   }
 }
 
-/** In a live network without a bootnode, one node restarts seven times. */
+/** In a live network without a bootnode, one node restarts seven times. A minute to rejoin allows for backoff. */
 function repeatedRestarts(seed: number) {
   const restart: RepeatStep[] = [
     ['crash', { node: 1 }],
@@ -178,10 +178,10 @@ function repeatedRestarts(seed: number) {
   ]
   const parameters = { ...defaults, size: 7, joining: 3000, target: 3, limit: 16, silence: 600_000 }
   return {
-    spec: { scenario: 'bootstrap', seed, parameters, actions: [act(14_000, 'crash', { node: 0 })] },
+    spec: { scenario: 'bootstrap', seed, parameters, actions: [act(20_000, 'crash', { node: 0 })] },
     unit: 'restarts',
     settle: 12_000,
-    phases: new Schedule().wait(14_000).run(restart, 7, 12_000, () => 'This test restarts the same node several times.')
+    phases: new Schedule().wait(20_000).run(restart, 7, minute, () => 'This test restarts the same node several times.')
       .phases,
     properties: [persistsOnlyVerified, sharesOnlyVerified, rejoinsEveryTime],
   }

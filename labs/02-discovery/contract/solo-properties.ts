@@ -2,7 +2,7 @@
 import type { TracedEvent } from '@peerlab/engine'
 import { brokenRule, ms, plural, received, who, type RuleFacts } from '@peerlab/engine/judging'
 import { findReports, findRounds, listedNodes, traceWrongPeriod } from './diagnosis.ts'
-import { isSolicited, type DiscoveryEvidence, type DiscoveryProperty } from './evidence.ts'
+import { mayBePending, type DiscoveryEvidence, type DiscoveryProperty } from './evidence.ts'
 
 export const requestsPeersEveryRound: DiscoveryProperty = {
   title: 'a node below its outbound target sends get-peers to one connected peer every round',
@@ -17,7 +17,8 @@ export const requestsPeersEveryRound: DiscoveryProperty = {
         ({ from, to, message }) => from === node && connections.has(to) && message.type === 'get-peers',
       )
       const rounds = Math.floor((now - first.since) / period)
-      if (Math.abs(requests.length - rounds) <= 0.3 * rounds + 1) continue
+      // Each new connection may also get a request of its own.
+      if (requests.length >= 0.7 * rounds - 1 && requests.length <= 1.3 * rounds + 1 + connections.size) continue
       return brokenRule('discovery/request-every-round', {
         should: `Node ${node} should send get-peers every ${period} ms (options.period)`,
         but: `it sent ${plural(requests.length, 'request')} in ${ms(Math.round(now - first.since))}`,
@@ -36,14 +37,19 @@ export const requestsPeersEveryRound: DiscoveryProperty = {
 
 export const dialsReceivedAddresses: DiscoveryProperty = {
   title: 'a node below its outbound target dials newly received addresses, even if an earlier dial to them failed',
+  deadline: 500_000,
   check(evidence) {
-    const { walk, sent, nodeAt } = evidence
-    return walk(({ event, node, nodeState, message }) => {
-      if (message === undefined || !isSolicited(nodeState, message, event.peer)) return undefined
+    const { walk, sent, options } = evidence
+    // One reply may settle all of the requests that a node has sent to that peer.
+    const asked = new Set<number>()
+    return walk(({ event, node, nodeState, message, sent: output }) => {
+      const isReply = message?.type === 'peers' && asked.delete(event.peer)
+      for (const packet of output) if (packet.message.type === 'get-peers') asked.add(packet.to)
+      if (!isReply && !(message?.type === 'full' && nodeState.pendingDials.has(event.peer))) return undefined
       const dials = sent.filter(({ from, message: { type } }) => from === node && type === 'hello')
-      for (const peer of (message.peers ?? []).map(nodeAt)) {
+      for (const peer of listedNodes(evidence, message).filter((each) => each >= 0)) {
         const own = dials.filter(({ to }) => to === peer)
-        if (own.some(({ time }) => time >= event.time)) continue
+        if (own.some(({ time }) => time >= event.time) || mayBePending(options, nodeState, peer, event.time)) continue
         const before = own.at(-1)
         return brokenRule(before === undefined ? 'discovery/dial-new-address' : 'discovery/retry-relearned-address', {
           should: `Node ${node} should dial node ${peer}, which node ${event.peer} listed in a ${message.type} message`,

@@ -1,0 +1,45 @@
+import type { ValidDesign } from '@peerlab/engine/judging'
+
+export const validDesigns: readonly ValidDesign[] = [
+  // The tasks allow any order of dials, any number at a time, and a pause of 10 rounds after a failure.
+  {
+    name: 'dials-one-random-address-with-backoff',
+    changes: [
+      ['  onStart(): void {', '  #pauseUntil = 0\n  onStart(): void {'],
+      ['known.length > 0 ? known : bootnodes', '[...known, ...bootnodes]'],
+      [
+        'sample(candidates, missing)',
+        'sample(candidates, this.#dials.size > 0 || this.#host.now < this.#pauseUntil ? 0 : 1)',
+      ],
+      [
+        '#giveUp(peer: Address): void {',
+        `#giveUp(peer: Address): void {
+        if (this.#connections.size === 0) this.#pauseUntil = this.#host.now + 10 * this.#options.period`,
+      ],
+    ],
+  },
+  // A node needn't wait for a round to fill a slot or ask a new peer, and a bye may end a dial.
+  {
+    name: 'acts-on-every-message',
+    changes: [
+      ["// it thinks we're connected", '\nthis.#dialMore()'],
+      [
+        "if (message.type === 'hello')",
+        "if (message.type === 'bye') this.#dials.delete(from)\nif (message.type === 'hello')",
+      ],
+      [
+        'this.#connect(from, { isOutgoing })',
+        'if (!this.#connections.has(from)) this.#ask(from)\nthis.#connect(from, { isOutgoing })',
+      ],
+    ],
+  },
+  // An address has to be saved only within 10 rounds, and every node already knows the bootnodes.
+  {
+    name: 'saves-rarely-and-shares-no-bootnodes',
+    changes: [
+      ['  onStart(): void {', '  #rounds = 0\n  onStart(): void {'],
+      ['this.#saveAddresses()', 'if (++this.#rounds % 10 === 0) this.#saveAddresses()'],
+      ['peer !== except', 'peer !== except && !Array.from(this.#host.neighbors).includes(peer)'],
+    ],
+  },
+]
