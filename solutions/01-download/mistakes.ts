@@ -76,7 +76,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'keeps-it-to-itself',
     changes: [['this.#announce(piece)', '']],
     task: 'failover',
-    says: /when it arrives\n.*it sent no `have` message/,
+    says: /within 3000 ms\n.*it sent no `have` message/,
   },
   {
     name: 'trusts-its-input',

@@ -194,6 +194,11 @@ export function announcedPieces(message: object): readonly unknown[] {
   return Array.isArray(pieces) ? pieces : []
 }
 
+/** A node may split a long list across several messages. */
+export function countAnnounced(packets: readonly SentPacket[]): number {
+  return new Set(packets.flatMap(({ message }) => (message.type === 'have' ? announcedPieces(message) : []))).size
+}
+
 /** Caches successful comparisons, because several properties check the same buffer. */
 function pieceVerifier(file: readonly Uint8Array[]): DownloadEvidence['isIntact'] {
   const verified = new WeakMap<Uint8Array, number>()

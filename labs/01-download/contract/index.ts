@@ -38,6 +38,9 @@ const always: readonly DownloadProperty[] = [
 const maxTimeFactor = 1.3
 const maxPacketsPerPiece = 6
 
+/** The README allows ten minutes. */
+const completesEventually: DownloadProperty = { ...completes, deadline: 600_000 }
+
 export const contract = labContract<DownloadEvidence>({
   lab: '01-download',
   reference: { Download },
@@ -88,7 +91,7 @@ function tasks(draw: Draw) {
           size: 9,
           liars: draw.integer('liars, in percent', { usual: 30, from: 20, to: 40 }) / 100,
         }),
-        properties: [bansMaliciousPeers, completes],
+        properties: [bansMaliciousPeers, completesEventually],
       },
       { spec: maliciousOffers(draw), properties: [bansMaliciousPeers] },
       ...sinceRevision(2, draw, [scripted.verify, scripted.corruptServer]),
@@ -109,19 +112,19 @@ function tasks(draw: Draw) {
     failover: [
       {
         spec: run(draw.seed('failover'), { size: 9, serverLeaves: true }),
-        properties: [announcesNewPieces, completes],
+        properties: [announcesNewPieces, completesEventually],
       },
       ...sinceRevision(2, draw, [scripted.failover]),
     ],
     'bad-input': [
-      { spec: malformedInput(draw), properties: [dropsMalformed, requestsOnlyAnnounced, completes] },
+      { spec: malformedInput(draw), properties: [dropsMalformed, requestsOnlyAnnounced, completesEventually] },
       ...sinceRevision(2, draw, [scripted.badInput, scripted.badInputMidDownload]),
     ],
     speed: [{ spec: speedRun(draw.seed('speed')), properties: [completes, finishesWithin(maxTimeFactor)] }],
     restart: [
       {
         spec: restartRun(draw),
-        properties: [keepsPieces, announcesAfterRestart, reportsSender('restart'), completes],
+        properties: [keepsPieces, announcesAfterRestart, reportsSender('restart'), completesEventually],
       },
     ],
     // Only the packet count matters here, so small pieces are enough.

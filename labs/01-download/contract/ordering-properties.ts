@@ -1,7 +1,7 @@
 /** Rules that hold however late a message is. */
 import type { TracedEvent } from '@peerlab/engine'
 import { brokenRule, fieldsOf, ms, type SentPacket } from '@peerlab/engine/judging'
-import { reportedPiece, type DownloadProperty } from './evidence.ts'
+import { announcedPieces, reportedPiece, type DownloadProperty } from './evidence.ts'
 import { maxRoundGapMs } from './round-properties.ts'
 
 export const bansOnlyMalicious: DownloadProperty = {
@@ -84,10 +84,9 @@ export const peersKeepAnnouncing: DownloadProperty = {
 }
 
 function announces(sent: readonly SentPacket[], peer: number, piece: number): boolean {
-  return sent.some(({ to, message }) => {
-    const { pieces } = fieldsOf(message)
-    return to === peer && message.type === 'have' && Array.isArray(pieces) && pieces.includes(piece)
-  })
+  return sent.some(
+    ({ to, message }) => to === peer && message.type === 'have' && announcedPieces(message).includes(piece),
+  )
 }
 
 export const reportsOnlyNewPieces: DownloadProperty = {

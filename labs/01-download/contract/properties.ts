@@ -8,7 +8,15 @@ import {
   describeCorruptPiece,
   describeOpenRequest,
 } from './diagnosis.ts'
-import { reportedPiece, server, type SentRequest, type DownloadProperty, type NodeEvent } from './evidence.ts'
+import {
+  announcedPieces,
+  countAnnounced,
+  reportedPiece,
+  server,
+  type SentRequest,
+  type DownloadProperty,
+  type NodeEvent,
+} from './evidence.ts'
 import { explainMissingPiece } from './missing-pieces.ts'
 
 export const reportsOnlyVerified: DownloadProperty = {
@@ -86,12 +94,9 @@ export const announcesOnlyOwned: DownloadProperty = {
   title: 'a node announces only the pieces it has',
   check: ({ walk }) =>
     walk(({ node, record, sent }) => {
-      for (const { message } of sent) {
-        const { pieces } = message as { readonly pieces?: unknown }
-        if (message.type !== 'have' || !Array.isArray(pieces)) continue
-        const [piece] = (pieces as readonly number[]).filter(
-          (each) => !record.received.has(each) && !record.ownedBeforeRestart.has(each),
-        )
+      for (const { message } of sent.filter((packet) => packet.message.type === 'have')) {
+        const pieces = announcedPieces(message) as readonly number[]
+        const piece = pieces.find((each) => !record.received.has(each) && !record.ownedBeforeRestart.has(each))
         if (piece === undefined) continue
         return brokenRule('download/announce-only-owned', {
           should: `Node ${node} should announce only pieces that it has`,
@@ -114,17 +119,11 @@ export const announcesAtStart: DownloadProperty = {
   title: 'a node announces its pieces to every neighbor at startup',
   check({ run, pieces, sent }) {
     for (const peer of run.session.simulation.topology.neighbors(server)) {
-      const announced = new Set(
-        sent
-          .filter(
-            ({ from, to, time, message }) => from === server && to === peer && time === 0 && message.type === 'have',
-          )
-          .flatMap(({ message }) => (message as { readonly type: string; readonly pieces: readonly number[] }).pieces),
-      )
-      if (announced.size === pieces) continue
+      const count = countAnnounced(sent.filter(({ from, to, time }) => from === server && to === peer && time === 0))
+      if (count === pieces) continue
       return brokenRule('download/announce-at-start', {
         should: `Node ${server} should announce all ${pieces} pieces to every neighbor at startup`,
-        but: `it announced ${plural(announced.size, 'piece')} to node ${peer}`,
+        but: `it announced ${plural(count, 'piece')} to node ${peer}`,
         at: 1,
         mark: 'incomplete list',
         fields: ['pieces'],
@@ -157,7 +156,7 @@ export const answersRequests: DownloadProperty = {
       if (rejection !== undefined) return rejection
       return brokenRule('download/serve-requests', {
         should: `Node ${node} should answer node ${peer}'s request for piece ${message.piece}`,
-        but: "it didn't send that piece",
+        but: `it didn't send that piece within ${ms(timeout)}`,
         note: earlier
           ? `It had sent that piece to node ${peer} before, but a reply can be lost.`
           : `Node ${node} ${node === server ? 'started with' : 'had downloaded'} that piece.`,
@@ -322,7 +321,7 @@ export const announcesNewPieces: DownloadProperty = {
     const announced = new Map<string, number>()
     for (const { from, to, time, message } of sent) {
       if (message.type !== 'have') continue
-      for (const piece of (message as { readonly type: string; readonly pieces: readonly number[] }).pieces) {
+      for (const piece of announcedPieces(message) as readonly number[]) {
         const key = `${from}/${to}/${piece}`
         if (!announced.has(key)) announced.set(key, time)
       }
@@ -330,17 +329,17 @@ export const announcesNewPieces: DownloadProperty = {
     for (const [node, { owned, offers }] of records) {
       for (const [piece, at] of owned) {
         const { time } = trace.event(at)
-        if (node === server || simulation.now - time < maxAnnounceDelayMs) continue
+        if (node === server || simulation.now - time <= maxAnnounceDelayMs + 1) continue
         const unaware = [...simulation.topology.neighbors(node)].filter(
           (peer) =>
             records.has(peer) &&
             offers.get(peer)?.has(piece) !== true &&
-            (announced.get(`${node}/${peer}/${piece}`) ?? Infinity) > time + maxAnnounceDelayMs,
+            (announced.get(`${node}/${peer}/${piece}`) ?? Infinity) > time + maxAnnounceDelayMs + 1,
         )
         if (unaware.length === 0) continue
         return brokenRule('download/announce-new-piece', {
-          should: `Node ${node} should announce piece ${piece} to node ${unaware[0]} when it arrives`,
-          but: describeAnnouncements(evidence, at, piece),
+          should: `Node ${node} should announce piece ${piece} to node ${unaware[0]} within ${ms(maxAnnounceDelayMs)}`,
+          but: `when it arrived, ${describeAnnouncements(evidence, at, piece)}`,
           at,
           packet: { to: unaware[0], message: { type: 'have', pieces: [piece] } },
           shows: ['line', 'fields'],

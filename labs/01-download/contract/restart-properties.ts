@@ -1,6 +1,6 @@
 import { brokenRule, plural } from '@peerlab/engine/judging'
 import { checkRestored } from './diagnosis.ts'
-import { announcedPieces, type DownloadProperty } from './evidence.ts'
+import { countAnnounced, type DownloadProperty } from './evidence.ts'
 import { requestsOf } from './properties.ts'
 
 export const keepsPieces: DownloadProperty = {
@@ -28,15 +28,12 @@ export const keepsPieces: DownloadProperty = {
 /** Neighbors only request pieces that have been announced, so a silent peer would never upload. */
 export const announcesAfterRestart: DownloadProperty = {
   title: 'a restarted peer announces its pieces to every neighbor',
-  check: ({ walk, run }) =>
+  check: ({ walk, run, malicious }) =>
     walk(({ event: { kind }, node, record, sent, reports }) => {
       if (kind !== 'restart' || record.ownedBeforeRestart.size === 0) return undefined
-      const notified = new Set(
-        sent
-          .filter(({ message }) => message.type === 'have' && announcedPieces(message).length > 0)
-          .map(({ to }) => to),
-      )
-      const skipped = [...run.session.simulation.topology.neighbors(node)].find((peer) => !notified.has(peer))
+      const skipped = run.session.simulation.topology
+        .neighbors(node)
+        .find((peer) => !malicious.has(peer) && countAnnounced(sent.filter(({ to }) => to === peer)) === 0)
       if (skipped === undefined) return undefined
       const isEmpty = sent.some(({ to, message }) => to === skipped && message.type === 'have')
       return brokenRule('download/announce-after-restart', {

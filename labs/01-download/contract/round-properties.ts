@@ -1,24 +1,22 @@
-import type { Millis, TracedEvent } from '@peerlab/engine'
-import { brokenRule, ms, plural, who, type SentPacket, type Violation } from '@peerlab/engine/judging'
-import { isDownloadMessage } from '@peerlab/engine/protocols'
-import { periodMs, server, type DownloadEvidence, type DownloadProperty } from './evidence.ts'
+import { groupBy, type Millis, type TracedEvent } from '@peerlab/engine'
+import { brokenRule, ms, plural, who, type Violation } from '@peerlab/engine/judging'
+import { countAnnounced, periodMs, server, type DownloadEvidence, type DownloadProperty } from './evidence.ts'
 
-/** Assumes that no other node is online, so every `have` after startup is a periodic announcement. */
+/** Assumes that the other nodes crash at startup, so every `have` after the first round is a periodic announcement. */
 export const announcesEachRound: DownloadProperty = {
-  title: 'a node announces all of its pieces to one random neighbor in each round',
+  title: 'a node announces all of its pieces to one neighbor in each round',
   check(evidence) {
     const { run, sent, trace, pieces } = evidence
     const { now } = run.session.simulation
-    const announcements = sent.filter(
-      ({ from, time, message }) => from === server && time > 0 && message.type === 'have',
+    const haves = sent.filter(
+      ({ from, time, message }) => from === server && time > periodMs && message.type === 'have',
     )
-    const expectedCount = Math.floor(now / periodMs)
-    const areComplete = announcements.every(
-      ({ message }) =>
-        new Set((message as { readonly type: string; readonly pieces: readonly number[] }).pieces).size === pieces,
-    )
+    const lists = [...groupBy(haves, ({ cause, to }) => `${cause}/${to}`).values()]
+    const announcements = lists.map(([first]) => first!)
+    const rounds = now / periodMs - 1
+    const areComplete = lists.every((packets) => countAnnounced(packets) === pieces)
     const isRandom = new Set(announcements.map(({ to }) => to)).size > 1
-    if (Math.abs(announcements.length - expectedCount) <= 1 && areComplete && isRandom) return undefined
+    if (Math.abs(announcements.length - rounds) <= 0.3 * rounds && areComplete && isRandom) return undefined
     const fault = findRoundFault(evidence, server)
     if (fault !== undefined) return fault
     const detail = !areComplete
@@ -27,8 +25,8 @@ export const announcesEachRound: DownloadProperty = {
         ? ''
         : `, all to ${who(announcements[0]!.to)}`
     return brokenRule('download/announce-each-round', {
-      should: `Node ${server} should announce all pieces to one random neighbor every ${periodMs} ms (options.period)`,
-      but: `it sent ${plural(announcements.length, 'have message')} in ${ms(Math.round(now))}${detail}`,
+      should: `Node ${server} should announce all pieces to one neighbor every ${periodMs} ms (options.period)`,
+      but: `it sent ${plural(announcements.length, 'have message')} in the last ${ms(Math.round(now - periodMs))}${detail}`,
       method: 'onTimer',
       related: [announcements.at(-2)?.cause],
       mark: `last of ${announcements.length}`,
@@ -39,23 +37,23 @@ export const announcesEachRound: DownloadProperty = {
 }
 
 /** Needs over 100 rounds at a lone peer with five neighbors, so that a random choice is sure to pass. */
-export const announcesAtRandom: DownloadProperty = {
-  title: 'any neighbor can get the next announcement',
-  check({ run, sent, trace }) {
+export const announcesToEveryNeighbor: DownloadProperty = {
+  title: 'each neighbor gets its turn in the rounds',
+  check({ run, sent, trace, records }) {
     const rounds = sent.filter(({ cause, message }) => message.type === 'have' && trace.event(cause).kind === 'timer')
     const last = rounds.at(-1)
     if (last === undefined) return undefined
+    // A neighbor that has announced the node's only piece has no use for its list.
     const skipped = run.session.simulation.topology
       .neighbors(last.from)
-      .find((peer) => rounds.every(({ to }) => to !== peer))
-    const hasRepeat = rounds.some(({ to }, i) => to === rounds[i - 1]?.to)
-    if (skipped === undefined && hasRepeat) return undefined
+      .find((peer) => !records.get(last.from)!.offers.has(peer) && rounds.every(({ to }) => to !== peer))
+    if (skipped === undefined) return undefined
     return brokenRule('download/any-neighbor-next', {
-      should: `Node ${last.from} should announce to one random neighbor in each round`,
-      but: `none of its ${rounds.length} announcements went to ${skipped === undefined ? 'the same neighbor as the one before' : who(skipped)}`,
+      should: `Node ${last.from} should give each neighbor its turn in the rounds`,
+      but: `none of its ${rounds.length} announcements went to ${who(skipped)}`,
       at: last.cause,
       packet: last,
-      mark: 'not random',
+      mark: `never node ${skipped}`,
     })
   },
 }
@@ -144,14 +142,13 @@ export const keepsAnnouncing: DownloadProperty = {
             at: last.number,
             mark: 'no full list after this',
           })
-    const isComplete = ({ message }: SentPacket): boolean =>
-      isDownloadMessage(message, pieces) && message.type === 'have' && new Set(message.pieces).size === pieces
     for (const event of trace.events()) {
       if (event.node !== server) continue
       const gap = checkGap(event.time)
       if (gap !== undefined) return gap
       if (event.kind === 'crash') last = undefined
-      else if (event.kind === 'start' || event.kind === 'restart' || sentBy(event.number).some(isComplete)) last = event
+      else if (['start', 'restart'].includes(event.kind) || countAnnounced(sentBy(event.number)) === pieces)
+        last = event
     }
     return checkGap(run.session.simulation.now)
   },

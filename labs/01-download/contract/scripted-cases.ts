@@ -15,7 +15,7 @@ import {
   reportsSender,
   requestsOnlyAnnounced,
 } from './properties.ts'
-import { announcesAtRandom } from './round-properties.ts'
+import { announcesToEveryNeighbor } from './round-properties.ts'
 import { run } from './runs.ts'
 
 const peer = 1
@@ -98,7 +98,10 @@ export function scriptedCases(draw: Draw) {
       spec: run(seed, { size: 5, pieces, serverLeaves: true, duration: 600_000 }),
       properties: [completes],
     },
-    rounds: { spec: script({ duration: 240_000 }, firstPiece), properties: [peersKeepAnnouncing, announcesAtRandom] },
+    rounds: {
+      spec: script({ duration: 240_000 }, firstPiece),
+      properties: [peersKeepAnnouncing, announcesToEveryNeighbor],
+    },
     // Node 2 stays offline, so the run continues after the peer's last piece.
     failover: {
       spec: run(seed, { size: 3, silentPeers: 8, pieces, duration: 30_000 }, [offline(2, 2)]),
