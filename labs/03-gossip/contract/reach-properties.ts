@@ -46,15 +46,19 @@ export function reachesWithRepair(minShare: number): RumorProperty {
   }
 }
 
-/** Like {@link reaches}, but blames the forwarders' choice of recipients if it's never random. */
+/**
+ * Like {@link reaches}, but for the average rumor, because a single one can die out by bad luck. It blames the
+ * forwarders' choice of recipients if that's never random.
+ */
 export function reachesAtRandom(minShare: number): RumorProperty {
-  const reach = reaches(minShare)
   return {
-    title: reach.title,
+    title: `on average, at least ${100 * minShare}% of nodes receive a rumor`,
     check(evidence) {
-      const shortfall = reach.check(evidence)
-      const forwarded = evidence.receipts.filter(({ rumor }) => rumor !== undefined)
-      return shortfall && (findFixedRecipients(evidence, forwarded) ?? shortfall)
+      const { receipts, spread, run } = evidence
+      const deliveries = receipts.filter((receipt) => receipt.isFirst && spread.has(receipt.event.node, receipt.id))
+      if (deliveries.length >= minShare * spread.rumors.size * run.session.simulation.size) return undefined
+      const forwarded = receipts.filter(({ rumor }) => rumor !== undefined)
+      return findFixedRecipients(evidence, forwarded) ?? reaches(minShare).check(evidence)
     },
   }
 }

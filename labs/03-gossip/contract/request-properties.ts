@@ -116,7 +116,7 @@ function responseProblem(
   if (answer === undefined) {
     const answersOthers = received(evidence, 'want').some(({ event }) => evidence.sentBy(event.number).length > 0)
     return brokenRule('gossip/answer-want', {
-      should: `Node ${node} should send ${id} to node ${peer}, which asked for it`,
+      should: `Node ${node} should immediately send ${id} to node ${peer}, which asked for it`,
       ...response,
       ...describeReply(evidence, { number, peer }, 'rumor'),
       related: [first.event.number],

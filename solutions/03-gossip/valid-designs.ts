@@ -1,0 +1,51 @@
+import type { ValidDesign } from '@peerlab/engine/judging'
+
+export const validDesigns: readonly ValidDesign[] = [
+  // The network has to go quiet, but a timer may keep running.
+  {
+    name: 'runs-rounds-forever',
+    changes: [
+      [
+        '  onTimer(): void {',
+        `  onStart(): void {
+          const { repairInterval } = this.#options
+          if (repairInterval > 0) this.#host.setTimer('repair', this.#host.random.next() * repairInterval)
+        }
+        onTimer(): void {`,
+      ],
+      ['neighbors.length > 0', 'neighbors.length > 0 && ids.length > 0'],
+      ['if (this.#roundsLeft.size === 0) return', ''],
+      ["if (isIdle) this.#host.setTimer('repair', repairInterval)", ''],
+    ],
+  },
+  // A want has no deadline, so a node may first give the push time to arrive.
+  {
+    name: 'delays-its-requests',
+    changes: [
+      [
+        "this.#host.send(from, { type: 'want', ids })",
+        'this.#host.setTimer(`want ${from} ${this.#host.now} ${ids[0]}`, 200, { from, ids })',
+      ],
+      [
+        '  onTimer(): void {',
+        `  onTimer(name: string, offer: { from: Address; ids: string[] }): void {
+          if (name !== 'repair') {
+            const missing = offer.ids.filter((id) => !this.#rumors.has(id))
+            if (missing.length > 0) this.#host.send(offer.from, { type: 'want', ids: missing })
+            return
+          }`,
+      ],
+    ],
+  },
+  // A node may forget a rumor once it has 2000 newer ones.
+  {
+    name: 'remembers-only-2000-rumors',
+    changes: [
+      [
+        'this.#rumors.set(rumor.id, rumor)',
+        `this.#rumors.set(rumor.id, rumor)
+        if (this.#rumors.size > 2000) this.#rumors.delete(this.#rumors.keys().next().value!)`,
+      ],
+    ],
+  },
+]
