@@ -1,6 +1,6 @@
 /** The rules that keep a repair cheap. */
 import { datagramHeader, encodedSize, groupBy } from '@peerlab/engine'
-import { brokenRule, maxPackets, type Property, type SentPacket } from '@peerlab/engine/judging'
+import { brokenRule, fieldsOf, maxPackets, type Property, type SentPacket } from '@peerlab/engine/judging'
 import { entriesIn, type StoreEvidence } from './evidence.ts'
 import { findWrongAnswer, prefixesIn, rangeSize, wrongSubranges } from './exchanges.ts'
 
@@ -40,7 +40,7 @@ export const sendsAllSubranges: StoreProperty = {
   title: 'a replica that splits a range sends digests of all 16 subranges',
   check({ trace, sent }) {
     const responses = sent.filter(
-      ({ cause, message }) => message.type === 'compare' && trace.event(cause).kind === 'message',
+      ({ cause, message }) => message.type === 'compare' && fieldsOf(trace.event(cause).subject).type === 'compare',
     )
     for (const packets of groupBy(responses, ({ cause, to }) => `${cause}/${to}`).values()) {
       const prefixes = packets.flatMap(({ message }) => prefixesIn(message))

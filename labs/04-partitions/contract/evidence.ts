@@ -58,6 +58,7 @@ export function storeEvidence(evidence: Evidence): StoreEvidence {
   const held = new Map<number, Map<string, StoreEntry>>()
   const disks = new Map<number, Map<string, StoreEntry>>()
   const deliveries = new Map<string, TracedEvent>()
+  const stored = new Set<string>()
   const latest = new Map<string, StoreEntry>()
   for (const event of trace.events()) {
     const { kind, node, subject } = event
@@ -79,8 +80,9 @@ export function storeEvidence(evidence: Evidence): StoreEvidence {
       if ((reportType !== 'written' && reportType !== 'learned') || !isStoreEntry(detail)) continue
       const entry = detail as StoreEntry
       const { key } = entry
-      const wasDelivered = isSame(disk.get(key), entry) || deliveries.has(`${node} ${serialize(entry)}`)
-      const isLegitimate = reportType === 'written' ? kind === 'command' : wasDelivered
+      const copy = `${node} ${serialize(entry)}`
+      const isLegitimate = reportType === 'written' ? kind === 'command' : stored.has(copy) || deliveries.has(copy)
+      stored.add(copy)
       claims.push({ report, entry, before: nodeEntries.get(key), isLegitimate })
       nodeEntries.set(key, entry)
       disk.set(key, entry)

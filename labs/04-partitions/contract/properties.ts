@@ -23,16 +23,16 @@ export const reportsOnlyReceivedEntries: StoreProperty = {
     const invented = claims.find(({ isLegitimate }) => !isLegitimate)
     if (invented === undefined) return undefined
     const { report, entry } = invented
+    const { kind, subject } = trace.event(report.cause)
     if (report.event === 'written') {
       return brokenRule('partitions/written-without-command', {
-        should: `Node ${report.node} should report ${entry.key} as 'learned' outside onCommand`,
-        but: "it reported 'written'",
+        should: `Node ${report.node} should report ${entry.key} as 'written' only when a put command arrives`,
+        but: `it did so while handling a ${kind}`,
         at: report.cause,
         report,
         shows: ['line'],
       })
     }
-    const { kind, subject } = trace.event(report.cause)
     const original = entriesIn(subject).find(({ key }) => key === entry.key)
     return brokenRule('partitions/invented-entry', {
       should: `Node ${report.node} should learn only entries that it received or saved`,
@@ -76,8 +76,8 @@ function checkWrite({ event, key, value, known }: Write, evidence: StoreEvidence
   const [report] = reports
   if (report === undefined || reports.length > 1) {
     return brokenRule('partitions/acknowledge-write', {
-      should: `Node ${event.node} should report ${key} as 'written' once`,
-      but: report === undefined ? 'it never did' : `it did so ${reports.length} times`,
+      should: `Node ${event.node} should report ${key} as 'written' once, right away`,
+      but: report === undefined ? "it didn't" : `it did so ${reports.length} times`,
     })
   }
   const entry = report.detail
@@ -284,6 +284,7 @@ export const learnsOnce: StoreProperty = {
 /** Eventual consistency: every acknowledged write ends up on all replicas unless a newer one supersedes it. */
 export const converges: StoreProperty = {
   title: 'all replicas converge on the newest acknowledged write for each key',
+  deadline: 60_000,
   check(evidence) {
     const { run, latest, held, claims, firstDelivery } = evidence
     const { simulation } = run.session
