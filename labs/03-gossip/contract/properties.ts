@@ -230,9 +230,10 @@ export const respectsFanout: RumorProperty = {
           shows: ['line'],
         })
       }
+      const reason = wanted === fanout ? 'options.fanout' : 'all that it can'
       const flood = pushes.length > wanted && recipients.size === others.length ? ', which is flooding' : ''
       return brokenRule('gossip/fanout', {
-        should: `Node ${event.node} should immediately send ${id} to ${plural(wanted, 'neighbor')} (${wanted === fanout ? 'options.fanout' : 'all that it can'})`,
+        should: `Node ${event.node} should immediately send ${id} to ${plural(wanted, 'neighbor')} (${reason})`,
         but: `it sent ${id} to ${plural(recipients.size, 'neighbor')}${flood}`,
         note: flood ? undefined : describeFanouts(evidence, pushes.length > wanted ? fanout + 1 : fanout),
         at: event.number,
