@@ -1,22 +1,19 @@
-/** Runs the commands in the class grading docs and the scheduler templates against a tiny class. */
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
-import { tmpdir } from 'node:os'
+/** Checks the numbers in the class grading docs. class.release.test.ts runs their commands. */
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { archiveLimits } from '../../cli/grading/submission/entries.ts'
 import { submissionLimits } from '../../cli/grading/submission/scan.ts'
 import { gramTokens, windowGrams } from '../../cli/class/similarity/winnowing.ts'
 import { formatNumber } from '../../cli/shared/format.ts'
 import { findManifest } from '../../cli/grading/lab/manifest.ts'
-import { printableSheets } from '../../cli/class/exam/exam-files.ts'
 import { textFile } from '../../cli/class/platforms/package-files.ts'
 import { createZip } from '../../cli/class/platforms/write-package.ts'
-import { studentWithId } from '../../cli/class/roster/student.ts'
+import { studentOf } from '../cli/support/class-data.ts'
 import { ClassRuns } from '../cli/support/class-runs.ts'
 import { writeFiles } from '../cli/support/class.ts'
-import { call } from '../cli/support/peerlab.ts'
-import { blocksIn, blockUnder, commandsIn, peerlabArguments } from './support/manual.ts'
+import { freezeSheets, sheetOf } from '../cli/support/exam-sheets.ts'
+import { blockUnder } from './support/manual.ts'
 
 const docs = resolve(import.meta.dirname, '..', '..', 'docs')
 const read = (name: string): string => readFileSync(join(docs, name), 'utf8')
@@ -25,102 +22,6 @@ const reference = 'docs/gradebooks.md'
 const classFile = blockUnder(guide, 'Describe the class', 'yaml')
 const roster = blockUnder(reference, 'The roster', 'csv')
 const talks = blockUnder(guide, 'Add your own grades', 'csv')
-const unsolved = 'export const nothing = 1'
-
-// The YAML parser is a dependency of Slidev's parser.
-const modules = createRequire(createRequire(import.meta.url).resolve('@slidev/parser'))
-const { parseAllDocuments, parseDocument } = modules('yaml') as typeof import('yaml')
-
-let dir: string
-
-beforeAll(() => {
-  dir = mkdtempSync(join(tmpdir(), 'peerlab-class-docs-'))
-  for (const name of ['submissions', 'class/submissions']) {
-    writeFiles(join(dir, name), { 's1042/gossip.ts': unsolved, 's1043/gossip.ts': unsolved })
-  }
-  const times = 'id,handed_in\ns1042,2026-11-30T17:58+01:00\ns1043,2026-11-30T17:58+01:00\n'
-  writeFiles(dir, { 'roster.csv': times, 'class/roster.csv': times })
-})
-
-afterAll(() => rmSync(dir, { recursive: true, force: true }))
-
-interface Workflow {
-  readonly jobs: { readonly [name: string]: { readonly steps: readonly { readonly run?: string }[] } }
-}
-
-interface KubernetesObject {
-  readonly spec: {
-    readonly template?: { readonly spec: { readonly containers: readonly { readonly args: readonly string[] }[] } }
-  }
-}
-
-const workflow = parseDocument(read('examples/class-github-actions.yml'))
-
-/** Extracts the shell scripts from an example file. */
-function scriptsOf(name: string): string {
-  if (name.endsWith('.sh')) return read(name)
-  if (name.endsWith('.yml')) {
-    const steps = Object.values((workflow.toJS() as Workflow).jobs).flatMap((job) => job.steps)
-    return steps.map(({ run: command = '' }) => command).join('\n')
-  }
-  const jobs = parseAllDocuments(read(name)).map((document) => {
-    expect([...document.errors, ...document.warnings]).toEqual([])
-    return document.toJS() as KubernetesObject
-  })
-  const args = jobs.flatMap(({ spec }) => spec.template?.spec.containers.flatMap((container) => container.args) ?? [])
-  return args.join('\n')
-}
-
-/** Extracts the `peerlab class` commands from a shell script, joining continued lines. */
-function classCommandsIn(text: string): string[] {
-  const lines = text.replace(/\\\n\s*/g, '').replace(/node \S*cli\/bin\/peerlab\.js/g, 'npx peerlab')
-  return [...lines.matchAll(/^(?:#\s+|exec )?(npx peerlab class .+)$/gm)].map(([, command]) => command!)
-}
-
-/** Expands the scheduler's variables and splits the command into arguments. */
-function toArgs(command: string, shard: number): string[] {
-  const text = command
-    .replaceAll('${{ matrix.shard }}', String(shard))
-    .replaceAll('$SLURM_ARRAY_TASK_ID', String(shard))
-    .replaceAll('$SLURM_CPUS_PER_TASK', '2')
-    .replaceAll('$((JOB_COMPLETION_INDEX + 1))', String(shard))
-    .replaceAll('/key/', '')
-    .replaceAll('$RUNNER_TEMP/', '')
-    .replaceAll('~/', '')
-  expect(text).not.toMatch(/[$`~]/)
-  const words = text.replace(/^npx peerlab /, '').matchAll(/"([^"]*)"|\S+/g)
-  return [...words].map(([word, quoted]) => quoted ?? word)
-}
-
-async function run(command: string, shard = 1): Promise<void> {
-  const args = toArgs(command, shard)
-  // Each shard would derive the same exam questions again, which is most of the time that it takes.
-  if (args.includes('--shard')) args.push('--no-oral-exams')
-  const { code, stderr } = await call(args, { cwd: dir })
-  expect({ command, shard, code, stderr: code === 0 ? '' : stderr }).toEqual({ command, shard, code: 0, stderr: '' })
-}
-
-/** Runs a page's Peerlab commands in order, and copies the directories that it tells the reader to. */
-async function runPage(
-  page: string,
-  cwd: string,
-  afterEach: (args: readonly string[]) => void = () => {},
-): Promise<void> {
-  for (const typed of blocksIn(page, 'sh').flatMap(({ text }) => commandsIn(text))) {
-    const words = typed.map((word) => word.replace(/^~/, () => dir))
-    if (words[0] === 'cp' && words[1] === '-a')
-      cpSync(words[2]!, words[3]!, { recursive: true, preserveTimestamps: true })
-    const args = peerlabArguments(words)
-    if (args === undefined) continue
-    const { code, stdout, stderr } = await call(args, { cwd })
-    expect(code, `${words.join(' ')}\n${stdout}${stderr}`).toBe(0)
-    afterEach(args)
-  }
-}
-
-function writeDownload(path: string, file: string, code: string): void {
-  writeFileSync(path, createZip(new Map([[`s1042/${file}`, textFile(code)]])))
-}
 
 /** Returns the cells of the worked example's row for an assignment. */
 function exampleRow(name: string): { readonly points: number; readonly submitted: string } {
@@ -140,56 +41,20 @@ function codeWorth(lab: string, points: number): string {
 }
 
 describe('the class grading docs', () => {
-  it('the commands succeed in order and write the documented files', async () => {
-    // The class file looks for the key in the home directory.
-    for (const name of ['HOME', 'USERPROFILE']) vi.stubEnv(name, dir)
-    onTestFinished(() => void vi.unstubAllEnvs())
-    const classDir = join(dir, 'p2p-class')
-    // `npx peerlab` only works in the clone, so every page runs there.
-    const clone = join(dir, 'clone')
-    writeFiles(join(clone, 'trial'), {
-      'roster.csv': blockUnder(guide, 'Try it without a class', 'csv'),
-      'class.yaml': blockUnder(guide, 'Try it without a class', 'yaml'),
-      'submissions/ada/gossip.ts': unsolved,
-    })
-    await runPage(guide, clone, ([, command]) => {
-      if (command !== 'init') return
-      writeFiles(classDir, {
-        'class.yaml': classFile,
-        'roster.csv': 'Student,ID,SIS User ID,SIS Login ID,Section\n"Ash, Ann",7,s1042,ann,A\n',
-        'talks.csv': talks,
-        'downloads/week-3.csv': blockUnder(guide, 'Record the submission times', 'csv'),
-      })
-      writeDownload(join(classDir, 'downloads/week-3.zip'), 'gossip.ts', unsolved)
-    })
-    await runPage(reference, clone)
-    await runPage('docs/exams.md', clone)
-    await runPage('docs/examples/README.md', clone)
-
-    const tree = blockUnder(reference, 'The results directory', 'text')
-    const listed = (indent: number): string[] =>
-      Array.from(tree.matchAll(new RegExp(`^ {${indent}}((?:\\S+, )?\\S+)`, 'gm')), ([, names]) =>
-        names!.split(', '),
-      ).flat()
-    const files = [...listed(2), ...listed(4).map((name) => `week-3/${name}`), 'regrade-03-gossip-cost.csv']
-    expect(files).toHaveLength(15)
-    expect(files.filter((name) => !existsSync(join(classDir, 'grades', name)))).toEqual([])
-  })
-
   it("the guide's class file gives the worked example's gradebook row and report", async () => {
     const runs = new ClassRuns(roster.split('\n').slice(0, 2).join('\n'))
     writeFiles(runs.path('.'), { 'peerlab.key': '0123456789abcdef0123456789abcdef', 'talks.csv': talks })
     for (const [, name, lab] of classFile.matchAll(/^ {2}(\S+):\n {4}labs: \[(\S+)\]/gm)) {
       const { points, submitted } = exampleRow(name!)
       writeFiles(runs.path('downloads'), { [`${name}.csv`]: `id,handed_in\ns1042,${submitted}\n` })
-      writeDownload(runs.path(`downloads/${name}.zip`), findManifest(lab!).files[0]!, codeWorth(lab!, points))
+      const code = textFile(codeWorth(lab!, points))
+      const download = createZip(new Map([[`s1042/${findManifest(lab!).files[0]}`, code]]))
+      writeFileSync(runs.path(`downloads/${name}.zip`), download)
     }
+    freezeSheets({ out: runs.out, name: 'midterm' }, sheetOf(studentOf('s1042'), 'AAAAAA'))
+    const answers = 'A'.repeat(exampleRow('midterm').points).padEnd(6, 'B')
+    writeFileSync(runs.path('midterm.csv'), `id,q1,q2,q3,q4,q5,q6\ns1042,${[...answers].join()}\n`)
     await runs.gradeFile(classFile.replace('~/', ''))
-    const [sheet] = printableSheets({ out: runs.out, name: 'midterm' }, [studentWithId('s1042')])
-    const keys = sheet!.parts.flatMap(({ questions }) => questions.map(({ answer }) => answer))
-    const answers = keys.map((key, i) => (i < exampleRow('midterm').points ? key : ''))
-    writeFileSync(runs.path('midterm.csv'), `id,q1,q2,q3,q4,q5,q6\ns1042,${answers.join()}\n`)
-    await runs.gradeFile()
 
     const gradebook = runs.read('gradebook.csv')
     for (const line of blockUnder(guide, 'A worked example', 'csv').trim().split('\n')) {
@@ -198,25 +63,6 @@ describe('the class grading docs', () => {
     const words = (text: string): string => text.replaceAll('\\', '').replaceAll(/\s+/g, ' ').trim()
     expect(words(runs.read('reports/s1042.md'))).toContain(words(blockUnder(guide, 'A worked example', 'text')))
   })
-
-  it.each(['examples/class-github-actions.yml', 'examples/class-slurm.sh', 'examples/class-kubernetes.yaml'])(
-    'the commands in %s grade and merge four shards',
-    async (name) => {
-      expect([...workflow.errors, ...workflow.warnings]).toEqual([])
-      const text = scriptsOf(name)
-      const [merge, ...others] = classCommandsIn(text).filter((command) => command.includes('class merge'))
-      const [grade, ...more] = classCommandsIn(text).filter((command) => command.includes('class grade'))
-      expect(others).toEqual([])
-      expect(more).toEqual([])
-      for (const leftover of ['shard-1', 'shard-2', 'shard-3', 'shard-4', 'marks']) {
-        rmSync(join(dir, leftover), { recursive: true, force: true })
-      }
-      writeFileSync(join(dir, 'peerlab.key'), '0123456789abcdef0123456789abcdef')
-      for (const shard of [1, 2, 3, 4]) await run(grade!, shard)
-      await run(merge!)
-      expect(readdirSync(join(dir, 'marks'))).toContain('gradebook.csv')
-    },
-  )
 
   it('the solution contains the code that the trial run tells instructors to break', () => {
     const [, code] = /in his `gossip.ts`, replace `([^`]+)`/.exec(read('class.md'))!

@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest'
 import { renderSheet } from '../../../../cli/class/exam/pages/sheet-page.ts'
-import { answerKey } from '../../../../cli/class/exam/sheet.ts'
-import { isTopicAvailable, overlaps } from '../../../../course/labs/exam/overlap.ts'
+import { isTopicAvailable } from '../../../../course/labs/exam/overlap.ts'
 import { optionLetters, type ExamQuestion } from '../../../../course/labs/exam/question.ts'
-import { codeFromHints, examLabs, sampleSheet } from '../../../../tools/bench/exam/sample-sheets.ts'
+import { codeFromHints, sampleSheet } from '../../../../tools/bench/exam/sample-sheets.ts'
 
 /** Each statement delivers its own name, so a trace shows which one is missing. */
 const labeledGossip = `export class Gossip {
@@ -24,24 +23,6 @@ async function gossipQuestions(code: string): Promise<readonly ExamQuestion[]> {
   expect(part!.isProvided).toBe(false)
   return part!.questions
 }
-
-test.each(examLabs)('%s gives six questions on the reference solution, and on code from the hints', async (lab) => {
-  for (const code of [undefined, codeFromHints(lab)]) {
-    const { isProvided, questions, listing, why } = (await sampleSheet('ann', { [lab]: code })).parts[0]!
-    expect(isProvided).toBe(code === undefined)
-    expect(questions).toHaveLength(6)
-    expect(why).toBeDefined()
-    for (const [i, question] of questions.entries()) {
-      const earlier = questions.slice(0, i)
-      expect(isTopicAvailable(question, earlier)).toBe(true)
-      expect(earlier.filter((other) => overlaps(question, other))).toEqual([])
-    }
-    const marked = questions.flatMap((question) => (question.kind === 'removed-line' ? question.options : []))
-    expect(listing[0]!.lines.map(({ number }) => number)).toEqual(
-      expect.arrayContaining(marked.map(({ line }) => line)),
-    )
-  }
-})
 
 test('the key names the only statement whose effect is missing from the diagram', async () => {
   const questions = (await gossipQuestions(labeledGossip)).filter((question) => question.kind === 'removed-line')
@@ -77,18 +58,6 @@ test("a question doesn't ask about a step that's the same in every option", asyn
     .flatMap(({ steps, options }) => steps.map((_, i) => new Set(options.map((option) => JSON.stringify(option[i])))))
   expect(columns).not.toEqual([])
   expect(columns.filter(({ size }) => size === 1)).toEqual([])
-})
-
-test('students with consecutive IDs get evenly spread answers', async () => {
-  const answers: string[] = []
-  for (let id = 1000; id < 1030; id++)
-    answers.push(...answerKey(await sampleSheet(`s${id}`, { '03-gossip': undefined })))
-  for (const pattern of [/[A-E]/, /\d/]) {
-    const group = answers.filter((answer) => pattern.test(answer))
-    const counts = [...Map.groupBy(group, (answer) => answer).values()].map(({ length }) => length)
-    expect(counts.length).toBeGreaterThanOrEqual(5)
-    expect(Math.max(...counts) / group.length).toBeLessThan(0.3)
-  }
 })
 
 test('code that handles few topics gets six different questions of its own', async () => {

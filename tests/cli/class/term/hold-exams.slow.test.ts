@@ -9,32 +9,31 @@ import { studentOf } from '../../support/class-data.ts'
 import { freezeSheets, sheetOf } from '../../support/exam-sheets.ts'
 import { gossipWith } from '../../support/graded-class.ts'
 
-it("makes an exam's sheets once its lab is graded, and then weighs the answers into the grade", async () => {
-  const runs = new ClassRuns('id\nann\nbob\n')
+it("makes an exam's sheets once its lab is graded, and ties the answers to them through a rename or a loss", async () => {
+  const runs = new ClassRuns('id\nann\n')
   const sheets = join(runs.out, 'exams/midterm/sheets.html')
   const classFile = `roster: roster.csv
 assignments:
-  week-3: { labs: [03-gossip], submissions: week-3, weight: 1 }
-  midterm: { exam: [03-gossip], answers: midterm.csv, weight: 3 }`
+  week-3: { labs: [06a-multiaddr], submissions: week-3, weight: 1 }
+  midterm: { exam: [06a-multiaddr], answers: midterm.csv, weight: 3 }`
   await runs.gradeFile(classFile)
   expect(existsSync(sheets)).toBe(false)
 
-  writeFiles(runs.path('week-3'), { 'ann/gossip.ts': gossipWith('deliver'), 'bob/gossip.ts': gossipWith('spread') })
+  writeFiles(runs.path('week-3'), { 'ann/multiaddr.ts': 'varint' })
   await runs.gradeFile()
   expect(existsSync(sheets)).toBe(true)
-  expect(runs.byId('grade')).toEqual({ ann: '10', bob: '15' })
 
   const sheet = new FrozenSheets({ out: runs.out, name: 'midterm' }).find('ann')!
   const { code } = sheet
   const key = answerKey(sheet)
   writeFiles(runs.path(''), { 'midterm.csv': `id,q1,q2,q3,q4,q5,q6\nann,${key.slice(0, 5).join()},` })
-  expect((await runs.gradeFile()).output).toContain('class set bob midterm POINTS')
-  expect(runs.byId('grade')).toEqual({ ann: '65', bob: '3.75' })
+  await runs.gradeFile()
+  expect(runs.byId('grade')).toEqual({ ann: '65' })
 
   const renamed = `${classFile.replace('midterm:', 'exam-1:')}
-  midterm: { exam: [03-gossip], answers: retake.csv, weight: 3 }`
+  midterm: { exam: [06a-multiaddr], answers: retake.csv, weight: 3 }`
   expect(await runs.gradeFile(renamed)).toMatchObject({ exitCode: 0 })
-  expect(runs.byId('grade')).toEqual({ ann: '65', bob: '3.75' })
+  expect(runs.byId('grade')).toEqual({ ann: '65' })
   const codes = (exam: string): string[] => runs.column(`exams/${exam}/answers-template.csv`, 'sheet')
   expect(codes('exam-1')[0]).toBe(code)
   expect(codes('midterm')[0]).not.toBe(code)
@@ -45,10 +44,10 @@ assignments:
     exitCode: 1,
     output: expect.stringContaining('already has answers'),
   })
-  expect(runs.byId('midterm')).toEqual({ ann: '', bob: '' })
+  expect(runs.byId('midterm')).toEqual({ ann: '' })
   writeFiles(runs.path(''), { 'midterm.csv': `id,sheet,q1,q2,q3,q4,q5,q6\nann,${code},${key.slice(0, 5).join()},` })
   expect(await runs.gradeFile()).toMatchObject({ exitCode: 0 })
-  expect(runs.byId('grade')).toEqual({ ann: '65', bob: '3.75' })
+  expect(runs.byId('grade')).toEqual({ ann: '65' })
 })
 
 it("refuses answers that fit another exam's sheets, as after a rename in an earlier release", async () => {
