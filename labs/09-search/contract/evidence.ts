@@ -58,6 +58,8 @@ export interface Delivery {
   readonly previous: number | undefined
   /** Whether a walker from another node's search has passed through this node. */
   readonly isOnPath: boolean
+  /** Whether this is a `go-on` that answers none of the node's checks, such as a duplicate. */
+  readonly isUnsolicited: boolean
 }
 
 export interface WalkEvidence extends Evidence {
@@ -86,9 +88,10 @@ interface NodeModel {
   readonly open: Set<string>
   readonly endings: Map<string, Ending>
   readonly cameFrom: Map<string, number | undefined>
+  readonly unansweredChecks: MessageFields[]
 }
 
-function deliveriesOf({ run, trace, reportedBy }: Evidence): Delivery[] {
+function deliveriesOf({ run, trace, sentBy, reportedBy }: Evidence): Delivery[] {
   const { world } = run
   const items = Array.from({ length: world.simulation.size }, (_, node) => {
     return (world.inspect(node) as { readonly items: readonly string[] }).items
@@ -99,6 +102,7 @@ function deliveriesOf({ run, trace, reportedBy }: Evidence): Delivery[] {
     open: new Set(),
     endings: new Map(),
     cameFrom: new Map(),
+    unansweredChecks: [],
   })
   const models = items.map(emptyModel)
   const deliveries: Delivery[] = []
@@ -109,10 +113,12 @@ function deliveriesOf({ run, trace, reportedBy }: Evidence): Delivery[] {
     const model = models[node]!
     const message = event.subject as MessageFields
     if (kind === 'command' || (kind === 'message' && isWellFormed(message))) {
-      const { type, id, item, asker } = message
+      const { type, id, item, asker, steps } = message
       const hasItem = items[node]!.includes(item) || model.replica?.item === item
       const isOpen = model.open.has(id)
       const previous = model.cameFrom.get(id)
+      const check = model.unansweredChecks.findIndex((each) => each.id === id && each.steps === steps)
+      if (type === 'go-on' && check >= 0) model.unansweredChecks.splice(check, 1)
       deliveries.push({
         event,
         message,
@@ -123,14 +129,17 @@ function deliveriesOf({ run, trace, reportedBy }: Evidence): Delivery[] {
         firstSeen: model.firstSeen.get(id),
         replica: model.replica,
         isOnPath: model.cameFrom.has(id),
+        isUnsolicited: type === 'go-on' && check < 0,
       })
       if ((type === 'search' || type === 'walk') && !model.firstSeen.has(id)) model.firstSeen.set(id, number)
       if (type === 'search') model.open.add(id)
       if (type === 'walk' && !hasItem && asker !== node && !model.cameFrom.has(id)) model.cameFrom.set(id, peer)
-      if (type === 'hit' && (isOpen || previous !== undefined)) {
-        model.endings.set(id, { event: number, isFound: true })
-      }
+      const isFound = type === 'hit' ? isOpen || previous !== undefined : type === 'walk' && hasItem && !isOpen
+      if (isFound) model.endings.set(id, { event: number, isFound })
       if (type === 'hit' && !model.open.delete(id) && model.cameFrom.has(id)) model.cameFrom.set(id, undefined)
+    }
+    for (const { message: output } of sentBy(number)) {
+      if (output.type === 'check') model.unansweredChecks.push(output as MessageFields)
     }
     for (const report of reportedBy(number)) {
       const { id, item } = (report.detail ?? {}) as Partial<MessageFields>

@@ -149,14 +149,21 @@ export const contract = labContract<WalkEvidence>({
     cost: [
       {
         spec: run(draw.seed('cost'), { ...mixedDemand, walkers: 8, copying: 0.3, searches: 30 }),
-        properties: [findsAll, costsAtMost(150)],
+        properties: [findsAll, costsAtMost(150 * slack(draw))],
       },
       ...sinceRevision(2, draw, [
-        { spec: flashCrowd(draw), properties: [findsAll, cachesReplicas, costsAtMost(15, 6)], isFullSize: true },
+        {
+          spec: flashCrowd(draw),
+          properties: [findsAll, cachesReplicas, costsAtMost(15 * slack(draw), 6)],
+          isFullSize: true,
+        },
       ]),
     ],
   }),
 })
+
+/** The cost varies widely between networks, so a design that passes the public one gets room for an unlucky hidden one. */
+const slack = (draw: Draw): number => (draw.isHidden ? 4 / 3 : 1)
 
 const mixedDemand = { size: 60, items: 20, copies: 2, popularity: 1 }
 

@@ -52,13 +52,14 @@ export const startsWalkers = rule(
 export const forwardsWalker = rule(
   'a walker neither splits nor vanishes while its search needs it',
   (delivery, { steps: ttl }, evidence) => {
-    const { event, message, hasItem, ending } = delivery
+    const { event, message, hasItem, isOpen, ending, isUnsolicited } = delivery
     const { type, id, item, steps } = message
     const isResumed = type === 'go-on'
     const sent = evidence.sentBy(event.number)
     if (!isResumed && (type !== 'walk' || hasItem)) return undefined
-    if (steps >= ttl || (ending !== undefined && sent.length === 0)) return undefined
     const asker = isResumed ? event.peer : message.asker
+    const isOver = ending !== undefined || (asker === event.node && !isOpen)
+    if (steps >= ttl || ((isOver || isUnsolicited) && sent.length === 0)) return undefined
     const reaction = { packets: 1, background: false, state: [] }
     if (!isResumed && sent.some((packet) => packet.message.type === 'check')) {
       return {
@@ -97,8 +98,12 @@ export const followsLinks = rule('a walker moves only to a neighbor', ({ event }
 
 export const sendsHit = rule(
   'a node that has the item sends a hit and stops the walker',
-  ({ event, message: { type, id, item, asker, steps }, hasItem, replica }, { copying, steps: ttl }, { sentBy }) => {
-    if (type !== 'walk' || !hasItem) return undefined
+  (
+    { event, message: { type, id, item, asker, steps }, hasItem, replica, ending },
+    { copying, steps: ttl },
+    { sentBy },
+  ) => {
+    if (type !== 'walk' || !hasItem || (ending !== undefined && sentBy(event.number).length === 0)) return undefined
     const message = { type: 'hit', id, item, holders: [event.node] }
     const to = copying > 0 ? event.peer : asker
     const where = copying > 0 ? `node ${to}, the walker's previous hop` : `the requester, node ${to}`
@@ -135,13 +140,14 @@ export const sendsHit = rule(
 
 export const reportsOnce = rule(
   'the first hit ends the search, and later hits are ignored',
-  (delivery, _options, { sentBy }) => {
+  (delivery, _options, { sentBy, reportedBy }) => {
     const { event, message, isOpen, previous, isOnPath, firstSeen, ending } = delivery
     if (message.type !== 'hit') return undefined
     if (isOpen) {
+      const extraFields = fieldsOf(reportedBy(event.number).find((report) => report.event === 'found')?.detail)
       return {
         rule: 'search/report-found',
-        reports: { name: 'found', exactly: { id: message.id, holders: message.holders } },
+        reports: { name: 'found', exactly: { ...extraFields, id: message.id, holders: message.holders } },
         packets: 0,
         should: `report its search ${show(message.id)} as 'found'${sentBy(event.number).length > 0 ? ' and send nothing' : ''}`,
         fields: ['holders'],
@@ -217,9 +223,10 @@ export const endsAtTtl = rule('a walker takes at most options.ttl steps', (deliv
 
 export const answersChecks = rule(
   'the requester answers checks only while the search is active',
-  (delivery, _options, evidence) => {
+  (delivery, { steps: ttl }, evidence) => {
     const { event, message, isOpen, firstSeen, ending } = delivery
-    if (message.type !== 'check') return undefined
+    const isAnswered = evidence.sentBy(event.number).length > 0
+    if (message.type !== 'check' || (message.steps >= ttl && !isAnswered)) return undefined
     if (isOpen) {
       return {
         rule: 'search/answer-check',
@@ -236,7 +243,7 @@ export const answersChecks = rule(
       packets: 0,
       should: 'ignore the check',
       because: describeEnding(delivery) ?? `search ${message.id} isn't active`,
-      note: evidence.sentBy(event.number).length > 0 ? describeAnswers(evidence) : undefined,
+      note: isAnswered ? describeAnswers(evidence) : undefined,
       about: { search: message.id },
       isStale: true,
       mark: 'search is over',

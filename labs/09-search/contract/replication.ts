@@ -11,7 +11,7 @@ export const routesHitBack = rule(
     if (message.type !== 'hit' || isOpen || previous === undefined || copying === 0) return undefined
     const misrouted = evidence.sentBy(event.number).find(({ to }) => to !== previous)
     return {
-      sends: { to: previous, message },
+      sends: { to: previous, message: { type: 'hit', id: message.id, item: message.item, holders: message.holders } },
       packets: 1,
       rule: 'search/reverse-path',
       fields: misrouted && [],

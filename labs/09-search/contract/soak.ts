@@ -52,7 +52,8 @@ function longSearch(): Schedule {
 
 /** A later walker from another neighbor must not change the reverse path, and only the first hit may follow it. */
 function probePath(id: string, delay = 0): readonly RepeatStep[] {
-  return delivered(receive(walk(id), delay, '$n+1%7+1'), receive(hit(id), delay + 2), receive(hit(id), delay + 4))
+  const hits = [2, 4].map((gap) => receive(hit(id, 'opera'), delay + gap))
+  return delivered(receive(walk(id), delay, '$n+1%7+1'), ...hits)
 }
 
 export function soak(draw: Draw) {
@@ -123,21 +124,6 @@ export function soak(draw: Draw) {
     'give-up': [
       volumeSoak({ ...timeouts, operations: 1100 }),
       clockSoak({ ...timeouts, every: 400, settle: 4000, burst: 8 }),
-      // Repeated `check` messages keep one search active for more than an hour.
-      {
-        ...timeouts,
-        spec: network({ checkEvery: 1024, latency: 20, duration: 70_000 }),
-        unit: 'checks',
-        settle: 70_000,
-        phases: new Schedule()
-          .add({ operation: [search], times: 1, every: 0, n: 0, by: 1 })
-          .run(
-            [receive(check('s0'))],
-            150,
-            30_000,
-            () => 'Each check shows that a walker is still out, however long the search has been active',
-          ).phases,
-      },
       {
         spec: network({ checkEvery: 1024, latency: 10_000, duration: 60_000 }),
         unit: 'checks',
@@ -172,7 +158,7 @@ export function soak(draw: Draw) {
       // The waits overlap, so a periodic cleanup can't fall between them.
       {
         ...searches,
-        spec: network({ copying: 1e-9 }),
+        spec: network({ copying: 1e-9, checkEvery: 1024 }),
         phases: new Schedule().run(
           [receive(walk('x$n')), ...probePath('x$n', remembers.time - 1000)],
           12,

@@ -95,11 +95,11 @@ function findAbandonedWalker({ id, node, patience, reports, before, after }: Sea
   })
 }
 
-function findLongWait({ trace }: WalkEvidence, history: SearchHistory): Violation | undefined {
+function findLongWait({ trace, run }: WalkEvidence, history: SearchHistory): Violation | undefined {
   const { id, node, patience, reports, before } = history
   const [report] = reports
   const hit = findHit(history)
-  const endTime = hit?.event.time ?? report?.time ?? Infinity
+  const endTime = hit?.event.time ?? report?.time ?? run.session.simulation.now
   const active = before.map(({ event }) => event).filter(({ time }) => time < endTime)
   const last = active.find(({ time }, i) => (active[i + 1]?.time ?? endTime) - time > 2 * patience + toleranceMs)
   if (last === undefined) return undefined
