@@ -10,6 +10,8 @@ export interface PieceRequest {
   readonly peer: number
   readonly piece: number
   readonly isOwned: boolean
+  /** The number of neighbors that offer the piece. */
+  readonly holders: number
   /** The neighbor's latest offer. */
   readonly offer: ReadonlySet<number> | undefined
   /** Another neighbor with an outstanding request for the same piece, if there is one. */
@@ -187,6 +189,7 @@ function recordRequest(model: NodeModel, event: TracedEvent, peer: number, piece
     peer,
     piece,
     isOwned: model.pieces.has(piece),
+    holders: [...model.offers.values()].filter((offer) => offer.has(piece)).length,
     offer: model.offers.get(peer),
     askedBefore,
     useful: usefulOf(model, peer),

@@ -1,0 +1,28 @@
+import type { ValidDesign } from '@peerlab/engine/judging'
+
+export const validDesigns: readonly ValidDesign[] = [
+  // A quarter of the requests may be wasted, and only a piece with a single holder has to come first.
+  {
+    name: 'ignores-requests-in-flight-and-ranks-nothing',
+    changes: [
+      [' && !inFlight.has(piece)', ''],
+      ['ranked.sort((a, b) => holders(a) - holders(b))', ''],
+      ['ranked[0]', 'ranked.find((piece) => holders(piece) === 1) ?? ranked[0]'],
+    ],
+  },
+  // A choker has three rounds to notice a better partner.
+  {
+    name: 'halves-old-uploads',
+    changes: [['this.#given.clear()', 'for (const [peer, count] of given) this.#given.set(peer, count / 2)']],
+  },
+  // Peers have to choose differently, but not at random.
+  {
+    name: 'orders-pieces-by-its-address',
+    changes: [
+      [
+        'this.#host.random.shuffle(wanted)',
+        'wanted.toSorted((a, b) => (this.#host.address % (101 + a)) - (this.#host.address % (101 + b)))',
+      ],
+    ],
+  },
+]
