@@ -89,6 +89,9 @@ export const ownerRuleIds = {
   republishAfterRestart: 'records/republish-after-restart',
 } as const
 
+/** The share of the interval by which a republish may be early or late. */
+const maxJitter = 0.1
+
 /** Only owners republish, so in a run without injected requests, every put comes from the owner. */
 export const republishes: RecordProperty = {
   title: 'an owner republishes its latest version once per interval, even after a restart',
@@ -112,8 +115,7 @@ export const republishes: RecordProperty = {
         restarts.findLast(({ time }) => time > own[i]!.time && time <= own[i]!.time + gaps[i]!)
       const late = gaps.findIndex((gap, i) => {
         const { time } = own[i]!
-        // Allow a few seconds for retries of unacknowledged puts.
-        return time + gap - (restartIn(i)?.time ?? time) > rules.announceInterval + 10_000
+        return time + gap - (restartIn(i)?.time ?? time) > (1 + maxJitter) * rules.announceInterval
       })
       if (late < 0) continue
       const { time, cause } = own[late]!
@@ -155,7 +157,7 @@ export const limitsRepublishing: RecordProperty = {
     )
     const signed = trace.reports.filter(({ event }) => event === 'signed').length
     const { now } = run.session.simulation
-    const maxPuts = signed + Math.ceil(now / rules.announceInterval)
+    const maxPuts = signed + Math.ceil(now / ((1 - maxJitter) * rules.announceInterval))
     if (requests.size <= maxPuts) return undefined
     return brokenRule('records/republish-rate', {
       should: `Node ${first.from} should republish once every ${hours(rules.announceInterval)}`,
