@@ -15,9 +15,8 @@ function circuitsIn({ run }: Evidence) {
   return journeys.map(({ legs, ...path }) => ({ ...path, hasArrived: legs.some(({ reads }) => reads !== null) }))
 }
 
-/** The part of {@link choosesRandomRelays} that a run with only a few circuits can check. */
 export const usesDistinctRelays: Property = {
-  title: 'each circuit consists of distinct, randomly chosen relays',
+  title: 'each circuit consists of distinct relays',
   check(evidence) {
     const hops = Number(evidence.run.parameters['hops'])
     for (const { client, relays, asked, hasArrived } of circuitsIn(evidence)) {
@@ -41,10 +40,8 @@ export const usesDistinctRelays: Property = {
 }
 
 export const choosesRandomRelays: Property = {
-  title: usesDistinctRelays.title,
+  title: 'each circuit has a randomly chosen exit',
   check(evidence) {
-    const found = usesDistinctRelays.check(evidence)
-    if (found !== undefined) return found
     const delivered = circuitsIn(evidence).filter(({ hasArrived }) => hasArrived)
     const exits = new Set(delivered.map(({ relays }) => relays.at(-1)))
     if (exits.size !== 1) return undefined

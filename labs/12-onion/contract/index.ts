@@ -1,7 +1,7 @@
 import { bytes, text, type RunSpec } from '@peerlab/engine'
 import { act, labContract, sinceRevision, type Draw, type Evidence } from '@peerlab/engine/judging'
 import { OnionNode, peel, wrap } from '@peerlab/engine/protocols'
-import { choosesRandomRelays, keepsEntryGuard } from './circuit-properties.ts'
+import { choosesRandomRelays, keepsEntryGuard, usesDistinctRelays } from './circuit-properties.ts'
 import { checkPeel, checkWrap } from './layers.ts'
 import { cellsAreUnlinkable, dropsReplays, requestsArrive, responsesArrive, sameSize } from './properties.ts'
 import { onionQuestions } from './questions.ts'
@@ -33,7 +33,11 @@ export const contract = labContract<Evidence>({
       },
       { spec: run(draw.seed('answer of one'), { hops: 1 }), properties: [requestsArrive, sameSize, responsesArrive] },
     ],
-    path: [{ spec: newCircuits(draw), properties: [choosesRandomRelays, requestsArrive] }],
+    path: [
+      { spec: newCircuits(draw, 7000), properties: [usesDistinctRelays, requestsArrive] },
+      // In the shorter run, random circuits would all have the same exit about once in a thousand seeds.
+      { spec: newCircuits(draw, 15_000), properties: [choosesRandomRelays] },
+    ],
     guard: [{ spec: restarts(draw), properties: [requestsArrive, keepsEntryGuard] }],
   }),
 })
@@ -70,12 +74,12 @@ function forgedFirst(draw: Draw): RunSpec {
  * Builds many circuits that each use almost every relay, so code that allows duplicates will soon pick the same relay
  * twice.
  */
-function newCircuits(draw: Draw): RunSpec {
-  const times = Array.from({ length: 13 }, (_, i) => 500 * (i + 1))
+function newCircuits(draw: Draw, duration: number): RunSpec {
+  const times = Array.from({ length: duration / 500 - 1 }, (_, i) => 500 * (i + 1))
   const hops = draw.integer('hops', { usual: 4, from: 4, to: 5 })
   return run(
     draw.seed('path'),
-    { hops, duration: 7000 },
+    { hops, duration },
     times.map((time) => act(time, 'renew', { node: 0 })),
   )
 }

@@ -1,0 +1,31 @@
+import type { ValidDesign } from '@peerlab/engine/judging'
+
+export const validDesigns: readonly ValidDesign[] = [
+  // The ciphertext identifies a cell as well as its nonce does.
+  {
+    name: 'remembers-the-start-of-the-ciphertext',
+    changes: [['nonceOf(message.bytes).join()', 'message.bytes.subarray(44, 67).join()']],
+  },
+  // A relay doesn't have to forward a cell at once, and a mix doesn't.
+  {
+    name: 'delays-each-cell-at-random',
+    changes: [
+      [
+        'this.#host.send(to, cell)',
+        'this.#host.setTimer(`mix ${nonceOf(layers).join()}`, 50 * this.#host.random.next(), { to, cell })',
+      ],
+      [
+        'onTimer(name: string): void {',
+        "onTimer(name: string, held): void {\nif (name.startsWith('mix')) return this.#host.send(held.to, held.cell)",
+      ],
+    ],
+  },
+  // The guard only has to be random and permanent, so it can be chosen before the first request.
+  {
+    name: 'chooses-its-guard-at-startup',
+    changes: [
+      ['  onCommand(', '  onStart(): void {\nthis.#chooseRelays()\n}\n  onCommand('],
+      ["storage.set('guard', guard)", "if (saved === undefined) storage.set('guard', guard)"],
+    ],
+  },
+]
