@@ -143,6 +143,7 @@ export function describeLateSuspicion({ node, number, time }: TracedEvent, timeo
   return {
     should: `Node ${node} should suspect the leader after waiting ${ms(timeout)} (options.timeout)`,
     but: 'it kept waiting',
+    note: 'The timer may be up to 20% late.',
     at: number,
     due: time + timeout,
     mark: 'timer should fire',

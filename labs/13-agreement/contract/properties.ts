@@ -1,5 +1,7 @@
+import type { TracedEvent } from '@peerlab/engine'
 import {
   brokenRule,
+  fieldsOf,
   numberParameter,
   plural,
   received,
@@ -7,6 +9,7 @@ import {
   show,
   type Property,
   type SlotsFigure,
+  type Violation,
 } from '@peerlab/engine/judging'
 import type { PbftEvidence, Rule } from './evidence.ts'
 import {
@@ -26,6 +29,51 @@ export function followsRules(rules: readonly Rule[]): PbftProperty {
     check: ({ violations }) => violations.find(({ rule }) => rules.includes(rule))?.violation,
   }
 }
+
+export function eachReplica(
+  title: string,
+  check: (evidence: PbftEvidence, node: number) => Violation | undefined,
+): PbftProperty {
+  return {
+    title,
+    check: (evidence) =>
+      [...evidence.logs.keys()].map((node) => check(evidence, node)).find((each) => each !== undefined),
+  }
+}
+
+/** Allows for jitter, and for code that polls instead of setting a timer for the exact deadline. */
+const timeoutSlack = 1.2
+
+export const suspectsInTime = eachReplica(
+  'a replica suspects the leader whenever a request times out',
+  (evidence, node) => {
+    const timeout = numberParameter(evidence, 'timeout')
+    const pending = new Set<unknown>()
+    const executed = new Set<unknown>()
+    let wait: TracedEvent | undefined
+    const isOverdue = (now: number): boolean => wait !== undefined && now - wait.time > timeoutSlack * timeout
+    for (const event of evidence.trace.events()) {
+      if (isOverdue(event.time)) break
+      if (event.node !== node) continue
+      const { type, request } = fieldsOf(event.subject)
+      if (event.kind === 'crash') pending.clear()
+      if (event.kind === 'message' && type === 'request' && !executed.has(request)) {
+        if (pending.size === 0) wait = event
+        pending.add(request)
+      }
+      for (const { event: name, detail } of evidence.reportedBy(event.number)) {
+        if (name === 'suspect' || name === 'new-view') wait = undefined
+        if (name !== 'executed') continue
+        executed.add(fieldsOf(detail)['request'])
+        pending.delete(fieldsOf(detail)['request'])
+        wait = event
+      }
+      if (pending.size === 0) wait = undefined
+    }
+    if (wait === undefined || !isOverdue(evidence.run.session.simulation.now)) return undefined
+    return brokenRule('pbft/suspect-in-time', describeLateSuspicion(wait, timeout))
+  },
+)
 
 export const followsNewLeader: PbftProperty = {
   title: "a replica votes for the next leader's proposal, even if it arrives early",
@@ -84,6 +132,8 @@ const viewChangeBudgetMs = 600
 /** A request that any replica has executed is final, so the next view must preserve it. */
 export const survivesViewChange: PbftProperty = {
   title: 'the next leader learns of every request that replicas have accepted or prepared',
+  // Timers that fire far apart can cause a second view change.
+  deadline: 8000,
   check(evidence) {
     const { logs, trace, run } = evidence
     const end = run.session.simulation.now - viewChangeBudgetMs

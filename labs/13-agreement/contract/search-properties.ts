@@ -1,35 +1,12 @@
 /** Rules that only the search checks. They hold in any view, and after a crash. */
-import type { Address, LogEntry, Message, TracedEvent } from '@peerlab/engine'
-import {
-  brokenRule,
-  fieldsOf,
-  numberParameter,
-  received,
-  reported,
-  sent,
-  show,
-  type Violation,
-} from '@peerlab/engine/judging'
+import type { Address, LogEntry, Message } from '@peerlab/engine'
+import { brokenRule, fieldsOf, numberParameter, received, reported, sent, show } from '@peerlab/engine/judging'
 import { Ballots, quorumOf } from '@peerlab/engine/protocols'
-import type { PbftEvidence } from './evidence.ts'
-import { describeLateSuspicion } from './origins.ts'
-import { logsAreConsistent, type PbftProperty } from './properties.ts'
-import { suspectsInTime } from './soak-properties.ts'
+import { eachReplica, logsAreConsistent, type PbftProperty } from './properties.ts'
 
 type Entry = Message & LogEntry
 
 const voteTypes = ['pre-prepare', 'prepare', 'commit']
-
-function eachReplica(
-  title: string,
-  check: (evidence: PbftEvidence, node: number) => Violation | undefined,
-): PbftProperty {
-  return {
-    title,
-    check: (evidence) =>
-      [...evidence.logs.keys()].map((node) => check(evidence, node)).find((each) => each !== undefined),
-  }
-}
 
 /** This goes by packets, because a crash can come between storing a decision and reporting it. */
 export const repliesAreConsistent: PbftProperty = {
@@ -157,34 +134,3 @@ function addVote(ballots: Ballots, voter: number, { type, view, sequence, reques
   if (!voteTypes.includes(type)) return
   ballots.add({ type: type === 'commit' ? 'commit' : 'prepare', view, sequence }, voter as Address, request)
 }
-
-/** Allows for code that polls instead of setting a timer for the exact deadline. */
-const timeoutSlack = 1.1
-
-export const suspectsWhenStalled = eachReplica(suspectsInTime.title, (evidence, node) => {
-  const timeout = numberParameter(evidence, 'timeout')
-  const pending = new Set<unknown>()
-  const executed = new Set<unknown>()
-  let wait: TracedEvent | undefined
-  const isOverdue = (now: number): boolean => wait !== undefined && now - wait.time > timeoutSlack * timeout
-  for (const event of evidence.trace.events()) {
-    if (isOverdue(event.time)) break
-    if (event.node !== node) continue
-    const { type, request } = fieldsOf(event.subject)
-    if (event.kind === 'crash') pending.clear()
-    if (event.kind === 'message' && type === 'request' && !executed.has(request)) {
-      if (pending.size === 0) wait = event
-      pending.add(request)
-    }
-    for (const { event: name, detail } of evidence.reportedBy(event.number)) {
-      if (name === 'suspect' || name === 'new-view') wait = undefined
-      if (name !== 'executed') continue
-      executed.add(fieldsOf(detail)['request'])
-      pending.delete(fieldsOf(detail)['request'])
-      wait = event
-    }
-    if (pending.size === 0) wait = undefined
-  }
-  if (wait === undefined || !isOverdue(evidence.run.session.simulation.now)) return undefined
-  return brokenRule('pbft/suspect-when-stalled', describeLateSuspicion(wait, timeout))
-})

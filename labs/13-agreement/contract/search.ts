@@ -9,15 +9,16 @@ import {
   type SearchTarget,
 } from '@peerlab/engine/judging'
 import { executing, type PbftEvidence } from './evidence.ts'
-import { allAgree, followsRules, logsAreConsistent, survivesViewChange, type PbftProperty } from './properties.ts'
-import { bob, carol, injectVote, missedDecisions, run, sortByTime } from './runs.ts'
 import {
-  actsOnQuorums,
-  executesOnce,
-  repliesAreConsistent,
-  resumesAfterLog,
-  suspectsWhenStalled,
-} from './search-properties.ts'
+  allAgree,
+  followsRules,
+  logsAreConsistent,
+  survivesViewChange,
+  suspectsInTime,
+  type PbftProperty,
+} from './properties.ts'
+import { bob, carol, injectVote, missedDecisions, run, sortByTime } from './runs.ts'
+import { actsOnQuorums, executesOnce, repliesAreConsistent, resumesAfterLog } from './search-properties.ts'
 import { remembersLog } from './soak-properties.ts'
 
 const safety = [
@@ -25,7 +26,7 @@ const safety = [
   logsAreConsistent,
   repliesAreConsistent,
   actsOnQuorums,
-  suspectsWhenStalled,
+  suspectsInTime,
   remembersLog,
   sendsToKnown,
 ]
@@ -126,7 +127,7 @@ export const searchTarget: SearchTarget<PbftEvidence> = {
       {
         needs: ['leader', 'restart'],
         spec: viewChange,
-        safety: [...durability, actsOnQuorums, suspectsWhenStalled],
+        safety: [...durability, actsOnQuorums, suspectsInTime],
         faults: { until: 2500, crash },
         together: true,
       },

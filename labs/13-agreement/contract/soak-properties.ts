@@ -1,29 +1,9 @@
 /** Properties for the soak tests, in which only one replica is online. */
-import type { LogEntry, Message, TracedEvent } from '@peerlab/engine'
+import type { LogEntry, Message } from '@peerlab/engine'
 import { brokenRule, plural } from '@peerlab/engine/judging'
-import { describeLateSuspicion } from './origins.ts'
 import type { PbftProperty } from './properties.ts'
 
 type Entry = Message & LogEntry
-
-/** Assumes that at most one request is pending at a time. */
-export const suspectsInTime: PbftProperty = {
-  title: 'a replica suspects the leader whenever a request times out',
-  check({ trace, run, reportedBy }) {
-    const timeout = run.parameters['timeout'] as number
-    let waitingSince: TracedEvent | undefined
-    for (const input of trace.events()) {
-      const { kind, subject, time, number } = input
-      // Allow for code that polls instead of setting a timer for the exact deadline.
-      if (waitingSince !== undefined && kind === 'message' && time - waitingSince.time > 1.1 * timeout) {
-        return brokenRule('pbft/suspect-in-time', describeLateSuspicion(waitingSince, timeout))
-      }
-      if (kind === 'message' && (subject as Message).type === 'request') waitingSince ??= input
-      if (reportedBy(number).some(({ event }) => event === 'suspect' || event === 'executed')) waitingSince = undefined
-    }
-    return undefined
-  },
-}
 
 /** The lab's protocol has no checkpoints, so the next leader rebuilds the whole log from the replicas' votes. */
 export const reportsAllVotes: PbftProperty = {

@@ -6,8 +6,8 @@ import { deriveStream, drawKeyPair, type Data, type RunSpec } from '@peerlab/eng
 import { checkpointInterval, signCheckpoint } from '@peerlab/engine/protocols'
 import { offline, Schedule, type Draw, type RepeatStep } from '@peerlab/engine/judging'
 import { deciding, executing, voting } from './evidence.ts'
-import { allAgree, followsRules } from './properties.ts'
-import { remembersLog, reportsAllVotes, suspectsInTime } from './soak-properties.ts'
+import { allAgree, followsRules, suspectsInTime } from './properties.ts'
+import { remembersLog, reportsAllVotes } from './soak-properties.ts'
 
 const leader = 0
 const replica = 3
