@@ -164,7 +164,8 @@ export const rebroadcasts = each(
   (evidence: NodeEvidence) => commanded(evidence, 'post', { node: 0 }),
   ({ command, time }, { outbound }) => {
     const last = outbound.findLast(({ message }) => fieldsOf(message['payload'])['text'] === command['text'])
-    if (last !== undefined && last.time >= time + minRebroadcastMs) return undefined
+    // A node that sends only every 10 seconds may have its last turn that long before the end.
+    if (last !== undefined && last.time >= time + minRebroadcastMs / 2) return undefined
     return brokenRule('full-node/rebroadcast', {
       should: `Node 0 should keep sending its post from ${seconds(time)} for at least ${seconds(minRebroadcastMs)}`,
       but: last === undefined ? 'it never sent it' : `it stopped at ${seconds(last.time)}`,
