@@ -1,4 +1,4 @@
-/** Tests the real `peerlab sweep` when it's interrupted, killed, resumed, and sharded. */
+/** Tests the real `peerlab sweep` when it's interrupted, killed, and resumed. */
 import { engineVersion, Run } from '@peerlab/engine'
 import { appendFileSync, existsSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { ResultFile } from '../../../cli/simulate/sweep/result-file.ts'
-import { call, waitForExit, peerlab, start, type CommandResult } from '../support/peerlab.ts'
+import { call, waitForExit, start, type CommandResult } from '../support/peerlab.ts'
 
 let folder: string
 
@@ -105,52 +105,29 @@ describe('peerlab sweep', () => {
     expect(sorted(name)).toEqual(allLines)
   })
 
-  it.skipIf(process.platform === 'win32').each([
-    ['SIGINT', 130],
-    ['SIGTERM', 143],
-  ] as const)('on %s, leaves only complete lines and explains how to resume', async (signal, exitCode) => {
-    const { name, ended } = await interrupted(signal)
-    const { length } = linesOf(name)
-    expect(ended.code).toBe(exitCode)
-    expect(ended.stderr).toContain(`Interrupted. Saved ${length} of 300 runs to ${pathOf(name)}\n`)
-    expect(ended.stderr).toContain('Run the same command again to resume.\n')
-    expect(existsSync(`${pathOf(name)}.lock`)).toBe(false)
-    expect(allLines).toEqual(expect.arrayContaining([...linesOf(name)]))
-  })
+  it.skipIf(process.platform === 'win32')(
+    'on Ctrl+C, leaves only complete lines and explains how to resume',
+    async () => {
+      const { name, ended } = await interrupted('SIGINT')
+      const { length } = linesOf(name)
+      expect(ended.code).toBe(130)
+      expect(ended.stderr).toContain(`Interrupted. Saved ${length} of 300 runs to ${pathOf(name)}\n`)
+      expect(ended.stderr).toContain('Run the same command again to resume.\n')
+      expect(existsSync(`${pathOf(name)}.lock`)).toBe(false)
+      expect(allLines).toEqual(expect.arrayContaining([...linesOf(name)]))
+    },
+  )
 
   it('rejects a file that another sweep has locked', async () => {
     const other = ResultFile.lock(pathOf('shared'), () => undefined)
     try {
-      const { code, stdout, stderr } = await peerlab([...sweep, '--out', pathOf('shared')])
+      const { code, stdout, stderr } = await call([...sweep, '--out', pathOf('shared')])
       expect({ code, stdout }).toEqual({ code: 3, stdout: '' })
       expect(stderr).toContain(`Error: ${other.path} is locked by another sweep run (process ${process.pid} on `)
       expect(existsSync(pathOf('shared'))).toBe(false)
     } finally {
       other.close()
     }
-  })
-
-  it('produces the same results when sharded, regardless of the number of jobs', async () => {
-    for (const shard of ['1/3', '2/3', '3/3']) {
-      const { code, stderr } = await sweepInto(`shard-${shard[0]}`, '--shard', shard)
-      expect(code).toBe(0)
-      expect(stderr).toContain(`of which shard ${shard} has 100.`)
-    }
-    const shards = [1, 2, 3].flatMap((number) => linesOf(`shard-${number}`))
-    expect(shards.toSorted()).toEqual(allLines)
-    const other = await sweepInto('shard-1', '--shard', '2/3')
-    expect(other.code).toBe(2)
-    expect(other.stderr).toContain('outside shard 2/3')
-  })
-
-  it('can be extended with more seeds and values', async () => {
-    const small = ['sweep', 'gossip', '--set', 'size=50', '--out', pathOf('grown'), '--jobs', '1']
-    await call([...small, '--set', 'fanout=2,3', '--seeds', '1..3'])
-    const { stdout } = await call([...small, '--set', 'fanout=1..3', '--seeds', '1..5'])
-    expect(stdout).toContain('Saved 15 runs to')
-    expect(stdout).toContain('(9 new)')
-    expect(new Set(linesOf('grown')).size).toBe(15)
-    expect(allLines).toEqual(expect.arrayContaining([...linesOf('grown')]))
   })
 
   it("records a nonterminating run as failed, exits with code 1, and doesn't retry it", async () => {

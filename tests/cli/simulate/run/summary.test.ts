@@ -114,6 +114,9 @@ test('warns about the likely cause when a link has a different engine version or
     undefined,
     undefined,
   ])
+  expect(fingerprintMismatchWarning(`${link}&fingerprint=a&version=${engineVersion}`, outcome)).toContain(
+    'Either the link or the engine has been modified',
+  )
   expect(fingerprintMismatchWarning(`${link}&fingerprint=a&code=c`, outcome)).toContain(
     'The lab code has probably changed',
   )

@@ -187,3 +187,9 @@ test('accepts signs and exponents in ranges, and rejects anything else', () => {
   for (const text of ['x1..2', '1..2x', '1..2:', '1..2:.', '1..2:e1', '..2'])
     expect(() => valuesOf(text)).toThrow(`Invalid range "${text}"`)
 })
+
+test('a sweep can be extended with more seeds and values', async () => {
+  const { sweep } = setUpSweep()
+  await sweep({ seeds: '1..3', set: ['size=3,4'] })
+  expect((await sweep({ seeds: '1..5', set: ['size=2..4'] })).out[0]).toBe('Saved 15 runs to FILE (9 new).')
+})
