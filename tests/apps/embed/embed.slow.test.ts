@@ -1,11 +1,10 @@
 /** Tests embedded demos: the iframe code, the element's attributes, and the simulator bundle that both load. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { createContext, runInContext } from 'node:vm'
 import { findScenario, readLink, Run, scenarios, type RunSpec } from '@peerlab/engine'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { scenario as ownScenario } from '../../../cli/setup/init/new-module/scenarios/new-module.ts'
 import { bundleScenario } from '../../../compiler/scenarios/bundle-scenario.ts'
 import { bundleSimulator } from '../../../compiler/scenarios/bundle-simulator.ts'
@@ -14,6 +13,7 @@ import { readRun } from '../../../apps/embed/read-run.ts'
 import { withoutFunctions, type SimulatorReadyMessage } from '../../../apps/embed/simulator-messages.ts'
 import { embedCode } from '../../../ui/player/run-link.ts'
 import type { PlayerResponse, PlayerRequest } from '../../../ui/player/messages.ts'
+import { createTempDir } from '../../cli/support/fakes.ts'
 
 const spec: RunSpec = { scenario: 'gossip', seed: 7, parameters: { size: 12 }, actions: [] }
 
@@ -94,22 +94,15 @@ test('bundling fails for a scenario that no source file defines', async () => {
   await expect(bundleSimulator([unknown])).rejects.toThrow('defines the scenario "unknown"')
 })
 
-test('bundles and runs a custom scenario from an author’s file', async () => {
-  const file = fileURLToPath(import.meta.resolve('../../../cli/setup/init/new-module/scenarios/new-module.ts'))
-  const { messages, scope } = start(await bundleSimulator([ownScenario], () => file))
-  expect(messages[0]).toMatchObject({ kind: 'scenarios', scenarios: [{ id: 'new-module' }] })
-  scope.onmessage!({ data: { kind: 'run', id: 1, spec: { ...spec, scenario: 'new-module', parameters: {} } } })
-  await expect.poll(() => messages.find(({ kind }) => kind === 'recording')).toBeDefined()
-})
-
-test('bundles a custom scenario that imports a registry.ts of its own', async () => {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab-registry-'))
-  onTestFinished(() => rmSync(dir, { recursive: true }))
+test('bundles and runs a custom scenario, even if it imports a registry.ts of its own', async () => {
+  const dir = createTempDir()
   const file = fileURLToPath(import.meta.resolve('../../../cli/setup/init/new-module/scenarios/new-module.ts'))
   writeFileSync(join(dir, 'registry.ts'), `export { scenario } from ${JSON.stringify(file)}`)
   writeFileSync(join(dir, 'own.ts'), `export { scenario } from './registry.ts'`)
-  const { messages } = start(await bundleSimulator([ownScenario], () => join(dir, 'own.ts')))
-  expect(messages[0]).toMatchObject({ scenarios: [{ id: 'new-module' }] })
+  const { messages, scope } = start(await bundleSimulator([ownScenario], () => join(dir, 'own.ts')))
+  expect(messages[0]).toMatchObject({ kind: 'scenarios', scenarios: [{ id: 'new-module' }] })
+  scope.onmessage!({ data: { kind: 'run', id: 1, spec: { ...spec, scenario: 'new-module', parameters: {} } } })
+  await expect.poll(() => messages.find(({ kind }) => kind === 'recording')).toBeDefined()
 })
 
 test('a custom scenario’s bundle inlines the engine for browsers, and imports it externally for Node', async () => {

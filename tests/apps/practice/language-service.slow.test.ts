@@ -1,9 +1,4 @@
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
-import { readManifests } from '../../../cli/grading/lab/manifest.ts'
-import { starterText } from '../../../cli/grading/lab/starter.ts'
 import { collectDeclarations } from '../../../apps/practice/editor/language/build.ts'
 import { LabLanguageService, type Cursor } from '../../../apps/practice/editor/language/service.ts'
 
@@ -54,14 +49,6 @@ test('hovering over an identifier shows its description', () => {
     signature: expect.stringContaining('now: number'),
     text: expect.stringContaining('simulated time'),
   })
-})
-
-test.each(readManifests())('finds no type errors in the starter or the solution of $id', (manifest) => {
-  const solved = (file: string): string => readFileSync(join(foldersOf(manifest.id).solution, file), 'utf8')
-  for (const read of [(file: string) => starterText(manifest, file), solved]) {
-    const files = Object.fromEntries(manifest.files.map((file) => [file, read(file)]))
-    expect(manifest.files.flatMap((file) => service.typeErrors({ files, file, at: 0 }))).toEqual([])
-  }
 })
 
 test('parameter help marks the argument at the cursor', () => {

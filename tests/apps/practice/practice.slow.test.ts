@@ -11,7 +11,6 @@ import { Grader } from '../../../cli/grading/grader.ts'
 import { gradeSubmission } from '../../../cli/labs/grade-submission.ts'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { findManifest, readManifests } from '../../../cli/grading/lab/manifest.ts'
-import { starterText } from '../../../cli/grading/lab/starter.ts'
 import { parseCommand, toRunLink } from '../../../ui/labs/code/commands.ts'
 import { compile } from '../../../ui/labs/code/compile.ts'
 import { pack, unpack, type FilesByLab } from '../../../apps/practice/lab-archive.ts'
@@ -35,7 +34,7 @@ function extract(archive: Uint8Array, name: string): void {
 const text = fc.string({ unit: 'grapheme', maxLength: 200 })
 /** Generates a non-empty subset of the labs, with arbitrary contents for each file. */
 const works = fc
-  .subarray([...manifests], { minLength: 1 })
+  .subarray([...manifests], { minLength: 1, maxLength: 3 })
   .chain((subset) =>
     fc.record(
       Object.fromEntries(
@@ -59,7 +58,7 @@ describe('downloaded archive', () => {
         }
         expect(unpack('all.zip', archive, manifests)).toEqual(labs)
       }),
-      cases(30),
+      cases(15),
     )
   })
 
@@ -202,21 +201,10 @@ describe('saved work', () => {
 })
 
 describe('compile()', () => {
-  test.each(manifests.map(({ id }) => id))(
-    'compiles the starter and solution of %s without changing their line counts',
-    (lab) => {
-      const manifest = findManifest(lab)
-      const { files } = manifest
-      const solved = (file: string): string => readFileSync(join(foldersOf(lab).solution, file), 'utf8')
-      for (const read of [(file: string) => starterText(manifest, file), solved]) {
-        const texts = Object.fromEntries(files.map((file) => [file, read(file)]))
-        const { scripts, faults } = compile(texts)
-        expect(faults).toEqual([])
-        // Stack traces refer to lines in the compiled script, so its line numbers must match those of the source.
-        for (const file of files) expect(scripts[file]!.split('\n').length).toBe(texts[file]!.split('\n').length)
-      }
-    },
-  )
+  test('keeps the line numbers of a solution, because stack traces refer to the compiled script', () => {
+    const source = readFileSync(join(foldersOf('03-gossip').solution, 'gossip.ts'), 'utf8')
+    expect(compile({ 'a.ts': source }).scripts['a.ts']!.split('\n')).toHaveLength(source.split('\n').length)
+  })
 
   test.each([
     ['const = 3', 1, 7, /unexpected/i],

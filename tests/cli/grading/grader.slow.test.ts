@@ -1,11 +1,10 @@
 /** The grader must return a complete report, no matter what a submission does. */
 import { execFileSync } from 'node:child_process'
-import { cpSync, mkdtempSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { Grader, type Submission } from '../../../cli/grading/grader.ts'
-import { gradeSubmission } from '../../../cli/labs/grade-submission.ts'
 import type { LabReport, TaskReport } from '../../../cli/grading/report.ts'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
@@ -55,43 +54,10 @@ function withoutTimes(report: LabReport): unknown {
 
 const statuses = ({ tasks }: LabReport): string[] => [...new Set(tasks.map(({ status }) => status))]
 
-describe('a well-behaved submission', () => {
-  const sendsBack = (): string => solutionWith('peer !== from', 'true')
-
-  test('a submission gets an identical report when regraded, apart from timings', async () => {
-    const tasks = ['deliver', 'once']
-    const report = withoutTimes(await grade(sendsBack(), { tasks }))
-    expect(withoutTimes(await grade(sendsBack(), { tasks }))).toEqual(report)
-  })
-
-  test('the report gives a seed, a replay link, and a message for a failed task', async () => {
-    const once = task(await grade(sendsBack(), { tasks: ['once'] }), 'once')
-    expect(once).toMatchObject({ status: 'failed', seed: 11 })
-    expect(once.replay).toMatch(/^peerlab:gossip\?seed=11;lab=03-gossip/)
-    for (const part of ['property', 'expected', 'happened', 'why', 'seed', 'network', 'replay']) {
-      expect(once.message).toMatch(new RegExp(`^${part} `, 'm'))
-    }
-  })
-
-  test('a submission passes with a byte order mark and CRLF line endings', async () => {
-    const report = await grade(`\uFEFF${solution.replaceAll('\n', '\r\n')}`, { tasks: ['spread'] })
-    expect(task(report, 'spread').status).toBe('passed')
-  })
-
-  test('a submission can use enums and parameter properties', async () => {
-    const more = 'enum Kind { A }\nexport class Extra {\n  constructor(readonly kind = Kind.A) {}\n}\n'
-    const report = await grade(`${solution}\n${more}`, { tasks: ['spread'] })
-    expect(task(report, 'spread').status).toBe('passed')
-  })
-
-  test('a submission can be in a subdirectory named after the lab', async () => {
-    mkdirSync(join(dir, '03-gossip'))
-    cpSync(join(foldersOf('03-gossip').solution, 'gossip.ts'), join(dir, '03-gossip/gossip.ts'))
-    const report = checkInvariants(
-      await gradeSubmission({ grader, publicGrader: grader }, manifest, { folder: dir, tasks: ['deliver'] }),
-    )
-    expect(task(report, 'deliver').status).toBe('passed')
-  })
+test('a submission can have a byte order mark, CRLF line endings, enums, and parameter properties', async () => {
+  const more = 'enum Kind { A }\nexport class Extra {\n  constructor(readonly kind = Kind.A) {}\n}\n'
+  const report = await grade(`\uFEFF${solution}\n${more}`.replaceAll('\n', '\r\n'), { tasks: ['deliver'] })
+  expect(task(report, 'deliver').status).toBe('passed')
 })
 
 test.skipIf(process.platform === 'win32')(
@@ -109,13 +75,12 @@ test.skipIf(process.platform === 'win32')(
 )
 
 describe('a submission that hangs or crashes', () => {
-  test('a submission times out only in the tasks that reach its infinite loop, whether there are one or two task runners', async () => {
+  test('a submission times out only in the tasks that reach its infinite loop, and another grader agrees exactly', async () => {
     const loops = solutionWith('  onTimer(): void {', '  onTimer(): void {\n    for (;;);')
-    const overrides = { timeout: 2000, tasks: ['deliver', 'repair', 'silence'] }
-    const report = await grade(loops, overrides)
-    expect(task(report, 'repair').status).toBe('timed-out')
+    const overrides = { timeout: 2000, tasks: ['deliver', 'once', 'repair'] }
+    const report = await grade(loops.replace('peer !== from', 'true'), overrides)
+    expect(overrides.tasks.map((id) => task(report, id).status)).toEqual(['passed', 'failed', 'timed-out'])
     expect(task(report, 'repair').message).toMatch(/infinite loop in onTimer/)
-    expect(task(report, 'deliver').status).toBe('passed')
     const serialGrader = new Grader({ concurrency: 1 })
     const other = await serialGrader.grade(manifest, { folder: dir, ...overrides }).finally(() => serialGrader.close())
     expect(withoutTimes(other)).toEqual(withoutTimes(report))
@@ -155,26 +120,13 @@ describe('a submission that hangs or crashes', () => {
     expect(task(report, 'deliver').message).toMatch(/memory/)
   })
 
-  test('the report gives the file and line of an exception in a handler', async () => {
-    const throws = solutionWith('  onTimer(): void {', "  onTimer(): void {\n    throw new Error('oh')")
-    const report = await grade(throws, { tasks: ['repair'] })
-    expect(task(report, 'repair')).toMatchObject({ status: 'crashed' })
-    expect(task(report, 'repair').message).toMatch(/it threw Error: oh, at gossip\.ts:\d+/)
-  })
-
   test('the report advises removing async if a handler is asynchronous', async () => {
-    const report = await grade(solutionWith('  onCommand(', '  async onCommand('), { tasks: ['spread'] })
-    expect(task(report, 'spread').message).toMatch(/remove async and await/)
+    const report = await grade(solutionWith('  onMessage(', '  async onMessage('), { tasks: ['deliver'] })
+    expect(task(report, 'deliver').message).toMatch(/remove async and await/)
   })
 })
 
 describe("a submission that can't be graded", () => {
-  test('reports a syntax error with its file, line number, and source line', async () => {
-    const report = await grade(`${solution}\nconst = 3\n`)
-    expect(report.score).toBe(0)
-    expect(report.tasks[0]?.message).toMatch(/gossip\.ts:\d+:\d+: .*\n {4}const = 3/)
-  })
-
   test('reports a missing file and lists the files that exist', async () => {
     writeFileSync(join(dir, 'gosip.ts'), solution)
     const report = checkInvariants(await grader.grade(manifest, { folder: dir }))

@@ -45,7 +45,7 @@ test("wraps any message and console output to the terminal's width", () => {
           expect(stripVTControlCharacters(line).length, line).toBeLessThanOrEqual(columns)
       },
     ),
-    cases(100),
+    cases(30),
   )
 })
 

@@ -14,6 +14,20 @@ import { peerlab, start, waitForExit } from '../support/peerlab.ts'
 
 const vitestDir = join(projectRoot, 'node_modules', 'vitest')
 
+export const helloFile = 'labs/00-hello/hello.ts'
+
+/** The body is on line 6. Vite drops the interface, so a line that went through a source map would be another one. */
+export const hello = (body: string): string => `interface Unused {
+  readonly field: number
+}
+export class Hello {
+  onMessage(from: number, message: { type: string }) {
+    ${body}
+  }
+  constructor(readonly host: any) {}
+}
+`
+
 export class StudentWorkspace {
   readonly dir = createTempDir()
   readonly #options = { cwd: this.dir, env: { PEERLAB_WORKSPACE: this.dir, NO_COLOR: '1' } }

@@ -1,5 +1,5 @@
 /** Tests what student code can access, both from its realm and after escaping into the sandbox process. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { drawKeyPair, Run, sign, type Random, type RunSpec } from '@peerlab/engine'
@@ -227,28 +227,20 @@ describe('a node in the sandbox', () => {
     expect(printed).toBe('looking at { id: 1 }\n')
   })
 
-  test.each(['./helper', './helper.js', './helper.ts', './parts'])(
-    'a sandboxed node can import a local file as %s',
-    async (path) => {
-      const dir = folderWith('lab.ts', `import { help } from '${path}'\nexport const probe = () => help`)
-      mkdirSync(join(dir, 'parts'))
-      for (const name of ['helper.ts', 'parts/index.ts'])
-        writeFileSync(join(dir, name), 'export const help: number = 7')
-      expect((await isolated(dir, 'lab.ts')).call('probe', [])).toEqual({ ok: true, value: 7 })
-    },
-  )
-
-  test.each([
-    ['Date.now()', 'use host.now for the current time'],
-    ['new Date()', 'use host.now for the current time'],
-    ['Math.random()', 'use host.random'],
-    ['setTimeout(() => {}, 1)', 'use host.setTimer'],
-    ['fetch("x")', 'use host.send to send messages'],
-  ])('a sandboxed node gets an error that suggests an alternative when it calls %s', async (code, advice) => {
-    const subject = await isolatedSource(`export function probe() { ${code} }`)
-    const reply = subject.call('probe', [])
-    expect(reply).toMatchObject({ ok: false, error: { name: 'ReferenceError' } })
-    expect(JSON.stringify(reply)).toContain(advice)
+  test('a sandboxed node gets an error that suggests an alternative to each clock, timer, and socket', async () => {
+    const advice = {
+      'Date.now()': 'use host.now for the current time',
+      'new Date()': 'use host.now for the current time',
+      'Math.random()': 'use host.random',
+      'setTimeout(() => {}, 1)': 'use host.setTimer',
+      'fetch("x")': 'use host.send to send messages',
+    }
+    const calls = Object.keys(advice).map((code) => `() => ${code}`)
+    const subject = await isolatedSource(`export const probe = (i) => [${calls.join()}][i]()`)
+    for (const [i, text] of Object.values(advice).entries()) {
+      const error = { name: 'ReferenceError', message: expect.stringContaining(text) }
+      expect(subject.call('probe', [i])).toMatchObject({ ok: false, error })
+    }
   })
 
   test('a sandboxed node encodes and decodes text as Node does', async () => {

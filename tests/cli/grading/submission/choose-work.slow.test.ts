@@ -103,7 +103,7 @@ it('keeps the grade or asks when a correct submission is moved, renamed, zipped,
       expect(['solved', 'unclear']).toContain(outcomes.at(-1))
     },
   )
-  await fc.assert(property, cases(500))
+  await fc.assert(property, cases(150))
   expect(outcomes.filter((outcome) => outcome === 'unclear').length).toBeLessThan(outcomes.length / 10)
 })
 

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest'
 import { announceUpdates } from '../../../../cli/setup/init/init-workspace.ts'
 import { vitestSetupAdvice } from '../../../../cli/setup/init/vitest-advice.ts'
 import { contentId, writeHistory } from '../../../../cli/labs/workspace/sync-files.ts'
-import { classHistoryFile, outdatedLabs, updateWorkspace } from '../../../../cli/labs/workspace/update-workspace.ts'
-import { readManifests } from '../../../../cli/grading/lab/manifest.ts'
+import { classHistoryFile, updateWorkspace } from '../../../../cli/labs/workspace/update-workspace.ts'
+import { findManifest, readManifests } from '../../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../../cli/grading/lab/starter.ts'
 import { checkStarters } from '../../../../cli/setup/packaging/check-starters.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
@@ -41,8 +41,10 @@ function noticeIn(dir: string): string {
   return context.captured.err
 }
 
-test("the workspace gets each lab's code files and every file that the lab's README or hints mention", () => {
-  const dir = createTempDir()
+// Each pass over all labs takes a second or more, so these checks share a workspace.
+test('a warning about outdated labs lasts until an update, which adds every file that a lab mentions', () => {
+  const dir = oldWorkspace({ [starter]: '// my work\n' })
+  expect(noticeIn(dir)).toMatch(/03-gossip.*\n.*npx peerlab init\n$/)
   updateWorkspace(dir)
   const missing = readManifests().flatMap((lab) => {
     const { id } = lab
@@ -55,6 +57,10 @@ test("the workspace gets each lab's code files and every file that the lab's REA
       .filter((path) => !existsSync(join(dir, path)))
   })
   expect(missing).toEqual([])
+
+  rmSync(join(dir, readme))
+  expect(noticeIn(dir), 'neither an edit nor a deleted file is an update').toBe('')
+  expect(updateWorkspace(dir, gossip).added).toEqual([readme])
 })
 
 test.each([
@@ -88,21 +94,6 @@ test('in a workspace with no update history, unmodified starter code is recogniz
   expect(updateWorkspace(dir, gossip).updated).toEqual([starter])
 })
 
-test('the CLI warns about outdated labs until the student runs "peerlab init", even if no file needed updating', () => {
-  const dir = oldWorkspace({ [starter]: '// my work\n' })
-  expect(noticeIn(dir)).toMatch(/03-gossip.*\n.*npx peerlab init\n$/)
-  updateWorkspace(dir)
-  expect(noticeIn(dir)).toBe('')
-})
-
-test("restores a deleted file, but doesn't announce it as an update", () => {
-  const dir = createTempDir()
-  updateWorkspace(dir)
-  rmSync(join(dir, readme))
-  expect(outdatedLabs(dir)).toEqual([])
-  expect(updateWorkspace(dir).added).toEqual([readme])
-})
-
 test('in a class repository, an update changes only starter files, so that the next git pull succeeds', () => {
   const dir = oldWorkspace({}, classHistoryFile)
   const before = filesOf(dir)
@@ -120,10 +111,11 @@ test.each(['03-gossip/gossip.ts', '05-eclipse/attacker.ts', '03-gossip/my-soluti
   "refuses to package the course if labs/%s contains the presenter's own edits",
   (path) => {
     const dir = createTempDir()
-    updateWorkspace(dir)
-    checkStarters(dir, readManifests())
+    const labs = ['03-gossip', '05-eclipse'].map(findManifest)
+    for (const lab of labs) updateWorkspace(dir, lab)
+    checkStarters(dir, labs)
     writeFiles(dir, { [`labs/${path}`]: '// solved' })
-    expect(() => checkStarters(dir, readManifests())).toThrow(`labs/${path}`)
+    expect(() => checkStarters(dir, labs)).toThrow(`labs/${path}`)
   },
 )
 
