@@ -12,7 +12,7 @@ import {
   questionEntry,
   turnoutEntry,
 } from '../../../stage/protocol/messages.ts'
-import { click } from '../../ui/support/page.ts'
+import { click, textOf } from '../../ui/support/page.ts'
 import { joinAsParticipant } from '../../ui/support/participant.ts'
 
 const question = { id: 'q', slide: 1, title: 'Gossip', text: 'How many peers?', kind: 'text' }
@@ -28,7 +28,10 @@ async function open() {
 test('shows a question only while the presenter is on its slide', async () => {
   const { server, page } = await open()
   await server.tell(questionEntry, question)
-  expect(page.get('main').text()).toContain(question.text)
+  expect(textOf(page)).toBe(
+    'Gossip. How many peers? Peerlab Gossip How many peers? Send Ask a question Ask Your name (optional). ' +
+      'Everyone can see it, and the presenter can see how you voted. Save Session summary View the slides',
+  )
   await server.tell(slidePositionEntry, { slide: 2, clicks: 0 })
   expect(page.get('main').text()).toBe(strings.waiting)
 })
@@ -41,22 +44,22 @@ test('does not carry a typed answer over to the next question', async () => {
   expect(page.get('main input').element.value).toBe('')
 })
 
-test('the phone page shows how a prediction turned out on the slide that answers it', async () => {
+test('the phone page shows the score, and how a prediction turned out on the slide that answers it', async () => {
   const { server, page } = await open()
-  await server.tell(turnoutEntry, { phones: 3, asked: 1, best: [] })
-  await server.accept({ votes: { q: 0, n: '50' } })
+  await server.tell(turnoutEntry, { phones: 3, asked: 2, best: [] })
+  await server.accept({ right: 1, votes: { q: 0, n: '50' } })
   await server.tell(outcomeEntry, { ...question, kind: 'choice', options: ['few', 'all'], right: 1 })
-  expect(page.get('main').text()).toContain(strings.outcome.result('all') + strings.outcome.own('few'))
+  expect(textOf(page)).toBe(
+    'Peerlab 1 of 2 points Gossip Result: all You predicted few. Follow along on the slides. The next ' +
+      'question will appear here. Ask a question Ask Your name (optional). Everyone can see it, and the ' +
+      'presenter can see how you voted. Save Session summary View the slides',
+  )
   await server.tell(votesEntry('n'), ['53', '50', '10'])
   await server.tell(outcomeEntry, { ...question, id: 'n', kind: 'number', result: 54, unit: 'peers' })
-  expect(page.get('main').text()).toContain(`${strings.outcome.own('50 peers')} ${strings.outcome.rank(2, 3)}`)
-})
-
-test("the phone page fetches the participant's score after an answer is revealed", async () => {
-  const { server, page } = await open()
-  await server.tell(turnoutEntry, { phones: 1, asked: 2, best: [] })
-  await server.accept({ right: 1 })
-  expect(page.get('header').text()).toContain('1 of 2')
+  expect(textOf(page.get('main'))).toBe(
+    'Gossip Result: 54 peers You predicted 50 peers. Your answer ranks 2 of 3. Follow along on the slides. ' +
+      'The next question will appear here.',
+  )
 })
 
 test('shows a server error until the next request succeeds', async () => {
@@ -90,25 +93,20 @@ test('the phone page shows the current state of its assigned node, and offers on
   expect(actions()).toEqual([])
 })
 
-test('links to a lab only while the presenter is on its slide', async () => {
-  const { server, page } = await open()
-  await server.tell(activityEntry, { slide: 1, title: 'Gossip', lab: '03-gossip' })
-  expect(page.get('main a').attributes('href')).toBe('/practice/#03-gossip')
-  await server.tell(slidePositionEntry, { slide: 2, clicks: 0 })
-  expect(page.get('main').text()).toBe(strings.waiting)
-})
-
-test("a lab's command shares progress with the session that the phone joined", async () => {
-  const { server, page } = await open()
-  await server.tell(activityEntry, { slide: 1, title: 'Gossip', lab: '03-gossip' })
-  expect(page.get('main code').text()).toBe(`npx peerlab lab watch 03-gossip --session ${location.host}`)
-})
-
-test("an earlier prediction's outcome stays until a lab starts", async () => {
+test("a prediction's outcome stays until a lab starts, and the lab only while the presenter is on its slide", async () => {
   const { server, page } = await open()
   await server.tell(outcomeEntry, { ...question, kind: 'choice', options: ['few', 'all'], right: 1 })
   await server.tell(slidePositionEntry, { slide: 2, clicks: 0 })
-  expect(page.get('main').text()).toContain(strings.outcome.result('all'))
+  expect(textOf(page.get('main'))).toBe(
+    'Gossip Result: all You didn’t make a prediction. Follow along on the slides. The next question will appear here.',
+  )
   await server.tell(activityEntry, { slide: 2, title: 'Gossip', lab: '03-gossip' })
-  expect(page.get('main').text()).not.toContain(strings.outcome.result('all'))
+  expect(textOf(page.get('main'))).toBe(
+    'Gossip Open the lab in your browser Or run this on your laptop, which shares your progress anonymously: ' +
+      'npx peerlab lab watch 03-gossip --session localhost',
+  )
+  expect(page.get('main a').attributes('href')).toBe('/practice/#03-gossip')
+  await server.tell(outcomeEntry, undefined)
+  await server.tell(slidePositionEntry, { slide: 3, clicks: 0 })
+  expect(page.get('main').text()).toBe(strings.waiting)
 })

@@ -2,7 +2,7 @@ import { mount } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
 import OwnDay from '../../../apps/phone/OwnDay.vue'
 import { strings } from '../../../apps/phone/strings.ts'
-import { captureDownloads, click, pass, settle } from '../../ui/support/page.ts'
+import { captureDownloads, click, pass, settle, textOf } from '../../ui/support/page.ts'
 
 const summary = {
   date: '2026-03-02',
@@ -22,12 +22,6 @@ async function open(respond: () => Promise<Response>, page = mount(OwnDay)) {
   await settle()
   return page
 }
-
-test('escapes HTML in questions when saving the summary', async () => {
-  const downloads = captureDownloads()
-  await click(await open(succeed), strings.day.save)
-  expect(await downloads[0].blob.text()).toContain('Is &lt;b&gt; safe?')
-})
 
 const site = 'https://example.org/p2p/'
 
@@ -69,12 +63,20 @@ test.each([
 
 test('a participant can still save an already loaded summary after the server has stopped', async () => {
   const page = await open(disconnect, await open(succeed))
-  expect(page.text()).toContain(strings.day.save)
+  expect(textOf(page)).toBe(
+    'Session summary Couldn’t load your summary. Check that you’re on the same network as the presenter. Try ' +
+      'again Download summary Peerlab workshop, 2026-03-02 My questions Is <b> safe? Yes Chapters to read ' +
+      'Gossip Demos to replay Fanout Chapters to read Gossip Demos to replay Fanout Open from a terminal npx ' +
+      'peerlab open "peerlab:gossip?seed=7" The chapters and demos are part of Peerlab. To get a copy, ask the ' +
+      'presenter.',
+  )
 })
 
-test("the saved summary has the plan's title, presenter, and logo", async () => {
+test("the saved summary has the plan's title, presenter, and logo, and escapes HTML", async () => {
   const downloads = captureDownloads()
   const branding = { title: 'A <b>', name: 'The host', logo: 'data:image/png;base64,AA' }
   await click(await open(async () => Response.json({ ...summary, branding })), strings.day.save)
-  expect(await downloads[0].blob.text()).toMatch(/<title>A &lt;b&gt;, [^]*src="data:image\/png;base64,AA"[^]*The host/)
+  expect(await downloads[0].blob.text()).toMatch(
+    /<title>A &lt;b&gt;, [^]*src="data:image\/png;base64,AA"[^]*The host[^]*Is &lt;b&gt; safe/,
+  )
 })

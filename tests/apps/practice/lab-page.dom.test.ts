@@ -2,7 +2,7 @@ import { mount } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
 import { strings } from '../../../apps/practice/strings.ts'
 import { mockModules } from '../../ui/support/mock-modules.ts'
-import { chooseFile, click, pass, resizeWindow, settle } from '../../ui/support/page.ts'
+import { chooseFile, click, pass, resizeWindow, settle, textOf } from '../../ui/support/page.ts'
 import { editorText, finishCheck, labs, mockPracticeSite, proceed, typeCode } from '../../ui/support/practice.ts'
 
 async function open(linked = 'send') {
@@ -13,31 +13,36 @@ async function open(linked = 'send') {
   return { graders, page: mount(LabPage, { props: { lab: labs[0], linked } }) }
 }
 
-test("running the checks uses the editor's current code, including the latest keystrokes", async () => {
+test('a student fails a task, reads its hints, fixes it, and moves on', async () => {
   const { page, graders } = await open()
-  await typeCode(page, 'export class Node {}')
+  const screens = []
+  async function note(step: string, action?: Promise<unknown>): Promise<void> {
+    await action
+    await pass(300)
+    const parts = ['header', '.task-pane', '.hint-area', '.check-bar', '.task-column > :last-child']
+    screens.push([`# ${step}`, ...parts.map((part) => textOf(page.get(part))).filter(Boolean)])
+  }
+  await note('Opens the first task')
   await proceed(page)
-  expect(graders).toMatchObject([
-    { order: { kind: 'judge', code: { source: 'export class Node {}\n// alpha helper' } } },
+  await note('It fails', finishCheck(graders[0], { send: 'failed' }))
+  await click(page, 'Show hint 1 of 2')
+  await note('Reads both hints', click(page, 'Show hint 2 of 2'))
+  await click(page, strings.steps.previousHint)
+  await note('Goes back to the first, and edits the code', typeCode(page, '// almost'))
+  await typeCode(page, '// fixed')
+  await proceed(page)
+  await note('It passes', finishCheck(graders[1], { send: 'passed' }))
+  await note('Moves on', proceed(page))
+  await proceed(page)
+  await expect(`${screens.flat().join('\n')}\n`).toMatchFileSnapshot('snapshots/lab-page.txt')
+
+  expect(graders.map(({ order }) => [order.tasks.join(), order.code.source])).toEqual([
+    ['send', '// alpha starter\n// alpha helper'],
+    ['send', '// fixed\n// alpha helper'],
+    ['send,receive', '// fixed\n// alpha helper'],
   ])
-})
-
-test.each([
-  ['send', ['send']],
-  ['receive', ['send', 'receive']],
-])('checking %s runs that task and the earlier ones', async (task, tasks) => {
-  const { page, graders } = await open(task)
-  await proceed(page)
-  expect(graders[0].order.tasks).toEqual(tasks)
-})
-
-test('stays on a task that passes until the student moves on', async () => {
-  const { page, graders } = await open()
-  await proceed(page)
-  await finishCheck(graders[0], { send: 'passed' })
-  expect(page.get('.task-text').text()).toContain('How to send')
-  await proceed(page)
-  expect(page.get('.task-text').text()).toContain('How to receive')
+  const { workStore } = await import('../../../ui/labs/code/work-store.ts')
+  expect(workStore.read('alpha')).toMatchObject({ passed: ['send'], hints: { send: 2 } })
 })
 
 test('each failure collapses the task, until the student reopens it or moves to another task', async () => {
@@ -94,42 +99,13 @@ test.each(['Enter', 's'])('Ctrl+%s runs the checks', async (key) => {
   expect(graders).toHaveLength(1)
 })
 
-test('the lab page marks the check results as outdated after the student edits the code', async () => {
-  const { page, graders } = await open()
-  await proceed(page)
-  await finishCheck(graders[0], { send: 'failed' })
-  expect(page.text()).not.toContain('before your last edit')
-  await typeCode(page, '// edited')
-  expect(page.text()).toContain('before your last edit')
-})
-
 test('reports a syntax error instead of grading, and stops the previous check', async () => {
   const { page, graders } = await open()
   await proceed(page)
   await typeCode(page, 'const = 1')
   await proceed(page)
-  expect(page.get('[role=status]').text()).toContain('Line 1 of alpha.ts doesn’t compile')
+  expect(page.get('[role=status]').text()).toBe('Check failed. Line 1 of alpha.ts doesn’t compile: Unexpected token')
   expect(graders).toMatchObject([{ isTerminated: true }])
-})
-
-test('reveals hints one at a time, and remembers them after a reload', async () => {
-  const { page } = await open()
-  await click(page, 'Show hint 1 of 2')
-  await pass(300)
-  page.unmount()
-  vi.resetModules()
-  const { page: reloaded } = await open()
-  expect(reloaded.text()).toContain('First hint')
-  expect(reloaded.text()).not.toContain('Second hint')
-})
-
-test('goes back to an earlier hint', async () => {
-  const { page } = await open()
-  await click(page, 'Show hint 1 of 2')
-  await click(page, 'Show hint 2 of 2')
-  await click(page, strings.steps.previousHint)
-  expect(page.text()).toContain('First hint')
-  expect(page.text()).not.toContain(strings.steps.previousHint)
 })
 
 test('keeps the edits to each file when switching between files', async () => {
@@ -172,7 +148,7 @@ test('deletes an earlier version only after confirmation', async () => {
 test('shows an error for a damaged archive, and clears it once a file loads', async () => {
   const { page } = await open()
   await chooseFile(page, 'work.zip', 'not an archive')
-  expect(page.get('[role=alert]').text()).toContain('work.zip')
+  expect(page.get('[role=alert]').text()).toBe('Couldn’t read work.zip as a ZIP archive.')
   await chooseFile(page, 'alpha.ts', '// loaded')
   expect(await editorText(page)).toBe('// loaded')
   expect(page.text()).not.toContain('work.zip')

@@ -1,4 +1,7 @@
-/** Interleaves two tabs, an editor on disk, and an unreliable connection. Every edit adds a line that's unique. */
+/**
+ * Interleaves two tabs, an editor on disk, and an unreliable connection. Every edit adds a line that's unique.
+ * All three compete for a.ts, but only the first tab types in b.ts, so that file never has a real conflict.
+ */
 import { expect, test, vi } from 'vitest'
 import { describeLocation } from '../../../apps/practice/workspace/save-status.ts'
 import { strings } from '../../../apps/practice/workspace/strings.ts'
@@ -60,13 +63,13 @@ function openTab({ useWork, workStore }) {
   return tab
 }
 
-function addLine(text) {
-  written.push(`edit ${written.length}`)
-  return `${text}\n${written.at(-1)}`
+function addLine(files, name) {
+  written.push(`edit ${written.length} in ${name}`)
+  return `${files[name]}\n${written.at(-1)}`
 }
 
 const steps = {
-  type: (tab, name) => tab.page.change({ files: { ...tab.files(), [name]: addLine(tab.files()[name]) } }),
+  type: (tab, name) => tab.page.change({ files: { ...tab.files(), [name]: addLine(tab.files(), name) } }),
   finishCheck: (tab, name) => tab.page.change({ passed: [name] }),
   stopTyping: (tab) => tab.page.flush(),
   reset(tab) {
@@ -74,10 +77,16 @@ const steps = {
     tab.page.replace(lab.starter)
   },
   noticeOtherTab: (tab) => tab.notify(),
-  saveOnDisk: (_, name) => disk.edit(name, addLine(disk.work.files[name])),
+  saveOnDisk: () => disk.edit('a.ts', addLine(disk.work.files, 'a.ts')),
   toggleReadOnly: (_, name) => (disk.failsAt = disk.failsAt ? undefined : name),
   deliver: (tab) => (transmit ? advance() : tab.startSync()),
   lose: () => advance(false),
+  async loseLastResponse(tab) {
+    while (transmit) await advance()
+    tab.page.flush()
+    tab.startSync()
+    for (const isDelivered of [true, true, true, false]) await advance(isDelivered)
+  },
   async sync(tab) {
     while (transmit) await advance()
     tab.startSync()
@@ -105,6 +114,10 @@ async function expectConvergence(tabs) {
     }
   for (const tab of tabs) expect([tab.files(), tab.location()]).toEqual([disk.work.files, strings.savedOnDisk])
   const displaced = written.slice(resetAt).filter((line) => !linesOf(disk.work.files).includes(line))
+  expect(
+    displaced.filter((line) => line.endsWith('b.ts')),
+    'edits that lost a false conflict',
+  ).toEqual([])
   if (!hasNotified) expect(displaced, 'edits that went to the history without a notice').toEqual([])
 }
 
@@ -121,7 +134,7 @@ test('no edit is lost or silently replaced, "Saved" is true, and both tabs end u
     return { workStore, ...(await import('../../../apps/practice/use-work.ts')) }
   }
   const pages = [await loadPage(), await loadPage()]
-  const step = fc.constantFrom(...Object.keys(steps), 'type', 'deliver', 'deliver', 'deliver')
+  const step = fc.constantFrom(...Object.keys(steps), 'type', 'type', 'stopTyping', 'deliver', 'deliver', 'deliver')
   const actions = fc.array(fc.tuple(step, fc.nat(1), fc.constantFrom(...lab.files)), { maxLength: 40, size: 'max' })
 
   const property = fc.asyncProperty(actions, async (chosen) => {
@@ -135,7 +148,7 @@ test('no edit is lost or silently replaced, "Saved" is true, and both tabs end u
     try {
       for (const [name, index, file] of chosen) {
         vi.advanceTimersByTime(1)
-        await steps[name](tabs[index], file)
+        await steps[name](tabs[name === 'type' && file === 'b.ts' ? 0 : index], file)
         expectInvariants(tabs)
       }
       await expectConvergence(tabs)

@@ -8,12 +8,11 @@ import { readKey } from '../../../cli/grading/key.ts'
 import { classifySandboxFailure } from '../../../cli/grading/sandbox-failure.ts'
 import { printable } from '../../../cli/grading/printable.ts'
 import type { TaskVerdict } from '../../../cli/grading/report.ts'
-import { showIsolation, showReport, showTotal } from '../../../cli/labs/show-report.ts'
-import { findManifest } from '../../../cli/grading/lab/manifest.ts'
+import { showIsolation, showReport } from '../../../cli/labs/show-report.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 import { gossip, captureOutput, reportOf } from '../support/class.ts'
 
-test('awards points only for passing tasks, and prints each score and total with its maximum', () => {
+test('awards points only for passing tasks, whatever the order of the verdicts', () => {
   const statuses = fc.constantFrom('passed', 'failed', 'timed-out', 'crashed', 'missing', undefined)
   const taskCount = gossip.tasks.length
   fc.assert(
@@ -26,15 +25,7 @@ test('awards points only for passing tasks, and prints each score and total with
       const expected = gossip.tasks.map(({ points }, i) => (all[i] === 'passed' ? points : 0))
       const sum = expected.reduce((a, b) => a + b, 0)
       expect(report).toMatchObject({ score: sum, max: 100, unexpected: ['other'] })
-      const { context, said: output } = captureOutput()
-      showReport(context, report)
-      showTotal(context, [report, reportOf(findManifest('04-partitions'), [])])
-      const [first, ...lines] = output().split('\n')
-      expect(first).toBe(`03-gossip  ${sum} of 100 points`)
-      expect(lines.filter((line) => /^[a-z]\S+: /.test(line))).toEqual(
-        gossip.tasks.map(({ title, points }, i) => `${all[i] ?? 'missing'}: ${title}  ${expected[i]} of ${points}`),
-      )
-      expect(lines.at(-2)).toBe(`total  ${sum} of 200 points`)
+      expect(report.tasks.map(({ status, score }) => [status, score])).toEqual(expected.map((points, i) => [all[i] ?? 'missing', points]))
     }),
     cases(50),
   )

@@ -56,14 +56,10 @@ test('never wraps a link, so that it can be copied', () => {
 })
 
 test('shows the post-mortem instead of the quiz once an incident lab is complete', () => {
-  const postmortem = {
-    title: 'An outage',
-    paragraphs: ['It broke.'],
-    sources: [{ title: 'Patch', url: 'https://example.org/1' }],
-  }
-  const text = finishedLines(manifest, [], [], output(80), false, postmortem).join('\n')
-  expect(text).toContain('What really happened: An outage\n\nIt broke.\n\nPatch\n  https://example.org/1')
-  expect(text).not.toContain('lab questions')
+  const lab = { ...manifest, id: 'incident' }
+  const postmortem = { title: 'An outage', paragraphs: [], sources: [] }
+  const lines = finishedLines(lab, [], [], output(80), false, postmortem)
+  expect(lines.filter(Boolean)).toEqual(['All tasks pass.', 'What really happened: An outage'])
 })
 
 test('sideBySide preserves every character and stays within the width', () => {

@@ -1,170 +1,73 @@
-/** Tests `peerlab grade` with a fake grader. */
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+/** Tests `peerlab grade` with a fake grader. session.test.ts covers its ordinary output. */
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { Writable } from 'node:stream'
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { ExecutionError } from '../../../cli/shared/failure.ts'
-import { gradeLabs, type GradeOptions } from '../../../cli/labs/grade-labs.ts'
-import { Grader, type Submission } from '../../../cli/grading/grader.ts'
-import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
+import { beforeEach, expect, test } from 'vitest'
 import { CompilerUnavailable } from '../../../cli/grading/lab-program.ts'
-import { readManifests } from '../../../cli/grading/lab/manifest.ts'
-import { Output } from '../../../cli/shared/output.ts'
 import { validateReport } from '../grading/formats/schemas.ts'
-import { captureOutput, reportOf, writeFiles } from '../support/class.ts'
+import { writeFiles } from '../support/class.ts'
+import { fakeGrader } from '../support/fake-grader.ts'
+import { restoreAfterEach } from '../support/fakes.ts'
+import { namesIn, progress, runCli, workspace } from '../support/workspace.ts'
+import { beginWithSampleLabs } from './sample-labs.ts'
+import { Transcript } from './transcript.ts'
 
-let dir: string
-beforeEach(() => void (dir = mkdtempSync(join(tmpdir(), 'peerlab-grade-labs-'))))
-afterEach(() => rmSync(dir, { recursive: true }))
+restoreAfterEach()
+beginWithSampleLabs()
+beforeEach(() => process.chdir(workspace))
 
-interface TestOptions extends GradeOptions {
-  /** The ID of a lab whose first task fails. */
-  readonly failing?: string
-  /** The ID of a lab for which the grader throws. */
-  readonly broken?: string
-  /** The error that it throws. */
-  readonly thrown?: Error
-  readonly isTerminal?: boolean
-}
+const failure = { verdicts: [{ task: 'reply', status: 'failed', message: '::error::wrong' }] } as const
+const noGo = new CompilerUnavailable("Go isn't installed.", 'Install it.', 'go')
+const throwing = (error: Error) => fakeGrader((_, { id }) => (id === 'ping' ? Promise.reject(error) : {}))
 
-async function grade(
-  labs: readonly string[],
-  { failing, broken, thrown, isTerminal = false, ...options }: TestOptions = {},
-) {
-  const submissions = new Map<string, Submission>()
-  const grader = vi.spyOn(Grader.prototype, 'grade').mockImplementation(async (manifest, submission) => {
-    submissions.set(manifest.id, submission)
-    if (manifest.id === broken) throw thrown ?? new Error('no\nmemory')
-    const failed = { status: 'failed', message: '::error::wrong' } as const
-    const verdicts = manifest.tasks.map(({ id: task }, i) =>
-      i === 0 && manifest.id === failing ? { task, ...failed } : ({ task, status: 'passed' } as const),
-    )
-    return reportOf(manifest, verdicts)
-  })
-  const close = vi.spyOn(Grader.prototype, 'close')
-  const on = vi.spyOn(process, 'on').mockReturnValue(process)
-  const { context, said: output } = captureOutput()
-  let progress = ''
-  const stream = new Writable({ write: (text: Buffer, _, done) => ((progress += text.toString()), done()) })
-  const err = Object.assign(new Output(stream, true), { isLive: isTerminal })
-  try {
-    const error = await gradeLabs({ ...context, err }, labs, options).catch((caught: unknown) => caught)
-    const signals = on.mock.calls.map(([name]) => name)
-    return {
-      error,
-      code: process.exitCode,
-      stdout: output(),
-      progress,
-      submissions,
-      closed: close.mock.calls.length,
-      signals,
-    }
-  } finally {
-    process.exitCode = undefined
-    for (const spy of [grader, close, on]) spy.mockRestore()
-  }
-}
-
-test('by default, grades each required lab that is worth points', async () => {
-  const ids = readManifests().flatMap(({ id, graded, optional }) => (graded && !optional ? id : []))
-  const { code, submissions, progress, signals } = await grade([])
-  expect([...submissions.keys()]).toEqual(ids)
-  expect(code).toBe(0)
-  expect(progress).toBe('')
-  expect(signals).toContain('SIGINT')
-})
-
-test('passes the directory and the request for questions to the grader', async () => {
-  const { submissions } = await grade([foldersOf('03-gossip').work], { submission: dir, questions: true })
-  expect([...submissions]).toEqual([['03-gossip', { folder: dir, questions: true }]])
+test("grades another directory without recording its results as the student's", async () => {
+  writeFiles(workspace, { 'ada/ping.ts': 'hers', 'labs/ping/ping.ts': 'mine' })
+  const { grade } = fakeGrader()
+  const { err } = await runCli('grade ping --submission ada --questions', { isTTY: true })
+  expect(grade.mock.calls).toMatchObject([[{ id: 'ping' }, { questions: true }]])
+  expect(err).toBe('\rGrading ping …\r\u001b[K')
+  expect(progress.of('ping').passed).toEqual([])
 })
 
 test.each([
-  [{}, 1],
-  [{ json: true }, 1],
-  [{ format: 'junit' }, 1],
-  [{ format: 'csv' }, 0],
-])(
-  "a failed task gives a nonzero exit code unless a grading platform's report format is requested: %j",
-  async (options, code) => {
-    expect((await grade(['hello', 'gossip'], { ...options, failing: '03-gossip' })).code).toBe(code)
-    expect((await grade(['hello', 'gossip'], options)).code).toBe(0)
-  },
-)
-
-test('prints no other output when JSON or a report is written to stdout', async () => {
-  expect(JSON.parse((await grade(['hello', 'gossip'], { json: true })).stdout)).toMatchObject([
-    { lab: '00-hello' },
-    { score: 100 },
-  ])
-  expect((await grade(['hello', 'gossip'], { format: 'csv' })).stdout).toMatch(/^id,.*\r\n.*\r\n$/)
-  expect((await grade(['gossip'])).stdout).not.toContain('Questions')
+  ['--json', 1, /^\[\n[^]*"lab": "relay"[^]*\]\n$/],
+  ['--format junit', 1, /^<\?xml[^]*<\/testsuites>\n$/],
+  ['--format csv', 0, /^id,.*\r\n.*\r\n$/],
+])('with %s, a failed task exits with %i, and only the report is printed', async (flags, code, report) => {
+  fakeGrader(() => failure)
+  expect(await runCli(`grade ping relay ${flags}`)).toEqual({ code, out: expect.stringMatching(report), err: '' })
+  fakeGrader()
+  expect((await runCli(`grade ping relay ${flags}`)).code).toBe(0)
 })
 
-test('escapes GitHub Actions workflow commands in student-supplied text when writing a report file', async () => {
-  const out = join(dir, 'report.xml')
-  expect((await grade(['gossip'], { failing: '03-gossip' })).stdout).toMatch(/^ *::error::wrong/m)
-  const { stdout } = await grade(['gossip'], { failing: '03-gossip', format: 'junit', out })
-  expect(stdout).toContain('wrong')
-  expect(stdout).not.toMatch(/^ *::error/m)
-  expect(readFileSync(out, 'utf8')).toContain('<failure')
+test('says what it graded, and writes no report if it could not grade everything', async () => {
+  const session = new Transcript()
+  fakeGrader(() => failure)
+  session.edit('Next to a report file, the output goes to a log that must not run commands.', 'a/ping.ts', 'a')
+  session.edit('The directory has two versions.', 'a/labs/ping/ping.ts', 'b')
+  await session.run('grade ping --submission a --format junit --out a')
+  session.note('The directory has six versions.')
+  for (const name of 'abcdef') writeFiles(workspace, { [`b/${name}/ping.ts`]: name })
+  await session.run('grade ping --submission b --format csv')
+  session.note('The grader fails, Go is missing, and a compiler times out.')
+  const { close } = throwing(new Error('no\nmemory'))
+  await session.run('grade ping relay --format junit --out b')
+  throwing(noGo)
+  await session.run('grade ping --format github-classroom --out b')
+  throwing(new CompilerUnavailable('The compiler took too long.', 'Try again.'))
+  await session.run('grade ping --format gradescope --out b')
+  await expect(session.text).toMatchFileSnapshot('snapshots/grade.txt')
+  expect([namesIn('a'), namesIn('b').join('')]).toEqual([['junit.xml', 'labs', 'ping.ts'], 'abcdef'])
+  expect(close).toHaveBeenCalledTimes(5)
 })
-
-test("if the grader fails on one lab, prints the other labs' scores but writes no report", async () => {
-  const out = join(dir, 'report.xml')
-  const { error, stdout, closed } = await grade(['hello', 'gossip'], { broken: '00-hello', format: 'junit', out })
-  expect(error).toBeInstanceOf(ExecutionError)
-  expect(error).toHaveProperty('message', "Couldn't grade 00-hello on this machine: no memory.")
-  expect(stdout.split('\n')[0]).toBe('03-gossip  100 of 100 points')
-  expect(existsSync(out)).toBe(false)
-  expect(closed).toBe(1)
-  expect(await grade(['hello'], { broken: '00-hello' })).toMatchObject({ error, stdout: '' })
-})
-
-test('shows which lab is being graded on a terminal status line, and clears the line afterward', async () => {
-  expect((await grade(['gossip'], { isTerminal: true })).progress).toBe('\rGrading 03-gossip …\r\u001b[K')
-})
-
-test('says which of several versions was graded', async () => {
-  writeFiles(dir, { 'gossip.ts': 'a', 'labs/03-gossip/gossip.ts': 'b' })
-  expect((await grade(['gossip'], { submission: dir })).stdout).toContain('graded gossip.ts instead of labs/03-gossip')
-})
-
-test('writes no report and exits with 1 if there are too many versions to compare', async () => {
-  for (const name of 'abcdef') writeFiles(dir, { [`${name}/gossip.ts`]: name })
-  const { error, stdout } = await grade(['gossip'], { submission: dir, format: 'csv' })
-  expect(error).toMatchObject({ exitCode: 1, message: expect.stringContaining('found 6 versions') as unknown })
-  expect(stdout).toBe('')
-})
-
-const withoutGo = { broken: '03-gossip', thrown: new CompilerUnavailable("Go isn't installed.", 'Install it.', 'go') }
 
 test.each(['gradescope', 'prairielearn', 'exercism'] as const)(
   "the %s report tells the student and the instructor that a submission wasn't graded if its toolchain is missing",
   async (format) => {
-    const out = join(dir, 'results.json')
-    const { error, progress } = await grade(['gossip'], { ...withoutGo, format, out })
-    expect(error).toBeUndefined()
-    expect(progress).toContain("Go isn't installed")
-    const text = readFileSync(out, 'utf8')
+    throwing(noGo)
+    const { code, err } = await runCli(`grade ping --format ${format} --out results.json`)
+    expect([code, err.split('\n')[1]]).toEqual([0, 'Install it.'])
+    const text = readFileSync(join(workspace, 'results.json'), 'utf8')
     expect(validateReport(format, JSON.parse(text))).toEqual([])
     expect(text).toMatch(/wasn't graded.*Students: ask your instructor to enable Go.*Instructors: .*--lang go/)
   },
 )
-
-test('a format whose log students can read gets no report if the toolchain is missing', async () => {
-  const out = join(dir, 'result.json')
-  const { error } = await grade(['gossip'], { ...withoutGo, format: 'github-classroom', out })
-  expect(error).toMatchObject({ exitCode: 3, fix: expect.stringContaining('Students: ask your instructor') as unknown })
-  expect(existsSync(out)).toBe(false)
-})
-
-test("a compiler's timeout produces no Gradescope report", async () => {
-  const out = join(dir, 'results.json')
-  const thrown = new CompilerUnavailable('The compiler took too long.', 'Try again.')
-  expect((await grade(['gossip'], { ...withoutGo, thrown, format: 'gradescope', out })).error).toBeInstanceOf(
-    ExecutionError,
-  )
-  expect(existsSync(out)).toBe(false)
-})

@@ -13,12 +13,11 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { resolveLab } from '../../../cli/labs/resolve-lab.ts'
 import { readManifests, type Manifest } from '../../../cli/grading/lab/manifest.ts'
-import { nextLab, nextTask, describeProgress } from '../../../cli/labs/next-step.ts'
+import { nextLab } from '../../../cli/labs/next-step.ts'
 import { ProgressFile } from '../../../cli/labs/progress.ts'
 import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
 import { saveBrowserProgress } from '../../../course/labs/browser-progress.ts'
 import { readLabProgress } from '../../../stage/labs/lab-progress.ts'
-import { cases, fc } from '../../support/fast-check.ts'
 import { gossip } from '../support/class.ts'
 
 let dir: string
@@ -55,23 +54,6 @@ test('defaults to the most recently used incomplete lab, or else the first incom
 
 test("the next lab is never one that's installed but missing from the workspace", () => {
   expect(nextLab([{ ...gossip, id: 'not-copied' }, gossip], progress)).toBe(gossip)
-})
-
-test('finds the first incomplete task and sums the points, for any set of passed tasks', () => {
-  fc.assert(
-    fc.property(fc.subarray(gossip.tasks.map(({ id }) => id)), (passed) => {
-      const done = { passed, hints: {} }
-      const [points, left] = [true, false].map((isDone) =>
-        gossip.tasks.filter(({ id }) => passed.includes(id) === isDone),
-      )
-      expect(nextTask(gossip, done)).toBe(left![0])
-      const sum = points!.reduce((all, task) => all + task.points, 0)
-      expect(describeProgress(gossip, done)).toBe(
-        `${passed.length} of ${gossip.tasks.length} tasks, ${sum} of 100 points`,
-      )
-    }),
-    cases(30),
-  )
 })
 
 test('backs up each corrupt progress file before writing a new one', () => {

@@ -41,9 +41,10 @@ test('check, hint, list, and next follow a student from the starter to the last 
   await session.run('lab check', { isTTY: true })
   await session.run('lab hint labs/ping/')
 
-  session.edit('The next lab is the last one that counts.', 'labs/relay/relay.ts', 'solved')
+  session.edit('The student solves and checks the last lab that counts.', 'labs/relay/relay.ts', 'solved')
   found = {}
-  for (const line of ['lab check', '', 'lab next', 'lab list --plain']) await session.run(line)
+  await runCli('lab check')
+  for (const line of ['', 'lab next', 'lab list --plain']) await session.run(line)
   await expect(session.text).toMatchFileSnapshot('snapshots/check.txt')
 })
 

@@ -36,7 +36,7 @@ test('the screens lead a student from the first failure to the next lab', async 
   const search = { runs: 7, budget: 2000, tried: { delay: 5, drop: 2 }, skipped: ['restart'] }
   const grader = fakeGrader((_, { tasks: [{ id: task }] }) => {
     if (task === 'fuzzer-1') return { verdicts: [{ task, status: 'passed', search }] }
-    return task === 'fuzzer-2' ? { verdicts: [{ task, ...failure, search }] } : found
+    return task === 'fuzzer-2' ? { verdicts: [{ task, ...failure, diagram: { ...diagram, figure: undefined }, search }] } : found
   })
   compiler.output = 'ping.ts(3,1): error TS1: No such name.'
   const { session, press, screenAfter, quit } = startWatching({ isTTY: true })
@@ -48,8 +48,8 @@ test('the screens lead a student from the first failure to the next lab', async 
   await press('m', 'the last page')
   compiler.output = ''
   found = failing('retry')
-  await press('r', 'the next task')
-  await press('h', 'an answer that builds on missing code')
+  await screenAfter('r')
+  await press('h', "the next task's answer builds on missing code")
   expect(await screenAfter('n'), 'n does nothing until the core tasks pass').toBeUndefined()
   found = { verdicts: ['reply', 'retry'].map((task) => ({ task, status: 'crashed', message: `${task} threw` })) }
   await screenAfter('h')
@@ -63,9 +63,8 @@ test('the screens lead a student from the first failure to the next lab', async 
   await screenAfter('x')
   found = { measured: [{ name: 'Packets', value: 4, limit: 5 }] }
   await press('r', 'every task passes')
-  await press('s', 'the solution')
-  found = {}
-  await press('n', 'the next lab')
+  expect(await screenAfter('s')).toMatch(/^your ping\.ts +│ reference solution$/m)
+  expect(await screenAfter('n')).toMatch(/^relay [^]*\nYou've completed every lab in this directory\.\n/)
   await quit()
   await expect(session.text).toMatchFileSnapshot('snapshots/watch.txt')
   expect(grader.reference.mock.calls.map(([{ id }]) => id)).toEqual(['ping', 'relay'])

@@ -12,7 +12,7 @@ import './hello.ts'
 const lab = openLab(import.meta.url)
 test.for(lab.tasks)('$id', lab.check)`,
   })
-  const { output } = await workspace.runVitest('-t', '^00-hello/|^06a-multiaddr/parse:')
+  const { output } = await workspace.runVitest('-t', '^answer|^06a-multiaddr/parse:')
   expect(output).toMatch(/Tests +1 failed \| 1 passed/)
   expect(workspace.passed('06a-multiaddr')).toEqual(['parse'])
   expect(output).toMatch(/✗ .*should[^]*but /)

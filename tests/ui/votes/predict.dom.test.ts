@@ -12,7 +12,7 @@ import {
   turnoutEntry,
 } from '../../../stage/protocol/messages.ts'
 import { mockSlide } from '../support/host.ts'
-import { button, click, pass } from '../support/page.ts'
+import { button, click, pass, textOf } from '../support/page.ts'
 import { joinAsParticipant } from '../support/participant.ts'
 import { joinRoom } from '../support/room.ts'
 import { mockSlidev } from '../support/slidev.ts'
@@ -32,10 +32,10 @@ test('revealing and hiding the outcome preserves the counts of raised hands', as
   const page = await open()
   await page.findAll('input')[1].setValue('12')
   await click(page, strings.predict.reveal)
-  expect(page.findAll('.predict-option')[1].text()).toContain(strings.predict.happened)
+  expect(textOf(page)).toBe('How far? A half 0 0% B everyone actual result 12 100% Hide the result')
   expect(room.get(questionEntry)).toHaveProperty('right', 1)
   await click(page, strings.predict.hide)
-  expect(page.text()).not.toContain(strings.predict.happened)
+  expect(textOf(page)).toBe('How far? A half 0 0% B everyone 12 100% Raise your hand to vote Show what happened')
   expect(room.get(questionEntry).right).toBeUndefined()
   expect(room.get(handsEntry('spread'))).toHaveProperty('counts', [0, 12])
 })
@@ -73,7 +73,7 @@ test('the presenter can start a countdown, and can show the votes once there are
 test('a participant can vote until the outcome is revealed, but cannot reveal it', async () => {
   const server = await joinAsParticipant()
   const page = await open()
-  expect(page.text()).not.toContain(strings.predict.reveal)
+  expect(textOf(page)).toBe('How far? A half B everyone Click a letter to vote')
   await click(page, 'half')
   await server.tell(handsEntry('spread'), { counts: [0, 0], isRevealed: true })
   await click(page, 'everyone')
@@ -84,9 +84,11 @@ test('the projector of a shared session shows the counts without inputs or butto
   const { tell } = await joinRoom()
   await tell(addressEntry, 'http://localhost:3030/')
   await tell(turnoutEntry, { phones: 2, asked: 0, best: [] })
-  await tell(handsEntry('spread'), { counts: [0, 12], isRevealed: false })
+  await tell(handsEntry('spread'), { counts: [4, 12], isRevealed: false })
   const page = await open(false, 'slide')
-  expect(page.text()).toContain('12 100%')
+  expect(textOf(page)).toBe(
+    'How far? A half 4 25% B everyone 12 75% Vote with your phone localhost:3030 0 of 2 have answered',
+  )
   expect(page.findAll('input, button')).toEqual([])
 })
 
@@ -94,7 +96,9 @@ test("the projector hides the raised hands while the phones' votes are hidden", 
   const { tell } = await joinRoom()
   await tell(answeredEntry('spread'), 2)
   await tell(handsEntry('spread'), { counts: [0, 12], isRevealed: false })
-  expect((await open(false, 'slide')).text()).not.toContain('12')
+  expect(textOf(await open(false, 'slide'))).toBe(
+    'How far? A half B everyone Raise your hand to vote Show what happened',
+  )
 })
 
 test.each([true, false])('a PDF marks the answer only if its own slide reveals it (reveal=%s)', async (reveal) => {

@@ -5,7 +5,7 @@ import PrintedPages from '../../../slides/theme/deck/PrintedPages.vue'
 import { strings } from '../../../slides/theme/strings.ts'
 import { questionEntry } from '../../../stage/protocol/messages.ts'
 import { mockSlide } from '../support/host.ts'
-import { button, click, pressKey, settle } from '../support/page.ts'
+import { button, click, pressKey, settle, textOf } from '../support/page.ts'
 import { joinAsParticipant } from '../support/participant.ts'
 import { joinRoom } from '../support/room.ts'
 import { mockSlidev } from '../support/slidev.ts'
@@ -21,24 +21,17 @@ async function open() {
   return { slide, page: mount(Quiz, { props: { questions } }) }
 }
 
-test('withholds the answer from the slide and the phones until the presenter reveals it', async () => {
+test('withholds each answer from the slide and the phones until the presenter reveals it', async () => {
   const { room } = await joinRoom()
   const { page } = await open()
-  expect(page.text()).not.toContain('No handshake.')
-  expect(room.get(questionEntry)).not.toHaveProperty('right')
-  await click(page, strings.quiz.reveal)
-  expect(page.text()).toContain('No handshake.')
-  expect(room.get(questionEntry)).toMatchObject({ text: 'Transport?', right: 1 })
-})
-
-test('does not carry the chosen option over to the next question', async () => {
-  await joinRoom()
-  const { page } = await open()
+  const shown = () => [textOf(page), room.get(questionEntry).right]
+  expect(shown()).toEqual(['Transport? A TCP B UDP Question 1 of 2 Show the answer', undefined])
   await click(page, 'TCP')
-  expect(button(page, 'TCP').text()).toContain(strings.quiz.yours)
+  expect(shown()).toEqual(['Transport? A TCP your choice UDP correct No handshake. Question 1 of 2 Next question', 1])
   await click(page, strings.quiz.next)
-  expect(page.text()).toContain('Topology?')
-  expect(page.text()).not.toContain(strings.quiz.yours)
+  expect(shown()).toEqual(['Topology? A Mesh B Star Question 2 of 2 Show the answer', undefined])
+  await click(page, strings.quiz.reveal)
+  expect(shown()).toEqual(['Topology? Mesh correct B Star No center. Question 2 of 2', 0])
 })
 
 test('a number key selects the matching option only if the option exists, none is selected yet, and the slide is active', async () => {
@@ -59,8 +52,7 @@ test("a participant's vote doesn't reveal the correct answer", async () => {
   await click(page, 'TCP')
   expect(server.requests).toEqual([{ vote: { question: 'Transport?', option: 0 } }])
   await server.accept({ votes: { 'Transport?': 0 } })
-  expect(button(page, 'TCP').text()).toContain(strings.quiz.yours)
-  expect(page.text()).not.toContain('No handshake.')
+  expect(textOf(page)).toBe('Transport? A TCP your choice B UDP Question 1 of 2')
 })
 
 test('leaves out the questions that the plan omits', async () => {

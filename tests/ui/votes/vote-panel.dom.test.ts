@@ -1,7 +1,7 @@
 import { mount } from '@vue/test-utils'
 import { expect, test } from 'vitest'
 import { answeredEntry, handsEntry, turnoutEntry, votesEntry } from '../../../stage/protocol/messages.ts'
-import { strings } from '../../../ui/votes/strings.ts'
+import { textOf } from '../support/page.ts'
 import { joinAsParticipant } from '../support/participant.ts'
 import { mockSlidev } from '../support/slidev.ts'
 
@@ -31,11 +31,11 @@ test('an estimate shows the turnout, then the votes, and only then the result', 
   await tell(turnoutEntry, { phones: 5 })
   await tell(answeredEntry('q'), 3)
   expect(page.findAll('.dots i').map((dot) => dot.classes('has-answered'))).toEqual([true, true, true, false, false])
-  expect(page.text()).toContain('3 of 5')
+  expect(textOf(page)).toBe('How many? 3 answers Type a number on your phone Send 3 of 5 have answered')
   await tell(votesEntry('q'), ['100', '9', '20'])
-  expect(page.text()).toContain('3 answers, median 20')
-  expect(page.text()).not.toContain('77')
+  expect(textOf(page)).toBe(
+    'How many? 1 1 1 ≥ 21 9 10 11 12 13 14 15 16 17 18 19 20 3 answers, median 20 Send 3 of 5 have answered',
+  )
   await tell(handsEntry('q'), { counts: [], isRevealed: true })
-  expect(page.text()).toContain(strings.votes.result('77'))
-  expect(page.find('form').exists()).toBe(false)
+  expect(textOf(page)).toBe('How many? Result: 77 1 1 1 ≥ 21 9 10 11 12 13 14 15 16 17 18 19 20 3 answers, median 20')
 })

@@ -4,10 +4,9 @@ import manifest from '../../../../labs/03-gossip/manifest.json'
 import { workStorageKey } from '../../../../ui/labs/code/work.ts'
 import { strings } from '../../../../apps/book/strings.ts'
 import { mockModules } from '../../../ui/support/mock-modules.ts'
-import { captureDownloads, chooseFile, click, notifyStorageChange, settle } from '../../../ui/support/page.ts'
+import { captureDownloads, chooseFile, click, notifyStorageChange, settle, textOf } from '../../../ui/support/page.ts'
 
 const solved = JSON.stringify({ files: { 'gossip.ts': '// mine' }, passed: manifest.tasks.map(({ id }) => id) })
-const maxPoints = manifest.tasks.reduce((sum, { points }) => sum + points, 0)
 const file = JSON.stringify({ peerlab: 1, read: { read: { '03-gossip': 5 } }, labs: { '03-gossip': solved } })
 
 const outline = [1, 4, 9].map((number) => ({ anchor: `from-${number}`, replaces: [number] }))
@@ -22,18 +21,30 @@ async function open(chapters = [{ id: manifest.module, module: manifest.module, 
   return mount((await import('../../../../apps/book/progress/ProgressPage.vue')).default)
 }
 
-test('ignores answers to questions that were removed from the course', async () => {
-  localStorage.setItem('peerlab.read', JSON.stringify({ answers: { first: 1, second: 0, removed: 1 } }))
-  expect((await open()).text()).toContain('1 of 2 questions')
-})
+const firstRow = (page) => textOf(page.get('tbody tr'))
 
-test('shows the sections and points from an imported file, and includes them in the next export', async () => {
+test('imported progress replaces an earlier error, survives a reload, and is in the next export', async () => {
+  localStorage.setItem('peerlab.read', JSON.stringify({ answers: { first: 1, second: 0, removed: 1 } }))
   const page = await open()
+  expect(textOf(page)).toMatch(/^My progress 1 of 2 questions answered correctly\./)
+  const messages = () => / Print (.*) Your progress is stored/.exec(textOf(page))[1]
+  await chooseFile(page, 'broken.json', '{')
+  expect(messages()).toBe(
+    'Couldn’t load broken.json: it isn’t a complete progress file. Choose a file that you exported from this page.',
+  )
   await chooseFile(page, 'progress.json', file)
-  expect(page.get('tbody').text()).toContain('2 of 3')
-  expect(page.get('tbody').text()).toContain(`${maxPoints} of ${maxPoints} points`)
+  expect(messages()).toBe(
+    'Merged the reading progress and answers from the file into your current progress. 03-gossip: loaded your code.',
+  )
+  expect(firstRow(page)).toBe(
+    'Gossip 2 of 3 Gossip challenge: broadcast with the fewest bytes no medal Gossip: deliver a message to ' +
+      'every node 100 of 100 points',
+  )
+  vi.resetModules()
+  const reloaded = await open()
+  expect(firstRow(reloaded)).toBe(firstRow(page))
   const downloads = captureDownloads()
-  await click(page, strings.record.save)
+  await click(reloaded, strings.record.save)
   expect(JSON.parse(await downloads[0].blob.text())).toMatchObject({
     read: { read: { '03-gossip': 5 } },
     labs: { '03-gossip': expect.stringContaining('// mine') },
@@ -61,28 +72,13 @@ test('lists the labs of a module that has no chapter, without a link to the book
   expect(row.html()).not.toContain('read/05-eclipse')
 })
 
-test('shows messages only for the most recently imported file', async () => {
-  const page = await open()
-  await chooseFile(page, 'progress.json', file)
-  await chooseFile(page, 'broken.json', '{')
-  expect(page.get('[role=alert]').text()).toContain('broken.json')
-  expect(page.text()).not.toContain(strings.record.loaded)
-  await chooseFile(page, 'progress.json', file)
-  expect(page.text()).not.toContain('broken.json')
-})
-
 test('updates the points when a lab is solved in another tab', async () => {
   const page = await open()
   localStorage.setItem(workStorageKey('03-gossip'), solved)
   notifyStorageChange(workStorageKey('03-gossip'))
   await settle()
-  expect(page.get('tbody').text()).toContain(`${maxPoints} of ${maxPoints} points`)
-})
-
-test('keeps imported progress after a reload', async () => {
-  await chooseFile(await open(), 'progress.json', file)
-  vi.resetModules()
-  const table = (await open()).get('tbody').text()
-  expect(table).toContain('2 of 3')
-  expect(table).toContain(`${maxPoints} of ${maxPoints} points`)
+  expect(firstRow(page)).toBe(
+    'Gossip 0 of 3 Gossip challenge: broadcast with the fewest bytes no medal Gossip: deliver a message to ' +
+      'every node 100 of 100 points',
+  )
 })

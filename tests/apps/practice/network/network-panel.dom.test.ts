@@ -1,6 +1,7 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
 import { mockModules } from '../../../ui/support/mock-modules.ts'
+import { textOf } from '../../../ui/support/page.ts'
 
 const status = {
   isOnline: true,
@@ -56,7 +57,7 @@ test('a restart replaces the node with the new code and name, but keeps its key,
   await submit(0, 'Ann')
   const [first, second] = clients
   expect(running()).toEqual(['Ann', 'version 2'])
-  expect(panel.text()).not.toMatch(/old output|Bo, Cy/)
+  expect(textOf(panel)).toBe('Restart with my changes Leave Connecting…')
   expect(second.secretKey).toEqual(first.secretKey)
   expect(second.outboxStore).toBe(first.outboxStore)
   expect(second.openStore('a')).toBe(first.openStore('a'))
@@ -77,7 +78,9 @@ test('Leave stops the node and its worker', async () => {
   const { panel, running } = await joinedPanel()
   await panel.get('button[type=button]').trigger('click')
   expect(running()).toEqual([])
-  expect(panel.text()).not.toContain('Bo, Cy')
+  expect(textOf(panel)).toBe(
+    'Run your node on the workshop’s network. Your code stays in this tab, and the others see only its messages. Join',
+  )
 })
 
 test('nothing keeps running if the panel closes while a restart is compiling', async () => {
@@ -115,7 +118,9 @@ test('shows the target height, the notices, and the last 50 lines of output', as
   for (const line of lines) clients[0].onWarning(line)
   clients[0].onNotice('2 blocks undone')
   await flushPromises()
-  expect(panel.text()).toContain('7 of 90')
-  expect(panel.text()).toContain('2 blocks undone')
+  expect(textOf(panel).replace(textOf(panel.get('pre')), '…')).toBe(
+    'Restart with my changes Leave Joined as Ada. Head ab at height 7 of 90 Peers Bo, Cy Post A post appears ' +
+      'here once your node’s chain confirms it. 2 blocks undone Console output …',
+  )
   expect(panel.get('pre').text()).toBe(lines.slice(1).join('\n'))
 })

@@ -2,7 +2,7 @@ import { mount } from '@vue/test-utils'
 import { expect, test } from 'vitest'
 import { strings } from '../../../../apps/practice/strings.ts'
 import { mockModules } from '../../../ui/support/mock-modules.ts'
-import { pass } from '../../../ui/support/page.ts'
+import { pass, textOf } from '../../../ui/support/page.ts'
 import { mockPracticeSite } from '../../../ui/support/practice.ts'
 
 const run = { given: '', notes: '', trace: [{ event: 'ping', from: 'P', actions: [{ text: 'pong', to: 'P' }] }] }
@@ -24,11 +24,9 @@ test("shows the run's events at once, and its actions only after a valid answer"
   const { page, answer, respond } = await open()
   await respond({ kind: 'questions', questions })
   await answer('many')
-  expect(page.text()).toContain('ping')
-  expect(page.text()).not.toContain('pong')
+  expect(textOf(page)).toBe('your node 1 P ping ? How many? Submit Enter a number.')
   await answer('4')
-  expect(page.text()).toContain('pong')
-  expect(page.text()).toContain('The answer is 1. It replies.')
+  expect(textOf(page)).toBe('your node 1 P ping pong → P How many? Submit Not quite. The answer is 1. It replies.')
 })
 
 test('keeps the answers when the list reopens, unless the code has changed', async () => {

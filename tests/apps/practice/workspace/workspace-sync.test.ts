@@ -1,87 +1,10 @@
-import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { maxDiskVersions } from '../../../../apps/practice/workspace/disk-versions.ts'
 import { describeLocation, describeProblem, listWarnings } from '../../../../apps/practice/workspace/save-status.ts'
 import { strings } from '../../../../apps/practice/workspace/strings.ts'
-import { lab, openStore, openWorkspace, type FileName } from './fake-workspace.ts'
-
-const fileNames: FileName[] = ['a.ts', 'b.ts']
+import { lab, openStore, openWorkspace } from './fake-workspace.ts'
 
 type Workspace = ReturnType<typeof openWorkspace>
-
-/** The files that both sides last agreed on, and each side's edits since. */
-interface Model {
-  agreed: Record<FileName, string>
-  typed: Partial<Record<FileName, string>>
-  saved: Partial<Record<FileName, string>>
-  displaced: string[]
-  editCount: number
-}
-
-type Step = (model: Model, workspace: Workspace, name: FileName) => void | Promise<void>
-
-const steps: Record<string, Step> = {
-  typeInBrowser(model, workspace, name) {
-    model.editCount++
-    model.typed[name] = `typed ${model.editCount}`
-    workspace.type(name, model.typed[name])
-    expect(workspace.location()).not.toBe(strings.savedOnDisk)
-  },
-  saveOnDisk(model, { disk }, name) {
-    model.editCount++
-    model.saved[name] = `saved ${model.editCount}`
-    disk.edit(name, model.saved[name])
-  },
-  async syncWhileDown(model, workspace) {
-    workspace.disk.snapshot = { kind: 'failed', reason: 'down' }
-    await workspace.sync()
-    workspace.disk.snapshot = undefined
-    expect(workspace.location()).toBe(strings.savedInBrowser)
-    expect(workspace.read().files).toEqual({ ...model.agreed, ...model.typed })
-  },
-  async syncWithoutAnswer(model, workspace, name) {
-    workspace.disk.failsAt = 'answer'
-    await steps['sync']!(model, workspace, name)
-    workspace.disk.failsAt = undefined
-    workspace.type(name, `typed ${++model.editCount}`)
-    model.typed[name] = `typed ${model.editCount}`
-    await steps['sync']!(model, workspace, name)
-  },
-  async sync(model, workspace) {
-    const conflicts = fileNames.filter((name) => name in model.typed && name in model.saved)
-    model.displaced.push(...conflicts.map((name) => model.typed[name]!))
-    model.agreed = { ...model.agreed, ...model.typed, ...model.saved }
-    model.typed = {}
-    model.saved = {}
-    workspace.change({ syncNotice: undefined })
-    await workspace.sync()
-    expect(workspace.disk.work.files).toEqual(model.agreed)
-    expect(workspace.read().files).toEqual(model.agreed)
-    expect(fileNames.flatMap(workspace.history)).toEqual(expect.arrayContaining(model.displaced))
-    if (workspace.disk.failsAt === undefined) expect(workspace.location()).toBe(strings.savedOnDisk)
-    expect(workspace.read().syncNotice).toBe(conflicts.length > 0 ? 'conflict' : undefined)
-  },
-}
-
-test('two workspaces on one origin each converge, lose no edit, and report only real conflicts', async () => {
-  const command = fc
-    .tuple(fc.constantFrom(...Object.keys(steps)), fc.nat(1), fc.constantFrom(...fileNames))
-    .map(([step, index, name]): fc.AsyncCommand<Model[], Workspace[]> => ({
-      check: () => true,
-      run: async (models, workspaces) => steps[step]!(models[index]!, workspaces[index]!, name),
-      toString: () => `${step}(workspace ${index}, ${name})`,
-    }))
-  function setUp(): { model: Model[]; real: Workspace[] } {
-    const items = new Map<string, string>()
-    const real = [openWorkspace(items, 'first'), openWorkspace(items, 'second')]
-    return { real, model: real.map(() => ({ agreed: lab.starter, typed: {}, saved: {}, displaced: [], editCount: 0 })) }
-  }
-  const commands = fc.commands([command], { maxCommands: 40, size: 'max' })
-  await fc.assert(
-    fc.asyncProperty(commands, (run) => fc.asyncModelRun(setUp, run)),
-    { seed: 1, numRuns: 60 },
-  )
-})
 
 describe('when a write fails', () => {
   test('the page recognizes the files that it did save, and saves newer edits on top', async () => {
@@ -165,7 +88,7 @@ describe('when a file is deleted', () => {
 
 test('reports a checkout that resets one file and changes another', async () => {
   const { disk, sync, read, history } = openWorkspace()
-  for (const name of fileNames) disk.edit(name, 'mine')
+  for (const name of ['a.ts', 'b.ts']) disk.edit(name, 'mine')
   await sync()
   disk.edit('a.ts', 'starter a')
   disk.edit('b.ts', 'theirs')

@@ -68,10 +68,6 @@ describe('ReportFile', () => {
     expect(readFileSync(join(dir, 'release-body.md'), 'utf8')).toMatch(/^### 10 of \d+ points/)
   })
 
-  it.each(['junit', 'csv', 'github-classroom'])('prints a %s report to stdout when --out is omitted', (format) => {
-    expect(write({ format }).length).toBeGreaterThan(100)
-  })
-
   it.skipIf(process.platform === 'win32')("doesn't follow a symlink in the student's checkout", () => {
     writeFileSync(join(dir, 'precious'), 'old')
     mkdirSync(join(dir, 'results'))

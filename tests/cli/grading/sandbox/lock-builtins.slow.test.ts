@@ -61,18 +61,14 @@ describe('the sandbox detects when a handler mutates a message', () => {
 })
 
 describe('lockBuiltins', () => {
-  test.each([
-    'Math.floor',
-    'Reflect.apply',
-    'Set.prototype.has',
-    'Array.prototype.map',
-    'Array.from',
-    'DataView.prototype.getUint32',
-    'Object.getPrototypeOf([].values()).next',
-    'globalThis.Int32Array',
-  ])('keeps a submission from replacing %s', async (builtin) => {
-    const reply = await evaluate(`try { ${builtin} = function patched() {} } catch {}; return ${builtin}.name`)
-    expect(reply).toEqual({ ok: true, value: builtin.split('.').at(-1) })
+  test('keeps a submission from replacing the built-ins', async () => {
+    const builtins = [
+      ...['Math.floor', 'Reflect.apply', 'Set.prototype.has', 'Array.prototype.map', 'Array.from'],
+      ...['DataView.prototype.getUint32', 'Object.getPrototypeOf([].values()).next', 'globalThis.Int32Array'],
+    ]
+    const attempts = builtins.map((builtin) => `try { ${builtin} = function patched() {} } catch {}`)
+    const reply = await evaluate(`${attempts.join('\n')}; return [${builtins.map((each) => `${each}.name`).join()}]`)
+    expect(reply).toEqual({ ok: true, value: builtins.map((builtin) => builtin.split('.').at(-1)) })
   })
 
   test.each([

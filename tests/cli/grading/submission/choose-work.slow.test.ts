@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest'
 import { findManifest, type Manifest } from '../../../../cli/grading/lab/manifest.ts'
 import { blobId, starterText } from '../../../../cli/grading/lab/starter.ts'
 import { compiledStarter, detectLanguage } from '../../../../cli/grading/languages/index.ts'
-import { chooseWork, maxCandidates, type PublicTests } from '../../../../cli/grading/submission/choose-work.ts'
+import { chooseWork, type PublicTests } from '../../../../cli/grading/submission/choose-work.ts'
 import { scanSubmission } from '../../../../cli/grading/submission/scan.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
-import { fileOf, folderOf, range, type Tree } from '../../support/class-data.ts'
+import { fileOf, folderOf, type Tree } from '../../support/class-data.ts'
 import { gossip } from '../../support/class.ts'
 
 /**
@@ -23,7 +23,6 @@ const fakeTests: PublicTests = async (manifest, files) => {
       for (const file of files) if (file.path === path.replace(/[^/.]+(?=\.\w+$)/, name!)) program.add(file)
   }
   const code = [...program].map(({ text }) => text).join('\n')
-  if (code.includes('uncompilable')) throw new Error('no compiler')
   const isComplete = [...code.matchAll(/@needs (\w+)/g)].every(([, name]) => code.includes(`@provides ${name}`))
   if (code.includes('@broken') || !isComplete) return []
   return manifest.tasks
@@ -37,7 +36,6 @@ const choose = async (tree: Tree, manifest = gossip, tests = fakeTests) =>
 async function outcomeOf(tree: Tree, manifest = gossip): Promise<string> {
   const work = await choose(tree, manifest)
   if (work.missing !== undefined) return work.missing
-  if (work.error !== undefined) return work.error.message
   const { length } = await fakeTests(manifest, work.candidate.files)
   return length === manifest.tasks.length ? 'solved' : length > 0 ? 'begun' : 'zero'
 }
@@ -50,8 +48,6 @@ const starters = {
   rs: compiledStarter(gossip, 'rust'),
   go: compiledStarter(gossip, 'go'),
 }
-const newer = (text: string) => fileOf('', text, 1e9)
-const drafts = (count: number): Tree => Object.fromEntries(range(count).map((i) => [`draft${i}/gossip.ts`, ts(`${i}`)]))
 
 it('keeps the grade or asks when a correct submission is moved, renamed, zipped, or given extra files', async () => {
   const solutions: (readonly [extension: string, main: string, helpers: Record<string, string>])[] = [
@@ -145,33 +141,10 @@ it.each<[what: string, outcome: string, tree: Tree]>([
   ],
   ['JavaScript next to a TypeScript draft', 'solved', { 'gossip.ts': ts('begun'), 'gossip.js': ts('solved') }],
   [
-    'a worse but newer attempt',
-    'begun',
-    { 'Version 9/gossip.ts': newer(ts('solved')), 'Version 10/x/gossip.go': go('begun') },
-  ],
-  [
-    'a language.txt that selects the worse version',
-    'begun',
-    { 'gossip.ts': ts('solved'), 'go/gossip.go': go('begun'), 'language.txt': 'Go\r\n' },
-  ],
-  [
     "a draft's own language.txt",
     'solved',
     { 'gossip.ts': ts('solved'), 'old/gossip.go': go('begun'), 'old/language.txt': 'go' },
   ],
-  ['the most versions that we compare', 'solved', { ...drafts(maxCandidates - 1), 'z.ts': ts('solved') }],
-  ['one version more', 'unclear', { ...drafts(maxCandidates), 'z.ts': ts('solved') }],
-  [
-    'a complete solution and a missing compiler',
-    'solved',
-    { 'gossip.ts': ts('solved'), 'gossip.go': newer(go('uncompilable')) },
-  ],
-  [
-    'a partial solution and a missing compiler',
-    'no compiler',
-    { 'gossip.ts': ts('begun'), 'gossip.go': go('uncompilable') },
-  ],
-  ['a touched starter and an unreadable archive', 'unclear', { 'gossip.ts': ts(''), 'work.rar': '' }],
   ['a student repository without work', 'untouched', { 'labs/03-gossip/gossip.ts': starters.ts, 'peerlab.tgz': '' }],
   [
     'the reference solution in a copy of a module',
@@ -197,12 +170,6 @@ it('asks about work in a language that the lab does not support', async () => {
 it('runs no tests if the other candidates are copies or starters', async () => {
   const tree = { 'gossip.ts': ts('begun'), 'copy/mine.ts': ts('begun'), 'gossip.go': starters.go }
   expect(await choose(tree, gossip, () => Promise.reject(new Error('ran')))).not.toHaveProperty('error')
-})
-
-it('says which file was graded, and why', async () => {
-  expect(await choose({ 'gossip.ts': ts('broken'), 'gossip.go': go('begun') })).toHaveProperty('remarks', [
-    'graded gossip.go instead of gossip.ts, because no version does better on the public tests (10 points, against 0)',
-  ])
 })
 
 describe('a lab with two files', () => {

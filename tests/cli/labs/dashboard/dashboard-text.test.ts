@@ -1,39 +1,50 @@
 import { expect, test } from 'vitest'
 import { dashboardText, type TextOptions } from '../../../../cli/labs/dashboard/dashboard-text.ts'
+import { debriefLines } from '../../../../cli/labs/dashboard/debrief-text.ts'
 import { describePhases } from '../../../../cli/labs/dashboard/describe-series.ts'
 import { sampleTelemetry, stepChange } from '../../../support/telemetry.ts'
+import { terminal } from '../../support/terminal.ts'
 
-const textOf = (options: Partial<TextOptions>, telemetry = sampleTelemetry): string =>
-  dashboardText(telemetry, { plain: false, width: 80, ...options }).join('\n')
+const textOf = (options: Partial<TextOptions>, changes = {}): string =>
+  dashboardText({ ...sampleTelemetry, ...changes }, { plain: false, width: 80, ...options }).join('\n')
 
-test.each([true, false])('the text dashboard has the alert, events, every panel, and logs (plain: %s)', (plain) => {
-  for (const evidence of ['Replies are slow', '5 s: Deployed v2', '2.5 s', 'peer-11', 'median of 4 more', 'timed out'])
-    expect(textOf({ plain })).toContain(evidence)
+test('the dashboard and the debrief show the whole incident', async () => {
+  const [latency] = sampleTelemetry.panels
+  const short = { panels: [{ ...latency, byNode: { beta: [{ name: 'p99', values: [70, null] }] } }] }
+  const logs = [{ time: 0, node: 'beta', level: 'info', message: '\u001b[2Jtwo\nlines' }, ...sampleTelemetry.logs]
+  const debrief = {
+    answers: ['', 'cache', 'disk'].map((given) => ({
+      question: 'Cause?',
+      given,
+      actual: 'disk',
+      isCorrect: given === 'disk',
+    })),
+    timeline: [true, false].map((isYours, i) => ({ time: 5000 * i, text: 'word '.repeat(1 + 12 * i).trim(), isYours })),
+    outcomes: ['Replies took 2.5 s.'],
+    postmortem: {
+      title: 'An outage',
+      paragraphs: ['It broke.'],
+      sources: [{ title: 'Patch', url: 'https://a.example' }],
+    },
+  }
+  const sections = [
+    textOf({}),
+    textOf({ plain: true, node: 'beta' }, { ...short, alert: undefined, annotations: [] }),
+    textOf({ node: 'beta', panel: 'latency', logs: '' }, { ...short, logs }),
+    textOf({ plain: true, node: 'beta', panel: 'latency' }, short),
+    `${debriefLines(debrief, terminal().out).join('\n')}\n`,
+  ]
+  await expect(sections.join('────\n')).toMatchFileSnapshot('snapshots/incident.txt')
 })
 
-test('the plain dashboard says when a series changed, using only ASCII', () => {
-  expect(textOf({ plain: true })).toContain('p99: 80 ms from 0 s, 2.5 s from 10 s')
-  expect(textOf({ plain: true })).toMatch(/^[ -~\n]+$/)
-})
-
-test('describePhases reports that a series stopped', () => {
-  expect(describePhases(stepChange(5, null), 1000, 'count')).toBe('5 from 0 s, no data from 10 s')
-})
-
-test('describePhases reports a small rise on top of a large base', () => {
-  expect(describePhases(stepChange(180e6, 200e6), 1000, 'bytes')).toBe('180 MB from 0 s, 200 MB from 10 s')
-})
-
-test('the text dashboard prints every sample of one panel for one node', () => {
-  const rows = textOf({ panel: 'latency', node: 'beta' }).match(/^ +\d+ to \d+ s +(?:70|900) ms$/gm)
-  expect(rows).toHaveLength(20)
+test.each([
+  ['80 ms from 0 s, 2.5 s from 10 s', stepChange(80, 2500), 'ms'],
+  ['5 from 0 s, no data from 10 s', stepChange(5, null), 'count'],
+  ['180 MB from 0 s, 200 MB from 10 s', stepChange(180e6, 200e6), 'bytes'],
+])('describes a series as "%s"', (text, values, unit) => {
+  expect(describePhases(values, 1000, unit)).toBe(text)
 })
 
 test('the text dashboard rejects an unknown node and suggests the closest name', () => {
   expect(() => textOf({ node: 'alfa' })).toThrow('Unknown node "alfa". Did you mean "alpha"?')
-})
-
-test('the text dashboard removes terminal escape codes from log lines', () => {
-  const logs = [{ time: 0, node: 'alpha', level: 'info', message: '\u001b[2Jgone' }] as const
-  expect(textOf({ logs: '' }, { ...sampleTelemetry, logs })).not.toContain('\u001b')
 })

@@ -108,11 +108,23 @@ test('wrong and missing slots can be told apart without color', () => {
 })
 
 test('a ranking that is too tall keeps the chosen and the wrong rows, and counts the others', () => {
-  expect(
-    draw(figures.ranking, 5)
-      .join('\n')
-      .match(/node \d|\+2 more/g),
-  ).toEqual(['node 3', 'node 8', '+2 more'])
+  expect(draw(figures.ranking, 5)).toEqual([
+    '  Pieces',
+    '  node 3  4 ████████████████████ unchoked',
+    '  ╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌ ↑ best',
+    '  node 8  1 █████                ✗ x',
+    '  +2 more',
+  ])
+})
+
+test('draws bytes as boxes, and a measurement beside its limit', () => {
+  expect([...draw(figures.bytes), ...draw({ ...figures.measurement, value: 8 })]).toEqual([
+    '  Cell',
+    '  yours  [key, 32 B] [✗ nonce, 12 B: x]',
+    '  x',
+    '  yours     ███████████████████████████ 8',
+    '  at most   ░░░░░░░░░░░░░░░░░ 5',
+  ])
 })
 
 test('carets point at the part of a result that differs', () => {
