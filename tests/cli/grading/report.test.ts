@@ -25,7 +25,9 @@ test('awards points only for passing tasks, whatever the order of the verdicts',
       const expected = gossip.tasks.map(({ points }, i) => (all[i] === 'passed' ? points : 0))
       const sum = expected.reduce((a, b) => a + b, 0)
       expect(report).toMatchObject({ score: sum, max: 100, unexpected: ['other'] })
-      expect(report.tasks.map(({ status, score }) => [status, score])).toEqual(expected.map((points, i) => [all[i] ?? 'missing', points]))
+      expect(report.tasks.map(({ status, score }) => [status, score])).toEqual(
+        expected.map((points, i) => [all[i] ?? 'missing', points]),
+      )
     }),
     cases(50),
   )

@@ -36,7 +36,9 @@ test('the screens lead a student from the first failure to the next lab', async 
   const search = { runs: 7, budget: 2000, tried: { delay: 5, drop: 2 }, skipped: ['restart'] }
   const grader = fakeGrader((_, { tasks: [{ id: task }] }) => {
     if (task === 'fuzzer-1') return { verdicts: [{ task, status: 'passed', search }] }
-    return task === 'fuzzer-2' ? { verdicts: [{ task, ...failure, diagram: { ...diagram, figure: undefined }, search }] } : found
+    return task === 'fuzzer-2'
+      ? { verdicts: [{ task, ...failure, diagram: { ...diagram, figure: undefined }, search }] }
+      : found
   })
   compiler.output = 'ping.ts(3,1): error TS1: No such name.'
   const { session, press, screenAfter, quit } = startWatching({ isTTY: true })
