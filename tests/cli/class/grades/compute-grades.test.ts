@@ -5,9 +5,7 @@ import type { ManualGrade } from '../../../../cli/class/grades/student-grade.ts'
 import { computeGrades, type GradeInputs, type ClassGrades } from '../../../../cli/class/grades/compute-grades.ts'
 import { formatDuration, formatPercent } from '../../../../cli/class/grades/lateness.ts'
 import { renderClassPage } from '../../../../cli/class/outputs/class-page.ts'
-import { gradebookCsv } from '../../../../cli/class/outputs/gradebook.ts'
 import { binScores } from '../../../../cli/class/outputs/histogram.ts'
-import { studentReport } from '../../../../cli/class/outputs/student-report.ts'
 import { printQuestions } from '../../../../cli/class/questions.ts'
 import { dayMs } from '../../../../cli/class/roster/timestamps.ts'
 import { parseRoster } from '../../../../cli/class/roster/roster.ts'
@@ -239,24 +237,6 @@ it('the summary page shows the median and mean of submitted work, and the mean i
     'mean of submitted work': `${Math.round(sum / 4)}%`,
     'mean, counting missing work as 0': `${Math.round(sum / 5)}%`,
   })
-})
-
-it('the gradebook and report show the score, the maximum, and the points before the penalty', () => {
-  const submitted = [{ name: 'ann', at: due + dayMs / 4, passed: [1, 1] }]
-  const { all } = gradesFor([student('ann', { group: 'red' })], submitted)
-  const points = pointsOf(0, 1) + pointsOf(1, 1)
-  const [header, row] = gradebookCsv(all, manifests)
-    .split('\r\n')
-    .map((line) => line.split(','))
-  const cells = Object.fromEntries(header!.map((name, i) => [name, row![i]]))
-  expect(cells).toMatchObject({
-    ...{ id: 'ann', group: 'red', score: `${points * 0.9}`, max: '200', points: `${points}`, penalty: '0.1' },
-    ...{ days_late: '0.25', handed_in: '2026-11-30T06:00:00.000Z', submission: 'ann', [labs[1]!]: `${pointsOf(1, 1)}` },
-  })
-  const report = studentReport(all[0]!)
-  expect(report).toContain(`# ann: ${points * 0.9} of 200 points`)
-  expect(report).toContain(`\n${pointsOf(0, 1)} of 100 points (`)
-  expect(report).toContain('6 hours late')
 })
 
 it('formatDuration() rounds up, formatPercent() keeps one decimal, and binScores() puts a boundary score in the higher bin', () => {

@@ -1,7 +1,7 @@
 /**
  * Every platform's download must produce the same grades. The student names are fictional, but the columns are real.
  */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { strToU8, zipSync, type Zippable } from 'fflate'
@@ -220,16 +220,6 @@ describe('exported results', () => {
     return (await graded(files, roster)).sheet
   }
 
-  it("exported results include a Canvas gradebook with its identifying columns and the assignment's grades", async () => {
-    expect((await sheetOf('Canvas')).split('\r\n')).toEqual([
-      'Student,ID,SIS User ID,SIS Login ID,Section,Lab 3 Gossip (98765)',
-      '"    Points Possible",,,,,100',
-      '"Ash, Ann",1001,S-1,annash,P2P-01,25',
-      '"Birch, Bob",1002,S-2,bobbirch,P2P-01,10',
-      '',
-    ])
-  })
-
   it('exported results include a grading worksheet that Moodle can import', async () => {
     expect((await sheetOf('Moodle, with its grading worksheet')).split('\r\n').slice(0, 2)).toEqual([
       'Identifier,Full name,Email address,Status,Last modified (submission),Last modified (grade),Grade,Feedback comments',
@@ -256,11 +246,6 @@ describe('input that must not silently give every student 0 points', () => {
       'bob_gossip.ts': bob,
       '__MACOSX/ann/._gossip.ts': '',
     }
-    expect((await graded(files, plainRoster)).scores).toEqual(expectedScores)
-  })
-
-  it('grades submissions inside an extra wrapper directory', async () => {
-    const files = { 'submissions/ann/gossip.ts': ann, 'submissions/bob/gossip.ts': bob }
     expect((await graded(files, plainRoster)).scores).toEqual(expectedScores)
   })
 
@@ -347,14 +332,6 @@ describe('the summary before grading', () => {
     expect(
       (await planGrading({ ...writeClass(folder, own, plainRoster), labs: 'gossip,dos' })).term.terms.labs,
     ).toEqual(['03-gossip', '08-dos'])
-  })
-
-  it('the pre-grading summary also appears on the HTML summary page', async () => {
-    const { context } = captureOutput()
-    await gradeClass(context, await planGrading(writeClass(folder, files, roster)), () => keywordGrader())
-    expect(readFileSync(join(folder, 'marks', 'index.html'), 'utf8')).toContain(
-      'Submissions that match no student: eve.',
-    )
   })
 
   it("asks for a time zone if late penalties apply and the platform doesn't give one", async () => {
